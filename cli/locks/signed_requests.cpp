@@ -188,7 +188,9 @@ ApiResult<AccessRequest> sendUndo(Session &session, const Invocation &given, con
         const client::UndoDraft undo{.justification = draft.justification,
                                      .notBefore = draft.notBefore,
                                      .correctsId = draft.correctsId,
-                                     .overwriteNewer = accepted.overwriteNewer};
+                                     .overwriteNewer = accepted.overwriteNewer,
+                                     .setId = draft.setId,
+                                     .setSize = draft.setSize};
         return withoutOrder(
             session.tryCall(session.requests().undo, undoneId, undo, client::makeIdempotencyKey()));
     }

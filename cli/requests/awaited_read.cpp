@@ -3,6 +3,7 @@
 #include "cli/core/value_text.h"
 #include "cli/locks/own_orders.h"
 #include "cli/requests/request_view.h"
+#include "cli/requests/submit/set_submission.h"
 #include "cli/requests/submit_commands.h"
 #include "cli/terminal/interruption.h"
 #include "cli/terminal/terminal_text.h"
@@ -12,6 +13,7 @@
 #include "shared/core/wording.h"
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
 #include <QDeadlineTimer>
@@ -25,19 +27,68 @@ using api::WrapInfo;
 
 namespace {
 
+const QString notRespondingText = u"The server is not responding. Still waiting."_s;
+
 void stopIfInterrupted(const QString &consequence)
 {
     if (Interruption::hasCome())
         stop(u"Interrupted. "_s + consequence, exit_codes::refused);
 }
 
+void printHowToApprove(const api::AccessRequest &request)
+{
+    printError(request.url.isEmpty() ? u"Ask an approver to run: sbctl approve %1"_s.arg(
+                                           shortenedId(core::toText(request.id)))
+                                     : terminalSafe(request.url));
+}
+
+/// Polls each set with one call. Returns the delay before the next poll.
+std::chrono::milliseconds refreshReads(AwaitedReads &reads)
+{
+    std::chrono::milliseconds outage = 0ms;
+    std::map<QUuid, client::ApiResult<VisibleSet>> sets;
+    for (AwaitedRead &read : reads) {
+        if (!read.isMember()) {
+            outage = std::max(outage, read.refresh());
+            continue;
+        }
+        const QUuid id = read.current().setId.value();
+        if (!sets.contains(id))
+            sets.emplace(id, fetchSet(read.session(), read.current()));
+        outage = std::max(outage, read.refresh(sets.at(id)));
+    }
+    return outage;
+}
+
+/// Prints one line for each set whose state differs from `printed`.
+void printSetStates(const AwaitedReads &reads, std::map<QUuid, QString> &printed)
+{
+    // The member that was submitted last has the newest state.
+    std::map<QUuid, QString> states;
+    for (const AwaitedRead &read : reads) {
+        if (!read.isMember())
+            continue;
+        const api::RequestSet &set = read.current().set.value();
+        const QString state = read.isReachable() ? setStateText(set) : notRespondingText;
+        states[set.id] = std::cmp_equal(set.size, reads.size())
+                             ? state
+                             : u"%1: %2"_s.arg(shortenedId(core::toText(set.id)), state);
+    }
+    for (const auto &[id, state] : states) {
+        if (std::exchange(printed[id], state) != state)
+            printError(state);
+    }
+}
+
 void waitForAllReads(AwaitedReads &reads, const QDeadlineTimer &end, const QString &consequence)
 {
+    std::map<QUuid, QString> printedSets;
     std::chrono::milliseconds outage = 0ms;
     // An agent usually needs a moment, and a person minutes.
     for (auto interval = 100ms;; interval = std::min(interval * 2, 1000ms)) {
         for (AwaitedRead &read : reads)
             read.printState(reads.size() > 1);
+        printSetStates(reads, printedSets);
         if (std::ranges::none_of(reads, &AwaitedRead::isOpen))
             return;
         const QDeadlineTimer next(std::max(interval, outage));
@@ -47,9 +98,7 @@ void waitForAllReads(AwaitedReads &reads, const QDeadlineTimer &end, const QStri
         if (end.hasExpired())
             stop(u"Timed out (--timeout). "_s + consequence, exit_codes::refused);
         // A request that is ready can still be rejected, or its values can expire.
-        outage = 0ms;
-        for (AwaitedRead &read : reads)
-            outage = std::max(outage, read.refresh());
+        outage = refreshReads(reads);
     }
 }
 
@@ -71,6 +120,13 @@ void AwaitedRead::begin(client::ApiResult<api::AccessRequest> made)
     m_isOwn = true;
     printError(u"Requested "_s + requestTitle(m_request));
     warnOfKeys(m_request);
+}
+
+void AwaitedRead::takeMember(api::AccessRequest member)
+{
+    m_request = std::move(member);
+    m_isOwn = true;
+    m_isMember = true;
 }
 
 void AwaitedRead::takeExisting(const QString &name)
@@ -97,20 +153,21 @@ void AwaitedRead::takeExisting(const QString &name)
 
 void AwaitedRead::printIfChanged(const QString &state)
 {
-    if (std::exchange(m_printedState, state) != state)
+    // A set has one line for all of its members.
+    if (std::exchange(m_printedState, state) != state && !m_isMember)
         printError(state);
 }
 
 void AwaitedRead::printState(bool isOneOfSeveral)
 {
     if (!m_isReachable)
-        return printIfChanged(u"The server is not responding. Still waiting."_s);
+        return printIfChanged(notRespondingText);
     const QString id = shortenedId(core::toText(m_request.id));
-    if (m_printedState.isEmpty() && m_request.isPending())
-        printError(m_request.url.isEmpty() ? u"Ask an approver to run: sbctl approve %1"_s.arg(id)
-                                           : terminalSafe(m_request.url));
+    if (m_printedState.isEmpty() && m_request.isPending() && !m_isMember)
+        printHowToApprove(m_request);
+    const QString label = m_isMember ? terminalSafe(m_request.shownName()) : id;
     const QString state =
-        isOneOfSeveral ? u"%1: %2"_s.arg(id, stateText(m_request)) : stateText(m_request);
+        isOneOfSeveral ? u"%1: %2"_s.arg(label, stateText(m_request)) : stateText(m_request);
     if (!isOpen() && m_request.status != RequestStatus::Executed)
         stop(state, exit_codes::refused);
     if (m_hadValues && !m_request.isReadyToReveal())
@@ -122,13 +179,34 @@ void AwaitedRead::printState(bool isOneOfSeveral)
         printIfChanged(state);
 }
 
+std::chrono::milliseconds AwaitedRead::noteOutage(const client::ApiError &error)
+{
+    if (!error.isTransient() || !error.refusedCertificate.isEmpty())
+        throw Stop{m_session.reportError(error)};
+    m_isReachable = false;
+    return std::chrono::seconds(std::max(error.error.retryAfterSeconds, 2));
+}
+
 std::chrono::milliseconds AwaitedRead::refresh()
 {
     auto now = fetchRequest(m_session, m_request.id);
-    m_isReachable = now || !now.error().isTransient() || !now.error().refusedCertificate.isEmpty();
-    if (!m_isReachable)
-        return std::chrono::seconds(std::max(now.error().error.retryAfterSeconds, 2));
-    m_request = m_session.orStop(std::move(now));
+    if (!now)
+        return noteOutage(now.error());
+    m_isReachable = true;
+    m_request = std::move(*now);
+    return 0ms;
+}
+
+std::chrono::milliseconds AwaitedRead::refresh(const client::ApiResult<VisibleSet> &set)
+{
+    if (!set)
+        return noteOutage(set.error());
+    const auto own = std::ranges::find(set->members, m_request.id, &api::AccessRequest::id);
+    // A corrected member is no longer listed.
+    if (own == set->members.end())
+        return refresh();
+    m_isReachable = true;
+    m_request = *own;
     return 0ms;
 }
 
@@ -174,19 +252,49 @@ ValueOpener &AwaitedRead::opener()
     return m_opener ? *m_opener : m_opener.emplace(m_session, m_request.id);
 }
 
-void AwaitedRead::withdraw() const
+bool AwaitedRead::withdraw() const
 {
     const QString id = shortenedId(core::toText(m_request.id));
     if (!m_isOwn && !m_request.id.isNull() && isOpen())
         printError(u"Request %1 is still open."_s.arg(id));
     if (!m_isOwn || (!isOpen() && m_request.status != RequestStatus::Executed))
-        return;
-    const auto withdrawn =
-        m_session.tryCall(m_session.requests().cancel, m_request.id, client::makeIdempotencyKey());
-    if (withdrawn)
-        return printError(u"Request %1 was withdrawn."_s.arg(id));
-    (void)m_session.reportCause(withdrawn.error());
-    printError(u"The request may still be open. To withdraw it, run: sbctl request cancel "_s + id);
+        return false;
+    return withdrawRequest(m_session, m_request.id);
+}
+
+void requestTogether(Session &session, AwaitedReads &reads, const RequestTargets &targets,
+                     const std::vector<QStringList> &keys)
+{
+    if (targets.size() == 1)
+        return reads.emplace_back(session, keys.front()).request(targets.front().draft);
+    const VisibleSet set =
+        submitSet(session, targets, [&](std::size_t at, const client::RequestDraft &draft) {
+            return sendRead(session, draft, keys[at]);
+        });
+    for (std::size_t at = 0; at < targets.size(); ++at)
+        reads.emplace_back(session, keys[at]).takeMember(set.members[at]);
+    printSubmittedSet(set, printError);
+    for (const api::AccessRequest &member : set.members)
+        warnOfMember(member);
+    if (set.state.counts.pending > 0)
+        printHowToApprove(set.members.front());
+}
+
+void withdrawReads(const AwaitedReads &reads, std::size_t first)
+{
+    int members = 0;
+    for (std::size_t at = first; at < reads.size(); ++at) {
+        if (!reads[at].withdraw())
+            continue;
+        if (reads[at].isMember())
+            ++members;
+        else
+            printError(u"Request %1 was withdrawn."_s.arg(
+                shortenedId(core::toText(reads[at].requestId()))));
+    }
+    if (members > 0)
+        printError(members == 1 ? u"1 request was withdrawn."_s
+                                : u"%1 requests were withdrawn."_s.arg(members));
 }
 
 std::vector<Option> optionsOfAwaitedRead()
@@ -230,8 +338,7 @@ void awaitReads(AwaitedReads &reads, std::optional<std::chrono::milliseconds> ti
             check();
         stopIfInterrupted(consequence);
     } catch (const Stop &) {
-        for (const AwaitedRead &read : reads)
-            read.withdraw();
+        withdrawReads(reads);
         throw;
     }
 }

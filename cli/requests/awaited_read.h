@@ -5,6 +5,8 @@
 #include "cli/core/command_table.h"
 #include "cli/core/session.h"
 #include "cli/locks/value_opener.h"
+#include "cli/requests/request_targets.h"
+#include "cli/requests/sets/set_view.h"
 
 #include <chrono>
 #include <deque>
@@ -22,11 +24,17 @@ public:
     AwaitedRead(Session &session, QStringList keys) : m_session(session), m_keys(std::move(keys)) {}
 
     void request(const client::RequestDraft &draft);
+    /// Takes a member of a set that this command has just submitted.
+    void takeMember(api::AccessRequest member);
     void takeExisting(const QString &name);
 
     [[nodiscard]] const api::AccessRequest &current() const { return m_request; }
 
     [[nodiscard]] const QUuid &requestId() const { return m_request.id; }
+
+    [[nodiscard]] Session &session() const { return m_session; }
+
+    [[nodiscard]] bool isReachable() const { return m_isReachable; }
 
     [[nodiscard]] bool isOpen() const;
     /// Prints the state if it has changed, with the ID if `isOneOfSeveral`. Ends the command if no
@@ -34,6 +42,12 @@ public:
     void printState(bool isOneOfSeveral);
     /// Returns the delay before the next poll, which is longer if the server isn't responding.
     [[nodiscard]] std::chrono::milliseconds refresh();
+    /// The same for a member, given the result of polling its set.
+    [[nodiscard]] std::chrono::milliseconds refresh(const client::ApiResult<VisibleSet> &set);
+
+    /// True if this command submitted the request as a member of a set.
+    [[nodiscard]] bool isMember() const { return m_isMember; }
+
     /// Ends the command unless each key has a value that can be revealed.
     void checkWraps();
 
@@ -42,11 +56,13 @@ public:
 
     [[nodiscard]] ValueOpener &opener();
     [[nodiscard]] core::SecretBytes reveal(const api::WrapInfo &wrap);
-    /// Only withdraws a request that this command has made.
-    void withdraw() const;
+    /// Only withdraws a request that this command has made. Returns true if it did.
+    [[nodiscard]] bool withdraw() const;
 
 private:
     void begin(client::ApiResult<api::AccessRequest> made);
+    /// Returns the delay before a retry, or ends the command if a retry can't help.
+    [[nodiscard]] std::chrono::milliseconds noteOutage(const client::ApiError &error);
     void printIfChanged(const QString &state);
     [[nodiscard]] std::vector<api::WrapInfo> wrapsOfKeys() const;
 
@@ -58,11 +74,19 @@ private:
     QString m_printedState;
     /// This command has made the request.
     bool m_isOwn = false;
+    bool m_isMember = false;
     bool m_isReachable = true;
     bool m_hadValues = false;
 };
 
 using AwaitedReads = std::deque<AwaitedRead>;
+
+/// Adds a read for each target, with the keys at the same position. Several targets form a set.
+void requestTogether(Session &session, AwaitedReads &reads, const RequestTargets &targets,
+                     const std::vector<QStringList> &keys);
+
+/// Withdraws the reads from position `first` on.
+void withdrawReads(const AwaitedReads &reads, std::size_t first = 0);
 
 /// Returns the options of a new read request for one secret, except those for its keys.
 [[nodiscard]] std::vector<Option> optionsOfAwaitedRead();

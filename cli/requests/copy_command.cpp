@@ -11,6 +11,8 @@
 #include "cli/requests/named_targets.h"
 #include "cli/requests/request_view.h"
 #include "cli/requests/submit/copy_checks.h"
+#include "cli/requests/submit/folder_copy.h"
+#include "cli/requests/submit/value_warnings.h"
 #include "cli/requests/submit_commands.h"
 #include "cli/requests/typed_keys.h"
 #include "cli/terminal/terminal_text.h"
@@ -78,6 +80,11 @@ QString lostKeysWarning(const Copy &copy)
                   u"lost."_s
                 : u"The key “value” represents the whole secret, so any keys in %1 will be lost."_s)
         .arg(core::quoted(destination.target.name));
+}
+
+QString jsonWarningOf(const Copy &copy)
+{
+    return newJsonWarning(copy.destination.target, copy.destination.preview, copy.newKeys());
 }
 
 void confirmForm(Session &session, const Invocation &given, Copy &copy)
@@ -187,12 +194,9 @@ QString confirmCopy(Session &session, const Invocation &given, Copy &copy)
     RequestTargets destinations{copy.destination.target};
     confirmTargets(session, given, destinations, api::RequestType::Patch, copy.newKeys());
     copy.destination.target = destinations.front();
+    copy.shownFormWarnings.append(jsonWarningOf(copy));
     const QString reason = destinations.front().draft.justification.trimmed();
-    // The server would take the name that sbctl appends for a reason.
-    const auto needsReason = [](const CopySide &side) {
-        return side.isHidden() || side.preview.requireJustification;
-    };
-    if (reason.isEmpty() && (needsReason(copy.source) || needsReason(copy.destination)))
+    if (reason.isEmpty() && copy.needsReason())
         stop(u"Specify a reason for the approvers with --reason."_s);
     checkCopiedChange(session, given, copy);
     return copy.destination.target.draft.justification.trimmed();
@@ -215,6 +219,10 @@ void takeRead(const Invocation &given, const Copy &copy, AwaitedRead &read)
 void askBeforeReveal(Session &session, const Invocation &given, Copy &copy, const AwaitedRead &read)
 {
     confirmForm(session, given, copy);
+    // The keys may not have been known before the read.
+    if (const QString json = jsonWarningOf(copy);
+        !json.isEmpty() && !copy.shownFormWarnings.contains(json))
+        confirmWarnings(session, given, QStringList{json});
     checkCopiedChange(session, askingAgainForReason(given), copy);
     // The source may have changed while a question was open.
     stopAtOutdatedRead(session.orStop(fetchRequest(session, read.requestId())));
@@ -277,6 +285,7 @@ int revealAndSubmit(Session &session, const Invocation &given, const Copy &copy,
                           .value = read.reveal(wrap)});
         if (const QString warning = typeWarning(copy, values.back()); !warning.isEmpty())
             warnings.append(u"Warning: "_s + terminalSafe(warning));
+        warnOfCopiedValue(nameOfValue(copy.source.target, wrap.keyName), values.back().value);
     }
     confirmWarnings(session, given, warnings);
     const RequestTarget &target = copy.destination.target;
@@ -300,6 +309,10 @@ int copyValues(Session &session, const Invocation &given)
     if (given.has(copyRequest) && given.value(copyRequest).isEmpty())
         stop(copyRequest + u" is empty. Specify a request ID."_s);
     const auto timeout = timeoutOf(given);
+    if (const auto folder = findFolder(session, {}, given.argument(u"source"_s)))
+        return copyFolder(session, given, *folder);
+    if (given.has(u"--all"_s))
+        stop(u"--all only applies to folders. To copy all keys of a secret, don't name any."_s);
     Copy copy = checkedCopyWithAdvice(session, given);
     client::RequestDraft draft = copy.source.target.draft;
     draft.justification =
@@ -342,11 +355,13 @@ std::vector<Command> copyCommands()
 {
     std::vector<Option> options = submitCommands().front().options;
     std::erase_if(options, [](const Option &option) {
-        return !QStringList{copyReason, u"--not-before"_s, u"--due"_s, u"--whole-value"_s}.contains(
-            option.name);
+        return !QStringList{copyReason, u"--not-before"_s, u"--due"_s, u"--whole-value"_s,
+                            waitOption().name}
+                    .contains(option.name);
     });
     options.insert(options.end(),
-                   {{u"--key"_s, u"KEY"_s, u"Key to copy (default: all)"_s, true},
+                   {{u"--key"_s, u"KEY"_s, u"Key to copy (default: all keys of a secret)"_s, true},
+                    {u"--all"_s, {}, u"Copy every known secret in the source folder"_s},
                     {copyAs, u"KEY"_s, u"Name for the key in the destination (single key only)"_s},
                     {copyAnyway, {}, u"Allow copying from production to a non-production secret"_s},
                     {copyRequest, u"REQUEST"_s,
@@ -364,9 +379,12 @@ std::vector<Command> copyCommands()
                  u"change to the destination. sbctl never prints or saves the values, but a copy "
                  u"still counts as a reveal. Other keys in the destination are unchanged. sbctl "
                  u"lists any key whose value may be copied in a different format or type. Locked "
-                 u"secrets cannot be copied."_s,
+                 u"secrets cannot be copied.\n\nThe source and destination can also both be "
+                 u"folders, as in “sbctl change”. Each key then means one secret. The reads are "
+                 u"decided together, and so are the changes."_s,
          .examples = {u"sbctl copy eu:shop/db aws:shop/database USER PASSWORD --reason \"move\""_s,
-                      u"sbctl copy shop/db shop/cache PASSWORD --as DB_PASSWORD"_s},
+                      u"sbctl copy shop/db shop/cache PASSWORD --as DB_PASSWORD"_s,
+                      u"sbctl copy /shop/staging/ /shop/prod/ API_URL LOG_LEVEL"_s},
          .run = copyValues}};
 }
 

@@ -17,8 +17,11 @@ namespace {
 client::ApiResult<api::RequestPreview> tryPreview(Session &session, const api::RequestDraft &draft,
                                                   const QDeadlineTimer &end)
 {
-    if (!mayList(contract::routes::secrets,
-                 [&] { return session.get(contract::pathOf(contract::routes::me)).value; }))
+    // Asked only once, because a set needs up to 50 previews.
+    static const bool mayPreview = mayList(contract::routes::secrets, [&] {
+        return session.get(contract::pathOf(contract::routes::me)).value;
+    });
+    if (!mayPreview)
         return api::RequestPreview();
     for (;;) {
         auto preview = session.tryCall(session.requests().preview, draft);
@@ -26,7 +29,8 @@ client::ApiResult<api::RequestPreview> tryPreview(Session &session, const api::R
             return preview;
         const api::KeyChanges &changes = preview->keyChanges;
         const bool isSettled = changes.knownAt && keyDoubts(changes).isEmpty() &&
-                               !preview->warnings.contains("malformed_json"_L1);
+                               !preview->warnings.contains("malformed_json"_L1) &&
+                               !preview->warnings.contains("replaces_whole_secret"_L1);
         if (isSettled || !changes.isRefreshing || !pausesForKeys(end))
             return preview;
     }
@@ -124,7 +128,8 @@ QStringList keyDoubts(const api::KeyChanges &changes)
 {
     QStringList doubts;
     for (const api::KeyChange &key : changes.keys) {
-        if (key.isSuspicious)
+        // A replaced key exists. The request has its own warning if that key is the whole secret.
+        if (key.isSuspicious && key.state != api::KeyState::Replaced)
             doubts.append(terminalSafe(u"Warning: The secret has no key “%1”.%2"_s.arg(
                 key.keyName,
                 key.note.isEmpty() ? QString() : u" The name is %1."_s.arg(key.note))));

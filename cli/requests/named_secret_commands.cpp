@@ -6,6 +6,8 @@
 #include "cli/requests/key_view.h"
 #include "cli/requests/named_targets.h"
 #include "cli/requests/reveal_command.h"
+#include "cli/requests/submit/folder_change.h"
+#include "cli/requests/submit/value_options.h"
 #include "cli/requests/submit_commands.h"
 #include "cli/requests/typed_keys.h"
 #include "cli/terminal/questions.h"
@@ -55,13 +57,6 @@ bool needsNoKey(Session &session, const RequestTarget &target)
     const api::RequestPreview preview = previewWithKeys(session, target, {});
     // Malformed JSON also counts as text, but replacing it whole would drop its other keys.
     return preview.secretForm == "text"_L1 && !api::findWarning(preview, u"malformed_json");
-}
-
-QStringList keysToChange(Session &session, const RequestTargets &targets)
-{
-    if (std::ranges::all_of(targets, [&](const auto &each) { return needsNoKey(session, each); }))
-        return {api::valueKey.toString()};
-    return askedKeys(session, targets.front());
 }
 
 /// Returns a request for the named secret, and one for each `--also`.
@@ -132,10 +127,15 @@ Command changeCommand()
             .help = u"Request new values for a secret by name\n\nsbctl prompts for the values and "
                     u"a reason. Once the request is approved, an agent writes the values. Keys "
                     u"passed as arguments must be known keys in the secret. Use --key for any "
-                    u"others. You can omit the key for a parameter that holds a single value. "
-                    u"Values cannot be passed as arguments."_s,
+                    u"others. You can omit the key for a parameter, unless it holds JSON. Values "
+                    u"cannot be passed as arguments.\n\nThe name can also be a folder: "
+                    u"/shop/prod/ in Parameter Store, or 'prod-*' in Azure and Google. Each key "
+                    u"then means one secret in that folder, and nothing is written until all of "
+                    u"them are approved."_s,
             .examples = {u"sbctl change shop/db PASSWORD"_s,
-                         u"sbctl change eu:shop/db --generate PASSWORD --reason \"rotation\""_s},
+                         u"sbctl change eu:shop/db --generate PASSWORD --reason \"rotation\""_s,
+                         u"sbctl change /shop/prod/ DB_USER DB_PASSWORD --reason OPS-1"_s,
+                         u"sbctl change /shop/prod/ --env-file release.env --wait"_s},
             .run = changeByName};
 }
 
@@ -179,14 +179,13 @@ int submitReadByName(Session &session, const Invocation &typed)
 
 int changeByName(Session &session, const Invocation &typed)
 {
+    if (const auto folder = findFolder(session, typed, typed.argument(u"name"_s)))
+        return changeFolder(session, typed, *folder);
     const RequestTargets targets = distinctTargets(session, typed);
     Invocation given = withKeyArguments(session, typed, targets.front());
-    const QStringList withKeys{namedKeyOption,  u"--value-file"_s, u"--value-stdin"_s,
-                               u"--env-file"_s, u"--generate"_s,   u"--ask"_s,
-                               u"--ask-link"_s, u"--remove"_s};
-    if (canAsk() &&
-        std::ranges::none_of(withKeys, [&](const QString &option) { return given.has(option); }))
-        given.options.insert(namedKeyOption, keysToChange(session, targets));
+    given = withImpliedKey(session, given, targets);
+    if (canAsk() && !namesKeys(given))
+        given.options.insert(namedKeyOption, askedKeys(session, targets.front()));
     return submitChanges(session, given, targets);
 }
 

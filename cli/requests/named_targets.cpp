@@ -16,28 +16,6 @@ namespace {
 
 const QStringList optionsInNames{u"--store"_s, u"--kv-mount"_s, u"--kv-prefix"_s};
 
-/// The server and the lock files must judge the whole place, so the options become part of the
-/// name.
-QString nameWithPlace(const Invocation &given, const QString &name)
-{
-    api::NameParts parts = orStop(api::readSecretName(name));
-    const api::NameParts typed = parts;
-    const auto add = [&](const QString &option, std::optional<QString> &part) {
-        if (!given.has(option))
-            return;
-        if (given.value(option).isEmpty())
-            stop(option + u" is empty. Specify the secret name as shown by “sbctl secrets”."_s);
-        if (part && *part != given.value(option))
-            stop(u"The location in the secret name conflicts with %1."_s.arg(option));
-        part = given.value(option);
-    };
-    add(u"--store"_s, parts.store);
-    add(u"--kv-mount"_s, parts.mount);
-    if (const QString prefix = given.value(u"--kv-prefix"_s); !prefix.isEmpty())
-        parts.path.prepend(prefix.endsWith(u'/') ? prefix : QString(prefix + u'/'));
-    return parts == typed ? name.trimmed() : api::writeSecretName(parts);
-}
-
 /// The server cannot tell that sbctl has put --store in front of the name.
 void dropAdviceAboutColon(core::Error &error)
 {
@@ -63,6 +41,39 @@ api::ResolvedSecret resolve(Session &session, const Invocation &given, const QSt
 
 } // namespace
 
+QString nameWithPlace(const Invocation &given, const QString &name)
+{
+    api::NameParts parts = orStop(api::readSecretName(name));
+    const api::NameParts typed = parts;
+    const auto add = [&](const QString &option, std::optional<QString> &part) {
+        if (!given.has(option))
+            return;
+        if (given.value(option).isEmpty())
+            stop(option + u" is empty. Specify the secret name as shown by “sbctl secrets”."_s);
+        if (part && *part != given.value(option))
+            stop(u"The location in the secret name conflicts with %1."_s.arg(option));
+        part = given.value(option);
+    };
+    add(u"--store"_s, parts.store);
+    add(u"--kv-mount"_s, parts.mount);
+    if (const QString prefix = given.value(u"--kv-prefix"_s); !prefix.isEmpty())
+        parts.path.prepend(prefix.endsWith(u'/') ? prefix : QString(prefix + u'/'));
+    return parts == typed ? name.trimmed() : api::writeSecretName(parts);
+}
+
+RequestTarget resolvedTarget(Session &session, Invocation given, const QString &name,
+                             const api::ResolvedSecret &secret)
+{
+    for (const QString &option : optionsInNames)
+        given.options.remove(option);
+    // With a lock file, the server's name could hide where a value goes.
+    RequestTarget target{.name = ownLocks().empty() ? secret.secretName : name,
+                         .state = secret.state};
+    target.typed = fillFromResolved(session, name, secret, target.draft);
+    applyRequestOptions(session, given, target.draft);
+    return target;
+}
+
 Invocation withTypeAndPath(Session &session, Invocation given)
 {
     if (!given.positionals.contains(u"name"_s))
@@ -84,19 +95,10 @@ RequestTargets namedTargets(Session &session, const Invocation &given,
 {
     session.requireLogin();
     checkMayRequest(session);
-    Invocation others = given;
-    for (const QString &option : optionsInNames)
-        others.options.remove(option);
     RequestTargets targets;
     for (const QString &typed : secretNames) {
         const QString name = nameWithPlace(given, typed);
-        const api::ResolvedSecret secret = resolve(session, given, name);
-        // With a lock file, the server's name could hide where a value goes.
-        RequestTarget target{.name = ownLocks().empty() ? secret.secretName : name,
-                             .state = secret.state};
-        target.typed = fillFromResolved(session, name, secret, target.draft);
-        applyRequestOptions(session, others, target.draft);
-        targets.push_back(std::move(target));
+        targets.push_back(resolvedTarget(session, given, name, resolve(session, given, name)));
     }
     return targets;
 }

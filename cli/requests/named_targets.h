@@ -2,8 +2,17 @@
 #pragma once
 
 #include "cli/requests/request_targets.h"
+#include "shared/api/resolved_secret.h"
 
 namespace sb::cli {
+
+/// The server and the lock files must judge the whole place, so the options become part of the
+/// name.
+[[nodiscard]] QString nameWithPlace(const Invocation &given, const QString &name);
+
+/// Returns a request for the secret that the server found under `name`, with what the options say.
+[[nodiscard]] RequestTarget resolvedTarget(Session &session, Invocation given, const QString &name,
+                                           const api::ResolvedSecret &secret);
 
 /// Returns a request for each name, with what the options say. Logs in. Ends the command unless
 /// each name means one secret.

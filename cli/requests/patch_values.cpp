@@ -1,9 +1,5 @@
 #include "cli/requests/patch_values.h"
 
-#include "cli/terminal/output.h"
-#include "cli/terminal/terminal_text.h"
-#include "shared/codec/value_hints.h"
-
 #include <algorithm>
 
 namespace sb::cli {
@@ -88,9 +84,6 @@ Result<void> PatchValues::add(const QString &key, Result<core::SecretBytes> valu
         return named;
     if (!value)
         return failure(value);
-    const QStringList hints = codec::valueHints(*value);
-    if (!hints.isEmpty() && !value->isEmpty())
-        printError(terminalSafe(u"Check the value of %1: %2"_s.arg(key, hints.join(u", "_s))));
     m_all.push_back({.keyName = key, .value = std::move(*value)});
     return {};
 }

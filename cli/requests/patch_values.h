@@ -11,9 +11,8 @@ namespace sb::cli {
 class PatchValues
 {
 public:
-    /// Adds the value of a key. `value` may be the error of reading it. Prints a note if the value
-    /// looks like a mistake, without showing it. Returns InvalidValue for a key without a name or
-    /// with two values.
+    /// Adds the value of a key. `value` may be the error of reading it. Returns InvalidValue for a
+    /// key without a name or with two values.
     [[nodiscard]] core::Result<void> add(const QString &key, core::Result<core::SecretBytes> value);
 
     /// Adds a key whose value the agent makes. Returns InvalidValue like the other one.

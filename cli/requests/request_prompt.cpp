@@ -8,11 +8,14 @@
 #include "cli/requests/request_targets.h"
 #include "cli/requests/request_view.h"
 #include "cli/requests/secret_choice.h"
+#include "cli/requests/submit/value_warnings.h"
 #include "cli/requests/submit_commands.h"
 #include "cli/terminal/choice_list.h"
 #include "cli/terminal/questions.h"
 #include "cli/terminal/secret_input.h"
 #include "cli/terminal/terminal_text.h"
+#include "shared/api/provider_types.h"
+#include "shared/api/request_warnings.h"
 #include "shared/api/typed_input.h"
 #include "shared/contract/routes.h"
 #include "shared/model/permission.h"
@@ -119,19 +122,29 @@ private:
         return fetchPreview(m_session, previewDraftOf(m_draft, type, keys), m_endOfWait);
     }
 
+    [[nodiscard]] QStringList doubtsAbout(const QString &key)
+    {
+        const api::RequestPreview preview = previewWith({key});
+        QStringList doubts = keyDoubts(preview.keyChanges);
+        if (const auto text = api::findWarning(preview, u"replaces_whole_secret"))
+            doubts.append(u"Warning: "_s + terminalSafe(*text));
+        return doubts;
+    }
+
     [[nodiscard]] bool acceptsKey(const QString &key)
     {
         // The preview would send the key, and a doubt would repeat it.
         const QString pair = api::validateTypedKey(key, m_knownKeys);
-        const QStringList doubts =
-            pair.isEmpty() ? keyDoubts(previewWith({key}).keyChanges) : QStringList{pair};
+        const QStringList doubts = pair.isEmpty() ? doubtsAbout(key) : QStringList{pair};
         for (const QString &doubt : doubts)
             print(doubt);
         return doubts.isEmpty() || askYesNo(u"Use this key anyway?"_s, Usual::No);
     }
 
-    void introduceSecret()
+    /// Returns true for a change that needs no key.
+    bool introduceSecret()
     {
+        stopAtInvalidName(m_session, m_draft);
         m_endOfWait = QDeadlineTimer(maxWaitForKeys);
         announceLocks(m_draft, {m_draft.targetSecretRef}, {});
         if (m_isPatch)
@@ -145,16 +158,22 @@ private:
                                                                      : preview.secretName;
         for (const QString &warning : secretWarnings(preview))
             print(warning);
+        if (m_isPatch && meansPlainValue(m_draft, preview))
+            return true;
         m_knownKeys = preview.secretKeys;
         if (!preview.secretKeys.isEmpty())
             print(terminalSafe(u"Keys in this secret: "_s + preview.secretKeys.join(u", "_s)));
         else if (const QStringList earlier = earlierKeys(); !earlier.isEmpty())
             print(terminalSafe(u"Keys from your earlier requests: "_s + earlier.join(u", "_s)));
+        return false;
     }
 
     bool askKeys()
     {
-        introduceSecret();
+        if (introduceSecret()) {
+            m_keys.append(api::valueKey.toString());
+            return askValue(m_keys.first(), u"New value"_s);
+        }
         for (;;) {
             const bool isFirst = m_keys.isEmpty();
             const auto key = askLine(!isFirst    ? u"Another key (or press Enter to continue):"_s
@@ -171,18 +190,28 @@ private:
             }
             if (!acceptsKey(*key))
                 continue;
-            if (m_isPatch && !askValue(*key))
+            if (m_isPatch && !askValue(*key, u"Value for "_s + terminalSafe(*key)))
                 return false;
             m_keys.append(*key);
         }
     }
 
+    [[nodiscard]] bool acceptsValue(const QString &key, const SecretBytes &value) const
+    {
+        if (value.isEmpty())
+            return askYesNo(u"The value is empty. Use it anyway?"_s, Usual::No);
+        const QStringList problems =
+            valueWarnings(nameOfValue({.draft = m_draft, .name = m_name}, key), value);
+        for (const QString &problem : problems)
+            print(problem);
+        return problems.isEmpty() || askYesNo(u"Use it anyway?"_s, Usual::No);
+    }
+
     /// Asks again until there is a value. Returns false after Ctrl+D.
-    bool askValue(const QString &key)
+    bool askValue(const QString &key, const QString &prompt)
     {
         for (;;) {
-            Result<SecretBytes> value =
-                promptTwice(u"Value for "_s + terminalSafe(key), u"a file"_s);
+            Result<SecretBytes> value = promptTwice(prompt, u"a file"_s);
             // A terminal does not pass such a value on.
             if (!value && value.error().code == ErrorCode::PayloadTooLarge) {
                 printError(value.error().message);
@@ -196,9 +225,7 @@ private:
             }
             if (!value && value.error().code == ErrorCode::NotFound)
                 return false;
-            const bool isWanted = !value || !value->isEmpty() ||
-                                  askYesNo(u"The value is empty. Use it anyway?"_s, Usual::No);
-            if (!isWanted)
+            if (value && !acceptsValue(key, *value))
                 continue;
             const auto added = m_values.add(key, std::move(value));
             if (added)

@@ -7,10 +7,13 @@
 #include "cli/requests/request_series.h"
 #include "cli/requests/request_view.h"
 #include "cli/requests/typed_keys.h"
+#include "cli/requests/watch/request_watch.h"
 #include "cli/terminal/questions.h"
 #include "cli/terminal/terminal_text.h"
+#include "shared/api/provider_types.h"
 #include "shared/api/request_text.h"
 #include "shared/api/request_warnings.h"
+#include "shared/api/store_rules.h"
 #include "shared/client/inventory_api.h"
 #include "shared/core/wording.h"
 
@@ -47,9 +50,12 @@ QString typedReason(const QString &hint)
 
 /// Returns the warnings of a change about its secret. Tells if the secret may be a new one.
 QStringList changeWarnings(const RequestTarget &target, const api::RequestPreview &preview,
-                           bool removesKeys)
+                           const QStringList &keys, bool removesKeys)
 {
     QStringList warnings = secretWarnings(preview);
+    if (const QString json = newJsonWarning(target, preview, keys);
+        !json.isEmpty() && !removesKeys && !warnings.contains(json))
+        warnings.append(json);
     if (target.state && *target.state == api::SecretState::Present)
         return warnings;
     if (preview.warnings.contains("unseen_secret"_L1) ||
@@ -100,6 +106,38 @@ QStringList secretWarnings(const api::RequestPreview &preview)
     return lines;
 }
 
+bool meansPlainValue(const client::RequestDraft &draft, const api::RequestPreview &preview)
+{
+    return api::factsOf(draft.targetProviderType).impliesValueKey &&
+           preview.secretForm != "keys"_L1 && !preview.warnings.contains("malformed_json"_L1);
+}
+
+QString newJsonWarning(const RequestTarget &target, const api::RequestPreview &preview,
+                       const QStringList &keys)
+{
+    if (const auto text = api::findWarning(preview, u"creates_json"))
+        return u"Warning: "_s + terminalSafe(*text);
+    const bool exists = target.state == api::SecretState::Present || !preview.secretForm.isEmpty();
+    if (exists || keys.isEmpty() || keys.contains(api::valueKey) ||
+        !api::factsOf(target.draft.targetProviderType).impliesValueKey)
+        return {};
+    return terminalSafe(u"Warning: If %1 does not exist yet, this creates a JSON object. For a "
+                        u"plain value, use the key “value”."_s.arg(core::quoted(target.name)));
+}
+
+void stopAtInvalidName(Session &session, const client::RequestDraft &draft)
+{
+    const QString &type = draft.targetProviderType;
+    const bool isFolder = api::factsOf(type).hasFolders && draft.targetSecretRef.endsWith(u'/');
+    if (!isFolder && api::intendedName(type, draft.targetSecretRef).isEmpty())
+        return;
+    // The server has the sentence, and refuses such a name before it looks at anything else.
+    const auto checked = session.tryCall(session.requests().checkPatch, draft,
+                                         QStringList{api::valueKey.toString()});
+    if (!checked && checked.error().error.code == core::ErrorCode::InvalidTarget)
+        throw Stop{session.reportError(checked.error())};
+}
+
 void stopAtRefusedPath(const api::RequestPreview &preview)
 {
     if (const auto text = api::findWarning(preview, u"invalid_target"))
@@ -113,10 +151,14 @@ void confirmTargets(Session &session, const Invocation &given, RequestTargets &t
     checkTypedKeys(session, given, targets.front(), keys);
     const bool isPatch = type == api::RequestType::Patch;
     const bool isForPerson = canAsk() && !isForPrograms(session);
-    const bool asks = isForPerson && !given.has(withoutQuestionOption().name);
+    const bool asks = asksAboutWarnings(session, given);
     // A script waits for no agent. It learns of misspelt keys from the request.
     const QDeadlineTimer end =
         asks && !keys.isEmpty() ? QDeadlineTimer(maxWaitForKeys) : QDeadlineTimer();
+    // A script with --also goes on to its other secrets.
+    if (isForPerson || targets.size() == 1)
+        std::ranges::for_each(
+            targets, [&](const RequestTarget &each) { stopAtInvalidName(session, each.draft); });
     QStringList lines;
     QString hint;
     bool needsReason = false;
@@ -129,8 +171,9 @@ void confirmTargets(Session &session, const Invocation &given, RequestTargets &t
         // Also with --yes, because the reason and the values are still asked for.
         if (isForPerson)
             stopAtRefusedPath(preview);
-        QStringList warnings = isPatch ? changeWarnings(target, preview, given.has(u"--remove"_s))
-                                       : secretWarnings(preview);
+        QStringList warnings = isPatch
+                                   ? changeWarnings(target, preview, keys, given.has(u"--remove"_s))
+                                   : secretWarnings(preview);
         if (asks) {
             checkHasLock(preview, target.draft);
             warnings += keyDoubts(preview.keyChanges);
@@ -170,10 +213,14 @@ void stopAtGoneSecret(Session &session, const RequestTarget &target,
         stop(terminalSafe(text), exit_codes::notFound);
 }
 
+bool asksAboutWarnings(const Session &session, const Invocation &given)
+{
+    return canAsk() && !isForPrograms(session) && !given.has(withoutQuestionOption().name);
+}
+
 void confirmWarnings(Session &session, const Invocation &given, const QStringList &lines)
 {
-    showWarnings(lines,
-                 canAsk() && !isForPrograms(session) && !given.has(withoutQuestionOption().name));
+    showWarnings(lines, asksAboutWarnings(session, given));
 }
 
 void askForReason(const Invocation &given, RequestTargets &targets, const QString &hint,
@@ -217,7 +264,26 @@ int submitEach(Session &session, const Invocation &given, RequestTargets targets
     // Otherwise all values would have to be typed again.
     while (!made && only.state && asksForOtherReason(session, given, made.error(), only.draft))
         made = sendTarget(send, only);
-    return showSubmitted(session, session.orStop(std::move(made)));
+    return finishSubmission(session, given, session.orStop(std::move(made)));
+}
+
+int finishSubmission(Session &session, const Invocation &given, const api::AccessRequest &request)
+{
+    if (!given.has(waitOption().name))
+        return showSubmitted(session, request);
+    // JSON output is one document, so it only has the result.
+    if (session.form() == OutputForm::Json) {
+        printError(u"Requested "_s + requestTitle(request));
+        warnOfKeys(request);
+    } else if (const int code = showSubmitted(session, request, false); code != exit_codes::done) {
+        return code;
+    }
+    return watchRequest(session, request.id);
+}
+
+Option waitOption()
+{
+    return {u"--wait"_s, {}, u"Wait for the result, like “sbctl request watch”"_s};
 }
 
 } // namespace sb::cli

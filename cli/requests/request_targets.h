@@ -30,6 +30,20 @@ using RequestTargets = std::vector<RequestTarget>;
 /// Returns the warnings about the secret itself, as terminal-safe lines.
 [[nodiscard]] QStringList secretWarnings(const api::RequestPreview &preview);
 
+/// True if a change without a key means the plain value: for a parameter, unless it's known to hold
+/// JSON. That includes malformed JSON, whose other keys would be lost too.
+[[nodiscard]] bool meansPlainValue(const client::RequestDraft &draft,
+                                   const api::RequestPreview &preview);
+
+/// Returns a terminal-safe warning if a change of `keys` may create a parameter as a JSON object.
+/// The server only warns if it knows that, and if the caller may list the secret.
+[[nodiscard]] QString newJsonWarning(const RequestTarget &target,
+                                     const api::RequestPreview &preview, const QStringList &keys);
+
+/// Ends the command if the name is a folder or misspelled, such as a parameter without its leading
+/// slash. The server has no preview for such a name.
+void stopAtInvalidName(Session &session, const client::RequestDraft &draft);
+
 /// Ends the command if the server would refuse the path. Call it before any question.
 void stopAtRefusedPath(const api::RequestPreview &preview);
 
@@ -50,6 +64,9 @@ void confirmTargets(Session &session, const Invocation &given, RequestTargets &t
 void stopAtGoneSecret(Session &session, const RequestTarget &target,
                       const api::RequestPreview &preview);
 
+/// True at a terminal, without --yes or JSON output.
+[[nodiscard]] bool asksAboutWarnings(const Session &session, const Invocation &given);
+
 /// Prints the warnings, if any. At a terminal, ends the command unless the person goes on.
 void confirmWarnings(Session &session, const Invocation &given, const QStringList &lines);
 
@@ -69,5 +86,11 @@ using SendDraft =
 /// Makes one request for each target, and shows the result. Returns the exit code.
 [[nodiscard]] int submitEach(Session &session, const Invocation &given, RequestTargets targets,
                              const SendDraft &send);
+
+/// Shows a new request. With --wait, also waits for its result. Returns the exit code.
+[[nodiscard]] int finishSubmission(Session &session, const Invocation &given,
+                                   const api::AccessRequest &request);
+
+[[nodiscard]] Option waitOption();
 
 } // namespace sb::cli

@@ -529,7 +529,7 @@ void showVotes(Session &session, const AccessRequest &request)
     }
 }
 
-int showSubmitted(Session &session, const AccessRequest &request)
+int showSubmitted(Session &session, const AccessRequest &request, bool suggestsWatch)
 {
     if (isForPrograms(session)) {
         warnOfKeys(request);
@@ -554,7 +554,8 @@ int showSubmitted(Session &session, const AccessRequest &request)
     const QString id = listedId(request.id);
     if (request.isPending() && !request.lacksValues())
         print(u"Ask an approver to run: sbctl approve "_s + id);
-    print(u"Next: sbctl %1 %2"_s.arg(needsLink ? u"value link"_s : u"request watch"_s, id));
+    if (needsLink || suggestsWatch)
+        print(u"Next: sbctl %1 %2"_s.arg(needsLink ? u"value link"_s : u"request watch"_s, id));
     showOrder(session, request);
     return executionOf(request).value_or(OrderExecution()).exitCode;
 }

@@ -48,7 +48,8 @@ void warnOfRead(const api::AccessRequest &request);
 /// Shows nothing for a request without votes, or with `-o json`.
 void showVotes(Session &session, const api::AccessRequest &request);
 /// Shows a new request, and the command that waits for it.
-[[nodiscard]] int showSubmitted(Session &session, const api::AccessRequest &request);
+[[nodiscard]] int showSubmitted(Session &session, const api::AccessRequest &request,
+                                bool suggestsWatch = true);
 /// Shows the response to a decision. `done` says what the user did: `Approved.`
 [[nodiscard]] int showDecided(Session &session, const QJsonValue &response, const QString &done);
 /// `explanation` belongs to a request or to a simulation.

@@ -5,11 +5,8 @@
 #include "cli/core/value_text.h"
 #include "cli/requests/awaited_read.h"
 #include "cli/requests/decide_several.h"
-#include "cli/requests/named_targets.h"
 #include "cli/requests/request_view.h"
-#include "cli/requests/run_variables.h"
-#include "cli/requests/submit_commands.h"
-#include "cli/requests/typed_keys.h"
+#include "cli/requests/submit/run_reads.h"
 #include "cli/terminal/other_program.h"
 #include "cli/terminal/terminal_text.h"
 #include "cli/terminal/value_lines.h"
@@ -17,6 +14,7 @@
 #include "shared/core/wording.h"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 
 #include <QFileInfo>
@@ -28,11 +26,6 @@ using namespace Qt::StringLiterals;
 using api::WrapInfo;
 
 namespace {
-
-const QString runKey = u"--key"_s;
-const QString runEnv = u"--env"_s;
-const QString runRequest = u"--request"_s;
-const QString runSecret = u"--secret"_s;
 
 QString pathOfProgram(const QString &name)
 {
@@ -60,72 +53,10 @@ void checkSecretOrRequest(const Invocation &given)
     if (given.value(runRequest).isEmpty())
         stop(runRequest + u" is empty. Specify a request ID."_s);
     const auto isGiven = [&](const Option &option) { return given.has(option.name); };
-    if (!given.positionals.isEmpty() || given.has(runSecret) ||
+    if (!given.positionals.isEmpty() || given.has(runSecret) || given.has(runTogether) ||
         std::ranges::any_of(optionsOfAwaitedRead(), isGiven))
         stop(runRequest +
              u" uses an existing request. Omit the secret and any options for a new request."_s);
-}
-
-/// The key of each variable that gets its value from one secret.
-using KeysByVariable = std::map<QString, QString>;
-
-/// Returns the variables of each `--secret`, or of the only secret.
-std::vector<KeysByVariable> variablesOfSecrets(const Invocation &given)
-{
-    // Two secrets must not share a variable either.
-    const auto all =
-        orStop(keysOfVariables(given.options.value(runKey), given.options.value(runEnv)));
-    if (given.options.value(runSecret).size() < 2)
-        return std::vector<KeysByVariable>(1, all);
-    std::vector<QMap<QString, QStringList>> groups;
-    for (const auto &[option, value] : given.inOrder) {
-        if (option == runSecret)
-            groups.emplace_back();
-        if (option != runKey && option != runEnv)
-            continue;
-        if (groups.empty())
-            stop(u"With multiple secrets, put each %1 after its %2."_s.arg(option, runSecret));
-        groups.back()[option].append(value);
-    }
-    std::vector<KeysByVariable> variables;
-    for (const auto &group : groups) {
-        if (group.isEmpty())
-            stop(u"Each --secret must be followed by --key or --env."_s);
-        variables.push_back(orStop(keysOfVariables(group.value(runKey), group.value(runEnv))));
-    }
-    return variables;
-}
-
-QStringList keysIn(const KeysByVariable &variables)
-{
-    QStringList keys;
-    for (const auto &[name, key] : variables)
-        keys.append(key);
-    keys.removeDuplicates();
-    return keys;
-}
-
-/// Returns the new requests, after all questions about them. Empty with `--request`.
-RequestTargets targetsOfRun(Session &session, Invocation given,
-                            const std::vector<KeysByVariable> &variables)
-{
-    if (given.has(runRequest))
-        return {};
-    if (!given.has(runSecret)) {
-        RequestTargets literal = literalTargets(session, given);
-        checkTypedKeys(session, given, literal.front(), keysIn(variables.front()));
-        return literal;
-    }
-    RequestTargets targets = namedTargets(session, given, given.options.value(runSecret));
-    for (std::size_t at = 0; at < targets.size(); ++at) {
-        RequestTargets one{targets[at]};
-        confirmTargets(session, given, one, api::RequestType::Read, keysIn(variables[at]));
-        // The person types one reason for all secrets.
-        if (!given.has(u"--reason"_s))
-            given.options.insert(u"--reason"_s, QStringList{one.front().draft.justification});
-        targets[at].draft.justification = given.value(u"--reason"_s);
-    }
-    return targets;
 }
 
 core::SecretBytes revealForVariable(AwaitedRead &read, const WrapInfo &wrap)
@@ -152,32 +83,35 @@ void revealInto(OtherProgram &program, AwaitedRead &read, const KeysByVariable &
 int runWithValues(Session &session, const Invocation &given)
 {
     checkSecretOrRequest(given);
-    const std::vector<KeysByVariable> variables = variablesOfSecrets(given);
+    checkRunOptions(given);
     // A value can be revealed only once, so a misspelt command must not cost an approval.
     OtherProgram program{.path = pathOfProgram(given.further.first()),
                          .words = given.further,
                          .without = tokenVariables()};
     const auto timeout = timeoutOf(given);
     session.requireLogin();
-    const RequestTargets targets = targetsOfRun(session, given, variables);
+    const std::vector<ReadGroup> groups = readsOfRun(session, given);
+    std::vector<KeysByVariable> variables;
     AwaitedReads reads;
     awaitReads(reads, timeout, u"The command was not started."_s, [&] {
-        for (std::size_t at = 0; at < variables.size(); ++at) {
-            AwaitedRead &read = reads.emplace_back(session, keysIn(variables[at]));
-            if (targets.empty())
-                read.takeExisting(given.value(runRequest));
+        for (const ReadGroup &group : groups) {
+            std::vector<QStringList> keys;
+            std::ranges::transform(group.variables, std::back_inserter(keys), keysIn);
+            std::ranges::copy(group.variables, std::back_inserter(variables));
+            if (group.targets.empty())
+                reads.emplace_back(session, keys.front()).takeExisting(given.value(runRequest));
             else
-                read.request(targets[at].draft);
+                requestTogether(session, reads, group.targets, keys);
             // With a lock file, this tells whose values these are, or refuses them.
-            (void)read.opener();
+            for (AwaitedRead &read : reads)
+                (void)read.opener();
         }
     });
     for (std::size_t at = 0; at < reads.size(); ++at) {
         try {
             revealInto(program, reads[at], variables[at]);
         } catch (const Stop &) {
-            for (std::size_t later = at + 1; later < reads.size(); ++later)
-                reads[later].withdraw();
+            withdrawReads(reads, at + 1);
             throw;
         }
     }
@@ -193,10 +127,12 @@ int runWithValues(Session &session, const Invocation &given)
 std::vector<Command> runCommands()
 {
     std::vector<Option> options{
-        {runSecret, u"NAME"_s, u"Secret that contains the keys specified after this option"_s,
-         true},
+        {runSecret, u"NAME"_s,
+         u"Secret or folder that contains the keys specified after this option"_s, true},
         {runKey, u"KEY"_s, u"Key to pass to the command as a variable of the same name"_s, true},
         {runEnv, u"NAME=KEY"_s, u"Like --key, but with a different variable name"_s, true},
+        {runAll, {}, u"Pass every known secret in each folder that has no --key or --env"_s},
+        {runTogether, {}, u"Have all requests decided together, with one confirmation"_s},
         {runRequest, u"REQUEST"_s, u"Use this read request instead of creating one"_s},
         readTimeoutOption(),
         withoutQuestionOption()};
@@ -212,12 +148,16 @@ std::vector<Command> runCommands()
                  u"Each secret gets its own request. Nothing is revealed until all requests are "
                  u"ready, and if one fails, the others are withdrawn. While you have timed access "
                  u"to the keys, no new approval is needed. Pressing Ctrl+C or reaching --timeout "
-                 u"withdraws any request that sbctl created.\n\nsbctl exits with the command's "
+                 u"withdraws any request that sbctl created.\n\nA parameter needs no key: "
+                 u"/shop/prod/db-user becomes the variable DB_USER. For a folder, such as "
+                 u"/shop/prod/ or 'prod-*', each key means one secret, and the requests are "
+                 u"decided together.\n\nsbctl exits with the command's "
                  u"exit code, or 125 if the command was not started. The command can print the "
                  u"values, so this does not hide them from the requester."_s,
          .examples =
              {u"sbctl run --secret shop/db --env PGPASSWORD=PASSWORD --reason OPS-123 -- psql shop"_s,
               u"sbctl run --secret shop/db --key DB_URL --secret shop/mail --key SMTP_URL -- ./deploy"_s,
+              u"sbctl run --secret /shop/prod/ --all --for 4h -- ./server"_s,
               u"sbctl run --request d68d11b5 --key API_KEY -- ./deploy"_s},
          .run = runWithValues}};
 }

@@ -11,7 +11,9 @@
 #include "cli/requests/request_prompt.h"
 #include "cli/requests/request_view.h"
 #include "cli/requests/secret_choice.h"
+#include "cli/requests/submit/set_members.h"
 #include "cli/requests/submit/value_options.h"
+#include "cli/requests/submit/value_warnings.h"
 #include "cli/requests/typed_keys.h"
 #include "cli/terminal/terminal_text.h"
 #include "cli/terminal/time_input.h"
@@ -36,6 +38,7 @@ namespace {
 const QString justification = u"--reason"_s;
 const QString wholeValueFlag = u"--whole-value"_s;
 const QString anywayOption = u"--anyway"_s;
+const QString wholeSetOption = u"--set"_s;
 const QString projectOption = u"--project"_s;
 /// An option, because a further argument may be a key or a value that was typed by mistake.
 const QString alsoOption = u"--also"_s;
@@ -84,11 +87,22 @@ std::vector<Option> askOptions()
             {askNoteOption, u"TEXT"_s, u"Instructions for the people who will enter the values"_s}};
 }
 
+void noteSharedValues(const Invocation &given, const RequestTargets &targets)
+{
+    const qsizetype entered = allKeys({}, given).size();
+    if (targets.size() < 2 || (entered == 0 && !given.has(envFile)))
+        return;
+    printError(u"The same %1 will be written to %2 secrets."_s.arg(
+        entered == 1 && !given.has(envFile) ? u"value"_s : u"values"_s,
+        targets.size() == 2 ? u"both"_s : u"all %1"_s.arg(targets.size())));
+}
+
 int submitPatch(Session &session, const Invocation &given)
 {
     if (given.positionals.contains(u"name"_s))
         return changeByName(session, given);
-    return submitChanges(session, given, literalTargets(session, given));
+    const RequestTargets targets = literalTargets(session, given);
+    return submitChanges(session, withImpliedKey(session, given, targets), targets);
 }
 
 int submitRead(Session &session, const Invocation &given)
@@ -116,11 +130,14 @@ RequestDraft correctionOf(Session &session, const Invocation &given, const Acces
 {
     RequestDraft draft{earlier, earlier.projectId ? core::toText(*earlier.projectId) : QString()};
     draft.correctsId = earlier.id;
+    // A correction inherits its set. It doesn't join it as another member.
+    draft.setId.reset();
+    draft.setSize.reset();
     if (given.has(atOnceOption) && given.has(notBeforeOption))
         stop(u"Use either %1 or %2."_s.arg(atOnceOption, notBeforeOption));
     if (given.has(atOnceOption))
         draft.notBefore.reset();
-    if (draft.notBefore && !given.has(notBeforeOption) &&
+    if (draft.notBefore && !earlier.setId && !given.has(notBeforeOption) &&
         !api::waitsUntil(draft, core::SystemClock().now()))
         stop(u"This request's scheduled time has passed. Add %1 TIME or %2."_s.arg(notBeforeOption,
                                                                                    atOnceOption));
@@ -168,6 +185,33 @@ void addStaying(PatchValues &values, const RequestDraft &draft, const QStringLis
     }
 }
 
+/// Prompts for and checks the values. A member of a set is named, because its ID may be the set's.
+void enterValues(Session &session, const Invocation &given, const RequestTarget &target,
+                 PatchValues &values)
+{
+    const api::ProviderType &type = api::factsOf(target.draft.targetProviderType);
+    QString prompt = type.impliesValueKey ? u"New value"_s : QString();
+    if (target.draft.set && type.hasValueKey)
+        prompt = u"New value for "_s + terminalSafe(target.name);
+    addEntered(values, given, prompt);
+    confirmValues(session, given, values,
+                  [&](const QString &key) { return nameOfValue(target, key); });
+}
+
+/// Warns if a correction turns a new parameter into a JSON object.
+void confirmCorrectedKeys(Session &session, const Invocation &given, const RequestTarget &target,
+                          const QStringList &keys)
+{
+    const RequestDraft &draft = target.draft;
+    if (!api::factsOf(draft.targetProviderType).impliesValueKey ||
+        (!given.has(secretOption) && !draft.targetKeys.contains(api::valueKey)))
+        return;
+    const api::RequestPreview preview = fetchPreview(
+        session, previewDraftOf(draft, api::RequestType::Patch, keys), QDeadlineTimer());
+    if (const QString warning = newJsonWarning(target, preview, keys); !warning.isEmpty())
+        confirmWarnings(session, given, QStringList{warning});
+}
+
 ApiResult<AccessRequest> correctPatch(Session &session, const Invocation &given,
                                       const RequestDraft &draft)
 {
@@ -178,10 +222,15 @@ ApiResult<AccessRequest> correctPatch(Session &session, const Invocation &given,
     checkTypedKeys(session, given, {.draft = draft}, allKeys(values, given));
     PatchValues outline = values.outline(allKeys(values, given));
     addStaying(outline, draft, staying);
+    stopAtKeysOfFolder(session, draft, outline.keys());
     const RequestTarget target{.draft = draft,
+                               .name = given.has(secretOption) || !ownLocks().empty()
+                                           ? draft.targetSecretRef
+                                           : draft.shownName(),
                                .typed = typedInCorrection(given, draft.targetProviderType)};
     const lock::Secrets intended = prepareForValues(session, RequestTargets{target}, outline);
-    addEntered(values, given, draft);
+    confirmCorrectedKeys(session, given, target, outline.keys());
+    enterValues(session, given, target, values);
     addStaying(values, draft, staying);
     return sendPatch(session, draft, values, intended);
 }
@@ -215,7 +264,7 @@ int submitUndo(Session &session, const Invocation &given, const QUuid &undone, R
     auto made = sendUndo(session, given, undone, preview, draft);
     while (!made && canAsk() && asksForOtherReason(session, given, made.error(), draft))
         made = sendUndo(session, given, undone, preview, draft);
-    return showSubmitted(session, session.orStop(std::move(made)));
+    return finishSubmission(session, given, session.orStop(std::move(made)));
 }
 
 int requestUndo(Session &session, const Invocation &given)
@@ -224,14 +273,21 @@ int requestUndo(Session &session, const Invocation &given)
     const QUuid id = findRequest(session, given.argument(u"request"_s));
     RequestDraft draft;
     applyRequestOptions(session, given, draft);
+    if (given.has(wholeSetOption))
+        return undoSet(session, given, id, draft);
+    confirmUndoOfMember(session, given, id);
     return submitUndo(session, given, id, draft);
 }
 
 Command undoCommand(std::vector<Option> options)
 {
     std::erase_if(options, [](const Option &option) {
-        return option.name != justification && option.name != notBeforeOption;
+        return !QStringList{justification, notBeforeOption, waitOption().name,
+                            withoutQuestionOption().name}
+                    .contains(option.name);
     });
+    options.push_back(
+        {wholeSetOption, {}, u"Undo every secret that was written by the request's set"_s});
     options.push_back({anywayOption, {}, u"Continue even if the secret has been changed again"_s});
     options.push_back(orderOption());
     return {.words = {u"request"_s, u"undo"_s},
@@ -241,7 +297,8 @@ Command undoCommand(std::vector<Option> options)
                     u"restores the previous values and removes any added keys. No one sees the "
                     u"values. Undo is supported for Vault, AWS, Azure and Google. Undoing a "
                     u"deletion restores the secret."_s,
-            .examples = {u"sbctl request undo d68d11b5 --reason \"the shop cannot log in\""_s},
+            .examples = {u"sbctl request undo d68d11b5 --reason \"the shop cannot log in\""_s,
+                         u"sbctl request undo 1f0c9a77 --set --reason \"roll back the release\""_s},
             .run = requestUndo};
 }
 
@@ -250,8 +307,9 @@ void checkCorrectsUndo(const Invocation &given, const std::vector<Option> &optio
 {
     for (const Option &option : options) {
         if (given.has(option.name) &&
-            !QStringList{justification, notBeforeOption, atOnceOption, anywayOption}.contains(
-                option.name))
+            !QStringList{justification, notBeforeOption, atOnceOption, anywayOption,
+                         waitOption().name, withoutQuestionOption().name}
+                 .contains(option.name))
             stop(u"%1 cannot be used with an undo. You can only correct its reason and scheduled "
                  u"time."_s.arg(option.name));
     }
@@ -260,8 +318,9 @@ void checkCorrectsUndo(const Invocation &given, const std::vector<Option> &optio
 int correct(Session &session, const Invocation &given, const std::vector<Option> &options)
 {
     session.requireLogin();
-    const AccessRequest unverified =
-        session.orStop(fetchRequest(session, findRequest(session, given.argument(u"request"_s))));
+    const AccessRequest unverified = memberToCorrect(
+        session,
+        session.orStop(fetchRequest(session, findRequest(session, given.argument(u"request"_s)))));
     // Otherwise people type values for nothing.
     if (!unverified.mayCorrect.has_value())
         stop(client::missingFeatureText(u"/corrects_id"_s), exit_codes::refused);
@@ -289,7 +348,7 @@ int correct(Session &session, const Invocation &given, const std::vector<Option>
         stop(noOrderToCorrectText.toString(), exit_codes::refused);
     const auto made = session.orStop(earlier.isPatch() ? correctPatch(session, given, draft)
                                                        : correctRead(session, given, draft));
-    return showSubmitted(session, made);
+    return finishSubmission(session, given, made);
 }
 
 Command correctCommand(std::vector<Option> options)
@@ -317,9 +376,11 @@ Command correctCommand(std::vector<Option> options)
     return {.words = {u"request"_s, u"correct"_s},
             .positionals = {u"request"_s},
             .options = options,
-            .help = u"Replace your request with a corrected one\n\nAnything you don't specify "
-                    u"stays the same, including the values. The original request is withdrawn, and "
-                    u"its approvals do not carry over."_s,
+            .help =
+                u"Replace your request with a corrected one\n\nAnything you don't specify "
+                u"stays the same, including the values. The original request is withdrawn, and "
+                u"its approvals do not carry over. In a set, only that one request is replaced, "
+                u"and the others keep their approvals."_s,
             .examples = {u"sbctl request correct d68d11b5 --key PASSWORD"_s,
                          u"sbctl request correct d68d11b5 --not-before \"sat 22:00\""_s},
             .run = [options](Session &session, const Invocation &given) {
@@ -385,8 +446,22 @@ void applyRequestOptions(Session &session, const Invocation &given, RequestDraft
     draft.notBefore = *time;
 }
 
+Invocation withImpliedKey(Session &session, Invocation given, const RequestTargets &targets)
+{
+    const auto isPlain = [&](const RequestTarget &target) {
+        return api::factsOf(target.draft.targetProviderType).impliesValueKey &&
+               meansPlainValue(target.draft, previewWithKeys(session, target, {}));
+    };
+    if (canAsk() && !namesKeys(given) && std::ranges::all_of(targets, isPlain))
+        given.options.insert(keyOption, QStringList{api::valueKey.toString()});
+    return given;
+}
+
 int submitChanges(Session &session, const Invocation &given, RequestTargets targets)
 {
+    if (given.has(alsoOption) && given.has(waitOption().name))
+        stop(u"--wait can't be used with --also, because the requests are independent. Use “sbctl "
+             u"request watch” for each one."_s);
     if (given.has(keyOption))
         session.confirmLogin();
     // Otherwise people type values for nothing.
@@ -396,14 +471,19 @@ int submitChanges(Session &session, const Invocation &given, RequestTargets targ
     const QStringList keys = allKeys(values, given);
     if (keys.isEmpty())
         stop(u"Specify the key to change with --key, --value-file, --value-stdin, --env-file, "
-             u"--generate, --ask, --ask-link or --remove."_s);
+             u"--generate, --ask, --ask-link or --remove."_s +
+             (api::factsOf(targets.front().draft.targetProviderType).impliesValueKey
+                  ? u" For a plain value, use the key “value”, as in --value-stdin value."_s
+                  : QString()));
     const lock::Secrets intended = prepareForValues(session, targets, values.outline(keys));
     checkMayRequest(session);
     if (targets.size() > 1 && given.has(generateOption))
         printError(u"Each secret will get a different random value. To use the same value in all "
                    u"of them, use %1 or %2."_s.arg(keyOption, valueFile));
-    confirmTargets(session, given, targets, api::RequestType::Patch, keys,
-                   [&] { addEntered(values, given, targets.front().draft); });
+    confirmTargets(session, given, targets, api::RequestType::Patch, keys, [&] {
+        noteSharedValues(given, targets);
+        enterValues(session, given, targets.front(), values);
+    });
     return submitEach(session, given, targets, [&](const RequestDraft &each) {
         return sendPatch(session, each, values, intended);
     });
@@ -470,10 +550,11 @@ std::vector<Command> submitCommands()
     patchOptions.push_back(
         {dueOption, u"DATE"_s,
          u"The secret's due date after this change, such as 2027-11-30 or 90d from now"_s});
-    const Command correction = correctCommand(patchOptions);
+    patchOptions.push_back(waitOption());
     const Option withoutDoubts{
         withoutQuestionOption().name, {}, u"Continue past warnings without prompting"_s};
     patchOptions.push_back(withoutDoubts);
+    const Command correction = correctCommand(patchOptions);
     for (Option &option : patchOptions) {
         if (option.name == alsoOption || option.name == generateOption)
             option.help += u". Each secret gets a different random value"_s;

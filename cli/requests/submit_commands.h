@@ -18,6 +18,10 @@ void applyRequestOptions(Session &session, const Invocation &given, client::Requ
 /// Returns the requests that the options and the arguments `provider` and `secret` name. Logs in.
 [[nodiscard]] RequestTargets literalTargets(Session &session, const Invocation &given);
 
+/// Adds `--key value` if sbctl can prompt, no key is named, and each target takes a plain value.
+[[nodiscard]] Invocation withImpliedKey(Session &session, Invocation given,
+                                        const RequestTargets &targets);
+
 /// Reads the values that the options name, and requests them for each target. Returns the exit
 /// code.
 [[nodiscard]] int submitChanges(Session &session, const Invocation &given, RequestTargets targets);

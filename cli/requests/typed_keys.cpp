@@ -16,10 +16,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-const QString typedValueAdvice =
-    u"The argument was not sent anywhere, and nothing was requested. Values cannot be passed as "
-    u"arguments. If you typed a value, remove it from your shell history."_s;
-
 /// The preview is empty for a caller who may not list the secret.
 bool hidesKeys(const api::RequestPreview &preview)
 {

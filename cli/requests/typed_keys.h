@@ -6,6 +6,10 @@
 
 namespace sb::cli {
 
+inline const QString typedValueAdvice = QStringLiteral(
+    "The argument was not sent anywhere, and nothing was requested. Values cannot be passed as "
+    "arguments. If you typed a value, remove it from your shell history.");
+
 /// Returns the preview of the secret. Waits for an agent while its keys lack one of `wanted`.
 [[nodiscard]] api::RequestPreview previewWithKeys(Session &session, const RequestTarget &target,
                                                   const QStringList &wanted);

@@ -4,13 +4,15 @@
 #include "cli/core/report.h"
 #include "cli/locks/own_orders.h"
 #include "cli/locks/plain_question.h"
+#include "cli/requests/decide_several.h"
+#include "cli/requests/submit/value_warnings.h"
 #include "cli/requests/typed_keys.h"
 #include "cli/terminal/local_time.h"
+#include "cli/terminal/questions.h"
 #include "cli/terminal/secret_input.h"
 #include "cli/terminal/terminal_text.h"
 #include "cli/terminal/text_width.h"
 #include "shared/api/provider_types.h"
-#include "shared/codec/value_hints.h"
 #include "shared/contract/routes.h"
 #include "shared/core/person_text.h"
 #include "shared/core/uuid_text.h"
@@ -104,8 +106,14 @@ int enterValue(Session &session, const Invocation &given)
                                                              u"the %1 file"_s.arg(enteredFileOption))
         : given.has(enteredStdinOption) ? readValueFromStdin()
                                         : promptTwice(prompt, enteredFileOption));
-    if (const QStringList hints = codec::valueHints(value); !hints.isEmpty() && !value.isEmpty())
-        printError(u"Check the value: "_s + hints.join(u", "_s));
+    const QStringList problems = valueWarnings(
+        api::isValueKey(wanted.providerType, wanted.keyName) ? wanted.shownName() : wanted.keyName,
+        value);
+    for (const QString &problem : problems)
+        printError(problem);
+    if (!problems.isEmpty() && asksAboutWarnings(session, given) &&
+        !askYesNo(u"Submit the value anyway?"_s, Usual::No))
+        stop(u"The value was not sent."_s, exit_codes::refused);
     session.orStop(session.tryCall(session.requests().enterValue, wanted.requestId, wanted.keyName,
                                    value, client::makeIdempotencyKey()));
     const QString id = core::toText(wanted.requestId);
@@ -190,7 +198,8 @@ std::vector<Command> valueCommands()
               {askedSecretOption, u"PATH"_s,
                u"Secret that the value is for. Required in scripts if you have a lock file"_s},
               {enteredFileOption, u"PATH"_s, u"Use the exact contents of a file"_s},
-              {enteredStdinOption, {}, u"Read the value from standard input"_s}},
+              {enteredStdinOption, {}, u"Read the value from standard input"_s},
+              {withoutQuestionOption().name, {}, u"Don't ask if the value looks like a mistake"_s}},
          .help = u"Enter a value that a colleague asked you for\n\nAfter you enter it, you cannot "
                  u"change the value or vote on the request."_s,
          .examples = {u"sbctl value enter d68d11b5"_s,

@@ -145,6 +145,12 @@ class Life(LockedTest):
         self.assertEqual(len(site.sent("/signed")), 2)
         self.check_canary_is_unseen()
 
+    def test_a_bad_value_is_caught_before_it_is_sealed(self):
+        run = site.at_terminal("developer", "request patch file prod/db --key PASSWORD --reason rotation",
+                               ("Value for PASSWORD:", "changeme\n"), ("again:", "changeme\n"), ("anyway?", "n\n"))
+        self.check(run, 1, "Check the value of PASSWORD: looks like a placeholder")
+        self.assertNotIn("Order", run.out)
+
     def test_the_form_says_locked_before_a_value(self):
         made = site.at_terminal("developer", "request", ("What do you want to do?", "2\n"), ("Secret:", "prod/form"),
                                 ("Other secret: prod/form", "\n"),

@@ -79,6 +79,13 @@ struct Copy
         return destination.formOf(newKeys(), newKeys());
     }
 
+    /// The server would take the name that sbctl appends for a reason, so sbctl checks this itself.
+    [[nodiscard]] bool needsReason() const
+    {
+        return source.isHidden() || source.preview.requireJustification || destination.isHidden() ||
+               destination.preview.requireJustification;
+    }
+
     /// Returns the draft of the change with its whole reason.
     [[nodiscard]] client::RequestDraft withOrigin(client::RequestDraft draft) const
     {

@@ -9,12 +9,13 @@
 #include "shared/api/provider_types.h"
 #include "shared/client/env_text.h"
 
+#include <algorithm>
+
 #include <QFileInfo>
 
 namespace sb::cli {
 
 using namespace Qt::StringLiterals;
-using client::RequestDraft;
 
 namespace {
 
@@ -110,6 +111,14 @@ QStringList allKeys(const PatchValues &values, const Invocation &given)
     return keys;
 }
 
+bool namesKeys(const Invocation &given)
+{
+    return std::ranges::any_of(QStringList{keyOption, valueFile, valueStdin, envFile,
+                                           generateOption, askOption, askLinkOption,
+                                           removeKeyOption},
+                               [&](const QString &option) { return given.has(option); });
+}
+
 PatchValues valuesFrom(const Invocation &given)
 {
     PatchValues values;
@@ -122,12 +131,12 @@ PatchValues valuesFrom(const Invocation &given)
     return values;
 }
 
-void addEntered(PatchValues &values, const Invocation &given, const RequestDraft &draft)
+void addEntered(PatchValues &values, const Invocation &given, const QString &plainPrompt)
 {
-    const bool impliesKey = api::factsOf(draft.targetProviderType).impliesValueKey;
     for (const QString &key : given.options.value(keyOption)) {
-        const QString prompt =
-            impliesKey && key == api::valueKey ? u"New value"_s : QString(u"Value for "_s + key);
+        const QString prompt = !plainPrompt.isEmpty() && key == api::valueKey
+                                   ? plainPrompt
+                                   : QString(u"Value for "_s + key);
         addValue(values, given, key, promptTwice(prompt, valueFile));
     }
     for (const QString &pair : given.options.value(valueFile)) {

@@ -19,6 +19,8 @@ inline const QString askOption = QStringLiteral("--ask");
 inline const QString askLinkOption = QStringLiteral("--ask-link");
 inline const QString askNoteOption = QStringLiteral("--ask-note");
 
+[[nodiscard]] bool namesKeys(const Invocation &given);
+
 /// Returns the keys that need no value, and those of a .env file.
 [[nodiscard]] PatchValues valuesFrom(const Invocation &given);
 
@@ -31,6 +33,7 @@ inline const QString askNoteOption = QStringLiteral("--ask-note");
                                              const PatchValues &outline);
 
 /// Reads the prompted values first, then those from files, and the one from standard input.
-void addEntered(PatchValues &values, const Invocation &given, const client::RequestDraft &draft);
+/// `plainPrompt` replaces the usual prompt for the key `value`.
+void addEntered(PatchValues &values, const Invocation &given, const QString &plainPrompt = {});
 
 } // namespace sb::cli

@@ -148,7 +148,7 @@ private Q_SLOTS:
                 .out,
             "fresh\n"_ba);
         QCOMPARE(admin(u"read /shop/dev/json --reason check"_s).out, "A=1\n"_ba);
-        for (const QString &name : {u"json"_s, u"broken"_s, u"missing"_s}) {
+        for (const QString &name : {u"json"_s, u"broken"_s}) {
             const auto other = open(u"change params:/shop/dev/%1 --reason x"_s.arg(name));
             QVERIFY2(other->has("Key to change"), other->shown());
         }

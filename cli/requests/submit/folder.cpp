@@ -1,0 +1,307 @@
+#include "cli/requests/submit/folder.h"
+
+#include "cli/core/named_objects.h"
+#include "cli/core/own_permissions.h"
+#include "cli/core/parsed_object.h"
+#include "cli/requests/named_targets.h"
+#include "cli/requests/request_prompt.h"
+#include "cli/requests/submit/set_submission.h"
+#include "cli/requests/typed_keys.h"
+#include "cli/terminal/local_time.h"
+#include "cli/terminal/terminal_text.h"
+#include "shared/api/provider_types.h"
+#include "shared/api/store_rules.h"
+#include "shared/client/inventory_api.h"
+#include "shared/core/clock.h"
+#include "shared/core/wording.h"
+
+#include <algorithm>
+#include <map>
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+using api::DiscoveredSecret;
+
+namespace {
+
+/// The server only resolves names of secrets, so this key stands in for any secret in a folder.
+const QString standInKey = u"x"_s;
+
+/// Returns the store types in which a name with this ending and prefix is a folder.
+QStringList folderTypesFor(QChar ending, const QString &prefix)
+{
+    QStringList types = api::providerTypesWith(&api::ProviderType::hasValueKey);
+    types.removeIf([&](const QString &type) {
+        return ending != (api::factsOf(type).hasFolders ? u'/' : u'*') ||
+               !api::validateStoreName(type, prefix + standInKey).isEmpty();
+    });
+    return types;
+}
+
+std::vector<DiscoveredSecret> secretsDirectlyIn(Session &session, const QStringList &types,
+                                                const QString &prefix)
+{
+    namespace query = contract::query_names;
+    namespace routes = contract::routes;
+    std::vector<DiscoveredSecret> secrets;
+    if (!mayList(routes::secrets, [&] { return session.get(contract::pathOf(routes::me)).value; }))
+        return secrets;
+    for (const QString &type : types) {
+        client::Query filters{{query::provider, type}, {query::status, u"present"_s}};
+        if (!prefix.isEmpty())
+            filters.emplace_back(query::refPrefix, prefix);
+        for (const QJsonValue row : fetchAll(session, contract::pathOf(routes::secrets), filters)) {
+            auto secret = parsed<DiscoveredSecret>(row.toObject());
+            const QString rest = secret.secretRef.mid(prefix.size());
+            if (secret.secretRef.startsWith(api::foldedName(type, prefix)) && !rest.isEmpty() &&
+                !rest.contains(u'/'))
+                secrets.push_back(std::move(secret));
+        }
+    }
+    return secrets;
+}
+
+client::ApiResult<api::ResolvedSecret> resolveIn(Session &session, api::NameParts parts,
+                                                 const QString &key)
+{
+    parts.path += key;
+    return session.tryCall(client::InventoryApi(session.api()).resolveName,
+                           api::writeSecretName(parts));
+}
+
+[[noreturn]] void stopAtUnclearStore(const Folder &folder)
+{
+    stop(terminalSafe(u"The folder %1 could be in more than one store. Start its name with the "
+                      u"store, as in %2, or use “sbctl secrets” to find it."_s.arg(
+                          core::quoted(folder.name),
+                          core::quoted(QString(u"STORE:"_s + folder.name.section(u':', -1))))),
+         exit_codes::refused);
+}
+
+/// Resolves a secret in the folder, so that the server chooses the store by its usual rules.
+api::ResolvedSecret sampleOf(Session &session, const Folder &folder)
+{
+    // With a store in the name, a secret from another store serves just as well.
+    auto sample =
+        resolveIn(session, folder.typed,
+                  folder.secrets.empty() ? standInKey : folder.keyOf(folder.secrets.front()));
+    if (!sample && sample.error().error.code == core::ErrorCode::ClusterAmbiguous)
+        stopAtUnclearStore(folder);
+    if (!sample && sample.error().error.code == core::ErrorCode::NotFound)
+        stop(terminalSafe(u"The folder %1 does not exist, or you don't have permission to request "
+                          u"or list its secrets."_s.arg(core::quoted(folder.name))),
+             exit_codes::notFound);
+    return session.orStop(std::move(sample));
+}
+
+/// Other stores allow a star in a name.
+bool isLiteralName(Session &session, const Folder &folder, const QStringList &types)
+{
+    if (!folder.name.endsWith(u'*'))
+        return false;
+    const auto literal = resolveIn(session, folder.typed, u"*"_s);
+    if (!literal || types.contains(literal->location.providerType))
+        return false;
+    if (literal->secretId)
+        return true;
+    if (!folder.secrets.empty())
+        return false;
+    // It would be a new secret, unless a store with such folders could be meant too.
+    return std::ranges::none_of(types, [&](const QString &type) {
+        return !folder.typed.store &&
+               resolveIn(session, {.store = type, .path = folder.typed.path}, standInKey);
+    });
+}
+
+/// Returns null if no known secret matches.
+const DiscoveredSecret *matchOf(const Folder &folder, const QString &key)
+{
+    const QString form = upperCaseForm(key);
+    const DiscoveredSecret *match = nullptr;
+    for (const DiscoveredSecret &secret : folder.secrets) {
+        if (upperCaseForm(folder.keyOf(secret)) != form)
+            continue;
+        if (match)
+            stop(terminalSafe(u"%1 matches both %2 and %3. Use the secret's full name instead of "
+                              u"the folder."_s.arg(core::quoted(key),
+                                                   core::quoted(match->shownName()),
+                                                   core::quoted(secret.shownName()))));
+        match = &secret;
+    }
+    return match;
+}
+
+api::ResolvedSecret resolvedFromList(const DiscoveredSecret &secret)
+{
+    return {.secretName = secret.shownName(),
+            .location =
+                api::locationOf(secret.providerType, secret.clusterName, {}, secret.secretRef),
+            .projectId = secret.projectId,
+            .environment = secret.environment,
+            .secretId = secret.id,
+            .state = api::SecretState::Present};
+}
+
+/// Returns the key as it appears in the name of a secret that isn't known.
+QString spellingIn(const Folder &folder, QString key)
+{
+    if (key.isEmpty() || key.contains(u'/'))
+        stop(u"Each key must be the name of a secret directly in the folder, without a slash."_s);
+    if (!api::validateStoreName(folder.providerType, folder.typed.path + u'_').isEmpty())
+        key.replace(u'_', u'-');
+    if (const QString fault = api::validateStoreName(folder.providerType, folder.typed.path + key);
+        !fault.isEmpty())
+        stop(terminalSafe(u"%1 can't be a secret in %2. %3"_s.arg(
+                 core::quoted(key), core::quoted(folder.name), fault)),
+             exit_codes::refused);
+    return key;
+}
+
+RequestTarget targetIn(Session &session, const Invocation &given, const Folder &folder,
+                       const QString &key)
+{
+    const DiscoveredSecret *known = matchOf(folder, key);
+    const QString spelling = known ? key : spellingIn(folder, key);
+    const api::NameParts inStore{
+        .providerType = folder.providerType, .store = folder.store, .path = folder.typed.path};
+    const api::ResolvedSecret secret =
+        known ? resolvedFromList(*known) : session.orStop(resolveIn(session, inStore, spelling));
+    // Lock files judge what was typed, not a similar name that the server has listed.
+    api::NameParts typed = folder.typed;
+    typed.path += spelling;
+    return resolvedTarget(session, given, api::writeSecretName(typed), secret);
+}
+
+QString knownKeysText(const Folder &folder)
+{
+    QStringList keys;
+    for (const DiscoveredSecret &secret : folder.secrets)
+        keys.append(folder.keyOf(secret));
+    if (keys.size() > api::maxSetSize)
+        return u"Run “sbctl secrets” to see its secrets."_s;
+    return keys.isEmpty() ? u"It has no known secrets."_s
+                          : u"It contains %1."_s.arg(core::enumeration(keys));
+}
+
+} // namespace
+
+QString upperCaseForm(QString key)
+{
+    return key.replace(u'-', u'_').replace(u'.', u'_').toUpper();
+}
+
+std::optional<Folder> findFolder(Session &session, const Invocation &given, const QString &name)
+{
+    if (!name.trimmed().endsWith(u'/') && !name.trimmed().endsWith(u'*'))
+        return std::nullopt;
+    Folder folder{.name = nameWithPlace(given, name)};
+    folder.typed = orStop(api::readSecretName(folder.name));
+    const QChar ending = folder.name.back();
+    if (ending == u'*')
+        folder.typed.path.chop(1);
+    const QStringList types = folderTypesFor(ending, folder.typed.path);
+    if (types.isEmpty() || folder.typed.mount)
+        return std::nullopt;
+    session.requireLogin();
+    folder.secrets = secretsDirectlyIn(session, types, folder.typed.path);
+    if (isLiteralName(session, folder, types))
+        return std::nullopt;
+    const api::ResolvedSecret sample = sampleOf(session, folder);
+    folder.providerType = sample.location.providerType;
+    folder.store = sample.location.clusterName.value_or(QString());
+    if (!types.contains(folder.providerType))
+        return std::nullopt;
+    const auto otherTypes = std::erase_if(folder.secrets, [&](const DiscoveredSecret &secret) {
+        return secret.providerType != folder.providerType;
+    });
+    const auto otherStores = std::erase_if(folder.secrets, [&](const DiscoveredSecret &secret) {
+        return secret.clusterName != folder.store;
+    });
+    // The text before the colon may only be a type, which can have several stores.
+    const bool namesStore = folder.typed.store && folder.typed.store != folder.providerType;
+    if ((otherTypes > 0 && !folder.typed.store) || (otherStores > 0 && !namesStore))
+        stopAtUnclearStore(folder);
+    folder.isVisible = !folder.secrets.empty() || sample.state != api::SecretState::Unknown;
+    checkMayRequest(session);
+    return folder;
+}
+
+QStringList keyArgumentsIn(const Folder &folder, const Invocation &given)
+{
+    if (!given.positionals.contains(u"key"_s))
+        return {};
+    QStringList words = QStringList{given.argument(u"key"_s)} + given.further;
+    const QString name = core::quoted(folder.name);
+    refuseValuesInKeys(words, {});
+    if (!folder.isVisible)
+        stop(terminalSafe(u"sbctl cannot see the secrets in %1. Specify their exact names with "
+                          u"--key KEY. Nothing was requested."_s.arg(name)));
+    for (qsizetype at = 0; at < words.size(); ++at) {
+        if (!matchOf(folder, words[at]))
+            stop(terminalSafe(u"Argument %1 after the folder is not a known secret in %2. %3 %4 "
+                              u"For a new secret, use --key KEY."_s.arg(QString::number(at + 1),
+                                                                        name, knownKeysText(folder),
+                                                                        typedValueAdvice)));
+    }
+    words.removeDuplicates();
+    return words;
+}
+
+QStringList allKeysIn(const Folder &folder)
+{
+    const QString name = core::quoted(folder.name);
+    if (!folder.isVisible)
+        stop(terminalSafe(u"sbctl cannot see the secrets in %1. --all needs the permission "
+                          u"secret.list and a finished discovery. Specify the secrets with --key "
+                          u"KEY instead."_s.arg(name)),
+             exit_codes::forbidden);
+    if (folder.secrets.empty())
+        stop(terminalSafe(u"There are no known secrets directly in %1."_s.arg(name)),
+             exit_codes::notFound);
+    checkSetSize(std::ssize(folder.secrets));
+    QStringList keys;
+    for (const DiscoveredSecret &secret : folder.secrets)
+        keys.append(folder.keyOf(secret));
+    // Requests also refresh a secret, so the oldest time is the one that a discovery has set.
+    const core::Timestamp discovered =
+        std::ranges::min_element(folder.secrets, {}, &DiscoveredSecret::lastSeenAt)->lastSeenAt;
+    printError(terminalSafe(u"Secrets in %1: %2."_s.arg(folder.name, keys.join(u", "_s))));
+    printError(u"Last discovery: %1. Secrets created directly in the store since then are not "
+               u"included."_s.arg(relativeTime(discovered, core::SystemClock().now())));
+    return keys;
+}
+
+RequestTargets targetsIn(Session &session, const Invocation &given, const Folder &folder,
+                         const QStringList &keys)
+{
+    refuseValuesInKeys(keys, {});
+    checkSetSize(keys.size());
+    std::map<QString, QString> keyByForm;
+    for (const QString &key : keys) {
+        if (const auto [other, isNew] = keyByForm.emplace(upperCaseForm(key), key); !isNew)
+            stop(terminalSafe(
+                key == other->second
+                    ? u"The key %1 was specified twice."_s.arg(core::quoted(key))
+                    : u"%1 and %2 mean the same secret, because case and “-”, “.” and “_” are "
+                      u"ignored in a folder."_s.arg(core::quoted(other->second),
+                                                    core::quoted(key))));
+    }
+    RequestTargets targets;
+    for (const QString &key : keys)
+        targets.push_back(targetIn(session, given, folder, key));
+    if (!folder.isVisible)
+        printError(terminalSafe(u"sbctl cannot see the secrets in %1, so it uses the exact names "
+                                u"that you gave."_s.arg(core::quoted(folder.name))));
+    return targets;
+}
+
+void refuseForFolder(const Invocation &given, const QStringList &options)
+{
+    for (const QString &option : options) {
+        if (given.has(option))
+            stop(option + u" can't be used with a folder."_s);
+    }
+}
+
+} // namespace sb::cli

@@ -1,0 +1,12 @@
+// `sbctl copy` between folders: a set of reads, followed by a set of changes.
+#pragma once
+
+#include "cli/requests/submit/folder.h"
+
+namespace sb::cli {
+
+/// Copies whole values from `source` to the folder that the argument `destination` names. Returns
+/// the exit code.
+[[nodiscard]] int copyFolder(Session &session, const Invocation &given, const Folder &source);
+
+} // namespace sb::cli

@@ -1,0 +1,161 @@
+#include "cli/requests/submit/set_members.h"
+
+#include "cli/core/value_text.h"
+#include "cli/locks/own_orders.h"
+#include "cli/locks/signed_requests.h"
+#include "cli/requests/key_view.h"
+#include "cli/requests/submit/set_submission.h"
+#include "cli/terminal/terminal_text.h"
+#include "shared/api/provider_types.h"
+#include "shared/core/uuid_text.h"
+#include "shared/core/wording.h"
+
+#include <algorithm>
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+using api::AccessRequest;
+
+namespace {
+
+struct UndoableMember
+{
+    QUuid id = {};
+    QString name = {};
+    api::UndoPreview preview = {};
+};
+
+VisibleSet finishedChangesOf(Session &session, const QUuid &id)
+{
+    const AccessRequest request = session.orStop(fetchRequest(session, id));
+    if (!request.set)
+        stop(u"This request is not part of a set, so omit --set."_s);
+    if (!request.isPatch())
+        stop(u"This is a set of reads, so there is nothing to undo."_s, exit_codes::conflict);
+    VisibleSet set = session.orStop(fetchSet(session, request));
+    // Otherwise the rest would be written after the undo.
+    if (set.state.counts.open() > 0)
+        stop(u"This set hasn't finished yet. Withdraw it, or wait for it with “sbctl request "
+             u"watch”."_s,
+             exit_codes::conflict);
+    return set;
+}
+
+/// Adds a line to `skipped` for each member that can't be undone.
+std::vector<UndoableMember> undoableMembersOf(Session &session, const VisibleSet &set,
+                                              QStringList &skipped)
+{
+    std::vector<UndoableMember> members;
+    const auto skip = [&](const AccessRequest &member, const QString &why) {
+        skipped.append(terminalSafe(u"Can't undo %1: %2"_s.arg(member.shownName(), why)));
+    };
+    for (const AccessRequest &member : set.members) {
+        if (member.status != api::RequestStatus::Executed) {
+            skip(member, member.outcome.isEmpty()
+                             ? u"It was not written."_s
+                             : u"It may have been written. Check it in the store."_s);
+            continue;
+        }
+        auto preview = session.tryCall(session.requests().previewUndo, member.id);
+        if (!preview && (preview.error().error.code == core::ErrorCode::WrongState ||
+                         preview.error().error.code == core::ErrorCode::MissingPermission))
+            skip(member, core::textOf(preview.error().error));
+        else
+            members.push_back({member.id, member.shownName(), session.orStop(std::move(preview))});
+    }
+    if (const auto hidden = set.state.counts.total() - std::ssize(set.members); hidden > 0)
+        skipped.append(u"Can't undo %1 more that you don't have permission to see."_s.arg(hidden));
+    return members;
+}
+
+void stopAtNewerValues(const std::vector<UndoableMember> &members)
+{
+    QStringList names;
+    for (const UndoableMember &member : members) {
+        if (member.preview.warnings.contains("changed_since"_L1))
+            names.append(core::quoted(member.name));
+    }
+    if (!names.isEmpty())
+        stop(terminalSafe(
+            u"Someone has changed %1 since then, so the undo may overwrite newer "
+            u"values. If this is intended, add --anyway."_s.arg(core::enumeration(names))));
+}
+
+} // namespace
+
+AccessRequest memberToCorrect(Session &session, AccessRequest request)
+{
+    if (!request.set || request.set->id != request.id || !request.correctedById)
+        return request;
+    const VisibleSet set = session.orStop(fetchSet(session, request));
+    const auto current =
+        std::ranges::find(set.members, request.shownName(), &AccessRequest::shownName);
+    return current == set.members.end() ? request
+                                        : session.orStop(fetchRequest(session, current->id));
+}
+
+void stopAtKeysOfFolder(Session &session, const client::RequestDraft &draft,
+                        const QStringList &keys)
+{
+    if (!draft.set || keys.size() < 2 || !keys.contains(api::valueKey) ||
+        !api::isValueKey(draft.targetProviderType, api::valueKey))
+        return;
+    std::vector<QStringList> rows;
+    for (const AccessRequest &member : session.orStop(fetchSet(session, draft)).members)
+        rows.push_back({shortenedId(core::toText(member.id)), member.shownName()});
+    printError(u"Each secret in this set has its own request:"_s);
+    for (const QString &line : alignedLines(rows))
+        printError(u"  "_s + line);
+    stop(u"To correct one, use its ID and the key “value”: sbctl request correct ID --key value"_s);
+}
+
+void confirmUndoOfMember(Session &session, const Invocation &given, const QUuid &id)
+{
+    // Whoever undoes a delete may not be allowed to see it, and a delete is never in a set.
+    auto response = fetchRequest(session, id);
+    if (keptOrderOf(id) || (!response && response.error().status == 404))
+        return;
+    const AccessRequest request = session.orStop(std::move(response));
+    if (!request.set || !request.isPatch() || request.set->counts.executed < 2)
+        return;
+    confirmWarnings(
+        session, given,
+        QStringList{terminalSafe(u"Warning: This only undoes %1, one of %2 secrets that were "
+                                 u"changed together. To undo all of them, add --set."_s.arg(
+                                     core::quoted(request.shownName()),
+                                     QString::number(request.set->counts.executed)))});
+}
+
+int undoSet(Session &session, const Invocation &given, const QUuid &id,
+            const client::RequestDraft &draft)
+{
+    QStringList skipped;
+    const std::vector<UndoableMember> members =
+        undoableMembersOf(session, finishedChangesOf(session, id), skipped);
+    if (members.empty()) {
+        std::ranges::for_each(skipped, printError);
+        stop(u"Nothing in this set can be undone."_s, exit_codes::conflict);
+    }
+    if (!given.has(u"--anyway"_s))
+        stopAtNewerValues(members);
+    confirmWarnings(session, given, skipped);
+    RequestTargets targets;
+    for (const UndoableMember &member : members)
+        targets.push_back({.draft = draft, .name = member.name});
+    QString reason = draft.justification;
+    return submitChangesTogether(
+        session, given, targets, [&](std::size_t at, client::RequestDraft own) {
+            own.justification = reason;
+            const auto send = [&] {
+                return sendUndo(session, given, members[at].id, members[at].preview, own);
+            };
+            auto made = send();
+            while (!made && canAsk() && asksForOtherReason(session, given, made.error(), own))
+                made = send();
+            reason = own.justification;
+            return made;
+        });
+}
+
+} // namespace sb::cli

@@ -1,0 +1,44 @@
+// Submits several requests as one set, so that they are decided together.
+#pragma once
+
+#include "cli/requests/request_targets.h"
+#include "cli/requests/sets/set_view.h"
+
+namespace sb::cli {
+
+/// Ends the command if a set can't have that many members.
+void checkSetSize(qsizetype size);
+
+/// Ends the command unless the secrets can be in one set. A single target always passes.
+void checkFitsOneSet(const RequestTargets &targets);
+
+/// Ends the command if the server would refuse one of these changes of whole values. If it only
+/// refuses the reason, a person can give another. `reasonSuffix` is sent after the reason.
+void checkChanges(Session &session, const Invocation &given, RequestTargets &targets,
+                  const QString &reasonSuffix = {});
+/// The same before anybody has been asked for values or a reason, so the reason isn't judged.
+void checkChangesEarly(Session &session, const RequestTargets &targets);
+
+/// Sends the request for the target at this position.
+using SendMember =
+    std::function<client::ApiResult<api::AccessRequest>(std::size_t, const client::RequestDraft &)>;
+
+/// Submits two or more targets as a set, and returns its members in the same order. If one fails or
+/// the user interrupts, withdraws the others and ends the command.
+[[nodiscard]] VisibleSet submitSet(Session &session, const RequestTargets &targets,
+                                   const SendMember &send);
+
+/// Submits the changes as a set, or a single one as an ordinary request. Shows the result, and
+/// waits if --wait is given. Returns the exit code.
+[[nodiscard]] int submitChangesTogether(Session &session, const Invocation &given,
+                                        const RequestTargets &targets, const SendMember &send);
+
+/// Prints the set's title and one line per secret.
+void printSubmittedSet(const VisibleSet &set, void (*printLine)(const QString &));
+/// Prints on standard error what only the response to a member's submission reveals.
+void warnOfMember(const api::AccessRequest &member);
+
+/// Returns false after saying why the request may still be open.
+[[nodiscard]] bool withdrawRequest(Session &session, const QUuid &id);
+
+} // namespace sb::cli

@@ -1,0 +1,53 @@
+#include "cli/requests/submit/value_warnings.h"
+
+#include "cli/terminal/terminal_text.h"
+#include "shared/api/store_rules.h"
+#include "shared/checks/value_checks.h"
+#include "shared/core/clock.h"
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+
+QStringList valueWarnings(const QString &name, const core::SecretBytes &value)
+{
+    QStringList problems;
+    QStringList facts;
+    for (const api::ValueFinding &finding :
+         checks::checkValue(name, value, core::SystemClock().now()))
+        (finding.isProblem() ? problems : facts).append(finding.text);
+    if (!facts.isEmpty())
+        printError(terminalSafe(u"Note on the value of %1: %2"_s.arg(name, facts.join(u", "_s))));
+    if (problems.isEmpty())
+        return {};
+    return QStringList{
+        terminalSafe(u"Check the value of %1: %2"_s.arg(name, problems.join(u", "_s)))};
+}
+
+void warnOfCopiedValue(const QString &name, const core::SecretBytes &value)
+{
+    for (const QString &line : valueWarnings(name, value))
+        printError(line);
+}
+
+QString nameOfValue(const RequestTarget &target, const QString &key)
+{
+    const client::RequestDraft &draft = target.draft;
+    return api::isOfWholeSecret(draft.targetProviderType, draft.targetProviderConfig,
+                                QStringList{key})
+               ? target.name
+               : key;
+}
+
+void confirmValues(Session &session, const Invocation &given, const PatchValues &values,
+                   const std::function<QString(const QString &key)> &nameOf)
+{
+    QStringList lines;
+    for (const client::PatchValue &each : values.all()) {
+        if (!each.value.isEmpty())
+            lines += valueWarnings(nameOf(each.keyName), each.value);
+    }
+    confirmWarnings(session, given, lines);
+}
+
+} // namespace sb::cli

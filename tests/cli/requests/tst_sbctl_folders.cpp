@@ -1,0 +1,448 @@
+// Changes, copies, runs and undos of several secrets as one set, with a real server and agents.
+#include "server/platform/database/connection.h"
+#include "tests/cli/requests/folder_site.h"
+
+#include <QJsonArray>
+
+using namespace Qt::StringLiterals;
+using namespace sb::test;
+
+class TestSbctlFolders : public QObject
+{
+    Q_OBJECT
+
+    std::unique_ptr<FolderSite> m_site;
+
+    QString run(const QString &line, const QByteArray &input = {})
+    {
+        return m_site->run(line, input);
+    }
+
+    QByteArray stored(const QString &name) { return m_site->parameters.content(name); }
+
+    /// Returns the statuses of a set's requests, oldest first.
+    QString statusesOf(const QString &setId)
+    {
+        return m_site->sql(u"SELECT string_agg(status, ' ' ORDER BY created_at) "
+                           u"FROM access_requests WHERE set_id = '%1'"_s.arg(setId));
+    }
+
+    QString newestSet()
+    {
+        return m_site->sql(
+            u"SELECT set_id FROM access_requests ORDER BY created_at DESC LIMIT 1"_s);
+    }
+
+    void writeSecretFile(const QString &name, const QByteArray &content)
+    {
+        QFile file(m_site->files.filePath(name + u".json"_s));
+        QVERIFY(file.open(QIODevice::WriteOnly) && file.write(content) == content.size());
+    }
+
+private Q_SLOTS:
+
+    void initTestCase()
+    {
+        m_site = std::make_unique<FolderSite>();
+        AwsParametersServer &parameters = m_site->parameters;
+        for (const QString &name :
+             u"prod/db-user prod/DB_PASSWORD prod/API_URL prod/sub/DEEP dev/A dev/B undo/A undo/B "
+             u"twins/db-user twins/DB_USER twins/OTHER risky/path risky/OK digits/2FA"_s.split(
+                 u' '))
+            parameters.put(u"/shop/"_s + name, "old");
+        parameters.put(u"/shop/staging/api.url"_s, "https://staging");
+        parameters.put(u"/shop/staging/LOG_LEVEL"_s, "debug\n");
+        parameters.put(u"/shop/staging/sub/DEEP"_s, "deep");
+        for (int at = 1; at <= 51; ++at) {
+            parameters.put(u"/many/51/P%1"_s.arg(at), "x");
+            if (at <= 50)
+                parameters.put(u"/many/50/P%1"_s.arg(at), QByteArray::number(at));
+        }
+        m_site->azure.put(u"prod-db-user"_s, "old");
+        m_site->azure.put(u"both-a"_s, "old");
+        m_site->google.put(u"live-DB_USER"_s, "old");
+        m_site->google.put(u"both-b"_s, "old");
+        writeSecretFile(u"db"_s, R"({"USER":"shop","PORT":"5432"})");
+        writeSecretFile(u"mail"_s, R"({"SMTP":"relay"})");
+        writeSecretFile(u"star-*"_s, R"({"A":"1"})");
+        m_site->start();
+    }
+
+    void cleanupTestCase() { m_site.reset(); }
+
+    void nothingIsWrittenUntilEverySecretIsApproved()
+    {
+        const auto change = m_site->open(u"change /shop/prod/ DB_USER db_password --wait"_s);
+        QVERIFY2(enterTwice(*change, "Value for DB_USER", "ada") &&
+                     enterTwice(*change, "Value for db_password", "s3cret") &&
+                     replyTo(*change, "Reason (shown to approvers): ", "OPS-1") &&
+                     change->hasNext("change 2 secrets in params:/shop/prod/") &&
+                     change->hasNext("Nothing is written until both are approved."),
+                 change->shown());
+        VERIFY_MATCH(change->lines().join(u'\n'),
+                     u"\n  params:/shop/prod/db-user +replaced\n  \\S+/DB_PASSWORD +replaced\n"_s);
+        const QStringList members = m_site->pending();
+        QCOMPARE(members.size(), 2);
+        m_site->approve(members.first(1));
+        QCOMPARE(statusesOf(members.first()), u"pending pending"_s);
+        m_site->approve(members.sliced(1));
+        QVERIFY2(change->exitCode() == 0 && change->has("2 of 2 secrets were written"),
+                 change->shown());
+        QCOMPARE(stored(u"/shop/prod/db-user"_s), "ada"_ba);
+        QCOMPARE(stored(u"/shop/prod/DB_PASSWORD"_s), "s3cret"_ba);
+        QVERIFY(m_site->parameters.versions(u"/shop/prod/DB_USER"_s).empty());
+    }
+
+    void jsonOutputIsTheFirstRequestOfTheFullSet()
+    {
+        const QJsonObject first = m_site->json(u"change /shop/dev/ --reason x --generate NEW "
+                                               u"--env-file "_s +
+                                               m_site->fileWith("a=1\nb=2\n"));
+        QCOMPARE(first[u"set_id"], first[u"id"]);
+        QCOMPARE(first[u"set"][u"size"].toInt(), 3);
+        VERIFY_MATCH(run(u"request watch "_s + first[u"id"].toString()), u"^0 "_s);
+        QCOMPARE(stored(u"/shop/dev/A"_s) + stored(u"/shop/dev/B"_s), "12"_ba);
+        QCOMPARE(stored(u"/shop/dev/NEW"_s).size(), 32);
+    }
+
+    void aSingleKeyMakesAnOrdinaryRequest()
+    {
+        const QJsonObject done =
+            m_site->json(u"change /shop/dev/ --generate a --reason x --wait"_s);
+        QCOMPARE(done[u"status"].toString(), u"executed"_s);
+        QVERIFY(!done.contains(u"set_id"));
+        QCOMPARE(stored(u"/shop/dev/A"_s).size(), 32);
+    }
+
+    void azureAndGoogleUseAStar()
+    {
+        const QString options =
+            u"--reason x --wait --env-file "_s + m_site->fileWith("DB_USER=u\nAPI_KEY=k\n");
+        VERIFY_MATCH(run(u"change prod-* "_s + options),
+                     u"(?s)^0 .*will create the secret “azure:prod-api-key”"_s);
+        QCOMPARE(m_site->azure.content(u"prod-db-user"_s), "u"_ba);
+        QCOMPARE(m_site->azure.content(u"prod-api-key"_s), "k"_ba);
+        VERIFY_MATCH(run(u"change google:live-* "_s + options), u"^0 "_s);
+        QCOMPARE(m_site->google.content(u"live-DB_USER"_s), "u"_ba);
+        QCOMPARE(m_site->google.content(u"live-API_KEY"_s), "k"_ba);
+        VERIFY_MATCH(run(u"run --secret prod-* --all --reason x -- printenv DB_USER API_KEY"_s),
+                     u"(?s)^0 .*\nu\nk\n$"_s);
+    }
+
+    void aStarStaysLiteralInOtherStores()
+    {
+        for (const QString &name : {u"star-*"_s, u"files:new-*"_s}) {
+            const QJsonObject done = m_site->json(u"change %1 --generate B --reason x"_s.arg(name));
+            QCOMPARE(done[u"location"][u"effective_ref"].toString(), name.section(u':', -1));
+            QCOMPARE(done[u"target_keys"].toArray(), QJsonArray{u"B"_s});
+        }
+    }
+
+    void mistakesRequestNothing_data()
+    {
+        QTest::addColumn<QString>("line");
+        QTest::addColumn<QString>("expected");
+        const auto row = [](const char *line, const char *expected) {
+            QTest::newRow(line) << QString::fromUtf8(line) << QString::fromUtf8(expected);
+        };
+        row("change /shop/dev/", "^2 .*is a folder");
+        row("change /shop/dev/ A hunter2", "^2 .*Argument 2 .*shell history");
+        row("change /shop/dev/ A=hunter2", "^2 .*shell history");
+        row("change /shop/dev/ --generate A --generate B=hunter2", "^2 .*shell history");
+        row("change /shop/prod/ DEEP", "^2 .*not a known secret");
+        row("change /shop/prod/ --generate sub/DEEP", "^2 .*directly in the folder");
+        row("change /shop/twins/ --generate DB_USER", "^2 .*matches both");
+        row("change /shop/dev/ --generate new-one --generate NEW_ONE", "^2 .*the same secret");
+        row("change /shop/dev/ --generate A --generate ä", "^1 .*can't be a secret");
+        row("change /shop/dev/ --remove A", "^2 .*can't be used with a folder");
+        row("change /shop/dev/ --generate A --also /shop/undo/", "^2 .*can't be used with a");
+        row("change /shop/dev/ --generate A --ask-link B", "^2 .*someone else enters");
+        row("change /shop/dev/ --generate A --generate B --due 2020-01-01", "^[12] ");
+        row("change both-* --generate A --generate B", "^1 .*more than one store");
+        row("change unknown-* --generate A", "^1 .*more than one store");
+        row("read /shop/dev/", "^1 .*is a folder");
+        row("copy /shop/dev/ /shop/undo/", "^2 .*--all");
+        row("copy /shop/dev/ /shop/undo/ A --all", "^2 .*--all");
+        row("copy /shop/dev/ /shop/undo/ A hunter2", "^2 .*shell history");
+        row("copy /shop/dev/ /shop/dev/A A", "^2 .*destination must be one too");
+        row("copy /shop/dev/ /shop/dev/ A B", "^2 .*copied to itself");
+        row("copy /shop/dev/A /shop/dev/B --all", "^2 .*only applies to folders");
+        row("copy /shop/prod/ /shop/dev/ DB_USER API_URL", "^2 .*--anyway");
+        row("run --secret /shop/dev/ -- true", "^125 .*--all");
+        row("run --secret /shop/dev/A --all -- true", "^125 .*needs a folder");
+        row("run --secret /shop/risky/ --all -- true", "^125 .*PATH controls which code runs");
+        row("run --secret /shop/risky/path -- true", "^125 .*PATH controls which code runs");
+        row("run --secret /shop/digits/ --all -- true", "^125 .*not a valid shell variable");
+        row("run --secret /shop/twins/ --all -- true", "^125 .*DB_USER");
+        row("run --secret /shop/dev/A --secret /shop/undo/A -- true", "^125 .*specified twice");
+        row("run --secret params:/empty/ --all -- true", "^125 .*no known secrets");
+        row("run --secret /many/51/ --all -- true", "^125 .*up to 50 secrets");
+        row("run --together --secret /shop/dev/A --secret db --key USER -- true",
+            "^125 .*different stores");
+        row("run --together --secret /shop/dev/A --secret /shop/prod/API_URL -- true",
+            "^125 .*different environments");
+    }
+
+    void mistakesRequestNothing()
+    {
+        QFETCH(QString, line);
+        QFETCH(QString, expected);
+        const int before = m_site->requestCount();
+        const QString output = run(line.insert(line.indexOf(u' '), u" --reason x"_s));
+        VERIFY_MATCH(output, u"(?s)"_s + expected);
+        QVERIFY(!output.contains(u"hunter2"_s));
+        QVERIFY(!m_site->sbctl.programs.logs().contains("hunter2"));
+        QCOMPARE(m_site->requestCount(), before);
+    }
+
+    void everyChangeIsCheckedBeforeTheFirstIsSubmitted()
+    {
+        VERIFY_MATCH(m_site->asAdmin(u"workflow create ticket --min-approvers 0 "
+                                     u"--justification-pattern OPS-[0-9]+"_s),
+                     u"^0 "_s);
+        VERIFY_MATCH(m_site->asAdmin(u"policy create ticket --workflow ticket --match "
+                                     u"secret_ref_prefix=/shop/dev/TICKET"_s),
+                     u"^0 "_s);
+        const QString line = u"change /shop/dev/ --generate B --generate TICKET --yes"_s;
+        const int before = m_site->requestCount();
+        VERIFY_MATCH(run(line + u" --reason x"_s), u"(?s)^1 .*TICKET” can't be requested"_s);
+        QCOMPARE(m_site->requestCount(), before);
+
+        const auto change = m_site->open(line + u" --wait"_s);
+        QVERIFY2(replyTo(*change, "approvers): ", "x") && replyTo(*change, "approvers): ", "OPS-2"),
+                 change->shown());
+        QVERIFY2(change->exitCode() == 0, change->shown());
+        QCOMPARE(statusesOf(newestSet()), u"executed executed"_s);
+    }
+
+    void aFailedSubmissionWithdrawsTheSet()
+    {
+        const QByteArray before = stored(u"/shop/dev/A"_s);
+        VERIFY_MATCH(run(u"change /shop/dev/ --reason x --env-file "_s +
+                         m_site->fileWith("A=new\nB=new\nNEW={{template}}\n")),
+                     u"(?s)^1 .*Not requested: \\S+/NEW.*was withdrawn, so nothing will be"_s);
+        QCOMPARE(statusesOf(newestSet()), u"cancelled cancelled"_s);
+        QCOMPARE(stored(u"/shop/dev/A"_s), before);
+    }
+
+    void anInterruptionWithdrawsAnIncompleteSet()
+    {
+        // Holds back the first submission until the test has pressed Ctrl+C.
+        sb::storage::Database blocker({.url = m_site->sbctl.programs.databaseUrl()});
+        auto transaction = std::make_unique<sb::storage::Transaction>(blocker.connection());
+        blocker.connection().run(u"LOCK TABLE access_requests IN SHARE MODE"_s);
+        const auto change =
+            m_site->open(u"change /shop/dev/ --generate A --generate B --reason x --yes"_s);
+        // Sweepers and agents wait too, but only a submission has read the rules.
+        QTRY_COMPARE(
+            m_site->sql(u"SELECT count(DISTINCT pid) FROM pg_locks WHERE relation = "
+                        u"'policy_rules'::regclass AND cardinality(pg_blocking_pids(pid)) > 0"_s),
+            u"1"_s);
+        change->type("\x03");
+        QVERIFY2(change->has("^C"), change->shown());
+        transaction.reset();
+        QVERIFY2(change->has("was withdrawn"), change->shown());
+        QCOMPARE(statusesOf(newestSet()), u"cancelled"_s);
+    }
+
+    void waitFailsUnlessEverySecretWasWritten()
+    {
+        // Only the agent knows the limit of the standard tier.
+        VERIFY_MATCH(run(u"change /shop/dev/ --reason x --wait --env-file "_s +
+                         m_site->fileWith("A=fits\nB=" + QByteArray(5000, 'b') + '\n')),
+                     u"(?s)^1 .*1 of 2 secrets was written"_s);
+        QCOMPARE(stored(u"/shop/dev/A"_s), "fits"_ba);
+    }
+
+    void aCorrectionReplacesOneMember()
+    {
+        const QString id = m_site
+                               ->json(u"change /shop/prod/ --generate DB_USER --generate "
+                                      u"DB_PASSWORD --reason x"_s)[u"id"]
+                               .toString();
+        const QString second = m_site->pending().last();
+        VERIFY_MATCH(run(u"request correct %1 --generate DB_PASSWORD"_s.arg(id)),
+                     u"(?s)^2 .*%1 +\\S+/DB_PASSWORD.*--key value"_s.arg(second.first(8)));
+        VERIFY_MATCH(run(u"request correct %1 --value-stdin value"_s.arg(second), "fixed"),
+                     u"^0 "_s);
+        // The set's ID still works after its first request has been replaced.
+        for (const QByteArray &value : {"first"_ba, "second"_ba}) {
+            const auto correct = m_site->open(u"request correct %1 --key value"_s.arg(id));
+            QVERIFY2(enterTwice(*correct, "New value for params:/shop/prod/db-user", value) &&
+                         correct->exitCode() == 0,
+                     correct->shown());
+        }
+        QCOMPARE(m_site->pending().size(), 2);
+        m_site->approve(m_site->pending());
+        VERIFY_MATCH(run(u"request watch "_s + id), u"^0 "_s);
+        QCOMPARE(stored(u"/shop/prod/db-user"_s), "second"_ba);
+        QCOMPARE(stored(u"/shop/prod/DB_PASSWORD"_s), "fixed"_ba);
+    }
+
+    void aSetCanBeUndoneAsAWhole()
+    {
+        const QString id = m_site
+                               ->json(u"change /shop/undo/ --generate A --generate B --generate "
+                                      u"NEW --reason x --wait"_s)[u"id"]
+                               .toString();
+        const auto one = m_site->open(u"request undo %1 --reason x"_s.arg(id));
+        QVERIFY2(one->hasNext("add --set") && replyTo(*one, "[y/N] ", "n") && one->exitCode() == 1,
+                 one->shown());
+
+        const QString later =
+            m_site->json(u"change /shop/undo/B --generate value --reason x --wait"_s)[u"id"]
+                .toString();
+        VERIFY_MATCH(run(u"request undo %1 --set --reason x"_s.arg(later)),
+                     u"^2 .*not part of a set"_s);
+        const QString undo = u"request undo %1 --set --reason x --wait"_s.arg(id);
+        VERIFY_MATCH(run(undo), u"^2 .*/shop/undo/B”.*--anyway"_s);
+        VERIFY_MATCH(run(undo + u" --anyway"_s),
+                     u"(?s)^0 .*Can't undo \\S+/NEW: This request created the secret"_s);
+        QCOMPARE(statusesOf(newestSet()), u"executed executed"_s);
+        QCOMPARE(stored(u"/shop/undo/A"_s) + stored(u"/shop/undo/B"_s), "oldold"_ba);
+    }
+
+    void anOpenSetCannotBeUndone()
+    {
+        const QString id = m_site
+                               ->json(u"change /shop/prod/ --generate DB_USER --generate API_URL "
+                                      u"--reason x"_s)[u"id"]
+                               .toString();
+        VERIFY_MATCH(run(u"request undo %1 --set --reason x"_s.arg(id)), u"^6 .*hasn't finished"_s);
+        VERIFY_MATCH(run(u"request cancel "_s + id), u"^0 "_s);
+        VERIFY_MATCH(run(u"request undo %1 --set --reason x"_s.arg(id)),
+                     u"(?s)^6 .*not written.*Nothing in this set can be undone"_s);
+    }
+
+    void aCopyIsASetOfReadsAndASetOfChanges()
+    {
+        const QString output =
+            run(u"copy /shop/staging/ /shop/prod/ API_URL LOG_LEVEL --reason OPS-3"_s);
+        VERIFY_MATCH(output, u"(?s)^0 .*read 2 secrets in \\S+/staging/.*Check the value of "
+                             u"\\S+/LOG_LEVEL: ends with a line break.*change 2 secrets in"_s);
+        QVERIFY(!output.contains(u"https://staging"_s));
+        const QString id = newestSet();
+        QCOMPARE(m_site->sql(u"SELECT string_agg(DISTINCT justification, '|') FROM access_requests "
+                             u"WHERE set_id = '%1'"_s.arg(id)),
+                 u"OPS-3 (copy from /shop/staging/)"_s);
+        m_site->approve(m_site->pending());
+        VERIFY_MATCH(run(u"request watch "_s + id), u"^0 "_s);
+        QCOMPARE(stored(u"/shop/prod/API_URL"_s), "https://staging"_ba);
+        QCOMPARE(stored(u"/shop/prod/LOG_LEVEL"_s), "debug\n"_ba);
+    }
+
+    void aCopyCanCrossStores()
+    {
+        VERIFY_MATCH(run(u"copy /shop/staging/ azure:copy-* API_URL LOG_LEVEL --reason x --wait"_s),
+                     u"^0 "_s);
+        QCOMPARE(m_site->azure.content(u"copy-api-url"_s), "https://staging"_ba);
+        VERIFY_MATCH(run(u"copy /shop/staging/ params:/all/ --all --reason x --wait"_s), u"^0 "_s);
+        QCOMPARE(stored(u"/all/api.url"_s) + stored(u"/all/LOG_LEVEL"_s),
+                 "https://stagingdebug\n"_ba);
+        VERIFY_MATCH(run(u"copy /shop/staging/ /all/ API_URL --as URL --reason x --wait"_s),
+                     u"^0 "_s);
+        QCOMPARE(stored(u"/all/URL"_s), "https://staging"_ba);
+    }
+
+    void runNamesVariablesInUpperCase()
+    {
+        const QString start = u"run --reason x --secret /shop/staging/"_s;
+        VERIFY_MATCH(run(start + u"api.url -- printenv API_URL"_s),
+                     u"(?s)^0 .*\nhttps://staging\n$"_s);
+        VERIFY_MATCH(run(start + u" --key api-url --env L=log.level --env U=API_URL -- printenv "
+                                 u"API_URL U L"_s),
+                     u"(?s)^0 .*read 2 secrets.*\nhttps://staging\nhttps://staging\ndebug\n\n$"_s);
+        VERIFY_MATCH(run(start + u" --all -- sh -c \"echo $API_URL-$DEEP-\""_s),
+                     u"(?s)^0 .*LOG_LEVEL.*Last discovery: .*\nhttps://staging--\n$"_s);
+    }
+
+    void runOnlyLinksOtherSecretsWithTogether()
+    {
+        const QString line = u"--secret db --key USER --secret mail --key SMTP --secret db --key "
+                             u"PORT --reason x -- printenv USER SMTP PORT"_s;
+        const QString values = u"(?s)^0 .*\nshop\nrelay\n5432\n$"_s;
+        VERIFY_MATCH(run(u"run "_s + line), values);
+        QCOMPARE(newestSet(), QString());
+        VERIFY_MATCH(run(u"run --together "_s + line), values);
+        QCOMPARE(statusesOf(newestSet()), u"executed executed"_s);
+    }
+
+    void aRejectedReadWithdrawsTheOthers()
+    {
+        const auto command = m_site->open(
+            u"run --secret /shop/prod/ --key DB_USER --key API_URL --reason x -- echo started"_s);
+        QVERIFY2(command->has("read 2 secrets"), command->shown());
+        const QStringList members = m_site->pending();
+        VERIFY_MATCH(
+            m_site->sbctl
+                .runLine(u"approver"_s, u"reject %1 --reason no --yes"_s.arg(members.last()))
+                .ending(),
+            u"^0 "_s);
+        QVERIFY2(command->exitCode() == 125 && command->has("/shop/prod/db-user: ") &&
+                     command->has("1 request was withdrawn."),
+                 command->shown());
+        QCOMPARE(statusesOf(members.first()), u"cancelled rejected"_s);
+    }
+
+    void timedAccessNeedsNoSecondApproval()
+    {
+        runSql(m_site->sbctl.programs.databaseUrl(),
+               "UPDATE workflow_definitions SET max_access_seconds = 28800");
+        const QString line = u"run --secret /shop/prod/ --key DB_USER --key API_URL --for 4h "
+                             u"--reason x --timeout 60s -- printenv API_URL"_s;
+        const auto first = m_site->open(line);
+        QVERIFY2(first->has("read 2 secrets"), first->shown());
+        m_site->approve(m_site->pending());
+        QVERIFY2(first->exitCode() == 0, first->shown());
+        VERIFY_MATCH(run(line), u"(?s)^0 .*\nhttps://staging\n$"_s);
+    }
+
+    void fiftySecretsArePolledWithOneCall()
+    {
+        const auto singleFetches = [&] {
+            return m_site->sbctl.programs.logs().count(R"("GET","route":"/api/v1/requests/{id}")");
+        };
+        const qsizetype before = singleFetches();
+        QVERIFY(before > 0);
+        const QString output = run(u"run --secret /many/50/ --all --reason x -- printenv P1 P50"_s);
+        VERIFY_MATCH(output, u"(?s)^0 .*\n1\n50\n$"_s);
+        QCOMPARE(output.count(u"/many/50/P"_s), 50);
+        QCOMPARE(singleFetches(), before);
+    }
+
+    void fiftyChangesStayFarBelowTheRateLimit()
+    {
+        QByteArray lines;
+        for (int at = 1; at <= 50; ++at)
+            lines += "P" + QByteArray::number(at) + "=new\n";
+        const auto calls = [&] {
+            const QByteArray logs = m_site->sbctl.programs.logs();
+            return logs.count(R"("route":"/api/v1/)") - logs.count(R"("route":"/api/v1/agents/)");
+        };
+        const qsizetype before = calls();
+        const QJsonObject first =
+            m_site->json(u"change /many/50/ --reason x --env-file "_s + m_site->fileWith(lines));
+        // Two previews, a check and a submission for each.
+        QVERIFY(calls() - before < 220);
+        VERIFY_MATCH(run(u"request watch "_s + first[u"id"].toString()), u"^0 "_s);
+        QCOMPARE(stored(u"/many/50/P50"_s), "new"_ba);
+    }
+
+    void withoutThePermissionToListNamesAreExact()
+    {
+        runSql(m_site->sbctl.programs.databaseUrl(),
+               "UPDATE roles SET permissions = permissions - 'secret.list' "
+               "WHERE name = 'developer'");
+        VERIFY_MATCH(run(u"change params:/shop/dev/ A B --reason x"_s),
+                     u"^2 .*cannot see.*--key"_s);
+        VERIFY_MATCH(run(u"run --secret params:/shop/dev/ --all --reason x -- true"_s),
+                     u"^125 .*secret\\.list"_s);
+        VERIFY_MATCH(run(u"change params:/shop/dev/ --generate a --generate B --reason x --wait"_s),
+                     u"(?s)^0 .*uses the exact names"_s);
+        QCOMPARE(stored(u"/shop/dev/a"_s).size(), 32);
+        QCOMPARE(stored(u"/shop/dev/B"_s).size(), 32);
+    }
+};
+
+QTEST_GUILESS_MAIN(TestSbctlFolders)
+#include "tst_sbctl_folders.moc"
