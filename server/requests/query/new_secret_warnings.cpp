@@ -1,22 +1,10 @@
 #include "server/requests/query/new_secret_warnings.h"
 
 #include "server/inventory/secret_inventory.h"
+#include "server/requests/query/request_sentences.h"
 #include "shared/api/provider_types.h"
 #include "shared/api/request_warnings.h"
 #include "shared/model/request_warning.h"
-
-namespace sb::domain {
-
-bool wouldCreateJson(const api::AccessRequest &request)
-{
-    const bool isAccepted = !request.isPending() && request.requiredApprovals > 0;
-    return request.isPatch() && !isAccepted && !request.undoesId &&
-           api::factsOf(request.targetProviderType).impliesValueKey &&
-           request.targetKeys.size() > request.removedKeys.size() &&
-           request.targetKeys != QStringList{api::valueKey.toString()};
-}
-
-} // namespace sb::domain
 
 namespace sb::services {
 

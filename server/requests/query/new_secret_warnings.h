@@ -7,14 +7,6 @@
 #include "shared/api/access_request.h"
 #include "shared/api/secret_details.h"
 
-namespace sb::domain {
-
-/// Whether the change names keys in a store where applications expect plain values. If the secret
-/// doesn't exist, it would become a JSON object. False once people have approved the request.
-[[nodiscard]] bool wouldCreateJson(const api::AccessRequest &request);
-
-} // namespace sb::domain
-
 namespace sb::services {
 
 /// Extends the `unseen_secret` warning of a change if the name is also a folder.

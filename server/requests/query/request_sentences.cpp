@@ -2,7 +2,6 @@
 
 #include "server/platform/common/sentence_text.h"
 #include "server/requests/query/key_change_rules.h"
-#include "server/requests/query/new_secret_warnings.h"
 #include "server/requests/query/patch_outcome.h"
 #include "server/requests/query/summary_rules.h"
 #include "server/requests/sets/set_sentences.h"
@@ -476,6 +475,15 @@ void addSentences(api::AccessRequest &request, const QUuid &readerId, core::Time
     request.progressText = progressText(request, reader);
     request.databaseAccessText = databaseAccessText(request);
     request.approvalEffect = request.mayDecide ? approvalEffect(request, reader) : QString();
+}
+
+bool wouldCreateJson(const api::AccessRequest &request)
+{
+    const bool isAccepted = !request.isPending() && request.requiredApprovals > 0;
+    return request.isPatch() && !isAccepted && !request.undoesId &&
+           api::factsOf(request.targetProviderType).impliesValueKey &&
+           request.targetKeys.size() > request.removedKeys.size() &&
+           request.targetKeys != QStringList{api::valueKey.toString()};
 }
 
 } // namespace sb::domain

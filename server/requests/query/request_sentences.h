@@ -28,4 +28,8 @@ struct JobDelay
 void addSentences(api::AccessRequest &request, const QUuid &readerId, core::Timestamp now,
                   JobDelay delay = {});
 
+/// Whether the change names keys in a store where applications expect plain values. If the secret
+/// doesn't exist, it would become a JSON object. False once people have approved the request.
+[[nodiscard]] bool wouldCreateJson(const api::AccessRequest &request);
+
 } // namespace sb::domain
