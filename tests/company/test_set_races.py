@@ -12,8 +12,8 @@ import sys
 import time
 
 from harness import ProgramError
+from sets.race import ACTIONS, OVERDUE, BrokenPromise, Plot, Race, random_plot
 from sets.scene import Scene
-from sets.story import ACTIONS, OVERDUE, BrokenPromise, Plot, Story, random_plot
 from simulation import ends_of_logs
 
 RACES = [("vote", "vote"), ("correct", "correct"), ("join", "join"), ("expire", "vote"), ("expire", "emergency"), ("expire", "correct"),
@@ -53,7 +53,7 @@ def main():
         scene.open()
         for plot in plots:
             try:
-                cases = Story(scene, plot).run()
+                cases = Race(scene, plot).run()
             except (BrokenPromise, ProgramError) as failure:
                 print(f"FAILED: {plot}\n{failure}\n{ends_of_logs(scene.folder) if isinstance(failure, ProgramError) else ''}")
                 return 1

@@ -43,7 +43,7 @@ def random_plot(random):
                 "overdue" if random.random() < 0.1 and race[0] != "expire" else None)
 
 
-class Story:
+class Race:
     def __init__(self, scene, plot):
         self.scene, self.plot, self.gate = scene, plot, scene.gate
         number = next(set_numbers)
@@ -53,7 +53,7 @@ class Story:
         self.id = None
         # The rejections, withdrawals and expiries that may have happened, and those that certainly have.
         self.possible_stops, self.certain_stops = set(), set()
-        # The cases that this story has really covered.
+        # The cases that this race has really covered.
         self.reached = set()
 
     def check(self, holds, promise):
