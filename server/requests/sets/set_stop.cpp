@@ -1,6 +1,7 @@
 #include "server/requests/sets/set_stop.h"
 
 #include "server/requests/access_request_repository.h"
+#include "server/requests/decide/approval_rules.h"
 #include "server/requests/request_audit.h"
 #include "server/requests/request_stop.h"
 #include "server/requests/sets/set_repository.h"
@@ -32,7 +33,8 @@ QString endingOfMember(RequestStatus status)
 
 } // namespace
 
-Result<AccessRequest> requestToStop(Transaction &tx, const AccessRequest &request, RequestStatus to)
+Result<AccessRequest> requestToStop(Transaction &tx, const domain::Caller &caller,
+                                    const AccessRequest &request, RequestStatus to)
 {
     if (!domain::isInSetOfChanges(request) || request.isPending() || request.correctedById)
         return request;
@@ -46,6 +48,14 @@ Result<AccessRequest> requestToStop(Transaction &tx, const AccessRequest &reques
                              u"may have written it. An approver can still reject the rest."_s);
     if (std::ranges::find(set.members, request.id, &SetMember::id)->canBeStopped())
         return request;
+    // The rejection and its reason belong where the voter and their team can read them.
+    for (const SetMember &member : set.members) {
+        if (to != RequestStatus::Rejected || !member.canBeStopped())
+            continue;
+        AccessRequest candidate = storage::requests::find(tx, member.id).value();
+        if (domain::checkIsVoter(caller, candidate))
+            return candidate;
+    }
     return storage::requests::find(tx, first->id).value();
 }
 

@@ -10,10 +10,11 @@ namespace sb::services {
 
 /// Returns the request that a rejection or withdrawal of the locked `request` should end first.
 /// That's `request` itself, unless it's a member of a set of changes that can no longer be stopped
-/// while another can. Returns NotPending for a withdrawal once an agent has fetched any member.
+/// while another can. In that case, it prefers a member that `caller` may vote on. Returns
+/// NotPending for a withdrawal once an agent has fetched any member.
 [[nodiscard]] core::Result<domain::AccessRequest>
-requestToStop(storage::Transaction &tx, const domain::AccessRequest &request,
-              domain::RequestStatus to);
+requestToStop(storage::Transaction &tx, const domain::Caller &caller,
+              const domain::AccessRequest &request, domain::RequestStatus to);
 
 /// Gives the status `to` to the remaining members of the set of changes in which the locked request
 /// `ended` has just ended. Once an agent has fetched any member, an expiry or a failure no longer

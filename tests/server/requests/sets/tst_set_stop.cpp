@@ -130,6 +130,17 @@ private Q_SLOTS:
         QCOMPARE(m_broker->reject(ids[0]).error(), u"not_pending"_s);
     }
 
+    void lateRejectionIsRecordedWhereItsVoterMayVote()
+    {
+        const QStringList ids = m_broker->submitApprovedSet({u"app/a"_s, u"other/b"_s, u"app/c"_s});
+        m_broker->write(m_broker->claimAll().value(ids[0]));
+        QCOMPARE(m_broker->reject(ids[0], partial).status, 200);
+        QCOMPARE(m_broker->statuses(ids), u"executed rejected rejected"_s);
+        QCOMPARE(m_broker->value("SELECT request_id FROM approvals WHERE decision = 'reject'"),
+                 ids[2]);
+        QCOMPARE(m_broker->request(ids[2], partial).value(u"reject_reason"), u"wrong release"_s);
+    }
+
     void expiryOfAStartedSetEndsOnlyItsMember()
     {
         const QStringList ids = m_broker->submitApprovedSet(threeSecrets);
