@@ -107,11 +107,14 @@ CREATE OR REPLACE FUNCTION sb_notify_of_request() RETURNS trigger
                                        OR NEW.set_id IS NOT NULL AND (NEW.corrects_id IS NULL OR NOT sb_is_set_full(NEW))) THEN
             RETURN NULL;
         END IF;
-        INSERT INTO notification_outbox (request_id, event, channel)
-        SELECT NEW.id, happened, told.channel
-        FROM jsonb_array_elements_text(NEW.notification_channels) AS told (channel)
-        WHERE told.channel NOT IN ('email:requester', 'email:approvers')
-        ON CONFLICT DO NOTHING;
+        -- A set that never became full was never announced, so only its requester is told that it has ended.
+        IF NEW.set_id IS NULL OR happened NOT IN ('cancelled', 'expired', 'rejected') OR sb_is_set_full(NEW) THEN
+            INSERT INTO notification_outbox (request_id, event, channel)
+            SELECT NEW.id, happened, told.channel
+            FROM jsonb_array_elements_text(NEW.notification_channels) AS told (channel)
+            WHERE told.channel NOT IN ('email:requester', 'email:approvers')
+            ON CONFLICT DO NOTHING;
+        END IF;
         -- Requesters know that they have submitted. Service accounts have no mailbox.
         IF happened <> 'submitted' AND jsonb_exists(NEW.notification_channels, 'email:requester') THEN
             INSERT INTO notification_outbox (request_id, event, channel)
@@ -131,7 +134,7 @@ COMMENT ON FUNCTION sb_notify_of_request IS
 'Trigger that queues the messages about a new request or a new status, in the same transaction, so that no service can forget them.
 Each channel of the request gets a message. `email:approvers` gets only the submission, for up to 50 people of each group.
 `email:requester` gets all but the submission. No submission is announced if the request needs no votes or still lacks a value.
-Of the members of a set, only a correction in a full set is announced here.';
+Of the members of a set, only a correction in a full set is announced here. If a set ends before it''s full, only its requester is told.';
 
 CREATE OR REPLACE FUNCTION sb_take_turn() RETURNS trigger
     LANGUAGE plpgsql

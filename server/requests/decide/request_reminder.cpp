@@ -28,6 +28,43 @@ Result<void> checkIsWaitingRequester(const domain::Caller &caller,
     return domain::checkActsAsRequester(caller);
 }
 
+/// Returns the other members of the set that still need approvals.
+std::vector<AccessRequest> othersToApprove(storage::Transaction &tx, const domain::StoredSet &set,
+                                           const QUuid &namedId)
+{
+    std::vector<AccessRequest> others;
+    for (const domain::SetMember &member : set.members) {
+        if (member.id != namedId && member.needsApproval())
+            others.push_back(storage::requests::find(tx, member.id).value());
+    }
+    return others;
+}
+
+/// Queues the messages about each request that allows one, and returns their audit events. If none
+/// does, returns the last one's refusal.
+Result<std::vector<AuditEvent>> queueReminders(storage::Transaction &tx, const RequestQuery &query,
+                                               const domain::Caller &caller,
+                                               const std::vector<AccessRequest> &requests,
+                                               domain::NotificationEvent event,
+                                               const QString &action)
+{
+    std::vector<AuditEvent> events;
+    Result<void> may;
+    for (const AccessRequest &request : requests) {
+        const domain::ReminderFacts facts = query.reminderFacts(tx, request);
+        may = domain::checkMayNotify(request, facts, event);
+        if (!may)
+            continue;
+        const QStringList &channels = facts.of(event).channels;
+        storage::outbox::add(tx, request.id, event, channels, caller.id);
+        events.push_back(requestEvent(
+            action, request.id, {{u"message_count"_s, static_cast<qint64>(channels.size())}}));
+    }
+    if (events.empty())
+        return failure(may);
+    return events;
+}
+
 } // namespace
 
 Result<AccessRequest> remindOfRequest(const UnitOfWork &unitOfWork, const RequestQuery &query,
@@ -43,23 +80,23 @@ Result<AccessRequest> remindOfRequest(const UnitOfWork &unitOfWork, const Reques
             storage::requests::lock(tx, id) ? storage::requests::open(tx, id) : std::nullopt;
         if (!opened || !domain::maySee(call.actor, opened->request))
             return notVisible(u"request");
-        (void)addSetState(tx, opened->request);
-        const domain::ReminderFacts facts = query.reminderFacts(tx, opened->request);
-        auto may = checkIsWaitingRequester(call.actor, *opened);
-        if (may)
-            may = domain::checkMayNotify(opened->request, facts, event);
-        if (!may)
+        const auto set = addSetState(tx, opened->request);
+        if (const auto may = checkIsWaitingRequester(call.actor, *opened); !may)
             return auditedRefusal(may.error(), action, requestResource(id), id);
-        const QStringList &channels = facts.of(event).channels;
-        storage::outbox::add(tx, id, event, channels, call.actor.id);
+        // A reminder covers the whole set. An emergency call doesn't need to, because only someone
+        // with the emergency role for every member can approve a set of changes.
+        std::vector<AccessRequest> requests{opened->request};
+        if (set && set->isFull() && event == domain::NotificationEvent::Reminded)
+            std::ranges::move(othersToApprove(tx, *set, id), std::back_inserter(requests));
+        auto events = queueReminders(tx, query, call.actor, requests, event, action);
+        if (!events)
+            return auditedRefusal(events.error(), action, requestResource(id), id);
         auto details = query.details(tx, call, id);
         if (!details)
             return failure(details);
         details->reminders =
             domain::remindersOf(opened->request, query.reminderFacts(tx, opened->request));
-        return Audited<AccessRequest>(
-            std::move(*details),
-            requestEvent(action, id, {{u"message_count"_s, static_cast<qint64>(channels.size())}}));
+        return Audited<AccessRequest>(std::move(*details), std::move(*events));
     });
 }
 

@@ -72,8 +72,10 @@ private Q_SLOTS:
         QCOMPARE(m_broker->jobCount(), 0);
         QCOMPARE(m_broker->inboxOf(colleague), QStringList{ids[2]});
         QCOMPARE(m_broker->request(ids[1], colleague).value(u"may_decide"), false);
-        QVERIFY(
-            m_broker->act(u"remind"_s, ids[1], developer).body.contains("has all its approvals"));
+        QVERIFY(m_broker->request(ids[1], developer)
+                    .value(u"reminders")[u"remind_text"]
+                    .toString()
+                    .contains(u"has all its approvals"));
         // A vote that crosses a colleague's still counts, but only for its own member.
         QCOMPARE(m_broker->vote(ids[1], colleague).status, 200);
         QCOMPARE(m_broker->jobCount(), 0);

@@ -195,6 +195,42 @@ private Q_SLOTS:
             ids[1]);
     }
 
+    void oneReminderCoversTheSet_data()
+    {
+        QTest::addColumn<int>("through");
+        QTest::newRow("through an approved member") << 0;
+        QTest::newRow("through a member that needs approval") << 1;
+    }
+
+    void oneReminderCoversTheSet()
+    {
+        QFETCH(const int, through);
+        const QStringList ids = m_broker->submitSet(threeSecrets);
+        deliver();
+        m_broker->approve(ids[0]);
+        QCOMPARE(m_broker->act(u"remind"_s, ids[through], developer).status, 200);
+        const QString text = onlyText();
+        QVERIFY2(text.contains(u"app/b") && text.contains(u"other/c") && !text.contains(u"app/a"),
+                 qPrintable(text));
+        for (const QString &id : ids)
+            QVERIFY(m_broker->act(u"remind"_s, id, developer).body.contains("the last hour"));
+    }
+
+    void onlyTheRequesterIsNotifiedThatAnIncompleteSetHasEnded()
+    {
+        test::setChannels(*m_broker,
+                          {chat, u"webhook:https://hooks.example/in"_s, u"email:requester"_s});
+        for (const bool isRejected : {false, true}) {
+            const QString id = m_broker->submitId(changeOf(u"app/a"_s, ofSize(3)));
+            m_broker->submit(changeOf(u"app/b"_s, inSet(id)));
+            QCOMPARE((isRejected ? m_broker->reject(id) : m_broker->cancel(id)).status, 200);
+        }
+        m_broker->update(m_broker->submitId(changeOf(u"app/a"_s, ofSize(2))), "status = 'expired'");
+        QCOMPARE(
+            m_broker->value("SELECT string_agg(DISTINCT channel, ' ') FROM notification_outbox"),
+            u"email:developer@example.org"_s);
+    }
+
     void webhooksGetEachMemberWithItsSet()
     {
         test::setChannels(*m_broker, u"webhook:https://hooks.example/in"_s);
