@@ -1,5 +1,6 @@
 #include "server/maintenance/archive_repository.h"
 
+#include "server/platform/database/id_array.h"
 #include "server/platform/transactions/audit_event_repository.h"
 
 #include <algorithm>
@@ -23,8 +24,10 @@ struct ArchiveSql
     QString isOld = {};
     QString record = {};
     QString names = {};
-    /// What must hold besides `isOld` to delete the row.
+    /// What must hold besides `isOld` to delete the row. May read the file's `lines`.
     QString isFree = u"true"_s;
+    /// The set of the row's request. The row is only old if the whole set is.
+    QString setId = u"NULL::uuid"_s;
 };
 
 /// The database user `d` may still work, or has a lease that an agent must still revoke.
@@ -53,11 +56,13 @@ QString isOldByItself(const QString &row)
             true))"_s.arg(row, archiveDate, blocksArchiving);
 }
 
-/// A set is archived as a whole, because its result is counted from its members.
-QString isOldRequest(const QString &row)
+/// Selects the IDs of the old sets from the relation `wanted (id)`. A set is archived as a whole,
+/// because its result is counted from its members.
+QString selectOldSets(const QString &wanted)
 {
-    return uR"(%2 AND (%1.set_id IS NULL OR (SELECT bool_and(%3) FROM access_requests member WHERE member.set_id = %1.set_id)))"_s
-        .arg(row, isOldByItself(row), isOldByItself(u"member"_s));
+    return uR"(SELECT wanted.id FROM %1 AS wanted (id)
+               WHERE (SELECT bool_and(%2) FROM access_requests member WHERE member.set_id = wanted.id))"_s
+        .arg(wanted, isOldByItself(u"member"_s));
 }
 
 /// A mark is an agent's own text about a write, and could tell something about the value.
@@ -93,13 +98,16 @@ ArchiveSql sqlOfRequests()
                      FROM database_users d WHERE d.request_id = x.id HAVING count(*) > 0), '{}'))"_s;
     return {.table = u"access_requests"_s,
             .time = u"created_at"_s,
-            .isOld = isOldRequest(u"x"_s),
+            .isOld = isOldByItself(u"x"_s),
             .record = record.arg(jobRecord(u"j"_s)),
             .names = uR"((SELECT jsonb_object_agg(u.id, u.email) FROM users u
                 WHERE u.id = ANY (ARRAY(SELECT a.approver_id FROM approvals a WHERE a.request_id = x.id)
                                   || ARRAY(SELECT unnest(ARRAY[m.user_id, m.reviewer_id]) FROM emergencies m WHERE m.request_id = x.id)
                                   || ARRAY(SELECT d.confirmed_by FROM database_users d WHERE d.request_id = x.id)
-                                  || ARRAY(SELECT c.author_id FROM request_comments c WHERE c.request_id = x.id) || x.requester_id)))"_s};
+                                  || ARRAY(SELECT c.author_id FROM request_comments c WHERE c.request_id = x.id) || x.requester_id)))"_s,
+            .isFree = u"(x.set_id IS NULL OR x.set_id = ANY (ARRAY(%1)))"_s.arg(selectOldSets(
+                u"(SELECT DISTINCT (line #>> '{record,set_id}')::uuid FROM lines OFFSET 0)"_s)),
+            .setId = u"x.set_id"_s};
 }
 
 ArchiveSql sqlOfJobs()
@@ -123,7 +131,7 @@ ArchiveSql sqlOfAuditEvents()
         .isOld =
             u"x.occurred_at < %1 AND x.action <> '%2' "
             "AND coalesce((SELECT %3 FROM access_requests r WHERE r.id = x.correlation_id), true)"_s
-                .arg(archiveDate, archiveAction, isOldRequest(u"r"_s)),
+                .arg(archiveDate, archiveAction, isOldByItself(u"r"_s)),
         // A restore changes `xid`. `request_id` and `call_id` are the names in the API. An event
         // without a call must equal its line in a file that version 0.5.0 has begun.
         .record = u"to_jsonb(x) - 'xid' - 'api_request_id' - 'call_uuid' "
@@ -132,7 +140,8 @@ ArchiveSql sqlOfAuditEvents()
         .names =
             u"(SELECT jsonb_strip_nulls(jsonb_build_object(e.actor, coalesce(u.email, a.name, s.name))) FROM (SELECT x.actor) e"_s +
             joinActors + u')',
-        .isFree = u"(SELECT 1 FROM access_requests r WHERE r.id = x.correlation_id) IS NULL"_s};
+        .isFree = u"(SELECT 1 FROM access_requests r WHERE r.id = x.correlation_id) IS NULL"_s,
+        .setId = u"(SELECT r.set_id FROM access_requests r WHERE r.id = x.correlation_id)"_s};
 }
 
 ArchiveSql archiveSqlOf(ArchiveKind kind)
@@ -148,6 +157,30 @@ const QString idsOfLines =
 QString arrayOfLines(const QByteArrayList &lines)
 {
     return u'[' + QString::fromUtf8(lines.join(',')) + u']';
+}
+
+/// Removes the rows whose set isn't old. Each set is only checked once.
+void dropRowsOfOpenSets(Transaction &tx, std::vector<Row> &rows)
+{
+    static const QString listOldSets = selectOldSets(u"unnest((SELECT ?::uuid[]))"_s);
+
+    QSet<QUuid> open;
+    for (const Row &row : rows) {
+        if (const auto setId = row.optionalUuid("set_id"_L1))
+            open.insert(*setId);
+    }
+    if (open.isEmpty())
+        return;
+    for (const Row &old : tx.query(listOldSets, {arrayOf(open)}))
+        open.remove(old.uuid("id"_L1));
+    std::erase_if(rows, [&](const Row &row) {
+        return open.contains(row.optionalUuid("set_id"_L1).value_or(QUuid()));
+    });
+}
+
+domain::PageCursor archivePositionOf(const Row &row)
+{
+    return {.time = row.time("at"_L1), .id = row.uuid("id"_L1)};
 }
 
 } // namespace
@@ -175,7 +208,7 @@ std::vector<OldRecord> ArchiveRepository::list(Transaction &tx, ArchiveKind kind
                                                int limit) const
 {
     static const QString listOld = uR"(
-        SELECT x.id, sb_us(x.%2) AS at, (%4)::text AS record, coalesce(%5, '{}')::text AS names
+        SELECT x.id, sb_us(x.%2) AS at, (%4)::text AS record, coalesce(%5, '{}')::text AS names, %6 AS set_id
         FROM (SELECT * FROM %1 x
               WHERE (x.%2, x.id) > (coalesce(sb_ts(?::bigint), '-infinity'), ?::uuid) AND %3
               ORDER BY x.%2, x.id LIMIT ?) x
@@ -183,15 +216,39 @@ std::vector<OldRecord> ArchiveRepository::list(Transaction &tx, ArchiveKind kind
 
     nameDate(tx);
     const ArchiveSql sql = archiveSqlOf(kind);
+    const QString listPage =
+        listOld.arg(sql.table, sql.time, sql.isOld, sql.record, sql.names, sql.setId);
+    std::vector<Row> rows;
+    for (auto last = after; rows.empty(); dropRowsOfOpenSets(tx, rows)) {
+        rows = tx.query(listPage, {last ? std::optional(last->time) : std::nullopt,
+                                   last ? last->id : QUuid(), limit});
+        if (rows.empty())
+            break;
+        last = archivePositionOf(rows.back());
+    }
     std::vector<OldRecord> records;
-    for (const Row &row :
-         tx.query(listOld.arg(sql.table, sql.time, sql.isOld, sql.record, sql.names),
-                  {after ? std::optional(after->time) : std::nullopt, after ? after->id : QUuid(),
-                   limit}))
-        records.push_back({.position = {.time = row.time("at"_L1), .id = row.uuid("id"_L1)},
+    records.reserve(rows.size());
+    for (const Row &row : rows)
+        records.push_back({.position = archivePositionOf(row),
                            .record = row.text("record"_L1).toUtf8(),
                            .names = row.text("names"_L1).toUtf8()});
     return records;
+}
+
+QByteArrayList ArchiveRepository::takeSplitSets(Transaction &tx, QByteArrayList &lines)
+{
+    static const QString listSplit = uR"(
+        WITH lines AS (
+            SELECT place, (line #>> '{record,id}')::uuid AS id, (line #>> '{record,set_id}')::uuid AS set_id
+            FROM jsonb_array_elements(?::jsonb) WITH ORDINALITY AS given (line, place))
+        SELECT unnest(array_agg(place)) AS place FROM lines WHERE set_id IS NOT NULL GROUP BY set_id
+        HAVING NOT array_agg(id) @> ARRAY(SELECT member.id FROM access_requests member WHERE member.set_id = lines.set_id)
+        ORDER BY 1 DESC)"_s;
+
+    QByteArrayList taken;
+    for (const Row &row : tx.query(listSplit, {arrayOfLines(lines)}))
+        taken.prepend(lines.takeAt(row.integer("place"_L1) - 1));
+    return taken;
 }
 
 int ArchiveRepository::remove(Transaction &tx, ArchiveKind kind, const QByteArrayList &lines) const
@@ -201,9 +258,10 @@ int ArchiveRepository::remove(Transaction &tx, ArchiveKind kind, const QByteArra
         u"SELECT 1 FROM access_requests WHERE id = ANY (%1) ORDER BY id FOR UPDATE"_s.arg(
             idsOfLines);
     static const QString deleteEqual = uR"(
+        WITH lines (line) AS (SELECT jsonb_array_elements(?::jsonb))
         DELETE FROM %1 WHERE id = ANY (ARRAY(
             SELECT (SELECT x.id FROM %1 x WHERE x.id = (line #>> '{record,id}')::uuid AND (%2 AND %3 AND (%4) = line -> 'record') IS TRUE)
-            FROM jsonb_array_elements(?::jsonb) line)))"_s;
+            FROM lines)))"_s;
 
     nameDate(tx);
     const QString json = arrayOfLines(lines);

@@ -33,10 +33,13 @@ public:
     /// Returns whether the role owns the tables, which `remove` requires.
     [[nodiscard]] static bool mayDelete(Transaction &tx);
     /// Lists old records after `after`, oldest first. A request and its audit events are old only
-    /// together, and only when nothing can happen to the request any more.
+    /// together, and only when nothing can happen to the request any more. The same goes for
+    /// the members of a set. Only an empty result means that there are no more records.
     [[nodiscard]] std::vector<OldRecord> list(Transaction &tx, domain::ArchiveKind kind,
                                               const std::optional<domain::PageCursor> &after,
                                               int limit) const;
+    /// Removes the lines of each set that also has members outside `lines`, and returns them.
+    [[nodiscard]] static QByteArrayList takeSplitSets(Transaction &tx, QByteArrayList &lines);
     /// Deletes the old records that are equal to the member `record` of one of `lines`, which are
     /// JSON objects. Returns their number.
     int remove(Transaction &tx, domain::ArchiveKind kind, const QByteArrayList &lines) const;

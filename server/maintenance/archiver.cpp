@@ -58,12 +58,20 @@ Result<Archived> Archiver::moveTo(const domain::CallContext &call, const QString
     archived.file = *facts;
     const AuditEvent event = eventOfArchive(
         *facts, path, m_unitOfWork.read([&](Transaction &tx) { return m_rows.lastPosition(tx); }));
+    // The members of a set are deleted together, so the first ones wait for the page of the last.
+    QByteArrayList waiting;
     const auto removed =
-        reader.read(recordsAtOnce, [&](domain::ArchiveKind kind, const QByteArrayList &lines) {
+        reader.read(recordsAtOnce, [&](domain::ArchiveKind kind, QByteArrayList lines) {
+            if (kind == domain::ArchiveKind::Request) {
+                lines = waiting + lines;
+                waiting = m_unitOfWork.read(
+                    [&](Transaction &tx) { return ArchiveRepository::takeSplitSets(tx, lines); });
+            }
             return remove(call, event, kind, lines, archived);
         });
     if (!removed)
         return failure(removed);
+    archived.kept += waiting.size();
     return archived;
 }
 
