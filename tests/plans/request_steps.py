@@ -77,7 +77,8 @@ def sets(stage):
     approve(ids[:1])
     for query in ("may_decide=true", "set_id=" + ids[0]):
         stage.api(f"GET requests?{query}&with_summary=true", who=scene.approver.headers)
-    approve(ids[1:])
+    stage.api(f"POST requests/{ids[1]}/approve", {"seen_comments": []}, scene.approver.headers)
+    approve(ids[2:])
     stage.api(f"POST requests/{ids[0]}/cancel", {}, developer)
     approve(submit_set())
     stage.finish_jobs(team.agent)

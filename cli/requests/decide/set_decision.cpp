@@ -66,6 +66,7 @@ private:
     VisibleSet m_set;
     /// The members that the caller can decide, in the order of the confirmation.
     Members m_listed;
+    SetComments m_comments;
 };
 
 std::optional<int> SetDecider::run()
@@ -115,6 +116,9 @@ void SetDecider::load()
     while (isApproval() && std::ranges::any_of(m_set.members, awaitsReportedKeys) &&
            pausesForKeys(end))
         m_set = m_session.orStop(fetchSet(m_session, m_named));
+    m_comments = {};
+    for (const AccessRequest &member : m_set.members)
+        m_comments.shownIds += client::colleagueCommentIds(member);
     m_listed = api::inConfirmationOrder(m_set.members);
     std::erase_if(m_listed, [&](const AccessRequest &member) {
         return !mayDecide(member) ||
@@ -183,11 +187,11 @@ SetDecider::Response SetDecider::sendEnding(const QUuid &id) const
 SetDecider::Response SetDecider::sendEmergency() const
 {
     client::EmergencyVote vote{.reason = m_decision.text};
-    for (const AccessRequest &member : m_listed) {
-        const SeenConcerns seen = seenConcernsOf(m_given, member);
+    if (m_asks)
+        vote.seenComments = m_comments.shownIds;
+    for (const AccessRequest &member : m_listed)
         vote.setMembers.push_back(
-            {.id = member.id, .seenWarnings = seen.warnings, .seenComments = seen.comments});
-    }
+            {.id = member.id, .seenWarnings = seenConcernsOf(m_given, member).warnings});
     const QString key = client::makeIdempotencyKey();
     return m_session.waitWithRetry<AccessRequest>([&](QObject *context, auto done) {
         m_session.requests().approveInEmergency(m_listed.front().id, vote, key, context, done);
@@ -203,7 +207,8 @@ int SetDecider::approveEach()
     return decideEach(selected, u"approved"_s, [&](const AccessRequest &member) {
         return approveInSeries(
             m_session, m_given, member,
-            approvalSender(m_session, member.id, {.comment = m_decision.text}, isEmergency));
+            approvalSender(m_session, member.id, {.comment = m_decision.text}, isEmergency),
+            &m_comments);
     });
 }
 
@@ -254,6 +259,10 @@ int SetDecider::decideEach(const Members &selected, const QString &done,
         const QString secret = secretInSeries(m_session, member);
         if (std::ranges::find(selected, member.id, &AccessRequest::id) == selected.end()) {
             series.leaveOut(id, secret, u"You didn't include it."_s);
+            continue;
+        }
+        if (m_comments.wereDeclined) {
+            series.leaveOut(id, secret, u"The set has a new comment."_s);
             continue;
         }
         series.send(id, secret, [&] {

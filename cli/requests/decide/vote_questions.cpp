@@ -3,6 +3,7 @@
 #include "cli/locks/own_orders.h"
 #include "cli/requests/key_view.h"
 #include "cli/requests/request_view.h"
+#include "cli/requests/sets/set_view.h"
 #include "cli/terminal/questions.h"
 #include "cli/terminal/terminal_text.h"
 #include "cli/terminal/text_width.h"
@@ -37,6 +38,50 @@ bool confirmNewConcern(const AccessRequest &request, const QString &concern,
     lines += keyDoubts(request.keyChanges.value_or(api::KeyChanges()));
     printConfirmation(lines, true);
     return askToApproveAnyway(request);
+}
+
+/// Shows the members that have comments that the user hasn't seen, and asks whether to go on.
+/// Returns whether the vote should be sent again.
+bool confirmNewSetComments(const Session &session, const AccessRequest &request,
+                           SetComments &comments)
+{
+    const auto set = fetchSet(session, request);
+    if (!set)
+        return false;
+    const auto isShown = [&](const QString &id) { return comments.shownIds.contains(id); };
+    QStringList lines;
+    for (const AccessRequest &member : set->members) {
+        const QStringList ids = client::colleagueCommentIds(member);
+        if (std::ranges::all_of(ids, isShown))
+            continue;
+        comments.shownIds += ids;
+        lines.append(u"For %1:"_s.arg(terminalSafe(member.shownName())));
+        for (const QString &line : objectionLines(member))
+            lines.append(u"  "_s + line);
+    }
+    if (lines.isEmpty())
+        return false;
+    lines.prepend(u"Not approved: the set has a new comment."_s);
+    printConfirmation(lines, true);
+    comments.wereDeclined = !askYesNo(u"Approve anyway?"_s, Usual::No);
+    return !comments.wereDeclined;
+}
+
+/// Sends a vote on a member of a set of changes, which must name the comments on all members.
+client::ApiResult<AccessRequest> sendWithSetComments(const Session &session,
+                                                     const AccessRequest &request,
+                                                     SeenConcerns seen, const SendApproval &send,
+                                                     SetComments &comments)
+{
+    comments.shownIds += seen.comments.value();
+    for (;;) {
+        comments.shownIds.removeDuplicates();
+        seen.comments = comments.shownIds;
+        auto response = send(seen);
+        if (response || !client::isUnseenComment(response.error()) ||
+            !confirmNewSetComments(session, request, comments))
+            return response;
+    }
 }
 
 } // namespace
@@ -143,13 +188,19 @@ SeenConcerns seenConcernsOf(const Invocation &given, const AccessRequest &shown)
     return {.warnings = shown.warnings, .comments = client::colleagueCommentIds(shown)};
 }
 
-std::optional<client::ApiResult<AccessRequest>> approveAsShown(Session &session,
-                                                               const Invocation &given,
-                                                               const AccessRequest &shown,
-                                                               const SendApproval &send)
+std::optional<client::ApiResult<AccessRequest>>
+approveAsShown(Session &session, const Invocation &given, const AccessRequest &shown,
+               const SendApproval &send, SetComments *ofSet)
 {
+    SetComments ofThisVote;
+    SetComments &comments = ofSet ? *ofSet : ofThisVote;
+    const bool coversSet = shown.set && shown.isPatch() && mayAskBeforeVote(given);
     for (AccessRequest seen = shown;;) {
-        auto response = send(seenConcernsOf(given, seen));
+        const SeenConcerns concerns = seenConcernsOf(given, seen);
+        auto response = coversSet ? sendWithSetComments(session, shown, concerns, send, comments)
+                                  : send(concerns);
+        if (comments.wereDeclined)
+            return std::nullopt;
         if (response || !(client::isUnseenWarning(response.error()) ||
                           client::isUnseenComment(response.error())))
             return response;
@@ -167,9 +218,9 @@ std::optional<client::ApiResult<AccessRequest>> approveAsShown(Session &session,
 
 client::ApiResult<AccessRequest> approveInSeries(Session &session, const Invocation &given,
                                                  const AccessRequest &shown,
-                                                 const SendApproval &send)
+                                                 const SendApproval &send, SetComments *ofSet)
 {
-    if (auto response = approveAsShown(session, given, shown, send))
+    if (auto response = approveAsShown(session, given, shown, send, ofSet))
         return std::move(*response);
     return client::apiFailure(
         client::ApiError{.kind = client::ApiError::Kind::Refused,

@@ -49,16 +49,25 @@ struct SeenConcerns
 
 using SendApproval = std::function<client::ApiResult<api::AccessRequest>(const SeenConcerns &)>;
 
+/// The comments that the user has been shown on all members of a set of changes. Every vote on a
+/// member must name them.
+struct SetComments
+{
+    QStringList shownIds = {};
+    /// The user didn't want to go on after a new one.
+    bool wereDeclined = false;
+};
+
 /// Approves the request that the user was shown. If the server refuses because of a new warning or
-/// comment, shows it and asks again. Returns nullopt if the user then declines.
+/// comment, shows it and asks again. Returns nullopt if the user then declines. The votes on one
+/// set share `ofSet`, so that each new comment takes one question.
 [[nodiscard]] std::optional<client::ApiResult<api::AccessRequest>>
 approveAsShown(Session &session, const Invocation &given, const api::AccessRequest &shown,
-               const SendApproval &send);
-/// The same for one of several votes. Declining is an error that only affects this vote.
-[[nodiscard]] client::ApiResult<api::AccessRequest> approveInSeries(Session &session,
-                                                                    const Invocation &given,
-                                                                    const api::AccessRequest &shown,
-                                                                    const SendApproval &send);
+               const SendApproval &send, SetComments *ofSet = nullptr);
+/// The same for one of several votes. Declining is an error.
+[[nodiscard]] client::ApiResult<api::AccessRequest>
+approveInSeries(Session &session, const Invocation &given, const api::AccessRequest &shown,
+                const SendApproval &send, SetComments *ofSet = nullptr);
 
 /// Returns the function that sends `vote` for a request, as an approval or as an emergency
 /// approval whose reason is the vote's comment.

@@ -3,6 +3,7 @@
 #include "server/requests/access_request_repository.h"
 #include "server/requests/decide/comment_repository.h"
 #include "server/requests/request_permissions.h"
+#include "server/requests/sets/stored_set.h"
 
 #include <algorithm>
 
@@ -30,6 +31,21 @@ QSet<QUuid> visibleCorrectedIds(storage::Transaction &tx, const domain::Caller &
     for (const domain::AccessRequest &corrected : storage::requests::findMany(tx, correctedIds)) {
         if (domain::maySee(caller, corrected))
             visible.insert(corrected.id);
+    }
+    return visible;
+}
+
+/// Returns the visible members of the set that may have a comment that isn't in `seenIds`.
+std::vector<api::AccessRequest> visibleMembersToCheck(storage::Transaction &tx,
+                                                      const domain::Caller &caller,
+                                                      const QUuid &setId,
+                                                      const QSet<QUuid> &seenIds)
+{
+    const QSet<QUuid> ids = storage::comments::membersToCheck(tx, setId, caller.id, seenIds);
+    std::vector<api::AccessRequest> visible;
+    for (const domain::AccessRequest &member : storage::requests::findMany(tx, ids)) {
+        if (domain::maySee(caller, member))
+            visible.push_back(member);
     }
     return visible;
 }
@@ -68,15 +84,24 @@ core::Result<void> checkSeenComments(storage::Transaction &tx, const domain::Cal
 {
     if (!seen)
         return {};
-    addColleagueComments(tx, caller, {&request, 1});
     QSet<QUuid> seenIds;
     for (const QString &id : *seen)
         seenIds.insert(QUuid::fromString(id));
+    const bool coversSet = domain::isInSetOfChanges(request);
+    std::vector<api::AccessRequest> covered;
+    if (coversSet)
+        covered = visibleMembersToCheck(tx, caller, request.setId.value(), seenIds);
+    else
+        covered.push_back(std::move(request));
+    addColleagueComments(tx, caller, covered);
     const auto isSeen = [&](const api::Comment &comment) { return seenIds.contains(comment.id); };
-    if (std::ranges::all_of(request.colleagueComments, isSeen))
+    if (std::ranges::all_of(covered, [&](const api::AccessRequest &one) {
+            return std::ranges::all_of(one.colleagueComments, isSeen);
+        }))
         return {};
     return core::failure(core::ErrorCode::PreconditionFailed,
-                         u"This request has a new comment. Review it before you approve."_s,
+                         u"This %1 has a new comment. Review it before you approve."_s.arg(
+                             coversSet ? u"set"_s : u"request"_s),
                          u"/seen_comments"_s);
 }
 

@@ -16,9 +16,10 @@ namespace sb::services {
 void addColleagueComments(storage::Transaction &tx, const domain::Caller &caller,
                           std::span<api::AccessRequest> requests);
 
-/// Returns PreconditionFailed if `seen` lacks the ID of a colleague's latest comment. Does nothing
-/// without `seen`. Lock the request before reading it: a new comment takes the same lock, so it
-/// either counts here or comes after the vote.
+/// Returns PreconditionFailed if `seen` lacks the ID of a colleague's latest comment. In a set of
+/// changes, this covers every pending member that the caller may see, because one vote can release
+/// them all. Does nothing without `seen`. Lock the request before reading it: a new comment takes
+/// the same lock, so it either counts here or comes after the vote.
 [[nodiscard]] core::Result<void> checkSeenComments(storage::Transaction &tx,
                                                    const domain::Caller &caller,
                                                    api::AccessRequest request,

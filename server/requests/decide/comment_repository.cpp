@@ -88,6 +88,24 @@ comments::newestByColleagues(Transaction &tx, const QSet<QUuid> &requestIds, con
     return found;
 }
 
+QSet<QUuid> comments::membersToCheck(Transaction &tx, const QUuid &setId, const QUuid &viewerId,
+                                     const QSet<QUuid> &seenIds)
+{
+    static const QString listMembers = uR"(
+        SELECT m.id FROM access_requests m
+        WHERE m.set_id = ? AND CASE WHEN m.status <> 'pending' THEN false WHEN m.corrects_id IS NOT NULL THEN true
+            WHEN m.comment_count > 0 THEN (
+                SELECT bool_or(newest.id NOT IN (SELECT unnest((SELECT ?::uuid[])))) FROM (
+                    SELECT DISTINCT ON (c.author_id) c.id FROM request_comments c
+                    WHERE c.request_id = m.id AND c.author_id <> ? AND c.author_id <> m.requester_id
+                    ORDER BY c.author_id, c.created_at DESC, c.id DESC) AS newest) END)"_s;
+
+    QSet<QUuid> ids;
+    for (const Row &row : tx.query(listMembers, {setId, arrayOf(seenIds), viewerId}))
+        ids.insert(row.uuid("id"_L1));
+    return ids;
+}
+
 std::optional<QUuid> comments::overwrite(Transaction &tx, const QUuid &requestId,
                                          domain::TextPart part,
                                          const std::optional<QUuid> &commentId, const QString &text)
@@ -100,16 +118,22 @@ std::optional<QUuid> comments::overwrite(Transaction &tx, const QUuid &requestId
     // of a set usually share their justification, and the reason of an emergency.
     static const std::map<domain::TextPart, QString> statements{
         {Justification, uR"(,
+            sharing AS (
+                SELECT m.id, m.justification, m.ticket, m.access_seconds FROM given, access_requests f, access_requests m
+                WHERE f.id = request AND m.set_id = f.set_id AND m.id <> request AND m.justification = f.justification),
+            redacted AS (
+                SELECT id, justification, ticket, access_seconds FROM given, access_requests WHERE id = request
+                UNION ALL SELECT * FROM sharing),
             copies AS (
                 UPDATE access_requests look
                 SET justification = CASE WHEN look.justification = f.justification THEN remark ELSE look.justification END,
                     ticket = CASE WHEN look.ticket = f.ticket THEN '' ELSE look.ticket END
-                FROM given, access_requests f
-                WHERE f.id = request AND f.access_seconds IS NOT NULL AND look.id IN (SELECT sb_looks(request)) AND look.id <> request),
+                FROM given, redacted f
+                WHERE look.id = ANY (ARRAY(SELECT sb_looks(id) FROM redacted WHERE access_seconds IS NOT NULL))
+                  AND (look.access_request_id = f.id) IS TRUE AND look.id <> f.id),
             members AS (
-                UPDATE access_requests m SET justification = remark, ticket = ''
-                FROM given, access_requests f
-                WHERE f.id = request AND m.set_id = f.set_id AND m.id <> request AND m.justification = f.justification),
+                UPDATE access_requests SET justification = remark, ticket = ''
+                FROM given WHERE id = ANY (ARRAY(SELECT id FROM sharing))),
             job AS (
                 UPDATE sync_jobs j SET payload = j.payload || jsonb_build_object('order', '%1'::text)
                 FROM given, access_requests r WHERE r.id = request AND r.order_text <> '' AND j.id = r.job_id)

@@ -25,6 +25,10 @@ namespace comments {
 /// corrections, newest first.
 [[nodiscard]] QHash<QUuid, std::vector<api::Comment>>
 newestByColleagues(Transaction &tx, const QSet<QUuid> &requestIds, const QUuid &viewerId);
+/// Returns the pending members of the set that may have a colleague's latest comment that isn't in
+/// `seenIds`. This includes all corrections, because earlier requests aren't searched.
+[[nodiscard]] QSet<QUuid> membersToCheck(Transaction &tx, const QUuid &setId, const QUuid &viewerId,
+                                         const QSet<QUuid> &seenIds);
 /// Overwrites one of the request's texts. For TextPart::Comment, `commentId` identifies a comment
 /// or a vote. Returns the text's author (a null ID for a rejection without a vote), or nullopt if
 /// there is no such text.

@@ -60,6 +60,17 @@ AuditEvent emergencyEvent(const AccessRequest &request, int approvals)
                           {u"required"_s, request.requiredApprovals}});
 }
 
+/// Returns the comments in all lists of the call, or nullopt if it has no list.
+std::optional<QStringList> allSeenComments(std::optional<QStringList> seen,
+                                           const std::vector<SeenMember> &setMembers)
+{
+    for (const SeenMember &member : setMembers) {
+        if (member.comments)
+            seen = seen.value_or(QStringList()) + *member.comments;
+    }
+    return seen;
+}
+
 } // namespace
 
 Result<storage::OpenedRequest> RequestEmergency::lockVisible(Transaction &tx,
@@ -102,9 +113,6 @@ RequestEmergency::findCovered(Transaction &tx, const domain::CallContext &call,
         if (const auto seen = m_query.checkSeenWarnings(tx, call, member.id, member.warnings);
             !seen)
             return failure(seen);
-        const AccessRequest &locked = *std::ranges::find(*covered, member.id, &AccessRequest::id);
-        if (const auto seen = checkSeenComments(tx, call.actor, locked, member.comments); !seen)
-            return failure(seen);
     }
     return covered;
 }
@@ -127,7 +135,9 @@ Result<AccessRequest> RequestEmergency::approve(const domain::CallContext &call,
             return failure(covered);
         if (const auto seen = m_query.checkSeenWarnings(tx, call, id, seenWarnings); !seen)
             return failure(seen);
-        if (const auto seen = checkSeenComments(tx, call.actor, request, seenComments); !seen)
+        if (const auto seen = checkSeenComments(tx, call.actor, request,
+                                                allSeenComments(seenComments, setMembers));
+            !seen)
             return failure(seen);
         if (const auto added =
                 addVoteSignature(tx, call.actor, request, signature, lock::Role::Emergency);

@@ -12,7 +12,7 @@ class TestSbctlObjections : public QObject
 {
     Q_OBJECT
 
-    static constexpr int parameterCount = 70;
+    static constexpr int parameterCount = 80;
     std::unique_ptr<ParameterSite> m_site;
     int m_usedNames = 0;
 
@@ -192,6 +192,25 @@ private Q_SLOTS:
         QCOMPARE(terminal->exitCode(), 1);
         QCOMPARE(m_site->states(ids), u"voted pending"_s);
         withdraw(ids);
+    }
+
+    void newCommentOnAnApprovedMemberStopsTheLastVote()
+    {
+        m_site->fixture.login(u"approver"_s);
+        for (const QString &command : {u"approve "_s, u"request emergency --reason down "_s}) {
+            const QStringList ids = m_site->changeTogether({freshName(), freshName()});
+            m_site->run("admin", u"approve "_s + ids[0]);
+            m_site->run("admin", u"request comment --text Fine "_s + ids[0]);
+            const auto terminal = m_site->open("approver", command + ids[1]);
+            VERIFY_SHOWS(terminal, u"“Fine”"_s, u"[y/N]"_s);
+            m_site->run("sam", u"request comment --text Stop "_s + ids[0]);
+            terminal->type("y\n");
+            VERIFY_SHOWS(terminal, u"Not approved"_s, u"“Stop”"_s, u"[y/N]"_s);
+            QCOMPARE(m_site->states(ids), u"voted pending"_s);
+            terminal->type("y\n");
+            QCOMPARE(terminal->exitCode(), 0);
+            QCOMPARE(m_site->states(ids), u"done done"_s);
+        }
     }
 
     void scriptsAreNeitherAskedNorRefused()

@@ -114,11 +114,14 @@ private:
         const QJsonObject reason{{u"reason"_s, u"outage"_s}};
         if (kind == "set_emergency"_L1 && !ids.isEmpty())
             return approveSetInEmergency(ids, seen);
+        QStringList inSet;
+        for (const QStringList &ofMember : kind == "set"_L1 ? seen : QList<QStringList>())
+            inSet += ofMember;
         QJsonArray refused;
         for (qsizetype at = 0; at < ids.size(); ++at) {
             const Reply reply = kind == "emergency"_L1
                                     ? step(ids[at], u"emergency"_s, seeing(seen[at], reason))
-                                    : step(ids[at], u"approve"_s, seeing(seen[at]));
+                                    : step(ids[at], u"approve"_s, seeing(seen[at] + inSet));
             if (isUnseenComment(reply))
                 refused.append(at);
         }
@@ -177,6 +180,73 @@ private Q_SLOTS:
         QCOMPARE(shownTexts(left), test::textsOf(testCase[u"shown_after_refusal"]));
         QCOMPARE(approveAll(kind, left, shownIds(left)), QJsonArray());
         QCOMPARE(m_fixture->count("access_requests WHERE status = 'approved'"), ids.size());
+    }
+
+    void commentOnAnApprovedMemberStopsItsSet_data()
+    {
+        QTest::addColumn<QString>("verb");
+        QTest::newRow("last vote") << u"approve"_s;
+        QTest::newRow("emergency") << u"emergency"_s;
+    }
+
+    void commentOnAnApprovedMemberStopsItsSet()
+    {
+        QFETCH(const QString, verb);
+        const QStringList ids = m_fixture->submitSet({u"app/a"_s, u"free/b"_s, u"app/c"_s});
+        m_fixture->approve(ids[0]);
+        comment(ids[0], u"colleague"_s, u"Wrong database"_s);
+        comment(ids[1], u"colleague"_s, u"Wait"_s);
+        const auto send = [&](const QStringList &seen) {
+            const QJsonObject emergency{
+                {u"reason"_s, u"outage"_s},
+                {u"set_members"_s, QJsonArray{seeing({}, {{u"id"_s, ids[2]}})}}};
+            return step(ids[2], verb,
+                        seeing(seen, verb == "approve"_L1 ? QJsonObject() : emergency));
+        };
+        const QStringList all = shown(ids[0], u"id"_s) + shown(ids[1], u"id"_s);
+        for (const QStringList &seen : {QStringList(), all.first(1), all.last(1)})
+            QVERIFY(isUnseenComment(send(seen)));
+        QCOMPARE(m_fixture->jobCount(), 0);
+        QCOMPARE(send(all).status, 200);
+        QCOMPARE(m_fixture->jobCount(), 3);
+    }
+
+    void commentOnAReplacedMemberStopsItsSet()
+    {
+        const QStringList ids = m_fixture->submitSet({u"shop/db0"_s, u"shop/db1"_s});
+        comment(ids[0], u"colleague"_s, u"Do not approve"_s);
+        const QString corrected = submit(0, {{u"corrects_id"_s, ids[0]}});
+        QVERIFY(isUnseenComment(step(ids[1], u"approve"_s, seeing({}))));
+        QCOMPARE(step(ids[1], u"approve"_s, seeing(shown(corrected, u"id"_s))).status, 200);
+    }
+
+    void hiddenMembersAndOtherReadsDoNotStopAVote()
+    {
+        for (const bool isRead : {false, true}) {
+            const QStringList ids = m_fixture->submitSet({u"app/a"_s, u"other/b"_s}, {}, isRead);
+            comment(ids[1], u"colleague"_s, u"Do not approve"_s);
+            const QString who = isRead ? u"approver"_s : test::set_broker::partial;
+            QCOMPARE(step(ids[0], u"approve"_s, seeing({}), who).status, 200);
+        }
+    }
+
+    void setOfFiftyWithCommentsOnEveryMemberCanBeApproved()
+    {
+        QStringList refs;
+        for (int number = 0; number < 50; ++number)
+            refs.append(u"app/%1"_s.arg(number));
+        const QStringList ids = m_fixture->submitSet(refs);
+        for (const QString &id : ids) {
+            for (const QString &who : {u"colleague"_s, u"other_colleague"_s, u"admin"_s})
+                comment(id, who, u"Checked"_s);
+        }
+        QStringList seen;
+        for (const QJsonValue member : m_fixture->members(ids[0], u"approver"_s))
+            seen += eachOf(member[u"colleague_comments"], u"id"_s);
+        QCOMPARE(seen.size(), 150);
+        for (const QString &id : ids)
+            QCOMPARE(step(id, u"approve"_s, seeing(seen)).status, 200);
+        QCOMPARE(m_fixture->jobCount(), 50);
     }
 
     void approvalWithoutTheMemberIsNotChecked()

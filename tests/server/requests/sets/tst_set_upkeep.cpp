@@ -1,9 +1,11 @@
 // Sets in the event stream, in redactions, in store merges and in archives.
 #include "server/maintenance/archive_repository.h"
+#include "server/maintenance/archiver.h"
 #include "server/requests/submit/late_placement.h"
 #include "tests/server/requests/sets/set_broker.h"
 #include "tests/support/broker/event_reader.h"
 
+#include <QTemporaryDir>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -28,6 +30,29 @@ private:
             records.insert(record.value(u"id").toString(), record);
         }
         return records;
+    }
+
+    /// Inserts copies of a request. `changes` are arguments of jsonb_build_object about the row
+    /// `r`.
+    void copyRequest(const QString &id, int count, const QByteArray &changes = {})
+    {
+        m_broker->sql("INSERT INTO access_requests SELECT copy.* FROM access_requests r, "
+                      "generate_series(1, " +
+                      QByteArray::number(count) +
+                      ") n, jsonb_populate_record(r, jsonb_build_object('id', "
+                      "md5(r.id::text || n)) || jsonb_build_object(" +
+                      changes + ")) copy WHERE r.id = '" + id.toLatin1() + "'");
+    }
+
+    QStringList withdrawnSet(int size)
+    {
+        QStringList refs;
+        while (refs.size() < size)
+            refs.append(u"app/%1"_s.arg(refs.size()));
+        const QStringList ids = m_broker->submitSet(refs);
+        if (m_broker->cancel(ids[0]).status != 200)
+            qFatal("the set wasn't withdrawn");
+        return ids;
     }
 
 private Q_SLOTS:
@@ -75,6 +100,23 @@ private Q_SLOTS:
                  single);
     }
 
+    void redactionFindsTheRepeatRevealsOfOtherMembers()
+    {
+        m_broker->sql(
+            "UPDATE workflow_definitions SET max_access_seconds = 3600 WHERE min_approvers > 0");
+        const QStringList ids =
+            m_broker->submitSet(twoSecrets, {{u"access_seconds"_s, 3600}}, true);
+        for (const QString &id : ids)
+            copyRequest(id, 2,
+                        "'access_request_id', r.id, 'access_seconds', NULL, 'min_approvers', 0, "
+                        "'set_id', NULL, 'set_size', NULL");
+        QCOMPARE(m_broker->count("access_requests WHERE justification = 'because'"), 6);
+        QCOMPARE(m_broker->act(u"redact"_s, ids[0], u"admin"_s, {{u"part"_s, u"justification"_s}})
+                     .status,
+                 204);
+        QCOMPARE(m_broker->count("access_requests WHERE justification = 'because'"), 0);
+    }
+
     void memberThatFailsAfterAMergeEndsItsSet()
     {
         SetBroker broker;
@@ -117,6 +159,72 @@ private Q_SLOTS:
         // Its line must equal the one in a file that an earlier version has started.
         for (const QStringView column : {u"set_id", u"set_size", u"is_released"})
             QVERIFY(!records[single].contains(column));
+    }
+
+    void archiveContinuesPastAPageOfOpenSets()
+    {
+        const QStringList ids = m_broker->submitApprovedSet(twoSecrets);
+        m_broker->write(m_broker->claimAll().value(ids[0]));
+        const QString single = m_broker->submitId(changeOf(u"app/single"_s));
+        QCOMPARE(m_broker->cancel(single).status, 200);
+        storage::Transaction tx(m_broker->db.database.connection());
+        const storage::ArchiveRepository archive(QDate::currentDate().addDays(2));
+        const auto page = archive.list(tx, domain::ArchiveKind::Request, std::nullopt, 1);
+        QCOMPARE(page.size(), 1U);
+        QCOMPARE(page.front().position.id, QUuid(single));
+        for (const auto &event :
+             archive.list(tx, domain::ArchiveKind::AuditEvent, std::nullopt, 5000))
+            QVERIFY(QJsonDocument::fromJson(event.record)[u"correlation_id"] != ids[0]);
+    }
+
+    void archiveChecksASetOncePerPage()
+    {
+        constexpr int size = 30;
+        withdrawnSet(size);
+        storage::Transaction tx(m_broker->db.database.connection());
+        // Each check of a request reads this table once.
+        const auto checks = [&] {
+            return tx
+                .queryRow(u"SELECT seq_scan + idx_scan AS scans FROM pg_stat_xact_user_tables "
+                          "WHERE relid = 'gitops_observations'::regclass"_s)
+                .value()
+                .integer("scans"_L1);
+        };
+        const qint64 before = checks();
+        const storage::ArchiveRepository archive(QDate::currentDate().addDays(2));
+        QCOMPARE(std::ssize(archive.list(tx, domain::ArchiveKind::Request, std::nullopt, 100)),
+                 size);
+        QCOMPARE_GE(checks() - before, size);
+        QCOMPARE_LE(checks() - before, 4 * size);
+    }
+
+    void archiveDeletesASetInOneTransaction()
+    {
+        // The first page of 500 requests ends after the set's first member.
+        const QString single = m_broker->submitId(changeOf(u"app/single"_s));
+        QCOMPARE(m_broker->cancel(single).status, 200);
+        copyRequest(single, 498);
+        withdrawnSet(3);
+        m_broker->sql(
+            "CREATE TABLE deletions (set_id uuid, xid xid8 DEFAULT pg_current_xact_id()); "
+            "CREATE FUNCTION note_deletion() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN "
+            "INSERT INTO deletions VALUES (OLD.set_id); RETURN NULL; END $$; "
+            "CREATE TRIGGER noted AFTER DELETE ON access_requests FOR EACH ROW EXECUTE FUNCTION "
+            "note_deletion()");
+        const QTemporaryDir folder;
+        const services::AuditLog log;
+        const storage::Database owner({.url = test::PostgresFixture::ownerUrl(m_broker->db.url)});
+        const services::UnitOfWork unitOfWork(owner, log);
+        const auto archived = services::Archiver(unitOfWork, QDate::currentDate().addDays(2))
+                                  .moveTo({.actor = {.kind = domain::IdentityKind::System},
+                                           .correlationId = QUuid::createUuid()},
+                                          folder.filePath(u"archive"_s));
+        owner.closeThreadConnection();
+        QCOMPARE(archived.value().deleted.requests, 502);
+        QCOMPARE(m_broker->value("SELECT count(DISTINCT xid) FROM deletions"), u"2"_s);
+        QCOMPARE(
+            m_broker->value("SELECT count(DISTINCT xid) FROM deletions WHERE set_id IS NOT NULL"),
+            u"1"_s);
     }
 };
 
