@@ -6,14 +6,11 @@ import http.client
 import http.server
 import json
 import os
-import pty
-import re
-import select
-import subprocess
 import threading
 import urllib.parse
 
-from harness import DEADLINE_SECONDS, SOURCE, home, sbctl
+from harness import SOURCE, home, sbctl
+from terminal import Terminal
 
 TRY = f"{SOURCE}/scripts/try"
 
@@ -58,44 +55,10 @@ class Forwarding(http.server.BaseHTTPRequestHandler):
         pass
 
 
-class Trial:
+class Trial(Terminal):
     def __init__(self, directory, shell, arguments):
+        super().__init__([TRY, "--port", "0", *arguments], shell, directory)
         self.directory = directory
-        self.output = ""
-        self.terminal, theirs = pty.openpty()
-        # A test that runs in the background would hand down that it ignores Ctrl+C.
-        self.process = subprocess.Popen(["setsid", "--ctty", "env", "--default-signal", TRY, "--port", "0", *arguments], env=shell, cwd=directory,
-                                        stdin=theirs, stdout=theirs, stderr=theirs)
-        os.close(theirs)
-
-    def stop(self):
-        self.process.terminate()
-        self.process.wait()
-        os.close(self.terminal)
-
-    def read(self):
-        """Returns false once the script has closed the terminal."""
-        if not select.select([self.terminal], [], [], DEADLINE_SECONDS)[0]:
-            raise AssertionError(f"the trial hangs after:\n{self.output}")
-        try:
-            self.output += os.read(self.terminal, 65536).decode(errors="replace").replace("\r", "")
-        except OSError:
-            return False
-        return True
-
-    def wait_for_output(self, pattern):
-        while not (found := re.search(pattern, self.output)):
-            if not self.read():
-                raise AssertionError(f"the trial has ended without “{pattern}”:\n{self.output}")
-        return found
-
-    def type(self, keys):
-        os.write(self.terminal, keys.encode())
-
-    def end(self):
-        while self.read():
-            pass
-        return self.process.wait(DEADLINE_SECONDS)
 
     def await_request(self):
         found = self.wait_for_output(r"create (\S+) with .*\n.*password (\S+):\n +(\S+)/requests/(\S+)\n")
