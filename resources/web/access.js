@@ -27,7 +27,7 @@ function canStart(request) {
 export function accessTag(request) {
   if (!request.access_seconds) return request.access_request_id && tag('Repeat reveal', 'muted');
   if (accessLeft(request)) return tag(`Access ends in ${accessLeft(request)}`, 'accent');
-  return canStart(request) && tag(`Access for ${lengthText(request.access_seconds)}`, 'accent');
+  return canStart(request) && tag(`Access for ${lengthText(request.access_seconds)}`, 'warning');
 }
 
 /** @param {AccessRequest} request The text can have times, see `withLocalTimes`. */

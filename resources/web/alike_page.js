@@ -1,6 +1,7 @@
-// A set of alike requests: its members, the requests that were pulled out of it, and one decision for all members.
-import {actionOfSet, alikePath, decideAlike} from './alike_requests.js';
+// A batch of similar requests: its members, the requests that were pulled out of it, and one decision for all members.
+import {actionOfBatch, batchPath} from './alike_requests.js';
 import {get} from './api.js';
+import {decideBatch} from './batch_dialog.js';
 import {button, h, heading, setText, update} from './dom.js';
 import {faultLine, runner} from './forms.js';
 import {followInbox, onwardLink} from './inbox.js';
@@ -37,7 +38,7 @@ export function alikePage() {
 
   const decide = (/** @type {'approve' | 'reject'} */ verb) => run(async () => {
     isDeciding = true;
-    const now = await decideAlike(members, verb).finally(() => isDeciding = false);
+    const now = await decideBatch(members, verb).finally(() => isDeciding = false);
     // A load that has begun during the votes has counted only some of them.
     ++lastLoad;
     voted.push(...now);
@@ -67,10 +68,10 @@ export function alikePage() {
     const [found, done, project] = await Promise.all([get('requests', {...filter, ...withSummary, may_decide: 'true'}), findVoted(),
       projectName(filter.project_id)]);
     if (isClosed || isDeciding || load !== lastLoad) return;
-    const waiting = found.reverse();
-    members = waiting.filter((each) => alikePath(each) && each.summary.is_routine);
+    const waiting = found.filter((each) => !each.set).reverse();
+    members = waiting.filter(batchPath);
     if (members.length > 0) setText(title,
-      `${requesterName(members[0])} wants to ${actionOfSet(members)} in ${visible(`${project}/${filter.environment}`)}.`);
+      `${requesterName(members[0])} wants to ${actionOfBatch(members)} in ${visible(`${project}/${filter.environment}`)}.`);
     else if (voted.length === 0) setText(statusLine, 'No similar requests are waiting for your decision.');
     rows = new Map([[decided, done], [different, waiting.filter((each) => !members.includes(each))], [alike, members]]);
     drawRows();

@@ -34,6 +34,9 @@ export function isProblem(error, ...codes) {
   return error instanceof Problem && codes.includes(error.code);
 }
 
+/** @param {unknown} error True if the call may have reached the server and had its effect. */
+export const isUnclear = (error) => isProblem(error, 'offline', 'in_progress', 'unavailable', 'internal_error');
+
 /** @typedef {{method?: string, body?: unknown, key?: string, prefer?: string, signal?: AbortSignal, seeHeaders?: (headers: Headers) => void}} Options */
 
 const timeoutSignal = () => /** @type {AbortSignalWithTimeout} */ (AbortSignal).timeout(30000);
@@ -55,10 +58,13 @@ const fieldNames = {
   '/text': 'The comment',
 };
 
+/** @param {string} pointer Into the body of a change. Returns the key that it points to, if any. */
+export const keyAt = (pointer) => /^\/key_values(?:_b64)?\/([^/]+)/.exec(pointer)?.[1].replaceAll('~1', '/').replaceAll('~0', '~');
+
 /** @param {{detail: string, errors?: Problem['errors']}} body A lowercase detail is prefixed with the name of its field. */
 function messageIn({detail, errors = []}) {
   const sentences = errors.map((each) => {
-    const key = /^\/key_values(?:_b64)?\/([^/]+)/.exec(each.pointer)?.[1].replaceAll('~1', '/').replaceAll('~0', '~');
+    const key = keyAt(each.pointer);
     const name = key ? `The key “${key}”` : fieldNames[each.pointer];
     return name && /^[a-z]/.test(each.detail) && `${name} ${each.detail.replace(/\.?$/, '.')}`;
   });

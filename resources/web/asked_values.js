@@ -6,6 +6,7 @@ import {Slip, ask, field, form, messageOf} from './forms.js';
 import {showGate} from './gate.js';
 import {reloadData} from './router.js';
 import {exact} from './time.js';
+import {checkingPoster} from './value_checks.js';
 import {valueField} from './value_field.js';
 import {personText, visible} from './words.js';
 
@@ -20,23 +21,28 @@ function askText(wanted) {
 
 /**
  * @param {WantedValue} wanted
+ * @param {Parameters<typeof checkingPoster>[0]} post
  * @param {number} [maxKiB] Of a file.
  */
-function entry(wanted, maxKiB) {
+function entry(wanted, post, maxKiB) {
+  const postChecked = checkingPoster(post);
   const value = valueField({rows: 4, maxKiB});
   value.input.required = true;
   return {
     fields: [h('p', {}, askText(wanted)), wanted.note && h('p', {class: 'note plain prose', dir: 'auto'}, wanted.note),
-      wanted.requester_has_access && h('p', {class: 'remark bad'},
+      wanted.requester_has_access && h('p', {class: 'remark warning'},
         'The requester has been granted timed access to this secret and can see the new values without another approval.'),
       h('div', {}, value.element, value.tools),
       h('p', {class: 'hint'}, 'The value is not shown here to the requester or the approvers. ',
         // Only a colleague learns where the value goes.
         `After you send it, you cannot change it${wanted.effective_ref ? ' or vote on the request' : ''}.`)],
-    /** @param {(members: object) => Promise<unknown>} send */
-    async sendWith(send) {
+    /**
+     * @param {string} path
+     * @param {object} members Those of the body that say where the value belongs.
+     */
+    async send(path, members) {
       if (value.isEmpty()) throw new Slip(value.input, 'Enter the value, or load it from a file.');
-      await send({value: value.read().value, value_b64: value.read().base64})
+      await postChecked(path, {...members, value: value.read().value, value_b64: value.read().base64}, [{key: wanted.key_name}])
         .catch((error) => Promise.reject(isProblem(error, 'invalid_value') ? new Slip(value.input, error.message) : error));
       value.clear();
     },
@@ -51,9 +57,8 @@ export function wantedValues() {
 
   /** @param {WantedValue} wanted */
   async function enter(wanted) {
-    const {fields, sendWith} = entry(wanted);
-    const post = poster();
-    const action = () => sendWith((members) => post(`requests/${wanted.request_id}/values`, {key_name: wanted.key_name, ...members}));
+    const {fields, send} = entry(wanted, poster());
+    const action = () => send(`requests/${wanted.request_id}/values`, {key_name: wanted.key_name});
     if (await ask({title: 'Enter value', fields, submit: 'Send value', action})) {
       setText(statusLine, `You entered a value for “${visible(wanted.key_name)}”.`);
     }
@@ -126,13 +131,13 @@ export async function showLinkPage() {
     showGate('This link cannot be used', h('p', {}, messageOf(error)));
     return;
   }
-  // As base64, 47 KiB fit into the 64 KiB of a call.
-  const {fields, sendWith} = entry(wanted, 47);
-  const send = (/** @type {object} */ members) => sizeOf({token, ...members}) > 64 * 1024
+  const post = (/** @type {string} */ path, /** @type {object} */ body) => sizeOf(body) > 64 * 1024
     ? Promise.reject(new Error('Values sent through a link are limited to about 60 KiB. Contact the person who sent you the link.'))
-    : call('links/enter', {method: 'POST', body: {token, ...members}});
+    : call(path, {method: 'POST', body});
+  // As base64, 47 KiB fit into the 64 KiB of a call.
+  const {fields, send} = entry(wanted, post, 47);
   showGate('Enter a value', form({fields, submit: 'Send value', async action() {
-    await sendWith(send);
+    await send('links/enter', {token});
     history.replaceState(null, '', new URL('enter', root));
     showGate('Value sent', h('p', {}, 'Thank you. This link cannot be used again. You can close this page.'));
   }}));

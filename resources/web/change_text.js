@@ -12,5 +12,7 @@ export function undoEffect(versionBefore) {
     'No one sees the values.';
 }
 
-/** @param {AccessRequest} request Returns nothing unless it is an undo. */
-export const undoText = (request) => request.restores_secret ? restoreEffect : request.undone && undoEffect(request.undone.version_before);
+/** @param {AccessRequest} request Returns nothing unless it is an undo whose keys don't show what happens to them. */
+export function undoText({restores_secret: restores, undone, key_changes: changes}) {
+  return restores ? restoreEffect : !changes?.keys.length && undone && undoEffect(undone.version_before);
+}

@@ -3,27 +3,36 @@ import {get, getOnce, isProblem} from './api.js';
 import {h, setText, update} from './dom.js';
 import {NeedsReview} from './forms.js';
 import {keysToDecide, reasonBlock, warningsToDecide} from './request_facts.js';
-import {approvalEffect} from './request_text.js';
+import {approvalEffect, warningLevel} from './request_text.js';
 import {reloadPage} from './router.js';
+import {problemsOf} from './value_checks.js';
 
 /**
  * @param {AccessRequest} request
  * @param {string} code One of its warnings.
  */
-const isAboutQueue = (request, code) => request.warning_levels?.[request.warnings.indexOf(code)] === 'info';
+const isAboutQueue = (request, code) => warningLevel(request, code) === 'info';
+
+/** @param {AccessRequest} request */
+const commentIds = (request) => (request.colleague_comments ?? []).map(({id}) => id);
+
+/** @param {AccessRequest} seen Returns the members of an approval that make the server refuse it if there is more to see. */
+export const seenMembers = (seen) => ({seen_warnings: seen.warnings, seen_comments: commentIds(seen)});
 
 /**
- * Says whether there is a new warning or comment, or returns nothing.
+ * Says whether there is a new warning, comment or problem value, or returns nothing.
  * @param {AccessRequest} seen
  * @param {AccessRequest} current
  */
 export function newConcernText(seen, current) {
   if (current.warnings.some((code) => !seen.warnings.includes(code) && !isAboutQueue(current, code))) return 'This request has a new warning.';
-  return current.colleague_comment && current.colleague_comment.id !== seen.colleague_comment?.id ? 'This request has a new comment.' : '';
+  if (commentIds(current).some((id) => !commentIds(seen).includes(id))) return 'This request has a new comment.';
+  const isNew = (/** @type {ValueFinding} */ {key_name: key, code}) => !problemsOf(seen, key).some((each) => each.code === code);
+  return problemsOf(current).some(isNew) ? 'A value in this request may be wrong.' : '';
 }
 
 /**
- * Says why an approval must be confirmed again, or returns nothing. The server doesn't check comments, so the page has to.
+ * Says why an approval must be confirmed again, or returns nothing.
  * @param {AccessRequest} seen
  * @param {AccessRequest} current
  */

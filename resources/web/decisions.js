@@ -1,7 +1,7 @@
 // The dialogs that approve, reject and withdraw a request, or comment on it. Each states the effect first.
 import {accessTag} from './access.js';
 import {get, isProblem, poster} from './api.js';
-import {liveFacts} from './confirmation.js';
+import {liveFacts, seenMembers} from './confirmation.js';
 import {h} from './dom.js';
 import {Slip, ask, field} from './forms.js';
 import {prose} from './links.js';
@@ -47,7 +47,7 @@ export function approve(request) {
     : {title: 'Approve this request?', submit: 'Approve'};
   // With the count, nobody gives the last approval without knowing it.
   return confirm(request, {...words, fields, isDecision: true}, (post) => facts.approve((seen) => post('approve',
-    {approver_id: me().id, comment: comment.value.trim(), approve_count: seen.approve_count, seen_warnings: seen.warnings,
+    {approver_id: me().id, comment: comment.value.trim(), approve_count: seen.approve_count, ...seenMembers(seen),
       deletes_secret: request.deletes_secret})));
 }
 
@@ -101,19 +101,19 @@ export function callEmergency(request) {
     post('call-emergency'));
 }
 
-const noValue = 'Visible to anyone who can see this request. Don\'t include secrets.';
+export const noValue = 'Visible to anyone who can see this request. Don\'t include secrets.';
+export const emergencyEffect = 'Your approval will take effect immediately, in place of the remaining votes. ' +
+  'All approvers will be notified, and one of them must review it afterwards.';
+export const emergencyWords = {title: 'Give emergency approval?', submit: 'Approve without votes', isDangerous: true};
 
 /** @param {AccessRequest} request */
 export function approveInEmergency(request) {
   const reason = h('textarea', {name: 'reason', rows: 2, maxlength: 4000, required: true});
-  const facts = liveFacts(request, {tone: 'bad', isAllowed: (now) => now.may_use_emergency, effectOf: (now) =>
-    `${progressText(now)} Your approval will take effect immediately, in place of the remaining votes. ` +
-    'All approvers will be notified, and one of them must review it afterwards.'});
+  const facts = liveFacts(request, {tone: 'bad', isAllowed: (now) => now.may_use_emergency, effectOf: (now) => `${progressText(now)} ${emergencyEffect}`});
   const fields = [...facts.elements, field('Reason', reason, noValue)];
-  const dialog = {title: 'Give emergency approval?', submit: 'Approve without votes', isDangerous: true, fields, isDecision: true};
-  return confirm(request, dialog, (post) => {
+  return confirm(request, {...emergencyWords, fields, isDecision: true}, (post) => {
     if (!reason.value.trim()) throw new Slip(reason, 'Explain why this cannot wait.');
-    return facts.approve((seen) => post('emergency', {reason: reason.value.trim(), seen_warnings: seen.warnings}));
+    return facts.approve((seen) => post('emergency', {reason: reason.value.trim(), ...seenMembers(seen)}));
   });
 }
 

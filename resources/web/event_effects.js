@@ -26,12 +26,13 @@ export function isOwnAction({type, actor, requester_id: requester}, userId) {
 }
 
 /**
- * Other requests for the same secret count too, because they can cause warnings.
+ * Other requests for the same secret count too, because they can cause warnings. So do the other members of its set.
  * @param {RequestEvent} event
  * @param {AccessRequest} request
  */
 export function mayChangeRequest(event, request) {
   if (isInspectionResult(event)) return event.secret_id === request.secret_id;
+  if (event.set_id && event.set_id === request.set?.id && !isStep(event)) return true;
   return event.request_id === request.id || !isStep(event) && event.effective_ref === request.location.effective_ref;
 }
 

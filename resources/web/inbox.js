@@ -1,17 +1,18 @@
 // The tabs and the list of requests. They outlive the pages: on a wide screen, the list stands beside the open request.
-import {actionOfSet, alikePath, setsOf, withSets} from './alike_requests.js';
+import {alikePath, batchPath, countDecisions, inRows} from './alike_requests.js';
 import {wantedValues} from './asked_values.js';
-import {button, fill, h, heading, part, setText, tag, update} from './dom.js';
+import {button, fill, h, heading, part, setText, update} from './dom.js';
 import {isStep, mayAddEmergency, mayChangeQueue} from './event_effects.js';
 import {verbatim} from './forms.js';
+import {batchRow, pathOf, setRow} from './group_rows.js';
 import {findAwaited, findOpen, findPast, getOpen, mayHave, unlessEmpty, waitingCache} from './open_lists.js';
-import {projectName} from './project_names.js';
-import {maxListSize, row, rowLink, section} from './request_rows.js';
+import {maxListSize, row, section} from './request_rows.js';
 import {isOwn} from './request_text.js';
 import {addressOf, currentLayout, currentPath, navigate, reloadData} from './router.js';
 import {holds, me} from './session.js';
+import {sharedPlace} from './sets.js';
 import {setTitle, setTitleCount} from './title.js';
-import {counted, visible} from './words.js';
+import {counted} from './words.js';
 
 const step = 50;
 /** As in style.css. */
@@ -38,8 +39,8 @@ let queued;
 let hasOnlyCounted = false;
 /** @type {{requests: AccessRequest[], running: AccessRequest[], hasOlder: boolean} | undefined} Nothing until the view is loaded. */
 let shown;
-/** @type {Map<string, string>} Names of the projects of sets, by their IDs. */
-let projects = new Map();
+/** @type {Map<string, string>} The place of each set and batch, by the ID of its first request. */
+let places = new Map();
 let limit = step;
 let lastLoad = 0;
 let scrollTop = 0;
@@ -47,6 +48,8 @@ let scrollTop = 0;
 let position = -1;
 /** @type {(() => void) | undefined} */
 let whenLoaded;
+/** @type {string | undefined} The ID of the set whose page is open. */
+let openSet;
 
 export const tabs = h('nav', {'aria-label': 'Pages'});
 const search = h('input', {...verbatim, 'type': 'search', 'name': 'search', 'maxlength': 200, 'aria-label': 'Search requests', 'aria-keyshortcuts': '/',
@@ -78,7 +81,7 @@ async function findShown(all) {
  * @param {AccessRequest[]} emergency
  */
 function setQueues(waiting, emergency) {
-  counts = {waiting: waiting.length, emergency: emergency.length};
+  counts = {waiting: countDecisions(waiting), emergency: countDecisions(emergency)};
   queued = [...waiting, ...emergency];
   setTitleCount(counts.waiting);
 }
@@ -121,39 +124,36 @@ async function refreshList() {
   const all = {waiting: findOpen('waiting', limit), emergency: findOpen('emergency', limit)};
   const [{requests: waiting}, {requests: emergency}, found, own] = await Promise.all([all.waiting, all.emergency, findShown(all), findAwaited(),
     unlessEmpty('wanted', async () => ({items: await wanted.load(), hasMore: false}))]);
-  const ids = [...new Set([...setsOf(waiting).values()].map(([first]) => first.target_scope.project_id))];
-  const names = await Promise.all(ids.map(projectName));
+  /** @type {typeof places} */
+  const names = new Map();
+  // One at a time, so that each project is loaded only once.
+  for (const [first] of rowsOf(found?.requests ?? []).filter(isGroup)) names.set(first.id, await sharedPlace(first));
   if (load !== lastLoad) return;
-  [allWaiting, shown, awaited, projects] = [waiting, found, own, new Map(ids.map((id, at) => [id, names[at]]))];
+  [allWaiting, shown, awaited, places] = [waiting, found, own, names];
   setQueues(waiting, emergency);
   drawInbox();
   whenLoaded?.();
 }
 
-/** @param {AccessRequest[]} members One request, or a set. */
-const pathOf = (members) => members.length > 1 ? alikePath(members[0]) : `requests/${members[0].id}`;
-/** @param {AccessRequest[]} members */
+/** @param {AccessRequest[]} members Of one row. */
 const isOnPage = (members) => location.href === addressOf(pathOf(members)) || members.some(({id}) => currentPath() === `requests/${id}`);
 
-/** @param {AccessRequest[]} members */
-function setRow(members) {
-  const [first] = members;
-  const path = pathOf(members);
-  const different = allWaiting.filter((each) => !each.summary.is_routine && alikePath(each) === path).length;
-  const place = visible(`${projects.get(first.target_scope.project_id) ?? ''}/${first.target_scope.environment}`);
-  // The row speaks for all members: it has each reason and tag, and votes only if they are the same.
-  const haveSameVotes = members.every((each) => each.approve_count === first.approve_count && each.required_approvals === first.required_approvals);
-  const request = {...first, justification: [...new Set(members.map((each) => each.justification))].join(' · '),
-    required_approvals: haveSameVotes ? first.required_approvals : 0};
-  const tags = [...new Set(members.flatMap(({summary}) => summary.tags.map(({text}) => text))),
-    different > 0 && `${different} to review individually`];
-  return h('li', {class: 'set'}, rowLink({path, request, place, isCurrent: isOnPage(members), action: actionOfSet(members),
-    tags: tags.map((text) => text && tag(text, 'plain'))}),
-  button(`Approve ${members.length}…`, () => navigate(path, {state: 'approve'}), {'data-key': `approve ${path}`}));
-}
+/** @param {AccessRequest[]} requests A search finds single requests, so that nobody mistakes a part of a batch for the whole. */
+const rowsOf = (requests) => search.value.trim() ? requests.map((each) => [each]) : inRows(requests, view() === 'waiting');
+const groups = () => rowsOf(shown?.requests ?? []);
+/** @param {AccessRequest[]} members Of one row. */
+const isGroup = (members) => members.length > 1 || Boolean(members[0].set) && !search.value.trim();
 
-/** A search finds single requests, so that nobody takes a part of a set for the whole. */
-const groups = () => view() === 'waiting' && !search.value.trim() ? withSets(shown?.requests ?? []) : (shown?.requests ?? []).map((each) => [each]);
+/** @param {AccessRequest[]} members */
+function rowFor(members) {
+  const [first] = members;
+  const awaitsReply = members.some(({id, status}) => status === 'pending' && awaited.has(id));
+  if (!isGroup(members)) return row(first, isOnPage(members), awaitsReply);
+  const place = places.get(first.id) ?? '';
+  if (first.set) return setRow(first.set, members, {place, isCurrent: isOnPage(members) || first.set.id === openSet, awaitsReply});
+  const different = allWaiting.filter((each) => !each.summary.is_routine && alikePath(each) === alikePath(first)).length;
+  return batchRow(members, {place, isCurrent: isOnPage(members), different});
+}
 
 function drawTabs() {
   const tab = (/** @type {string} */ path, /** @type {string} */ label, /** @type {boolean} */ isCurrent, count = 0) => ({path, label, isCurrent, count});
@@ -187,8 +187,7 @@ export function drawInbox() {
   const count = shown ? shown.requests.length + shown.running.length : -1;
   running.element.hidden = !shown?.running.length;
   update(running.list, ...(shown?.running ?? []).map((each) => row(each, isOnPage([each]))));
-  const awaitsReply = (/** @type {AccessRequest} */ {id, status}) => status === 'pending' && awaited.has(id);
-  update(list, ...groups().map((members) => members.length > 1 ? setRow(members) : row(members[0], isOnPage(members), awaitsReply(members[0]))));
+  update(list, ...groups().map(rowFor));
   update(below, count === 0 && empty(noneText()), shown?.hasOlder && (count < maxListSize && limit < maxListSize ? button('Show older requests', showOlder)
     : empty('Older requests are not shown. Use sbctl to list them all.')));
   if (shown) setText(statusLine, `${views[view()].title}: ${counted(count, 'request')}`);
@@ -210,6 +209,8 @@ function choose(name) {
 
 /** @param {AccessRequest} request Was opened by its address, so the list may be another one than its own. */
 export function showListOf(request) {
+  openSet = request.set?.id;
+  if (openSet) drawInbox();
   if (currentLink()) return;
   if (isOwn(request)) choose('mine');
   else if (request.may_decide || request.may_review) choose('waiting');
@@ -220,17 +221,18 @@ export function showListOf(request) {
 /** @param {(() => void) | undefined} listener Of the open page. It runs after each load of the list. */
 export function followInbox(listener) {
   whenLoaded = listener;
+  if (!listener) openSet = undefined;
 }
 
-/** @param {AccessRequest} request Returns 0 unless it shares its row. */
-export function sizeOfSet(request) {
-  return request.summary.is_routine && setsOf(allWaiting).get(alikePath(request))?.length || 0;
+/** @param {AccessRequest} request Returns how many requests are proposed with it, including itself. */
+export function sizeOfBatch(request) {
+  return batchPath(request) ? allWaiting.filter((each) => batchPath(each) === batchPath(request)).length : 0;
 }
 
 /** Leads from a decided request to the one that waits after it, or to the list. */
 export function onwardLink() {
-  const others = (view() === 'waiting' ? groups() : withSets(allWaiting))
-    .filter((members) => location.href !== addressOf(pathOf(members)));
+  const others = (view() === 'waiting' ? groups() : inRows(allWaiting, true))
+    .filter((members) => members[0].set ? !isOnPage(members) : location.href !== addressOf(pathOf(members)));
   const next = others[view() === 'waiting' ? position : 0] ?? others[0];
   return h('a', {'class': 'button primary', 'data-key': 'onward', 'href': addressOf(next ? pathOf(next) : '?view=waiting')},
     next ? 'Next request' : 'Back to inbox');

@@ -4,17 +4,25 @@ import {withLocalTimes} from './request_text.js';
 import {visible} from './words.js';
 
 /** @type {Record<string, Tone | undefined>} */
-const tones = {new: 'accent', removed: 'accent'};
+const tones = {new: 'accent', restored: 'accent', removed: 'warning'};
+
+/** @param {KeyChange} change A suspicious key has the color of the warning that it causes. */
+export function keyTone({state, is_suspicious: isSuspicious}) {
+  if (!isSuspicious) return tones[state] ?? 'plain';
+  return state === 'replaced' ? 'warning' : 'bad';
+}
 
 /**
- * Follows the name of a key.
+ * Follows the name of a key. A key that can be read needs no tag.
  * @param {KeyChange} [change]
  * @returns {Child[]}
  */
 export function keyState(change) {
   if (!change) return [];
-  const state = tag(change.state === 'absent' ? 'not in the secret' : change.state, change.is_suspicious ? 'bad' : tones[change.state] ?? 'plain');
-  return [' ', state, ' ', change.note && h(change.is_suspicious ? 'strong' : 'span', {class: 'hint'}, visible(change.note))];
+  const state = change.state !== 'present' && tag(change.state === 'absent' ? 'not in the secret' : change.state, keyTone(change));
+  const note = change.note && (change.is_suspicious ? h('strong', {class: `hint ${keyTone(change)}`}, visible(change.note))
+    : h('span', {class: 'hint'}, visible(change.note)));
+  return [' ', state, ' ', note];
 }
 
 /** @param {KeyChanges} [changes] */

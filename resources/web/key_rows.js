@@ -5,7 +5,7 @@ import {Slip, ask, faultLine, field, newId, verbatim} from './forms.js';
 import {keyState, keySummary} from './key_changes.js';
 import {hiddenText, valueField} from './value_field.js';
 import {fileButton, fileText} from './value_files.js';
-import {alphabetText, isDefaultAlphabet, visible} from './words.js';
+import {alphabetText, isDefaultAlphabet, valueKey, visible} from './words.js';
 
 export const maxKeys = 100;
 /** The field of a key offers all of them. */
@@ -21,13 +21,14 @@ function kindOf({random, ask: asked, isRemoved}) {
 /**
  * @param {DraftKey} first
  * @param {HTMLDataListElement} known The keys of the secret.
+ * @param {() => string} impliedKey What an empty key field stands for.
  * @param {() => void} drop Takes the row out of the form.
  */
-function keyRow(first, known, drop) {
+function keyRow(first, known, impliedKey, drop) {
   const key = h('input', {...verbatim, name: 'key', class: 'secret', list: known.id, value: first.key, placeholder: 'Key'});
   const state = h('span');
   // A key of the secret may really end with a space.
-  const keyName = () => [...known.options].some((each) => each.value === key.value) ? key.value : key.value.trim();
+  const keyName = () => [...known.options].some((each) => each.value === key.value) ? key.value : key.value.trim() || impliedKey();
   const kind = h('select', {name: 'kind'}, ...Object.entries(kinds).map(([value, label]) => h('option', {value, selected: value === kindOf(first)}, label)));
   const value = valueField({...first, mayBeEmpty: true});
   const isKept = () => Boolean(first.isKept) && !first.ask && key.value === first.key;
@@ -73,6 +74,7 @@ function keyRow(first, known, drop) {
     keyName,
     state,
     isRemoved: () => kind.value === 'remove',
+    isAsked: () => kind.value === 'ask',
     hide: value.hide,
     hasValue: () => !value.isEmpty(),
     element: h('li', {}, h('div', {class: 'key-line'}, field('Key', key, state),
@@ -111,21 +113,34 @@ export async function confirmEmpty(keys) {
 export function keyRows(first, changed) {
   /** @type {ReturnType<typeof keyRow>[]} */
   let rows = [];
+  /** @type {KeyMode} */
+  let mode = 'keys';
+  const impliedKey = () => mode !== 'keys' && rows.length === 1 ? valueKey : '';
+  const legend = h('legend', {}, 'Keys');
   const list = h('ul', {class: 'key-rows'});
   const known = h('datalist', {id: newId()});
   const offers = h('div', {'class': 'key-offers', 'role': 'group', 'aria-label': 'Other keys in the secret'});
   const summary = h('p', {class: 'hint'});
   const addButton = button('Add key', () => add({key: ''}).key.focus());
 
+  /** A secret with a single value needs nothing but the field for it. Any other key stays in view, so that the user can remove it. */
+  function followMode() {
+    const isSingle = mode === 'single' && rows.length === 1 && rows[0].keyName() === valueKey;
+    element.classList.toggle('single', isSingle);
+    setText(legend, isSingle ? 'New value' : 'Keys');
+    for (const row of rows) row.key.placeholder = impliedKey() ? 'Key (optional)' : 'Key';
+  }
+
   /** @param {ReturnType<typeof keyRow>} row */
   function drop(row) {
     rows = rows.filter((each) => each !== row);
     row.element.remove();
+    followMode();
   }
 
   /** @param {DraftKey} draft */
   function add(draft) {
-    const row = keyRow(draft, known, async () => {
+    const row = keyRow(draft, known, impliedKey, async () => {
       const fields = [h('p', {}, 'The value you entered will be lost.')];
       if (row.hasValue() && !await ask({title: 'Leave this key out?', fields, submit: 'Leave out', isDangerous: true})) return;
       drop(row);
@@ -134,6 +149,7 @@ export function keyRows(first, changed) {
     });
     rows.push(row);
     list.append(row.element);
+    followMode();
     return row;
   }
 
@@ -172,15 +188,23 @@ export function keyRows(first, changed) {
     return key;
   }
 
+  const element = h('fieldset', {}, legend, h('p', {class: 'hint for-reads'}, 'Optional. Leave empty for all keys.'), list, known,
+    offers, summary, h('div', {class: 'tools'}, addButton, button('Paste .env…', paste, {class: 'for-values'})));
   (first.length > 0 ? first.slice(0, maxKeys) : [{key: ''}]).forEach(add);
 
   return {
-    element: h('fieldset', {}, h('legend', {}, 'Keys'), h('p', {class: 'hint for-reads'}, 'Optional. Leave empty for all keys.'), list, known,
-      offers, summary, h('div', {class: 'tools'}, addButton, button('Paste .env…', paste, {class: 'for-values'}))),
-    /** The keys so far, whatever is wrong with their rows. */
-    peek: () => rows.filter((row) => row.keyName()).map((row) => ({key: row.keyName(), isRemoved: row.isRemoved()})),
-    /** @param {RequestPreview} [preview] */
-    show(preview) {
+    element,
+    /** The keys so far, whatever is wrong with their rows. The implied key only counts once the secret is known to hold a single value. */
+    peek: () => rows.filter((row) => row.keyName() && (row.key.value || mode === 'single'))
+      .map((row) => ({key: row.keyName(), isRemoved: row.isRemoved()})),
+    asksOthers: () => rows.some((row) => row.isAsked()),
+    /**
+     * @param {RequestPreview | undefined} preview
+     * @param {KeyMode} newMode
+     */
+    show(preview, newMode) {
+      mode = newMode;
+      followMode();
       const names = preview?.secret_keys ?? [];
       update(known, ...names.map((value) => h('option', {value})));
       const unused = names.filter((name) => !rows.some((row) => row.key.value === name)).slice(0, maxKeyButtons);

@@ -1,8 +1,9 @@
 // The keys of a request as a table: what happens to each key, where its value comes from, and when it was last set.
 import {h} from './dom.js';
-import {keyState, keySummary} from './key_changes.js';
+import {keyState, keySummary, keyTone} from './key_changes.js';
 import {createsDatabaseUser, supplierText} from './request_text.js';
 import {ago, exact} from './time.js';
+import {findingMarks, problemsOf} from './value_checks.js';
 import {alphabetText, isDefaultAlphabet, nameText, visible} from './words.js';
 
 /**
@@ -38,24 +39,25 @@ function keyRow(request, key, change, source) {
   const setAt = change?.last_set_at;
   // The note of such a key only repeats the time.
   const note = setAt ? undefined : change?.note;
-  return h('tr', {class: change?.is_suspicious && 'suspicious'},
+  const marks = findingMarks(request, key);
+  return h('tr', {class: change?.is_suspicious ? `suspicious ${keyTone(change)}` : problemsOf(request, key).length > 0 && 'problem warning'},
     h('th', {scope: 'row'}, h('code', {}, visible(key))),
     h('td', {}, request.removed_keys?.includes(key) && change?.state !== 'removed' && h('strong', {}, 'remove'),
-      ...keyState(change && {...change, note}), source && h('span', {class: 'hint'}, note ? ' · ' : ' ', source)),
+      ...keyState(change && {...change, note}), ...marks, source && h('span', {class: 'hint'}, note || marks.length > 0 ? ' · ' : ' ', source)),
     h('td', {class: 'hint'}, setAt && h('time', {datetime: setAt, title: `Last set by a request on ${exact(setAt)}`}, `last set ${ago(setAt)}`)));
 }
 
-/** @param {AccessRequest} request Suspicious keys come first, because a long table scrolls. */
+/** @param {AccessRequest} request Suspicious keys and problem values come first, because a long table scrolls. */
 export function keyTable(request) {
   if (createsDatabaseUser(request)) return false;
   const generated = new Map(Object.entries(request.generated_values ?? {}));
   const changes = new Map(request.key_changes?.keys.map((each) => [each.key_name, each]));
-  const isSuspicious = (/** @type {string} */ key) => Boolean(changes.get(key)?.is_suspicious);
+  const isSuspicious = (/** @type {string} */ key) => Boolean(changes.get(key)?.is_suspicious) || problemsOf(request, key).length > 0;
   const rows = [...request.target_keys].sort((one, other) => Number(isSuspicious(other)) - Number(isSuspicious(one))).map((key) => {
     const random = generated.get(key);
     return keyRow(request, key, changes.get(key), random ? `random, ${randomText(random)}` : askedHint(request, key));
   });
-  const footer = [keySummary(request.key_changes), lastUpdateText(request)].filter(Boolean).join(' ');
+  const footer = [request.value_checks?.summary_text, keySummary(request.key_changes), lastUpdateText(request)].filter(Boolean).join(' ');
   return Boolean(rows.length > 0 || footer) && h('div', {class: 'key-table'},
     rows.length > 0 && h('table', {'aria-label': 'Keys'}, h('tbody', {}, ...rows)), footer && h('p', {class: 'hint'}, footer));
 }

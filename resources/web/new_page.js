@@ -9,12 +9,17 @@ import {dueField, laterField} from './later_field.js';
 import {formLock, lockedSecretText} from './locked.js';
 import {follow} from './notices.js';
 import {nowhere, placeFields} from './place_fields.js';
+import {confirmKeys, keyDoubt, keyModeOf} from './plain_values.js';
 import {previewer} from './preview.js';
 import {navigate} from './router.js';
 import {findSecret} from './secret_page.js';
 import {knownSecretOf, secretPicker} from './secret_picker.js';
 import {holds, me} from './session.js';
-import {databaseUserType, typesWithValueKey} from './words.js';
+import {checkingPoster} from './value_checks.js';
+import {databaseUserType, typesWithValueKey, visible} from './words.js';
+
+const jsonNote = 'In this store, the key “value” represents the whole secret. Other keys are stored as fields in a JSON object.';
+const plainValueNote = 'Leave the key empty to store a plain value. Keys other than “value” are stored as fields in a JSON object.';
 
 /** @param {{email?: string, note?: string}} ask */
 function askOf({email, note}) {
@@ -78,12 +83,9 @@ export function newPage() {
   const whole = h('input', {type: 'checkbox', name: 'whole', checked: Boolean(first.isWhole)});
   const wholeField = h('div', {class: 'for-values'},
     h('label', {class: 'choice'}, whole, 'Replace the whole secret with the contents of the “value” key'));
-  const valueKeyNote = h('p', {class: 'hint'},
-    'In this store, the key “value” represents the whole secret. Other keys are stored as fields in a JSON object.');
-  const place = placeFields(first.place, (provider) => {
-    wholeField.hidden = provider !== 'aws-sm';
-    valueKeyNote.hidden = !typesWithValueKey.includes(provider);
-  });
+  const valueKeyNote = h('p', {class: 'hint'});
+  const place = placeFields(first.place, (provider) => wholeField.hidden = provider !== 'aws-sm');
+  const hasValueKey = () => typesWithValueKey.includes(place.peek().provider);
   // A place that came with a secret does not belong to another path.
   let isPlaceOfSecret = place.hasProvider();
   const picker = secretPicker(first.ref, {
@@ -91,6 +93,7 @@ export function newPage() {
       place.set({...nowhere, provider: secret.provider_type, cluster: secret.cluster_name, isStoreUnnamed: !secret.cluster_name,
         mount: secret.provider_config?.kvMount ?? ''});
       isPlaceOfSecret = true;
+      followType();
       preview.check();
     },
     typeFound(provider) {
@@ -98,6 +101,7 @@ export function newPage() {
       if (place.hasProvider()) return;
       place.set({...place.peek(), provider});
       isPlaceOfSecret = true;
+      followType();
       preview.check();
     },
     edited() {
@@ -120,6 +124,7 @@ export function newPage() {
   const due = dueField(first.dueAt, 'Optional. When the secret next needs to be changed. Leave empty to keep its current date or rule.');
   const access = accessField(first.accessSeconds);
   const post = poster();
+  const postChecked = checkingPoster(post);
   let isSent = false;
   let isFirstLoad = true;
   /** @type {number | undefined} */
@@ -133,6 +138,10 @@ export function newPage() {
     if (write.disabled) read.checked = true;
     element.classList.toggle('reads', read.checked);
     access.limitTo(maxAccess, isForDatabaseUser());
+    const mode = read.checked ? 'keys' : keyModeOf(place.peek().provider, preview.latest());
+    keys.show(preview.latest(), mode);
+    valueKeyNote.hidden = mode === 'single' || !hasValueKey();
+    setText(valueKeyNote, mode === 'implied' ? plainValueNote : jsonNote);
   }
 
   function peek() {
@@ -144,7 +153,6 @@ export function newPage() {
   /** @type {Parameters<typeof previewer>[1]} */
   function showPreview(found) {
     const rules = found?.approval_text ? found : undefined;
-    keys.show(found);
     maxAccess = rules?.max_access_seconds;
     followType();
     setText(demand, rules?.justification_hint ? `${rules.justification_hint.replace(/[.!?]?$/, (end) => end || '.')} ` : '');
@@ -164,13 +172,16 @@ export function newPage() {
     const ref = picker.input.value.trim();
     if (lock.isLocked()) throw new Slip(picker.input, lockedSecretText);
     followType();
+    // In these stores, the keys that a change should have depend on what the secret holds.
+    if (write.checked && hasValueKey()) await preview.loadNow();
     const draft = {type: read.checked ? 'read' : 'patch', ref, place: place.read(), keys: isForDatabaseUser() ? [] : keys.read(write.checked),
       isWhole: isWhole(), dueAt: write.checked ? due.read() : undefined,
       accessSeconds: read.checked ? access.read() : undefined,
       justification: justification.value.trim(), notBefore: write.checked ? later.read() : undefined, corrects: first.corrects};
     const body = bodyOf(draft);
     if (!await confirmEmpty(draft.keys)) return;
-    const request = await post(read.checked ? 'requests/read' : 'requests', body).catch(explain);
+    if (write.checked) await confirmKeys([{name: visible(ref), text: keyDoubt(draft.keys, preview.latest())}]);
+    const request = await (read.checked ? post('requests/read', body) : postChecked('requests', body, draft.keys)).catch(explain);
     isSent = true;
     follow(request);
     await navigate(`requests/${request.id}`, {replace: true});

@@ -1,16 +1,17 @@
 // Notices below the page. Each follows a request that the person has created or decided, to its end.
 import {get, isProblem} from './api.js';
 import {button, h, part, update} from './dom.js';
-import {isOwnAction} from './event_effects.js';
-import {isOpen, progressText, resultTone, secretText, warningText} from './request_text.js';
+import {isOwnAction, isStep} from './event_effects.js';
+import {isOpen as isRequestOpen, progressText, resultTone, secretText, warningText, withLocalTimes} from './request_text.js';
 import {addressOf, currentPath} from './router.js';
 import {me} from './session.js';
+import {hasSetFailed, isSetOpen, setTone} from './sets.js';
 
 /** @type {Map<string, AccessRequest>} By ID, the oldest first. */
 const followed = new Map();
 /** @type {Map<string, AccessRequest>} Those with a value in their justification. Only the answer to a submission says so. */
 const exposed = new Map();
-/** @type {Set<string>} Members of sets. Their page shows them, so only a failure gets a notice. */
+/** @type {Set<string>} Members of batches and sets. Their page shows them, so only a failure gets a notice. */
 const quiet = new Set();
 /** @type {Set<string>} Those of `followed` that may have changed since their last load. */
 const stale = new Set();
@@ -19,8 +20,23 @@ const maxShown = 2;
 /** Each costs a call whenever anything may have changed. One confirmation decides up to this many. */
 const maxFollowed = 50;
 
+/** @param {AccessRequest} request For a set of changes, only one member is followed, and its notice is about the whole set. */
+const setOf = (request) => request.type === 'patch' ? request.set : undefined;
+
 /** @param {AccessRequest} request */
-const hasGoneWrong = (request) => request.status === 'failed' || request.outcome === 'unknown';
+function hasGoneWrong(request) {
+  const set = setOf(request);
+  return set ? hasSetFailed(set) : request.status === 'failed' || request.outcome === 'unknown';
+}
+
+/** @param {AccessRequest} request */
+function isOpen(request) {
+  const set = setOf(request);
+  return set ? isSetOpen(set) : isRequestOpen(request);
+}
+
+/** @param {AccessRequest} request Returns the followed request that stands for it. */
+const followedFor = (request) => [...followed.values()].find((each) => each.id === request.id || setOf(each) && each.set?.id === request.set?.id);
 /** @param {AccessRequest} request */
 const isOnPage = (request) => currentPath() === `requests/${request.id}`;
 
@@ -31,7 +47,7 @@ export function follow(request, isQuiet = false) {
   for (const each of followed.values()) {
     if (!isOpen(each) && !hasGoneWrong(each)) followed.delete(each.id);
   }
-  followed.delete(request.id);
+  followed.delete(followedFor(request)?.id ?? '');
   followed.set(request.id, request);
   // An agent may have been faster than the server's answer.
   stale.add(request.id);
@@ -41,9 +57,12 @@ export function follow(request, isQuiet = false) {
 
 /** @param {AccessRequest} request Its own page has loaded it and shows it, so only a failure keeps its notice. */
 export function seen(request) {
-  if (!followed.has(request.id)) return;
-  if (isOpen(request) || hasGoneWrong(request)) followed.set(request.id, request);
-  else followed.delete(request.id);
+  const before = followedFor(request);
+  if (!before) return;
+  const goesOn = isOpen(request) || hasGoneWrong(request);
+  if (!goesOn || before.id !== request.id) followed.delete(before.id);
+  if (goesOn) followed.set(request.id, request);
+  if (quiet.has(before.id)) quiet.add(request.id);
   draw();
 }
 
@@ -55,13 +74,21 @@ export function seen(request) {
  */
 function notice(request, from, tone, text) {
   const {id} = request;
+  const name = from === followed && setOf(request) ? `Set with ${secretText(request)}` : secretText(request);
   const dismiss = () => {
     from.delete(id);
     draw();
   };
   return h('div', {class: `notice ${tone}`},
-    h('p', {}, h('a', {'href': addressOf(`requests/${id}`), 'data-key': from === exposed ? `exposed ${id}` : id}, secretText(request)), ' ', text),
-    button('×', dismiss, {'class': 'quiet', 'aria-label': `Dismiss the notice about ${secretText(request)}`}));
+    h('p', {}, h('a', {'href': addressOf(`requests/${id}`), 'data-key': from === exposed ? `exposed ${id}` : id}, name), ' ', text),
+    button('×', dismiss, {'class': 'quiet', 'aria-label': `Dismiss the notice about ${name}`}));
+}
+
+/** @param {AccessRequest} request */
+function progressNotice(request) {
+  const set = setOf(request);
+  return set ? notice(request, followed, setTone(set, [request]), withLocalTimes(set.progress_text))
+    : notice(request, followed, resultTone(request), `${progressText(request)} ${request.what_to_check ?? request.note ?? ''}`.trim());
 }
 
 function draw() {
@@ -69,14 +96,15 @@ function draw() {
   const others = [...followed.values()].filter((each) => hasGoneWrong(each) || !quiet.has(each.id) && !isOnPage(each));
   others.sort((one, other) => Number(hasGoneWrong(one)) - Number(hasGoneWrong(other)));
   update(part('notices'),
-    ...others.slice(-maxShown).map((each) => notice(each, followed, resultTone(each),
-      `${progressText(each)} ${each.what_to_check ?? each.note ?? ''}`.trim())),
+    ...others.slice(-maxShown).map(progressNotice),
     ...[...exposed.values()].map((each) => notice(each, exposed, 'bad', warningText(each, 'value_in_justification'))));
 }
 
 /** @param {RequestEvent} [event] Without one, anything may have changed. Returns whether the notices must be refreshed. */
 export function noteForNotices(event) {
-  const ids = [...followed.keys()].filter((id) => !event || id === event.request_id && !isOwnAction(event, me().id));
+  const isAffected = (/** @type {AccessRequest} */ request) => !event || !isOwnAction(event, me().id) &&
+    (request.id === event.request_id || Boolean(event.set_id) && setOf(request)?.id === event.set_id && !isStep(event));
+  const ids = [...followed.values()].filter(isAffected).map(({id}) => id);
   for (const id of ids) stale.add(id);
   // After a failure, only a refresh removes its message.
   return !event || ids.length > 0;

@@ -1,4 +1,5 @@
 // Loads the lists of the inbox.
+import {countDecisions} from './alike_requests.js';
 import {get, getFirst} from './api.js';
 import {maxListSize, withSummary} from './request_rows.js';
 import {isOpen, isOwn} from './request_text.js';
@@ -74,7 +75,7 @@ export async function findPast(isMine, limit, filter) {
 }
 
 /** Bypasses the cache, which relies on events. */
-export const countWaiting = async () => (await getFirst('requests', waitingFilter, {limit: maxListSize, maxPages: 1})).items.length;
+export const countWaiting = async () => countDecisions((await getFirst('requests', waitingFilter, {limit: maxListSize, maxPages: 1})).items);
 
 export async function findAwaited() {
   if (!holds('secret.request')) return new Set();

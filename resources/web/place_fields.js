@@ -2,7 +2,7 @@
 import {get} from './api.js';
 import {h, setText} from './dom.js';
 import {Slip, field, verbatim} from './forms.js';
-import {providerTypes, visible} from './words.js';
+import {storeTypeNames, visible} from './words.js';
 
 /** @type {Place} */
 export const nowhere = {provider: '', cluster: '', mount: '', project: '', environment: ''};
@@ -12,7 +12,8 @@ export const nowhere = {provider: '', cluster: '', mount: '', project: '', envir
  * @param {(provider: string) => void} providerChosen
  */
 export function placeFields(first, providerChosen) {
-  const provider = h('select', {name: 'provider'}, h('option', {value: ''}, 'Choose…'), ...providerTypes.map((type) => h('option', {}, type)));
+  const provider = h('select', {name: 'provider'}, h('option', {value: ''}, 'Choose…'),
+    ...[...storeTypeNames].map(([value, name]) => h('option', {value}, name)));
   const project = h('select', {name: 'project'}, h('option', {value: ''}, 'Automatic'), first.project && h('option', {}, first.project));
   const [cluster, mount, environment] = ['cluster', 'mount', 'environment'].map((name) => h('input', {...verbatim, name, placeholder: 'Automatic'}));
   const mountField = field('KV mount', mount);
@@ -38,7 +39,7 @@ export function placeFields(first, providerChosen) {
 
   /** @param {Place} place */
   function set(place) {
-    provider.value = providerTypes.includes(place.provider) ? place.provider : '';
+    provider.value = storeTypeNames.has(place.provider) ? place.provider : '';
     cluster.value = place.cluster;
     unnamedStoreType = place.isStoreUnnamed ? place.provider : '';
     mount.value = place.mount;

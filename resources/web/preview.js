@@ -1,5 +1,5 @@
-// Asks the server what a request would do with the keys of its secret, and who must approve it. Sending never waits for that.
-import {call, isProblem} from './api.js';
+// Asks the server what a request would do with the keys of its secret, and who must approve it.
+import {call, isProblem, poster} from './api.js';
 import {h, update} from './dom.js';
 import {messageOf} from './forms.js';
 import {warningRemarks, withLocalTimes} from './request_text.js';
@@ -36,11 +36,13 @@ export function previewer(read, show, pause = 1000) {
     if (question !== asked || !element.isConnected) return;
     const hasFailed = error && !isProblem(error, ...refusals);
     preview = response;
-    draw(hasFailed ? messageOf(error) : '');
     // The next refresh of the page asks again.
     if (hasFailed) asked = {...asked, keys: ''};
     if (preview?.key_changes.is_refreshing) timer = setTimeout(load, pause, body);
     else element.removeAttribute('aria-busy');
+    draw(hasFailed ? messageOf(error) : '');
+    // The response may have settled which key the form means.
+    if (!hasFailed) check();
   }
 
   /** Asks only if the secret or the keys differ, because each question can make an agent read the secret. */
@@ -56,5 +58,23 @@ export function previewer(read, show, pause = 1000) {
     if (target) timer = setTimeout(load, 400, {...target, ...keys});
   }
 
-  return {element, check, close: () => clearTimeout(timer)};
+  /** Loads the preview for what the form holds right now. An agent that is being asked for the keys gets a few seconds to respond. */
+  async function loadNow() {
+    if (!holds('secret.list')) return;
+    check();
+    const {target, keys} = read();
+    for (let attempt = 1; ; ++attempt) {
+      /** @type {RequestPreview | undefined} */
+      const found = await poster()('requests/preview', {...target, ...keys})
+        .catch((error) => isProblem(error, ...refusals) ? undefined : Promise.reject(error));
+      if (found?.secret_form || !found?.key_changes.is_refreshing || attempt === 4) {
+        if (JSON.stringify(target) === asked.target) preview = found;
+        draw();
+        return;
+      }
+      await new Promise((resolve) => setTimeout(resolve, pause));
+    }
+  }
+
+  return {element, check, loadNow, latest: () => preview, close: () => clearTimeout(timer)};
 }

@@ -2,12 +2,13 @@
 import {accessText} from './access.js';
 import {undoText} from './change_text.js';
 import {h, tag} from './dom.js';
-import {keySummary} from './key_changes.js';
+import {keyState, keySummary} from './key_changes.js';
 import {askedHint, keyTable, randomText} from './key_table.js';
 import {prose} from './links.js';
 import {missedTimeText, warningRemarks, withLocalTimes} from './request_text.js';
 import {ago, exact, planned, timeLeft} from './time.js';
-import {nameText, personText, storeText, visible} from './words.js';
+import {findingMarks} from './value_checks.js';
+import {nameText, personText, storeText, typesWithValueKey, valueKey, visible} from './words.js';
 
 /**
  * @param {string} name
@@ -35,45 +36,51 @@ export function reasonBlock({requester_name: name = '', requester_email: email =
 const commentHeader = (comment, verb = 'commented') => h('p', {class: 'hint'},
   h('strong', {}, personText(comment.author_name, comment.author_email)), ` ${verb} `, timeAgo(comment.created_at));
 
-/** @param {AccessRequest} request */
-export const colleagueComment = ({id, colleague_comment: comment}) => comment && h('div', {class: 'remark accent comment'},
-  commentHeader(comment, comment.request_id === id ? 'commented' : 'commented on the previous request'), userText(prose(comment.text)));
+/** @param {AccessRequest} request Returns the latest comment of each colleague. */
+export const colleagueComments = ({id, colleague_comments: comments = []}) => comments.map((comment) => h('div', {class: 'remark warning comment'},
+  commentHeader(comment, comment.request_id === id ? 'commented' : 'commented on the previous request'), userText(prose(comment.text))));
 
 /** @param {AccessRequest} request The newest comment comes first, because the others may scroll out of view. */
-export function correctionBlocks({correction, colleague_comment: shownAbove}) {
+export function correctionBlocks({correction, colleague_comments: shownAbove = []}) {
   if (!correction) return [];
   const {changes} = correction;
-  const comments = correction.comments.filter(({id}) => id !== shownAbove?.id);
+  const comments = correction.comments.filter(({id}) => !shownAbove.some((each) => each.id === id));
   return [changes.length > 0 && h('div', {class: 'remark accent correction'}, h('p', {class: 'hint'}, 'Changes since the previous request'),
     h('ul', {}, ...changes.map((text) => h('li', {}, withLocalTimes(text))))),
-  comments.length > 0 && h('div', {class: 'remark accent earlier-comments'}, h('p', {class: 'hint'}, 'Comments on the previous request'),
+  comments.length > 0 && h('div', {class: 'remark warning earlier-comments'}, h('p', {class: 'hint'}, 'Comments on the previous request'),
     userText(...comments.reverse().flatMap((comment) => [commentHeader(comment), prose(comment.text)])))];
 }
 
-/** @param {AccessRequest} request Returns its keys for one line. Only a change without warnings needs no more. */
+/** @param {AccessRequest} request Returns its keys for one line. A batch mostly replaces keys, so only a set says so. */
 export function shortKeys(request) {
   const generated = Object.keys(request.generated_values ?? {});
-  const isNew = (/** @type {string} */ key) => request.key_changes?.keys.some((each) => each.key_name === key && each.state === 'new');
-  return request.target_keys.map((key) => h('span', {}, ' ', h('code', {}, visible(key)), ' ', isNew(key) && tag('new', 'accent'),
-    h('span', {class: 'hint'}, generated.includes(key) ? ' random' : ` ${askedHint(request, key) ?? ''}`)));
+  const isPlain = typesWithValueKey.includes(request.location.provider_type) && request.target_keys.join() === valueKey;
+  return request.target_keys.map((key) => {
+    const change = request.key_changes?.keys.find((each) => each.key_name === key);
+    const showsState = change && (request.set || change.state !== 'replaced');
+    return h('span', {class: 'key'}, ' ', !isPlain && h('code', {}, visible(key)),
+      request.removed_keys?.includes(key) && change?.state !== 'removed' && h('strong', {}, ' remove'),
+      ...showsState ? keyState({...change, note: change.is_suspicious ? change.note : undefined}) : [], ...findingMarks(request, key),
+      h('span', {class: 'hint'}, generated.includes(key) ? ' random' : ` ${askedHint(request, key) ?? ''}`));
+  });
 }
 
 /** @param {AccessRequest} request Every confirmation shows these. */
 export function warningsToDecide(request) {
   return [Boolean(missedTimeText(request)) && h('p', {class: 'remark accent'}, missedTimeText(request)), ...warningRemarks(request),
-    colleagueComment(request), ...correctionBlocks(request)];
+    ...colleagueComments(request), ...correctionBlocks(request)];
 }
 
 /** @param {AccessRequest} request */
 const dueNote = ({due_at: due}) => due && h('p', {}, `After this change, the secret will be due on ${exact(due)}.`);
 
 /** @param {AccessRequest} request */
-export const keysToDecide = (request) => [keyTable(request), dueNote(request), request.undoes_id && h('p', {}, undoText(request))];
+export const keysToDecide = (request) => [keyTable(request), dueNote(request), undoText(request) && h('p', {}, undoText(request))];
 
-/** @param {AccessRequest} request Is routine, and has its keys beside its name. */
+/** @param {AccessRequest} request Has its keys beside its name. */
 export function shortFacts(request) {
   const random = new Set(Object.values(request.generated_values ?? {}).map(randomText));
-  return [dueNote(request),
+  return [dueNote(request), request.value_checks && h('p', {class: 'hint'}, request.value_checks.summary_text),
     request.key_changes?.keys.length === 0 && h('p', {class: 'hint'}, keySummary(request.key_changes)),
     random.size > 0 && h('p', {class: 'hint'}, `Random values will have ${[...random].join(' or ')}.`)];
 }

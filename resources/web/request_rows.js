@@ -43,8 +43,8 @@ export function rowLink({path, request, action, place, tags, isCurrent = false})
 export function row(request, isCurrent, awaitsReply) {
   const tags = request.summary.tags.filter(({code}) => !awaitsReply || code !== 'comment');
   return h('li', {}, rowLink({path: `requests/${request.id}`, request, action: request.summary.action, place: secretText(request), isCurrent,
-    tags: [awaitsReply && tag('needs reply', 'accent'), ...summaryTags({...request, summary: {...request.summary, tags}}),
-      statusTag(request)]}));
+    tags: [awaitsReply && tag('needs reply', 'warning'), ...summaryTags({...request, summary: {...request.summary, tags}}),
+      statusTag(request), request.set && tag(`set of ${request.set.size}`, 'plain')]}));
 }
 
 /** @param {string} title */

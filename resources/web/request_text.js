@@ -18,6 +18,8 @@ export const createsDatabaseUser = (request) => request.location.provider_type =
 export const isReadyToReveal = (request) => request.status === 'executed' && Boolean(request.values_expire_at);
 /** @param {AccessRequest} request Something is still to happen. */
 export const isOpen = (request) => ['pending', 'approved'].includes(request.status) || isReadyToReveal(request);
+/** @param {AccessRequest} request True for a change whose set hasn't been written completely. It must not look like a success. */
+export const isSetUnfinished = ({type, set}) => type === 'patch' && set !== undefined && set.counts.executed < set.size;
 /** @param {AccessRequest} request */
 export const secretText = (request) => visible(request.secret_name);
 /** @param {AccessRequest} request */
@@ -41,7 +43,7 @@ export function sentenceParts(request, markSecret) {
 }
 
 /** @param {AccessRequest} request */
-const hasFailedRollout = (request) => request.summary.tags.some(({code}) => code === 'rollout_failed');
+export const hasFailedRollout = (request) => request.summary.tags.some(({code}) => code === 'rollout_failed');
 
 /** @type {Record<string, Tone | undefined>} */
 const tones = {pending: 'plain', approved: 'accent', executed: 'good', failed: 'bad', rejected: 'bad'};
@@ -53,7 +55,7 @@ const tones = {pending: 'plain', approved: 'accent', executed: 'good', failed: '
 function toneOf(request) {
   if (request.outcome === 'unknown' || request.rollout_failure) return 'bad';
   if (request.undo) return 'muted';
-  if (isUnchecked(request)) return 'plain';
+  if (isUnchecked(request) || request.status === 'executed' && isSetUnfinished(request)) return 'plain';
   return isReadyToReveal(request) ? 'accent' : tones[request.status] ?? 'muted';
 }
 
@@ -75,18 +77,21 @@ export function productionTag(request) {
   return isProduction(request) && tag('Production', 'production');
 }
 
-/** @type {Record<string, Tone | undefined>} A red tag is only for what is probably a mistake. */
-const levels = {warning: 'accent', danger: 'bad'};
-
 /** @type {Record<string, Tone | undefined>} */
-const remarkLevels = {warning: 'warning', danger: 'bad'};
+const levels = {warning: 'warning', danger: 'bad'};
 
 /** @param {Tag} apiTag */
-export const levelTag = ({text, level, code}) => tag(text, code === 'production' ? 'production' : levels[level] ?? 'plain');
+const rankOf = ({level}) => ['warning', 'danger'].indexOf(level);
+
+/** @param {Tag[]} tags Returns each text once, the most serious first. */
+export function levelTags(tags) {
+  return [...new Map(tags.map((each) => [each.text, each])).values()].sort((one, other) => rankOf(other) - rankOf(one))
+    .map(({text, level, code}) => tag(text, code === 'production' ? 'production' : levels[level] ?? 'plain'));
+}
 
 /** @param {AccessRequest} request What is unusual about it. */
-export function summaryTags({summary, order}) {
-  return [...summary.tags.map(levelTag), lockedTag(order)];
+export function summaryTags({summary, order, deletes_secret: deletes}) {
+  return [...levelTags(summary.tags.map((each) => deletes && each.text === 'delete' ? {...each, level: 'danger'} : each)), lockedTag(order)];
 }
 
 /** @param {AccessRequest} request Returns its time if that still lies ahead. */
@@ -132,11 +137,18 @@ export function warningText(request, code) {
 
 /**
  * @param {Warned} request
+ * @param {string} code One of its warnings.
+ */
+export const warningLevel = (request, code) => request.warning_levels?.[request.warnings.indexOf(code)] ?? 'danger';
+
+/**
+ * @param {Warned} request
  * @param {string[]} [codes] Some of its warnings.
  */
 export function warningRemarks(request, codes = request.warnings) {
-  const toneOfCode = (/** @type {string} */ code) => remarkLevels[request.warning_levels?.[request.warnings.indexOf(code)] ?? 'danger'] ?? 'plain';
-  return codes.map((code) => h('p', {class: `remark ${toneOfCode(code)}`}, warningText(request, code)));
+  const toneOfCode = (/** @type {string} */ code) => code === 'deletes_secret' ? 'bad' : levels[warningLevel(request, code)] ?? 'plain';
+  // The title and the keys of an undo already say that it is one.
+  return codes.filter((code) => code !== 'undoes_a_change').map((code) => h('p', {class: `remark ${toneOfCode(code)}`}, warningText(request, code)));
 }
 
 /** @param {AskedValue} value */

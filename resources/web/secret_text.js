@@ -1,6 +1,5 @@
 // What the pages say about a secret.
-import {tag} from './dom.js';
-import {levelTag} from './request_text.js';
+import {levelTags} from './request_text.js';
 import {storeText, visible} from './words.js';
 
 /** @param {KnownSecret} secret */
@@ -11,5 +10,5 @@ export function placeText(secret) {
 /** @param {{project_name?: string, environment?: string}} secret */
 export const environmentText = (secret) => visible([secret.project_name, secret.environment].filter(Boolean).join('/'));
 
-/** @param {{tags?: Tag[]}} secret A warning tag of a request only says what is asked for. That of a secret calls for work. */
-export const secretTags = ({tags = []}) => tags.map((each) => each.level === 'warning' ? tag(each.text, 'warning') : levelTag(each));
+/** @param {{tags?: Tag[]}} secret */
+export const secretTags = ({tags = []}) => levelTags(tags);

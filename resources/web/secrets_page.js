@@ -8,7 +8,7 @@ import {addressOf, reloadPage} from './router.js';
 import {environmentText, secretTags} from './secret_text.js';
 import {holds} from './session.js';
 import {ago, atLeastAgo} from './time.js';
-import {counted, visible} from './words.js';
+import {counted, storeText, visible} from './words.js';
 import {workList} from './work_list.js';
 
 const step = 100;
@@ -63,7 +63,7 @@ async function storeWarnings() {
   const stores = holds('agent.list') ? await get('stores', {limit: '1000'}) : [];
   return stores.filter(({health}) => health === 'failing' || health === 'unchecked').map((store) =>
     h('p', {class: 'remark warning'},
-      `Secrets from store “${visible(store.name || store.provider_type)}” may be missing. ${store.health_text}`));
+      `Secrets from store “${visible(store.name || storeText(store))}” may be missing. ${store.health_text}`));
 }
 
 /** @returns {Page} */

@@ -1,22 +1,20 @@
-// One form for changes of several secrets. They share a reason, and each gets a request with values of its own.
-import {Problem, isProblem, poster} from './api.js';
-import {button, fill, h, heading, setText} from './dom.js';
-import {Cancelled, Slip, ask, faultLine, field, form, messageOf, newId} from './forms.js';
-import {confirmEmpty, keyRows} from './key_rows.js';
+// One form for changes of several secrets. They share a reason, and each gets its own request, either separately or as part of a set.
+import {Problem} from './api.js';
+import {fill, h, heading, setText} from './dom.js';
+import {Slip, field, form} from './forms.js';
+import {confirmEmpty} from './key_rows.js';
 import {lockedSecretText} from './locked.js';
-import {bodyOf, keysToCheck, targetOf} from './new_page.js';
-import {follow} from './notices.js';
-import {nowhere} from './place_fields.js';
-import {previewer} from './preview.js';
-import {progressText, warningRemarks} from './request_text.js';
-import {addressOf} from './router.js';
+import {confirmKeys, keyDoubt} from './plain_values.js';
+import {navigate} from './router.js';
 import {findSecret} from './secret_page.js';
+import {secretPart, valuesAreLost} from './secret_part.js';
+import {setSubmitter} from './set_submission.js';
+import {confirmProblems} from './value_checks.js';
 import {counted, visible} from './words.js';
 import {maxSecretsInForm} from './work_list.js';
 
-/** @typedef {'open' | 'sent' | 'left out'} PartState */
-
-const valuesAreLost = 'The values you entered will be lost.';
+/** @typedef {import('./secret_part.js').PartState} PartState */
+/** @typedef {{part: ReturnType<typeof secretPart>, entered: import('./secret_part.js').Entries}} Change */
 
 /** @returns {Map<string, string[]>} The secrets of the address by their IDs, each with the keys that follow it. */
 export function linkedSecrets() {
@@ -28,104 +26,6 @@ export function linkedSecrets() {
     if (name === 'key') keys.push(value);
   });
   return secrets;
-}
-
-/**
- * @param {SecretDetails} secret
- * @param {string[]} firstKeys
- * @param {{pause: number, changed: () => void}} page
- */
-function secretPart({secret_name: secretName, location: where}, firstKeys, {pause, changed}) {
-  const name = visible(secretName);
-  const target = {ref: where.effective_ref,
-    place: {...nowhere, provider: where.provider_type, cluster: where.cluster_name ?? '', isStoreUnnamed: !where.cluster_name, mount: where.kv_mount ?? ''}};
-  let post = poster();
-  /** @type {PartState} */
-  let state = 'open';
-  let demand = '';
-  // An answer was lost. No later refusal says what became of that call.
-  let mayExist = false;
-  let hasBegun = firstKeys.length > 0;
-  const keys = keyRows((hasBegun ? firstKeys : ['']).map((key) => ({key})), () => preview.check());
-  const preview = previewer(() => ({target: targetOf(target), keys: {type: 'patch', ...keysToCheck(keys.peek(), true)}}), showPreview, pause);
-  const fault = faultLine();
-  const title = h('h2', {id: newId(), tabindex: -1}, name);
-  const leave = button('Leave out', async () => {
-    const fields = [h('p', {}, valuesAreLost)];
-    if (keys.hasValues() && !await ask({title: `Leave out ${name}?`, fields, submit: 'Leave out', isDangerous: true})) return;
-    leaveOut('');
-    title.focus();
-  }, {'class': 'quiet', 'aria-label': `Leave out ${name}`});
-  const body = h('div', {class: 'remarks', oninput: preview.check, onchange: preview.check}, keys.element, preview.element, fault);
-
-  /** @param {RequestPreview} [found] */
-  function showPreview(found) {
-    if (state !== 'open') return;
-    if (found?.is_locked) {
-      leaveOut(lockedSecretText);
-      return;
-    }
-    keys.show(found);
-    demand = found?.justification_hint ?? demand;
-    changed();
-    if (hasBegun || found?.secret_keys.length !== 1 || keys.peek().length > 0) return;
-    hasBegun = true;
-    keys.take(found.secret_keys[0]);
-  }
-
-  /**
-   * @param {PartState} last
-   * @param {...Child} result Takes the place of the values.
-   */
-  function end(last, ...result) {
-    state = last;
-    preview.close();
-    leave.remove();
-    keys.clear();
-    // It keeps the body of a call that has failed.
-    post = poster();
-    fill(body, ...result);
-    changed();
-  }
-
-  /** @param {string} why */
-  function leaveOut(why) {
-    end('left out', h('p', {class: `remark ${why ? 'accent' : 'muted'}`}, `Skipped. ${why}`),
-      mayExist && h('p', {class: 'remark bad'}, 'A request for it may already exist. Check under “Mine”.'));
-  }
-
-  /** @param {unknown} error Throws it if the next secrets would fail, too. */
-  function explain(error) {
-    if (error instanceof Cancelled || error instanceof Problem && error.names('/justification')) throw error;
-    const isUnclear = isProblem(error, 'offline', 'in_progress', 'unavailable', 'internal_error');
-    mayExist = mayExist || isUnclear;
-    setText(fault,
-      [mayExist && 'This request may or may not have been created.', isUnclear && 'Resubmitting it unchanged will not create a duplicate.',
-      messageOf(error)].filter(Boolean).join(' '));
-    if (isUnclear) throw error;
-  }
-
-  return {
-    name,
-    element: h('div', {'class': 'part', 'role': 'group', 'aria-labelledby': title.id}, h('div', {class: 'title'}, title, leave), body),
-    keys,
-    preview,
-    state: () => state,
-    demand: () => demand,
-    /** @param {Pick<Draft, 'keys' | 'justification'>} entered */
-    async send(entered) {
-      setText(fault, '');
-      try {
-        /** @type {AccessRequest} */
-        const request = await post('requests', bodyOf({type: 'patch', ...target, ...entered}));
-        follow(request, true);
-        end('sent', h('p', {}, h('a', {href: addressOf(`requests/${request.id}`)}, 'Request created.'), ' ', progressText(request)),
-          ...warningRemarks(request));
-      } catch (error) {
-        explain(error);
-      }
-    },
-  };
 }
 
 /** @param {SecretDetails} [secret] Returns nothing if the form can change it. */
@@ -147,14 +47,19 @@ export function severalPage() {
   const inState = (/** @type {PartState} */ state) => parts.filter((part) => part.state() === state);
   const statusLine = h('p', {class: 'note good', role: 'status', tabindex: -1});
   const leftOut = h('div', {class: 'remarks'});
-  const list = h('div', {'class': 'remarks', 'aria-busy': 'true'});
+  const list = h('div', {'class': 'remarks', 'aria-busy': 'true', 'onchange': changed});
   const demands = h('strong');
   const justification = h('textarea', {name: 'justification', rows: 2, maxlength: 4000, autocomplete: 'off'});
+  const together = h('input', {type: 'checkbox', name: 'together', onchange: changed});
+  const togetherField = h('div', {}, h('label', {class: 'choice'}, together, 'Decide together'),
+    h('p', {class: 'hint'}, 'Approvers confirm once, and nothing is written until every secret is approved. One rejection ends them all.'));
+  const sets = setSubmitter(() => isClosed);
   const shared = h('div', {class: 'remarks'},
     field('Reason', justification,
       h('span', {}, demands, 'Used for every request. Shown to approvers and in the audit trail. Don\'t include secrets.')),
     h('p', {class: 'hint'},
-      'Choose “Random” only for values that are not issued by another system. Random values are written only to the store.'));
+      'Choose “Random” only for values that are not issued by another system. Random values are written only to the store.'),
+    togetherField);
   const element = form({submit: 'Create requests', action: submit, fields: [shared, leftOut, list]});
   const send = /** @type {HTMLElement} */ (element.querySelector('.buttons button'));
   const fault = /** @type {HTMLElement} */ (element.querySelector('[role=alert]'));
@@ -164,46 +69,97 @@ export function severalPage() {
 
   const createdText = () => `You created ${counted(inState('sent').length, 'request')}.`;
 
+  /** Once it's selected, the option stays in view, and the server explains why a value from someone else can't be in a set. */
+  function offersSet() {
+    const open = inState('open');
+    return open.length > 1 && inState('sent').length === 0 &&
+      open.every((part) => part.home === open[0].home && !part.mayExist() && (together.checked || !part.keys.asksOthers()));
+  }
+
+  const isSet = () => together.checked && offersSet();
+
   function changed() {
     const open = inState('open');
+    togetherField.hidden = !offersSet();
     // The last secret may have been left out after its refusal.
     if (open.length === 0) setText(fault, '');
     setText(statusLine, open.length === 0 && inState('sent').length > 0 ? createdText() : '');
-    setText(send, `Create ${counted(open.length, 'request')}`);
+    setText(send, isSet() ? `Create a set of ${open.length}` : `Create ${counted(open.length, 'request')}`);
     send.hidden = shared.hidden = open.length === 0;
     setText(demands, [...new Set(open.map((part) => part.demand()))].filter(Boolean)
       .map((text) => `${text.replace(/[.!?]?$/, (end) => end || '.')} `).join(''));
   }
 
   /**
-   * @param {string} name Of the secret at which sending has stopped.
+   * @param {Change['part']} part The one at which checking or sending has stopped.
    * @param {unknown} error
    */
-  function stopAt(name, error) {
+  function stopAt(part, error) {
     if (!(error instanceof Problem)) return error;
     const before = inState('sent').length > 0 ? `${createdText()} ` : '';
-    return error.names('/justification') ? new Slip(justification, `${before}${name}: ${error.message}`)
-      : new Error(`${before}The request for ${name} may or may not have been created. ${error.message}`);
+    return error.names('/justification') ? new Slip(justification, `${before}${part.name}: ${error.message}`)
+      : new Error(`${before}The request for ${part.name} ${part.mayExist() ? 'may or may not have been' : 'was not'} created. ${error.message}`);
   }
 
-  /** @param {{part: typeof parts[number], keys: DraftKey[]}[]} entered */
-  async function sendEach(entered) {
-    const reason = justification.value.trim();
-    for (const {part, keys} of entered) {
-      if (isClosed || part.state() !== 'open') continue;
-      await part.send({keys, justification: reason}).catch((error) => Promise.reject(stopAt(part.name, error)));
+  /**
+   * Returns the changes that the server would accept, and the problems with their values.
+   * @param {Change[]} changes
+   * @param {number} [setSize]
+   */
+  async function checkEach(changes, setSize) {
+    const accepted = [];
+    const problems = [];
+    for (const change of changes) {
+      const found = !isClosed && await change.part.check(change.entered, setSize).catch((error) => Promise.reject(stopAt(change.part, error)));
+      if (found) accepted.push(change);
+      problems.push(...found || []);
+    }
+    return {accepted, problems};
+  }
+
+  /** @param {Change[]} changes */
+  async function sendSet(changes) {
+    const made = await sets.submit(changes.map(({part, entered}) => ({name: part.name, send: (link) => part.sendAsMember(entered, link)})));
+    changes.forEach(({part}, at) => part.showSent(made[at]));
+    if (!isClosed) await navigate(`requests/${made[0].id}`, {replace: true});
+  }
+
+  const refusalText = (/** @type {Change['part'][]} */ refused) => `Fix or leave out ${refused.map((part) => part.name).join(', ')}.`;
+
+  /** @param {Change[]} changes Every question comes before the first request, so that no set waits half-submitted. */
+  async function checkAndSend(changes) {
+    const asSet = isSet();
+    await sets.withdrawLeftOver();
+    const {accepted, problems} = await checkEach(changes, asSet ? changes.length : undefined);
+    if (isClosed) return;
+    if (asSet && accepted.length < changes.length) {
+      throw new Error(`Nothing was submitted. ${refusalText(changes.filter((each) => !accepted.includes(each)).map(({part}) => part))}`);
+    }
+    await confirmProblems(problems);
+    if (asSet) await sendSet(changes);
+    for (const {part, entered} of accepted) {
+      if (!isClosed && part.state() === 'open') await part.send(entered).catch((error) => Promise.reject(stopAt(part, error)));
     }
   }
 
-  async function submit() {
-    const entered = inState('open').map((part) => ({part, keys: part.keys.read(true)}));
-    if (!await confirmEmpty(entered.flatMap(({keys}) => keys))) return;
-    // What is typed from now on would be shown, but not sent.
+  /**
+   * Anything typed meanwhile would be shown, but not sent.
+   * @template T
+   * @param {() => Promise<T>} work
+   */
+  function whileFrozen(work) {
     const freeze = (/** @type {boolean} */ isOn) => [shared, list].forEach((each) => each.toggleAttribute('inert', isOn));
     freeze(true);
-    await sendEach(entered).finally(() => freeze(false));
-    const refused = inState('open').map((part) => part.name);
-    if (refused.length > 0) throw new Error(`${createdText()} Fix or leave out ${refused.join(', ')}.`);
+    return work().finally(() => freeze(false));
+  }
+
+  async function submit() {
+    await whileFrozen(() => Promise.all(inState('open').map((part) => part.updatePreview())));
+    const changes = inState('open').map((part) => ({part, entered: {keys: part.keys.read(true), justification: justification.value.trim()}}));
+    if (!await confirmEmpty(changes.flatMap(({entered}) => entered.keys))) return;
+    await confirmKeys(changes.map(({part, entered}) => ({name: part.name, text: keyDoubt(entered.keys, part.preview.latest())})));
+    await whileFrozen(() => checkAndSend(changes)).finally(changed);
+    if (inState('open').length > 0) throw new Error(`${createdText()} ${refusalText(inState('open'))}`);
     statusLine.focus();
   }
 

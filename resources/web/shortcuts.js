@@ -10,7 +10,7 @@ const switchedOff = 'sb.shortcuts-off';
 const meanings = [
   ['J, K', 'Open the next or previous request (or use ↓ and ↑ in the list)'],
   ['A, R, C', 'Approve, reject or comment'],
-  ['Shift+A, Shift+R', 'Approve or reject all similar requests'],
+  ['Shift+A, Shift+R', 'Approve or reject a set or all similar requests'],
   ['E', 'Give or review an emergency approval'],
   ['Enter', 'Confirm an approval'],
   ['Ctrl+Enter', 'Submit a form'],

@@ -2,11 +2,11 @@
 import {h} from './dom.js';
 import {prose} from './links.js';
 import {timeAgo} from './request_facts.js';
-import {reviewText} from './request_text.js';
+import {isSetUnfinished, reviewText} from './request_text.js';
 import {counted, nameText, withoutDirections} from './words.js';
 
 /** @type {Record<string, Tone | undefined>} By the action of the audit trail. */
-const tones = {'request.approve': 'good', 'request.reject': 'bad', 'request.emergency': 'bad', 'request.comment': 'accent'};
+const tones = {'request.approve': 'good', 'request.reject': 'bad', 'request.emergency': 'bad', 'request.comment': 'warning'};
 
 /**
  * @param {TimelineEvent} event
@@ -14,7 +14,7 @@ const tones = {'request.approve': 'good', 'request.reject': 'bad', 'request.emer
  */
 function happened({type, status, text = '', quote, at}, request) {
   const tone = status === 'success' ? tones[type] ?? 'muted' : 'bad';
-  return h('li', {class: tone === 'good' && reviewText(request) ? 'muted' : tone},
+  return h('li', {class: tone === 'good' && (reviewText(request) || isSetUnfinished(request)) ? 'muted' : tone},
     h('p', {}, withoutDirections(text), ' ', timeAgo(at)), quote && prose(quote));
 }
 
@@ -42,7 +42,7 @@ function stillMissing({status, quorum, possible_approvers: possible, emergency, 
   if (status !== 'pending' || given >= needed) return [];
   if (!quorum) {
     const names = possible?.people.map((each) => each.display_name);
-    return [missing(`${given} of ${counted(needed, 'approval')}`, names && whoCan(names.slice(0, 8), names.length > 8))];
+    return [missing(`Needs ${counted(needed - given, given > 0 ? 'more approval' : 'approval')}`, names && whoCan(names.slice(0, 8), names.length > 8))];
   }
   return quorum.groups.filter((group) => group.is_open).map((group) =>
     missing(`Needs ${counted(group.min_approvers, 'approval')}${group.role_name ? ` from “${nameText(group.role_name)}”` : ''}`,
@@ -54,9 +54,10 @@ function stillMissing({status, quorum, possible_approvers: possible, emergency, 
  * @param {TimelineEvent[]} events
  */
 export function threadItems(request, events) {
-  const lastComment = events.filter(({type}) => type === 'request.comment').pop();
-  // The page shows the submission and a colleague's comment further up. Once that comment has a reply, the thread needs it for context.
+  const comments = events.filter(({type}) => type === 'request.comment');
+  const isColleagues = (/** @type {TimelineEvent} */ event) => request.colleague_comments?.some(({id}) => id === event.data?.comment_id);
+  // The page shows the submission and each colleague's latest comment further up. Once a comment has a reply, the thread needs it for context.
   const isShownAbove = (/** @type {TimelineEvent} */ event) => event.type === 'request.submit' ||
-    event === lastComment && request.colleague_comment && event.data?.comment_id === request.colleague_comment.id;
+    comments.includes(event) && comments.slice(comments.indexOf(event)).every(isColleagues);
   return [...events.filter((event) => event.text && !isShownAbove(event)).map((event) => happened(event, request)), ...stillMissing(request)];
 }

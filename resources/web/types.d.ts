@@ -2,6 +2,7 @@
 
 type Child = Node | string | false | null | undefined;
 type Tone = 'plain' | 'accent' | 'good' | 'warning' | 'bad' | 'muted';
+type KeyMode = 'keys' | 'implied' | 'single';
 type View = 'waiting' | 'emergency' | 'mine' | 'decided';
 
 /** TypeScript 4.8 does not know this function yet. */
@@ -16,6 +17,7 @@ interface RequestEvent {
   requester_id?: string;
   effective_ref?: string;
   secret_id?: string;
+  set_id?: string;
   data: {target?: string; polling_state?: string};
 }
 
@@ -31,7 +33,7 @@ interface Page {
   /** Whether the event can have changed the page. Unset: every event can, except a step. */
   follows?(event: RequestEvent): boolean;
   /** The requests that the page shows. Unset: events do not tell of all that the page shows, so it is loaded every 30 seconds. */
-  requests?(): AccessRequest[];
+  requests?(): AccessRequest[] | undefined;
   /** Draws texts such as “5 minutes left” again, without a load. */
   redraw?(): void;
   /** The page is in the document now. */
@@ -111,6 +113,8 @@ interface Emergency {
   reviewers?: string[];
 }
 
+type SetMember = AccessRequest & {set: RequestSet};
+
 interface AskedValue {
   key_name: string;
   note?: string;
@@ -176,6 +180,24 @@ interface Warned {
   warning_levels?: string[];
 }
 
+interface ValueFinding {
+  key_name: string;
+  code: string;
+  level: string;
+  text: string;
+}
+
+/** Requests for several secrets that are decided together. The counts include members that the user can't see. */
+interface RequestSet {
+  id: string;
+  size: number;
+  counts: Record<'pending' | 'approved' | 'executed' | 'failed' | 'rejected' | 'cancelled' | 'expired' | 'unknown', number>;
+  needs_approval: number;
+  action: string;
+  progress_text: string;
+  approval_effect?: string;
+}
+
 interface AccessRequest extends Warned {
   id: string;
   url?: string;
@@ -232,7 +254,10 @@ interface AccessRequest extends Warned {
   corrects_id?: string;
   corrected_by_id?: string;
   correction?: {changes: string[]; comments: RequestComment[]};
-  colleague_comment?: RequestComment;
+  colleague_comments?: RequestComment[];
+  value_checks?: {findings: ValueFinding[]; summary_text: string};
+  set?: RequestSet;
+  waits_for_set?: boolean;
   database_users?: {request_id: string; state: string; text: string; is_expired_unconfirmed?: boolean; is_folded?: boolean}[];
   folded_users_text?: string;
   database_access_text?: string;
@@ -350,6 +375,8 @@ interface HistoryEntry {
 
 interface RequestPreview extends Warned {
   secret_keys: string[];
+  /** `keys`, or `text` or `binary` for a single value. Absent unless an agent has seen the secret. */
+  secret_form?: string;
   key_changes: KeyChanges;
   approval_text?: string;
   is_production: boolean;

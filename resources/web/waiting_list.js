@@ -68,8 +68,8 @@ export function waitingList(size) {
     /** @param {RequestEvent} [event] Without one, anything may have changed. Returns whether the list may have changed. */
     noteEvent(event) {
       if (event && !isInspectionResult(event) && (cache ? !mayChangeQueue(event, cache.rows) : isStep(event))) return false;
-      // Assigning a store can move a request away from a secret that the event doesn't name.
-      if (!event?.secret_id || event.type === 'request.place' || staleSecrets.size >= maxSecretsPerUpdate) needsFullReload = true;
+      // Assigning a store can move a request away from a secret that the event doesn't name. An event of a set can affect all its members.
+      if (!event?.secret_id || event.set_id || event.type === 'request.place' || staleSecrets.size >= maxSecretsPerUpdate) needsFullReload = true;
       else staleSecrets.add(event.secret_id);
       return true;
     },

@@ -1,11 +1,24 @@
 // Words that the pages share with the console and sbctl. A test compares the providers with theirs.
 
 /** From shared/api/provider_types.h. */
-export const providerTypes = ['vault', 'aws-sm', 'kubernetes', 'file', 'azure-kv', 'gcp-sm', 'aws-params', 'vault-db', 'other'];
+export const storeTypeNames = new Map([
+  ['vault', 'Vault'],
+  ['aws-sm', 'AWS Secrets Manager'],
+  ['kubernetes', 'Kubernetes'],
+  ['file', 'Files'],
+  ['azure-kv', 'Azure Key Vault'],
+  ['gcp-sm', 'Google Secret Manager'],
+  ['aws-params', 'AWS Parameter Store'],
+  ['vault-db', 'Vault database users'],
+  ['other', 'Other store'],
+]);
 /** In its stores, secrets are roles that can only be read, and each read creates a temporary database user. */
 export const databaseUserType = 'vault-db';
 /** In their stores, the key “value” is the whole content of a secret. */
 export const typesWithValueKey = ['azure-kv', 'gcp-sm', 'aws-params'];
+export const valueKey = 'value';
+/** In its stores, a change that names no key means the plain value. */
+export const parameterType = 'aws-params';
 
 /**
  * @param {number} count
@@ -17,7 +30,7 @@ export function counted(count, thing) {
 
 /** @param {Omit<SecretLocation, 'effective_ref'>} location */
 export function storeText({provider_type: provider, cluster_name: store, kv_mount: mount}) {
-  return [provider, store, mount].filter(Boolean).join(' · ');
+  return [storeTypeNames.get(provider) ?? provider, store, mount].filter(Boolean).join(' · ');
 }
 
 /** @param {string} [alphabet] Of a random value. */

@@ -2,10 +2,11 @@
 import {button, h, update} from './dom.js';
 import {navigate} from './router.js';
 import {holds} from './session.js';
+import {maxSetSize} from './sets.js';
 import {counted} from './words.js';
 
 /** Approvers decide as many with one confirmation. */
-export const maxSecretsInForm = 50;
+export const maxSecretsInForm = maxSetSize;
 
 /**
  * @typedef {object} Task

@@ -19,16 +19,20 @@ QJsonObject objectIfAccepted(const Reply &reply)
 
 QJsonObject reportOfSecret(const PlayedStore::Secret &secret)
 {
-    return {{u"exists"_s, true},
-            {u"version"_s, QString::number(secret.version)},
-            {u"form"_s, u"keys"_s},
-            {u"keys"_s, QJsonArray::fromStringList(secret.keys)}};
+    QJsonObject report{{u"exists"_s, true},
+                       {u"version"_s, QString::number(secret.version)},
+                       {u"form"_s, secret.form},
+                       {u"keys"_s, QJsonArray::fromStringList(secret.keys)}};
+    if (!secret.jsonError.isEmpty())
+        report.insert(u"json_error"_s, secret.jsonError);
+    return report;
 }
 
-QJsonObject claimForVault(const QString &name)
+QJsonObject claimFor(const QString &type, const QString &name)
 {
-    const QJsonObject store{
-        {u"provider_type"_s, u"vault"_s}, {u"cluster_name"_s, name}, {u"default_mount"_s, u"kv"_s}};
+    QJsonObject store{{u"provider_type"_s, type}, {u"cluster_name"_s, name}};
+    if (type == "vault"_L1)
+        store.insert(u"default_mount"_s, u"kv"_s);
     return {{u"stores"_s, QJsonArray{store}},
             {u"abilities"_s,
              QJsonArray{u"versions"_s, u"generate"_s, u"remove"_s, u"undo"_s, u"inspect"_s}}};
@@ -36,18 +40,20 @@ QJsonObject claimForVault(const QString &name)
 
 } // namespace
 
-PlayedStore::PlayedStore(BrokerFixture &broker, QString name, std::map<QString, Secret> first)
-    : secrets(std::move(first)), m_broker(broker), m_name(std::move(name)),
+PlayedStore::PlayedStore(BrokerFixture &broker, QString name, std::map<QString, Secret> first,
+                         QString type)
+    : secrets(std::move(first)), m_broker(broker), m_name(std::move(name)), m_type(std::move(type)),
       m_agent(broker.mintAgent(R"({"cluster":")" + m_name.toUtf8() + "\"}"))
 {
-    post(u"/heartbeat"_s, claimForVault(m_name));
+    post(u"/heartbeat"_s, claimFor(m_type, m_name));
     const QJsonObject project = call("POST", u"projects"_s, {{u"name"_s, m_name}});
     const QJsonObject environment =
         call("POST", u"environments"_s,
              {{u"name"_s, u"prod"_s}, {u"type"_s, u"prod"_s}, {u"project_id"_s, project["id"_L1]}});
     const QString path = u"environments/"_s + environment["id"_L1].toString();
-    const QJsonObject target{{u"provider_type"_s, u"vault"_s},
-                             {u"secret_ref_prefix"_s, QString(m_name + u'/')}};
+    const QJsonObject target{
+        {u"provider_type"_s, m_type},
+        {u"secret_ref_prefix"_s, (m_type == "aws-params"_L1 ? u"/%1/"_s : u"%1/"_s).arg(m_name)}};
     call("PUT", path + u"/targets"_s, {{u"targets"_s, QJsonArray{target}}});
     call("PUT", path + u"/watch"_s, {{u"outside_changes"_s, true}});
     discover();
@@ -82,14 +88,14 @@ void PlayedStore::discover()
     call("POST", u"jobs"_s,
          {{u"job_type"_s, u"discover"_s},
           {u"agent_scope"_s, QJsonObject{{u"cluster_name"_s, m_name}}},
-          {u"payload"_s, QJsonObject{{u"target_provider_type"_s, u"vault"_s}}}});
+          {u"payload"_s, QJsonObject{{u"target_provider_type"_s, m_type}}}});
     work();
 }
 
 void PlayedStore::work()
 {
     while (!QTest::currentTestFailed()) {
-        const QJsonObject job = post(u"/jobs/claim"_s, claimForVault(m_name));
+        const QJsonObject job = post(u"/jobs/claim"_s, claimFor(m_type, m_name));
         if (job.isEmpty())
             break;
         const QByteArray claim = job["claim_id"_L1].toString().toLatin1();
@@ -113,7 +119,7 @@ QJsonObject PlayedStore::perform(const QJsonObject &job, const QByteArray &claim
             items.append(QJsonObject{{u"secret_ref"_s, path},
                                      {u"version"_s, QString::number(secret.version)}});
         post(u"/secrets/bulk"_s,
-             {{u"cluster_name"_s, m_name}, {u"provider_type"_s, u"vault"_s}, {u"items"_s, items}},
+             {{u"cluster_name"_s, m_name}, {u"provider_type"_s, m_type}, {u"items"_s, items}},
              claim);
         return {};
     }
@@ -145,7 +151,7 @@ QJsonObject PlayedStore::perform(const QJsonObject &job, const QByteArray &claim
 QString PlayedStore::submit(const QString &who, const QString &ref, const QJsonValue &keys)
 {
     return call("POST", keys.isArray() ? u"requests/read"_s : u"requests"_s,
-                {{u"target_provider_type"_s, u"vault"_s},
+                {{u"target_provider_type"_s, m_type},
                  {u"target_secret_ref"_s, ref},
                  {u"cluster_name"_s, m_name},
                  {u"justification"_s, u"OPS-822: the database moves"_s},

@@ -1,4 +1,4 @@
-// A Vault whose agent the test plays over REST, so that it decides when the agent answers.
+// A store whose agent the test plays over REST, so that it decides when the agent answers.
 #pragma once
 
 #include "tests/support/broker/broker_fixture.h"
@@ -12,11 +12,15 @@ public:
     {
         QStringList keys = {};
         int version = 1;
+        /// `keys`, or `text` for a single value.
+        QString form = QStringLiteral("keys");
+        QString jsonError = {};
     };
 
     /// The secrets are discovered. They belong to the environment “prod” of a new project with the
     /// store's name, which watches for changes outside.
-    PlayedStore(BrokerFixture &broker, QString name, std::map<QString, Secret> first);
+    PlayedStore(BrokerFixture &broker, QString name, std::map<QString, Secret> first,
+                QString type = QStringLiteral("vault"));
     /// Revokes the agent.
     ~PlayedStore();
 
@@ -40,6 +44,7 @@ private:
 
     BrokerFixture &m_broker;
     QString m_name;
+    QString m_type;
     BrokerFixture::BenchAgent m_agent;
 };
 

@@ -459,6 +459,8 @@ void readEveryConfirmation(Visitor &person, WebFixture &fixture, const Visit &vi
     for (const auto &[name, texts] :
          {std::pair(u"read"_s, ofRead), std::pair(u"change"_s, ofChange)}) {
         person.press(u"shop/staging/"_s + name);
+        person.expect(u"all('.remark.warning').some((each) => each.innerText.includes('%1'))"_s.arg(
+            texts.last()));
         read(u"Approve…"_s, texts, u"approve-"_s + name);
         read(u"Emergency…"_s, texts, u"emergency-"_s + name);
         // The tag and the warning.

@@ -30,7 +30,7 @@ void expectKeyStates(Visitor &person, const QString &keys,
                      Visitor::Where where = Visitor::Where::current())
 {
     person.expect(
-        u"all('.key-table tr').map((key) => `${key.firstChild.innerText} ${key.querySelector('.tag')?.innerText}`).join(', ') === '%1'"_s
+        u"all('.key-table tr').map((key) => `${key.firstChild.innerText} ${key.querySelector('.tag')?.innerText ?? ''}`.trim()).join(', ') === '%1'"_s
             .arg(keys),
         where);
 }
@@ -106,6 +106,8 @@ void rotateAndUndo(Visitor &person, BrokerFixture &broker, PlayedStore &store)
     person.type(u"Reason"_s, u"The database has the old one"_s);
     person.press(u"Request undo"_s);
     person.see(u"wants to undo a change in"_s);
+    expectKeyStates(person, keyWithMarkup + u" restored, DB_PASSWORD restored"_s);
+    person.miss(u"Undoing reverts"_s);
     QVERIFY(!QTest::currentTestFailed());
     const QString undo = newestRequest(broker);
     broker.approve(undo);
@@ -230,7 +232,7 @@ void fillFormForASecret(Visitor &person, WebFixture &fixture, const Visit &visit
     PlayedStore store(broker, u"crm"_s, {{u"crm/db"_s, {.keys = keysOfDatabase}}});
     const QString link = u"/new?secret="_s + store.idOf(u"crm/db"_s);
     visit(u"developer"_s, link);
-    person.see(u"In vault · crm · kv · prod"_s);
+    person.see(u"In Vault · crm · kv · prod"_s);
     person.see(u"Waiting for an agent to look them up."_s);
     store.work();
     person.press(u"Add DB_URL"_s);
@@ -317,7 +319,7 @@ void workAtThePageOfASecret(Visitor &person, WebFixture &fixture, const Visit &v
     person.type(u"Reason"_s, u"INC-7: logins fail"_s);
     person.select(u"Access"_s, u"1 hour from the first reveal"_s);
     person.press(u"Create request"_s);
-    expectKeyStates(person, u"DB_USER present"_s);
+    expectKeyStates(person, u"DB_USER"_s);
     broker.sql("UPDATE workflow_definitions SET max_access_seconds = 0");
     QVERIFY(!QTest::currentTestFailed());
     broker.approve(newestRequest(broker));
@@ -341,7 +343,7 @@ void workAtThePageOfASecret(Visitor &person, WebFixture &fixture, const Visit &v
     person.see(u"undid a change"_s);
     editDueDateAndWatch(person, store);
     person.press(u"Change"_s);
-    person.see(u"In vault · pay · kv · prod"_s);
+    person.see(u"In Vault · pay · kv · prod"_s);
 }
 
 void searchSecrets(Visitor &person, WebFixture &fixture, const Visit &visit)

@@ -91,17 +91,9 @@ class TestWebApproval : public QObject
         return m_fixture->submit(u"dora"_s, ref, values, reason);
     }
 
-    void post(const QString &id, const QString &verb, const QString &who,
-              const QJsonObject &body = {})
-    {
-        const test::Reply reply = broker().post(u"/api/v1/requests/%1/%2"_s.arg(id, verb), who,
-                                                QJsonDocument(body).toJson());
-        QVERIFY2(reply.status < 300, reply.body.constData());
-    }
-
     void object(const QString &id)
     {
-        post(id, u"comments"_s, u"carla"_s, {{u"text"_s, objection}});
+        m_fixture->post(id, u"comments"_s, u"carla"_s, {{u"text"_s, objection}});
     }
 
     QString statusOf(const QString &id)
@@ -112,7 +104,7 @@ class TestWebApproval : public QObject
 
     void execute(const QString &id)
     {
-        post(id, u"approve"_s, u"carla"_s);
+        m_fixture->post(id, u"approve"_s, u"carla"_s);
         QVERIFY(test::waitUntil([&] { return statusOf(id) == "executed"_L1; }));
     }
 
@@ -180,7 +172,8 @@ private Q_SLOTS:
                      "emergency_role_id = NULL");
         for (const QJsonValue each :
              broker().get(u"/api/v1/requests?status=pending"_s, u"carla"_s).json().toArray())
-            post(each[u"id"].toString(), u"reject"_s, u"carla"_s, {{u"reason"_s, u"Done"_s}});
+            m_fixture->post(each[u"id"].toString(), u"reject"_s, u"carla"_s,
+                            {{u"reason"_s, u"Done"_s}});
     }
 
     void cleanupTestCase()
@@ -199,7 +192,7 @@ private Q_SLOTS:
         execute(change(ref, keys));
         broker().sql("UPDATE workflow_definitions SET min_approvers = 2");
         const QString id = change(ref, keys);
-        post(id, u"approve"_s, u"samira"_s, {{u"comment"_s, u"I have seen the log."_s}});
+        m_fixture->post(id, u"approve"_s, u"samira"_s, {{u"comment"_s, u"I have seen the log."_s}});
         test::Visitor &person = visit(u"/requests/"_s + id);
         person.see(u"Dora Novak's reason · dora@example.org"_s);
         person.miss(u"Waiting for an agent to look them up."_s);
@@ -367,6 +360,18 @@ private Q_SLOTS:
         QCOMPARE(votesOn(ids[0]) + votesOn(ids[1]), 0);
     }
 
+    void failedRecheckSaysThatNoVoteWasSent()
+    {
+        submitBatch(u"offline"_s);
+        test::Visitor &person = visit(u"/"_s);
+        openDialog(u"Approve 3…"_s);
+        person.expect(u"window.isOffline = true"_s);
+        person.press(u"Approve 3 requests"_s);
+        person.see(u"Your vote was not submitted. You can submit it again."_s);
+        person.miss(u"may not have been recorded"_s);
+        person.expect(u"votes.length === 0"_s);
+    }
+
     void signingInSubmitsNoDecision_data()
     {
         QTest::addColumn<QString>("opener");
@@ -431,7 +436,7 @@ private Q_SLOTS:
     void failedRolloutIsNotGreen()
     {
         const QString id = change(u"shop/staging/mailer"_s);
-        post(id, u"approve"_s, u"approver"_s);
+        m_fixture->post(id, u"approve"_s, u"approver"_s);
         // Only the requester gets an event for the rollout.
         test::Visitor &person = visit(u"/requests/"_s + id, u"dora"_s);
         person.expect(
@@ -467,7 +472,7 @@ private Q_SLOTS:
     void correctionShowsChangesAndEarlierComments()
     {
         const QString first = change(u"shop/staging/db"_s);
-        post(first, u"comments"_s, u"samira"_s, {{u"text"_s, u"Which key?"_s}});
+        m_fixture->post(first, u"comments"_s, u"carla"_s, {{u"text"_s, u"Which key?"_s}});
         object(first);
         const QString project = broker().value("SELECT id FROM projects WHERE name = 'shop'");
         const QJsonObject body{{u"target_provider_type"_s, u"file"_s},

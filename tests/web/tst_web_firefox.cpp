@@ -103,7 +103,7 @@ private Q_SLOTS:
         const QString value = u"grün & <b>"_s;
         m_firefox.attempt(u"WebDriver:SetWindowRect"_s, {{u"width"_s, 1366}, {u"height"_s, 768}});
         signIn(u"developer"_s, u"/new?ref=shop/prod/db"_s);
-        see(u"In file · eu-1"_s);
+        see(u"In Files · eu-1"_s);
         press(u"Paste .env…"_s);
         type(u"Lines"_s, u"PASSWORD='%1'"_s.arg(value));
         press(u"Add keys"_s);

@@ -1,4 +1,5 @@
 // The everyday jobs in the browser, with the keys, taps and pixels that they take.
+#include "shared/api/provider_types.h"
 #include "tests/support/broker/database_user.h"
 #include "tests/support/broker/notified_workflows.h"
 #include "tests/support/fakes/authenticator_app.h"
@@ -135,7 +136,7 @@ private Q_SLOTS:
                 person.press(u"Keyboard shortcuts"_s);
             else
                 person.pressKey(u"?"_s);
-            person.see(u"Approve or reject all similar requests"_s);
+            person.see(u"Approve or reject a set or all similar requests"_s);
             person.checkLayout(u"shortcuts"_s);
             person.press(u"Enable single-key shortcuts in this browser"_s);
             person.press(u"Close"_s);
@@ -442,8 +443,8 @@ private Q_SLOTS:
             test::Visitor &person =
                 visit(u"developer"_s, u"/new?ref=%1&key=value&justification=j"_s.arg(name));
             person.press(u"Store, project and environment"_s);
-            person.select(u"Provider"_s, provider);
-            person.see(u"the key “value” represents the whole secret"_s);
+            person.select(u"Provider"_s, api::factsOf(provider).label.toString());
+            person.see(u"are stored as fields in a JSON object"_s);
             person.select(u"Value source"_s, u"Random"_s);
             person.press(u"Create request"_s);
             person.see(u"wants to change 1 key in %1:%2"_s.arg(provider, name));
@@ -626,7 +627,7 @@ private Q_SLOTS:
             "UPDATE workflow_definitions SET max_access_seconds = 7200, further_groups = '[]'");
         test::Visitor &person = visit(u"developer"_s, u"/new?ref=shop-read&justification=j"_s);
         person.press(u"Store, project and environment"_s);
-        person.select(u"Provider"_s, u"vault-db"_s);
+        person.select(u"Provider"_s, u"Vault database users"_s);
         person.expect(u"document.querySelector('[name=type][value=patch]').disabled"_s);
         person.press(u"Create request"_s);
         person.see(u"a temporary database user with the role"_s);

@@ -421,7 +421,7 @@ void TestWebPages::formWritesTypedPastedAndRandomValues()
 {
     test::Visitor &person = *m_person;
     visit(u"developer"_s, u"/new?ref=shop/prod/db&key=CERTIFICATE&value=never"_s);
-    person.see(u"In file · eu-1"_s);
+    person.see(u"In Files · eu-1"_s);
     person.expect(
         u"front.querySelector('[name=key]').value === 'CERTIFICATE' && !front.querySelector('[name=value]').value"_s);
     person.type(u"Value"_s, u"first\n<second>"_s);
@@ -522,7 +522,7 @@ void TestWebPages::formOutlivesTheSession()
 {
     test::Visitor &person = *m_person;
     visit(u"developer"_s, u"/new?ref=shop/staging/db&key=PASSWORD&justification=late"_s);
-    person.see(u"In file · eu-1"_s);
+    person.see(u"In Files · eu-1"_s);
     person.checkLayout(u"new"_s);
     person.type(u"Value"_s, u"half a val"_s);
     endSessionsOfBrowser();
@@ -637,7 +637,10 @@ void TestWebPages::envFilesAreReadAsInTheConsole()
 void TestWebPages::wordsAreThoseOfTheOtherPrograms()
 {
     const QString words = test::sourceText(u"resources/web/words.js"_s);
-    QVERIFY(words.contains(u"['%1']"_s.arg(api::providerTypeNames().join(u"', '"_s))));
+    QString types;
+    for (const QString &type : api::providerTypeNames())
+        types += u"  ['%1', '%2'],\n"_s.arg(type, api::factsOf(type).label.toString());
+    QVERIFY(words.contains(u"([\n%1])"_s.arg(types)));
     // These two are no warnings of a request, so the server sends only their codes.
     QVERIFY(test::sourceText(u"resources/web/undo.js"_s)
                 .contains(model::warningText(u"changed_since"_s)));

@@ -321,6 +321,10 @@ private Q_SLOTS:
                                 u"eu-1:shop/prod/db PASSWORD,eu-1:shop/staging/db PASSWORD"_s));
         person.press(u"Select all with no pending change"_s);
         person.checkLayout(u"work-known-values"_s);
+        person.setScreen(1366, 768);
+        // No column is cut off or wrapped.
+        person.expect(
+            u"all('.work .row > *').every((cell) => cell.scrollWidth <= cell.clientWidth + 1 && cell.offsetHeight < 30)"_s);
         person.press(u"Change 2 secrets…"_s);
         person.expect(haveTexts(u"[name=key]"_s, u"value"_s, u"PASSWORD,PASSWORD"_s));
         person.browser.evaluate(u"history.back()"_s);
@@ -357,6 +361,8 @@ private Q_SLOTS:
 
         visit(u"approver"_s, u"/requests/"_s + id).press(u"Approve…"_s);
         person.see(u"The file is only renamed, so the same users can still read it."_s);
+        person.expect(
+            u"all('.remark.bad').length === 1 && document.querySelector('.title .tag.bad').innerText === 'delete'"_s);
         person.checkLayout(u"work-approve-delete"_s);
         person.press(u"Approve deletion"_s);
         QTRY_COMPARE(broker().statusOf(id), u"executed"_s);

@@ -106,6 +106,8 @@ void sendValuesOfAnyKind(Visitor &person, WebFixture &fixture, const QTemporaryD
     person.press(u"Cancel"_s);
     person.press(u"Create request"_s);
     person.press(u"Write empty values"_s);
+    person.see(u"BLANKS starts or ends with a space"_s);
+    person.press(u"Send anyway"_s);
     person.see(u"1 approval is needed."_s);
     QVERIFY(!QTest::currentTestFailed());
     QCOMPARE(fixture.broker->count("access_requests"), before + 1);
@@ -176,6 +178,7 @@ void loadFiles(Visitor &person, WebFixture &fixture, const Visit &visit)
     person.checkLayout(u"new-file"_s);
     person.type(u"Value"_s, u"typed"_s);
     person.press(u"Create request"_s);
+    person.press(u"Send anyway"_s);
     person.see(u"1 approval is needed."_s);
     QVERIFY(!QTest::currentTestFailed());
     fixture.broker->approve(

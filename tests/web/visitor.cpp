@@ -1,5 +1,6 @@
 #include "tests/web/visitor.h"
 
+#include "tests/support/broker/broker_fixture.h"
 #include "tests/support/deadline.h"
 
 #include <QDeadlineTimer>
@@ -99,12 +100,25 @@ void Visitor::open(const QString &address)
         browser.open(address);
 }
 
+void Visitor::signIn(const QString &address, const QString &name)
+{
+    startAfresh();
+    setScreen(1366, 768);
+    open(address);
+    press(u"Sign in with a password"_s);
+    type(u"Email address"_s, name + u"@example.org"_s);
+    type(u"Password"_s, QString::fromUtf8(BrokerFixture::password));
+    pressKey(u"\uE007"_s);
+    see(u"Account"_s);
+    inputs = 0;
+}
+
 QJsonValue Visitor::waitFor(const QString &script, const QString &argument, Where where)
 {
     if (QTest::currentTestFailed())
         return {};
     Reply reply;
-    for (const QDeadlineTimer end(deadlineMs); !end.hasExpired(); QTest::qWait(30)) {
+    for (const QDeadlineTimer end(waitLimitMs()); !end.hasExpired(); QTest::qWait(30)) {
         reply = browser.attempt(u"/execute/sync"_s, scriptCall(script, argument));
         const QJsonValue value = reply.object().value("value"_L1);
         if (reply.status == 200 && (value.isObject() || value.toBool()))

@@ -20,6 +20,8 @@ public:
     /// Closes all tabs for a new one, without cookies.
     void startAfresh();
     void open(const QString &address);
+    /// Starts afresh on a laptop, and signs in at this address as a user of BrokerFixture.
+    void signIn(const QString &address, const QString &name);
     /// Clicks the button, link or label in the foremost dialog, or on the page. Waits while
     /// a part is still loading, which would move it. Clicks again if a live update has moved it.
     void press(const QString &label, int clicks = 1, Where where = Where::current());

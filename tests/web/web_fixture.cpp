@@ -151,17 +151,50 @@ void WebFixture::waitForSecrets(const QStringList &refs)
 }
 
 QString WebFixture::submit(const QString &who, const QString &ref, const QJsonValue &keys,
-                           const QString &justification)
+                           const QString &justification, const QJsonObject &otherMembers)
 {
-    const QJsonObject body{{u"target_provider_type"_s, u"file"_s},
-                           {u"target_secret_ref"_s, ref},
-                           {u"cluster_name"_s, u"eu-1"_s},
-                           {u"project_id"_s, m_project},
-                           {u"environment"_s, ref.section(u'/', 1, 1)},
-                           {u"justification"_s, justification},
-                           {keys.isArray() ? u"target_keys"_s : u"key_values"_s, keys}};
+    QJsonObject body{{u"target_provider_type"_s, u"file"_s},
+                     {u"target_secret_ref"_s, ref},
+                     {u"cluster_name"_s, u"eu-1"_s},
+                     {u"project_id"_s, m_project},
+                     {u"environment"_s, ref.section(u'/', 1, 1)},
+                     {u"justification"_s, justification},
+                     {keys.isArray() ? u"target_keys"_s : u"key_values"_s, keys}};
+    for (const QString &name : otherMembers.keys())
+        body.insert(name, otherMembers[name]);
     return idOfNew(broker->post(keys.isArray() ? u"/api/v1/requests/read"_s : u"/api/v1/requests"_s,
                                 who, QJsonDocument(body).toJson()));
+}
+
+QStringList WebFixture::submitSet(const QStringList &refs, const QJsonValue &keys, int size)
+{
+    QStringList ids;
+    for (const QString &ref : refs) {
+        const QJsonObject link =
+            ids.isEmpty() ? QJsonObject{{u"set_size"_s, std::max<qsizetype>(size, refs.size())}}
+                          : QJsonObject{{u"set_id"_s, ids.front()}};
+        ids.append(submit(u"developer"_s, ref, keys, u"OPS-840: release 4.2"_s, link));
+    }
+    return ids;
+}
+
+void WebFixture::post(const QString &id, const QString &verb, const QString &who,
+                      const QJsonObject &body) const
+{
+    const Reply reply =
+        broker->post(u"/api/v1/requests/%1/%2"_s.arg(id, verb), who, QJsonDocument(body).toJson());
+    QVERIFY2(reply.status < 300, reply.body.constData());
+}
+
+void WebFixture::withdrawAll() const
+{
+    const QString who = u"developer"_s;
+    for (const QJsonValue each :
+         broker->get(u"/api/v1/requests?status=pending&limit=1000"_s, who).json().toArray()) {
+        // Withdrawing one member ends its whole set.
+        if (const QString id = each[u"id"].toString(); broker->statusOf(id) == "pending"_L1)
+            post(id, u"cancel"_s, who);
+    }
 }
 
 QString WebFixture::linkInMailTo(const QByteArray &name) const

@@ -23,7 +23,16 @@ public:
     /// Submits a request for a secret of the project “shop”, and returns its ID. A list of keys is
     /// a read, and an object is a patch.
     QString submit(const QString &who, const QString &ref, const QJsonValue &keys,
-                   const QString &justification = QStringLiteral("OPS-812: quarterly rotation"));
+                   const QString &justification = QStringLiteral("OPS-812: quarterly rotation"),
+                   const QJsonObject &otherMembers = {});
+    /// Submits a set as “developer” with the same keys for each secret, and returns the members'
+    /// IDs. A `size` above the number of secrets leaves the set incomplete.
+    QStringList submitSet(const QStringList &refs, const QJsonValue &keys, int size = 0);
+    /// Posts to `/requests/{id}/{verb}`. The test fails if the server refuses.
+    void post(const QString &id, const QString &verb, const QString &who,
+              const QJsonObject &body = {}) const;
+    /// Withdraws the pending requests of “developer”.
+    void withdrawAll() const;
     /// Returns the link in the text of the newest mail to this user, or nothing.
     [[nodiscard]] QString linkInMailTo(const QByteArray &name) const;
     /// Writes secrets with the key PASSWORD, and waits until the agent has found them.

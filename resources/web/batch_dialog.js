@@ -1,0 +1,153 @@
+// Decides a set or a batch with one confirmation. Each request gets its own vote.
+import {hasCommentOrProblem, otherApproversText} from './alike_requests.js';
+import {get} from './api.js';
+import {Entry, drawSharedNotes, inListOrder} from './batch_entry.js';
+import {button, h, setText} from './dom.js';
+import {NeedsReview, Slip, ask, field} from './forms.js';
+import {productionTag, secretText, withLocalTimes} from './request_text.js';
+import {loadMembers, maxSetSize, sharedPlace} from './sets.js';
+import {problemsOf} from './value_checks.js';
+import {counted, personText} from './words.js';
+
+/**
+ * @param {Entry[]} confirmed
+ * @param {string} text
+ */
+async function voteOnEach(confirmed, text) {
+  for (const entry of confirmed) entry.showResult('Not submitted yet.', 'plain');
+  for (const [entry, seen] of new Map(confirmed.map((each) => [each, each.request]))) {
+    if (!entry.isOpen) continue;
+    if (!entry.isTicked) entry.showResult('Not submitted: this request has a new warning or comment.', 'warning');
+    else if (!await entry.vote(text, seen)) return;
+  }
+}
+
+const pause = (/** @type {number} */ ms) => new Promise((resolve) => setTimeout(resolve, ms));
+
+/**
+ * An agent may report the keys, and so cause a warning, while the dialog is open. A set takes one call. A batch takes one call at a time,
+ * because it may have 50 requests.
+ * @param {Entry[]} entries
+ * @param {() => void} changed
+ */
+async function followReports(entries, changed) {
+  const {set} = entries[0].request;
+  while (entries.some((entry) => entry.isRefreshing)) {
+    const waiting = entries.filter((entry) => entry.isRefreshing);
+    for (const some of set ? [waiting] : waiting.map((entry) => [entry])) {
+      await pause(set ? 1000 : Math.max(1000 / waiting.length, 100));
+      if (!some[0].element.isConnected) return;
+      /** @type {Promise<AccessRequest[]>} */
+      const found = set ? loadMembers(set.id) : Promise.all([get(`requests/${some[0].request.id}`)]);
+      await Promise.all(some.map((entry) => entry.reload(async () => (await found).find(({id}) => id === entry.request.id))));
+      changed();
+    }
+  }
+}
+
+/** @param {Entry[]} entries */
+export function attentionText(entries) {
+  const marked = entries.filter((entry) => entry.needsAttention && entry.isOpen);
+  if (marked.length === 0) return '';
+  const concerns = marked.some(({request}) => problemsOf(request).length > 0) ? 'a warning, comment or problem value' : 'a warning or comment';
+  return `${counted(marked.length, 'request')} at the top ${marked.length === 1 ? 'has' : 'have'} ${concerns}.`;
+}
+
+/**
+ * @param {AccessRequest} first
+ * @param {string} place
+ */
+export function submitterLine(first, place) {
+  const person = personText(first.requester_name, first.requester_email);
+  return h('p', {}, first.set ? `${person} wants to ${first.set.action} in ` : `${person} submitted these requests in `,
+    h('strong', {}, place), '. ', productionTag(first));
+}
+
+/**
+ * @param {AccessRequest[]} requests The oldest first, so that a newer value is written last. No other request gets a vote.
+ * @param {'approve' | 'reject'} verb
+ * @param {string} [leftOut] Says which requests aren't shown.
+ * @returns {Promise<AccessRequest[]>} Those that got a vote.
+ */
+async function confirmVotes(requests, verb, leftOut) {
+  const [first] = requests;
+  const isApproval = verb === 'approve';
+  const place = await sharedPlace(first);
+  const entries = requests.map((request) => new Entry(request, verb));
+  const ticked = () => entries.filter((entry) => entry.isTicked);
+  const label = () => `${isApproval ? 'Approve' : 'Reject'} ${counted(ticked().length, 'request')}`;
+  const list = h('ul', {class: 'alike'}, ...inListOrder(entries).map((entry) => entry.element));
+  const buttons = () => [...list.closest('form')?.querySelectorAll('.buttons button') ?? []];
+  const attention = h('p', {class: 'note warning total', role: 'status'});
+  const shared = h('div', {class: 'alike remarks'});
+  // Someone who has read a warning that 50 members share shouldn't need 50 clicks.
+  const onlySharedWarnings = () => entries.filter((entry) => entry.request.set && entry.isOpen && entry.needsAttention && !entry.isTicked &&
+    !hasCommentOrProblem(entry.request) && !entry.facts.querySelector('.remark'));
+  const selectShared = button('', () => {
+    for (const entry of onlySharedWarnings()) entry.tick.checked = true;
+    recount();
+    list.querySelector('input')?.focus();
+  }, {class: 'select-shared'});
+
+  function recount() {
+    if (!list.isConnected) return;
+    drawSharedNotes(entries, shared);
+    setText(attention, attentionText(entries) && `${attentionText(entries)} Select only what you have reviewed.`);
+    selectShared.hidden = onlySharedWarnings().length < 2;
+    setText(selectShared, `Select the ${onlySharedWarnings().length} with these warnings`);
+    setText(buttons()[1], label());
+    buttons()[1].toggleAttribute('hidden', ticked().length === 0);
+  }
+
+  async function action() {
+    const confirmed = ticked();
+    if (confirmed.length === 0) throw new Error('Select at least one request.');
+    if (!isApproval && !text.value.trim()) throw new Slip(text, 'Enter a reason.');
+    list.setAttribute('inert', '');
+    await voteOnEach(confirmed, text.value.trim()).finally(() => {
+      list.removeAttribute('inert');
+      recount();
+    });
+    const missed = confirmed.filter((entry) => !entry.hasVote).map((entry) => secretText(entry.request));
+    if (missed.length === 0) return;
+    setText(buttons()[0], 'Close');
+    const named = missed.slice(0, 3).join(', ') + (missed.length > 3 ? ` and ${missed.length - 3} more` : '');
+    throw new NeedsReview(`You ${isApproval ? 'approved' : 'rejected'} ${counted(entries.filter((entry) => entry.hasVote).length, 'request')}. ` +
+      `See the list for what happened to ${named}.`);
+  }
+
+  list.addEventListener('change', recount);
+  const text = h('textarea', {name: isApproval ? 'comment' : 'reason', rows: first.set ? 1 : 2, maxlength: 4000, required: !isApproval});
+  const textField = isApproval ? field('Comment', text, 'Optional. Saved with each vote.')
+    : field('Reason', text, 'A single rejection closes a request. The requester will see your reason.');
+  const effect = isApproval && first.set?.approval_effect;
+  const fields = [submitterLine(first, place), leftOut && h('p', {}, leftOut),
+    effect && h('p', {class: 'note plain effect'}, withLocalTimes(effect)), attention, shared, selectShared,
+    // A required field gets the focus, which must not scroll past the requests.
+    ...isApproval ? [list, textField] : [textField, list]];
+  const title = `${isApproval ? 'Approve' : 'Reject'} ${first.set ? 'this set' : 'these requests'}?`;
+  const closed = ask({title, submit: label(), isDangerous: !isApproval, fields, action});
+  recount();
+  followReports(entries, recount);
+  await closed;
+  return entries.filter((entry) => entry.hasVote).map((entry) => entry.request);
+}
+
+/**
+ * @param {AccessRequest[]} batch The oldest first.
+ * @param {'approve' | 'reject'} verb
+ */
+export async function decideBatch(batch, verb) {
+  // Ordinary lists have no warnings.
+  const requests = await Promise.all(batch.slice(0, maxSetSize).map(({id}) => get(`requests/${id}`)));
+  return confirmVotes(requests, verb, batch.length > maxSetSize ? `Showing the oldest ${maxSetSize} of ${batch.length}.` : '');
+}
+
+/**
+ * @param {SetMember[]} members All that the user can see, the oldest first.
+ * @param {'approve' | 'reject'} verb
+ */
+export function voteOnSet(members, verb) {
+  const decidable = members.filter((each) => each.may_decide).length;
+  return confirmVotes(members, verb, verb === 'approve' ? otherApproversText(members[0].set, decidable) : '');
+}

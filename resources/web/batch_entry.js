@@ -1,0 +1,224 @@
+// One request in a confirmation of several: what it shows, and its vote.
+import {alikePath, needsAttention, startsUnselected} from './alike_requests.js';
+import {get, getOnce, isProblem, isUnclear, poster} from './api.js';
+import {changeText, newConcernText, reviewAgainText, seenMembers, withSeenEffect} from './confirmation.js';
+import {h, setText, update} from './dom.js';
+import {Cancelled, messageOf} from './forms.js';
+import {follow} from './notices.js';
+import {keysToDecide, reasonBlock, shortFacts, shortKeys, warningsToDecide} from './request_facts.js';
+import {actionText, approvalEffect, firstRequestText, laterTag, levelTags, progressText, secretText} from './request_text.js';
+import {me} from './session.js';
+
+/** @typedef {'approve' | 'reject' | 'emergency'} Verb */
+
+/**
+ * @param {AccessRequest} request
+ * @param {Verb} verb
+ */
+export function canDecide(request, verb) {
+  if (!request.set) return Boolean(alikePath(request));
+  return Boolean({approve: request.may_decide, reject: request.may_reject, emergency: request.may_use_emergency && !request.waits_for_set}[verb]);
+}
+
+export class Entry {
+  /**
+   * @param {AccessRequest} request
+   * @param {Verb} verb
+   */
+  constructor(request, verb) {
+    this.request = request;
+    this.verb = verb;
+    this.post = poster({isDecision: true});
+    this.hasVote = false;
+    /** A vote was sent, but its response was lost. */
+    this.mayHaveVote = false;
+    this.needsAttention = false;
+    this.tick = h('input', {type: 'checkbox', checked: true});
+    this.keys = h('span');
+    this.facts = h('div');
+    this.result = h('p');
+    const line = h('span', {}, h('strong', {}, secretText(request)), this.keys);
+    // An emergency approval covers all members or none.
+    const choice = verb === 'emergency' ? h('p', {class: 'choice'}, line) : h('label', {class: 'choice'}, this.tick, line);
+    this.element = h('li', {}, choice, this.facts, this.result);
+    this.show(request);
+    // Such a member is only listed, so that the approver sees the whole set.
+    if (request.set && !canDecide(request, verb)) this.showResult(progressText(request), 'listed');
+  }
+
+  get isOpen() {
+    return !this.tick.disabled;
+  }
+
+  get isRefreshing() {
+    return Boolean(this.request.key_changes?.is_refreshing) && this.isOpen;
+  }
+
+  get isTicked() {
+    return this.tick.checked && this.isOpen;
+  }
+
+  /** Whether its keys fit next to its name. */
+  get isShort() {
+    return Boolean(this.request.set) || this.request.summary.is_routine;
+  }
+
+  /** What the line of the request does not say. */
+  notes() {
+    const {request} = this;
+    const saysAction = !this.isShort || request.target_keys.length === 0 || request.undoes_id;
+    // A member's last approval has the effect of the whole set, which the dialog states. Its own text assumes that it's the only vote.
+    const saysEffect = this.verb === 'approve' && (!request.set || request.approve_count + 1 < request.required_approvals);
+    return /** @type {HTMLElement[]} */ ([reasonBlock(request), ...warningsToDecide(request), saysAction && h('p', {}, actionText(request)),
+      ...this.isShort ? shortFacts(request) : keysToDecide(request),
+      laterTag(request) && h('p', {}, laterTag(request)),
+      firstRequestText(request) && h('p', {class: 'hint'}, firstRequestText(request)),
+      saysEffect && h('p', {class: 'hint'}, approvalEffect(request))].filter(Boolean));
+  }
+
+  /** @param {Set<string>} shared The HTML of the notes that are shown once, above all requests. */
+  drawNotes(shared) {
+    update(this.facts, ...this.notes().filter((note) => !shared.has(note.outerHTML)));
+  }
+
+  /** @param {AccessRequest} request With its warnings. */
+  show(request) {
+    const hasNewConcern = Boolean(newConcernText(this.request, request));
+    this.request = request;
+    // A warning that is shown above all requests still leaves its mark here.
+    const dangers = request.set ? levelTags(request.summary.tags.filter(({level}) => level === 'danger')) : [];
+    update(this.keys, ...this.isShort ? shortKeys(request) : [], ...dangers.map((each) => h('span', {}, ' ', each)));
+    this.drawNotes(new Set());
+    if (!canDecide(request, this.verb)) {
+      this.end(false, `Skipped. ${request.status === 'pending' ? 'It is not waiting for your vote.' : progressText(request)}`);
+    } else if (this.verb !== 'reject' && (hasNewConcern || needsAttention(request) && !this.needsAttention)) {
+      // Only once for each concern, because the user may select it again.
+      this.needsAttention = true;
+      if (hasNewConcern || startsUnselected(request)) this.tick.checked = false;
+      this.element.parentElement?.prepend(this.element);
+    }
+    this.facts.setAttribute('aria-busy', String(this.isRefreshing));
+  }
+
+  /** @param {() => Promise<AccessRequest | undefined>} load If it fails, the entry keeps showing what it already has. */
+  async reload(load) {
+    const before = this.request;
+    const found = await load().catch(() => before);
+    if (this.request !== before || !this.isOpen) return;
+    if (found) this.show(withSeenEffect(before, found));
+    else this.end(false, 'Skipped. It is not waiting for your vote.');
+  }
+
+  /**
+   * @param {string} text
+   * @param {Tone | 'listed'} tone
+   */
+  showResult(text, tone) {
+    this.result.className = tone === 'listed' ? 'hint' : `note ${tone}`;
+    setText(this.result, text);
+  }
+
+  /**
+   * @param {boolean} hasVote
+   * @param {string} text
+   */
+  end(hasVote, text) {
+    this.hasVote = this.tick.checked = hasVote;
+    this.tick.disabled = this.facts.hidden = true;
+    this.facts.removeAttribute('aria-busy');
+    // One vote doesn't make a set succeed.
+    this.showResult(text, !hasVote ? 'bad' : this.request.set ? 'plain' : 'good');
+  }
+
+  /**
+   * @param {string} text The comment or the reason.
+   * @param {AccessRequest} seen As it was shown when the user confirmed.
+   * @returns {Promise<boolean>} False if each further vote would wait for the same server or login.
+   */
+  async vote(text, seen) {
+    // With the count, nobody gives the last approval without knowing it.
+    const body = this.verb === 'approve' ? {comment: text, approve_count: seen.approve_count, ...seenMembers(seen)} : {reason: text};
+    let isSent = false;
+    try {
+      // In a set, each vote changes the effect of the next, so only the server's checks apply.
+      const current = this.verb === 'approve' && !seen.set && await getOnce(`requests/${seen.id}`);
+      if (current?.may_decide && changeText(seen, current)) {
+        this.showResult(reviewAgainText(changeText(seen, current)), 'warning');
+        this.show(current);
+        return true;
+      }
+      isSent = true;
+      /** @type {AccessRequest} */
+      const decided = await this.post(`requests/${seen.id}/${this.verb}`, {approver_id: me().id, ...body});
+      follow(decided, true);
+      this.end(true, decided.set && this.verb === 'approve' ? 'Approved.' : (decided.status === 'pending' ? 'Approved. ' : '') + progressText(decided));
+      return true;
+    } catch (error) {
+      this.mayHaveVote = this.mayHaveVote || isSent && isUnclear(error);
+      return this.explain(error);
+    }
+  }
+
+  /** @param {unknown} error */
+  async explain(error) {
+    if (isProblem(error, 'signed_in_again')) throw error;
+    if (error instanceof Cancelled) {
+      this.showResult('Your vote was not submitted because it requires a recent sign-in.', 'bad');
+      return false;
+    }
+    if (isUnclear(error)) {
+      const outcome = this.mayHaveVote ? 'Your vote may not have been recorded.' : 'Your vote was not submitted.';
+      this.showResult(`${outcome} You can submit it again. ${messageOf(error)}`, 'bad');
+      return false;
+    }
+    try {
+      const current = await get(`requests/${this.request.id}`);
+      if (isProblem(error, 'precondition_failed')) this.showResult(reviewAgainText(changeText(this.request, current)), 'warning');
+      else this.showResult(messageOf(error), 'bad');
+      this.show(current);
+    } catch (other) {
+      this.end(false, `Skipped because it could not be loaded. ${messageOf(other)}`);
+    }
+    return true;
+  }
+}
+
+/** @param {Entry[]} entries Returns them in the order of the confirmation. */
+export function inListOrder(entries) {
+  const rank = (/** @type {Entry} */ entry) => !entry.isOpen ? 2 : Number(!entry.needsAttention);
+  return [...entries].sort((one, other) => rank(one) - rank(other));
+}
+
+/**
+ * @param {Entry[]} some
+ * @param {Entry[]} all
+ */
+function appliesText(some, all) {
+  const names = (/** @type {Entry[]} */ entries) => entries.map((entry) => secretText(entry.request)).join(', ');
+  const others = all.filter((entry) => !some.includes(entry));
+  if (others.length === 0) return 'Applies to each request';
+  return others.length < some.length - 1 ? `Applies to each request except ${names(others)}` : `Applies to ${names(some)}`;
+}
+
+/**
+ * Shows the notes that all open entries share once. In a set, it does the same for notes that only some of them share.
+ * @param {Entry[]} entries
+ * @param {HTMLElement} place Gets those notes.
+ */
+export function drawSharedNotes(entries, place) {
+  const open = entries.filter((entry) => entry.isOpen);
+  /** @type {Map<string, {note: HTMLElement, owners: Entry[]}>} */
+  const notes = new Map();
+  for (const entry of open) {
+    for (const [html, note] of new Map(entry.notes().map((each) => [each.outerHTML, each]))) {
+      notes.set(html, {note, owners: [...notes.get(html)?.owners ?? [], entry]});
+    }
+  }
+  const shared = [...notes.values()].filter(({owners}) => owners.length > 1 && (owners.length === open.length || owners[0].request.set))
+    .sort((one, other) => other.owners.length - one.owners.length);
+  const sharedHtml = new Set(shared.map(({note}) => note.outerHTML));
+  for (const entry of entries) entry.drawNotes(sharedHtml);
+  const titles = shared.map(({owners}) => appliesText(owners, open));
+  update(place, ...[...new Set(titles)].flatMap((title) =>
+    [h('strong', {}, title), ...shared.filter((_, at) => titles[at] === title).map(({note}) => note)]));
+}

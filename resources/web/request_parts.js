@@ -1,0 +1,62 @@
+// The remarks, links and offers on a request's page.
+import {alikePath} from './alike_requests.js';
+import {createLink} from './asked_values.js';
+import {copy} from './clipboard.js';
+import {button, h, setText} from './dom.js';
+import {messageOf} from './forms.js';
+import {sizeOfBatch} from './inbox.js';
+import {colleagueComments, correctionBlocks} from './request_facts.js';
+import {isOwn, missedTimeText, secretText, sentenceParts, warningRemarks} from './request_text.js';
+import {addressOf, navigate} from './router.js';
+import {visible} from './words.js';
+
+/** @param {AccessRequest} request */
+export function remarks(request) {
+  // The progress has these already.
+  const warnings = request.warnings.filter((code) => code !== 'values_missing' && (request.status !== 'approved' || code !== 'no_live_agent'));
+  const texts = (/** @type {Tone} */ tone, /** @type {(string | undefined)[]} */ all) =>
+    all.map((text) => Boolean(text) && h('p', {class: `remark ${tone}`}, text));
+  const link = (/** @type {string | undefined} */ id, /** @type {string} */ label) =>
+    Boolean(id) && h('p', {class: 'remark accent'}, h('a', {href: addressOf(`requests/${id}`)}, label));
+  return [...texts('bad', [request.what_to_check]), ...warningRemarks(request, warnings), link(request.other_request_id, 'Show the other request'),
+    ...texts('accent', [request.note, missedTimeText(request)]), ...colleagueComments(request), ...correctionBlocks(request),
+    link(request.corrected_by_id, 'Show correction'), link(request.corrects_id, 'Show original request'),
+    link(request.access_request_id, 'Show original access request'),
+    !request.undone?.is_hidden && link(request.undoes_id, `Show original ${request.restores_secret ? 'deletion' : 'change'}`),
+    link(request.undo?.request_id, 'Show undo request')];
+}
+
+/** @param {AccessRequest} request */
+export function linkOffers(request) {
+  const open = isOwn(request) && request.status === 'pending' ? request.asked_values?.filter((each) => !each.email && !each.entered_at) : [];
+  return (open ?? []).map(({key_name: key}) =>
+    h('p', {class: 'remark accent'}, `Send a link to the person who has the value for “${visible(key)}”. `,
+    button('Create link…', () => createLink(request.id, key), {'data-key': `link ${key}`})));
+}
+
+/** @param {AccessRequest} request */
+export function secretLink(request) {
+  const link = {'href': addressOf(`secrets/${request.secret_id}`), 'title': 'Show the secret', 'data-key': 'secret', 'aria-keyshortcuts': 'S'};
+  return request.may_see_secret ? h('a', link, secretText(request)) : h('span', {}, secretText(request));
+}
+
+/** @param {AccessRequest} request The secret in its sentence leads to its page. */
+export const sentence = (request) => h('span', {}, ...sentenceParts(request, () => secretLink(request)));
+
+/** @param {AccessRequest} request */
+export function batchOffer(request) {
+  const size = sizeOfBatch(request);
+  const offer = (/** @type {string} */ label, /** @type {string} */ state) =>
+    button(label, () => navigate(alikePath(request), {state}), {'class': 'quiet', 'aria-keyshortcuts': `Shift+${label[0]}`});
+  return size > 1 && h('p', {class: 'remark accent'}, `This is one of ${size} similar requests. `,
+    offer('Approve all…', 'approve'), offer('Reject all…', 'reject'));
+}
+
+/** @param {() => AccessRequest} current */
+export function links(current) {
+  const statusLine = h('span', {class: 'hint', role: 'status'});
+  const copyLink = () => copy(current().url ?? addressOf(`requests/${current().id}`))
+    .then(() => setText(statusLine, 'Link copied.'), (error) => setText(statusLine, messageOf(error)));
+  return h('p', {class: 'links'}, button('Copy link', copyLink, {class: 'quiet'}),
+    h('a', {class: 'button quiet with-desktop', href: `sbroker://request/${current().id}`}, 'Open in the console'), statusLine);
+}

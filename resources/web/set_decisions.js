@@ -1,0 +1,124 @@
+// The dialogs that approve, reject and withdraw a set. Each returns whether the user decided anything.
+import {isProblem, poster} from './api.js';
+import {attentionText, submitterLine, voteOnSet} from './batch_dialog.js';
+import {Entry, canDecide, drawSharedNotes, inListOrder} from './batch_entry.js';
+import {newConcernText, seenMembers} from './confirmation.js';
+import {emergencyEffect, emergencyWords, noValue} from './decisions.js';
+import {fill, h, setText} from './dom.js';
+import {NeedsReview, Slip, ask, field} from './forms.js';
+import {follow} from './notices.js';
+import {requesterName, secretText, withLocalTimes} from './request_text.js';
+import {me} from './session.js';
+import {loadMembers, sharedPlace} from './sets.js';
+
+/** @param {SetMember[]} members The server ends a set of changes as a whole. A set of reads only groups the decision. */
+const isChange = (members) => members[0].type === 'patch';
+
+/** @param {SetMember[]} members Returns those that an emergency approval would cover. For changes, it must cover all that need approval. */
+export function emergencyMembers(members) {
+  const covered = members.filter((each) => canDecide(each, 'emergency'));
+  return covered.length > 0 && isChange(covered) && covered.length < covered[0].set.needs_approval ? [] : covered;
+}
+
+/** @param {SetMember[]} members */
+function secretNames(members) {
+  const hidden = members[0].set.size - members.length;
+  return h('p', {class: 'user-text hint', tabindex: 0}, members.map(secretText).join(', '), hidden > 0 && ` and ${hidden} more`);
+}
+
+/**
+ * Ends a set of changes with one call on any member. If that one was just corrected, the call goes to another.
+ * @param {SetMember[]} members
+ * @param {(member: SetMember) => boolean | undefined} isAllowed
+ * @param {(id: string) => Promise<AccessRequest>} send
+ */
+async function endSet(members, isAllowed, send) {
+  try {
+    follow(await send((members.find(isAllowed) ?? members[0]).id));
+  } catch (error) {
+    if (!isProblem(error, 'not_pending')) throw error;
+    const current = await loadMembers(members[0].set.id);
+    const other = current.find(isAllowed);
+    if (!other) throw new Error(`This is no longer possible. ${withLocalTimes(current[0]?.set.progress_text ?? '')}`);
+    follow(await send(other.id));
+  }
+}
+
+/** @param {SetMember[]} members */
+export const approveSet = async (members) => (await voteOnSet(members, 'approve')).length > 0;
+
+/** @param {SetMember[]} members */
+export async function rejectSet(members) {
+  if (!isChange(members)) return (await voteOnSet(members, 'reject')).length > 0;
+  const post = poster({isDecision: true});
+  const reason = h('textarea', {name: 'reason', rows: 2, maxlength: 4000, required: true});
+  const fields = [submitterLine(members[0], await sharedPlace(members[0])), secretNames(members),
+    field('Reason', reason, `A single rejection closes the whole set. ${requesterName(members[0])} will see your reason.`)];
+  return ask({title: 'Reject this set?', submit: 'Reject set', isDangerous: true, fields, action() {
+    if (!reason.value.trim()) throw new Slip(reason, 'Enter a reason.');
+    return endSet(members, (each) => each.may_reject, (id) => post(`requests/${id}/reject`, {approver_id: me().id, reason: reason.value.trim()}));
+  }});
+}
+
+/** @param {SetMember[]} members */
+export function withdrawSet(members) {
+  const post = poster();
+  const cancel = (/** @type {string} */ id) => post(`requests/${id}/cancel`, {actor_id: me().id});
+  const left = members.filter((each) => each.may_cancel);
+  const effect = isChange(members) ? 'All requests in this set will be closed. Their values will be deleted and nothing will be written.'
+    : 'The open requests in this set will be closed, and their values will not be revealed.';
+  return ask({title: 'Withdraw this set?', submit: 'Withdraw set', isDangerous: true, fields: [secretNames(members), h('p', {}, effect)], async action() {
+    if (isChange(members)) await endSet(members, (each) => each.may_cancel, cancel);
+    else for (; left.length > 0; left.shift()) await cancel(left[0].id);
+  }});
+}
+
+/** @param {SetMember[]} first */
+export async function approveSetInEmergency(first) {
+  const post = poster({isDecision: true});
+  const reason = h('textarea', {name: 'reason', rows: 2, maxlength: 4000});
+  const attention = h('p', {class: 'note warning total', role: 'status'});
+  const shared = h('div', {class: 'alike remarks'});
+  const list = h('ul', {class: 'alike'});
+  /** @type {SetMember[]} Those that are shown and still need the approval. */
+  let seen = [];
+
+  /** @param {SetMember[]} members */
+  function show(members) {
+    const entries = members.map((each) => new Entry(each, 'emergency'));
+    seen = emergencyMembers(members);
+    fill(list, ...inListOrder(entries).map((entry) => entry.element));
+    drawSharedNotes(entries, shared);
+    setText(attention, attentionText(entries));
+  }
+
+  /** @param {string} text */
+  async function send(text) {
+    if (seen.length === 0) throw new Error('You can no longer give emergency approval for this set.');
+    if (isChange(first)) {
+      const members = seen.map((each) => ({id: each.id, ...seenMembers(each)}));
+      follow(await post(`requests/${seen[0].id}/emergency`, {reason: text, set_members: members}));
+      return;
+    }
+    for (; seen.length > 0; seen.shift()) await post(`requests/${seen[0].id}/emergency`, {reason: text, ...seenMembers(seen[0])});
+  }
+
+  /** @param {unknown} error Shows the set as it is now, if a change to it caused the refusal. */
+  async function explain(error) {
+    if (!isProblem(error, 'precondition_failed', 'not_pending', 'signed_in_again')) throw error;
+    const before = seen;
+    show(await loadMembers(first[0].set.id));
+    const hasNewConcern = seen.some((now) => before.some((each) => each.id === now.id && newConcernText(each, now)));
+    throw new NeedsReview(error.code === 'signed_in_again' ? error.message
+      : `This set has ${hasNewConcern ? 'a new warning or comment' : 'changed'}. Review it, then approve again.`);
+  }
+
+  show(first);
+  // The reason doesn't get the focus, which would scroll past the requests.
+  const fields = [submitterLine(first[0], await sharedPlace(first[0])), h('p', {class: 'note bad'}, emergencyEffect), attention, shared, list,
+    field('Reason', reason, noValue)];
+  return ask({...emergencyWords, fields, action() {
+    if (!reason.value.trim()) throw new Slip(reason, 'Explain why this cannot wait.');
+    return send(reason.value.trim()).catch(explain);
+  }});
+}

@@ -1,0 +1,77 @@
+// Sets: requests for several secrets that are decided together. docs/reference/sets.md has the rules.
+import {get} from './api.js';
+import {tag} from './dom.js';
+import {projectName} from './project_names.js';
+import {hasFailedRollout, levelTags, requesterName, reviewText} from './request_text.js';
+import {visible} from './words.js';
+
+/** From shared/api/request_set.h. It is also the most requests in a batch. */
+export const maxSetSize = 50;
+
+/**
+ * Returns the current members that the user can see, oldest first, with everything that a confirmation shows.
+ * @param {string} id Of the set.
+ * @returns {Promise<SetMember[]>}
+ */
+export async function loadMembers(id) {
+  return (await get('requests', {set_id: id, with_summary: 'true', limit: String(maxSetSize)})).reverse();
+}
+
+/** @param {RequestSet} set */
+export const isSetOpen = ({counts}) => counts.pending + counts.approved > 0;
+
+/** @param {RequestSet} set True if a member failed, or if the set ended with only some of its members executed. */
+export function hasSetFailed(set) {
+  const {executed, failed, unknown} = set.counts;
+  return failed + unknown > 0 || !isSetOpen(set) && executed > 0 && executed < set.size;
+}
+
+/**
+ * @param {RequestSet} set
+ * @param {AccessRequest[]} members Those that are loaded.
+ * @returns {Tone}
+ */
+export function setTone(set, members) {
+  if (hasSetFailed(set) || members.some((each) => reviewText(each) || each.rollout_failure)) return 'bad';
+  if (isSetOpen(set)) return set.counts.pending > 0 ? 'plain' : 'accent';
+  if (set.counts.executed === set.size) return members.some((each) => each.undo) ? 'muted' : 'good';
+  return set.counts.rejected > 0 ? 'bad' : 'muted';
+}
+
+/** @param {RequestSet} set Returns nothing while it waits for votes. */
+function statusText(set) {
+  const {size, counts} = set;
+  const submitted = Object.values(counts).reduce((sum, count) => sum + count);
+  if (hasSetFailed(set)) return `${counts.executed} of ${size} executed`;
+  if (counts.pending > 0) return submitted < size ? `${submitted} of ${size} submitted` : '';
+  if (counts.approved > 0) return 'approved';
+  if (counts.executed === size) return 'executed';
+  return counts.rejected > 0 ? 'rejected' : counts.cancelled > 0 ? 'withdrawn' : 'expired';
+}
+
+/**
+ * Returns the tags of all members, and the status of the whole set.
+ * @param {RequestSet} set
+ * @param {AccessRequest[]} members
+ */
+export function setTags(set, members) {
+  const tone = members.some(hasFailedRollout) && !hasSetFailed(set) ? 'plain' : setTone(set, members);
+  return [...levelTags(members.flatMap(({summary}) => summary.tags)), Boolean(statusText(set)) && tag(statusText(set), tone)];
+}
+
+/**
+ * Returns the environment that the requests of a set or a batch share, or else their store.
+ * @param {AccessRequest} request One of them.
+ */
+export async function sharedPlace({target_scope: scope, location: where}) {
+  const environment = [await projectName(scope.project_id), scope.environment].filter(Boolean).join('/');
+  return visible(environment || where.cluster_name || 'the unnamed store');
+}
+
+/**
+ * @param {SetMember} member
+ * @param {string} place
+ */
+export function setSentence(member, place) {
+  return `${requesterName(member)} ${member.set.counts.pending > 0 ? 'wants' : 'requested'} to ${member.set.action} in ${place}.`;
+}

@@ -1,0 +1,83 @@
+// The server's checks for common mistakes in values: what approvers are shown, and what the person who enters a value is asked.
+import {isProblem, keyAt} from './api.js';
+import {h} from './dom.js';
+import {Cancelled, ask} from './forms.js';
+import {visible} from './words.js';
+
+/** @typedef {{label: string, text: string}} ValueProblem */
+
+/**
+ * @param {AccessRequest} request
+ * @param {string} [key] Defaults to all keys.
+ */
+const findingsOf = (request, key) => (request.value_checks?.findings ?? []).filter((each) => key === undefined || each.key_name === key);
+
+/**
+ * @param {AccessRequest} request
+ * @param {string} [key] Defaults to all keys.
+ */
+export const problemsOf = (request, key) => findingsOf(request, key).filter(({level}) => level !== 'info');
+
+/**
+ * Follows the state of a key. A value without findings gets no mark, because it may still be wrong.
+ * @param {AccessRequest} request
+ * @param {string} key
+ */
+export function findingMarks(request, key) {
+  return findingsOf(request, key).flatMap(({level, text}, at) =>
+    [at > 0 ? ' · ' : ' ', level === 'info' ? h('span', {class: 'hint'}, text) : h('strong', {class: 'finding warning'}, text)]);
+}
+
+/**
+ * The routes that take `check_values` have no other precondition.
+ * @param {unknown} error
+ * @returns {error is import('./api.js').Problem}
+ */
+export const isValueRefusal = (error) => isProblem(error, 'precondition_failed') && error.errors.length > 0;
+
+/**
+ * Returns the problems for which the server refused a body with `check_values`, and throws any other error.
+ * @param {unknown} error
+ * @param {DraftKey[]} keys Those that were sent. The user has already confirmed the empty ones.
+ * @param {string} [secret] Its name, if the form has several.
+ * @returns {ValueProblem[]}
+ */
+export function problemsIn(error, keys, secret) {
+  if (!isValueRefusal(error)) throw error;
+  return error.errors.flatMap(({pointer, detail}) => {
+    const key = keyAt(pointer) ?? keys[0].key;
+    const isConfirmed = keys.some((each) => each.key === key && each.value === '');
+    return isConfirmed ? [] : [{label: [secret, visible(key)].filter(Boolean).join(' '), text: detail}];
+  });
+}
+
+/** @param {ValueProblem[]} problems Throws Cancelled unless the user wants to send the values anyway. */
+export async function confirmProblems(problems) {
+  if (problems.length === 0) return;
+  const isOne = new Set(problems.map(({label}) => label)).size === 1;
+  const fields = [h('ul', {class: 'remarks'}, ...problems.map(({label, text}) => h('li', {class: 'remark warning'}, h('code', {}, label), ' ', text))),
+    h('p', {}, `If you continue, approvers will see ${problems.length === 1 ? 'this result' : 'these results'}, but not the ${isOne ? 'value' : 'values'}.`)];
+  const title = isOne ? 'This value may be wrong' : 'These values may be wrong';
+  if (!await ask({title, fields, submit: 'Send anyway', cancel: 'Go back'})) throw new Cancelled();
+}
+
+/**
+ * Returns a function that sends a body with `check_values`. If the server finds a problem, it asks, and sends the body again without.
+ * @param {(path: string, body: object) => Promise<any>} post
+ */
+export function checkingPoster(post) {
+  // If the response to a confirmed body is lost, checking it again would replace its Idempotency-Key, and create a duplicate.
+  let confirmed = '';
+  return async (/** @type {string} */ path, /** @type {object} */ body, /** @type {DraftKey[]} */ keys) => {
+    const text = JSON.stringify([path, body]);
+    if (text !== confirmed) {
+      try {
+        return await post(path, {...body, check_values: true});
+      } catch (error) {
+        await confirmProblems(problemsIn(error, keys));
+      }
+    }
+    confirmed = text;
+    return post(path, body);
+  };
+}

@@ -1,0 +1,455 @@
+// Mistakes that the browser catches: problem values, objections, and wrong keys for a parameter.
+#include "tests/architecture/source_tree.h"
+#include "tests/support/sample_certificates.h"
+#include "tests/web/played_store.h"
+#include "tests/web/visitor.h"
+#include "tests/web/web_fixture.h"
+
+#include <QDateTime>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+
+namespace {
+
+const QJsonObject oneValue{{u"PASSWORD"_s, u"tulip-4711"_s}};
+const QString isAmber = u"all('%1').length > 0 && all('%1').every((each) => "
+                        u"getComputedStyle(each).getPropertyValue('--tone') === '#8a5100')"_s;
+
+/// Pauses the first decision whose path contains the argument until `sendVote()`. That happens
+/// after the page's own recheck, so only the server can notice a comment that arrives meanwhile.
+const QString holdVote = uR"(
+    const [real, part] = [fetch, arguments[0]];
+    window.fetch = async (url, options) => {
+        if (/\/(approve|reject|emergency)$/.test(url.pathname) && url.pathname.includes(part) && !window.sendVote)
+            await new Promise((resolve) => window.sendVote = resolve);
+        return real(url, options);
+    };)"_s;
+
+QByteArray certificateValidFor(int firstDay, int lastDay)
+{
+    const qint64 now = QDateTime::currentSecsSinceEpoch();
+    constexpr qint64 day = 86400;
+    return test::pemOf({.notBefore = now + firstDay * day, .notAfter = now + lastDay * day});
+}
+
+/// One case of tests/contract/objection_cases.json.
+struct ObjectionCase
+{
+    QJsonObject facts;
+
+    [[nodiscard]] QString kind() const { return facts["kind"_L1].toString(); }
+
+    [[nodiscard]] bool isSet() const { return kind().startsWith(u"set"); }
+
+    [[nodiscard]] bool isEmergency() const { return kind().endsWith(u"emergency"); }
+
+    [[nodiscard]] bool isRejection() const { return facts["action"_L1] == "reject"_L1; }
+
+    [[nodiscard]] QJsonArray list(QStringView name) const { return facts[name].toArray(); }
+
+    [[nodiscard]] QString opener() const
+    {
+        if (isEmergency())
+            return u"Emergency…"_s;
+        const QString verb = isRejection() ? u"Reject"_s : u"Approve"_s;
+        if (isSet())
+            return verb + u" set…"_s;
+        return verb + (kind() == u"batch" ? u" all…"_s : u"…"_s);
+    }
+
+    /// Returns an expression that is true if the dialog shows exactly these comments.
+    [[nodiscard]] QString shows(QStringView name) const
+    {
+        return u"JSON.stringify(all('.comment .user-text').map((each) => each.innerText)) === '%1'"_s
+            .arg(QString::fromUtf8(QJsonDocument(list(name)).toJson(QJsonDocument::Compact)));
+    }
+};
+
+} // namespace
+
+class TestWebChecks : public QObject
+{
+    Q_OBJECT
+
+    test::BrokerFixture &broker() { return *m_fixture->broker; }
+
+    /// Signs in only if the user changes.
+    test::Visitor &visit(const QString &path, const QString &name)
+    {
+        if (std::exchange(m_signedIn, name) == name)
+            m_person->open(m_fixture->directUrl + path);
+        else
+            m_person->signIn(m_fixture->directUrl + path, name);
+        return *m_person;
+    }
+
+    QString newestRequest()
+    {
+        return broker().value("SELECT id FROM access_requests ORDER BY created_at DESC LIMIT 1");
+    }
+
+    QString keysOfNewestRequest()
+    {
+        return broker()
+            .get(u"/api/v1/requests/"_s + newestRequest(), u"developer"_s)
+            .object()["target_keys"_L1]
+            .toVariant()
+            .toStringList()
+            .join(u',');
+    }
+
+    void loadFile(const QByteArray &content)
+    {
+        QFile file(m_folder.filePath(u"value"_s));
+        QVERIFY(file.open(QIODevice::WriteOnly) && file.write(content) == content.size());
+        file.close();
+        m_person->chooseFile(u"Load file…"_s, file.fileName());
+        m_person->see(u"From “value”"_s);
+    }
+
+    /// Presses the button, and goes back after the question.
+    void expectQuestion(const QString &button, const QString &text)
+    {
+        m_person->press(button);
+        m_person->see(u"This value may be wrong"_s);
+        m_person->see(text);
+        m_person->press(u"Go back"_s);
+    }
+
+    void comment(const ObjectionCase &scene, const QStringList &ids, QStringView when)
+    {
+        const QMap<QString, QString> users{{u"colleague"_s, u"carla"_s},
+                                           {u"other_colleague"_s, u"samira"_s},
+                                           {u"approver"_s, u"approver"_s},
+                                           {u"requester"_s, u"developer"_s}};
+        for (const QJsonValue each : scene.list(u"comments")) {
+            if (each[u"when"].toString() == when)
+                m_fixture->post(ids[each[u"on"].toInt()], u"comments"_s,
+                                users[each[u"by"].toString()], {{u"text"_s, each[u"text"]}});
+        }
+    }
+
+    QStringList submitCase(const ObjectionCase &scene)
+    {
+        const QStringList refs = m_refs.first(scene.facts["requests"_L1].toInt());
+        if (scene.isSet())
+            return m_fixture->submitSet(refs, oneValue);
+        QStringList ids;
+        for (const QString &ref : refs)
+            ids.append(m_fixture->submit(u"developer"_s, ref, oneValue));
+        return ids;
+    }
+
+    bool isDecided(const QString &id)
+    {
+        return broker().statusOf(id) != "pending"_L1 ||
+               broker().count("approvals WHERE request_id = '" + id.toLatin1() + "'") > 0;
+    }
+
+    /// Opens the form, and lets the agent report what the parameter holds.
+    test::Visitor &openParameterForm(test::PlayedStore &store, const QString &ref)
+    {
+        test::Visitor &person =
+            visit(u"/new?justification=j&secret="_s + store.idOf(ref), u"developer"_s);
+        person.see(u"Waiting for an agent to look them up."_s);
+        store.work();
+        person.miss(u"Waiting for an agent to look them up."_s);
+        return person;
+    }
+
+    const QStringList m_refs{u"shop/staging/a"_s, u"shop/staging/b"_s, u"shop/staging/c"_s};
+    QTemporaryDir m_folder;
+    QString m_signedIn;
+    std::unique_ptr<test::WebFixture> m_fixture;
+    std::unique_ptr<test::Visitor> m_person;
+
+private Q_SLOTS:
+
+    void initTestCase()
+    {
+        m_fixture = std::make_unique<test::WebFixture>();
+        for (const auto &[login, name] :
+             {std::pair("carla", "Carla Mendes"), std::pair("samira", "Samira Haddad")}) {
+            broker().addUser(QString::fromUtf8(login), {u"approver"_s});
+            broker().sql("UPDATE users SET display_name = '"_ba + name + "' WHERE email LIKE '" +
+                         login + "@%'");
+        }
+        m_fixture->addSecrets(m_refs);
+        m_person = std::make_unique<test::Visitor>();
+    }
+
+    void init()
+    {
+        broker().sql("UPDATE workflow_definitions SET fresh_login_seconds = 0, emergency_role_id = "
+                     "(SELECT id FROM roles WHERE name = 'approver')");
+        m_fixture->withdrawAll();
+    }
+
+    /// A test that failed may have stopped before it signed in.
+    void cleanup()
+    {
+        if (QTest::currentTestFailed())
+            m_signedIn.clear();
+    }
+
+    void cleanupTestCase()
+    {
+        m_person.reset();
+        m_fixture.reset();
+    }
+
+    void approverSeesFindingsAndObjections()
+    {
+        const QString ref = u"shop/prod/gateway"_s;
+        m_fixture->writeSecret(ref, R"({"CA":"a","TLS_CERT":"b","API_KEY":"c","SALT":"d"})");
+        m_fixture->addSecrets({u"shop/prod/other"_s});
+        const QString id = m_fixture->submit(
+            u"developer"_s, ref,
+            QJsonObject{{u"CA"_s, QString::fromLatin1(certificateValidFor(-1, 300))},
+                        {u"TLS_CERT"_s, QString::fromLatin1(test::expiredCertificate())},
+                        {u"API_KEY"_s, u"tulip-4711\n"_s},
+                        {u"SALT"_s, QJsonObject{{u"generate"_s, QJsonObject{{u"length"_s, 32}}}}}});
+        m_fixture->post(id, u"comments"_s, u"carla"_s, {{u"text"_s, u"Do not approve"_s}});
+        m_fixture->post(id, u"comments"_s, u"samira"_s, {{u"text"_s, u"The ticket is OPS-12"_s}});
+        for (const QString &other : m_refs)
+            m_fixture->submit(u"developer"_s, other,
+                              other == m_refs[0] ? QJsonObject{{u"PASSWORD"_s, u"changeme"_s}}
+                                                 : oneValue);
+        test::Visitor &person = visit(u"/requests/"_s + id, u"approver"_s);
+        const QString showsFindings =
+            uR"(all('.problem').map((row) => `${row.firstChild.innerText} ${row.querySelector('.finding').innerText}`).join() ===
+                'API_KEY ends with a line break,TLS_CERT certificate expired on 2020-03-01' &&
+                /certificate expires on .*3 of 4 values were checked/s.test(all('.key-table')[0].innerText))"_s;
+        person.expect(showsFindings);
+        // The problem value keeps its request out of the batch.
+        person.see(u"Approve 2…"_s);
+        person.expect(isAmber.arg(u".finding, .comment, .row .tag.warning"_s));
+        person.expect(
+            u"all('.row .tag').filter((tag) => tag.innerText === 'value problem').length === 2"_s);
+        person.expect(u"all('main .bad, main .good').every((each) => !each.innerText)"_s);
+        person.checkLayout(u"bad-value"_s);
+        person.press(u"Approve…"_s);
+        person.expect(u"front.matches('dialog') && all('.comment').length === 2 && "_s +
+                      showsFindings);
+        person.checkLayout(u"bad-value-confirmation"_s);
+
+        visit(u"/requests/"_s + id, u"developer"_s).see(u"TLS_CERT"_s);
+        person.miss(u"expired on"_s);
+        person.miss(u"value problem"_s);
+    }
+
+    void nobodyApprovesPastAnObjection_data()
+    {
+        QTest::addColumn<QJsonObject>("facts");
+        const QJsonDocument table = QJsonDocument::fromJson(
+            test::sourceText(u"tests/contract/objection_cases.json"_s).toUtf8());
+        for (const QJsonValue each : table[u"cases"].toArray())
+            QTest::newRow(qUtf8Printable(each[u"name"].toString())) << each.toObject();
+    }
+
+    void nobodyApprovesPastAnObjection()
+    {
+        QFETCH(const QJsonObject, facts);
+        const ObjectionCase scene{facts};
+        const QStringList ids = submitCase(scene);
+        comment(scene, ids, u"before");
+        test::Visitor &person = visit(u"/requests/"_s + ids.front(), u"approver"_s);
+        person.press(scene.opener());
+        person.expect(
+            u"front.matches('.settled') && !front.querySelector('[aria-busy=true]') && "_s +
+            scene.shows(u"shown"));
+        if (scene.isRejection() || scene.isEmergency())
+            person.type(u"Reason"_s, u"Agreed by phone"_s);
+        const bool hasVotePerRequest =
+            ids.size() > 1 && !scene.isEmergency() && !scene.isRejection();
+        const QJsonArray refused = scene.list(u"refused");
+        person.browser.evaluate(
+            holdVote,
+            {hasVotePerRequest && !refused.isEmpty() ? ids[refused[0].toInt()] : QString()});
+        person.expect(u"!front.querySelector('form').requestSubmit()"_s);
+        person.expect(u"window.sendVote"_s);
+        comment(scene, ids, u"during");
+        person.expect(u"!sendVote()"_s);
+        person.expect(refused.isEmpty()
+                          ? u"front === document.body"_s
+                          : u"front.matches('dialog') && !front.querySelector('.busy') && "_s +
+                                scene.shows(u"shown_after_refusal"));
+        for (int at = 0; at < ids.size(); ++at)
+            QCOMPARE(isDecided(ids[at]),
+                     !refused.contains(at) && !scene.list(u"held_back").contains(at));
+        // A change that is still being written would cause a warning in the next case.
+        QTRY_COMPARE(broker().count("access_requests WHERE status = 'approved'"), 0);
+    }
+
+    void badValueIsCaughtInTheFormAndThroughALink_data()
+    {
+        QTest::addColumn<QByteArray>("value");
+        QTest::addColumn<QString>("text");
+        const QByteArray pem = certificateValidFor(-1, 300);
+        QTest::newRow("trailing line break") << "tulip\n"_ba << u"ends with a line break"_s;
+        QTest::newRow("leading line break") << "\ntulip"_ba << u"starts with a line break"_s;
+        QTest::newRow("space") << "tulip "_ba << u"starts or ends with a space"_s;
+        QTest::newRow("invisible")
+            << u"tu\u200blip"_s.toUtf8() << u"contains invisible characters"_s;
+        QTest::newRow("quotes") << R"("tulip")"_ba << u"is wrapped in quotes"_s;
+        QTest::newRow("byte order mark") << "\xef\xbb\xbftulip"_ba << u"byte order mark"_s;
+        QTest::newRow("UTF-16") << "\xff\xfet\0u\0"_ba << u"UTF-16"_s;
+        QTest::newRow("placeholder") << "changeme"_ba << u"looks like a placeholder"_s;
+        QTest::newRow("JSON") << R"({"user": "shop",})"_ba << u"cannot be parsed"_s;
+        QTest::newRow("PEM on one line")
+            << pem.trimmed().replace('\n', ' ') << u"missing line breaks"_s;
+        QTest::newRow("escaped PEM")
+            << pem.trimmed().replace('\n', "\\n") << u"instead of line breaks"_s;
+        QTest::newRow("expired") << test::expiredCertificate() << u"expired on 2020-03-01"_s;
+        QTest::newRow("not valid yet") << certificateValidFor(5, 300) << u"is not valid until"_s;
+        QTest::newRow("expires soon") << certificateValidFor(-300, 5) << u"expires soon"_s;
+    }
+
+    void badValueIsCaughtInTheFormAndThroughALink()
+    {
+        QFETCH(const QByteArray, value);
+        QFETCH(const QString, text);
+        // Kubernetes also accepts values that aren't UTF-8.
+        test::Visitor &person =
+            visit(u"/new?ref=shop/tls&provider=kubernetes&key=K&justification=j"_s, u"developer"_s);
+        const int before = broker().count("access_requests");
+        loadFile(value);
+        expectQuestion(u"Create request"_s, text);
+        QCOMPARE(broker().count("access_requests"), before);
+        person.press(u"Create request"_s);
+        person.press(u"Send anyway"_s);
+        person.see(u"Withdraw…"_s);
+        QCOMPARE(broker().count("access_requests"), before + 1);
+
+        const test::Reply made = broker().post(
+            u"/api/v1/requests"_s, u"developer"_s,
+            R"({"target_provider_type":"kubernetes","target_secret_ref":"shop/ca","justification":"j",
+                "key_values":{"K":{"ask":{"link":true}}}})");
+        const QString path = u"/api/v1/requests/"_s + made.object()["id"_L1].toString();
+        person.open(broker()
+                        .post(path + u"/links"_s, u"developer"_s, R"({"key_name":"K"})")
+                        .object()["url"_L1]
+                        .toString());
+        loadFile(value);
+        expectQuestion(u"Send value"_s, text);
+        person.press(u"Send value"_s);
+        person.press(u"Send anyway"_s);
+        person.see(u"Value sent"_s);
+        QVERIFY(broker().get(path, u"approver"_s).body.contains(text.toUtf8()));
+    }
+
+    void emptyValueIsConfirmedOnce()
+    {
+        test::Visitor &person =
+            visit(u"/new?ref=shop/staging/a&key=PASSWORD&justification=j"_s, u"developer"_s);
+        person.press(u"Create request"_s);
+        person.press(u"Write empty value"_s);
+        person.see(u"Withdraw…"_s);
+    }
+
+    void lostResponseToAConfirmedValueCreatesNoDuplicate()
+    {
+        test::Visitor &person =
+            visit(u"/new?ref=shop/staging/a&key=PASSWORD&justification=lost"_s, u"developer"_s);
+        person.type(u"Value"_s, u"changeme"_s);
+        person.press(u"Create request"_s);
+        person.see(u"PASSWORD looks like a placeholder"_s);
+        person.checkLayout(u"value-question"_s);
+        person.browser.evaluate(uR"(
+            const real = fetch;
+            window.fetch = async (url, options) => {
+                const reply = await real(url, options);
+                return url.href.endsWith('/requests') && !window.isOnline ? Promise.reject(new TypeError()) : reply;
+            };)"_s);
+        person.press(u"Send anyway"_s);
+        person.see(u"The server is not responding."_s);
+        person.expect(u"window.isOnline = true"_s);
+        person.press(u"Create request"_s);
+        person.see(u"Withdraw…"_s);
+        QCOMPARE(broker().count("access_requests WHERE justification = 'lost'"), 1);
+    }
+
+    void correctionChecksOnlyTheNewValue()
+    {
+        const QString id = m_fixture->submit(
+            u"developer"_s, m_refs[0], QJsonObject{{u"A"_s, u"changeme"_s}, {u"B"_s, u"tulip"_s}});
+        test::Visitor &person = visit(u"/requests/"_s + id, u"developer"_s);
+        person.press(u"Correct…"_s);
+        person.type(u"Value"_s, u"tulip "_s);
+        expectQuestion(u"Submit correction"_s, u"B starts or ends with a space"_s);
+        QCOMPARE(broker().statusOf(id), u"pending"_s);
+        person.type(u"Value"_s, u"rose"_s);
+        person.press(u"Submit correction"_s);
+        person.see(u"Show original request"_s);
+    }
+
+    void colleagueIsAskedBeforeTheValueIsStored()
+    {
+        const QJsonObject ask{{u"ask"_s, QJsonObject{{u"email"_s, u"carla@example.org"_s}}}};
+        m_fixture->submit(u"developer"_s, m_refs[0], QJsonObject{{u"PIN"_s, ask}});
+        test::Visitor &person = visit(u"/"_s, u"carla"_s);
+        person.press(u"Enter value…"_s);
+        person.type(u"Value"_s, u"4711\n"_s);
+        expectQuestion(u"Send value"_s, u"PIN ends with a line break"_s);
+        person.type(u"Value"_s, u"4711"_s);
+        person.press(u"Send value"_s);
+        person.see(u"You entered a value for “PIN”."_s);
+    }
+
+    void changeWithoutAKeyMeansThePlainValue()
+    {
+        const QStringList valueKey{u"value"_s};
+        test::PlayedStore store(
+            broker(), u"app"_s,
+            {{u"/app/PLAIN"_s, {.keys = valueKey, .form = u"text"_s}},
+             {u"/app/JSON"_s, {.keys = {u"USER"_s}}},
+             {u"/app/BROKEN"_s,
+              {.keys = valueKey, .form = u"text"_s, .jsonError = u"unexpected end"_s}}},
+            u"aws-params"_s);
+        test::Visitor &person = openParameterForm(store, u"/app/PLAIN"_s);
+        person.see(u"In AWS Parameter Store · app"_s);
+        person.expect(u"all('[name=key], .tools button, .key-offers button').length === 0"_s);
+        person.miss(u"will fail"_s);
+        person.type(u"Value"_s, u"tulip-4711"_s);
+        person.checkLayout(u"parameter-form"_s);
+        person.press(u"Create request"_s);
+        person.see(u"Withdraw…"_s);
+        QCOMPARE(keysOfNewestRequest(), u"value"_s);
+
+        person.open(m_fixture->directUrl +
+                    u"/new?justification=j&action=rotate&key=PASSWORD&secret="_s +
+                    store.idOf(u"/app/PLAIN"_s));
+        person.press(u"Create request"_s);
+        person.expect(u"front.matches('dialog') && front.innerText.includes('will fail')"_s);
+
+        for (const QString &ref : {u"/app/JSON"_s, u"/app/BROKEN"_s}) {
+            openParameterForm(store, ref).type(u"Value"_s, u"tulip-4711"_s);
+            person.press(u"Create request"_s);
+            person.see(u"Enter a key name for this value."_s);
+        }
+
+        const QString newParameter =
+            u"/new?justification=j&provider=aws-params&cluster=app&ref=/app/"_s;
+        visit(newParameter + u"NEW"_s, u"developer"_s).type(u"Value"_s, u"tulip-4711"_s);
+        person.press(u"Create request"_s);
+        person.see(u"Withdraw…"_s);
+        QCOMPARE(keysOfNewestRequest(), u"value"_s);
+
+        // Ctrl+Enter submits before the form has had time to show the warning.
+        visit(newParameter + u"OTHER"_s, u"developer"_s).type(u"Value"_s, u"tulip-4711"_s);
+        person.type(u"Key"_s, u"PASSWORD"_s);
+        person.pressKey(u"\uE009\uE007"_s);
+        person.expect(
+            u"front.matches('dialog') && front.innerText.includes('This creates a JSON object')"_s);
+        person.press(u"Use these keys"_s);
+        person.see(u"Withdraw…"_s);
+        QCOMPARE(keysOfNewestRequest(), u"PASSWORD"_s);
+    }
+};
+
+QTEST_GUILESS_MAIN(TestWebChecks)
+#include "tst_web_checks.moc"

@@ -1,0 +1,407 @@
+// Sets in the browser: one row, one confirmation, and a page that shows the whole set.
+#include "tests/web/visitor.h"
+#include "tests/web/web_fixture.h"
+
+#include <QJsonArray>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+
+namespace {
+
+const QJsonObject oneValue{{u"PASSWORD"_s, u"tulip-4711"_s}};
+const QString nothingIsGreen = u"all('main .good').every((each) => !each.innerText)"_s;
+const QString listedSecrets =
+    u"all('.alike > li .choice > span > strong').map((each) => each.innerText.split('/').pop()).join()"_s;
+const QString selection = u"all('.alike input').map((each) => Number(each.checked)).join('')"_s;
+
+/// `posts` has the last segment of each POST's path. If `intercept` returns a response, the call
+/// never reaches the server.
+const QString spy = uR"(
+    const real = fetch;
+    window.posts = [];
+    window.fetch = async (url, options) => {
+        const verb = url.pathname.split('/').pop();
+        if (options.method === 'POST' && verb !== 'preview') posts.push(verb);
+        return await window.intercept?.(verb, options.body ?? '') ?? real(url, options);
+    };)"_s;
+
+} // namespace
+
+class TestWebSets : public QObject
+{
+    Q_OBJECT
+
+    test::BrokerFixture &broker() { return *m_fixture->broker; }
+
+    test::Visitor &visit(const QString &path, const QString &name = u"approver"_s)
+    {
+        m_person->signIn(m_fixture->directUrl + path, name);
+        m_person->browser.evaluate(spy);
+        return *m_person;
+    }
+
+    /// Creates secrets named `prefix` plus a number from 1.
+    QStringList addSecrets(const QString &prefix, int count)
+    {
+        QStringList refs;
+        for (int number = 1; number <= count; ++number)
+            refs.append(prefix + QString::number(number));
+        m_fixture->addSecrets(refs);
+        return refs;
+    }
+
+    QString statusesOf(const QStringList &ids)
+    {
+        QStringList statuses;
+        for (const QString &id : ids)
+            statuses.append(broker().statusOf(id));
+        return statuses.join(u' ');
+    }
+
+    int votesOn(const QString &id)
+    {
+        return broker().count("approvals WHERE request_id = '" + id.toLatin1() + "'");
+    }
+
+    QString correct(const QString &id, const QString &ref, const QJsonObject &values = oneValue)
+    {
+        return m_fixture->submit(u"developer"_s, ref, values, u"OPS-840: release 4.2"_s,
+                                 {{u"corrects_id"_s, id}});
+    }
+
+    /// Opens the form for these secrets, with a reason and a value for each.
+    test::Visitor &fillForm(const QStringList &refs, const QString &reason)
+    {
+        QString link = u"/new?"_s;
+        for (const QString &ref : refs)
+            link += u"&secret=%1&key=PASSWORD"_s.arg(
+                broker().value("SELECT id FROM secrets WHERE secret_ref = '" + ref.toUtf8() + "'"));
+        test::Visitor &person = visit(link, u"developer"_s);
+        person.type(u"Reason"_s, reason);
+        person.expect(
+            uR"(all('[name=value]').length === %1 && all('[name=value]').map((input, at) => {
+            input.value = `own-${at}`;
+            return input.dispatchEvent(new Event('input', {bubbles: true}));
+        }))"_s.arg(refs.size()));
+        return person;
+    }
+
+    void allowEmergencies()
+    {
+        broker().sql("UPDATE workflow_definitions SET min_approvers = 2, emergency_role_id = "
+                     "(SELECT id FROM roles WHERE name = 'approver')");
+    }
+
+    std::unique_ptr<test::WebFixture> m_fixture;
+    std::unique_ptr<test::Visitor> m_person;
+
+private Q_SLOTS:
+
+    void initTestCase()
+    {
+        m_fixture = std::make_unique<test::WebFixture>();
+        broker().addUser(u"carla"_s, {u"approver"_s});
+        // The form leaves it to the server to find the environment.
+        for (const QString &name : {u"prod"_s, u"staging"_s}) {
+            const QByteArray id =
+                broker()
+                    .value("SELECT id FROM environments WHERE name = '" + name.toUtf8() + "'")
+                    .toLatin1();
+            const test::Reply reply = broker().call(
+                "PUT", u"/api/v1/environments/%1/targets"_s.arg(QLatin1StringView(id)), u"admin"_s,
+                R"({"targets":[{"provider_type":"file","secret_ref_prefix":"shop/)" +
+                    name.toUtf8() + R"(/"}]})");
+            QVERIFY2(reply.status < 300, reply.body.constData());
+        }
+        m_person = std::make_unique<test::Visitor>();
+    }
+
+    void init()
+    {
+        broker().sql("UPDATE workflow_definitions SET min_approvers = 1, fresh_login_seconds = 0, "
+                     "emergency_role_id = NULL");
+        m_fixture->withdrawAll();
+    }
+
+    void cleanupTestCase()
+    {
+        m_person.reset();
+        m_fixture.reset();
+    }
+
+    void productionSetTakesOneRowAndOneConfirmation()
+    {
+        const QStringList refs{u"shop/prod/db-user"_s, u"shop/prod/db-password"_s};
+        m_fixture->addSecrets(refs);
+        const QStringList ids = m_fixture->submitSet(refs, oneValue);
+        test::Visitor &person = visit(u"/"_s);
+        person.see(u"Sven Okafor wants to change 2 secrets in shop/prod."_s);
+        person.see(u"Waiting 1"_s);
+        person.expect(u"all('.row').length === 1 && all('.members li').length === 2"_s);
+        person.checkLayout(u"set-2"_s);
+        person.press(u"Approve 2…"_s);
+        person.expect(listedSecrets + u" === 'db-user,db-password'"_s);
+        person.expect(u"all('.reason').length === 1"_s);
+        person.see(u"Nothing is written until both are approved."_s);
+        person.checkLayout(u"set-2-confirmation"_s);
+        person.press(u"Approve 2 requests"_s);
+        person.expect(u"all('.whole-set > .note.good')[0].innerText.includes('2 of 2 secrets')"_s);
+        QCOMPARE(person.inputs, 2);
+        QCOMPARE(statusesOf(ids), u"executed executed"_s);
+        person.press(u"Decided"_s);
+        person.expect(u"all('.row').length === 1 && all('.row .tag.good').length === 1"_s);
+    }
+
+    void setsAreNotBatchedWithOtherRequests()
+    {
+        const QStringList refs = addSecrets(u"shop/staging/mixed-"_s, 6);
+        m_fixture->submitSet(refs.first(2), oneValue);
+        m_fixture->submitSet(refs.sliced(2, 2), oneValue);
+        for (const QString &ref : refs.last(2))
+            m_fixture->submit(u"developer"_s, ref, oneValue);
+        test::Visitor &person = visit(u"/"_s);
+        person.see(u"Waiting 4"_s);
+        person.expect(u"all('.row').length === 3"_s);
+        person.press(u"Approve 2…"_s);
+        person.expect(listedSecrets + u" === 'mixed-5,mixed-6'"_s);
+    }
+
+    void setAppearsWholeOnceItIsFull()
+    {
+        const QStringList refs = addSecrets(u"shop/prod/late-"_s, 3);
+        const QString id = m_fixture->submitSet(refs.first(2), oneValue, 3).front();
+        test::Visitor &person = visit(u"/requests/"_s + id);
+        person.see(u"2 of 3 submitted"_s);
+        person.miss(u"Approve set…"_s);
+        m_fixture->submit(u"developer"_s, refs.last(), oneValue, u"j"_s, {{u"set_id"_s, id}});
+        person.see(u"Approve set…"_s);
+        person.see(u"Approve 3…"_s);
+    }
+
+    void concernsComeFirstAndSharedWarningsOnce()
+    {
+        const QStringList refs = addSecrets(u"shop/prod/setting-"_s, 50);
+        QStringList ids = m_fixture->submitSet(refs, oneValue);
+        ids[48] = correct(ids[48], refs[48], {{u"PASSWORD"_s, u"tulip-4711\n"_s}});
+        m_fixture->post(ids[20], u"comments"_s, u"carla"_s, {{u"text"_s, u"Not this one"_s}});
+        for (const int at : {30, 40})
+            m_fixture->submit(u"developer"_s, refs[at], oneValue);
+        test::Visitor &person = visit(u"/requests/"_s + ids[0]);
+        person.expect(u"all('.members li').length === 50"_s);
+        person.checkLayout(u"set-50"_s);
+        person.press(u"Approve set…"_s);
+        person.expect(listedSecrets +
+                      u".startsWith('setting-21,setting-31,setting-41,setting-49,setting-1,')"_s);
+        person.expect(selection + u" === '0000' + '1'.repeat(46)"_s);
+        person.expect(u"front.innerText.split('Another open request').length === 2"_s);
+        person.see(u"Applies to shop/prod/setting-31, shop/prod/setting-41"_s);
+        person.see(u"ends with a line break"_s);
+        person.see(u"Not this one"_s);
+        person.checkLayout(u"set-50-confirmation"_s);
+        person.press(u"Select the 2 with these warnings"_s);
+        person.press(u"Approve 48 requests"_s);
+        person.see(u"Approve 2…"_s);
+        person.expect(nothingIsGreen);
+        QCOMPARE(votesOn(ids[20]) + votesOn(ids[48]), 0);
+        QCOMPARE(statusesOf(ids).count(u"pending"_s), 50);
+
+        // The confirmation still lists the members that already have the vote.
+        person.press(u"Approve set…"_s);
+        person.expect(u"all('.alike > li').length === 50"_s);
+        person.press(refs[20]);
+        person.press(refs[48]);
+        m_fixture->writeSecret(refs[7], "not JSON");
+        person.press(u"Approve 2 requests"_s);
+        person.expect(u"all('.whole-set > .note.bad')[0].innerText.includes('49 of 50')"_s);
+        person.expect(u"all('.members a')[0].innerText === 'shop/prod/setting-8'"_s);
+        person.checkLayout(u"set-50-failed"_s);
+    }
+
+    void warningOutsideProductionComesFirstButStaysSelected()
+    {
+        const QStringList refs = addSecrets(u"shop/staging/warned-"_s, 2);
+        const QStringList ids = m_fixture->submitSet(refs, oneValue);
+        m_fixture->submit(u"developer"_s, refs[1], oneValue);
+        test::Visitor &person = visit(u"/requests/"_s + ids[0]);
+        person.press(u"Approve set…"_s);
+        person.expect(listedSecrets + u" === 'warned-2,warned-1' && "_s + selection +
+                      u" === '11'"_s);
+    }
+
+    void memberCorrectedMeanwhileNeedsItsOwnVote()
+    {
+        const QStringList refs = addSecrets(u"shop/prod/corrected-"_s, 2);
+        const QStringList ids = m_fixture->submitSet(refs, oneValue);
+        test::Visitor &person = visit(u"/requests/"_s + ids[0]);
+        person.press(u"Approve set…"_s);
+        person.see(u"Approve 2 requests"_s);
+        const QString correction = correct(ids[0], refs[0]);
+        person.press(u"Approve 2 requests"_s);
+        person.see(u"You approved 1 request. See the list for what happened to "_s + refs[0]);
+        QCOMPARE(votesOn(correction), 0);
+        // The link in the email names the replaced request, and still leads to the whole set.
+        person.press(u"Close"_s);
+        person.press(u"Approve set…"_s);
+        person.press(u"Approve 1 request"_s);
+        person.see(u"2 of 2 secrets were written."_s);
+        QCOMPARE(statusesOf({correction, ids[1]}), u"executed executed"_s);
+    }
+
+    void approverWithPartialRightsSeesOnlyACount()
+    {
+        const QStringList refs{u"shop/prod/team/a"_s, u"shop/prod/hidden/b"_s};
+        m_fixture->addSecrets(refs);
+        broker().grant(broker().addUser(u"tim"_s), u"approver"_s,
+                       R"({"secret_ref_prefix":"shop/prod/team/"})");
+        const QStringList ids = m_fixture->submitSet(refs, oneValue);
+        test::Visitor &person = visit(u"/"_s, u"tim"_s);
+        person.see(u"1 more secret that you don't have permission to view"_s);
+        person.press(u"Approve set…"_s);
+        person.see(u"1 more needs another approver."_s);
+        person.miss(u"hidden/b"_s);
+        person.press(u"Approve 1 request"_s);
+        person.see(u"waiting for the rest"_s);
+        QCOMPARE(statusesOf(ids), u"pending pending"_s);
+    }
+
+    void failedWriteIsNeverGreen()
+    {
+        const QStringList refs = addSecrets(u"shop/prod/failing-"_s, 2);
+        const QStringList ids = m_fixture->submitSet(refs, oneValue);
+        test::Visitor &person = visit(u"/requests/"_s + ids[0]);
+        person.press(u"Approve set…"_s);
+        person.expect(u"!front.querySelector('[aria-busy=true]') && all('.alike > li').length"_s);
+        m_fixture->writeSecret(refs[1], "not JSON");
+        person.press(u"Approve 2 requests"_s);
+        person.expect(u"all('.whole-set > .note.bad')[0].innerText.includes('1 of 2 secrets')"_s);
+        QCOMPARE(statusesOf(ids), u"executed failed"_s);
+        person.expect(u"all('.members li')[0].querySelector('.fault').innerText"_s);
+        person.expect(nothingIsGreen);
+        person.checkLayout(u"set-2-failed"_s);
+        person.press(u"Account"_s);
+        person.expect(
+            u"all('.notice').length === 1 && all('.notice.bad')[0].innerText.includes('1 of 2')"_s);
+        visit(u"/?view=mine"_s, u"developer"_s);
+        person.expect(
+            u"all('.row')[0].querySelector('.tag.bad').innerText === '1 of 2 executed'"_s);
+    }
+
+    void rejectionAndWithdrawalTakeOneCall()
+    {
+        const QStringList refs = addSecrets(u"shop/prod/ended-"_s, 3);
+        QStringList ids = m_fixture->submitSet(refs, oneValue);
+        test::Visitor &person = visit(u"/requests/"_s + ids[1]);
+        person.press(u"Reject set…"_s);
+        person.type(u"Reason"_s, u"Not during the sale"_s);
+        person.checkLayout(u"set-rejection"_s);
+        person.press(u"Reject set"_s);
+        person.expect(u"all('.members .tag.bad').length === 3 && String(posts) === 'reject'"_s);
+
+        ids = m_fixture->submitSet(refs, oneValue);
+        visit(u"/requests/"_s + ids[2], u"developer"_s).press(u"Withdraw set…"_s);
+        person.press(u"Withdraw set"_s);
+        person.expect(u"front === document.body && String(posts) === 'cancel'"_s);
+        QCOMPARE(statusesOf(ids), u"cancelled cancelled cancelled"_s);
+    }
+
+    void readsTakeOneCallEach()
+    {
+        allowEmergencies();
+        const QStringList refs = addSecrets(u"shop/prod/read-"_s, 2);
+        QStringList ids = m_fixture->submitSet(refs, QJsonArray());
+        test::Visitor &person = visit(u"/requests/"_s + ids[0], u"developer"_s);
+        person.press(u"Withdraw set…"_s);
+        person.press(u"Withdraw set"_s);
+        person.expect(u"front === document.body && String(posts) === 'cancel,cancel'"_s);
+
+        ids = m_fixture->submitSet(refs, QJsonArray());
+        visit(u"/requests/"_s + ids[0]).press(u"Reject set…"_s);
+        person.type(u"Reason"_s, u"Use staging"_s);
+        person.press(u"Reject 2 requests"_s);
+        person.expect(u"front === document.body"_s);
+        QCOMPARE(statusesOf(ids), u"rejected rejected"_s);
+
+        ids = m_fixture->submitSet(refs, QJsonArray());
+        visit(u"/requests/"_s + ids[0]).press(u"Emergency…"_s);
+        person.type(u"Reason"_s, u"INC-7"_s);
+        person.press(u"Approve without votes"_s);
+        person.expect(u"front === document.body && String(posts) === 'emergency,emergency'"_s);
+        QTRY_COMPARE(statusesOf(ids), u"executed executed"_s);
+    }
+
+    void emergencyCoversOnlyTheMembersThatWereShown()
+    {
+        allowEmergencies();
+        const QStringList refs = addSecrets(u"shop/prod/urgent-"_s, 2);
+        const QStringList ids = m_fixture->submitSet(refs, oneValue);
+        test::Visitor &person = visit(u"/requests/"_s + ids[0]);
+        person.press(u"Emergency…"_s);
+        person.type(u"Reason"_s, u"INC-8: logins fail"_s);
+        const QString correction = correct(ids[1], refs[1], {{u"PASSWORD"_s, u"changeme"_s}});
+        person.press(u"Approve without votes"_s);
+        person.see(u"This set has changed. Review it, then approve again."_s);
+        person.see(u"looks like a placeholder"_s);
+        person.checkLayout(u"set-emergency"_s);
+        QCOMPARE(statusesOf({ids[0], correction}), u"pending pending"_s);
+        person.press(u"Approve without votes"_s);
+        person.see(u"2 of 2 secrets were written."_s);
+        person.expect(u"all('.title .tag')[0].innerText === 'emergency to review'"_s);
+        person.expect(nothingIsGreen);
+    }
+
+    void formChecksEverythingBeforeItSubmitsASet()
+    {
+        const QStringList refs = addSecrets(u"shop/prod/form-"_s, 3);
+        test::Visitor &person = fillForm(refs, u"OPS-850"_s);
+        const QByteArray made = "access_requests WHERE justification = 'OPS-850'";
+        person.press(u"Decide together"_s);
+        person.select(u"Value source"_s, u"Ask"_s);
+        person.press(u"Create a set of 3"_s);
+        person.see(u"Nothing was submitted. Fix or leave out shop/prod/form-3."_s);
+        person.select(u"Value source"_s, u"Enter"_s);
+        person.type(u"Value"_s, u"changeme"_s);
+        person.checkLayout(u"set-form"_s);
+        person.press(u"Create a set of 3"_s);
+        person.see(u"shop/prod/form-3 PASSWORD looks like a placeholder"_s);
+        QCOMPARE(broker().count(made), 0);
+        person.press(u"Send anyway"_s);
+        person.see(u"Sven Okafor wants to change 3 secrets in shop/prod."_s);
+        QCOMPARE(broker().count(made + " AND set_size = 3"), 3);
+    }
+
+    void formWithdrawsTheSetIfASubmissionFails()
+    {
+        const QStringList refs = addSecrets(u"shop/prod/dropped-"_s, 3);
+        test::Visitor &person = fillForm(refs, u"OPS-851"_s);
+        const QByteArray made = "access_requests WHERE justification = 'OPS-851' AND status = ";
+        person.browser.evaluate(uR"(window.intercept = (verb, body) =>
+            verb === 'requests' && body.includes('dropped-3') || verb === 'cancel' && !window.mayCancel ? new Response('', {status: 502}) : undefined)"_s);
+        person.press(u"Decide together"_s);
+        person.press(u"Create a set of 3"_s);
+        person.see(u"it could not be withdrawn"_s);
+        QCOMPARE(broker().count(made + "'pending'"), 2);
+        person.expect(u"window.mayCancel = true"_s);
+        person.press(u"Create a set of 3"_s);
+        person.see(u"The set was withdrawn, so nothing will be written."_s);
+        QCOMPARE(broker().count(made + "'cancelled'"), 4);
+        person.expect(u"delete window.intercept"_s);
+        person.press(u"Create a set of 3"_s);
+        person.see(u"wants to change 3 secrets"_s);
+        QCOMPARE(broker().count(made + "'pending'"), 3);
+    }
+
+    void formOffersNoSetAcrossEnvironments()
+    {
+        test::Visitor &person = fillForm(
+            {u"shop/staging/db"_s, u"shop/staging/mailer"_s, u"shop/prod/db"_s}, u"OPS-852"_s);
+        person.expect(u"all('[name=together]').length === 0"_s);
+        person.press(u"Leave out shop/prod/db"_s);
+        person.press(u"Leave out"_s);
+        person.see(u"Decide together"_s);
+    }
+};
+
+QTEST_GUILESS_MAIN(TestWebSets)
+#include "tst_web_sets.moc"
