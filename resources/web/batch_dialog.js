@@ -1,7 +1,7 @@
 // Decides a set or a batch with one confirmation. Each request gets its own vote.
 import {hasCommentOrProblem, otherApproversText} from './alike_requests.js';
 import {get} from './api.js';
-import {Entry, drawSharedNotes, inListOrder} from './batch_entry.js';
+import {Entry, drawSharedNotes, inListOrder, isUnseenComment, setCommentIds} from './batch_entry.js';
 import {button, h, setText} from './dom.js';
 import {NeedsReview, Slip, ask, field} from './forms.js';
 import {productionTag, secretText, withLocalTimes} from './request_text.js';
@@ -12,13 +12,14 @@ import {counted, personText} from './words.js';
 /**
  * @param {Entry[]} confirmed
  * @param {string} text
+ * @param {string[]} setComments
  */
-async function voteOnEach(confirmed, text) {
+async function voteOnEach(confirmed, text, setComments) {
   for (const entry of confirmed) entry.showResult('Not submitted yet.', 'plain');
   for (const [entry, seen] of new Map(confirmed.map((each) => [each, each.request]))) {
     if (!entry.isOpen) continue;
     if (!entry.isTicked) entry.showResult('Not submitted: this request has a new warning or comment.', 'warning');
-    else if (!await entry.vote(text, seen)) return;
+    else if (!await entry.vote(text, seen, setComments)) return;
   }
 }
 
@@ -47,7 +48,7 @@ async function followReports(entries, changed) {
 
 /** @param {Entry[]} entries */
 export function attentionText(entries) {
-  const marked = entries.filter((entry) => entry.needsAttention && entry.isOpen);
+  const marked = entries.filter((entry) => entry.needsAttention && entry.isOpen || entry.hasOnlyComments);
   if (marked.length === 0) return '';
   const concerns = marked.some(({request}) => problemsOf(request).length > 0) ? 'a warning, comment or problem value' : 'a warning or comment';
   return `${counted(marked.length, 'request')} at the top ${marked.length === 1 ? 'has' : 'have'} ${concerns}.`;
@@ -99,12 +100,26 @@ async function confirmVotes(requests, verb, leftOut) {
     buttons()[1].toggleAttribute('hidden', ticked().length === 0);
   }
 
+  /** @param {unknown} error If it's about a comment on any member of the set, shows the whole set as it is now. */
+  async function showNewComments(error) {
+    if (!first.set || !isUnseenComment(error)) throw error;
+    const members = await loadMembers(first.set.id);
+    for (const entry of entries) entry.showInSet(members.find(({id}) => id === entry.request.id));
+    for (const member of members.filter(({id}) => !entries.some((entry) => entry.request.id === id))) {
+      const correction = new Entry(member, verb);
+      correction.tick.checked = false;
+      entries.push(correction);
+      list.prepend(correction.element);
+    }
+    throw new NeedsReview('This set has a new comment. Review it, then approve again.');
+  }
+
   async function action() {
     const confirmed = ticked();
     if (confirmed.length === 0) throw new Error('Select at least one request.');
     if (!isApproval && !text.value.trim()) throw new Slip(text, 'Enter a reason.');
     list.setAttribute('inert', '');
-    await voteOnEach(confirmed, text.value.trim()).finally(() => {
+    await voteOnEach(confirmed, text.value.trim(), setCommentIds(entries)).catch(showNewComments).finally(() => {
       list.removeAttribute('inert');
       recount();
     });

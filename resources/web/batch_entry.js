@@ -1,13 +1,14 @@
 // One request in a confirmation of several: what it shows, and its vote.
 import {alikePath, needsAttention, startsUnselected} from './alike_requests.js';
 import {get, getOnce, isProblem, isUnclear, poster} from './api.js';
-import {changeText, newConcernText, reviewAgainText, seenMembers, withSeenEffect} from './confirmation.js';
+import {changeText, commentIds, newConcernText, reviewAgainText, seenMembers, withSeenEffect} from './confirmation.js';
 import {h, setText, update} from './dom.js';
 import {Cancelled, messageOf} from './forms.js';
 import {follow} from './notices.js';
-import {keysToDecide, reasonBlock, shortFacts, shortKeys, warningsToDecide} from './request_facts.js';
+import {colleagueComments, keysToDecide, reasonBlock, shortFacts, shortKeys, warningsToDecide} from './request_facts.js';
 import {actionText, approvalEffect, firstRequestText, laterTag, levelTags, progressText, secretText} from './request_text.js';
 import {me} from './session.js';
+import {holdsBackSet} from './sets.js';
 
 /** @typedef {'approve' | 'reject' | 'emergency'} Verb */
 
@@ -19,6 +20,12 @@ export function canDecide(request, verb) {
   if (!request.set) return Boolean(alikePath(request));
   return Boolean({approve: request.may_decide, reject: request.may_reject, emergency: request.may_use_emergency && !request.waits_for_set}[verb]);
 }
+
+/** @param {unknown} error */
+export const isUnseenComment = (error) => isProblem(error, 'precondition_failed') && error.names('/seen_comments');
+
+/** @param {Entry[]} entries Returns the IDs of the comments that they show for a set of changes. */
+export const setCommentIds = (entries) => entries.map(({request}) => request).filter(holdsBackSet).flatMap(commentIds);
 
 export class Entry {
   /**
@@ -58,6 +65,11 @@ export class Entry {
     return this.tick.checked && this.isOpen;
   }
 
+  /** True if it takes no vote, but has a comment that concerns the votes on the other members. */
+  get hasOnlyComments() {
+    return !this.isOpen && this.verb !== 'reject' && holdsBackSet(this.request) && commentIds(this.request).length > 0;
+  }
+
   /** Whether its keys fit next to its name. */
   get isShort() {
     return Boolean(this.request.set) || this.request.summary.is_routine;
@@ -78,7 +90,8 @@ export class Entry {
 
   /** @param {Set<string>} shared The HTML of the notes that are shown once, above all requests. */
   drawNotes(shared) {
-    update(this.facts, ...this.notes().filter((note) => !shared.has(note.outerHTML)));
+    if (this.isOpen) update(this.facts, ...this.notes().filter((note) => !shared.has(note.outerHTML)));
+    else update(this.facts, ...this.hasOnlyComments ? colleagueComments(this.request) : []);
   }
 
   /** @param {AccessRequest} request With its warnings. */
@@ -98,6 +111,20 @@ export class Entry {
       this.element.parentElement?.prepend(this.element);
     }
     this.facts.setAttribute('aria-busy', String(this.isRefreshing));
+  }
+
+  /** @param {AccessRequest | undefined} request The member as it is now, or nothing if a correction has replaced it. */
+  showInSet(request) {
+    if (!request) {
+      this.request = {...this.request, colleague_comments: []};
+      this.end(false, 'Skipped. It is no longer part of the set.');
+    } else if (this.isOpen) {
+      this.show(request);
+    } else {
+      this.request = request;
+      this.drawNotes(new Set());
+      if (this.hasOnlyComments) this.element.parentElement?.prepend(this.element);
+    }
   }
 
   /** @param {() => Promise<AccessRequest | undefined>} load If it fails, the entry keeps showing what it already has. */
@@ -124,7 +151,8 @@ export class Entry {
    */
   end(hasVote, text) {
     this.hasVote = this.tick.checked = hasVote;
-    this.tick.disabled = this.facts.hidden = true;
+    this.tick.disabled = true;
+    this.drawNotes(new Set());
     this.facts.removeAttribute('aria-busy');
     // One vote doesn't make a set succeed.
     this.showResult(text, !hasVote ? 'bad' : this.request.set ? 'plain' : 'good');
@@ -133,11 +161,12 @@ export class Entry {
   /**
    * @param {string} text The comment or the reason.
    * @param {AccessRequest} seen As it was shown when the user confirmed.
+   * @param {string[]} setComments The IDs of the comments that were shown for its set.
    * @returns {Promise<boolean>} False if each further vote would wait for the same server or login.
    */
-  async vote(text, seen) {
+  async vote(text, seen, setComments) {
     // With the count, nobody gives the last approval without knowing it.
-    const body = this.verb === 'approve' ? {comment: text, approve_count: seen.approve_count, ...seenMembers(seen)} : {reason: text};
+    const body = this.verb === 'approve' ? {comment: text, approve_count: seen.approve_count, ...seenMembers(seen, setComments)} : {reason: text};
     let isSent = false;
     try {
       // In a set, each vote changes the effect of the next, so only the server's checks apply.
@@ -161,7 +190,7 @@ export class Entry {
 
   /** @param {unknown} error */
   async explain(error) {
-    if (isProblem(error, 'signed_in_again')) throw error;
+    if (isProblem(error, 'signed_in_again') || holdsBackSet(this.request) && isUnseenComment(error)) throw error;
     if (error instanceof Cancelled) {
       this.showResult('Your vote was not submitted because it requires a recent sign-in.', 'bad');
       return false;
@@ -185,7 +214,7 @@ export class Entry {
 
 /** @param {Entry[]} entries Returns them in the order of the confirmation. */
 export function inListOrder(entries) {
-  const rank = (/** @type {Entry} */ entry) => !entry.isOpen ? 2 : Number(!entry.needsAttention);
+  const rank = (/** @type {Entry} */ entry) => entry.hasOnlyComments ? 0 : !entry.isOpen ? 2 : Number(!entry.needsAttention);
   return [...entries].sort((one, other) => rank(one) - rank(other));
 }
 

@@ -14,10 +14,15 @@ import {problemsOf} from './value_checks.js';
 const isAboutQueue = (request, code) => warningLevel(request, code) === 'info';
 
 /** @param {AccessRequest} request */
-const commentIds = (request) => (request.colleague_comments ?? []).map(({id}) => id);
+export const commentIds = (request) => (request.colleague_comments ?? []).map(({id}) => id);
 
-/** @param {AccessRequest} seen Returns the members of an approval that make the server refuse it if there is more to see. */
-export const seenMembers = (seen) => ({seen_warnings: seen.warnings, seen_comments: commentIds(seen)});
+/**
+ * Returns the members of an approval that make the server refuse it if there is more to see.
+ * @param {AccessRequest} seen
+ * @param {string[]} [setComments] The IDs of the comments that were shown for its set.
+ */
+export const seenMembers = (seen, setComments = []) =>
+  ({seen_warnings: seen.warnings, seen_comments: [...new Set([...commentIds(seen), ...setComments])]});
 
 /**
  * Says whether there is a new warning, comment or problem value, or returns nothing.

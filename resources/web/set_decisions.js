@@ -1,7 +1,7 @@
 // The dialogs that approve, reject and withdraw a set. Each returns whether the user decided anything.
 import {isProblem, poster} from './api.js';
 import {attentionText, submitterLine, voteOnSet} from './batch_dialog.js';
-import {Entry, canDecide, drawSharedNotes, inListOrder} from './batch_entry.js';
+import {Entry, canDecide, drawSharedNotes, inListOrder, setCommentIds} from './batch_entry.js';
 import {newConcernText, seenMembers} from './confirmation.js';
 import {emergencyEffect, emergencyWords, noValue} from './decisions.js';
 import {fill, h, setText} from './dom.js';
@@ -82,11 +82,14 @@ export async function approveSetInEmergency(first) {
   const list = h('ul', {class: 'alike'});
   /** @type {SetMember[]} Those that are shown and still need the approval. */
   let seen = [];
+  /** @type {string[]} */
+  let seenComments = [];
 
   /** @param {SetMember[]} members */
   function show(members) {
     const entries = members.map((each) => new Entry(each, 'emergency'));
     seen = emergencyMembers(members);
+    seenComments = setCommentIds(entries);
     fill(list, ...inListOrder(entries).map((entry) => entry.element));
     drawSharedNotes(entries, shared);
     setText(attention, attentionText(entries));
@@ -97,7 +100,7 @@ export async function approveSetInEmergency(first) {
     if (seen.length === 0) throw new Error('You can no longer give emergency approval for this set.');
     if (isChange(first)) {
       const members = seen.map((each) => ({id: each.id, ...seenMembers(each)}));
-      follow(await post(`requests/${seen[0].id}/emergency`, {reason: text, set_members: members}));
+      follow(await post(`requests/${seen[0].id}/emergency`, {reason: text, seen_comments: seenComments, set_members: members}));
       return;
     }
     for (; seen.length > 0; seen.shift()) await post(`requests/${seen[0].id}/emergency`, {reason: text, ...seenMembers(seen[0])});
@@ -106,9 +109,10 @@ export async function approveSetInEmergency(first) {
   /** @param {unknown} error Shows the set as it is now, if a change to it caused the refusal. */
   async function explain(error) {
     if (!isProblem(error, 'precondition_failed', 'not_pending', 'signed_in_again')) throw error;
-    const before = seen;
+    const [before, commentsBefore] = [seen, seenComments];
     show(await loadMembers(first[0].set.id));
-    const hasNewConcern = seen.some((now) => before.some((each) => each.id === now.id && newConcernText(each, now)));
+    const hasNewConcern = seenComments.some((id) => !commentsBefore.includes(id)) ||
+      seen.some((now) => before.some((each) => each.id === now.id && newConcernText(each, now)));
     throw new NeedsReview(error.code === 'signed_in_again' ? error.message
       : `This set has ${hasNewConcern ? 'a new warning or comment' : 'changed'}. Review it, then approve again.`);
   }

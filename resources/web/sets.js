@@ -17,6 +17,9 @@ export async function loadMembers(id) {
   return (await get('requests', {set_id: id, with_summary: 'true', limit: String(maxSetSize)})).reverse();
 }
 
+/** @param {AccessRequest} request The last vote writes a whole set of changes, so a comment on any pending member concerns every vote. */
+export const holdsBackSet = ({set, type, status}) => set !== undefined && type === 'patch' && status === 'pending';
+
 /** @param {RequestSet} set */
 export const isSetOpen = ({counts}) => counts.pending + counts.approved > 0;
 

@@ -1,4 +1,6 @@
 // Mistakes that the browser catches: problem values, objections, and wrong keys for a parameter.
+#include "shared/api/provider_types.h"
+#include "shared/model/request_warning.h"
 #include "tests/architecture/source_tree.h"
 #include "tests/support/sample_certificates.h"
 #include "tests/web/played_store.h"
@@ -200,6 +202,20 @@ private Q_SLOTS:
     {
         m_person.reset();
         m_fixture.reset();
+    }
+
+    void wordsAreThoseOfTheOtherPrograms()
+    {
+        const QString words = test::sourceText(u"resources/web/words.js"_s);
+        QString types;
+        for (const QString &type : api::providerTypeNames())
+            types += u"  ['%1', '%2'],\n"_s.arg(type, api::factsOf(type).label.toString());
+        QVERIFY(words.contains(u"([\n%1])"_s.arg(types)));
+        // These two are no warnings of a request, so the server sends only their codes.
+        QVERIFY(test::sourceText(u"resources/web/undo.js"_s)
+                    .contains(model::warningText(u"changed_since"_s)));
+        QVERIFY(test::sourceText(u"resources/web/asked_values.js"_s)
+                    .contains(model::warningText(u"requester_has_access"_s)));
     }
 
     void approverSeesFindingsAndObjections()

@@ -1,7 +1,4 @@
 // The pages as people use them, on the screen of a phone.
-#include "shared/api/provider_types.h"
-#include "shared/model/request_warning.h"
-#include "tests/architecture/source_tree.h"
 #include "tests/support/broker/notified_workflows.h"
 #include "tests/support/fakes/authenticator_app.h"
 #include "tests/web/scenes.h"
@@ -72,7 +69,6 @@ private Q_SLOTS:
     void secretHasAPage();
     void developersStartAtTheirSecrets();
     void envFilesAreReadAsInTheConsole();
-    void wordsAreThoseOfTheOtherPrograms();
     void newcomerSetsUpPasswordAndSecondFactor();
 
 private:
@@ -632,20 +628,6 @@ void TestWebPages::developersStartAtTheirSecrets()
 void TestWebPages::envFilesAreReadAsInTheConsole()
 {
     test::readEnvFiles(*m_person, m_fixture->directUrl);
-}
-
-void TestWebPages::wordsAreThoseOfTheOtherPrograms()
-{
-    const QString words = test::sourceText(u"resources/web/words.js"_s);
-    QString types;
-    for (const QString &type : api::providerTypeNames())
-        types += u"  ['%1', '%2'],\n"_s.arg(type, api::factsOf(type).label.toString());
-    QVERIFY(words.contains(u"([\n%1])"_s.arg(types)));
-    // These two are no warnings of a request, so the server sends only their codes.
-    QVERIFY(test::sourceText(u"resources/web/undo.js"_s)
-                .contains(model::warningText(u"changed_since"_s)));
-    QVERIFY(test::sourceText(u"resources/web/asked_values.js"_s)
-                .contains(model::warningText(u"requester_has_access"_s)));
 }
 
 void TestWebPages::newcomerSetsUpPasswordAndSecondFactor()

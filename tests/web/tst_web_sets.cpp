@@ -249,6 +249,26 @@ private Q_SLOTS:
         QCOMPARE(statusesOf({correction, ids[1]}), u"executed executed"_s);
     }
 
+    void commentOnAnApprovedMemberStopsTheLastVote()
+    {
+        const QStringList refs = addSecrets(u"shop/prod/objected-"_s, 3);
+        const QStringList ids = m_fixture->submitSet(refs, oneValue);
+        m_fixture->post(ids[2], u"approve"_s, u"admin"_s);
+        m_fixture->post(ids[2], u"comments"_s, u"carla"_s, {{u"text"_s, u"Is this right?"_s}});
+        test::Visitor &person = visit(u"/requests/"_s + ids[0]);
+        person.press(u"Approve set…"_s);
+        person.expect(u"all('.alike > li')[0].innerText.includes('Is this right?')"_s);
+        m_fixture->post(ids[2], u"comments"_s, u"carla"_s, {{u"text"_s, u"Do not approve"_s}});
+        person.press(u"Approve 2 requests"_s);
+        person.see(u"This set has a new comment."_s);
+        person.expect(u"all('.alike > li')[0].innerText.includes('Do not approve')"_s);
+        person.checkLayout(u"set-objection"_s);
+        QCOMPARE(statusesOf(ids), u"pending pending pending"_s);
+        person.expect(
+            u"String(posts) === 'approve' && !front.querySelector('form').requestSubmit()"_s);
+        person.see(u"3 of 3 secrets were written."_s);
+    }
+
     void approverWithPartialRightsSeesOnlyACount()
     {
         const QStringList refs{u"shop/prod/team/a"_s, u"shop/prod/hidden/b"_s};
