@@ -95,7 +95,7 @@ QString noticeOfSubmissions(const std::vector<AccessRequest> &requests)
     return tr("Created %1. %2").arg(requestCountText(requests.size()), nextStepsText(requests));
 }
 
-QString actionOfSet(const std::vector<AccessRequest> &requests)
+QString actionOfBatch(const std::vector<AccessRequest> &requests)
 {
     QSet<QString> places;
     for (const AccessRequest &request : requests)

@@ -15,7 +15,7 @@ namespace sb::console {
 [[nodiscard]] QString noticeOfVotes(const std::vector<api::AccessRequest> &requests);
 [[nodiscard]] QString noticeOfSubmissions(const std::vector<api::AccessRequest> &requests);
 /// Returns e.g. `change 10 secrets`.
-[[nodiscard]] QString actionOfSet(const std::vector<api::AccessRequest> &requests);
+[[nodiscard]] QString actionOfBatch(const std::vector<api::AccessRequest> &requests);
 /// Returns e.g. `shop/staging`.
 [[nodiscard]] QString environmentOf(const api::AccessRequest &request, const NameOf &projectName);
 /// Returns each justification once.

@@ -98,36 +98,36 @@ void addChips(const AccessRequest &request, std::vector<Chip> &chips)
 InboxModel::InboxModel(const NameOf &projectName, QObject *parent)
     : RowTableModel(inboxColumns(projectName), parent), m_projectName(projectName)
 {
-    // The sets have numbers of rows.
-    connect(this, &InboxModel::rowsAboutToBeInserted, this, &InboxModel::dropSets);
-    connect(this, &InboxModel::rowsAboutToBeRemoved, this, &InboxModel::dropSets);
-    connect(this, &InboxModel::modelAboutToBeReset, this, &InboxModel::dropSets);
+    // The batches have numbers of rows.
+    connect(this, &InboxModel::rowsAboutToBeInserted, this, &InboxModel::dropBatches);
+    connect(this, &InboxModel::rowsAboutToBeRemoved, this, &InboxModel::dropBatches);
+    connect(this, &InboxModel::modelAboutToBeReset, this, &InboxModel::dropBatches);
 }
 
-QSet<QString> InboxModel::formSets(const QSet<QUuid> &apart)
+QSet<QString> InboxModel::formBatches(const QSet<QUuid> &apart)
 {
-    std::map<std::tuple<QUuid, std::optional<QUuid>, std::optional<QString>>, Set> alike;
+    std::map<std::tuple<QUuid, std::optional<QUuid>, std::optional<QString>>, Batch> alike;
     for (int row = 0; row < rowCount(); ++row) {
         const AccessRequest &request = at(row);
         if (!request.summary || !api::whyNotTogether(request, request).isEmpty())
             continue;
-        Set &set = alike[{request.requesterId, request.projectId, request.environment}];
+        Batch &batch = alike[{request.requesterId, request.projectId, request.environment}];
         if (!request.summary->isRoutine)
-            ++set.different;
+            ++batch.different;
         else if (!apart.contains(request.id))
-            set.rows.push_back(row);
+            batch.rows.push_back(row);
     }
-    m_sets.clear();
+    m_batches.clear();
     QSet<QString> folded;
     for (auto &[key, all] : alike) {
         std::ranges::sort(all.rows, {}, [this](int row) { return at(row).createdAt.micros; });
         for (std::size_t from = 0; from + 1 < all.rows.size(); from += api::maxAtOnce) {
-            Set &set = m_sets[all.rows[from]];
-            set.different = all.different;
-            set.rows.push_back(all.rows[from]);
+            Batch &batch = m_batches[all.rows[from]];
+            batch.different = all.different;
+            batch.rows.push_back(all.rows[from]);
             for (std::size_t next = from + 1;
                  next < all.rows.size() && next < from + api::maxAtOnce; ++next) {
-                set.rows.push_back(all.rows[next]);
+                batch.rows.push_back(all.rows[next]);
                 folded.insert(rowId(all.rows[next]));
             }
         }
@@ -135,21 +135,21 @@ QSet<QString> InboxModel::formSets(const QSet<QUuid> &apart)
     return folded;
 }
 
-RequestSet InboxModel::setAt(int row) const
+RequestBatch InboxModel::batchAt(int row) const
 {
-    const Set set = m_sets.value(row);
-    RequestSet found{.different = set.different};
-    found.requests.reserve(set.rows.size());
-    for (const int each : set.rows)
+    const Batch batch = m_batches.value(row);
+    RequestBatch found{.different = batch.different};
+    found.requests.reserve(batch.rows.size());
+    for (const int each : batch.rows)
         found.requests.push_back(at(each));
     return found;
 }
 
-int InboxModel::firstOfSet(int row) const
+int InboxModel::firstOfBatch(int row) const
 {
-    for (const Set &set : m_sets) {
-        if (std::ranges::find(set.rows, row) != set.rows.end())
-            return set.rows.front();
+    for (const Batch &batch : m_batches) {
+        if (std::ranges::find(batch.rows, row) != batch.rows.end())
+            return batch.rows.front();
     }
     return row;
 }
@@ -164,26 +164,26 @@ ListRow InboxModel::describe(int row, bool isSpoken) const
     constexpr int maxShown = 400;
     const AccessRequest &first = at(row);
     const api::RequestSummary summary = summaryOf(first);
-    const RequestSet set = setAt(row);
-    const bool isSet = !set.requests.empty();
+    const RequestBatch batch = batchAt(row);
+    const bool isBatch = !batch.requests.empty();
     // Spoken with the address, because some people can choose their name.
     const QString person = oneLine(isSpoken ? requesterText(first) : requesterNameText(first));
-    const QString reason = isSet ? reasonsOf(set.requests).join(u" · "_s) : first.justification;
-    ListRow shown{.badge = {.person = requesterNameText(first)},
-                  .title = oneLine(isSet ? environmentOf(first, m_projectName) : summary.place),
-                  .line =
-                      (isSpoken ? u"%1, %2"_s : u"%1 · %2"_s)
-                          .arg(person, isSet ? actionOfSet(set.requests) : oneLine(summary.action)),
-                  .note = oneLine(reason.left(maxShown))};
+    const QString reason = isBatch ? reasonsOf(batch.requests).join(u" · "_s) : first.justification;
+    ListRow shown{
+        .badge = {.person = requesterNameText(first)},
+        .title = oneLine(isBatch ? environmentOf(first, m_projectName) : summary.place),
+        .line = (isSpoken ? u"%1, %2"_s : u"%1 · %2"_s)
+                    .arg(person, isBatch ? actionOfBatch(batch.requests) : oneLine(summary.action)),
+        .note = oneLine(reason.left(maxShown))};
     addChips(first, shown.chips);
     bool hasVotes = first.isPending();
-    for (const AccessRequest &request : set.requests) {
+    for (const AccessRequest &request : batch.requests) {
         addChips(request, shown.chips);
         hasVotes = hasVotes && voteCountText(request) == voteCountText(first);
     }
-    if (set.different > 0)
+    if (batch.different > 0)
         shown.chips.push_back(
-            {counted(set.different, tr("is different"), tr("are different")), Tone::Info});
+            {counted(batch.different, tr("is different"), tr("are different")), Tone::Info});
     const QString age =
         spanText(std::chrono::seconds(currentTime().seconds() - first.createdAt.seconds()));
     shown.aside = isSpoken ? tr("%1 old").arg(age) : age;

@@ -15,14 +15,14 @@ public:
 
     /// Lets the oldest of alike requests stand for all of them, until the rows change. Those in
     /// `apart` keep their own row. Returns the IDs of the rows that another one stands for.
-    [[nodiscard]] QSet<QString> formSets(const QSet<QUuid> &apart);
+    [[nodiscard]] QSet<QString> formBatches(const QSet<QUuid> &apart);
 
-    void dropSets() { m_sets.clear(); }
+    void dropBatches() { m_batches.clear(); }
 
     /// Empty if the row stands only for itself.
-    [[nodiscard]] RequestSet setAt(int row) const;
+    [[nodiscard]] RequestBatch batchAt(int row) const;
     /// Returns the row that stands for this one.
-    [[nodiscard]] int firstOfSet(int row) const;
+    [[nodiscard]] int firstOfBatch(int row) const;
     [[nodiscard]] ListRow rowAt(int row) const;
 
     /// Tells screen readers and tool tips all that the row shows.
@@ -32,7 +32,7 @@ public:
     [[nodiscard]] QString cellSearchText(int row, int column) const override;
 
 private:
-    struct Set
+    struct Batch
     {
         /// Oldest first.
         std::vector<int> rows = {};
@@ -43,7 +43,7 @@ private:
 
     NameOf m_projectName;
     /// By their first row.
-    QHash<int, Set> m_sets;
+    QHash<int, Batch> m_batches;
 };
 
 } // namespace sb::console

@@ -69,10 +69,10 @@ void InboxPage::connectList()
     connect(&panel(), &TablePanel::emptyActionTriggered, this, &InboxPage::submit);
     connect(&list, &TableView::currentSourceRowChanged, this, &InboxPage::notePlace);
     connect(&panel().filter(), &TableFilterModel::rowsChanged, this, &InboxPage::notePlace);
-    connect(&panel().filter(), &TableFilterModel::filtersChanged, this, &InboxPage::formSets);
+    connect(&panel().filter(), &TableFilterModel::filtersChanged, this, &InboxPage::formBatches);
     connect(&list, &TableView::contextMenuWanted, this, [this](QMenu *menu) {
         m_actions.fillMenu(*menu);
-        addSetActions(*menu);
+        addBatchActions(*menu);
     });
     connect(&list, &TableView::rowActivated, this, &InboxPage::activateRow);
 }
@@ -95,9 +95,10 @@ void InboxPage::connectDetail()
 
 void InboxPage::addKeys()
 {
-    // What was pulled out of a set must not pass with it.
+    // What was pulled out of a batch must not pass with it.
     const auto decideAlike = [this](api::Decision decision) {
-        m_actions.decideSeveral(m_detail->isSet() ? m_detail->set().requests : alike(), decision);
+        m_actions.decideSeveral(m_detail->isBatch() ? m_detail->batch().requests : alike(),
+                                decision);
     };
     for (QWidget *part : std::initializer_list<QWidget *>{&panel().view(), m_detail}) {
         m_actions.addKeysTo(*part);
@@ -209,21 +210,21 @@ void InboxPage::activateRow()
 {
     if (!split().showsDetail())
         split().openDetail();
-    else if (m_detail->set().requests.empty())
+    else if (m_detail->batch().requests.empty())
         m_actions.trigger(u"reveal"_s);
     else
         showEach();
 }
 
-void InboxPage::addSetActions(QMenu &menu)
+void InboxPage::addBatchActions(QMenu &menu)
 {
     if (!m_apart.isEmpty())
         menu.addAction(tr("Group similar requests\tLeft"), this, &InboxPage::foldAgain);
     const std::vector<api::AccessRequest> all = alike();
-    if (all.size() <= std::max<std::size_t>(1, m_detail->set().requests.size()))
+    if (all.size() <= std::max<std::size_t>(1, m_detail->batch().requests.size()))
         return;
     const auto withKey = [this](const QString &text, const QString &key) {
-        return m_detail->set().requests.empty() ? QString(text + u'\t' + key) : text;
+        return m_detail->batch().requests.empty() ? QString(text + u'\t' + key) : text;
     };
     menu.addAction(
         withKey(tr("Approve all %1 for this environment…").arg(all.size()), tr("Shift+A")), this,
@@ -233,7 +234,7 @@ void InboxPage::addSetActions(QMenu &menu)
         [this, all] { m_actions.decideSeveral(all, api::Decision::Reject); });
 }
 
-void InboxPage::formSets()
+void InboxPage::formBatches()
 {
     TableView &list = panel().view();
     const int selected = m_model.rowOf(core::toText(m_detail->shownId()));
@@ -243,29 +244,29 @@ void InboxPage::formSets()
     const bool isSorted = isQueue() && m_model.rowCount() <= mostSorted;
     panel().filter().sort(isSorted ? 0 : -1);
     // Whoever searches wants to see the requests that match.
-    const bool hasSets = isSorted && view() == View::Waiting && !panel().filter().isFiltering();
-    m_model.dropSets();
-    panel().filter().setFolded(hasSets ? m_model.formSets(m_apart) : QSet<QString>());
+    const bool hasBatches = isSorted && view() == View::Waiting && !panel().filter().isFiltering();
+    m_model.dropBatches();
+    panel().filter().setFolded(hasBatches ? m_model.formBatches(m_apart) : QSet<QString>());
     list.viewport()->update();
     if (selected < 0)
         return;
-    const int row = m_model.firstOfSet(selected);
+    const int row = m_model.firstOfBatch(selected);
     list.selectSourceRow(row);
-    m_detail->showSet(m_model.setAt(row));
+    m_detail->showBatch(m_model.batchAt(row));
 }
 
 void InboxPage::showEach()
 {
-    for (const api::AccessRequest &request : m_detail->set().requests)
+    for (const api::AccessRequest &request : m_detail->batch().requests)
         m_apart.insert(request.id);
-    formSets();
+    formBatches();
     takeFocus();
 }
 
 void InboxPage::foldAgain()
 {
     m_apart.clear();
-    formSets();
+    formBatches();
 }
 
 void InboxPage::open(const QString &argument)
@@ -289,7 +290,7 @@ void InboxPage::open(const QString &argument)
 void InboxPage::showRequest(const QUuid &id)
 {
     m_apart.insert(id);
-    formSets();
+    formBatches();
     const int row = m_model.rowOf(core::toText(id));
     if (row >= 0 && !panel().filter().mapFromSource(m_model.index(row, 0)).isValid())
         clearFilters();
@@ -297,7 +298,7 @@ void InboxPage::showRequest(const QUuid &id)
         m_detail->showId(id);
     } else {
         m_detail->clear();
-        m_detail->setRequest(m_model.at(row), m_model.setAt(row));
+        m_detail->setRequest(m_model.at(row), m_model.batchAt(row));
     }
     m_detail->show();
     panel().view().selectSourceRow(row);
@@ -315,7 +316,7 @@ void InboxPage::rowChosen(int row)
                 m_detail->hide();
         });
     m_detail->show();
-    m_detail->setRequest(m_model.at(row), m_model.setAt(row));
+    m_detail->setRequest(m_model.at(row), m_model.batchAt(row));
 }
 
 std::vector<api::AccessRequest> InboxPage::alike()
@@ -422,11 +423,11 @@ void InboxPage::fetch(const client::PageRequest &page)
 
 void InboxPage::received()
 {
-    const std::vector<api::AccessRequest> before = m_detail->set().requests;
+    const std::vector<api::AccessRequest> before = m_detail->batch().requests;
     const QUuid chosen = m_detail->shownId();
-    formSets();
+    formBatches();
     // The selected row now stands for a request that the user has not seen in it.
-    if (std::ranges::any_of(m_detail->set().requests,
+    if (std::ranges::any_of(m_detail->batch().requests,
                             [&](const api::AccessRequest &each) {
                                 return each.id != chosen &&
                                        std::ranges::find(before, each.id,
@@ -461,7 +462,7 @@ void InboxPage::keepSelection()
     if (row >= 0) {
         panel().view().selectSourceRow(row);
         if (!isHidden())
-            m_detail->setRequest(m_model.at(row), m_model.setAt(row));
+            m_detail->setRequest(m_model.at(row), m_model.batchAt(row));
     } else if (m_detail->shownId().isNull()) {
         if (panel().filter().rowCount() > 0)
             panel().view().setCurrentIndex(panel().filter().index(0, 0));

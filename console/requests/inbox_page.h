@@ -72,14 +72,14 @@ private:
     void startView(View view);
     void activateRow();
     void followView();
-    void addSetActions(QMenu &menu);
-    void formSets();
-    /// Gives each request of the selected set a row of its own.
+    void addBatchActions(QMenu &menu);
+    void formBatches();
+    /// Gives each request of the selected batch a row of its own.
     void showEach();
     void foldAgain();
     void notePlace();
     /// Returns the selected request, and all of its requester for its environment that the filter
-    /// shows. Unlike a set, they include reads, removals and requests with a warning.
+    /// shows. Unlike a batch, they include reads, removals and requests with a warning.
     [[nodiscard]] std::vector<api::AccessRequest> alike();
     /// Shows the request with that id, even if the list does not contain it.
     void showRequest(const QUuid &id);
@@ -109,7 +109,7 @@ private:
     bool m_isFollowingEvents = false;
     int m_waiting = 0;
     bool m_hasEmergencies = false;
-    /// Requests that the user has taken out of their set.
+    /// Requests that the user has taken out of their batch.
     QSet<QUuid> m_apart;
     /// The request that was selected last, and its row on the screen.
     QString m_selected;

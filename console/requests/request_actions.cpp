@@ -85,7 +85,7 @@ RequestActions::RequestActions(const PageContext &context, Page &page, RequestDe
 
 std::vector<RequestActions::Offer> RequestActions::links(const api::AccessRequest &request)
 {
-    const bool isSingle = !m_detail.isSet();
+    const bool isSingle = !m_detail.isBatch();
     // Lists do not tell whether the user may see this very secret. Its page does.
     const bool seesSecret = request.maySeeSecret.value_or(
         request.secretId && m_session.may(model::permissions::secretList));
@@ -121,7 +121,7 @@ std::vector<RequestActions::Offer> RequestActions::links(const api::AccessReques
 
 std::vector<RequestActions::Offer> RequestActions::ownSteps(const api::AccessRequest &request)
 {
-    const bool isSingle = m_detail.hasArrived() && !m_detail.isSet();
+    const bool isSingle = m_detail.hasArrived() && !m_detail.isBatch();
     const bool corrects = isSingle && request.mayCorrect.value_or(false);
     const QString correction =
         request.isSigned() ? tr("Replace your request with a new one")
@@ -168,7 +168,7 @@ std::vector<RequestActions::Offer> RequestActions::mainSteps(const api::AccessRe
     const QString again =
         api::createsDatabaseUser(request) ? tr("Get anothe&r user") : tr("&Reveal again");
     const QString count =
-        m_detail.isSet() ? u" %1"_s.arg(m_detail.set().requests.size()) : QString();
+        m_detail.isBatch() ? u" %1"_s.arg(m_detail.batch().requests.size()) : QString();
     return {{.name = u"emergency"_s,
              .text = reviews ? tr("Revie&w…") : tr("Emerge&ncy…"),
              .what = reviews ? tr("Close this emergency review with a comment")
@@ -176,8 +176,8 @@ std::vector<RequestActions::Offer> RequestActions::mainSteps(const api::AccessRe
                                   "required afterwards"),
              .key = Qt::Key_E,
              .run = std::bind_front(&RequestActions::openEmergency, this),
-             .isShown = reviews ||
-                        (!m_detail.isSet() && isPending && request.mayUseEmergency.value_or(false)),
+             .isShown = reviews || (!m_detail.isBatch() && isPending &&
+                                    request.mayUseEmergency.value_or(false)),
              .needs = Needs::Vote},
             {.name = u"reject"_s,
              .text = isPending ? tr("&Reject%1…").arg(count) : tr("Sto&p…"),
@@ -340,8 +340,8 @@ void RequestActions::confirmRemoval(const api::AccessRequest &request)
 void RequestActions::decide(DecideRequestDialog::Decision decision,
                             const api::AccessRequest &request)
 {
-    if (m_detail.isSet() && m_detail.set().requests.front().id == request.id)
-        return decideSeveral(m_detail.set().requests,
+    if (m_detail.isBatch() && m_detail.batch().requests.front().id == request.id)
+        return decideSeveral(m_detail.batch().requests,
                              decision == DecideRequestDialog::Decision::Approve
                                  ? api::Decision::Approve
                                  : api::Decision::Reject);

@@ -42,7 +42,7 @@ Q_SIGNALS:
     void sent(const sb::api::AccessRequest &request);
     void decided(const sb::api::AccessRequest &request);
     void decidedSeveral();
-    /// The user wants to see the requests of the set one by one.
+    /// The user wants to see the requests of the batch one by one.
     void eachWanted();
 
 private:
@@ -74,7 +74,7 @@ private:
     [[nodiscard]] bool isEnabled(const Offer &offer) const;
     void showFooter();
 
-    /// Decides the whole set if the request stands for one.
+    /// Decides the whole batch if the request stands for one.
     void decide(DecideRequestDialog::Decision decision, const api::AccessRequest &request);
     void openEmergency(const api::AccessRequest &request);
     void comment(const api::AccessRequest &request);

@@ -161,10 +161,10 @@ void RequestDetail::makeDetails()
             [this, rollout](bool isOffered) { m_tabs->setTabVisible(rollout, isOffered); });
 }
 
-void RequestDetail::setRequest(const api::AccessRequest &request, const RequestSet &set)
+void RequestDetail::setRequest(const api::AccessRequest &request, const RequestBatch &batch)
 {
     if (request == m_row)
-        return showSet(set);
+        return showBatch(batch);
     const bool isAnother = request.id != m_request.id;
     if (isAnother)
         clear();
@@ -202,13 +202,13 @@ void RequestDetail::setRequest(const api::AccessRequest &request, const RequestS
         m_request.history = std::move(fetched.history);
         m_request.source = std::move(fetched.source);
     }
-    showSet(set);
+    showBatch(batch);
     refresh();
 }
 
-void RequestDetail::showSet(const RequestSet &set)
+void RequestDetail::showBatch(const RequestBatch &batch)
 {
-    m_set = set;
+    m_batch = batch;
     render();
 }
 
@@ -262,7 +262,7 @@ void RequestDetail::showLoadError(const client::ApiError &error)
     if (error.status == 403 || error.status == 404) {
         m_timelineCall.cancel();
         m_request = {.id = m_request.id};
-        m_set = {};
+        m_batch = {};
         m_events.clear();
     }
     m_problem = problemText(error);
@@ -287,7 +287,7 @@ void RequestDetail::take(const api::AccessRequest &request)
     m_problem.clear();
     m_request = request;
     if (!request.mayDecide)
-        m_set = {};
+        m_batch = {};
     render();
     if (outcome() != before) {
         // Screen readers announce it, as they do with a notice.
@@ -308,7 +308,7 @@ void RequestDetail::clear()
     m_timelineCall.cancel();
     m_request = {};
     m_row = {};
-    m_set = {};
+    m_batch = {};
     m_events.clear();
     m_problem.clear();
     m_threadProblem.clear();
@@ -326,7 +326,7 @@ QString RequestDetail::outcome() const
 
 void RequestDetail::render()
 {
-    m_details->setVisible(!isSet());
+    m_details->setVisible(!isBatch());
     m_details->setEnabled(hasArrived());
     m_valueLink->follow(m_request);
     renderNext();
@@ -378,11 +378,11 @@ void RequestDetail::renderOutcome()
 
 void RequestDetail::renderView()
 {
-    const bool isSingle = hasArrived() && !isSet();
+    const bool isSingle = hasArrived() && !isBatch();
     const bool showsDetails = isSingle && m_details->isChecked();
-    if (isSet()) {
-        showHeadlineOfSet(headline(), m_set, m_projectName);
-        m_view->showSet(m_set);
+    if (isBatch()) {
+        showHeadlineOfBatch(headline(), m_batch, m_projectName);
+        m_view->showBatch(m_batch);
     } else if (isSingle) {
         const std::function<void()> open = [this] { Q_EMIT secretWanted(); };
         showHeadline(headline(), m_request, m_projectName,
@@ -411,8 +411,8 @@ void RequestDetail::renderView()
 void RequestDetail::renderNext()
 {
     QString next;
-    if (isSet())
-        next = effectOfVotes(m_set.requests, api::Decision::Approve);
+    if (isBatch())
+        next = effectOfVotes(m_batch.requests, api::Decision::Approve);
     else if (hasArrived() && m_request.isPending() && m_request.mayDecide)
         next = approvalEffect(m_request);
     else if (m_request.isPending() && !m_request.progressText.isEmpty())

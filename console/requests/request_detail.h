@@ -35,9 +35,9 @@ public:
     RequestDetail(Session &session, const NameOf &projectName, QWidget *parent = nullptr);
 
     /// Shows the data from a list. Fetches the rest, unless the row is the same as last time.
-    void setRequest(const api::AccessRequest &request, const RequestSet &set = {});
-    /// Shows the set instead of its first request, which is the shown one. Empty: only that.
-    void showSet(const RequestSet &set);
+    void setRequest(const api::AccessRequest &request, const RequestBatch &batch = {});
+    /// Shows the batch instead of its first request, which is the shown one. Empty: only that.
+    void showBatch(const RequestBatch &batch);
     /// Fetches the request by id.
     void showId(const QUuid &id);
     /// Fetches the shown request again.
@@ -58,19 +58,19 @@ public:
 
     [[nodiscard]] const api::AccessRequest &request() const { return m_request; }
 
-    [[nodiscard]] const RequestSet &set() const { return m_set; }
+    [[nodiscard]] const RequestBatch &batch() const { return m_batch; }
 
     /// Returns the displayed outcome of a finished request, for tests and screen readers.
     [[nodiscard]] QString outcome() const;
 
-    [[nodiscard]] bool isSet() const { return !m_set.requests.empty(); }
+    [[nodiscard]] bool isBatch() const { return !m_batch.requests.empty(); }
 
     [[nodiscard]] bool hasArrived() const { return !m_request.requesterId.isNull(); }
 
     [[nodiscard]] Sequel sequel() const { return m_sequel; }
 
 Q_SIGNALS:
-    /// The request, the set or the sequel may have changed.
+    /// The request, the batch or the sequel may have changed.
     void rendered();
     /// The user wants to see a related request, such as the correction or the undo of this one.
     void otherWanted(const QUuid &id);
@@ -101,7 +101,7 @@ private:
     api::AccessRequest m_request;
     /// The request last passed to `setRequest`.
     api::AccessRequest m_row;
-    RequestSet m_set;
+    RequestBatch m_batch;
     std::vector<api::TimelineEvent> m_events;
     /// Why the events did not arrive.
     QString m_threadProblem;

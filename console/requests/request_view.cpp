@@ -244,16 +244,16 @@ void showHeadline(Headline &headline, const AccessRequest &request, const NameOf
     headline.showLine(chips, greyLineOf(request, projectName));
 }
 
-void showHeadlineOfSet(Headline &headline, const RequestSet &set, const NameOf &projectName)
+void showHeadlineOfBatch(Headline &headline, const RequestBatch &batch, const NameOf &projectName)
 {
-    const AccessRequest &first = set.requests.front();
+    const AccessRequest &first = batch.requests.front();
     headline.title().setSentence(tr("%1 wants to %2 in %3")
                                      .arg(oneLine(requesterNameText(first)),
-                                          actionOfSet(set.requests),
+                                          actionOfBatch(batch.requests),
                                           oneLine(environmentOf(first, projectName))));
-    Sentence line(counted(static_cast<int>(set.requests.size()), tr("request"), tr("requests")));
-    if (set.different > 0)
-        line.addItem(counted(set.different, tr("request differs and is listed separately"),
+    Sentence line(counted(static_cast<int>(batch.requests.size()), tr("request"), tr("requests")));
+    if (batch.different > 0)
+        line.addItem(counted(batch.different, tr("request differs and is listed separately"),
                              tr("requests differ and are listed separately")));
     headline.showLine({}, line);
 }
@@ -309,22 +309,22 @@ void RequestView::showWarnings(const AccessRequest &request)
     showLinesIn(*m_delays, Tone::Info, delays);
 }
 
-void RequestView::showSet(const RequestSet &set)
+void RequestView::showBatch(const RequestBatch &batch)
 {
     for (Banner *note : {m_warnings, m_delays, m_comment})
         note->hide();
     std::vector<CardLine> secrets;
-    secrets.reserve(set.requests.size());
-    for (const AccessRequest &request : set.requests)
+    secrets.reserve(batch.requests.size());
+    for (const AccessRequest &request : batch.requests)
         secrets.push_back({.name = tr("Secret"),
                            .lead = oneLine(summaryOf(request).place),
                            .text = oneLine(keysText(request)),
                            .aside = relativeText(request.createdAt)});
-    QStringList reasons = reasonsOf(set.requests);
+    QStringList reasons = reasonsOf(batch.requests);
     for (QString &reason : reasons)
         reason = oneLine(reason);
     const QString allReasons = reasons.join(u'\n');
-    m_reason->setLines({}, {lineOfReason(set.requests.front(), allReasons)});
+    m_reason->setLines({}, {lineOfReason(batch.requests.front(), allReasons)});
     m_card->setLines(secrets, {lineOfFullText(tr("Full reason"), allReasons)});
 }
 

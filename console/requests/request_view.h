@@ -13,7 +13,7 @@ namespace sb::console {
 /// Shows the sentence, the chips and the grey line. With `openSecret`, the secret's name is a link.
 void showHeadline(Headline &headline, const api::AccessRequest &request, const NameOf &projectName,
                   const std::function<void()> &openSecret = {});
-void showHeadlineOfSet(Headline &headline, const RequestSet &set, const NameOf &projectName);
+void showHeadlineOfBatch(Headline &headline, const RequestBatch &batch, const NameOf &projectName);
 
 class RequestView final : public QWidget
 {
@@ -24,7 +24,7 @@ public:
 
     /// A request that has not arrived yet shows nothing.
     void setRequest(const api::AccessRequest &request);
-    void showSet(const RequestSet &set);
+    void showBatch(const RequestBatch &batch);
 
     /// Returns the note with the gravest warnings.
     [[nodiscard]] Banner &warnings() { return m_warnings->isHidden() ? *m_delays : *m_warnings; }

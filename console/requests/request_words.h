@@ -8,7 +8,7 @@
 namespace sb::console {
 
 /// Alike requests that share a row of the inbox, oldest first.
-struct RequestSet
+struct RequestBatch
 {
     std::vector<api::AccessRequest> requests = {};
     /// Number of the requester's requests for that environment that are no routine.

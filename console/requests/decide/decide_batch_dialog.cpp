@@ -270,12 +270,12 @@ bool DecideBatchDialog::showRequest(Row &row)
 
 void DecideBatchDialog::showCommon()
 {
-    RequestSet set;
+    RequestBatch batch;
     for (const Row &row : m_rows)
-        set.requests.push_back(row.request);
-    showHeadlineOfSet(*m_headline, set, m_projectName);
+        batch.requests.push_back(row.request);
+    showHeadlineOfBatch(*m_headline, batch, m_projectName);
     // With the address, because some people can choose their name.
-    m_headline->showLine({}, oneLine(requesterText(set.requests.front())));
+    m_headline->showLine({}, oneLine(requesterText(batch.requests.front())));
 }
 
 void DecideBatchDialog::showEffect()

@@ -332,7 +332,7 @@ private Q_SLOTS:
                 200);
         QVERIFY(ConsoleFixture::waitFor(
             [&] { return inbox->panel().filter().table().rowCount() == (grows ? 3 : 2); }));
-        QCOMPARE(inbox->detail().set().requests.size(), grows ? 3U : 0U);
+        QCOMPARE(inbox->detail().batch().requests.size(), grows ? 3U : 0U);
         if (!grows)
             QTRY_VERIFY(!inbox->detail().request().isPending());
         press(fixture, Qt::Key_A);
