@@ -245,7 +245,7 @@ std::vector<Column<Job>> jobColumns(const NameOf &nameOf)
             {.id = u"type"_s,
              .title = tr("Action"),
              .text = [](const Job &row) { return labelOfJobType(row.type); },
-             .width = 128,
+             .width = 176,
              .rank = 1,
              .exact = [](const Job &row) { return row.type.text(); }},
             // A narrow list tells what has happened and why. The details name the others.

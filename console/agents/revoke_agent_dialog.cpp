@@ -28,7 +28,7 @@ RevokeAgentDialog::RevokeAgentDialog(Session &session, const api::Agent &agent,
         effect.append(tr("%1 to the queue.")
                           .arg(counted(agent.claimedJobs, tr("job will be returned"),
                                        tr("jobs will be returned"))));
-    addEffect(Tone::Warning, effect.join(u' '));
+    addEffect(Tone::Bad, effect.join(u' '));
     setTone(sendButton(), u"danger"_s);
     sendButton().setEnabled(false);
     connect(m_name, &QLineEdit::textChanged, this,

@@ -2,6 +2,7 @@
 
 #include "console/locks/known_locks.h"
 #include "console/requests/request_words.h"
+#include "console/requests/sets/set_text.h"
 #include "console/style/text_style.h"
 #include "console/style/time_text.h"
 #include "console/style/tr.h"
@@ -55,6 +56,37 @@ bool mayLeadToNotice(const client::ChangeNotice &notice, const QString &user)
     return !ends.contains(notice.type) && !isApproved;
 }
 
+/// The members of a set share their notifications. For reads, they only share the first one.
+std::optional<DesktopNotice> noticeOfSet(const api::AccessRequest &member,
+                                         const api::RequestSet &set, const QUuid &user)
+{
+    DesktopNotice notice{.text = tr("%1, and %2 more").arg(placeOf(member)).arg(set.size - 1),
+                         .requestId = member.id};
+    if (member.isPending() && member.mayDecide) {
+        notice.title = tr("%1 wants to %2").arg(plain(requesterText(member)), plain(set.action));
+        return notice;
+    }
+    const bool isWithdrawn = set.counts.cancelled == set.counts.total();
+    if (member.requesterId != user || set.counts.pending > 0 || isWithdrawn)
+        return {};
+    if (set.counts.open() > 0)
+        notice.title = tr("Your set was approved");
+    else if (set.hasSucceeded())
+        notice.title = tr("Your set was written");
+    else
+        notice.title = set.counts.executed + set.counts.unknown > 0
+                           ? tr("Your set was not fully written")
+                           : tr("Your set was not written");
+    notice.text += u'\n' + plain(progressOfSet(set));
+    return notice;
+}
+
+bool sharesNotice(const api::AccessRequest &request)
+{
+    return isInSet(request) && (request.isPatch() || request.isPending()) &&
+           !request.mayReview.value_or(false) && request.rolloutFailure.isEmpty();
+}
+
 } // namespace
 
 QString pauseLabelOf(Session::State state)
@@ -66,6 +98,8 @@ QString pauseLabelOf(Session::State state)
 
 std::optional<DesktopNotice> noticeOf(const api::AccessRequest &request, const QUuid &user)
 {
+    if (request.set && sharesNotice(request))
+        return noticeOfSet(request, *request.set, user);
     DesktopNotice notice{.requestId = request.id};
     if (request.isPending() && request.mayDecide) {
         notice.title = request.isPatch()
@@ -181,14 +215,21 @@ void Notifier::judge(const api::AccessRequest &request, bool hasChanged)
         return;
     const auto notice = noticeOf(request, m_session.user().id);
     // An emergency is announced once, whatever happens to its request.
-    const QString state = request.mayReview.value_or(false)  ? u"review"_s
-                          : request.rolloutFailure.isEmpty() ? request.status.text()
-                                                             : u"rollout_failed"_s;
-    if (!notice || m_announced.value(request.id) == state)
+    QString state = request.mayReview.value_or(false)  ? u"review"_s
+                    : request.rolloutFailure.isEmpty() ? request.status.text()
+                                                       : u"rollout_failed"_s;
+    QString subject = core::toText(request.id);
+    if (notice && request.set && sharesNotice(request)) {
+        subject = u"set "_s + core::toText(request.set->id);
+        // A correction needs a new vote.
+        state = notice->title +
+                core::toText(request.isPending() && request.correctsId ? request.id : QUuid());
+    }
+    if (!notice || m_announced.value(subject) == state)
         return;
     if (m_announced.size() >= maxAnnounced)
         m_announced.clear();
-    m_announced.insert(request.id, state);
+    m_announced.insert(subject, state);
     Q_EMIT noticeRaised(*notice);
 }
 

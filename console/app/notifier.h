@@ -48,8 +48,8 @@ private:
     std::deque<QUuid> m_due;
     /// Context object of the running call. Deleting it cancels the call.
     QObject *m_call = nullptr;
-    /// Last announced status of each request.
-    QHash<QUuid, QString> m_announced;
+    /// Last announced status of each request or set.
+    QHash<QString, QString> m_announced;
     /// For each request, the comment event that hasn't been announced yet.
     QHash<QUuid, QJsonObject> m_commenters;
     /// Those of `m_due` to which more has happened than a comment.

@@ -104,7 +104,8 @@ bool AuditRow::hasOnlySignIns() const
 bool isRoutineStep(const AuditEvent &event)
 {
     return event.action.startsWith("job."_L1) || event.action.startsWith("wrap."_L1) ||
-           event.action == "request.transition"_L1 || event.action == "secret.inspect"_L1;
+           event.action == "request.transition"_L1 || event.action == "secret.inspect"_L1 ||
+           event.action == "dek.issue"_L1;
 }
 
 bool standsAlone(const AuditEvent &event)

@@ -324,8 +324,10 @@ private:
     {
         place(field, name, title, tr("A date like 2026-07-01"));
         field.setPlaceholderText(title);
-        field.setFixedWidth(field.fontMetrics().horizontalAdvance(u"0000-00-00"_s) +
-                            spacing::three);
+        const QFontMetrics metrics = field.fontMetrics();
+        field.setFixedWidth(
+            std::max(metrics.horizontalAdvance(u"0000-00-00"_s), metrics.horizontalAdvance(title)) +
+            spacing::four);
         connect(&field, &QLineEdit::editingFinished, this, [this] { applyFilters(); });
     }
 
@@ -375,7 +377,7 @@ std::vector<Column<AccessReportRow>> accessReportColumns()
             textColumn(u"account"_s, tr("Account"), 136, reportedAccount),
             textColumn(u"second_factor"_s, tr("Second factor"), 112, reportedFactor),
             timeColumn(u"last_login"_s, tr("Last sign-in"), 128, &Row::lastLoginAt, tr("Never")),
-            textColumn(u"origin"_s, tr("Granted by"), 176, grantOriginText),
+            textColumn(u"origin"_s, tr("Granted by"), 200, grantOriginText),
             timeColumn(u"ends"_s, tr("Ends"), 128, &Row::endsAt),
             idColumn<Row>()};
 }
@@ -383,17 +385,22 @@ std::vector<Column<AccessReportRow>> accessReportColumns()
 std::vector<Column<RequestReportRow>> requestReportColumns()
 {
     using Row = RequestReportRow;
-    Column<Row> secret = nameColumn(u"secret"_s, tr("Secret"), 200, &Row::secret);
+    Column<Row> secret = nameColumn(u"secret"_s, tr("Secret"), 224, &Row::secret);
     secret.text = &Row::shownName;
     secret.cut = Qt::ElideLeft;
-    return {timeColumn(u"created"_s, tr("Created"), 160, &Row::createdAt),
-            textColumn(u"requester"_s, tr("Requester"), 168, &Row::requester),
+    // A narrow table leaves out the columns that the detail pane repeats, rather than cut others.
+    const auto dispensable = [](Column<Row> column, int rank) {
+        column.rank = rank;
+        return column;
+    };
+    return {dispensable(timeColumn(u"created"_s, tr("Created"), 160, &Row::createdAt), 2),
+            dispensable(textColumn(u"requester"_s, tr("Requester"), 200, &Row::requester), 1),
             textColumn(u"type"_s, tr("Action"), 72, reportedAction),
             secret,
             textColumn(u"status"_s, tr("Status"), 96, reportedStatus),
-            textColumn(u"remarks"_s, tr("Remarks"), 128, reportedRemarks),
-            textColumn(u"ticket"_s, tr("Ticket"), 96, &Row::ticket),
-            textColumn(u"votes"_s, tr("Votes"), 216, reportedVotes),
+            textColumn(u"remarks"_s, tr("Remarks"), 200, reportedRemarks),
+            dispensable(textColumn(u"ticket"_s, tr("Ticket"), 96, &Row::ticket), 3),
+            dispensable(textColumn(u"votes"_s, tr("Votes"), 216, reportedVotes), 3),
             idColumn<Row>()};
 }
 

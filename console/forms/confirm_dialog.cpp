@@ -18,7 +18,7 @@ ConfirmDialog::ConfirmDialog(const Confirmation &confirmation, Action action, QW
       m_action(std::move(action))
 {
     setObjectName(u"confirmDialog"_s);
-    if (confirmation.isDanger)
+    if (confirmation.isDanger && confirmation.tone == Tone::Bad)
         setTone(sendButton(), u"danger"_s);
     if (!confirmation.name.isEmpty()) {
         auto *name = new QLineEdit(this);
@@ -37,7 +37,7 @@ ConfirmDialog::ConfirmDialog(const Confirmation &confirmation, Action action, QW
         sendButton().setFocus();
     }
     if (!confirmation.what.isEmpty())
-        addEffect(confirmation.isDanger ? Tone::Warning : Tone::Info, confirmation.what);
+        addEffect(confirmation.isDanger ? confirmation.tone : Tone::Info, confirmation.what);
     if (confirmation.session) {
         ChangePreview &preview = addPreview(*confirmation.session);
         preview.follow(confirmation.calls);

@@ -22,6 +22,8 @@ struct Confirmation
     QString name = {};
     /// Draws the button as destructive.
     bool isDanger = true;
+    /// With `isDanger`: Warning asks in amber, for something that is only doubtful.
+    Tone tone = Tone::Bad;
     /// Both are set by `withEffect`.
     Session *session = nullptr;
     DryRunCalls calls = {};

@@ -4,6 +4,7 @@
 #include "console/pages/records.h"
 #include "console/style/icon.h"
 #include "console/tables/columns.h"
+#include "console/texts/key_text.h"
 #include "console/texts/secret_text.h"
 #include "console/texts/store_type.h"
 #include "console/widgets/banner.h"
@@ -73,7 +74,7 @@ ListRow rowOfSecret(const DiscoveredSecret &secret, bool isProduction, bool isBy
     QStringList remarks;
     for (const api::RequestTag &tag : tagsOfSecret(secret)) {
         if (tag.level == "warning"_L1 || tag.level == "danger"_L1)
-            row.chips.push_back({oneLine(tag.text), Tone::Bad});
+            row.chips.push_back({oneLine(tag.text), toneOfLevel(tag.level)});
         else
             remarks.append(oneLine(tag.text));
     }

@@ -56,7 +56,7 @@ QString CertificateQuestion::titleFor(const ConnectionProfile &profile)
 void CertificateQuestion::ask(const ConnectionProfile &profile, const QSslCertificate &shown)
 {
     m_warning->showMessage(
-        Tone::Warning,
+        Tone::Bad,
         profile.pinnedCertificate.isEmpty()
             ? tr("This server's certificate is not signed by a trusted authority. Someone may be "
                  "intercepting the connection. Nothing has been sent. Ask your administrator for "

@@ -14,7 +14,7 @@ namespace sb::console {
 struct Chip
 {
     QString text = {};
-    /// A red chip also has a triangle.
+    /// A Warning or Bad chip also has a triangle.
     Tone tone = Tone::Neutral;
 
     bool operator==(const Chip &) const = default;

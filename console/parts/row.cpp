@@ -36,21 +36,24 @@ int widthOfChips(const std::vector<Chip> &chips)
     return width;
 }
 
-/// Replaces the last chips with their number until the rest fits. That number is red if one of
-/// them is.
-std::vector<Chip> chipsThatFit(const std::vector<Chip> &all, int width)
+/// Replaces the last chips with their number until the rest fits, but keeps the most serious one.
+/// The number has the colour of the most serious chip that it hides.
+std::vector<Chip> chipsThatFit(std::vector<Chip> chips, int width)
 {
-    std::vector<Chip> shown = all;
-    Chip rest;
-    for (std::size_t kept = all.size(); kept > 1 && widthOfChips(shown) > width;) {
-        --kept;
-        rest.text = u"+%1"_s.arg(all.size() - kept);
-        if (all[kept].tone == Tone::Bad || all[kept].tone == Tone::Warning)
-            rest.tone = Tone::Bad;
-        shown.resize(kept);
-        shown.push_back(rest);
+    const auto severity = [](const Chip &chip) { return severityOf(chip.tone); };
+    std::vector<Chip> number;
+    for (int hidden = 1; chips.size() > 1 && widthOfChips(chips) + widthOfChips(number) > width;
+         ++hidden) {
+        auto last = chips.end() - 1;
+        if (last == std::ranges::max_element(chips, {}, severity))
+            --last;
+        const Tone before = number.empty() ? Tone::Neutral : number.front().tone;
+        number = {
+            {u"+%1"_s.arg(hidden), severity(*last) > severityOf(before) ? last->tone : before}};
+        chips.erase(last);
     }
-    return shown;
+    chips.insert(chips.end(), number.begin(), number.end());
+    return chips;
 }
 
 /// Draws the chips at the left of `room`.

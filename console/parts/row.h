@@ -38,7 +38,7 @@ struct ListRow
     /// Small and grey.
     QString aside = {};
     QString line = {};
-    /// The last ones become a number if there is no room.
+    /// If there is no room, the last ones become a number. The most serious one always stays.
     std::vector<Chip> chips = {};
     /// The grey last line.
     QString note = {};

@@ -132,12 +132,12 @@ std::vector<Chip> RuleDescriber::chipsOf(const Rule &rule) const
                                   ? find(finding.policyId)
                                   : rules.end();
         if (stricter != rules.end())
-            chips.push_back({tr("weaker than %1").arg(labelOf(*stricter)), Tone::Bad});
+            chips.push_back({tr("weaker than %1").arg(labelOf(*stricter)), Tone::Warning});
         if (finding.policyId == rule.id && !finding.isOtherWeaker)
             ++others;
     }
     if (others > 0)
-        chips.push_back({counted(others, tr("warning"), tr("warnings")), Tone::Bad});
+        chips.push_back({counted(others, tr("warning"), tr("warnings")), Tone::Warning});
     if (!rule.enabled || !rule.workflow.enabled)
         chips.push_back({tr("disabled")});
     if (rule.workflow.isDefault && rule.selector.empty())

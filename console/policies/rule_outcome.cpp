@@ -43,7 +43,7 @@ CardLine lineOfFolder(const api::EffectRow &row)
             // Otherwise the changes of the rule say it.
             .note = keepsItsRule(row) ? QString() : oneLine(withCapitalStart(change)),
             .status = row.isMixed      ? Chip{tr("changed"), Tone::Info}
-                      : row.isWeaker   ? Chip{tr("weaker"), Tone::Bad}
+                      : row.isWeaker   ? Chip{tr("weaker"), Tone::Warning}
                       : row.isStricter ? Chip{tr("stricter"), Tone::Good}
                                        : Chip()};
 }

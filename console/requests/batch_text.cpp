@@ -3,6 +3,7 @@
 #include "console/locks/known_locks.h"
 #include "console/requests/decision_text.h"
 #include "console/requests/request_words.h"
+#include "console/requests/sets/set_text.h"
 #include "console/style/text_style.h"
 #include "console/style/tr.h"
 #include "shared/core/uuid_text.h"
@@ -31,6 +32,8 @@ QString requestCountText(std::size_t count)
 /// Says how far the requests have come.
 QString nextStepsText(const std::vector<AccessRequest> &requests)
 {
+    if (const AccessRequest &latest = requests.back(); latest.set && latest.isPatch())
+        return progressOfSet(*latest.set);
     const auto withStatus = [&](api::RequestStatus status) {
         return howMany(requests, [status](const auto &each) { return each.status == status; });
     };
@@ -97,6 +100,8 @@ QString noticeOfSubmissions(const std::vector<AccessRequest> &requests)
 
 QString actionOfBatch(const std::vector<AccessRequest> &requests)
 {
+    if (const auto &set = requests.front().set)
+        return oneLine(set->action);
     QSet<QString> places;
     for (const AccessRequest &request : requests)
         places.insert(summaryOf(request).place);
@@ -115,6 +120,13 @@ QString environmentOf(const AccessRequest &request, const NameOf &projectName)
         return environment;
     return u"%1/%2"_s.arg(project == core::toText(*request.projectId) ? u"…"_s : project,
                           environment);
+}
+
+QString placeOfBatch(const AccessRequest &first, const NameOf &projectName)
+{
+    return oneLine(first.environment.value_or(QString()).isEmpty()
+                       ? storeText(first)
+                       : environmentOf(first, projectName));
 }
 
 QStringList reasonsOf(const std::vector<AccessRequest> &requests)

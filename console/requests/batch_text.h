@@ -18,6 +18,8 @@ namespace sb::console {
 [[nodiscard]] QString actionOfBatch(const std::vector<api::AccessRequest> &requests);
 /// Returns e.g. `shop/staging`.
 [[nodiscard]] QString environmentOf(const api::AccessRequest &request, const NameOf &projectName);
+/// Like environmentOf(), but names the store for a set that has no environment.
+[[nodiscard]] QString placeOfBatch(const api::AccessRequest &first, const NameOf &projectName);
 /// Returns each justification once.
 [[nodiscard]] QStringList reasonsOf(const std::vector<api::AccessRequest> &requests);
 /// Returns the first paths, and the number of the others.

@@ -2,6 +2,7 @@
 
 #include "console/locks/known_locks.h"
 #include "console/requests/request_words.h"
+#include "console/requests/sets/set_text.h"
 #include "console/requests/timeline_text.h"
 #include "console/style/text_style.h"
 #include "console/style/tr.h"
@@ -71,6 +72,11 @@ ProgressText progressText(const AccessRequest &request, bool isOwn)
 {
     using Status = api::RequestStatus;
     const QString secret = oneLine(request.shownName().left(160));
+    if (request.set && isInSetOfChanges(request)) {
+        const Tone tone = statusOfSet(*request.set).tone;
+        return {tr("Set with %1: %2").arg(secret, progressOfSet(*request.set)),
+                tone == Tone::Good || tone == Tone::Bad ? tone : Tone::Info};
+    }
     if (isOutcomeUnknown(request))
         return {tr("%1 may or may not have been changed. Check the secret store.").arg(secret),
                 Tone::Bad};

@@ -2,9 +2,11 @@
 
 #include "console/requests/batch_text.h"
 #include "console/requests/request_columns.h"
+#include "console/requests/sets/set_text.h"
 #include "console/style/text_style.h"
 #include "console/style/time_text.h"
 #include "console/style/tr.h"
+#include "console/texts/key_text.h"
 #include "shared/api/alike_requests.h"
 
 #include <algorithm>
@@ -58,39 +60,72 @@ std::vector<Column<AccessRequest>> inboxColumns(const NameOf &projectName)
     return columns;
 }
 
-void addChips(const AccessRequest &request, std::vector<Chip> &chips)
+void addChip(std::vector<Chip> &chips, const QString &text, Tone tone)
 {
-    const auto add = [&chips](const QString &text, Tone tone) {
-        if (std::ranges::none_of(chips, [&](const Chip &chip) {
-                return chip.text.compare(text, Qt::CaseInsensitive) == 0;
-            }))
-            chips.push_back({.text = text, .tone = tone});
-    };
-    if (request.isProduction())
-        add(tr("Production"), Tone::Production);
-    const std::vector<api::RequestTag> tags = summaryOf(request).tags;
-    // A warning without room still turns the “+1” red, but a comment would go unnoticed there.
-    if (const auto comment = std::ranges::find(tags, u"comment"_s, &api::RequestTag::code);
-        comment != tags.end())
-        add(oneLine(comment->text), Tone::Info);
-    const std::chrono::seconds left(request.expiresAt.seconds() - currentTime().seconds());
-    if (const ShownStatus status = statusOf(request); !request.isPending())
-        add(status.text, status.tone);
-    else if (left < std::chrono::hours(1))
-        add(tr("expires in %1").arg(spanText(left)), Tone::Warning);
-    // The gravest come first, because the last ones may have no room.
-    for (const Tone tone : {Tone::Bad, Tone::Info, Tone::Neutral}) {
-        for (const api::RequestTag &tag : tags) {
-            if (tag.code == "production"_L1)
-                continue;
-            if (tone == (tag.level == "danger"_L1    ? Tone::Bad
-                         : tag.level == "warning"_L1 ? Tone::Info
-                                                     : Tone::Neutral))
-                add(oneLine(tag.text), tone);
-        }
+    if (std::ranges::none_of(chips, [&](const Chip &chip) {
+            return chip.text.compare(text, Qt::CaseInsensitive) == 0;
+        }))
+        chips.push_back({.text = text, .tone = tone});
+}
+
+Tone toneOfTag(const AccessRequest &request, const api::RequestTag &tag)
+{
+    if (request.deletesSecret && tag.text == "delete"_L1)
+        return Tone::Bad;
+    return toneOfLevel(tag.level) == Tone::Info ? Tone::Neutral : toneOfLevel(tag.level);
+}
+
+void addTags(const AccessRequest &request, std::vector<Chip> &chips)
+{
+    std::vector<api::RequestTag> tags = summaryOf(request).tags;
+    // Among the amber tags, these are the ones that an approver must not miss.
+    std::ranges::stable_partition(tags, [](const api::RequestTag &tag) {
+        return tag.code == "comment"_L1 || tag.code == "value_problem"_L1;
+    });
+    for (const api::RequestTag &tag : tags) {
+        if (tag.code != "production"_L1)
+            addChip(chips, oneLine(tag.text), toneOfTag(request, tag));
     }
+    const std::chrono::seconds left(request.expiresAt.seconds() - currentTime().seconds());
+    if (request.isPending() && left < std::chrono::hours(1))
+        addChip(chips, tr("expires in %1").arg(spanText(left)), Tone::Warning);
     if (request.isSigned())
-        add(tr("Locked"), Tone::Neutral);
+        addChip(chips, tr("Locked"), Tone::Neutral);
+}
+
+std::optional<ShownStatus> statusOfRow(const AccessRequest &first, bool isBatch)
+{
+    if (isBatch && first.set && first.isPatch())
+        return first.isPending() && first.set->isFull() ? std::nullopt
+                                                        : std::optional(statusOfSet(*first.set));
+    return needsApproval(first) ? std::nullopt : std::optional(statusOf(first));
+}
+
+/// Production comes first. Then the most serious, because the last ones may have no room.
+std::vector<Chip> chipsOfRow(const AccessRequest &first, const RequestBatch &batch)
+{
+    std::vector<Chip> chips;
+    addTags(first, chips);
+    for (const AccessRequest &request : batch.requests)
+        addTags(request, chips);
+    if (batch.different > 0)
+        addChip(chips, counted(batch.different, tr("is different"), tr("are different")),
+                Tone::Info);
+    if (batch.requests.empty() && isInSet(first))
+        addChip(chips, tr("in a set"), Tone::Neutral);
+    std::ranges::stable_sort(chips, std::greater(),
+                             [](const Chip &chip) { return severityOf(chip.tone); });
+    // Only red tags matter more than how a request has ended.
+    if (const auto status = statusOfRow(first, !batch.requests.empty()))
+        chips.insert(
+            std::ranges::find_if(chips, [](const Chip &chip) { return chip.tone != Tone::Bad; }),
+            {status->text, status->tone});
+    // Next to a red tag, there is only room for either an objection or “Production”.
+    const auto comment = std::ranges::find(chips, u"comment"_s, &Chip::text);
+    const bool isCrowded = comment != chips.end() && chips.front().tone == Tone::Bad;
+    if (first.isProduction())
+        chips.insert(isCrowded ? comment + 1 : chips.begin(), {tr("Production"), Tone::Production});
+    return chips;
 }
 
 } // namespace
@@ -104,12 +139,42 @@ InboxModel::InboxModel(const NameOf &projectName, QObject *parent)
     connect(this, &InboxModel::modelAboutToBeReset, this, &InboxModel::dropBatches);
 }
 
-QSet<QString> InboxModel::formBatches(const QSet<QUuid> &apart)
+QSet<QString> InboxModel::formBatches(Grouping grouping, const QSet<QUuid> &apart)
+{
+    m_batches.clear();
+    QSet<QString> folded;
+    if (grouping != Grouping::None)
+        groupSets(grouping, apart, folded);
+    if (grouping == Grouping::ForVotes)
+        groupSimilar(apart, folded);
+    return folded;
+}
+
+void InboxModel::groupSets(Grouping grouping, const QSet<QUuid> &apart, QSet<QString> &folded)
+{
+    QHash<QUuid, std::vector<int>> sets;
+    for (int row = 0; row < rowCount(); ++row) {
+        const AccessRequest &request = at(row);
+        // Reads share only their vote. Each emergency has its own review.
+        const bool isGrouped =
+            grouping == Grouping::ForVotes ? request.isPending() : request.isPatch();
+        if (request.set && isInSet(request) && isGrouped && !apart.contains(request.id))
+            sets[request.set->id].push_back(row);
+    }
+    for (std::vector<int> &rows : sets) {
+        std::ranges::sort(rows, {}, [this](int row) { return at(row).createdAt.micros; });
+        m_batches[rows.front()].rows = rows;
+        for (std::size_t next = 1; next < rows.size(); ++next)
+            folded.insert(rowId(rows[next]));
+    }
+}
+
+void InboxModel::groupSimilar(const QSet<QUuid> &apart, QSet<QString> &folded)
 {
     std::map<std::tuple<QUuid, std::optional<QUuid>, std::optional<QString>>, Batch> alike;
     for (int row = 0; row < rowCount(); ++row) {
         const AccessRequest &request = at(row);
-        if (!request.summary || !api::whyNotTogether(request, request).isEmpty())
+        if (!request.summary || request.setId || !api::whyNotTogether(request, request).isEmpty())
             continue;
         Batch &batch = alike[{request.requesterId, request.projectId, request.environment}];
         if (!request.summary->isRoutine)
@@ -117,8 +182,6 @@ QSet<QString> InboxModel::formBatches(const QSet<QUuid> &apart)
         else if (!apart.contains(request.id))
             batch.rows.push_back(row);
     }
-    m_batches.clear();
-    QSet<QString> folded;
     for (auto &[key, all] : alike) {
         std::ranges::sort(all.rows, {}, [this](int row) { return at(row).createdAt.micros; });
         for (std::size_t from = 0; from + 1 < all.rows.size(); from += api::maxAtOnce) {
@@ -132,7 +195,6 @@ QSet<QString> InboxModel::formBatches(const QSet<QUuid> &apart)
             }
         }
     }
-    return folded;
 }
 
 RequestBatch InboxModel::batchAt(int row) const
@@ -171,19 +233,15 @@ ListRow InboxModel::describe(int row, bool isSpoken) const
     const QString reason = isBatch ? reasonsOf(batch.requests).join(u" · "_s) : first.justification;
     ListRow shown{
         .badge = {.person = requesterNameText(first)},
-        .title = oneLine(isBatch ? environmentOf(first, m_projectName) : summary.place),
+        .title = isBatch ? placeOfBatch(first, m_projectName) : oneLine(summary.place),
         .line = (isSpoken ? u"%1, %2"_s : u"%1 · %2"_s)
                     .arg(person, isBatch ? actionOfBatch(batch.requests) : oneLine(summary.action)),
         .note = oneLine(reason.left(maxShown))};
-    addChips(first, shown.chips);
-    bool hasVotes = first.isPending();
-    for (const AccessRequest &request : batch.requests) {
-        addChips(request, shown.chips);
-        hasVotes = hasVotes && voteCountText(request) == voteCountText(first);
-    }
-    if (batch.different > 0)
-        shown.chips.push_back(
-            {counted(batch.different, tr("is different"), tr("are different")), Tone::Info});
+    shown.chips = chipsOfRow(first, batch);
+    const bool hasVotes =
+        first.isPending() && std::ranges::all_of(batch.requests, [&](const AccessRequest &request) {
+            return voteCountText(request) == voteCountText(first);
+        });
     const QString age =
         spanText(std::chrono::seconds(currentTime().seconds() - first.createdAt.seconds()));
     shown.aside = isSpoken ? tr("%1 old").arg(age) : age;

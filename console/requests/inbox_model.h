@@ -1,4 +1,4 @@
-// The requests of the inbox as its rows tell them. Alike requests share a row.
+// The requests of the inbox as its rows tell them. A set, or similar requests, share a row.
 #pragma once
 
 #include "console/parts/row.h"
@@ -11,11 +11,14 @@ namespace sb::console {
 class InboxModel final : public RowTableModel<api::AccessRequest>
 {
 public:
+    /// `ForVotes` groups pending sets and similar requests.
+    enum class Grouping { None, SetsOfChanges, ForVotes };
+
     InboxModel(const NameOf &projectName, QObject *parent);
 
     /// Lets the oldest of alike requests stand for all of them, until the rows change. Those in
     /// `apart` keep their own row. Returns the IDs of the rows that another one stands for.
-    [[nodiscard]] QSet<QString> formBatches(const QSet<QUuid> &apart);
+    [[nodiscard]] QSet<QString> formBatches(Grouping grouping, const QSet<QUuid> &apart);
 
     void dropBatches() { m_batches.clear(); }
 
@@ -39,6 +42,8 @@ private:
         int different = 0;
     };
 
+    void groupSets(Grouping grouping, const QSet<QUuid> &apart, QSet<QString> &folded);
+    void groupSimilar(const QSet<QUuid> &apart, QSet<QString> &folded);
     [[nodiscard]] ListRow describe(int row, bool isSpoken) const;
 
     NameOf m_projectName;

@@ -221,7 +221,8 @@ void InboxPage::addBatchActions(QMenu &menu)
     if (!m_apart.isEmpty())
         menu.addAction(tr("Group similar requests\tLeft"), this, &InboxPage::foldAgain);
     const std::vector<api::AccessRequest> all = alike();
-    if (all.size() <= std::max<std::size_t>(1, m_detail->batch().requests.size()))
+    if (m_detail->request().setId ||
+        all.size() <= std::max<std::size_t>(1, m_detail->batch().requests.size()))
         return;
     const auto withKey = [this](const QString &text, const QString &key) {
         return m_detail->batch().requests.empty() ? QString(text + u'\t' + key) : text;
@@ -243,10 +244,13 @@ void InboxPage::formBatches()
     constexpr int mostSorted = 5000;
     const bool isSorted = isQueue() && m_model.rowCount() <= mostSorted;
     panel().filter().sort(isSorted ? 0 : -1);
-    // Whoever searches wants to see the requests that match.
-    const bool hasBatches = isSorted && view() == View::Waiting && !panel().filter().isFiltering();
+    // Searches and exports need each request in its own row.
+    auto grouping = InboxModel::Grouping::None;
+    if (view() != View::All && !panel().filter().isFiltering() && m_model.rowCount() <= mostSorted)
+        grouping = view() == View::Waiting ? InboxModel::Grouping::ForVotes
+                                           : InboxModel::Grouping::SetsOfChanges;
     m_model.dropBatches();
-    panel().filter().setFolded(hasBatches ? m_model.formBatches(m_apart) : QSet<QString>());
+    panel().filter().setFolded(m_model.formBatches(grouping, m_apart));
     list.viewport()->update();
     if (selected < 0)
         return;
@@ -283,8 +287,16 @@ void InboxPage::open(const QString &argument)
         m_filters->set(argument);
         startView(View::All);
     }
-    if (id)
-        showRequest(*id);
+    if (!id)
+        return;
+    // A link to a member of a set leads to the row of the whole set.
+    const int row = m_model.rowOf(core::toText(*id));
+    const int first = row < 0 ? row : m_model.firstOfBatch(row);
+    if (row < 0 || !m_model.at(row).setId || m_model.batchAt(first).requests.empty())
+        return showRequest(*id);
+    panel().view().selectSourceRow(first);
+    rowChosen(first);
+    split().openDetail();
 }
 
 void InboxPage::showRequest(const QUuid &id)

@@ -8,7 +8,9 @@
 #include "console/requests/decide/decide_batch_dialog.h"
 #include "console/requests/decide/emergency_dialog.h"
 #include "console/requests/decide/reveal_dialog.h"
+#include "console/requests/decide/vote_rights.h"
 #include "console/requests/request_words.h"
+#include "console/requests/sets/whole_set_dialog.h"
 #include "console/session/error_text.h"
 #include "console/session/session.h"
 #include "console/style/text_style.h"
@@ -39,6 +41,12 @@ const QString subjectOfSeveral = u"several"_s;
 
 QString whatWithdrawingDoes(const api::AccessRequest &request)
 {
+    if (isInSetOfChanges(request))
+        return request.isPending()
+                   ? tr("The whole set with %1 will be closed and can no longer be approved. Its "
+                        "new values will be deleted from the server.")
+                   : tr("The set with %1 is already approved. If no agent has fetched any of its "
+                        "values yet, nothing will be written.");
     if (request.isPending())
         return request.isPatch()
                    ? tr("The request for %1 will be closed and can no longer be approved. Its new "
@@ -107,7 +115,7 @@ std::vector<RequestActions::Offer> RequestActions::links(const api::AccessReques
              .text = m_copied.isActive() ? tr("Copied") : tr("Copy link"),
              .what = tr("Copy a link to this request"),
              .run = std::bind_front(&RequestActions::copyLink, this),
-             .isShown = isSingle,
+             .isShown = isSingle || m_detail.isSet(),
              .needs = Needs::Nothing,
              .place = Place::Link},
             {.name = u"showSecret"_s,
@@ -130,7 +138,8 @@ std::vector<RequestActions::Offer> RequestActions::ownSteps(const api::AccessReq
              .text = tr("&Withdraw…"),
              .what = tr("Withdraw your request before it takes effect"),
              .run = std::bind_front(&RequestActions::withdraw, this),
-             .isShown = isSingle && request.requesterId == m_session.user().id &&
+             .isShown = (isSingle || isInSetOfChanges(request)) &&
+                        request.requesterId == m_session.user().id &&
                         (request.isPending() || request.mayCancel.value_or(false))},
             {.name = u"endAccess"_s,
              .text = tr("End access…"),
@@ -147,12 +156,12 @@ std::vector<RequestActions::Offer> RequestActions::ownSteps(const api::AccessReq
              .text = tr("&Undo…"),
              .what = tr("Request to revert the keys to their state before this change"),
              .run = std::bind_front(&RequestActions::undo, this),
-             .isShown = request.mayUndo.value_or(false)},
+             .isShown = !m_detail.isBatch() && request.mayUndo.value_or(false)},
             {.name = u"again"_s,
              .text = corrects ? tr("Corr&ect…") : tr("Re&quest again…"),
              .what = corrects ? correction : tr("Start a new request for the same secret"),
              .run = std::bind_front(&RequestActions::requestAgain, this),
-             .isShown = (corrects || m_detail.sequel().requestsAgain) &&
+             .isShown = (corrects || m_detail.sequel().requestsAgain) && !m_detail.isBatch() &&
                         !request.deletesOrRestores() &&
                         m_session.may(model::permissions::secretRequest),
              .needs = Needs::Nothing}};
@@ -161,14 +170,14 @@ std::vector<RequestActions::Offer> RequestActions::ownSteps(const api::AccessReq
 std::vector<RequestActions::Offer> RequestActions::mainSteps(const api::AccessRequest &request)
 {
     using Decision = DecideRequestDialog::Decision;
-    const bool isPending = request.isPending();
-    const bool mayDecide = isPending && request.mayDecide;
-    const bool reviews = request.mayReview.value_or(false);
+    const VoteRights rights = rightsIn(m_detail);
+    const bool isPending = request.isPending() || rights.votes > 0;
+    const bool reviews = !m_detail.isBatch() && request.mayReview.value_or(false);
     const bool revealsAgain = m_detail.sequel().revealsAgain;
     const QString again =
         api::createsDatabaseUser(request) ? tr("Get anothe&r user") : tr("&Reveal again");
-    const QString count =
-        m_detail.isBatch() ? u" %1"_s.arg(m_detail.batch().requests.size()) : QString();
+    const QString count = rights.votes > 1 ? u" %1"_s.arg(rights.votes) : QString();
+    const QString rejected = isInSetOfChanges(request) ? u' ' + tr("set") : count;
     return {{.name = u"emergency"_s,
              .text = reviews ? tr("Revie&w…") : tr("Emerge&ncy…"),
              .what = reviews ? tr("Close this emergency review with a comment")
@@ -176,16 +185,15 @@ std::vector<RequestActions::Offer> RequestActions::mainSteps(const api::AccessRe
                                   "required afterwards"),
              .key = Qt::Key_E,
              .run = std::bind_front(&RequestActions::openEmergency, this),
-             .isShown = reviews || (!m_detail.isBatch() && isPending &&
-                                    request.mayUseEmergency.value_or(false)),
+             .isShown = reviews || rights.mayUseEmergency,
              .needs = Needs::Vote},
             {.name = u"reject"_s,
-             .text = isPending ? tr("&Reject%1…").arg(count) : tr("Sto&p…"),
+             .text = isPending ? tr("&Reject%1…").arg(rejected) : tr("Sto&p…"),
              .what = isPending ? tr("Reject the request with a reason")
                                : tr("Stop the approved request before it takes effect"),
              .key = Qt::Key_R,
              .run = std::bind_front(&RequestActions::decide, this, Decision::Reject),
-             .isShown = mayDecide || request.mayReject.value_or(false),
+             .isShown = rights.mayReject,
              .needs = Needs::Vote},
             {.name = u"reveal"_s,
              .text = revealsAgain ? again : tr("&Reveal values…"),
@@ -199,7 +207,7 @@ std::vector<RequestActions::Offer> RequestActions::mainSteps(const api::AccessRe
              .what = tr("See what your approval will do, then confirm"),
              .key = Qt::Key_A,
              .run = std::bind_front(&RequestActions::decide, this, Decision::Approve),
-             .isShown = mayDecide,
+             .isShown = rights.votes > 0,
              .needs = Needs::Vote,
              .place = Place::Main}};
 }
@@ -340,11 +348,15 @@ void RequestActions::confirmRemoval(const api::AccessRequest &request)
 void RequestActions::decide(DecideRequestDialog::Decision decision,
                             const api::AccessRequest &request)
 {
+    const api::Decision vote = decision == DecideRequestDialog::Decision::Approve
+                                   ? api::Decision::Approve
+                                   : api::Decision::Reject;
+    if (isInSetOfChanges(request) && vote == api::Decision::Reject)
+        return actOnSet(false);
+    if (isInSet(request) && rightsIn(m_detail).votes > 0)
+        return openBatch(m_detail.members(), vote);
     if (m_detail.isBatch() && m_detail.batch().requests.front().id == request.id)
-        return decideSeveral(m_detail.batch().requests,
-                             decision == DecideRequestDialog::Decision::Approve
-                                 ? api::Decision::Approve
-                                 : api::Decision::Reject);
+        return decideSeveral(m_detail.batch().requests, vote);
     auto *dialog =
         new DecideRequestDialog(m_session, request, decision, m_page.window(), m_projectName);
     connect(dialog, &DecideRequestDialog::decided, this, [this](const api::AccessRequest &updated) {
@@ -363,8 +375,37 @@ void RequestActions::decide(DecideRequestDialog::Decision decision,
 void RequestActions::decideSeveral(const std::vector<api::AccessRequest> &requests,
                                    api::Decision decision)
 {
-    if (requests.size() < 2 || isDeciding() || m_settling.isActive())
+    if (isDeciding() || m_settling.isActive())
         return;
+    if (isInSet(m_detail.request()))
+        trigger(decision == api::Decision::Approve ? u"approve"_s : u"reject"_s);
+    else if (requests.size() > 1)
+        openBatch(requests, decision);
+}
+
+void RequestActions::actOnSet(bool isEmergency)
+{
+    using Purpose = WholeSetDialog::Purpose;
+    auto *dialog = new WholeSetDialog(m_session, m_detail.members(),
+                                      isEmergency ? Purpose::Emergency : Purpose::Reject,
+                                      m_projectName, m_page.window());
+    connect(dialog, &WholeSetDialog::decided, this, [=, this](const api::AccessRequest &member) {
+        Q_EMIT decidedSeveral();
+        showAndFollow(member,
+                      (isEmergency ? tr("Approved the set. %1") : tr("Rejected the set. %1"))
+                          .arg(progressOfSet(member.set.value_or(api::RequestSet()))));
+    });
+    // The call may have succeeded even if its reply was lost.
+    connect(dialog, &QDialog::finished, this, [this] {
+        m_page.takeFocus();
+        refresh();
+    });
+    openDecision(dialog);
+}
+
+void RequestActions::openBatch(const std::vector<api::AccessRequest> &requests,
+                               api::Decision decision)
+{
     auto *dialog =
         new DecideBatchDialog(m_session, requests, decision, m_projectName, m_page.window());
     connect(dialog, &QDialog::finished, this, [this, dialog] {
@@ -389,19 +430,21 @@ void RequestActions::withdraw(const api::AccessRequest &request)
 {
     const auto action = [this, id = request.id, key = client::makeIdempotencyKey()](
                             QObject *context, const client::ResponseCallback<void> &done) {
-        m_session.requests().cancel(id, key, context,
-                                    [this, done](const ApiResult<api::AccessRequest> &response) {
-                                        if (!response)
-                                            return done(client::apiFailure(response));
-                                        m_detail.take(*response);
-                                        showAndFollow(*response, tr("Request withdrawn."));
-                                        done({});
-                                    });
+        m_session.requests().cancel(
+            id, key, context, [this, done](const ApiResult<api::AccessRequest> &response) {
+                if (!response)
+                    return done(client::apiFailure(response));
+                m_detail.take(*response);
+                showAndFollow(*response, isInSetOfChanges(*response) ? tr("Set withdrawn.")
+                                                                     : tr("Request withdrawn."));
+                done({});
+            });
     };
     auto *dialog = new ConfirmDialog(
-        {.title = tr("Withdraw this request?"),
+        {.title =
+             isInSetOfChanges(request) ? tr("Withdraw this set?") : tr("Withdraw this request?"),
          .what = whatWithdrawingDoes(request).arg(oneLine(request.shownName().left(400))),
-         .action = tr("&Withdraw request")},
+         .action = isInSetOfChanges(request) ? tr("&Withdraw set") : tr("&Withdraw request")},
         action, m_page.window());
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     // The decision may have succeeded even if its reply was lost.
@@ -465,6 +508,8 @@ void RequestActions::warnOfShownValue(const api::AccessRequest &request)
 
 void RequestActions::openEmergency(const api::AccessRequest &request)
 {
+    if (isInSetOfChanges(request) && request.isPending())
+        return actOnSet(true);
     auto *dialog = new EmergencyDialog(m_session, request, m_page.window(), m_projectName);
     connect(dialog, &QDialog::accepted, this, [this, request] {
         if (!request.emergency)
@@ -491,13 +536,16 @@ void RequestActions::showAndFollow(const api::AccessRequest &request, const QStr
     // It would seem to be about this request.
     m_page.notices().removeLatest();
     // Green only when nothing can fail any more.
-    const bool isGood = !m_watch.isGoingOn(request) && !lacksReceipt(request);
+    const bool isGood =
+        !m_watch.isGoingOn(request) && !lacksReceipt(request) && !isPartOfUnwrittenSet(request);
     showNoticeFor(request, {text, isGood ? Tone::Good : Tone::Info}, Notice::Stay::UntilReplaced);
 }
 
 void RequestActions::showAndFollow(const std::vector<api::AccessRequest> &requests,
                                    TextOfSeveral textOf)
 {
+    if (isInSetOfChanges(requests.back()))
+        return showAndFollow(requests.back(), textOf(requests));
     for (const api::AccessRequest &request : requests)
         m_watch.follow(request);
     m_several = requests;

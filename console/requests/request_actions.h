@@ -74,8 +74,11 @@ private:
     [[nodiscard]] bool isEnabled(const Offer &offer) const;
     void showFooter();
 
-    /// Decides the whole batch if the request stands for one.
+    /// Decides the request's whole set, or the whole batch if the request stands for one.
     void decide(DecideRequestDialog::Decision decision, const api::AccessRequest &request);
+    void openBatch(const std::vector<api::AccessRequest> &requests, api::Decision decision);
+    /// Rejects the shown set of changes, or gives it emergency approval.
+    void actOnSet(bool isEmergency);
     void openEmergency(const api::AccessRequest &request);
     void comment(const api::AccessRequest &request);
     void withdraw(const api::AccessRequest &request);

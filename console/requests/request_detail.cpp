@@ -3,6 +3,7 @@
 #include "console/requests/batch_text.h"
 #include "console/requests/decision_text.h"
 #include "console/requests/explanation_text.h"
+#include "console/requests/sets/set_members.h"
 #include "console/requests/timeline_text.h"
 #include "console/session/error_text.h"
 #include "console/style/text_style.h"
@@ -51,7 +52,8 @@ RequestDetail::RequestDetail(Session &session, const NameOf &projectName, QWidge
     : Detail(tr("Request"), parent), m_session(session), m_projectName(projectName),
       m_next(new Banner(this)), m_outcome(new Banner(this)),
       m_valueLink(new ValueLinkBanner(session, this)), m_view(new RequestView(this)),
-      m_relatedLinks(new QVBoxLayout), m_threadNote(new Banner(this)),
+      m_setTitle(makeLabel(TextRole::Section, tr("Secrets in this set"), this)),
+      m_setCard(new Card(this)), m_relatedLinks(new QVBoxLayout), m_threadNote(new Banner(this)),
       m_thread(new RequestThread(session, this)), m_tabs(new QTabWidget(this)),
       m_further(new FactList(this)), m_timeline(new Timeline(this)),
       m_policy(new RequestPolicy(session, projectName, this)),
@@ -123,6 +125,9 @@ void RequestDetail::makeSections()
     for (QWidget *part : std::initializer_list<QWidget *>{m_outcome, m_valueLink, m_view})
         sections().addWidget(part);
     sections().addLayout(m_relatedLinks);
+    m_setCard->setObjectName(u"setMembers"_s);
+    sections().addWidget(m_setTitle);
+    sections().addWidget(m_setCard);
     for (QWidget *part : std::initializer_list<QWidget *>{m_threadNote, m_thread, m_tabs, m_next})
         sections().addWidget(part);
     connect(m_outcome, &Banner::actionTriggered, this, &RequestDetail::refresh);
@@ -140,6 +145,7 @@ void RequestDetail::makeDetails()
         if (isShown)
             m_policy->fetch(m_request.id);
         renderView();
+        renderMembers();
         scrollToTop();
     });
     m_tabs->setAccessibleName(tr("Request details"));
@@ -256,11 +262,33 @@ void RequestDetail::fetch()
     fetchTimeline();
 }
 
+void RequestDetail::fetchMembers()
+{
+    m_areMembersDue = m_membersCall.isRunning();
+    if (m_areMembersDue || !m_request.setId)
+        return;
+    fetchSetMembers(m_session, *m_request.setId, m_membersCall,
+                    [this](client::ApiResult<SetMembers> response) {
+                        m_membersProblem = response ? QString() : problemText(response.error());
+                        if (response)
+                            m_members = std::move(*response);
+                        if (!m_members.empty())
+                            m_request.set = m_members.front().set;
+                        render();
+                        if (std::ranges::any_of(m_members, awaitsKeys))
+                            m_keysPause.start(keysPause);
+                        if (m_areMembersDue)
+                            fetchMembers();
+                    });
+}
+
 void RequestDetail::showLoadError(const client::ApiError &error)
 {
     // The user has lost access, so the request and its actions must go too.
     if (error.status == 403 || error.status == 404) {
         m_timelineCall.cancel();
+        m_membersCall.cancel();
+        m_members.clear();
         m_request = {.id = m_request.id};
         m_batch = {};
         m_events.clear();
@@ -286,8 +314,9 @@ void RequestDetail::take(const api::AccessRequest &request)
     const QString before = outcome();
     m_problem.clear();
     m_request = request;
-    if (!request.mayDecide)
+    if (request.setId ? !isInSet(request) : !request.mayDecide)
         m_batch = {};
+    fetchMembers();
     render();
     if (outcome() != before) {
         // Screen readers announce it, as they do with a notice.
@@ -306,6 +335,10 @@ void RequestDetail::clear()
 {
     m_isAskedAgain = false;
     m_timelineCall.cancel();
+    m_membersCall.cancel();
+    m_members.clear();
+    m_membersProblem.clear();
+    m_setCard->setUnfolded(false);
     m_request = {};
     m_row = {};
     m_batch = {};
@@ -332,6 +365,7 @@ void RequestDetail::render()
     renderNext();
     renderOutcome();
     renderView();
+    renderMembers();
     Q_EMIT rendered();
 }
 
@@ -370,17 +404,57 @@ void RequestDetail::renderOutcome()
         outcome += u'\n' + tr("Submit a new request once the problem is fixed.");
     if (!m_problem.isEmpty())
         return m_outcome->showMessage(Tone::Bad, m_problem, tr("Try again"));
-    if (outcome.isEmpty())
+    showOutcome(outcome);
+}
+
+void RequestDetail::showOutcome(const QString &own)
+{
+    const bool isOfSet = m_request.set && isInSetOfChanges(m_request);
+    if (isOfSet ? m_request.isPending() : own.isEmpty() || isSet())
         return m_outcome->hide();
-    m_outcome->showMessage(checkedStatusOf(m_request).tone, outcome);
+    if (isOfSet) {
+        const QStringList failures = failureLines(m_members);
+        Sentence text;
+        text.add(progressOfSet(*m_request.set), Emphasis::Bold);
+        for (const QString &line : failures)
+            text.add(u'\n' + line);
+        if (!isSet())
+            text.add(u'\n' + tr("This request: %1").arg(own));
+        const bool hasTrouble =
+            !failures.isEmpty() || std::ranges::any_of(m_members, &api::AccessRequest::isToReview);
+        m_outcome->showMessage(hasTrouble ? Tone::Bad : statusOfSet(*m_request.set).tone, text);
+    } else {
+        m_outcome->showMessage(checkedStatusOf(m_request).tone, own);
+    }
     Q_EMIT outcomeShown(m_request.id);
+}
+
+void RequestDetail::renderMembers()
+{
+    const bool isShown = isSet() || !m_details->isChecked();
+    const auto open = [this](const QUuid &id) { Q_EMIT otherWanted(id); };
+    const CardLine problem{
+        .name = tr("Problem"),
+        .text = Sentence().add(m_membersProblem.isEmpty()
+                                   ? QString()
+                                   : tr("Could not load the set. %1").arg(m_membersProblem),
+                               Emphasis::Alarm)};
+    if (isShown)
+        m_setCard->setLines(linesOfMembers(m_members, isSet() ? QUuid() : m_request.id, open),
+                            {lineOfHiddenMembers(m_members), problem});
+    else
+        m_setCard->hide();
+    m_setTitle->setVisible(!m_setCard->isHidden() && !isSet());
 }
 
 void RequestDetail::renderView()
 {
     const bool isSingle = hasArrived() && !isBatch();
     const bool showsDetails = isSingle && m_details->isChecked();
-    if (isBatch()) {
+    if (isSet()) {
+        showHeadlineOfBatch(headline(), {.requests = {m_request}}, m_projectName);
+        m_view->showSet(m_members.empty() ? SetMembers{m_request} : m_members);
+    } else if (isBatch()) {
         showHeadlineOfBatch(headline(), m_batch, m_projectName);
         m_view->showBatch(m_batch);
     } else if (isSingle) {
@@ -411,7 +485,9 @@ void RequestDetail::renderView()
 void RequestDetail::renderNext()
 {
     QString next;
-    if (isBatch())
+    if (m_request.set && isInSet(m_request) && m_request.set->counts.pending > 0)
+        next = nextStepOfSet(*m_request.set, m_members);
+    else if (isBatch() && !isSet())
         next = effectOfVotes(m_batch.requests, api::Decision::Approve);
     else if (hasArrived() && m_request.isPending() && m_request.mayDecide)
         next = approvalEffect(m_request);

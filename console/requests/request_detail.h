@@ -65,6 +65,12 @@ public:
 
     [[nodiscard]] bool isBatch() const { return !m_batch.requests.empty(); }
 
+    /// True if the page is about a whole set, and not about one of its members.
+    [[nodiscard]] bool isSet() const { return isBatch() && m_request.setId; }
+
+    /// The members of the request's set. Empty without a set, and until they have loaded.
+    [[nodiscard]] const SetMembers &members() const { return m_members; }
+
     [[nodiscard]] bool hasArrived() const { return !m_request.requesterId.isNull(); }
 
     [[nodiscard]] Sequel sequel() const { return m_sequel; }
@@ -91,9 +97,14 @@ private:
     void renderNext();
     /// Shows how the request has ended, and finds the sequel.
     void renderOutcome();
+    /// `own` is the outcome of the request itself. In a set of changes, that of the set comes
+    /// first.
+    void showOutcome(const QString &own);
+    void renderMembers();
     void renderDetails();
     void fetch();
     void fetchTimeline();
+    void fetchMembers();
     void showLoadError(const client::ApiError &error);
 
     Session &m_session;
@@ -102,6 +113,11 @@ private:
     /// The request last passed to `setRequest`.
     api::AccessRequest m_row;
     RequestBatch m_batch;
+    SetMembers m_members;
+    QString m_membersProblem;
+    client::CallSlot m_membersCall{this};
+    /// The set changed during the running call.
+    bool m_areMembersDue = false;
     std::vector<api::TimelineEvent> m_events;
     /// Why the events did not arrive.
     QString m_threadProblem;
@@ -121,6 +137,8 @@ private:
     Banner *m_outcome;
     ValueLinkBanner *m_valueLink;
     RequestView *m_view;
+    QLabel *m_setTitle;
+    Card *m_setCard;
     /// Links to other requests, each with the function that returns its id.
     QVBoxLayout *m_relatedLinks;
     std::vector<std::pair<QPushButton *, std::function<std::optional<QUuid>()>>> m_related;

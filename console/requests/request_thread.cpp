@@ -106,6 +106,8 @@ std::vector<TimelineEntry> comingSteps(const api::AccessRequest &request,
         }
         if (!request.quorum && request.approveCount < request.requiredApprovals)
             steps.push_back(stepOfVotes(request, user.id));
+        if (request.waitsForSet.value_or(false))
+            steps.push_back(openStep(tr("Waiting for the rest of the set"), {}));
         // Approvers see the effect of their approval instead.
         if (!request.mayDecide)
             steps.push_back({.kind = TimelineEntry::Kind::Later, .title = workOfAgent(request)});

@@ -2,12 +2,15 @@
 
 #include "console/locks/known_locks.h"
 #include "console/requests/batch_text.h"
+#include "console/requests/decide/vote_parts.h"
+#include "console/requests/sets/set_members.h"
 #include "console/style/time_text.h"
 #include "console/style/tr.h"
 #include "console/texts/key_text.h"
 #include "shared/api/access_text.h"
 #include "shared/api/change_text.h"
 #include "shared/api/later_text.h"
+#include "shared/api/provider_types.h"
 #include "shared/api/request_text.h"
 #include "shared/lock/order_request.h"
 
@@ -48,7 +51,7 @@ Sentence greyLineOf(const AccessRequest &request, const NameOf &projectName)
     line.addItem(tr("Requested %1").arg(relativeText(request.createdAt)));
     if (request.isPending())
         line.addItem(left.count() > 0 ? tr("Expires in %1").arg(spanText(left)) : tr("Expired"),
-                     left < std::chrono::hours(1) ? Emphasis::Alarm : Emphasis::None);
+                     left < std::chrono::hours(1) ? Emphasis::Caution : Emphasis::None);
     if (request.history && request.history->isFirstForProject)
         line.addItem(tr("First request in this project"), Emphasis::Bold);
     return line;
@@ -77,13 +80,15 @@ CardLine lineOfKey(const AccessRequest &request, const QString &key, const api::
 {
     const bool isRemoved = request.removedKeys.contains(key);
     const bool isSuspicious = known && known->isSuspicious;
-    CardLine line{.name = tr("Key"), .lead = oneLine(key)};
+    CardLine line{.name = tr("Key"), .lead = oneLine(key), .text = findingsOf(request, key)};
+    const Tone removal = request.isPending() ? Tone::Warning : Tone::Neutral;
     if (known)
-        line.chip = {labelOfKeyState(known->state), isSuspicious ? Tone::Bad
-                                                    : isRemoved  ? Tone::Info
-                                                                 : Tone::Neutral};
+        line.chip = {labelOfKeyState(known->state),
+                     known->state == api::KeyState::Removed ? removal : Tone::Neutral};
+    if (isSuspicious)
+        line.chip.tone = Tone::Bad;
     if (isRemoved && !known)
-        line.chip = {tr("remove"), Tone::Info};
+        line.chip = {tr("remove"), removal};
     else if (isRemoved && known->state != api::KeyState::Removed)
         line.text.addItem(tr("remove"));
     if (api::isOfWholeSecret(request))
@@ -117,17 +122,30 @@ std::vector<CardLine> linesOfKeys(const AccessRequest &request)
     keys += request.targetKeys;
     keys.removeDuplicates();
     // What needs a closer look comes first, because a long list is folded.
+    QSet<QString> withProblem;
+    for (const api::ValueChecks checks = request.valueChecks.value_or(api::ValueChecks());
+         const api::ValueFinding &finding : checks.findings) {
+        if (finding.isProblem())
+            withProblem.insert(finding.keyName);
+    }
     const auto rank = [&](const QString &key) {
-        return known.contains(key) && known.value(key)->isSuspicious ? 0
-               : request.removedKeys.contains(key)                   ? 1
-                                                                     : 2;
+        const api::KeyChange *change = known.value(key);
+        if ((change && change->isSuspicious) || withProblem.contains(key))
+            return 0;
+        return request.removedKeys.contains(key) ||
+                       (change && change->state == api::KeyState::Removed)
+                   ? 1
+                   : 2;
     };
     std::stable_sort(keys.begin(), keys.end(), [&](const QString &left, const QString &right) {
         return rank(left) < rank(right);
     });
     std::vector<CardLine> lines;
     if (request.targetKeys.isEmpty())
-        lines.push_back({.text = Sentence().add(tr("All keys in the secret"), Emphasis::Bold)});
+        lines.push_back({.text = Sentence().add(api::factsOf(request.targetProviderType).hasValueKey
+                                                    ? tr("The whole value")
+                                                    : tr("All keys in the secret"),
+                                                Emphasis::Bold)});
     for (const QString &key : std::as_const(keys))
         lines.push_back(lineOfKey(request, key, known.value(key)));
     return lines;
@@ -165,12 +183,16 @@ QString captionOfComment(const AccessRequest &request, const api::Comment &comme
 std::vector<CardLine> linesOfQuotes(const AccessRequest &request)
 {
     std::vector<CardLine> lines{lineOfFullText(tr("Full reason"), request.justification)};
-    if (request.colleagueComment)
-        lines.push_back(lineOfFullText(tr("Full comment"), request.colleagueComment->text));
+    for (const api::Comment &comment : request.colleagueComments)
+        lines.push_back(
+            lineOfFullText(request.colleagueComments.size() == 1
+                               ? tr("Full comment")
+                               : tr("Full comment by %1").arg(oneLine(authorText(comment))),
+                           comment.text));
     if (!request.correction)
         return lines;
     for (const api::Comment &comment : request.correction->comments) {
-        if (!request.colleagueComment || request.colleagueComment->id != comment.id)
+        if (std::ranges::count(request.colleagueComments, comment.id, &api::Comment::id) == 0)
             lines.push_back({.name = tr("Earlier comment"),
                              .text = comment.text,
                              .caption = captionOfComment(request, comment)});
@@ -186,6 +208,15 @@ CardLine lineOfCorrection(const AccessRequest &request)
     return {.name = tr("Correction"), .lead = tr("Correction"), .text = changes.join(u'\n')};
 }
 
+/// Once the keys are marked as restored or removed, only the version remains to be said.
+QString undoRemark(const AccessRequest &request)
+{
+    if (!request.undoesId || !request.keyChanges || request.keyChanges->keys.empty())
+        return api::undoText(request);
+    const QString version = request.undone.value(u"version_before").toString();
+    return version.isEmpty() ? QString() : tr("Back to version %1").arg(version);
+}
+
 std::vector<CardLine> linesBelowKeys(const AccessRequest &request)
 {
     const Fact protection = lockFact(lock::shownLocationOf(request), request.isSigned());
@@ -196,7 +227,9 @@ std::vector<CardLine> linesBelowKeys(const AccessRequest &request)
          .text = api::createsDatabaseUser(request)
                      ? QString()
                      : u"%1 %2"_s.arg(keyCheck, lastUpdateText(request)).trimmed()},
-        labelledLine(tr("Undo"), api::undoText(request)),
+        {.name = tr("Value check"),
+         .text = oneLine(request.valueChecks.value_or(api::ValueChecks()).summaryText)},
+        labelledLine(tr("Undo"), undoRemark(request)),
         labelledLine(tr("Access"), api::accessText(request, currentTime())),
         labelledLine(tr("Not before"), api::notBeforeText(request, currentTime())),
         labelledLine(tr("Next due"), request.dueAt ? api::laterText(*request.dueAt) : QString()),
@@ -222,12 +255,20 @@ std::vector<CardLine> linesBelowKeys(const AccessRequest &request)
     return lines;
 }
 
-void showLinesIn(Banner &note, Tone tone, const QStringList &lines, const QString &action = {})
+std::vector<Chip> chipsOfSet(const AccessRequest &member, const api::RequestSet &set)
 {
-    if (lines.isEmpty())
-        note.hide();
-    else
-        note.showMessage(tone, lines.join(u'\n'), action);
+    std::vector<Chip> chips;
+    if (member.isProduction())
+        chips.push_back({tr("Production"), Tone::Production});
+    if (member.isPatch() && (set.counts.pending == 0 || !set.isFull()))
+        chips.push_back({statusOfSet(set).text, statusOfSet(set).tone});
+    return chips;
+}
+
+Sentence greyLineOfSet(const AccessRequest &member, const api::RequestSet &set)
+{
+    return Sentence(tr("Set of %1").arg(set.size))
+        .addItem(tr("Requested %1").arg(relativeText(member.createdAt)));
 }
 
 } // namespace
@@ -247,10 +288,13 @@ void showHeadline(Headline &headline, const AccessRequest &request, const NameOf
 void showHeadlineOfBatch(Headline &headline, const RequestBatch &batch, const NameOf &projectName)
 {
     const AccessRequest &first = batch.requests.front();
-    headline.title().setSentence(tr("%1 wants to %2 in %3")
-                                     .arg(oneLine(requesterNameText(first)),
-                                          actionOfBatch(batch.requests),
-                                          oneLine(environmentOf(first, projectName))));
+    const bool isOpen = !first.set || first.set->counts.pending > 0;
+    headline.title().setSentence(
+        (isOpen ? tr("%1 wants to %2 in %3") : tr("%1 requested to %2 in %3"))
+            .arg(oneLine(requesterNameText(first)), actionOfBatch(batch.requests),
+                 placeOfBatch(first, projectName)));
+    if (first.set)
+        return headline.showLine(chipsOfSet(first, *first.set), greyLineOfSet(first, *first.set));
     Sentence line(counted(static_cast<int>(batch.requests.size()), tr("request"), tr("requests")));
     if (batch.different > 0)
         line.addItem(counted(batch.different, tr("request differs and is listed separately"),
@@ -259,33 +303,31 @@ void showHeadlineOfBatch(Headline &headline, const RequestBatch &batch, const Na
 }
 
 RequestView::RequestView(QWidget *parent)
-    : QWidget(parent), m_reason(new Card(this)), m_warnings(new Banner(this)),
-      m_delays(new Banner(this)), m_comment(new Banner(this)), m_card(new Card(this))
+    : QWidget(parent), m_reason(new Card(this)), m_warnings(new WarningNotes(this)),
+      m_comment(new Banner(this)), m_card(new Card(this))
 {
     m_reason->setObjectName(u"requestReason"_s);
-    m_warnings->setObjectName(u"warnings"_s);
-    m_delays->setObjectName(u"delays"_s);
     m_comment->setObjectName(u"colleagueComment"_s);
     m_card->setObjectName(u"requestKeys"_s);
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(spacing::one);
-    for (QWidget *part :
-         std::initializer_list<QWidget *>{m_reason, m_warnings, m_delays, m_comment, m_card})
+    for (QWidget *part : std::initializer_list<QWidget *>{m_reason, m_warnings, m_comment, m_card})
         column->addWidget(part);
-    connect(m_warnings, &Banner::actionTriggered, this, &RequestView::otherRequestWanted);
+    connect(m_warnings, &WarningNotes::actionTriggered, this, &RequestView::otherRequestWanted);
 }
 
 void RequestView::setRequest(const AccessRequest &request)
 {
-    showWarnings(request);
-    if (const auto &comment = request.colleagueComment)
-        m_comment->showMessage(Tone::Info,
-                               Sentence()
-                                   .add(captionOfComment(request, *comment), Emphasis::Bold)
-                                   .add(u'\n' + excerptOf(comment->text)));
-    else
-        m_comment->hide();
+    m_warnings->setWarnings(
+        warningsOf(request), 1,
+        m_linksToOtherRequest && request.otherRequestId ? tr("Show the other request") : QString());
+    Sentence comments;
+    for (const api::Comment &comment : request.colleagueComments)
+        comments.add(comments.text.isEmpty() ? QString() : u"\n"_s)
+            .add(captionOfComment(request, comment), Emphasis::Bold)
+            .add(u'\n' + excerptOf(comment.text));
+    showComments(comments);
     if (request.requesterId.isNull()) {
         m_reason->setLines({}, {});
         m_card->setLines({}, {});
@@ -295,24 +337,18 @@ void RequestView::setRequest(const AccessRequest &request)
     }
 }
 
-void RequestView::showWarnings(const AccessRequest &request)
+void RequestView::showComments(const Sentence &comments)
 {
-    QStringList warnings;
-    QStringList delays;
-    const QStringList lines = api::warningLines(request);
-    for (qsizetype at = 0; at < lines.size(); ++at)
-        (request.warningLevels.value(at) == "info"_L1 ? delays : warnings)
-            .append(oneLine(lines[at]));
-    showLinesIn(*m_warnings, Tone::Warning, warnings,
-                m_linksToOtherRequest && request.otherRequestId ? tr("Show the other request")
-                                                                : QString());
-    showLinesIn(*m_delays, Tone::Info, delays);
+    if (comments.text.isEmpty())
+        m_comment->hide();
+    else
+        m_comment->showMessage(Tone::Warning, comments);
 }
 
 void RequestView::showBatch(const RequestBatch &batch)
 {
-    for (Banner *note : {m_warnings, m_delays, m_comment})
-        note->hide();
+    m_warnings->hide();
+    m_comment->hide();
     std::vector<CardLine> secrets;
     secrets.reserve(batch.requests.size());
     for (const AccessRequest &request : batch.requests)
@@ -320,12 +356,25 @@ void RequestView::showBatch(const RequestBatch &batch)
                            .lead = oneLine(summaryOf(request).place),
                            .text = oneLine(keysText(request)),
                            .aside = relativeText(request.createdAt)});
-    QStringList reasons = reasonsOf(batch.requests);
+    showReasons(batch.requests, secrets);
+}
+
+void RequestView::showSet(const SetMembers &members)
+{
+    m_warnings->setWarnings(warningsOf(members, 1), std::ssize(members));
+    showComments(commentsOnMembers(members));
+    showReasons(members, {});
+}
+
+void RequestView::showReasons(const std::vector<AccessRequest> &requests,
+                              const std::vector<CardLine> &items)
+{
+    QStringList reasons = reasonsOf(requests);
     for (QString &reason : reasons)
         reason = oneLine(reason);
     const QString allReasons = reasons.join(u'\n');
-    m_reason->setLines({}, {lineOfReason(batch.requests.front(), allReasons)});
-    m_card->setLines(secrets, {lineOfFullText(tr("Full reason"), allReasons)});
+    m_reason->setLines({}, {lineOfReason(requests.front(), allReasons)});
+    m_card->setLines(items, {lineOfFullText(tr("Full reason"), allReasons)});
 }
 
 RequestBrief::RequestBrief(const NameOf &projectName, QWidget *parent)
@@ -347,6 +396,16 @@ void RequestBrief::setRequest(const AccessRequest &request)
 {
     showHeadline(*m_headline, request, m_projectName);
     m_view->setRequest(request);
+}
+
+QWidget *RequestBrief::changedPart(const AccessRequest &before, const AccessRequest &now)
+{
+    if (hasNewComment(before, now))
+        return &m_view->comment();
+    if (hasNewWarning(before, now) && !m_view->warnings().isHidden())
+        return &m_view->warnings();
+    return hasNewWarning(before, now) || hasNewValueProblem(before, now) ? &m_view->card()
+                                                                         : nullptr;
 }
 
 } // namespace sb::console

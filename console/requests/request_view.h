@@ -1,10 +1,11 @@
-// What a request asks for: its headline, reason, warnings, a colleague's comment and its keys. The
+// What a request asks for: its headline, reason, warnings, colleagues' comments and its keys. The
 // request page and the confirmation dialogs show the same.
 #pragma once
 
 #include "console/parts/card.h"
 #include "console/parts/headline.h"
-#include "console/requests/request_words.h"
+#include "console/requests/sets/set_text.h"
+#include "console/requests/warning_notes.h"
 #include "console/widgets/banner.h"
 #include "console/widgets/fact_area.h"
 
@@ -25,9 +26,10 @@ public:
     /// A request that has not arrived yet shows nothing.
     void setRequest(const api::AccessRequest &request);
     void showBatch(const RequestBatch &batch);
+    /// Shows the reason, warnings and comments of all members, but doesn't list them.
+    void showSet(const SetMembers &members);
 
-    /// Returns the note with the gravest warnings.
-    [[nodiscard]] Banner &warnings() { return m_warnings->isHidden() ? *m_delays : *m_warnings; }
+    [[nodiscard]] QWidget &warnings() { return *m_warnings; }
 
     [[nodiscard]] Banner &comment() { return *m_comment; }
 
@@ -40,11 +42,12 @@ Q_SIGNALS:
     void otherRequestWanted();
 
 private:
-    void showWarnings(const api::AccessRequest &request);
+    void showComments(const Sentence &comments);
+    void showReasons(const std::vector<api::AccessRequest> &requests,
+                     const std::vector<CardLine> &items);
 
     Card *m_reason;
-    Banner *m_warnings;
-    Banner *m_delays;
+    WarningNotes *m_warnings;
     Banner *m_comment;
     Card *m_card;
     bool m_linksToOtherRequest = false;
@@ -58,10 +61,9 @@ public:
     RequestBrief(const NameOf &projectName, QWidget *parent);
 
     void setRequest(const api::AccessRequest &request);
-
-    [[nodiscard]] Banner &warnings() { return m_view->warnings(); }
-
-    [[nodiscard]] Banner &comment() { return m_view->comment(); }
+    /// Returns the part that shows a new comment, warning or problem value. Null if there is none.
+    [[nodiscard]] QWidget *changedPart(const api::AccessRequest &before,
+                                       const api::AccessRequest &now);
 
 private:
     NameOf m_projectName;

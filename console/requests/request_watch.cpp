@@ -1,5 +1,6 @@
 #include "console/requests/request_watch.h"
 
+#include "console/requests/sets/set_text.h"
 #include "shared/core/uuid_text.h"
 
 #include <algorithm>
@@ -14,7 +15,8 @@ constexpr std::size_t maxFollowed = 50;
 bool hasMoved(const api::AccessRequest &before, const api::AccessRequest &now)
 {
     return before.status.text() != now.status.text() || before.approveCount != now.approveCount ||
-           before.isReadyToReveal() != now.isReadyToReveal();
+           before.isReadyToReveal() != now.isReadyToReveal() ||
+           (now.isPatch() && before.set != now.set);
 }
 
 } // namespace
@@ -23,8 +25,12 @@ RequestWatch::RequestWatch(Session &session, QObject *parent) : QObject(parent),
 {
     connect(&m_session, &Session::happened, this, [this](const client::ChangeNotice &notice) {
         const auto id = core::uuidFromText(notice.requestId());
-        if (id && !isStep(notice) && !isOwnAction(notice, m_session.user().id))
-            refetch(*id);
+        if (!id || isStep(notice) || isOwnAction(notice, m_session.user().id))
+            return;
+        const auto setId = setIdOf(notice);
+        for (Followed &each : m_followed)
+            each.isDue = each.isDue || (setId && each.known.isPatch() && each.known.setId == setId);
+        refetch(*id);
     });
     connect(&m_session, &Session::refreshDue, this, [this](const ReceivedEvents &events) {
         if (std::exchange(m_isBehind, false) || events.empty())
@@ -36,13 +42,18 @@ RequestWatch::RequestWatch(Session &session, QObject *parent) : QObject(parent),
 
 bool RequestWatch::isGoingOn(const api::AccessRequest &request) const
 {
+    if (request.set && isInSetOfChanges(request))
+        return request.set->counts.open() > 0;
     return request.isPending() || request.status == api::RequestStatus::Approved ||
            (request.isReadyToReveal() && request.requesterId == m_session.user().id);
 }
 
 void RequestWatch::follow(const api::AccessRequest &request)
 {
-    std::erase_if(m_followed, [&](const Followed &each) { return each.known.id == request.id; });
+    std::erase_if(m_followed, [&](const Followed &each) {
+        return each.known.id == request.id ||
+               (isInSetOfChanges(request) && each.known.setId == request.setId);
+    });
     if (!isGoingOn(request))
         return;
     if (m_followed.size() == maxFollowed)

@@ -16,7 +16,7 @@ public:
     /// `session` must outlive the watch.
     explicit RequestWatch(Session &session, QObject *parent = nullptr);
 
-    /// `request` is the state that the user knows.
+    /// `request` is the state that the user knows. One member stands for a whole set of changes.
     void follow(const api::AccessRequest &request);
 
     /// True while the request waits for approvers, for an agent, or for the user to reveal it.

@@ -1,6 +1,7 @@
 #include "console/requests/request_words.h"
 
 #include "console/locks/known_locks.h"
+#include "console/requests/sets/set_text.h"
 #include "console/style/text_style.h"
 #include "console/style/time_text.h"
 #include "console/style/tr.h"
@@ -124,6 +125,8 @@ ShownStatus statusWithoutReview(const AccessRequest &request)
         return {.text = tr("not confirmed"), .icon = u"warning"_s, .tone = Tone::Bad};
     if (request.undo)
         return {.text = tr("undone"), .icon = u"undo"_s, .tone = Tone::Info};
+    if (request.waitsForSet.value_or(false))
+        return {.text = tr("waiting for the set"), .icon = u"clock"_s, .tone = Tone::Neutral};
     if (request.isPending() && request.lacksValues())
         return {.text = tr("needs a value"), .icon = u"clock"_s, .tone = Tone::Neutral};
     return {.text = label,
@@ -140,6 +143,8 @@ ShownStatus statusOf(const AccessRequest &request)
         status.icon = u"warning"_s;
         status.tone = Tone::Bad;
     }
+    if (status.tone == Tone::Good && isPartOfUnwrittenSet(request))
+        status.tone = Tone::Neutral;
     return status;
 }
 
@@ -194,12 +199,17 @@ QString locationText(const AccessRequest &request)
                                         : request.secretName;
 }
 
+QString allKeysText(const AccessRequest &request)
+{
+    return api::factsOf(request.targetProviderType).hasValueKey ? tr("the value") : tr("all keys");
+}
+
 QString actionText(const AccessRequest &request)
 {
     if (QString change = api::changeText(request, api::Tense::Order); !change.isEmpty())
         return change;
     const int keys = static_cast<int>(request.targetKeys.size());
-    const QString what = keys == 0 ? tr("all keys") : counted(keys, tr("key"), tr("keys"));
+    const QString what = keys == 0 ? allKeysText(request) : counted(keys, tr("key"), tr("keys"));
     return request.isPatch() ? tr("Change %1").arg(what) : tr("Read %1").arg(what);
 }
 
@@ -207,7 +217,8 @@ QString keysText(const AccessRequest &request)
 {
     if (api::createsDatabaseUser(request))
         return tr("database user");
-    return request.targetKeys.isEmpty() ? tr("all keys") : api::markedKeys(request).join(u", "_s);
+    return request.targetKeys.isEmpty() ? allKeysText(request)
+                                        : api::markedKeys(request).join(u", "_s);
 }
 
 QString versionText(const AccessRequest &request)

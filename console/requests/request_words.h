@@ -7,7 +7,7 @@
 
 namespace sb::console {
 
-/// Alike requests that share a row of the inbox, oldest first.
+/// Requests that share a row of the inbox, oldest first: similar ones, or members of one set.
 struct RequestBatch
 {
     std::vector<api::AccessRequest> requests = {};
@@ -52,6 +52,8 @@ struct ShownStatus
 [[nodiscard]] QString storeText(const api::AccessRequest &request);
 /// Returns the secret and its store, e.g. `shop/database (vault · eu-1 · secret)`.
 [[nodiscard]] QString locationText(const api::AccessRequest &request);
+/// Names what a read without keys covers: `all keys`, or `the value` of a parameter.
+[[nodiscard]] QString allKeysText(const api::AccessRequest &request);
 /// Returns what the request asks for, e.g. `Write 2 keys` or `Read all keys`.
 [[nodiscard]] QString actionText(const api::AccessRequest &request);
 /// Returns e.g. `PASSWORD, USER`, or `all keys`.

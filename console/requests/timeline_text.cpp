@@ -4,6 +4,7 @@
 #include "console/requests/decision_text.h"
 #include "console/requests/request_words.h"
 #include "console/requests/rollout_columns.h"
+#include "console/requests/sets/set_text.h"
 #include "console/style/text_style.h"
 #include "console/style/tr.h"
 #include "shared/core/uuid_text.h"
@@ -211,7 +212,8 @@ TimelineEntry timelineEntry(const api::TimelineEvent &event, const api::AccessRe
     entry.at = event.at;
     if (request.isToReview() && event.type == "request.emergency"_L1)
         entry.tone = Tone::Bad;
-    else if (entry.tone == Tone::Good && (request.isToReview() || lacksReceipt(request)))
+    else if (entry.tone == Tone::Good &&
+             (request.isToReview() || lacksReceipt(request) || isPartOfUnwrittenSet(request)))
         entry.tone = Tone::Muted;
     return entry;
 }

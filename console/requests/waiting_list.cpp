@@ -42,7 +42,8 @@ bool WaitingList::noteEvents(const ReceivedEvents &events)
         mayHaveChanged = true;
         const QString secretId = event.content.value("secret_id"_L1).toString();
         // Assigning a store can move a request away from a secret that the event doesn't name.
-        if (secretId.isEmpty() || event.type == "request.place"_L1 ||
+        // An event of one member changes the rows of its whole set.
+        if (secretId.isEmpty() || event.type == "request.place"_L1 || setIdOf(event) ||
             m_staleSecrets.size() >= maxSecretsPerUpdate)
             invalidate();
         else

@@ -15,6 +15,8 @@ bool touchesRequest(const ChangeNotice &event, const api::AccessRequest &request
 {
     if (event.requestId() == core::toText(request.id))
         return true;
+    if (request.setId && setIdOf(event) == request.setId && !isStep(event))
+        return true;
     // Servers up to version 0.4.0 do not name the secret.
     const QString path = event.content.value("effective_ref"_L1).toString();
     return !isStep(event) &&
@@ -30,6 +32,11 @@ bool followsTheDecision(const ChangeNotice &event)
 }
 
 } // namespace
+
+std::optional<QUuid> setIdOf(const ChangeNotice &event)
+{
+    return core::uuidFromText(event.content.value("set_id"_L1).toString());
+}
 
 bool isStep(const ChangeNotice &event)
 {

@@ -13,6 +13,9 @@ namespace sb::console {
 /// interruption. In that case, anything may have changed.
 using ReceivedEvents = std::vector<client::ChangeNotice>;
 
+/// Returns the set of the event's request, if it is in one.
+[[nodiscard]] std::optional<QUuid> setIdOf(const client::ChangeNotice &event);
+
 /// True for a step of a job, a value or a rollout. Only the details of its request show it.
 [[nodiscard]] bool isStep(const client::ChangeNotice &event);
 
@@ -22,7 +25,8 @@ using ReceivedEvents = std::vector<client::ChangeNotice>;
 
 /// True unless all events are about requests. A new grant, for example, can change every view.
 [[nodiscard]] bool mayChangeAnything(const ReceivedEvents &events);
-/// Other requests for the same secret count too, because they can cause warnings.
+/// Other requests for the same secret count too, because they can cause warnings. So do
+/// the other members of its set.
 [[nodiscard]] bool mayChangeRequest(const ReceivedEvents &events,
                                     const api::AccessRequest &request);
 [[nodiscard]] bool mayChangeList(const ReceivedEvents &events);

@@ -24,8 +24,8 @@ const Colours &lightColours()
         .selection = QColor(0xe2, 0xeb, 0xfb),
         .good = QColor(0x1a, 0x73, 0x45),
         .goodBack = QColor(0xe0, 0xf3, 0xe8),
-        .production = QColor(0x8a, 0x51, 0x00),
-        .productionBack = QColor(0xfd, 0xf0, 0xd6),
+        .amber = QColor(0x8a, 0x51, 0x00),
+        .amberBack = QColor(0xfd, 0xf0, 0xd6),
         .bad = QColor(0xb0, 0x22, 0x1b),
         .badBack = QColor(0xfb, 0xe4, 0xe2),
         .info = QColor(0x2a, 0x5b, 0xc7),
@@ -52,8 +52,8 @@ const Colours &darkColours()
         .selection = QColor(0x1d, 0x2b, 0x49),
         .good = QColor(0x62, 0xcf, 0x97),
         .goodBack = QColor(0x18, 0x33, 0x26),
-        .production = QColor(0xe9, 0xb8, 0x5c),
-        .productionBack = QColor(0x3a, 0x2e, 0x16),
+        .amber = QColor(0xe9, 0xb8, 0x5c),
+        .amberBack = QColor(0x3a, 0x2e, 0x16),
         .bad = QColor(0xff, 0x8f, 0x86),
         .badBack = QColor(0x43, 0x20, 0x1f),
         .info = QColor(0x7a, 0xa5, 0xff),
@@ -95,11 +95,11 @@ QColor toneColour(Tone tone, const QPalette &palette)
         return colours.info;
     case Tone::Good:
         return colours.good;
-    case Tone::Warning:
     case Tone::Bad:
         return colours.bad;
+    case Tone::Warning:
     case Tone::Production:
-        return colours.production;
+        return colours.amber;
     }
     return colours.text;
 }
@@ -115,13 +115,18 @@ QColor toneBackground(Tone tone, const QPalette &palette)
         return colours.infoBack;
     case Tone::Good:
         return colours.goodBack;
-    case Tone::Warning:
     case Tone::Bad:
         return colours.badBack;
+    case Tone::Warning:
     case Tone::Production:
-        return colours.productionBack;
+        return colours.amberBack;
     }
     return colours.hover;
+}
+
+int severityOf(Tone tone)
+{
+    return tone == Tone::Bad ? 2 : tone == Tone::Warning ? 1 : 0;
 }
 
 QString toneName(Tone tone)

@@ -28,8 +28,8 @@ struct Colours
     QColor selection = {};
     QColor good = {};
     QColor goodBack = {};
-    QColor production = {};
-    QColor productionBack = {};
+    QColor amber = {};
+    QColor amberBack = {};
     QColor bad = {};
     QColor badBack = {};
     QColor info = {};
@@ -48,12 +48,13 @@ struct Colours
 [[nodiscard]] QPalette currentPalette();
 [[nodiscard]] const Colours &currentColours();
 
-/// Only Production is amber, so that it stands out. Warning and Bad are both red, and
-/// differ in their icon.
+/// Bad is red, for errors, the `danger` level and deletes. Warning and Production are amber.
 enum class Tone { Neutral, Muted, Info, Good, Warning, Bad, Production };
 
 [[nodiscard]] QColor toneColour(Tone tone, const QPalette &palette);
 [[nodiscard]] QColor toneBackground(Tone tone, const QPalette &palette);
+/// Ranks Bad above Warning, and both above the other tones.
+[[nodiscard]] int severityOf(Tone tone);
 /// Returns the name used in style sheets: `info`, `good`, …
 [[nodiscard]] QString toneName(Tone tone);
 

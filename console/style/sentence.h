@@ -9,7 +9,8 @@
 
 namespace sb::console {
 
-enum class Emphasis { None, Bold, Muted, Alarm, Link, Mono };
+/// Alarm is red, and Caution is amber. List rows don't support Caution.
+enum class Emphasis { None, Bold, Muted, Alarm, Caution, Link, Mono };
 
 /// What a link or a button does. Two are equal if both are set or both are empty. So a part that
 /// looks the same keeps its widgets, and takes only the new function.

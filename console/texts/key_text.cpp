@@ -10,6 +10,8 @@ using namespace Qt::StringLiterals;
 
 QString labelOfKeyState(const api::OpenEnum<api::KeyState> &state)
 {
+    if (state == api::KeyState::Present)
+        return {};
     return state == api::KeyState::Absent ? tr("not in the secret") : state.text();
 }
 
@@ -19,15 +21,41 @@ QStringList keyLines(const api::KeyChanges &changes, bool areSuspicious)
     for (const api::KeyChange &key : changes.keys) {
         if (key.isSuspicious != areSuspicious)
             continue;
-        const QString line = u"%1: %2"_s.arg(oneLine(key.keyName), labelOfKeyState(key.state));
-        lines.append(key.note.isEmpty() ? line : u"%1, %2"_s.arg(line, oneLine(key.note)));
+        QStringList marks{labelOfKeyState(key.state), oneLine(key.note)};
+        marks.removeAll(QString());
+        lines.append(u"%1: %2"_s.arg(oneLine(key.keyName), marks.join(u", "_s)));
     }
     return lines;
 }
 
-bool hasMistake(const QStringList &warningLevels)
+Sentence findingsOf(const api::AccessRequest &request, const QString &key)
 {
-    return warningLevels.isEmpty() || warningLevels.contains(u"danger"_s);
+    Sentence found;
+    if (!request.valueChecks)
+        return found;
+    for (const api::ValueFinding &finding : request.valueChecks->findings) {
+        if (finding.keyName == key)
+            found.addItem(oneLine(finding.text),
+                          finding.isProblem() ? Emphasis::Caution : Emphasis::None);
+    }
+    return found;
+}
+
+QStringList problemLines(const std::vector<api::ValueFinding> &findings)
+{
+    QStringList lines;
+    for (const api::ValueFinding &finding : findings) {
+        if (finding.isProblem())
+            lines.append(u"%1: %2"_s.arg(oneLine(finding.keyName), oneLine(finding.text)));
+    }
+    return lines;
+}
+
+Tone toneOfLevel(const QString &level)
+{
+    if (level == "danger"_L1)
+        return Tone::Bad;
+    return level == "warning"_L1 ? Tone::Warning : Tone::Info;
 }
 
 QStringList previewWarnings(const api::RequestPreview &preview)
@@ -38,9 +66,11 @@ QStringList previewWarnings(const api::RequestPreview &preview)
 
 Tone toneOfWarnings(const api::RequestPreview &preview)
 {
-    return hasMistake(preview.warningLevels) || !keyLines(preview.keyChanges, true).isEmpty()
-               ? Tone::Bad
-               : Tone::Warning;
+    if (preview.warningLevels.contains(u"danger"_s) ||
+        !keyLines(preview.keyChanges, true).isEmpty())
+        return Tone::Bad;
+    return preview.warningLevels.count(u"info"_s) == preview.warnings.size() ? Tone::Info
+                                                                             : Tone::Warning;
 }
 
 } // namespace sb::console

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "console/style/colours.h"
+#include "console/style/sentence.h"
 #include "shared/api/key_changes.h"
 #include "shared/api/secret_details.h"
 
@@ -12,15 +13,19 @@ namespace sb::console {
 /// Time until a view reads again while an agent is asked for the keys. No event tells its answer.
 inline constexpr std::chrono::milliseconds keysPause(1500);
 
-/// Returns e.g. `replaced`, or `not in the secret`.
+/// Returns e.g. `replaced`, or `not in the secret`. It is empty for a key that a read will find.
 [[nodiscard]] QString labelOfKeyState(const api::OpenEnum<api::KeyState> &state);
 /// Returns a line for each key that is suspicious, or for each other one, such as
 /// `DB_PASWORD: new, one letter from “DB_PASSWORD”`.
 [[nodiscard]] QStringList keyLines(const api::KeyChanges &changes, bool areSuspicious);
 
-/// True if a warning is about what is probably a mistake, and so may be red. Servers up to version
-/// 0.4.0 send no levels, so that any of their warnings may be.
-[[nodiscard]] bool hasMistake(const QStringList &warningLevels);
+/// Returns the findings for one key. Problems are amber.
+[[nodiscard]] Sentence findingsOf(const api::AccessRequest &request, const QString &key);
+/// Returns a line for each problem, such as `API_KEY: ends with a line break`.
+[[nodiscard]] QStringList problemLines(const std::vector<api::ValueFinding> &findings);
+
+/// Returns the tone for the level of a warning or a tag.
+[[nodiscard]] Tone toneOfLevel(const QString &level);
 /// Returns the warnings and the suspicious keys, each as a line.
 [[nodiscard]] QStringList previewWarnings(const api::RequestPreview &preview);
 [[nodiscard]] Tone toneOfWarnings(const api::RequestPreview &preview);

@@ -1,5 +1,4 @@
-// A note: a sentence on a coloured ground, with at most one button. Red warns, blue informs, and
-// amber is production.
+// A note: a sentence on a coloured ground, with at most one button. Its tone sets the colour.
 #pragma once
 
 #include "console/widgets/icon_label.h"

@@ -48,10 +48,12 @@ QTextCharFormat formatOf(Emphasis emphasis, const QString &address)
 {
     const Colours &colours = currentColours();
     QTextCharFormat format;
-    if (emphasis == Emphasis::Bold || emphasis == Emphasis::Alarm)
+    if (emphasis == Emphasis::Bold || emphasis == Emphasis::Alarm || emphasis == Emphasis::Caution)
         format.setFontWeight(QFont::DemiBold);
     if (emphasis == Emphasis::Muted || emphasis == Emphasis::Alarm)
         format.setForeground(emphasis == Emphasis::Muted ? colours.muted : colours.bad);
+    if (emphasis == Emphasis::Caution)
+        format.setForeground(colours.amber);
     if (emphasis == Emphasis::Mono)
         format.setFontFamilies({fontOf(TextRole::Mono).family()});
     if (address.isEmpty())

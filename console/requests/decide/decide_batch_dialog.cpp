@@ -4,17 +4,13 @@
 #include "console/requests/decide/vote_parts.h"
 #include "console/requests/decision_text.h"
 #include "console/requests/request_view.h"
+#include "console/requests/sets/set_members.h"
 #include "console/requests/timeline_text.h"
 #include "console/session/error_text.h"
 #include "console/style/text_style.h"
-#include "console/style/time_text.h"
 #include "console/style/tr.h"
 #include "console/texts/key_text.h"
-#include "shared/api/access_text.h"
 #include "shared/api/alike_requests.h"
-#include "shared/api/change_text.h"
-#include "shared/api/later_text.h"
-#include "shared/api/request_text.h"
 #include "shared/client/call_series.h"
 #include "shared/core/uuid_text.h"
 #include "shared/model/request_warning.h"
@@ -47,69 +43,33 @@ QString failedVoteText(const client::ApiError &error)
     return isStaleApproval(error) ? staleApprovalText(error) : problemText(error);
 }
 
-void showRemark(QLabel &label, const QString &text, const QString &tone)
+bool hasNewConcern(const AccessRequest &before, const AccessRequest &now)
 {
-    label.setText(text);
-    setTone(label, tone);
-    label.setVisible(!text.isEmpty());
+    return hasNewWarning(before, now) || hasNewComment(before, now) ||
+           hasNewValueProblem(before, now);
 }
 
-QString shortReasonOf(const AccessRequest &request)
+/// Returns true if one of the comments is new.
+bool takeComments(AccessRequest &shown, const AccessRequest &update)
 {
-    return isLongQuote(request.justification)
-               ? tr("Too long to show here. See the full reason below the list.")
-               : oneLine(request.justification);
+    const bool isNew = hasNewComment(shown, update);
+    shown.colleagueComments = update.colleagueComments;
+    return isNew;
 }
 
-/// Returns the reason that all have, or those that are too long for the line of their request.
-std::vector<CardLine> linesOfReasons(const std::vector<AccessRequest> &requests, bool hasOneReason)
+QString titleOfBatch(const AccessRequest &first, api::Decision decision)
 {
-    if (hasOneReason)
-        return {{.name = tr("Reason"),
-                 .text = requests.front().justification,
-                 .caption = tr("Reason")}};
-    std::vector<CardLine> lines;
-    for (const AccessRequest &request : requests) {
-        if (isLongQuote(request.justification))
-            lines.push_back({.name = tr("Reason"),
-                             .text = request.justification,
-                             .caption = tr("Reason for %1").arg(oneLine(request.shownName()))});
-    }
-    return lines;
+    if (decision == api::Decision::Reject)
+        return tr("Reject these requests?");
+    return first.setId ? tr("Approve this set?") : tr("Approve these requests?");
 }
 
-/// Returns e.g. `PASSWORD (replaced; random, 32 characters)`.
-QString keyWithMarks(const AccessRequest &request, const QString &key)
+/// Explains why a member of a set gets no vote from the user.
+QString whyNoVoteText(const AccessRequest &member)
 {
-    const api::KeyChanges changes = request.keyChanges.value_or(api::KeyChanges());
-    const auto known = std::ranges::find(changes.keys, key, &api::KeyChange::keyName);
-    QStringList marks;
-    if (request.removedKeys.contains(key))
-        marks << tr("remove");
-    // A suspicious key has a warning of its own.
-    if (known != changes.keys.end() && !known->isSuspicious &&
-        known->state != api::KeyState::Removed)
-        marks << labelOfKeyState(known->state) << known->note;
-    if (request.generatedValues.contains(key))
-        marks << randomValueText(request, key);
-    marks.removeAll(QString());
-    return marks.isEmpty() ? key : u"%1 (%2)"_s.arg(key, marks.join(u"; "_s));
-}
-
-/// Describes what the request does, naming each key once.
-QString actionTextOf(const AccessRequest &request)
-{
-    const QString change = api::changeText(request, api::Tense::Order);
-    QStringList keys;
-    for (const QString &key : request.targetKeys)
-        keys.append(keyWithMarks(request, key));
-    const QString verb = !change.isEmpty()   ? QString(change + u':')
-                         : request.isPatch() ? tr("Change")
-                                             : tr("Read");
-    const QString text = u"%1 %2"_s.arg(verb, keys.isEmpty() ? tr("all keys") : keys.join(u", "_s));
-    // An older server sends no name, which would say store and mount.
-    return oneLine(request.secretName.isEmpty() ? tr("%1 in %2").arg(text, storeText(request))
-                                                : text);
+    if (!member.isPending())
+        return tr("Status: %1.").arg(statusOf(member).text);
+    return needsApproval(member) ? tr("Needs another approver.") : tr("Already approved.");
 }
 
 } // namespace
@@ -117,28 +77,24 @@ QString actionTextOf(const AccessRequest &request)
 DecideBatchDialog::DecideBatchDialog(Session &session, const std::vector<AccessRequest> &requests,
                                      api::Decision decision, const NameOf &projectName,
                                      QWidget *parent)
-    : FormDialog(decision == api::Decision::Approve ? tr("Approve these requests?")
-                                                    : tr("Reject these requests?"),
-                 {}, Enter::DoesNothing, parent),
+    : FormDialog(titleOfBatch(requests.front(), decision), {}, Enter::DoesNothing, parent),
       m_session(session), m_decision(decision), m_projectName(projectName),
-      m_hasOneReason(reasonsOf(requests).size() == 1),
-      m_headline(new Headline(tr("Requests"), TextRole::Strong, this)),
+      m_set(requests.front().set), m_headline(new Headline(tr("Requests"), TextRole::Strong, this)),
+      m_list(new RequestList(requests, isApproval() && !m_set, this)),
       m_text(new QPlainTextEdit(this)), m_effect(new Banner(this))
 {
     setObjectName(u"decideSeveralDialog"_s);
-    auto *list = new QFrame(this);
-    list->setProperty("role", u"card"_s);
-    auto *lines = new QVBoxLayout(list);
-    lines->setContentsMargins(0, 0, 0, 0);
-    lines->setSpacing(0);
     for (const AccessRequest &request : requests)
-        lines->addWidget(addRequest(request));
-    auto *reasons = new Card(this);
+        addRequest(request);
     column().insertWidget(1, m_headline);
-    column().insertWidget(2, list);
-    const bool isReasonFirst = m_hasOneReason && !isLongQuote(requests.front().justification);
-    column().insertWidget(isReasonFirst ? 2 : 3, reasons);
-    reasons->setLines({}, linesOfReasons(requests, m_hasOneReason));
+    m_unlistedComments->setObjectName(u"unlistedComments"_s);
+    column().insertWidget(2, m_unlistedComments);
+    column().insertWidget(3, m_list);
+    connect(&m_list->sharedWarnings(), &WarningNotes::actionTriggered, this, [this] {
+        for (Row *row : heldBySharedWarnings())
+            row->line->tick().setChecked(true);
+        showEffect();
+    });
     m_text->setObjectName(isApproval() ? u"comment"_s : u"reason"_s);
     m_text->setTabChangesFocus(true);
     m_text->setFixedHeight(fontMetrics().height() * 2 + spacing::two);
@@ -159,140 +115,112 @@ DecideBatchDialog::DecideBatchDialog(Session &session, const std::vector<AccessR
     m_settling.setSingleShot(true);
     connect(&m_settling, &QTimer::timeout, this, &DecideBatchDialog::offerButton);
     connect(&call(), &client::CallSlot::runningChanged, this, &DecideBatchDialog::offerButton);
-    connect(&m_session, &Session::happened, this, [this](const client::ChangeNotice &notice) {
-        for (Row &row : m_rows)
-            row.isDue = row.isDue || core::toText(row.request.id) == notice.requestId();
-        fetchNext();
-    });
-    // Without live updates, only a poll reveals new comments and warnings.
-    connect(&m_session, &Session::refreshDue, this, [this](const ReceivedEvents &events) {
-        for (Row &row : m_rows)
-            row.isDue = row.isDue || events.empty();
-        fetchNext();
-    });
-    m_keysPause.setSingleShot(true);
-    m_keysPause.callOnTimeout(this, [this] {
-        for (Row &row : m_rows)
-            row.isDue = row.isDue || awaitsKeys(row.request);
-        fetchNext();
-    });
+    followChanges();
     showCommon();
     showEffect();
     settle();
     fetchNext();
 }
 
-QWidget *DecideBatchDialog::addRequest(const AccessRequest &request)
+void DecideBatchDialog::addRequest(const AccessRequest &request)
 {
-    const QString id = core::toText(request.id);
-    Row row{.request = request,
-            .tick = new QCheckBox(this),
-            .facts = new TextBlock(tr("Request for %1").arg(oneLine(request.shownName())), this),
-            .warnings = makeLabel(TextRole::Body, {}, this),
-            .comment = new TextBlock(tr("Comment on %1").arg(oneLine(request.shownName())), this),
-            .result = makeLabel(TextRole::Body, {}, this)};
-    row.tick->setObjectName(u"tick-"_s + id);
-    row.tick->setAccessibleName(oneLine(request.shownName()));
-    row.tick->setToolTip(tr("Deselect to skip this request"));
-    row.tick->setChecked(true);
-    connect(row.tick, &QCheckBox::clicked, this, &DecideBatchDialog::showEffect);
-    auto *secret = new TextBlock(tr("Secret"), this);
-    secret->setFont(fontOf(TextRole::Mono));
-    secret->setIsName(true);
-    secret->setSentence(request.shownName());
-    row.facts->setObjectName(u"facts-"_s + id);
-    row.facts->setIsName(true);
-    setTone(*row.facts, u"muted"_s);
-    row.warnings->setObjectName(u"warnings-"_s + id);
-    row.comment->setObjectName(u"comment-"_s + id);
-    row.result->setObjectName(u"result-"_s + id);
-    auto *line = new QFrame(this);
-    line->setProperty("role", u"line"_s);
-    setTone(*line, m_rows.empty() ? u"first"_s : QString());
-    auto *grid = new QGridLayout(line);
-    grid->setContentsMargins(spacing::two, scaled(5), spacing::two, scaled(4));
-    grid->setHorizontalSpacing(spacing::half);
-    grid->setVerticalSpacing(0);
-    grid->setColumnStretch(1, 1);
-    grid->addWidget(row.tick, 0, 0, Qt::AlignTop);
-    grid->addWidget(secret, 0, 1);
-    grid->addWidget(row.facts, 1, 1);
-    for (QLabel *label : {row.warnings, row.result}) {
-        label->setWordWrap(true);
-        label->hide();
+    Row &row = m_rows.emplace_back(
+        Row{.request = request, .line = &m_list->line(m_rows.size()), .isDue = !m_set});
+    row.line->tick().setChecked(!(m_set && isApproval() && api::startsUnselected(request)));
+    connect(&row.line->tick(), &QCheckBox::clicked, this, &DecideBatchDialog::showEffect);
+    if (!m_set)
+        return;
+    if (request.isPending() && request.mayDecide) {
+        ++m_decidable;
+        return;
     }
-    for (QWidget *part : std::initializer_list<QWidget *>{row.warnings, row.comment, row.result})
-        grid->addWidget(part, grid->rowCount(), 1);
-    showRequest(row);
-    m_rows.push_back(std::move(row));
-    return line;
+    row.state = State::Closed;
+    row.line->tick().setChecked(false);
+    row.line->tick().setEnabled(false);
+    row.line->showResult(whyNoVoteText(request), {});
 }
 
-bool DecideBatchDialog::showRequest(Row &row)
+void DecideBatchDialog::followChanges()
 {
-    const AccessRequest &request = row.request;
-    const api::KeyChanges keys = request.keyChanges.value_or(api::KeyChanges());
-    // The line breaks of users must not look like further facts.
-    QStringList facts{
-        actionTextOf(request),
-        request.dueAt ? tr("Next due %1").arg(api::laterText(*request.dueAt)) : QString(),
-        api::accessText(request, currentTime()),
-        oneLine(api::undoText(request)),
-        request.notBefore ? tr("Not before %1").arg(api::notBeforeText(request, currentTime()))
-                          : QString(),
-        oneLine(api::askedValueLines(request.askedValues, request.isPending()).join(u"; "_s)),
-        m_hasOneReason || request.justification.isEmpty()
-            ? QString()
-            : tr("Reason: %1").arg(shortReasonOf(request)),
-        request.history && request.history->isFirstForProject ? historyText(request) : QString(),
-        isApproval() && request.requiredApprovals > 1 ? approvalEffect(request) : QString()};
-    facts.removeAll(QString());
-    QStringList warnings;
-    for (const QString &line : api::warningLines(request))
-        warnings.append(tr("Warning: %1").arg(line));
-    warnings += keyLines(keys, true);
-    const QString before = row.tick->accessibleDescription();
-    row.facts->setSentence(facts.join(u'\n'), true);
-    const bool isMistake = hasMistake(request.warningLevels) || !keyLines(keys, true).isEmpty();
-    showRemark(*row.warnings, warnings.join(u'\n'), isMistake ? u"bad"_s : QString());
-    Sentence comment;
-    if (request.colleagueComment)
-        comment
-            .add(tr("%1 commented: ").arg(oneLine(authorText(*request.colleagueComment))),
-                 Emphasis::Bold)
-            .add(oneLine(excerptOf(request.colleagueComment->text)));
-    row.comment->setSentence(comment, true);
-    row.comment->setVisible(request.colleagueComment.has_value());
-    row.tick->setAccessibleDescription(
-        (facts + warnings + QStringList{comment.text}).join(u'\n').trimmed());
-    return row.tick->accessibleDescription() != before;
+    const auto reload = [this](const std::function<bool(const Row &)> &hasChanged) {
+        for (Row &row : m_rows) {
+            bool &isDue = m_set ? m_isSetDue : row.isDue;
+            isDue = isDue || hasChanged(row);
+        }
+        fetchNext();
+    };
+    connect(&m_session, &Session::happened, this, [reload](const client::ChangeNotice &notice) {
+        reload([&notice](const Row &row) {
+            return core::toText(row.request.id) == notice.requestId() ||
+                   (row.request.setId && row.request.setId == setIdOf(notice));
+        });
+    });
+    // Without live updates, only a poll reveals new comments and warnings.
+    connect(&m_session, &Session::refreshDue, this, [reload](const ReceivedEvents &events) {
+        reload([&events](const Row &) { return events.empty(); });
+    });
+    m_keysPause.setSingleShot(true);
+    m_keysPause.callOnTimeout(
+        this, [reload] { reload([](const Row &row) { return awaitsKeys(row.request); }); });
+}
+
+std::vector<AccessRequest> DecideBatchDialog::requestsIf(bool (*isWanted)(const Row &)) const
+{
+    std::vector<AccessRequest> requests;
+    for (const Row &row : m_rows) {
+        if (isWanted(row))
+            requests.push_back(row.request);
+    }
+    return requests;
+}
+
+std::vector<DecideBatchDialog::Row *> DecideBatchDialog::heldBySharedWarnings()
+{
+    std::vector<Row *> held;
+    for (std::size_t at = 0; at < m_rows.size(); ++at) {
+        const Row &row = m_rows[at];
+        if (row.state == State::Open && !row.isTicked() && api::startsUnselected(row.request) &&
+            !row.request.colleagueComment && !row.request.hasValueProblem() &&
+            !m_list->hasOwnWarning(at) && !call().isRunning())
+            held.push_back(&m_rows[at]);
+    }
+    return held;
 }
 
 void DecideBatchDialog::showCommon()
 {
-    RequestBatch batch;
-    for (const Row &row : m_rows)
-        batch.requests.push_back(row.request);
+    const RequestBatch batch{.requests = requestsIf([](const Row &) { return true; })};
+    const AccessRequest &first = batch.requests.front();
+    if (m_list->setRequests(batch.requests))
+        settle();
     showHeadlineOfBatch(*m_headline, batch, m_projectName);
     // With the address, because some people can choose their name.
-    m_headline->showLine({}, oneLine(requesterText(batch.requests.front())));
+    m_headline->showLine({}, oneLine(requesterText(first)));
 }
 
 void DecideBatchDialog::showEffect()
 {
-    std::vector<AccessRequest> ticked;
-    for (const Row &row : m_rows) {
-        if (row.isTicked())
-            ticked.push_back(row.request);
-    }
+    const auto ticked = requestsIf([](const Row &row) { return row.isTicked(); });
     const QString count = counted(static_cast<int>(ticked.size()), tr("request"), tr("requests"));
     sendButton().setText((isApproval() ? tr("&Approve %1") : tr("&Reject %1")).arg(count));
-    const bool hasWarnings = std::any_of(ticked.begin(), ticked.end(),
-                                         [](const auto &each) { return !each.warnings.isEmpty(); });
-    m_effect->showMessage(hasWarnings ? Tone::Warning : Tone::Info,
-                          api::totalText(ticked) + u'\n' + effectOfVotes(ticked, m_decision));
-    m_effect->setVisible(!ticked.empty());
+    const bool hasWarnings = std::ranges::any_of(ticked, api::needsAttention);
+    const bool isProduction = m_rows.front().request.isProduction();
+    const auto listed =
+        std::ranges::count_if(m_rows, [](const Row &row) { return row.state <= State::Open; });
+    Sentence effect;
+    effect.add(isProduction ? tr("Production.") + u' ' : QString(), Emphasis::Bold)
+        .add(ticked.empty() ? QString() : QString(api::totalText(ticked) + u'\n'))
+        .add(m_set && isApproval()
+                 ? effectOfSetVotes(*m_set, ticked, static_cast<int>(listed), m_decidable)
+                 : effectOfVotes(ticked, m_decision));
+    m_effect->showMessage(isProduction  ? Tone::Production
+                          : hasWarnings ? Tone::Warning
+                                        : Tone::Info,
+                          effect);
+    m_effect->setVisible(!ticked.empty() || (m_set && isApproval()));
     sendButton().setAccessibleDescription(m_effect->text());
+    const std::size_t held = heldBySharedWarnings().size();
+    m_list->setAction(held > 0 ? tr("Select %1 anyway").arg(held) : QString());
     offerButton();
 }
 
@@ -325,39 +253,119 @@ void DecideBatchDialog::showEvent(QShowEvent *event)
 
 void DecideBatchDialog::fetchNext()
 {
-    const auto row = std::find_if(m_rows.begin(), m_rows.end(), [](const Row &each) {
-        return each.isDue && each.state <= State::Open;
-    });
     // What the user has confirmed stays as it is until all votes are sent.
-    if (row == m_rows.end() || m_fetchCall.isRunning() || call().isRunning())
+    if (m_fetchCall.isRunning() || call().isRunning())
         return;
-    row->isDue = false;
-    m_session.requests().get(row->request.id, m_fetchCall, [this, row](const auto &response) {
-        const QString effect = m_effect->text();
-        const bool isFirstFetch = row->state == State::Loading;
-        const bool warns = response && hasNewWarning(row->request, *response);
-        const bool isCommented = response && hasNewComment(row->request, *response);
+    const auto row = std::ranges::find_if(
+        m_rows, [](const Row &each) { return each.isDue && each.state <= State::Open; });
+    if (row != m_rows.end())
+        fetchRow(*row);
+    else if (m_set && m_isSetDue)
+        fetchSet(m_set->id);
+}
+
+void DecideBatchDialog::fetchRow(Row &row)
+{
+    row.isDue = false;
+    m_session.requests().get(row.request.id, m_fetchCall, [this, &row](const auto &response) {
+        const bool isFirstFetch = row.state == State::Loading;
+        Row *changed = response && hasNewConcern(row.request, *response) ? &row : nullptr;
         if (call().isRunning())
-            row->isDue = true;
+            row.isDue = true;
         else if (response)
-            follow(*row, *response);
-        else if (row->state == State::Loading)
-            endRow(*row, State::Closed,
-                   tr("Skipped because it could not be loaded. %1")
-                       .arg(problemText(response.error())));
-        // The name of the project may have arrived meanwhile.
-        showCommon();
-        showEffect();
-        if (warns || isCommented || m_effect->text() != effect) {
-            makeRoom();
-            // The user reads a list that has just loaded from its top.
-            const auto warned = isFirstFetch ? std::find_if(m_rows.begin(), row,
-                                                            std::mem_fn(&Row::isTickedAndWarned))
-                                             : row;
-            bringIntoView(warns || isCommented ? *warned->warnings->parentWidget() : *m_effect);
-        }
-        fetchNext();
+            follow(row, *response);
+        else
+            skipIfLoading(row, response.error());
+        // The user reads a list that has just loaded from its top.
+        if (changed && isFirstFetch)
+            changed = std::find_if(m_rows.data(), &row, std::mem_fn(&Row::isTickedAndWarned));
+        showUpdate(changed);
     });
+}
+
+void DecideBatchDialog::fetchSet(const QUuid &id)
+{
+    m_isSetDue = false;
+    fetchSetMembers(m_session, id, m_fetchCall, [this](const ApiResult<SetMembers> &response) {
+        if (call().isRunning()) {
+            m_isSetDue = true;
+            return;
+        }
+        if (response)
+            return showUpdate(followSet(*response));
+        for (Row &row : m_rows)
+            skipIfLoading(row, response.error());
+        showUpdate(nullptr);
+    });
+}
+
+DecideBatchDialog::Row *DecideBatchDialog::followSet(const std::vector<AccessRequest> &members)
+{
+    if (!members.empty())
+        m_set = members.front().set;
+    m_decidable = static_cast<int>(decidableIn(members).size());
+    showUnlisted(members);
+    Row *changed = nullptr;
+    for (Row &row : m_rows) {
+        const auto member = std::ranges::find(members, row.request.id, &AccessRequest::id);
+        if (row.state > State::Open) {
+            // The last vote also releases these, so an objection to them matters too.
+            if (member != members.end() && takeComments(row.request, *member) && !changed)
+                changed = &row;
+            continue;
+        }
+        // Only the request itself shows that it was corrected, or that a lost vote has counted.
+        if (member == members.end() || (row.isConfirmed && !member->mayDecide)) {
+            row.isDue = true;
+            continue;
+        }
+        if (!changed && hasNewConcern(row.request, *member))
+            changed = &row;
+        follow(row, *member);
+    }
+    return changed;
+}
+
+void DecideBatchDialog::showUnlisted(std::vector<AccessRequest> members)
+{
+    std::erase_if(members, [this](const AccessRequest &member) {
+        return std::ranges::any_of(m_rows,
+                                   [&](const Row &row) { return row.request.id == member.id; });
+    });
+    const QStringList before = commentIdsOf(std::exchange(m_unlisted, members));
+    if (commentIdsOf(members) == before)
+        return;
+    m_unlistedComments->showMessage(Tone::Warning, commentsOnMembers(members));
+    m_unlistedComments->setVisible(!m_unlistedComments->text().isEmpty());
+    settle();
+    bringIntoView(*m_unlistedComments);
+}
+
+QStringList DecideBatchDialog::seenCommentsFor(const Row &row) const
+{
+    if (!m_set || !row.request.isPatch())
+        return client::colleagueCommentIds(row.request);
+    return commentIdsOf(requestsIf([](const Row &) { return true; })) + commentIdsOf(m_unlisted);
+}
+
+void DecideBatchDialog::skipIfLoading(Row &row, const client::ApiError &error)
+{
+    if (row.state == State::Loading)
+        endRow(row, State::Closed,
+               tr("Skipped because it could not be loaded. %1").arg(problemText(error)));
+}
+
+void DecideBatchDialog::showUpdate(const Row *changed)
+{
+    const QString effect = m_effect->text();
+    // The name of the project may have arrived meanwhile.
+    showCommon();
+    showEffect();
+    if (changed || m_effect->text() != effect) {
+        makeRoom();
+        bringIntoView(changed ? static_cast<QWidget &>(*changed->line) : *m_effect);
+    }
+    fetchNext();
 }
 
 void DecideBatchDialog::deselectIfUnusual(Row &row, const AccessRequest &update)
@@ -365,20 +373,21 @@ void DecideBatchDialog::deselectIfUnusual(Row &row, const AccessRequest &update)
     const bool isCommented = hasNewComment(row.request, update);
     // An agent may report a misspelt key only now, and the row may be below the edge.
     const bool isNoLongerRoutine = summaryOf(row.request).isRoutine && !summaryOf(update).isRoutine;
-    // Until its first fetch, a row comes from a list, which has no warnings to compare with.
+    // Until its first fetch, a batch's row comes from a list, which has no warnings to compare
+    // with.
     const bool hasUnseenWarning =
-        row.state != State::Loading &&
+        (m_set || row.state != State::Loading) &&
         std::ranges::any_of(update.warnings, [&](const QString &code) {
             return !model::isQueueWarning(code) && !row.request.warnings.contains(code);
         });
-    const bool isWarned = isApproval() && (isNoLongerRoutine || hasUnseenWarning);
-    if (!row.tick->isChecked() || !(isCommented || isWarned))
+    const bool isWarned = isApproval() && (isNoLongerRoutine || hasUnseenWarning ||
+                                           hasNewValueProblem(row.request, update));
+    if (!row.isTicked() || !(isCommented || isWarned))
         return;
-    row.tick->setChecked(false);
-    showRemark(*row.result,
-               isCommented ? tr("Deselected because of a new comment.")
-                           : tr("Deselected because of a new warning."),
-               u"bad"_s);
+    row.line->tick().setChecked(false);
+    row.line->showResult(isCommented ? tr("Deselected because of a new comment.")
+                                     : tr("Deselected because of a new warning."),
+                         u"warning"_s);
 }
 
 void DecideBatchDialog::follow(Row &row, const AccessRequest &request)
@@ -388,8 +397,6 @@ void DecideBatchDialog::follow(Row &row, const AccessRequest &request)
         deselectIfUnusual(row, request);
         row.request = request;
         row.state = State::Open;
-        if (showRequest(row))
-            settle();
         if (awaitsKeys(request))
             m_keysPause.start(keysPause);
         return;
@@ -410,10 +417,10 @@ void DecideBatchDialog::follow(Row &row, const AccessRequest &request)
 void DecideBatchDialog::endRow(Row &row, State state, const QString &text)
 {
     row.state = state;
-    row.tick->setChecked(state == State::Voted);
-    row.tick->setEnabled(false);
-    row.warnings->hide();
-    showRemark(*row.result, text, state == State::Voted ? u"good"_s : u"bad"_s);
+    row.line->end(state == State::Voted);
+    // One vote on a set is not a success yet.
+    const QString voted = m_set ? QString() : u"good"_s;
+    row.line->showResult(text, state == State::Voted ? voted : u"bad"_s);
 }
 
 void DecideBatchDialog::send()
@@ -424,10 +431,10 @@ void DecideBatchDialog::send()
     m_text->setReadOnly(true);
     for (Row &row : m_rows) {
         row.isConfirmed = row.isTicked();
-        row.tick->setEnabled(false);
+        row.line->tick().setEnabled(false);
         // Its answer replaces this.
         if (row.isConfirmed)
-            showRemark(*row.result, tr("Not sent yet."), {});
+            row.line->showResult(tr("Not sent yet."), {});
     }
     voteFrom(0);
 }
@@ -439,7 +446,7 @@ void DecideBatchDialog::voteFrom(std::size_t at)
     if (at == m_rows.size()) {
         m_text->setReadOnly(false);
         for (const Row &row : m_rows)
-            row.tick->setEnabled(row.state == State::Open);
+            row.line->tick().setEnabled(row.state == State::Open);
         settle();
         showResults();
         return fetchNext();
@@ -453,7 +460,8 @@ void DecideBatchDialog::voteFrom(std::size_t at)
         m_session.requests().approve(row.request.id,
                                      {.comment = text,
                                       .seenApprovals = row.request.approveCount,
-                                      .seenWarnings = row.request.warnings},
+                                      .seenWarnings = row.request.warnings,
+                                      .seenComments = seenCommentsFor(row)},
                                      row.key.text(), context, std::move(done));
     else
         m_session.requests().reject(row.request.id, text, row.key.text(), context, std::move(done));
@@ -463,14 +471,27 @@ void DecideBatchDialog::takeResponse(std::size_t at, const ApiResult<AccessReque
 {
     Row &row = m_rows[at];
     if (response) {
-        row.request = *response;
+        // The next votes must name only the comments that the user has seen.
+        const AccessRequest shown = std::exchange(row.request, *response);
+        takeComments(row.request, shown);
+        if (response->set) {
+            m_set = response->set;
+            --m_decidable;
+        }
         endRow(row, State::Voted, decisionNotice(*response));
     } else {
         row.key.follow(response.error());
         row.isDue = true;
-        showRemark(*row.result, failedVoteText(response.error()), u"bad"_s);
+        row.line->showResult(failedVoteText(response.error()), u"bad"_s);
     }
-    voteFrom(!response && client::endsSeries(response.error()) ? m_rows.size() : at + 1);
+    // An objection to any member stops a whole set of changes.
+    const bool isObjection =
+        !response && isInSetOfChanges(row.request) && client::isUnseenComment(response.error());
+    m_isSetDue = m_isSetDue || isObjection;
+    if (isObjection)
+        row.isDue = false;
+    const bool isOver = isObjection || (!response && client::endsSeries(response.error()));
+    voteFrom(isOver ? m_rows.size() : at + 1);
 }
 
 void DecideBatchDialog::showResults()
@@ -496,11 +517,10 @@ void DecideBatchDialog::showResults()
 
 std::vector<AccessRequest> DecideBatchDialog::decided() const
 {
-    std::vector<AccessRequest> voted;
-    for (const Row &row : m_rows) {
-        if (row.state == State::Voted)
-            voted.push_back(row.request);
-    }
+    auto voted = requestsIf([](const Row &row) { return row.state == State::Voted; });
+    // Each response has the state of the set at the time of its own vote.
+    for (AccessRequest &request : voted)
+        request.set = m_set;
     return voted;
 }
 

@@ -1,9 +1,10 @@
-// One confirmation for several requests that are alike (shared/api/alike_requests.h). Each gets a
-// vote of its own. The dialog stays open if a vote fails, and tells the result of each.
+// One confirmation for similar requests, or for the members of a set (shared/api/alike_requests.h).
+// Each gets its own vote. If a vote fails, the dialog stays open and shows the result of each.
 #pragma once
 
 #include "console/forms/form_dialog.h"
 #include "console/parts/headline.h"
+#include "console/requests/decide/request_list.h"
 #include "console/session/session.h"
 #include "console/texts/scope_text.h"
 
@@ -18,7 +19,8 @@ class DecideBatchDialog final : public FormDialog
     Q_OBJECT
 
 public:
-    /// `session` outlives this. `requests` is not empty, and no other one is ever added.
+    /// `session` outlives this. `requests` is not empty, and no other one is ever added. For a set,
+    /// they come from fetchSetMembers().
     DecideBatchDialog(Session &session, const std::vector<api::AccessRequest> &requests,
                       api::Decision decision, const NameOf &projectName, QWidget *parent = nullptr);
 
@@ -33,17 +35,13 @@ protected:
     void showEvent(QShowEvent *event) override;
 
 private:
-    /// Lists have no warnings, so a request is `Loading` until it has been fetched by itself.
+    /// A request is `Loading` until the dialog itself has fetched it.
     enum class State { Loading, Open, Voted, Closed };
 
     struct Row
     {
         api::AccessRequest request = {};
-        QCheckBox *tick = nullptr;
-        TextBlock *facts = nullptr;
-        QLabel *warnings = nullptr;
-        TextBlock *comment = nullptr;
-        QLabel *result = nullptr;
+        RequestLine *line = nullptr;
         client::IdempotencyKey key = {};
         State state = State::Loading;
         /// It must be fetched again.
@@ -51,17 +49,21 @@ private:
         /// It was ticked when the user last pressed the button.
         bool isConfirmed = false;
 
-        [[nodiscard]] bool isTicked() const { return state <= State::Open && tick->isChecked(); }
+        [[nodiscard]] bool isTicked() const
+        {
+            return state <= State::Open && line->tick().isChecked();
+        }
 
-        [[nodiscard]] bool isTickedAndWarned() const { return isTicked() && !warnings->isHidden(); }
+        [[nodiscard]] bool isTickedAndWarned() const { return isTicked() && line->hasWarning(); }
     };
 
     [[nodiscard]] bool isApproval() const { return m_decision == api::Decision::Approve; }
 
-    /// Returns its line in the list.
-    [[nodiscard]] QWidget *addRequest(const api::AccessRequest &request);
-    /// Returns true if the user now sees something else.
-    bool showRequest(Row &row);
+    void addRequest(const api::AccessRequest &request);
+    void followChanges();
+    [[nodiscard]] std::vector<api::AccessRequest> requestsIf(bool (*isWanted)(const Row &)) const;
+    /// Returns the unselected rows whose only peculiarity is a warning above the list.
+    [[nodiscard]] std::vector<Row *> heldBySharedWarnings();
     void showCommon();
     void showEffect();
     /// Disables the button for a moment, because the user has not read the dialog yet.
@@ -69,6 +71,16 @@ private:
     void offerButton();
     /// Fetches the requests that are due, one after the other.
     void fetchNext();
+    void fetchRow(Row &row);
+    void fetchSet(const QUuid &id);
+    /// Returns the first row with a new warning, comment or problem value, or null.
+    [[nodiscard]] Row *followSet(const std::vector<api::AccessRequest> &members);
+    /// Shows the comments on members that have no row, such as a correction that has just arrived.
+    void showUnlisted(std::vector<api::AccessRequest> members);
+    [[nodiscard]] QStringList seenCommentsFor(const Row &row) const;
+    void skipIfLoading(Row &row, const client::ApiError &error);
+    /// Shows what has been fetched, scrolls to `changed` unless it is null, and fetches more.
+    void showUpdate(const Row *changed);
     /// Takes the row out of the batch if the update needs a closer look. The user can select it
     /// again.
     void deselectIfUnusual(Row &row, const api::AccessRequest &update);
@@ -84,9 +96,15 @@ private:
     api::Decision m_decision;
     NameOf m_projectName;
     std::vector<Row> m_rows;
-    /// The justification is the same for all, and is shown once.
-    bool m_hasOneReason;
+    /// The latest state of the set, if the requests are members of one.
+    std::optional<api::RequestSet> m_set;
+    /// How many members the user can vote on, including corrections that have no row.
+    int m_decidable = 0;
+    bool m_isSetDue = true;
+    std::vector<api::AccessRequest> m_unlisted;
+    Banner *m_unlistedComments = new Banner(this);
     Headline *m_headline;
+    RequestList *m_list;
     QPlainTextEdit *m_text;
     Banner *m_effect;
     client::CallSlot m_fetchCall{this};

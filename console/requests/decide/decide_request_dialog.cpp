@@ -222,7 +222,8 @@ void DecideRequestDialog::send()
     const client::ApprovalVote seen{.comment = text,
                                     .seenApprovals = m_request.approveCount,
                                     .deletesSecret = m_request.deletesSecret,
-                                    .seenWarnings = m_request.warnings};
+                                    .seenWarnings = m_request.warnings,
+                                    .seenComments = client::colleagueCommentIds(m_request)};
     m_order->sign(context, done, [this, seen, context, done](const QString &signature) {
         client::ApprovalVote vote = seen;
         vote.signature = signature;
@@ -267,12 +268,10 @@ void DecideRequestDialog::follow(const api::AccessRequest &request)
                                              : outcome);
     }
     const QString before = m_effect->text();
-    const bool warns = hasNewWarning(m_request, request);
-    const bool isCommented = hasNewComment(m_request, request);
-    m_request = request;
+    const api::AccessRequest earlier = std::exchange(m_request, request);
     showFacts();
-    if (warns || isCommented)
-        pointOut(warns ? m_brief->warnings() : m_brief->comment());
+    if (QWidget *changed = m_brief->changedPart(earlier, request))
+        pointOut(*changed);
     else if (m_hasFetched && m_effect->text() != before)
         pointOut(*m_effect);
     else if (!m_hasFetched)

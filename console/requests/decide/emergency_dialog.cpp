@@ -86,17 +86,14 @@ void EmergencyDialog::take(const client::ApiResult<api::AccessRequest> &response
 {
     if (response) {
         const QString before = m_effect->text();
-        const bool warns = hasNewWarning(m_request, *response);
-        const bool isCommented = hasNewComment(m_request, *response);
-        m_request = *response;
+        const api::AccessRequest earlier = std::exchange(m_request, *response);
         showRequest(m_request);
-        if (warns || isCommented || m_effect->text() != before) {
+        QWidget *changed = m_brief->changedPart(earlier, m_request);
+        if (changed || m_effect->text() != before) {
             makeRoom();
-            bringIntoView(warns         ? m_brief->warnings()
-                          : isCommented ? m_brief->comment()
-                                        : *m_effect);
+            bringIntoView(changed ? *changed : *m_effect);
         }
-        if ((warns || isCommented) && !m_isReview)
+        if (changed && !m_isReview)
             m_settling.start(settlingTime);
         if (std::exchange(m_awaitsRequest, false))
             clearProblem();
@@ -139,11 +136,13 @@ void EmergencyDialog::send()
             fetchRequest();
         });
     // Copied now, because the request can be reloaded while the keychain waits for the user.
-    const QStringList seen = m_request.warnings;
-    m_order->sign(context, done, [this, text, seen, context, done](const QString &signature) {
-        m_session.requests().approveInEmergency(
-            m_request.id, {.reason = text, .signature = signature, .seenWarnings = seen},
-            key().text(), context, done);
+    const client::EmergencyVote seen{.reason = text,
+                                     .seenWarnings = m_request.warnings,
+                                     .seenComments = client::colleagueCommentIds(m_request)};
+    m_order->sign(context, done, [this, seen, context, done](const QString &signature) {
+        client::EmergencyVote vote = seen;
+        vote.signature = signature;
+        m_session.requests().approveInEmergency(m_request.id, vote, key().text(), context, done);
     });
 }
 

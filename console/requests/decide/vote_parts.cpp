@@ -38,8 +38,18 @@ bool hasNewWarning(const api::AccessRequest &before, const api::AccessRequest &n
 
 bool hasNewComment(const api::AccessRequest &before, const api::AccessRequest &now)
 {
-    return now.colleagueComment &&
-           (!before.colleagueComment || before.colleagueComment->id != now.colleagueComment->id);
+    return std::ranges::any_of(now.colleagueComments, [&](const api::Comment &comment) {
+        return std::ranges::count(before.colleagueComments, comment.id, &api::Comment::id) == 0;
+    });
+}
+
+bool hasNewValueProblem(const api::AccessRequest &before, const api::AccessRequest &now)
+{
+    const api::ValueChecks known = before.valueChecks.value_or(api::ValueChecks());
+    return now.valueChecks &&
+           std::ranges::any_of(now.valueChecks->findings, [&](const api::ValueFinding &finding) {
+               return finding.isProblem() && std::ranges::count(known.findings, finding) == 0;
+           });
 }
 
 bool isStaleApproval(const client::ApiError &error)
@@ -49,6 +59,9 @@ bool isStaleApproval(const client::ApiError &error)
 
 QString staleApprovalText(const client::ApiError &error)
 {
+    if (client::isUnseenComment(error))
+        return tr("Not approved: a colleague has just commented. Read the comment before you "
+                  "approve.");
     return client::isUnseenWarning(error)
                ? tr("Not approved: this request has a new warning. Review it before you approve.")
                : tr("Not approved: someone else voted in the meantime. Check what your approval "

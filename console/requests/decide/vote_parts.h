@@ -18,6 +18,8 @@ constexpr std::chrono::milliseconds settlingTime(500);
 
 [[nodiscard]] bool hasNewWarning(const api::AccessRequest &before, const api::AccessRequest &now);
 [[nodiscard]] bool hasNewComment(const api::AccessRequest &before, const api::AccessRequest &now);
+[[nodiscard]] bool hasNewValueProblem(const api::AccessRequest &before,
+                                      const api::AccessRequest &now);
 
 /// True if the server refused an approval because the request changed after the user saw it.
 [[nodiscard]] bool isStaleApproval(const client::ApiError &error);

@@ -4,10 +4,10 @@
 #include "console/locks/plain_question.h"
 #include "console/requests/submit/key_card.h"
 #include "console/requests/submit/value_file.h"
+#include "console/requests/submit/value_question.h"
 #include "console/style/text_style.h"
 #include "console/style/time_text.h"
 #include "console/style/tr.h"
-#include "shared/codec/value_hints.h"
 #include "shared/core/person_text.h"
 #include "shared/model/request_warning.h"
 
@@ -169,8 +169,7 @@ void EnterValueDialog::showChosen()
 void EnterValueDialog::showHints()
 {
     const core::SecretBytes entered = value();
-    const QStringList hints = entered.isEmpty() ? QStringList() : codec::valueHints(entered);
-    m_hints->setText(hints.isEmpty() ? QString() : tr("Note: %1").arg(hints.join(u", "_s)));
+    showValueNotes(*m_hints, entered.isEmpty() ? nullptr : &entered);
     m_typed->setPlaceholderText(
         m_loaded.isEmpty()
             ? QString()
@@ -207,7 +206,11 @@ void EnterValueDialog::forget()
 
 void EnterValueDialog::send()
 {
-    sendTo({});
+    const core::SecretBytes entered = value();
+    // `sendTo` refuses these, so there is nothing to ask.
+    const bool isRefused = entered.isEmpty() || !checkMayEnter(chosen());
+    confirmDoubts(isRefused ? QStringList() : valueProblems(chosen().keyName, entered), this,
+                  [this] { sendTo({}); });
 }
 
 void EnterValueDialog::sendTo(const lock::Secrets &confirmed)

@@ -4,6 +4,7 @@
 #include "console/requests/batch_text.h"
 #include "console/requests/submit/draft_preview.h"
 #include "console/requests/submit/secret_list.h"
+#include "console/requests/submit/value_question.h"
 #include "console/style/text_style.h"
 #include "console/texts/key_text.h"
 #include "console/widgets/text_block.h"
@@ -35,6 +36,18 @@ QStringList keysWithValue(const KeyValueEditor &editor)
     return keys;
 }
 
+/// Leaves out the keys that the user has left empty.
+core::Result<std::vector<client::PatchValue>> enteredValuesOf(const KeyValueEditor &editor)
+{
+    auto values = editor.values();
+    const QStringList keys = keysWithValue(editor);
+    if (values)
+        std::erase_if(*values, [&](const client::PatchValue &value) {
+            return !keys.contains(value.keyName);
+        });
+    return values;
+}
+
 void showEntryResult(QLabel &label, const QString &text, const QString &tone)
 {
     label.setText(text);
@@ -61,6 +74,8 @@ ChangeSeveralDialog::ChangeSeveralDialog(Session &session, std::vector<SecretToC
     setSubheading(hint);
     addReason();
     reasonField().setPlainText(reason);
+    addToFooter(togetherBox());
+    connect(&togetherBox(), &QCheckBox::toggled, this, &ChangeSeveralDialog::showEffect);
     for (const SecretToChange &secret : secrets)
         addEntry(secret);
     column().addStretch(1);
@@ -101,6 +116,7 @@ void ChangeSeveralDialog::addEntry(const SecretToChange &secret)
     entry.values->setAccessibleName(tr("New values for %1").arg(name));
     entry.values->setKeys(std::exchange(entry.draft.targetKeys, {}));
     entry.values->shorten();
+    entry.values->implyValueKey(impliesPlainValue(entry.draft.targetProviderType, {}));
     entry.effect->setObjectName(u"ownEffect"_s);
     entry.lockNote->setObjectName(u"lock"_s);
     entry.warnings->setObjectName(u"keyWarnings"_s);
@@ -127,10 +143,31 @@ void ChangeSeveralDialog::addEntry(const SecretToChange &secret)
     connect(entry.values, &KeyValueEditor::edited, this, [this, at = m_entries.size()] {
         m_entries[at].needsPreview = true;
         noteEdit();
+        offerTogether();
         m_previewPause.start(std::chrono::milliseconds(300));
     });
     showLockIn(*entry.lockNote, entry.draft);
     m_entries.push_back(std::move(entry));
+}
+
+std::vector<client::RequestDraft> ChangeSeveralDialog::wantedSecrets() const
+{
+    std::vector<client::RequestDraft> secrets;
+    for (const Entry &entry : m_entries) {
+        if (entry.isWanted())
+            secrets.push_back(entry.draft);
+    }
+    return secrets;
+}
+
+void ChangeSeveralDialog::offerTogether()
+{
+    const bool asksOthers = std::ranges::any_of(m_entries, [](const Entry &entry) {
+        return entry.isWanted() && !entry.values->asked().isEmpty();
+    });
+    // After a partial success, the remaining secrets can't join the requests that exist.
+    togetherBox().setVisible(!asksOthers && std::ranges::none_of(m_entries, &Entry::isCreated) &&
+                             canFormSet(wantedSecrets(), requestSender()));
 }
 
 void ChangeSeveralDialog::showEffect()
@@ -149,7 +186,10 @@ void ChangeSeveralDialog::showEffect()
     }
     sendButton().setText(count > 1 ? tr("Request %1 &changes").arg(count) : tr("Request &change"));
     QStringList shared;
-    QStringList lines{tr("A separate request will be created for each secret.")};
+    offerTogether();
+    QStringList lines{
+        isTogether() ? tr("Nothing will be written until all %1 changes are approved.").arg(count)
+                     : tr("A separate request will be created for each secret.")};
     for (const auto &[rule, names] : namesByRule) {
         if (rule.isEmpty() || shared.size() == maxSharedRules || (names.size() == 1 && count > 1))
             continue;
@@ -198,6 +238,7 @@ void ChangeSeveralDialog::showPreview(Entry &entry, const api::RequestPreview &p
 {
     if (preview.keyChanges.knownAt)
         entry.values->offerKeys(knownKeysOf(preview));
+    entry.values->implyValueKey(impliesPlainValue(entry.draft.targetProviderType, preview));
     showLockIn(*entry.lockNote, entry.draft);
     entry.isProduction = preview.isProduction;
     const QStringList rule{preview.isProduction ? tr("Production.") : QString(),
@@ -225,12 +266,9 @@ RequestContent ChangeSeveralDialog::contentOf(const Entry &entry, lock::Secrets 
         showEntryResult(*entry.result, why, u"bad"_s);
         return RequestContent();
     };
-    auto values = entry.values->values();
+    auto values = enteredValuesOf(*entry.values);
     if (!values)
         return refuse(values.error().message);
-    const QStringList keys = keysWithValue(*entry.values);
-    std::erase_if(*values,
-                  [&](const client::PatchValue &value) { return !keys.contains(value.keyName); });
     if (values->empty())
         return refuse(tr("Enter a new value, or deselect this secret."));
     const auto open = requestSender().unconfirmedOf({entry.draft});
@@ -244,12 +282,28 @@ RequestContent ChangeSeveralDialog::contentOf(const Entry &entry, lock::Secrets 
 
 void ChangeSeveralDialog::send()
 {
-    std::vector<client::RequestDraft> secrets;
+    noteWhetherTogether();
+    std::vector<PlannedChange> changes;
+    QStringList doubts;
     for (const Entry &entry : m_entries) {
-        if (entry.isWanted())
-            secrets.push_back(entry.draft);
+        if (!entry.isWanted())
+            continue;
+        const auto values = enteredValuesOf(*entry.values);
+        // The form is refused, so there is nothing to ask yet.
+        if (!values || values->empty())
+            return sendConfirmed();
+        changes.push_back({placedDraftOf(entry.draft, api::RequestType::Patch,
+                                         keysWithValue(*entry.values), entry.values->removed()),
+                           entry.values->usesImpliedKey()});
+        for (const QString &problem : valueProblems(*values))
+            doubts.append(u"%1, %2"_s.arg(entry.tick->accessibleName(), problem));
     }
-    if (waitsForLocks(secrets, [this] { send(); }))
+    confirmChanges(changes, doubts, [this] { sendConfirmed(); });
+}
+
+void ChangeSeveralDialog::sendConfirmed()
+{
+    if (waitsForLocks(wantedSecrets(), [this] { sendConfirmed(); }))
         return;
     Contents contents;
     lock::Secrets unconfirmed;
@@ -267,13 +321,32 @@ void ChangeSeveralDialog::send()
     if (!unconfirmed.empty())
         return confirmPlain(unconfirmed, this, [this, unconfirmed] {
             requestSender().noteIntended(unconfirmed);
-            send();
+            sendConfirmed();
         });
+    if (wantsSet())
+        return sendAsSet(contents);
     for (const Entry &entry : m_entries) {
         if (entry.isWanted())
             showEntryResult(*entry.result, tr("Not sent yet."), {});
     }
     sendFrom(0, contents, reason());
+}
+
+void ChangeSeveralDialog::sendAsSet(const Contents &contents)
+{
+    std::vector<SetSubmission::Member> members;
+    for (std::size_t at = 0; at < contents.size(); ++at) {
+        if (!contents[at].values)
+            continue;
+        members.push_back({.draft = m_entries[at].draft, .content = contents[at]});
+        members.back().draft.justification = reason();
+    }
+    submitSet(std::move(members), [this](const std::vector<api::AccessRequest> &created) {
+        m_created = created;
+        for (Entry &entry : m_entries)
+            entry.isCreated = true;
+        endAttempt();
+    });
 }
 
 void ChangeSeveralDialog::sendFrom(std::size_t at, const Contents &contents, const QString &reason)

@@ -1,5 +1,5 @@
 // Requests new values for several secrets with one reason. Each secret has its own keys and values,
-// and gets a request of its own.
+// and gets its own request. The requests can form a set.
 #pragma once
 
 #include "console/requests/submit/key_value_editor.h"
@@ -67,6 +67,8 @@ private:
     using Contents = std::vector<RequestContent>;
 
     void addEntry(const SecretToChange &secret);
+    [[nodiscard]] std::vector<client::RequestDraft> wantedSecrets() const;
+    void offerTogether();
     /// Tells a rule that several secrets share once, in the note above the buttons.
     void showEffect();
     void previewNext();
@@ -74,6 +76,9 @@ private:
     /// Says at the entry why it cannot be sent, and returns no values then. Adds its secret to
     /// `unconfirmed` if the user must agree first.
     [[nodiscard]] RequestContent contentOf(const Entry &entry, lock::Secrets &unconfirmed);
+    /// Continues once the user has accepted any doubtful values.
+    void sendConfirmed();
+    void sendAsSet(const Contents &contents);
     void sendFrom(std::size_t at, const Contents &contents, const QString &reason);
     void endAttempt();
 

@@ -104,6 +104,12 @@ QString keyCheckOf(const api::RequestPreview &preview)
     return areListed && isFresh && !isOneValue ? QString() : text;
 }
 
+bool impliesPlainValue(const QString &providerType, const api::RequestPreview &preview)
+{
+    return api::factsOf(providerType).impliesValueKey && preview.secretForm != "keys"_L1 &&
+           !preview.warnings.contains("malformed_json"_L1);
+}
+
 void showPreviewWarnings(Banner &note, const api::RequestPreview &preview)
 {
     const QStringList lines = previewWarnings(preview);

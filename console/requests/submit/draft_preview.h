@@ -21,6 +21,10 @@ knownKeysOf(const api::RequestPreview &preview, const std::vector<api::SecretKey
                                      const std::vector<api::SecretKey> &known);
 /// Returns what the server says about the keys, unless their rows show that.
 [[nodiscard]] QString keyCheckOf(const api::RequestPreview &preview);
+/// True if a change that names no key sets the plain value: the store has such secrets, and this
+/// one isn't known to hold JSON, even malformed JSON.
+[[nodiscard]] bool impliesPlainValue(const QString &providerType,
+                                     const api::RequestPreview &preview);
 void showPreviewWarnings(Banner &note, const api::RequestPreview &preview);
 
 class DraftPreview final : public QObject

@@ -2,6 +2,7 @@
 
 #include "console/requests/submit/key_card.h"
 #include "console/requests/submit/value_file.h"
+#include "console/requests/submit/value_question.h"
 #include "console/style/icon.h"
 #include "console/style/text_style.h"
 #include "console/widgets/secret_lines.h"
@@ -114,9 +115,8 @@ bool KeyRow::eventFilter(QObject *watched, QEvent *event)
 void KeyRow::describeFields()
 {
     m_key->setObjectName(u"key"_s);
-    m_key->setPlaceholderText(tr("KEY"));
+    showImpliedName({});
     m_key->setAccessibleName(tr("Key"));
-    m_key->setToolTip(tr("Key name, such as PASSWORD"));
     m_key->setCursorPosition(0);
     m_knownName->setIsName(true);
     m_kinds->setObjectName(u"kind"_s);
@@ -198,6 +198,14 @@ void KeyRow::setKnown(const api::SecretKey *key)
     m_lastSet = key ? lastSetText(*key) : QString();
     m_knownName->setSentence(name());
     showParts();
+}
+
+void KeyRow::showImpliedName(const QString &name)
+{
+    m_key->setPlaceholderText(name.isEmpty() ? tr("KEY") : name);
+    m_key->setToolTip(name.isEmpty() ? tr("Key name, such as PASSWORD")
+                                     : tr("Leave empty for a plain value. A key name makes the "
+                                          "parameter a JSON object"));
 }
 
 bool KeyRow::isBlank() const
@@ -396,17 +404,14 @@ void KeyRow::showValueState()
                : tr("The key's new value. It is erased from this computer once it has been sent."));
     const core::SecretBytes entered = bytes();
     const bool isUntouched = entered.isEmpty() && !usesHeld();
-    const QStringList hints = isUntouched ? QStringList() : codec::valueHints(entered);
-    const bool isMarked = isRefused();
-    if (isMarked)
+    showValueNotes(*m_hints, isUntouched ? nullptr : &entered);
+    if (isRefused()) {
         m_hints->setText(m_problem);
-    else
-        m_hints->setText(hints.isEmpty() ? QString() : tr("Note: %1").arg(hints.join(u", "_s)));
+        setTone(*m_hints, u"bad"_s);
+    }
     m_hints->setVisible(!m_hints->text().isEmpty());
     m_typed->setAccessibleDescription(m_hints->text());
-    const QString tone = isMarked ? u"bad"_s : QString();
-    setTone(*m_typed, tone);
-    setTone(*m_hints, tone);
+    setTone(*m_typed, isRefused() ? u"bad"_s : QString());
 }
 
 } // namespace sb::console

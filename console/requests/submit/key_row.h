@@ -32,6 +32,8 @@ public:
     void become(Kind kind);
     /// The name of a key that the secret has cannot be edited. Null for any other key.
     void setKnown(const api::SecretKey *key);
+    /// Shows the name that an empty key field stands for. Empty if the key must be named.
+    void showImpliedName(const QString &name);
 
     [[nodiscard]] bool isBeingNamed() const { return m_key->hasFocus(); }
 

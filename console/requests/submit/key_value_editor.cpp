@@ -3,6 +3,7 @@
 #include "console/requests/submit/value_file.h"
 #include "console/style/icon.h"
 #include "console/style/text_style.h"
+#include "shared/api/provider_types.h"
 #include "shared/client/env_text.h"
 
 #include <algorithm>
@@ -48,6 +49,7 @@ KeyRow &KeyValueEditor::addRow(const QString &key)
     auto *row = new KeyRow(key, *m_completer, this);
     addLine(*row);
     m_rows.push_back(row);
+    showImpliedKey();
     connect(row, &KeyRow::edited, this, &KeyValueEditor::edited);
     connect(row, &KeyRow::named, this, &KeyValueEditor::completeRows);
     connect(row, &KeyRow::noticeRaised, this, &KeyValueEditor::noticeRaised);
@@ -100,6 +102,43 @@ void KeyValueEditor::completeRows()
     if (m_rows.empty())
         addRow({});
     setFocusProxy(m_rows.front());
+    showImpliedKey();
+}
+
+void KeyValueEditor::implyValueKey(bool isImplied)
+{
+    if (std::exchange(m_impliesValueKey, isImplied) == isImplied)
+        return;
+    showImpliedKey();
+    if (std::ranges::any_of(
+            m_rows, [](const KeyRow *row) { return row->name().isEmpty() && !row->isBlank(); }))
+        Q_EMIT edited();
+}
+
+bool KeyValueEditor::mayStayUnnamed(const KeyRow &row) const
+{
+    return m_impliesValueKey && !row.is(Kind::Removed) &&
+           std::ranges::all_of(m_rows, [&row](const KeyRow *other) {
+               return other == &row || other->is(Kind::Unchanged) || other->isBlank();
+           });
+}
+
+void KeyValueEditor::showImpliedKey()
+{
+    for (KeyRow *row : m_rows)
+        row->showImpliedName(mayStayUnnamed(*row) ? api::valueKey.toString() : QString());
+}
+
+QString KeyValueEditor::keyOf(const KeyRow &row) const
+{
+    const bool isImplied = row.name().isEmpty() && !row.isBlank() && mayStayUnnamed(row);
+    return isImplied ? api::valueKey.toString() : row.name();
+}
+
+bool KeyValueEditor::usesImpliedKey() const
+{
+    return std::ranges::any_of(m_rows,
+                               [this](const KeyRow *row) { return keyOf(*row) != row->name(); });
 }
 
 void KeyValueEditor::setKeys(const QStringList &keys)
@@ -150,7 +189,7 @@ QJsonObject KeyValueEditor::generated() const
     for (KeyRow *row : m_rows) {
         const api::GeneratedValue wanted = row->random().wanted();
         if (row->is(Kind::Random))
-            values.insert(row->name(), QJsonObject{{u"length"_s, wanted.length},
+            values.insert(keyOf(*row), QJsonObject{{u"length"_s, wanted.length},
                                                    {u"alphabet"_s, wanted.alphabet}});
     }
     return values;
@@ -192,7 +231,7 @@ QJsonObject KeyValueEditor::asked() const
     for (KeyRow *row : m_rows) {
         const api::ValueAsk ask = row->whom().ask();
         if (row->is(Kind::Asked))
-            values.insert(row->name(), QJsonObject{{u"email"_s, ask.email}, {u"note"_s, ask.note}});
+            values.insert(keyOf(*row), QJsonObject{{u"email"_s, ask.email}, {u"note"_s, ask.note}});
     }
     return values;
 }
@@ -317,8 +356,8 @@ QStringList KeyValueEditor::keys() const
 {
     QStringList names;
     for (KeyRow *row : m_rows) {
-        if (!row->is(Kind::Unchanged) && !row->name().isEmpty())
-            names.append(row->name());
+        if (!row->is(Kind::Unchanged) && !keyOf(*row).isEmpty())
+            names.append(keyOf(*row));
     }
     return names;
 }
@@ -330,7 +369,7 @@ core::Result<std::vector<client::PatchValue>> KeyValueEditor::values() const
     for (KeyRow *row : m_rows) {
         if (row->is(Kind::Unchanged) || row->isBlank())
             continue;
-        const QString name = row->name();
+        const QString name = keyOf(*row);
         if (name.isEmpty())
             return core::failure(core::ErrorCode::InvalidValue,
                                  tr("Enter a key name for each value."));
@@ -343,7 +382,10 @@ core::Result<std::vector<client::PatchValue>> KeyValueEditor::values() const
                 tr("Could not read the line for %1. Enter its value, or leave the key out.")
                     .arg(name));
         all.push_back(row->value());
+        all.back().keyName = name;
     }
+    if (all.empty() && m_impliesValueKey)
+        return core::failure(core::ErrorCode::InvalidValue, tr("Enter the new value."));
     if (all.empty())
         return core::failure(core::ErrorCode::InvalidValue,
                              m_known.empty() ? tr("Add at least one key.")

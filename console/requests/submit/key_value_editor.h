@@ -28,6 +28,9 @@ public:
     void setKeys(const QStringList &keys);
     /// Lists the keys that the secret has. What the request changes stays the same.
     void offerKeys(const std::vector<api::SecretKey> &known);
+    /// Lets the only changed row stay without a name. It then sets the plain value.
+    void implyValueKey(bool isImplied);
+    [[nodiscard]] bool usesImpliedKey() const;
     void pasteEnv();
     void loadEnv();
 
@@ -74,6 +77,9 @@ private:
     enum class EnvSource { Clipboard, File };
 
     KeyRow &addRow(const QString &key);
+    [[nodiscard]] bool mayStayUnnamed(const KeyRow &row) const;
+    [[nodiscard]] QString keyOf(const KeyRow &row) const;
+    void showImpliedKey();
     void dropRows(const std::function<bool(const KeyRow &)> &isDropped);
     /// Gives each known key one row, and an empty card a blank one.
     void completeRows();
@@ -88,6 +94,7 @@ private:
     /// Hidden rows that can be restored, with their values.
     std::vector<KeyRow *> m_removed;
     std::vector<api::SecretKey> m_known;
+    bool m_impliesValueKey = false;
     std::size_t m_maxListed = maxKnownRows;
     QPushButton *m_add = nullptr;
     QPushButton *m_restore = nullptr;

@@ -1,7 +1,12 @@
 #include "console/requests/submit/request_form.h"
 
 #include "console/locks/plain_question.h"
+#include "console/requests/submit/draft_preview.h"
+#include "console/requests/submit/value_question.h"
 #include "console/style/text_style.h"
+#include "shared/api/provider_types.h"
+#include "shared/api/request_warnings.h"
+#include "shared/client/call_series.h"
 
 namespace sb::console {
 
@@ -10,7 +15,7 @@ using namespace Qt::StringLiterals;
 RequestForm::RequestForm(Session &session, const QString &title, const QString &sendText,
                          QWidget *parent)
     : FormDialog(title, sendText, Enter::DoesNothing, parent), m_sender(session),
-      m_hint(makeLabel(TextRole::Muted, {}, this))
+      m_set(session, m_sender, call()), m_hint(makeLabel(TextRole::Muted, {}, this))
 {}
 
 void RequestForm::nameSecret(const QString &heading, const api::SecretDetails &secret)
@@ -111,13 +116,89 @@ bool RequestForm::waitsForLocks(const std::vector<client::RequestDraft> &secrets
             showLocks();
             if (!response)
                 showRefusal(response.error());
-            else if (m_isEdited)
-                showProblem(
-                    tr("The request was not sent because the form changed. Submit it again."));
-            else
+            else if (!refusesEditedForm())
                 again();
         }));
     return true;
+}
+
+bool RequestForm::refusesEditedForm()
+{
+    if (m_isEdited)
+        showProblem(tr("The request was not sent because the form changed. Submit it again."));
+    return m_isEdited;
+}
+
+void RequestForm::confirmChanges(std::vector<PlannedChange> changes, const QStringList &doubts,
+                                 const std::function<void()> &agreed)
+{
+    std::erase_if(changes, [](const PlannedChange &each) {
+        const bool namesValueKey = each.draft.targetKeys == QStringList{api::valueKey.toString()};
+        return !each.isKeyImplied &&
+               (namesValueKey || !api::factsOf(each.draft.targetProviderType).impliesValueKey);
+    });
+    m_isEdited = false;
+    // Locking the console wipes the values, even while the question is open.
+    if (changes.empty())
+        return confirmDoubts(doubts, this, [this, agreed] {
+            if (!refusesEditedForm())
+                agreed();
+        });
+    const PlannedChange change = changes.front();
+    changes.erase(changes.begin());
+    // The form's own preview may be missing, outdated or about another secret.
+    api::PlacedDraft asked = change.draft;
+    // With the key “value”, the server doesn't mention malformed JSON.
+    if (change.isKeyImplied)
+        asked.targetKeys.clear();
+    const auto take = [=, this](const client::ApiResult<api::RequestPreview> &response) {
+        // A user may request a secret that they may not list.
+        if (!response && (client::endsSeries(response.error()) || response.error().isTransient()))
+            return showRefusal(response.error());
+        if (refusesEditedForm())
+            return;
+        if (QStringList all = doubts; judge(change, response ? &*response : nullptr, all))
+            confirmChanges(changes, all, agreed);
+    };
+    QObject *context = call().start();
+    m_sender.preview(asked, context, call().ending<api::RequestPreview>(take));
+}
+
+bool RequestForm::judge(const PlannedChange &change, const api::RequestPreview *preview,
+                        QStringList &doubts)
+{
+    const api::PlacedDraft &draft = change.draft;
+    const QString name = oneLine(draft.targetSecretRef);
+    if (change.isKeyImplied) {
+        const bool isPlain =
+            impliesPlainValue(draft.targetProviderType, preview ? *preview : api::RequestPreview());
+        if (!isPlain)
+            showProblem(tr("%1 does not hold a plain value. Enter the name of the key to change.")
+                            .arg(name));
+        return isPlain;
+    }
+    if (preview) {
+        if (const auto warning = api::findWarning(*preview, u"creates_json"))
+            doubts.append(u"%1: %2"_s.arg(name, oneLine(*warning)));
+    } else if (draft.targetKeys.size() > draft.removedKeys.size()) {
+        doubts.append(tr("%1: If the parameter doesn't exist yet, this creates a JSON object. For "
+                         "a plain value, use the key “value”.")
+                          .arg(name));
+    }
+    return true;
+}
+
+void RequestForm::submitSet(
+    std::vector<SetSubmission::Member> members,
+    const std::function<void(const std::vector<api::AccessRequest> &)> &created)
+{
+    m_set.start(std::move(members), [this, created](const std::vector<api::AccessRequest> &requests,
+                                                    const QString &problem) {
+        if (problem.isEmpty())
+            created(requests);
+        else
+            showProblem(problem);
+    });
 }
 
 } // namespace sb::console

@@ -3,6 +3,7 @@
 
 #include "console/forms/form_dialog.h"
 #include "console/locks/request_sender.h"
+#include "console/requests/sets/set_submission.h"
 
 #include <QPlainTextEdit>
 
@@ -13,6 +14,14 @@ class RequestForm : public FormDialog
     Q_OBJECT
 
 protected:
+    /// A change that the form is about to submit.
+    struct PlannedChange
+    {
+        api::PlacedDraft draft = {};
+        /// The user has named no key, so the change is for the plain value.
+        bool isKeyImplied = false;
+    };
+
     /// `session` must outlive the form.
     RequestForm(Session &session, const QString &title, const QString &sendText, QWidget *parent);
 
@@ -48,11 +57,43 @@ protected:
 
     void noteEdit() { m_isEdited = true; }
 
+    /// Asks about `doubts`, and about each change that would create a JSON object. Refuses an
+    /// implied key for a secret that holds JSON. Otherwise calls `agreed`.
+    void confirmChanges(std::vector<PlannedChange> changes, const QStringList &doubts,
+                        const std::function<void()> &agreed);
+
+    /// The form gives it a place, and shows it while its secrets can form a set.
+    [[nodiscard]] QCheckBox &togetherBox() const { return *m_together; }
+
+    [[nodiscard]] bool isTogether() const
+    {
+        return !m_together->isHidden() && m_together->isChecked();
+    }
+
+    /// Records the user's choice when they submit. If the box then disappears, for example because
+    /// a secret turns out to be locked, the form must not fall back to separate requests.
+    void noteWhetherTogether() { m_wantsSet = isTogether(); }
+
+    [[nodiscard]] bool wantsSet() const { return m_wantsSet; }
+
+    /// Calls `created` once the whole set exists. Otherwise shows the problem.
+    void submitSet(std::vector<SetSubmission::Member> members,
+                   const std::function<void(const std::vector<api::AccessRequest> &)> &created);
+
 private:
+    /// Returns true and says so if `noteEdit` was called while the form was waiting.
+    [[nodiscard]] bool refusesEditedForm();
+    /// Returns false if the change must not be submitted. `preview` is null if there is none.
+    [[nodiscard]] bool judge(const PlannedChange &change, const api::RequestPreview *preview,
+                             QStringList &doubts);
+
     RequestSender m_sender;
+    SetSubmission m_set;
+    QCheckBox *m_together = makeTogetherBox(this);
     QPlainTextEdit *m_reason = new QPlainTextEdit(this);
     QLabel *m_hint;
     bool m_isEdited = false;
+    bool m_wantsSet = false;
 };
 
 } // namespace sb::console

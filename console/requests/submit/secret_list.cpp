@@ -44,19 +44,30 @@ QString submissionResult(const client::ApiResult<api::AccessRequest> &response)
     return text.arg(problemText(response.error()));
 }
 
-SecretList::SecretList(client::CallSlot &call, QWidget *parent) : QWidget(parent), m_call(call)
+RequestDraft draftFor(const RequestDraft &secret, RequestDraft form)
+{
+    secretIn(form) = secretIn(secret);
+    return form;
+}
+
+SecretList::SecretList(client::CallSlot &call, QWidget *parent)
+    : QWidget(parent), m_call(call), m_hint(makeLabel(TextRole::Muted, {}, this))
 {
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(spacing::one);
-    QLabel *hint =
-        makeLabel(TextRole::Muted,
-                  tr("A separate request will be created for each secret, with the same reason, "
-                     "keys and entered values. Random values will differ for each secret."),
-                  this);
-    hint->setWordWrap(true);
-    column->addWidget(hint);
+    m_hint->setWordWrap(true);
+    column->addWidget(m_hint);
+    showHint(false);
     hide();
+}
+
+void SecretList::showHint(bool isSet)
+{
+    m_hint->setText(tr("%1, with the same reason, keys and entered values. Random values will "
+                       "differ for each secret.")
+                        .arg(isSet ? tr("The secrets will be requested as one set")
+                                   : tr("A separate request will be created for each secret")));
 }
 
 bool SecretList::add(const RequestDraft &secret, const QString &placeText)
@@ -194,10 +205,8 @@ void SecretList::submitFrom(std::size_t at, const RequestDraft &form, const Subm
         Q_EMIT ended(std::exchange(m_created, {}));
         return;
     }
-    RequestDraft draft = form;
-    secretIn(draft) = secretIn(m_entries[at].secret);
     QObject *context = m_call.start();
-    submit(draft, m_entries[at].key.text(), context,
+    submit(draftFor(m_entries[at].secret, form), m_entries[at].key.text(), context,
            m_call.ending<api::AccessRequest>(
                [this, at, form, submit](const client::ApiResult<api::AccessRequest> &response) {
                    takeResponse(m_entries[at], response);

@@ -17,6 +17,10 @@ namespace sb::console {
 /// Says what has become of one of several requests that were sent together.
 [[nodiscard]] QString submissionResult(const client::ApiResult<api::AccessRequest> &response);
 
+/// Returns `form` with the path and the place of `secret`.
+[[nodiscard]] client::RequestDraft draftFor(const client::RequestDraft &secret,
+                                            client::RequestDraft form);
+
 class SecretList final : public QWidget
 {
     Q_OBJECT
@@ -29,6 +33,8 @@ public:
     /// `call` must outlive the list.
     SecretList(client::CallSlot &call, QWidget *parent);
 
+    /// Says whether the secrets get separate requests or form a set.
+    void showHint(bool isSet);
     /// Takes the path and the place of `secret`, unless they are listed. False if the list is full.
     [[nodiscard]] bool add(const client::RequestDraft &secret, const QString &placeText);
 
@@ -69,6 +75,7 @@ private:
     void takeResponse(Entry &entry, const client::ApiResult<api::AccessRequest> &response);
 
     client::CallSlot &m_call;
+    QLabel *m_hint;
     std::vector<Entry> m_entries;
     std::vector<api::AccessRequest> m_created;
 };

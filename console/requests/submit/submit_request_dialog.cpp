@@ -3,6 +3,7 @@
 #include "console/locks/plain_question.h"
 #include "console/requests/batch_text.h"
 #include "console/requests/submit/saved_draft.h"
+#include "console/requests/submit/value_question.h"
 #include "console/style/time_text.h"
 #include "console/style/tr.h"
 #include "console/texts/key_text.h"
@@ -14,8 +15,6 @@
 #include "shared/core/uuid_text.h"
 
 #include <algorithm>
-
-#include <QMessageBox>
 
 namespace sb::console {
 
@@ -109,18 +108,19 @@ void SubmitRequestDialog::addSecretFields()
     fields->addWidget(m_several);
     fields->addLayout(&form());
     fields->addWidget(&m_secret.placeText());
+    fields->addWidget(&togetherBox());
     column().insertWidget(1, m_choiceFields);
     m_patch->setToolTip(tr("An agent will write the values after approval"));
     m_read->setToolTip(tr("After approval, you can reveal each value once"));
     addField(u"/target_secret_ref"_s, tr("Secre&t"), &m_secret.picker());
     addBesideLabel(m_secret.picker(), {m_patch, m_read});
     continueIn(rest);
-    m_another = linkWithMnemonic(
-        {.name = u"anotherSecret"_s,
-         .text = tr("Add a&nother secret"),
-         .run = [this] { addAnotherSecret(); },
-         .what = tr("Add this secret to a list. Each secret gets its own request")},
-        this);
+    m_another = linkWithMnemonic({.name = u"anotherSecret"_s,
+                                  .text = tr("Add a&nother secret"),
+                                  .run = [this] { addAnotherSecret(); },
+                                  .what = tr("Add this secret to a list. Each secret gets its own "
+                                             "request, and you can have them decided together")},
+                                 this);
     addToFooter(*m_another);
 }
 
@@ -202,6 +202,7 @@ void SubmitRequestDialog::followFields()
             followKeys();
     });
     connect(m_whole, &QCheckBox::toggled, this, follow);
+    connect(&togetherBox(), &QCheckBox::toggled, this, follow);
     connect(&m_later->input(), &QLineEdit::textChanged, this, follow);
     connect(m_due, &QLineEdit::textChanged, this, follow);
     connect(m_several, &SecretList::changed, this, follow);
@@ -250,6 +251,11 @@ void SubmitRequestDialog::showFields()
     const QString due = m_due->text().trimmed();
     m_times->setSummary(due.isEmpty() ? tr("· %1").arg(m_later->summary())
                                       : tr("· %1 · due on %2").arg(m_later->summary(), due));
+    // After a partial success, the remaining secrets can't join the requests that exist.
+    togetherBox().setVisible(
+        std::cmp_equal(m_several->missing().size(), m_several->secrets().size()) &&
+        (!isPatch || m_values->asked().isEmpty()) && canFormSet(allDrafts(), requestSender()));
+    m_several->showHint(isTogether());
     const qsizetype count = m_several->missing().size() + (m_secret.path().isEmpty() ? 0 : 1);
     if (m_corrected)
         sendButton().setText(tr("Submit &correction"));
@@ -284,6 +290,7 @@ void SubmitRequestDialog::showPreview()
     if (isWholeValue())
         known.clear();
     m_values->offerKeys(known);
+    m_values->implyValueKey(impliesPlainValue(draft().targetProviderType, preview));
     m_ticks->offerKeys(known);
     m_keyCheck->setSentence(keyCheckOf(preview));
     m_keyCheck->setVisible(!m_keyCheck->text().isEmpty() && !isForDatabaseUser());
@@ -462,6 +469,21 @@ RequestDraft SubmitRequestDialog::draft() const
     return draft;
 }
 
+std::vector<RequestDraft> SubmitRequestDialog::allDrafts() const
+{
+    const RequestDraft form = draft();
+    std::vector<RequestDraft> all;
+    for (const RequestDraft &secret : m_several->secrets())
+        all.push_back(draftFor(secret, form));
+    if (!form.targetSecretRef.isEmpty() && std::ranges::count(all, form) == 0)
+        all.push_back(form);
+    for (RequestDraft &each : all) {
+        if (isWholeValue())
+            each.targetProviderConfig.insert(api::wholeValueOption, true);
+    }
+    return all;
+}
+
 api::PlacedDraft SubmitRequestDialog::draftToPreview() const
 {
     if (!m_patch->isChecked())
@@ -506,6 +528,7 @@ void SubmitRequestDialog::send()
     if (m_secret.waitsForName([this] { sendButton().click(); }))
         return;
     const RequestDraft asked = draft();
+    noteWhetherTogether();
     bool isComplete = true;
     // Marks all fields at once, so that the user does not meet the errors one by one.
     const auto refuse = [this, &isComplete](const QString &pointer, const QString &what) {
@@ -514,8 +537,8 @@ void SubmitRequestDialog::send()
     };
     if (asked.targetSecretRef.isEmpty() && m_several->isEmpty())
         refuse(u"/target_secret_ref"_s, tr("Enter the secret's path."));
+    const auto values = m_values->values();
     if (m_patch->isChecked()) {
-        const auto values = m_values->values();
         if (!values && m_values->focusRefusedValue())
             return showProblem(values.error().message);
         if (!values)
@@ -529,28 +552,12 @@ void SubmitRequestDialog::send()
         return;
     if (!m_patch->isChecked())
         return submit(asked, {.keys = keysToRead()});
-    if (const QStringList empty = m_values->keysWithoutValue(); !empty.isEmpty())
-        return askWhetherEmpty(asked, empty);
-    submitPatch(asked);
-}
-
-void SubmitRequestDialog::askWhetherEmpty(const RequestDraft &asked, const QStringList &keys)
-{
-    const QString names = oneLine(keys.join(u", "_s));
-    auto *question =
-        new QMessageBox(QMessageBox::Question, windowTitle(),
-                        keys.size() == 1 ? tr("%1 has no value. Write an empty value?").arg(names)
-                                         : tr("%1 have no values. Write empty values?").arg(names),
-                        QMessageBox::Cancel, this);
-    question->setObjectName(u"emptyValues"_s);
-    question->setAttribute(Qt::WA_DeleteOnClose);
-    question->setTextFormat(Qt::PlainText);
-    QPushButton *yes =
-        question->addButton(keys.size() == 1 ? tr("&Write empty value") : tr("&Write empty values"),
-                            QMessageBox::DestructiveRole);
-    question->setDefaultButton(QMessageBox::Cancel);
-    connect(yes, &QPushButton::clicked, this, [this, asked] { submitPatch(asked); });
-    question->open();
+    std::vector<PlannedChange> changes;
+    for (const RequestDraft &each : allDrafts())
+        changes.push_back(
+            {placedDraftOf(each, api::RequestType::Patch, m_values->keys(), m_values->removed()),
+             m_values->usesImpliedKey()});
+    confirmChanges(changes, valueProblems(values.value()), [this, asked] { submitPatch(asked); });
 }
 
 void SubmitRequestDialog::submitPatch(const RequestDraft &asked)
@@ -598,6 +605,14 @@ void SubmitRequestDialog::submit(const RequestDraft &asked, const RequestContent
         sendOne(asked, key().text(), context,
                 call().ending<api::AccessRequest>(
                     [this](const auto &response) { takeResponse(response); }));
+    } else if (wantsSet()) {
+        std::vector<SetSubmission::Member> members;
+        for (const RequestDraft &each : allDrafts())
+            members.push_back({.draft = each, .content = content});
+        submitSet(std::move(members), [this](const std::vector<api::AccessRequest> &created) {
+            Q_EMIT submittedSeveral(created);
+            endAsSent();
+        });
     } else if (listSecret()) {
         m_several->submitEach(draft(), sendOne);
     }

@@ -71,14 +71,13 @@ private:
     /// Like the values, this choice holds for all secrets of the form.
     [[nodiscard]] bool isWholeValue() const;
     [[nodiscard]] client::RequestDraft draft() const;
+    /// Returns a draft for each listed secret, and for the one in the form.
+    [[nodiscard]] std::vector<client::RequestDraft> allDrafts() const;
     [[nodiscard]] api::PlacedDraft draftToPreview() const;
 
     void addAnotherSecret();
     /// Moves the secret of the form, if any, into the list. False if the list is full.
     [[nodiscard]] bool listSecret();
-    /// Asks for confirmation of empty values. Drafts and a locked window restore keys without their
-    /// values, but an empty value is also valid.
-    void askWhetherEmpty(const client::RequestDraft &asked, const QStringList &keys);
     void submitPatch(const client::RequestDraft &asked);
     /// True if a value may go to the secrets of the form. Otherwise says why not, or asks the user
     /// and then submits again.

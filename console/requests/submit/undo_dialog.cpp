@@ -75,13 +75,16 @@ void UndoDialog::fetchWarnings()
         m_shown = *response;
         clearProblem();
         QStringList texts;
+        Tone tone = Tone::Warning;
         for (const QString &code : response->warnings) {
             // The note of the effect says that.
             if (code != "restores_secret"_L1)
                 texts.append(model::warningText(code));
+            if (model::warningLevel(code) == "danger"_L1)
+                tone = Tone::Bad;
         }
         if (!texts.isEmpty())
-            m_warnings->showMessage(Tone::Bad, texts.join(u'\n'));
+            m_warnings->showMessage(tone, texts.join(u'\n'));
     });
 }
 

@@ -56,6 +56,34 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor([&] { return exports() == 2; }));
     }
 
+    void ordinaryContentFitsASmallLaptop()
+    {
+        ConsoleFixture fixture;
+        fixture.broker.sql("UPDATE workflow_definitions SET emergency_role_id = "
+                           "(SELECT id FROM roles WHERE name = 'approver')");
+        const QString id = fixture.broker.submitPatch();
+        QCOMPARE(fixture.broker
+                     .post(u"/api/v1/requests/%1/emergency"_s.arg(id), u"approver"_s,
+                           R"({"reason":"Checkout is down"})")
+                     .status,
+                 200);
+        fixture.broker.sql("UPDATE access_requests SET effective_ref = 'shop/staging/database'");
+        fixture.signIn(u"auditor"_s);
+        fixture.window().resize(1366, 768);
+        for (const auto &[place, last] : {std::pair(0, u"scope"_s), std::pair(1, u"remarks"_s)}) {
+            console::ObjectPage *page = openReport(fixture, place);
+            test::settle(fixture.session());
+            const console::TableView &view = page->panel().view();
+            QStringList shown;
+            for (const int column : view.shownColumns()) {
+                shown.append(view.table()->table().styleOf(column).id);
+                QVERIFY2(view.columnWidth(column) >= view.widthOfTexts(column),
+                         qPrintable(shown.back()));
+            }
+            QVERIFY2(shown.contains(last), qPrintable(shown.join(u' ')));
+        }
+    }
+
     void aPeriodThatReachesIntoAnArchiveSaysSo()
     {
         ConsoleFixture fixture;

@@ -12,7 +12,6 @@
 #include "tests/console/support/settle.h"
 #include "tests/console/support/shown_once.h"
 
-#include <QMessageBox>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -27,13 +26,11 @@ namespace {
 /// Accepts or declines the prompt about empty values.
 void confirmEmptyValues(ConsoleFixture &fixture, bool isIntended)
 {
-    auto *question = fixture.dialog<QMessageBox>();
-    for (QAbstractButton *button : question->buttons()) {
-        const bool writes = question->buttonRole(button) == QMessageBox::DestructiveRole;
-        if (writes == isIntended)
-            return ConsoleFixture::click(button);
-    }
-    qFatal("the question has no such answer");
+    auto *question = fixture.dialog<console::ConfirmDialog>(u"valueQuestion"_s);
+    if (isIntended)
+        clickOn(question, u"send"_s);
+    else
+        question->reject();
 }
 
 } // namespace

@@ -445,10 +445,16 @@ private Q_SLOTS:
               std::pair(u"audit"_s, u"asked an agent to list the keys"_s)}) {
             openSecret(fixture, vault.argumentOf(u"mail/relay"_s));
             auto *list = fixture.page<console::TablePage>(id);
-            if (id == "audit"_L1)
+            if (id == "audit"_L1) {
+                // Key lookups are hidden along with the job steps.
+                QMenu *options =
+                    ConsoleFixture::child<QPushButton>(list, u"auditOptions"_s)->menu();
+                Q_EMIT options->aboutToShow();
+                options->actions().front()->trigger();
                 test::addChip(list, database + u' ' + row);
-            else
+            } else {
                 test::typeInto(list, u"quickFilter"_s, database + u' ' + row);
+            }
             QTRY_COMPARE(list->panel().filter().rowCount(), 1);
             list->panel().enterList();
             clickOn(list, u"showSecret"_s);

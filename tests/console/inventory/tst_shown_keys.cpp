@@ -304,6 +304,7 @@ private Q_SLOTS:
         QTRY_VERIFY(test::effectIn(form).startsWith(u"Replaces 2 keys and removes 1 key. This"_s));
         ConsoleFixture::child<QPlainTextEdit>(form, u"justification"_s)->setPlainText(u"OPS-822"_s);
         clickOn(form, u"send"_s);
+        clickOn(fixture.dialog<QDialog>(u"valueQuestion"_s), u"send"_s);
         test::waitUntilClosed(form);
         const QByteArray sent = fixture.proxy.submissions().back().body;
         QCOMPARE(QJsonDocument::fromJson(sent)[u"key_values"][u"DB_PASSWORD"], u" tülip "_s);

@@ -149,6 +149,16 @@ private Q_SLOTS:
         checkLayout(locks, u"locks-empty"_s);
     }
 
+    void aDoubtfulValueIsQuestionedBeforeItIsSealed()
+    {
+        auto *form = fixture().openForm(newRef());
+        LockedFixture::enterValue(form, "changeme");
+        LockedFixture::pressSend(form);
+        auto *question = fixture().dialog<QDialog>(u"valueQuestion"_s);
+        QVERIFY(bannerIn(question, u"consequence"_s).contains("looks like a placeholder"_L1));
+        QVERIFY(!fixture().hasReachedServer("changeme"));
+    }
+
     void changeIsSealedConfirmedAndUndone()
     {
         const QString ref = newRef();

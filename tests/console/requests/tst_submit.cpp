@@ -13,7 +13,6 @@
 #include <QClipboard>
 #include <QFileDialog>
 #include <QLabel>
-#include <QMessageBox>
 #include <QPushButton>
 #include <QSpinBox>
 #include <QTemporaryFile>
@@ -39,7 +38,7 @@ SubmitRequestDialog *openDialog(ConsoleFixture &fixture)
     return dialog;
 }
 
-void send(SubmitRequestDialog *dialog)
+void send(QWidget *dialog)
 {
     ConsoleFixture::click(ConsoleFixture::child<QPushButton>(dialog, u"send"_s));
 }
@@ -381,9 +380,9 @@ private Q_SLOTS:
         // The server has deleted the values.
         QCOMPARE(dialog->focusWidget()->objectName(), u"value"_s);
         send(dialog);
-        auto *question = fixture.dialog<QMessageBox>();
-        QVERIFY2(question->text().startsWith(u"A, B have no values."_s),
-                 qPrintable(question->text()));
+        auto *question = fixture.dialog<QDialog>(u"valueQuestion"_s);
+        QCOMPARE(ConsoleFixture::child<console::Banner>(question, u"consequence"_s)->text(),
+                 u"A: empty\nB: empty"_s);
         question->reject();
     }
 
@@ -473,7 +472,7 @@ private Q_SLOTS:
         send(dialog);
         const auto *problem = ConsoleFixture::child<console::Banner>(dialog, u"problem"_s);
         QTRY_VERIFY(problem->text().startsWith(u"Could not read the line for URL."_s));
-        QVERIFY(!dialog->findChild<QMessageBox *>());
+        QVERIFY(!dialog->findChild<QDialog *>(u"valueQuestion"_s));
         QCOMPARE(dialog->focusWidget(), value);
         QTest::keyClicks(value, u"db://shop"_s);
         QVERIFY(!hint->text().startsWith(u"Line"_s));
@@ -564,14 +563,10 @@ private Q_SLOTS:
         ConsoleFixture::child<QComboBox>(dialog, u"provider"_s)->setCurrentText(u"kubernetes"_s);
         dialog->keys().take(oneValue(value));
         send(dialog);
-        if (value.isEmpty()) {
-            // The pasted value was never visible, so the user must confirm that it is empty.
-            auto *question = fixture.dialog<QMessageBox>();
+        // Some of these values look like mistakes.
+        if (auto *question = dialog->findChild<QDialog *>(u"valueQuestion"_s)) {
             QCOMPARE(requestsIn(fixture), 0);
-            for (QAbstractButton *button : question->buttons()) {
-                if (question->buttonRole(button) == QMessageBox::DestructiveRole)
-                    ConsoleFixture::click(button);
-            }
+            send(question);
         }
         QVERIFY(ConsoleFixture::waitFor(
             [&] { return requestsIn(fixture) == 1 || !dialog->problem().isEmpty(); }));

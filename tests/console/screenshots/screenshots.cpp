@@ -29,6 +29,7 @@
 #include "tests/console/screenshots/manual_tour.h"
 #include "tests/console/screenshots/photographer.h"
 #include "tests/console/screenshots/secret_tour.h"
+#include "tests/console/screenshots/set_tour.h"
 #include "tests/console/screenshots/weeks_of_use.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/detail_reader.h"
@@ -590,17 +591,20 @@ const std::vector<Part> parts{{u"first-start"_s, &Tour::firstStart},
                               {u"secrets"_s, &Tour::secrets},
                               {u"offline"_s, &Tour::offline}};
 
-/// It has a server of its own.
-const QString manualPart = u"manual"_s;
+using OwnTour = void (*)(ConsoleFixture &, test::Photographer &);
+
+/// Each of these has its own server.
+const QMap<QString, OwnTour> ownParts{{u"manual"_s, test::photographManual},
+                                      {u"sets"_s, test::photographSets}};
 
 /// Returns what does not fit.
-QStringList takeManual(const QDir &directory, bool fills)
+QStringList takeOwnPart(OwnTour take, const QDir &directory, bool fills)
 {
     ConsoleFixture fixture;
     if (fills)
         fixture.window().showMaximized();
     test::Photographer photographer(fixture, directory);
-    test::photographManual(fixture, photographer);
+    take(fixture, photographer);
     return photographer.faults();
 }
 
@@ -646,7 +650,7 @@ int main(int argc, char *argv[])
     arguments.process(application);
     const QStringList wanted = arguments.values(part);
     for (const QString &each : wanted) {
-        if (each != manualPart &&
+        if (!ownParts.contains(each) &&
             std::none_of(parts.begin(), parts.end(),
                          [&each](const Part &known) { return known.first == each; })) {
             std::fprintf(stderr, "sb-console-screenshots: unknown part %s\n", qPrintable(each));
@@ -662,9 +666,12 @@ int main(int argc, char *argv[])
         return 1;
     }
     QStringList faults;
-    if (wanted.isEmpty() || wanted.contains(manualPart))
-        faults = takeManual(directory, arguments.isSet(fill));
-    if (wanted != QStringList{manualPart})
+    for (const auto &[name, take] : ownParts.asKeyValueRange()) {
+        if (wanted.isEmpty() || wanted.contains(name))
+            faults += takeOwnPart(take, directory, arguments.isSet(fill));
+    }
+    if (wanted.isEmpty() ||
+        !std::ranges::all_of(wanted, [](const QString &each) { return ownParts.contains(each); }))
         faults += takeTour(directory, arguments.isSet(fill), wanted);
     for (const QString &fault : faults)
         std::fprintf(stderr, "%s\n", qPrintable(fault));

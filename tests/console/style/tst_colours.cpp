@@ -82,8 +82,8 @@ private Q_SLOTS:
         check({u"good"_s, &Colours::good}, banners[0], minOfText);
         check({u"bad"_s, &Colours::bad}, banners[1], minOfText);
         check({u"info"_s, &Colours::info}, banners[2], minOfText);
-        const Named production{u"productionBack"_s, &Colours::productionBack};
-        check({u"production"_s, &Colours::production}, production, minOfText);
+        const Named production{u"amberBack"_s, &Colours::amberBack};
+        check({u"amber"_s, &Colours::amber}, production, minOfText);
         for (const Named &text : {texts[0], texts[2]})
             check(text, production, minOfText);
         for (const Named &button :
@@ -113,17 +113,7 @@ private Q_SLOTS:
         }
     }
 
-    void aWarningIsRed()
-    {
-        using console::Tone;
-        for (const QColor window : {Qt::white, Qt::black}) {
-            const QPalette palette(window);
-            QCOMPARE(toneColour(Tone::Warning, palette), console::coloursFor(palette).bad);
-            QCOMPARE(toneBackground(Tone::Warning, palette), console::coloursFor(palette).badBack);
-        }
-    }
-
-    void onlyProductionIsAmber()
+    void onlyWarningsAndProductionAreAmber()
     {
         using console::Tone;
         const auto isAmber = [](const QColor &colour) {
@@ -133,8 +123,9 @@ private Q_SLOTS:
             const QPalette palette(window);
             for (const Tone tone : {Tone::Neutral, Tone::Muted, Tone::Info, Tone::Good,
                                     Tone::Warning, Tone::Bad, Tone::Production}) {
-                QCOMPARE(isAmber(toneColour(tone, palette)), tone == Tone::Production);
-                QCOMPARE(isAmber(toneBackground(tone, palette)), tone == Tone::Production);
+                const bool mustBeAmber = tone == Tone::Production || tone == Tone::Warning;
+                QCOMPARE(isAmber(toneColour(tone, palette)), mustBeAmber);
+                QCOMPARE(isAmber(toneBackground(tone, palette)), mustBeAmber);
             }
         }
     }

@@ -29,6 +29,7 @@
 #include "console/requests/decide/decide_request_dialog.h"
 #include "console/requests/decide/emergency_dialog.h"
 #include "console/requests/decide/reveal_dialog.h"
+#include "console/requests/sets/whole_set_dialog.h"
 #include "console/requests/submit/asked_value_dialogs.h"
 #include "console/requests/submit/change_several_dialog.h"
 #include "console/requests/submit/delete_dialog.h"
@@ -85,6 +86,14 @@ void addOfPeople(std::vector<std::unique_ptr<QDialog>> &dialogs, ConsoleFixture 
     for (const api::Decision decision : {api::Decision::Approve, api::Decision::Reject})
         add<console::DecideBatchDialog>(dialogs, session, std::vector{request}, decision,
                                         console::always(u"shop"_s));
+    api::AccessRequest member = request;
+    member.setId = request.id;
+    member.set = {
+        .id = request.id, .size = 2, .counts = {.pending = 2}, .action = u"change 2 secrets"_s};
+    using Purpose = console::WholeSetDialog::Purpose;
+    for (const Purpose purpose : {Purpose::Reject, Purpose::Emergency})
+        add<console::WholeSetDialog>(dialogs, session, std::vector{member}, purpose,
+                                     console::always(u"shop"_s));
     add<console::CommentDialog>(dialogs, session, request);
     api::AccessRequest withUsers = request;
     for (const QString &name : {u"dora-96ce97ed-x4k2m9qa"_s, u"dora-96ce97ed-p7c3n5rw"_s})

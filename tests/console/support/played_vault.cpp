@@ -105,6 +105,8 @@ QJsonObject PlayedVault::carryOut(const QJsonObject &job)
                  job);
         return {{u"secret"_s, before}};
     }
+    if (m_refused.contains(ref))
+        return {{u"status"_s, u"failed"_s}, {u"error"_s, u"Vault denied the write."_s}};
     QStringList keys = m_secrets[ref].keys + named;
     keys.removeDuplicates();
     for (const QString &key : request[u"removed_keys"].toVariant().toStringList())
@@ -123,7 +125,8 @@ int PlayedVault::work()
         if (job.isEmpty())
             return done;
         QJsonObject result = job[u"job_type"] == u"discover"_s ? list(job) : carryOut(job);
-        result.insert(u"status"_s, u"succeeded"_s);
+        if (!result.contains(u"status"))
+            result.insert(u"status"_s, u"succeeded"_s);
         send(u"/jobs/%1/complete"_s.arg(job[u"id"].toString()), result, job);
     }
 }

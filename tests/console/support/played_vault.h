@@ -23,6 +23,9 @@ public:
     /// What a read returns for these keys of any secret. Other keys have the value `v`.
     void setValues(const QMap<QString, QByteArray> &values) { m_values = values; }
 
+    /// Makes every change of that secret fail.
+    void refuseWrites(const QString &ref) { m_refused.append(ref); }
+
     /// Starts a discovery as `admin`, and does it.
     void discover();
     /// Does all jobs that wait, and returns their number.
@@ -60,6 +63,7 @@ private:
     QJsonObject m_report;
     std::map<QString, Secret> m_secrets;
     QMap<QString, QByteArray> m_values;
+    QStringList m_refused;
 };
 
 } // namespace sb::test

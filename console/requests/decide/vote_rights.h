@@ -1,0 +1,20 @@
+// Which decisions the footer of a request, a batch or a set offers.
+#pragma once
+
+#include "console/requests/request_detail.h"
+
+namespace sb::console {
+
+/// What the user can decide about the shown request, or about its whole set.
+struct VoteRights
+{
+    /// The number of requests that an approval covers.
+    std::size_t votes = 0;
+    bool mayReject = false;
+    bool mayUseEmergency = false;
+};
+
+/// A set offers nothing until its members have loaded.
+[[nodiscard]] VoteRights rightsIn(const RequestDetail &detail);
+
+} // namespace sb::console

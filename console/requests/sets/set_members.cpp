@@ -1,0 +1,107 @@
+#include "console/requests/sets/set_members.h"
+
+#include "console/style/tr.h"
+#include "console/texts/key_text.h"
+#include "shared/api/alike_requests.h"
+#include "shared/core/uuid_text.h"
+
+#include <algorithm>
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+using api::AccessRequest;
+
+namespace {
+
+Sentence keysOfMember(const AccessRequest &member)
+{
+    Sentence keys(oneLine(keysText(member)));
+    if (!member.valueChecks)
+        return keys;
+    for (const api::ValueFinding &finding : member.valueChecks->findings)
+        keys.addItem(member.targetKeys.size() == 1
+                         ? oneLine(finding.text)
+                         : u"%1: %2"_s.arg(oneLine(finding.keyName), oneLine(finding.text)),
+                     finding.isProblem() ? Emphasis::Caution : Emphasis::None);
+    return keys;
+}
+
+} // namespace
+
+void fetchSetMembers(Session &session, const QUuid &setId, client::CallSlot &slot,
+                     const client::ResponseCallback<SetMembers> &done)
+{
+    session.requests().list({.setId = core::toText(setId), .withSummary = true},
+                            {.limit = api::maxSetSize}, slot,
+                            [done](client::ApiResult<client::Page<AccessRequest>> response) {
+                                if (!response)
+                                    return done(client::apiFailure(response));
+                                done(api::inConfirmationOrder(std::move(response->items)));
+                            });
+}
+
+Sentence commentsOnMembers(const SetMembers &members)
+{
+    Sentence comments;
+    for (const AccessRequest &member : members) {
+        for (const api::Comment &comment : member.colleagueComments)
+            comments.add(comments.text.isEmpty() ? QString() : u"\n"_s)
+                .add(tr("%1 commented on %2")
+                         .arg(oneLine(authorText(comment)), oneLine(member.shownName())),
+                     Emphasis::Bold)
+                .add(u'\n' + excerptOf(comment.text));
+    }
+    return comments;
+}
+
+QStringList commentIdsOf(const SetMembers &members)
+{
+    QStringList ids;
+    for (const AccessRequest &member : members)
+        ids += client::colleagueCommentIds(member);
+    ids.removeDuplicates();
+    return ids;
+}
+
+std::vector<CardLine> linesOfMembers(SetMembers members, const QUuid &shown,
+                                     const std::function<void(const QUuid &)> &open)
+{
+    std::ranges::stable_sort(members, {}, [](const AccessRequest &member) {
+        return statusOf(member).tone != Tone::Bad;
+    });
+    std::vector<CardLine> lines;
+    for (const AccessRequest &member : members) {
+        const ShownStatus status = statusOf(member);
+        const QString name = oneLine(member.shownName());
+        CardLine line{.name = tr("Secret"), .note = keysOfMember(member)};
+        if (member.id == shown)
+            line.title.add(name, Emphasis::Mono);
+        else
+            line.title.addLink(
+                name, [open, id = member.id] { open(id); }, Emphasis::Mono);
+        if (needsApproval(member))
+            line.aside =
+                tr("Needs %1")
+                    .arg(counted(std::max(1, member.requiredApprovals - member.approveCount),
+                                 tr("approval"), tr("approvals")));
+        else
+            line.status = {status.text, status.tone};
+        lines.push_back(std::move(line));
+    }
+    return lines;
+}
+
+CardLine lineOfHiddenMembers(const SetMembers &members)
+{
+    if (members.empty())
+        return {};
+    const int hidden = members.front().set.value_or(api::RequestSet()).counts.total() -
+                       static_cast<int>(members.size());
+    return {.name = tr("Other secrets"),
+            .text = hidden > 0 ? counted(hidden, tr("more secret that you can't see."),
+                                         tr("more secrets that you can't see."))
+                               : QString()};
+}
+
+} // namespace sb::console

@@ -1,0 +1,26 @@
+// Loads the members of a set, and lists them on a request's page.
+#pragma once
+
+#include "console/parts/card_line.h"
+#include "console/requests/sets/set_text.h"
+#include "console/session/session.h"
+
+namespace sb::console {
+
+/// One call returns everything that a page or a confirmation shows about the members.
+void fetchSetMembers(Session &session, const QUuid &setId, client::CallSlot &slot,
+                     const client::ResponseCallback<SetMembers> &done);
+
+/// Returns the colleagues' comments on all members, each below a caption that names its secret.
+[[nodiscard]] Sentence commentsOnMembers(const SetMembers &members);
+/// Returns the IDs of these comments.
+[[nodiscard]] QStringList commentIdsOf(const SetMembers &members);
+
+/// Returns a line for each member, with failures first. Each name is a link, except that of
+/// `shown`.
+[[nodiscard]] std::vector<CardLine> linesOfMembers(SetMembers members, const QUuid &shown,
+                                                   const std::function<void(const QUuid &)> &open);
+/// Returns a line that counts the members that the user can't see. It is empty if there are none.
+[[nodiscard]] CardLine lineOfHiddenMembers(const SetMembers &members);
+
+} // namespace sb::console

@@ -1,0 +1,57 @@
+// Submits several requests as one set: either all of them exist afterwards, or the set is
+// withdrawn.
+#pragma once
+
+#include "console/locks/request_sender.h"
+#include "shared/client/idempotency_key.h"
+
+#include <QCheckBox>
+
+namespace sb::console {
+
+/// True if these secrets can form a set. The server has the last word.
+[[nodiscard]] bool canFormSet(const std::vector<client::RequestDraft> &secrets,
+                              const RequestSender &sender);
+/// Returns the hidden check box “Decide together”.
+[[nodiscard]] QCheckBox *makeTogetherBox(QWidget *parent);
+
+class SetSubmission
+{
+public:
+    struct Member
+    {
+        client::RequestDraft draft = {};
+        RequestContent content = {};
+    };
+
+    /// Gets all requests, or none and the problem.
+    using Done = std::function<void(const std::vector<api::AccessRequest> &, const QString &)>;
+
+    /// All arguments must outlive this.
+    SetSubmission(Session &session, RequestSender &sender, client::CallSlot &call)
+        : m_session(session), m_sender(sender), m_call(call)
+    {}
+
+    /// Checks every change before it submits the first one.
+    void start(std::vector<Member> members, Done done);
+
+private:
+    void checkFrom(std::size_t at);
+    void submitNext();
+    void takeResponse(const client::ApiResult<api::AccessRequest> &response);
+    /// One call ends a set of changes. Reads need one each.
+    void withdrawFrom(std::size_t at, const QString &cause);
+    void finish(const QString &problem);
+    [[nodiscard]] QString causeAt(std::size_t at, const client::ApiError &error) const;
+
+    Session &m_session;
+    RequestSender &m_sender;
+    client::CallSlot &m_call;
+    std::vector<Member> m_members;
+    std::vector<api::AccessRequest> m_created;
+    Done m_done;
+    /// Kept between attempts, so that a retry finds a first request whose response was lost.
+    client::IdempotencyKey m_firstKey;
+};
+
+} // namespace sb::console

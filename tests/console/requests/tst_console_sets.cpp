@@ -1,0 +1,354 @@
+// A set is submitted with one form, shown as one row and decided with one confirmation.
+#include "console/app/notifier.h"
+#include "console/forms/confirm_dialog.h"
+#include "console/requests/decide/decide_batch_dialog.h"
+#include "console/requests/inbox_page.h"
+#include "console/requests/sets/whole_set_dialog.h"
+#include "console/requests/submit/change_several_dialog.h"
+#include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/detail_reader.h"
+#include "tests/console/support/proxied_fixture.h"
+#include "tests/console/support/sample_sets.h"
+#include "tests/console/support/settle.h"
+
+#include <QSignalSpy>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using console::DecideBatchDialog;
+using console::InboxPage;
+using test::awaitOffer;
+using test::ConsoleFixture;
+using test::expectText;
+using test::SampleShop;
+
+class TestConsoleSets : public QObject
+{
+    Q_OBJECT
+
+    static InboxPage *inboxOf(ConsoleFixture &fixture, const QString &user)
+    {
+        fixture.signIn(user);
+        auto *inbox = fixture.page<InboxPage>(u"inbox"_s);
+        test::settle(fixture.session());
+        return inbox;
+    }
+
+    static void press(QWidget *parent, const QString &name, const QString &text = {})
+    {
+        ConsoleFixture::click(awaitOffer(parent, name, text));
+    }
+
+    static void confirm(console::FormDialog *dialog, const QString &button)
+    {
+        const QPointer<QDialog> open = dialog;
+        if (auto *text = dialog->findChild<QPlainTextEdit *>())
+            text->setPlainText(u"OPS-1"_s);
+        press(dialog, u"send"_s, button);
+        test::waitUntilClosed(open);
+    }
+
+    static QCheckBox *tickOf(QWidget *dialog, const QString &id)
+    {
+        return ConsoleFixture::child<QCheckBox>(dialog, u"tick-"_s + id);
+    }
+
+    static QString toneOfOutcome(InboxPage *inbox)
+    {
+        return ConsoleFixture::child<QWidget>(inbox, u"outcome"_s)->property("tone").toString();
+    }
+
+    static void chooseTogether(QWidget *dialog)
+    {
+        auto *together = ConsoleFixture::child<QCheckBox>(dialog, u"together"_s);
+        QTRY_VERIFY(together->isVisible());
+        together->click();
+    }
+
+    static console::SubmitRequestDialog *formFor(ConsoleFixture &fixture, InboxPage *inbox,
+                                                 const QStringList &refs, api::RequestType type)
+    {
+        inbox->submit();
+        auto *dialog = fixture.dialog<console::SubmitRequestDialog>();
+        dialog->startWith({.type = type,
+                           .justification = u"OPS-1"_s,
+                           .targetProviderType = u"vault"_s,
+                           .targetKeys = {u"PASSWORD"_s}});
+        for (const QString &ref : refs) {
+            test::typeInto(dialog, u"secret"_s, ref);
+            test::typeInto(dialog, u"cluster"_s, u"eu-1"_s);
+            test::clickOn(dialog, u"anotherSecret"_s);
+        }
+        if (type == api::RequestType::Patch)
+            dialog->keys().rowOf(u"PASSWORD"_s).hold(bytesOf("k8Qz3mVw"), u"pasted"_s);
+        return dialog;
+    }
+
+    static core::SecretBytes bytesOf(QByteArray text) { return core::SecretBytes::takeFrom(text); }
+
+private Q_SLOTS:
+
+    void oneConfirmationApprovesAProductionSet()
+    {
+        ConsoleFixture fixture;
+        SampleShop shop(fixture.broker);
+        const QStringList refs = shop.addSecrets(u"shop/prod/db-"_s, 5);
+        InboxPage *inbox = inboxOf(fixture, u"approver"_s);
+        const QSignalSpy notices(&fixture.console().notifier(), &console::Notifier::noticeRaised);
+        const QStringList ids = shop.submitSet(refs.mid(0, 3));
+        const QStringList others = shop.submitSet(refs.mid(3));
+        QTRY_COMPARE(test::rowsIn(inbox).filter(u"secrets"_s).size(), 2);
+        test::settle(fixture.session());
+        QCOMPARE(test::rowsIn(inbox).size(), 2);
+        QCOMPARE(notices.size(), 2);
+        inbox->open(ids[1]);
+        QVERIFY(test::selectedRowIn(inbox).contains(u"change 3 secrets"_s));
+        press(inbox, u"approve"_s, u"&Approve 3…"_s);
+        auto *dialog = fixture.dialog<DecideBatchDialog>();
+        for (const QString &text :
+             refs.mid(0, 3) + QStringList{u"Production."_s, u"Nothing is written until"_s})
+            expectText(dialog, text);
+        confirm(dialog, u"&Approve 3 requests"_s);
+        QCOMPARE(fixture.broker.count("access_requests WHERE status = 'approved'"), 3);
+        QCOMPARE(shop.votesOn(others[0]), 0);
+        QTRY_COMPARE(test::rowsIn(inbox).size(), 1);
+        QCOMPARE(inbox->notices().shown().tone, console::Tone::Info);
+        shop.vault.work();
+        QTRY_VERIFY2(inbox->notice().contains(u"3 of 3 secrets were written"_s),
+                     qPrintable(inbox->notice()));
+        QCOMPARE(inbox->notices().shown().tone, console::Tone::Good);
+    }
+
+    void membersThatNeedAttentionComeFirstAndUnselected()
+    {
+        ConsoleFixture fixture;
+        SampleShop shop(fixture.broker);
+        const QStringList refs = shop.addSecrets(u"shop/prod/db-"_s, 3);
+        const QStringList ids = shop.submitSet(
+            refs + QStringList{u"shop/prod/new-a"_s, u"shop/prod/new-b"_s}, {{2, u"changeme"_s}});
+        shop.comment(ids[1], u"carla"_s, u"Do not approve"_s);
+        press(inboxOf(fixture, u"approver"_s), u"approve"_s, u"&Approve 5…"_s);
+        auto *dialog = fixture.dialog<DecideBatchDialog>();
+        awaitOffer(dialog, u"send"_s, u"&Approve 1 request"_s);
+        QCOMPARE(dialog->findChildren<QCheckBox *>().back(), tickOf(dialog, ids[0]));
+        QVERIFY(tickOf(dialog, ids[0])->isChecked());
+        expectText(dialog, u"PASSWORD: looks like a placeholder"_s);
+        expectText(dialog, u"Do not approve"_s);
+        expectText(dialog, u"4 are not selected"_s);
+        auto *shared = ConsoleFixture::child<console::Banner>(dialog, u"warnings"_s);
+        QVERIFY2(shared->text().contains(u"new-a"_s) && shared->text().contains(u"new-b"_s),
+                 qPrintable(shared->text()));
+        QCOMPARE(test::visibleTextOf(dialog).count(shared->text().section(u": "_s, 1)), 1);
+        // This link selects neither the comment nor the problem value.
+        ConsoleFixture::click(shared->findChild<QPushButton *>());
+        confirm(dialog, u"&Approve 3 requests"_s);
+        QCOMPARE(shop.votesOn(ids[1]) + shop.votesOn(ids[2]), 0);
+        QCOMPARE(fixture.broker.count("access_requests WHERE status = 'pending'"), 5);
+    }
+
+    void aCorrectedMemberNeedsItsOwnVote()
+    {
+        ConsoleFixture fixture;
+        SampleShop shop(fixture.broker);
+        const QStringList refs = shop.addSecrets(u"shop/staging/db-"_s, 3);
+        const QStringList ids = shop.submitSet(refs);
+        InboxPage *inbox = inboxOf(fixture, u"approver"_s);
+        press(inbox, u"approve"_s, u"&Approve 3…"_s);
+        auto *dialog = fixture.dialog<DecideBatchDialog>();
+        awaitOffer(dialog, u"send"_s, u"&Approve 3 requests"_s);
+        const QString correction =
+            shop.submit(refs[0], u"r7Tn2pXc"_s, {{u"corrects_id"_s, ids[0]}});
+        expectText(dialog, u"1 more is now waiting for your vote"_s);
+        confirm(dialog, u"&Approve 2 requests"_s);
+        QCOMPARE(shop.votesOn(correction), 0);
+        QCOMPARE(fixture.broker.count("sync_jobs WHERE job_type = 'patch'"), 0);
+
+        test::settle(fixture.session());
+        inbox->open(correction);
+        press(inbox, u"approve"_s, u"&Approve…"_s);
+        dialog = fixture.dialog<DecideBatchDialog>();
+        QCOMPARE(test::visibleTextOf(dialog).count(u"Already approved."_s), 2);
+        confirm(dialog, u"&Approve 1 request"_s);
+        QCOMPARE(fixture.broker.count("sync_jobs WHERE job_type = 'patch'"), 3);
+    }
+
+    void anObjectionToAnApprovedMemberStopsTheLastVote()
+    {
+        test::ProxiedFixture fixture;
+        SampleShop shop(fixture.broker);
+        const QStringList ids = shop.submitSet(shop.addSecrets(u"shop/staging/db-"_s, 2));
+        fixture.broker.approve(ids[0]);
+        InboxPage *inbox = inboxOf(fixture, u"approver"_s);
+        fixture.stopPolling();
+        press(inbox, u"approve"_s);
+        auto *dialog = fixture.dialog<DecideBatchDialog>();
+        QPushButton *send = awaitOffer(dialog, u"send"_s, u"&Approve 1 request"_s);
+        shop.comment(ids[0], u"carla"_s, u"Do not approve"_s);
+        ConsoleFixture::click(send);
+        expectText(dialog, u"Do not approve"_s);
+        QCOMPARE(shop.votesOn(ids[1]), 0);
+        confirm(dialog, u"&Approve 1 request"_s);
+        QCOMPARE(fixture.broker.statusOf(ids[0]), u"approved"_s);
+    }
+
+    void oneCallEndsTheSet_data()
+    {
+        QTest::addColumn<QString>("user");
+        QTest::addColumn<QString>("offer");
+        QTest::addColumn<QString>("button");
+        QTest::addColumn<QByteArray>("status");
+        QTest::newRow("reject") << u"approver"_s << u"reject"_s << u"&Reject set"_s
+                                << "rejected"_ba;
+        QTest::newRow("withdraw") << u"developer"_s << u"withdraw"_s << u"&Withdraw set"_s
+                                  << "cancelled"_ba;
+        QTest::newRow("emergency")
+            << u"approver"_s << u"emergency"_s << u"&Approve without votes"_s << "approved"_ba;
+    }
+
+    void oneCallEndsTheSet()
+    {
+        QFETCH(const QString, user);
+        QFETCH(const QString, offer);
+        QFETCH(const QString, button);
+        QFETCH(const QByteArray, status);
+        test::ProxiedFixture fixture;
+        SampleShop shop(fixture.broker);
+        shop.submitSet(shop.addSecrets(u"shop/prod/db-"_s, 3));
+        InboxPage *inbox = inboxOf(fixture, user);
+        QCOMPARE(test::rowsIn(inbox).size(), 1);
+        press(inbox, offer);
+        confirm(fixture.dialog<console::FormDialog>(), button);
+        QCOMPARE(fixture.broker.count("access_requests WHERE status = '" + status + '\''), 3);
+        QCOMPARE(fixture.proxy.requests("POST /api/v1/requests/").size(), 1U);
+    }
+
+    void aPageIsGreenOnlyIfEveryMemberWasWritten()
+    {
+        ConsoleFixture fixture;
+        SampleShop shop(fixture.broker);
+        const QStringList refs = shop.addSecrets(u"shop/staging/db-"_s, 5);
+        const QStringList partial = shop.submitSet(refs.mid(0, 3));
+        const QStringList whole = shop.submitSet(refs.mid(3));
+        for (const QString &id : partial + whole)
+            fixture.broker.approve(id);
+        shop.vault.refuseWrites(refs[2]);
+        shop.vault.work();
+        InboxPage *inbox = inboxOf(fixture, u"developer"_s);
+        QCOMPARE(test::rowsIn(inbox).size(), 2);
+        QCOMPARE(test::rowsIn(inbox).filter(u"2 of 3 written"_s).size(), 1);
+        // First the page of the set, then that of a member that was written.
+        for (const InboxPage::View view : {InboxPage::View::Mine, InboxPage::View::All}) {
+            inbox->showView(view);
+            test::settle(fixture.session());
+            inbox->open(partial[0]);
+            QCOMPARE(inbox->detail().isSet(), view == InboxPage::View::Mine);
+            expectText(inbox, u"2 of 3 secrets were written"_s);
+            QTRY_VERIFY(inbox->detail().outcome().contains(refs[2]));
+            expectText(inbox, u"Vault denied the write."_s);
+            QCOMPARE(toneOfOutcome(inbox), u"bad"_s);
+            QCOMPARE(console::statusOf(inbox->detail().request()).tone, console::Tone::Neutral);
+        }
+        inbox->open(whole[0]);
+        expectText(inbox, u"2 of 2 secrets were written"_s);
+        QCOMPARE(toneOfOutcome(inbox), u"good"_s);
+    }
+
+    void theConfirmationLoadsAllMembersWithOneCall()
+    {
+        test::ProxiedFixture fixture;
+        SampleShop shop(fixture.broker);
+        shop.submitSet(shop.addSecrets(u"shop/staging/db-"_s, 12));
+        InboxPage *inbox = inboxOf(fixture, u"approver"_s);
+        fixture.stopPolling();
+        QPushButton *offer = awaitOffer(inbox, u"approve"_s, u"&Approve 12…"_s);
+        const std::size_t before = fixture.proxy.requests("GET /api/v1/requests").size();
+        ConsoleFixture::click(offer);
+        awaitOffer(fixture.dialog<DecideBatchDialog>(), u"send"_s, u"&Approve 12 requests"_s);
+        QCOMPARE(fixture.proxy.requests("GET /api/v1/requests").size(), before + 1);
+    }
+
+    void theFormSubmitsASet_data()
+    {
+        QTest::addColumn<bool>("isChange");
+        QTest::newRow("changes") << true;
+        QTest::newRow("reads") << false;
+    }
+
+    void theFormSubmitsASet()
+    {
+        QFETCH(const bool, isChange);
+        ConsoleFixture fixture;
+        SampleShop shop(fixture.broker);
+        const QStringList refs = shop.addSecrets(u"shop/prod/db-"_s, 2);
+        auto *dialog = formFor(fixture, inboxOf(fixture, u"developer"_s), refs,
+                               isChange ? api::RequestType::Patch : api::RequestType::Read);
+        chooseTogether(dialog);
+        confirm(dialog, {});
+        QCOMPARE(fixture.broker.count("access_requests WHERE set_size = 2 AND status = 'pending'"),
+                 2);
+
+        fixture.session().signOut();
+        InboxPage *inbox = inboxOf(fixture, u"approver"_s);
+        QCOMPARE(test::rowsIn(inbox).size(), 1);
+        press(inbox, u"approve"_s, u"&Approve 2…"_s);
+        confirm(fixture.dialog<DecideBatchDialog>(), u"&Approve 2 requests"_s);
+        QCOMPARE(fixture.broker.count("access_requests WHERE status = 'approved'"), 2);
+    }
+
+    void aSetThatCannotBeSubmittedLeavesNothingOpen()
+    {
+        ConsoleFixture fixture;
+        SampleShop shop(fixture.broker);
+        const QStringList refs = shop.addSecrets(u"shop/prod/db-"_s, 2);
+        auto *dialog =
+            formFor(fixture, inboxOf(fixture, u"developer"_s),
+                    refs + QStringList{u"../up"_s, u"shop/staging/db"_s}, api::RequestType::Patch);
+        chooseTogether(dialog);
+        press(dialog, u"send"_s);
+        expectText(dialog, u"Nothing was submitted. ../up"_s);
+        QCOMPARE(fixture.broker.count("access_requests"), 0);
+
+        // Only the submission finds out that the environments differ.
+        ConsoleFixture::child<QToolButton>(dialog, u"remove-../up"_s)->click();
+        press(dialog, u"send"_s);
+        expectText(dialog, u"The set was withdrawn"_s);
+        QCOMPARE(fixture.broker.count("access_requests WHERE status <> 'cancelled'"), 0);
+
+        ConsoleFixture::child<QToolButton>(dialog, u"remove-shop/staging/db"_s)->click();
+        confirm(dialog, u"Request 2 &changes"_s);
+        QCOMPARE(fixture.broker.count("access_requests WHERE set_size = 2 AND status = 'pending'"),
+                 2);
+    }
+
+    void onlySecretsOfOneEnvironmentCanBeDecidedTogether()
+    {
+        ConsoleFixture fixture;
+        SampleShop shop(fixture.broker);
+        const QStringList refs =
+            shop.addSecrets(u"shop/prod/db-"_s, 2) + shop.addSecrets(u"shop/staging/db-"_s, 1);
+        fixture.signIn(u"developer"_s);
+        std::vector<console::SecretToChange> secrets;
+        for (const QString &ref : refs)
+            secrets.push_back({.name = ref,
+                               .draft = {{.targetProviderType = u"vault"_s,
+                                          .targetSecretRef = ref,
+                                          .targetKeys = {u"PASSWORD"_s},
+                                          .clusterName = u"eu-1"_s,
+                                          .environment = ref.section(u'/', 1, 1)},
+                                         fixture.broker.value("SELECT id FROM projects")}});
+        console::ChangeSeveralDialog dialog(fixture.session(), secrets, u"OPS-1"_s);
+        dialog.show();
+        for (console::KeyValueEditor *keys : dialog.findChildren<console::KeyValueEditor *>())
+            keys->rowOf(u"PASSWORD"_s).become(console::KeyRow::Kind::Random);
+        QVERIFY(!ConsoleFixture::child<QCheckBox>(&dialog, u"together"_s)->isVisible());
+        dialog.findChildren<QCheckBox *>(u"tick"_s).back()->click();
+        chooseTogether(&dialog);
+        expectText(&dialog, u"Nothing will be written until all 2 changes are approved."_s);
+        confirm(&dialog, u"Request 2 &changes"_s);
+        QCOMPARE(fixture.broker.count("access_requests WHERE set_size = 2"), 2);
+    }
+};
+
+QTEST_MAIN(TestConsoleSets)
+#include "tst_console_sets.moc"
