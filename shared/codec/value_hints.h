@@ -1,14 +1,9 @@
-// Finds likely mistakes in a secret value without showing it.
+// Inspects the characters of a secret value without leaving a copy in memory.
 #pragma once
 
-#include "shared/core/secret_bytes.h"
-
-#include <QStringList>
+#include <string_view>
 
 namespace sb::codec {
-
-/// Returns a short remark for each finding. Never quotes the value.
-[[nodiscard]] QStringList valueHints(const core::SecretBytes &value);
 
 /// Looks for Unicode control and format characters other than tabs and line breaks.
 [[nodiscard]] bool hasInvisibleCharacters(std::string_view utf8);
