@@ -80,6 +80,21 @@ QString nearSecretsText(Session &session, const QString &name)
     return didYouMean(name, names);
 }
 
+QString nearFolderText(Session &session, const QString &path)
+{
+    if (!path.endsWith(u'/'))
+        return {};
+    QStringList folders;
+    for (const QJsonValue secret : spellingCandidates(session, path.chopped(1))) {
+        const QString ref = secret[u"secret_ref"].toString();
+        folders.append(ref.first(ref.lastIndexOf(u'/') + 1));
+    }
+    folders.removeDuplicates();
+    // Another store may have this very folder.
+    folders.removeAll(path);
+    return didYouMean(path, folders);
+}
+
 QString checkedPrefix(Session &session, const QString &prefix)
 {
     const auto covers = [&](const api::NameParts &reading) {

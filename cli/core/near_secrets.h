@@ -9,6 +9,10 @@ namespace sb::cli {
 /// one that is spelt alike. Empty if there is none.
 [[nodiscard]] QString nearSecretsText(Session &session, const QString &name);
 
+/// Returns ` Did you mean …?` with the folder that is spelt like `path`, which ends in a slash.
+/// Empty if there is none.
+[[nodiscard]] QString nearFolderText(Session &session, const QString &path);
+
 /// Warns if no known path begins with the prefix, but one would without a habit of typing. Returns
 /// the prefix as it is.
 QString checkedPrefix(Session &session, const QString &prefix);

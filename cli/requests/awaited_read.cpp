@@ -8,6 +8,7 @@
 #include "cli/terminal/interruption.h"
 #include "cli/terminal/terminal_text.h"
 #include "cli/terminal/time_input.h"
+#include "shared/api/access_text.h"
 #include "shared/core/clock.h"
 #include "shared/core/uuid_text.h"
 #include "shared/core/wording.h"
@@ -40,6 +41,23 @@ void printHowToApprove(const api::AccessRequest &request)
     printError(request.url.isEmpty() ? u"Ask an approver to run: sbctl approve %1"_s.arg(
                                            shortenedId(core::toText(request.id)))
                                      : terminalSafe(request.url));
+}
+
+/// A rerun under timed access needs no approval, so it doesn't list the secrets again.
+void printSubmittedReads(const VisibleSet &set)
+{
+    const core::Timestamp now = core::SystemClock().now();
+    if (!std::ranges::all_of(set.members, [&](const api::AccessRequest &member) {
+            return member.accessRequestId && api::hasRunningAccess(member, now);
+        }))
+        return printSubmittedSet(set, printError);
+    const auto firstToEnd =
+        std::ranges::min_element(set.members, {}, [](const api::AccessRequest &member) {
+            return member.accessEndsAt.value();
+        });
+    printError(u"Requested "_s + setTitle(set));
+    printError(
+        u"Using your timed access, which ends in %1."_s.arg(api::accessLeftText(*firstToEnd, now)));
 }
 
 /// Polls each set with one call. Returns the delay before the next poll.
@@ -273,7 +291,7 @@ void requestTogether(Session &session, AwaitedReads &reads, const RequestTargets
         });
     for (std::size_t at = 0; at < targets.size(); ++at)
         reads.emplace_back(session, keys[at]).takeMember(set.members[at]);
-    printSubmittedSet(set, printError);
+    printSubmittedReads(set);
     for (const api::AccessRequest &member : set.members)
         warnOfMember(member);
     if (set.state.counts.pending > 0)

@@ -75,8 +75,10 @@ QStringList changeWarnings(const RequestTarget &target, const api::RequestPrevie
 client::ApiResult<api::AccessRequest> sendTarget(const SendDraft &send, const RequestTarget &target)
 {
     auto made = send(target.draft);
-    if (made && target.isAcceptedAsNew)
+    if (made && target.isAcceptedAsNew) {
         api::removeWarning(*made, u"unseen_secret");
+        labelIfNew(target, *made);
+    }
     return made;
 }
 
@@ -189,6 +191,14 @@ void confirmTargets(Session &session, const Invocation &given, RequestTargets &t
     if (enterValues)
         enterValues();
     askForReason(given, targets, hint, needsReason);
+}
+
+void labelIfNew(const RequestTarget &target, api::AccessRequest &request)
+{
+    if (target.state == api::SecretState::Missing && request.isPatch() && isPlainValue(request) &&
+        request.keyChanges && !request.keyChanges->knownAt)
+        request.keyChanges = api::KeyChanges{
+            .keys = {{.keyName = api::valueKey.toString(), .state = api::KeyState::New}}};
 }
 
 QString goneSecretText(Session &session, const RequestTarget &target,

@@ -55,6 +55,10 @@ void confirmTargets(Session &session, const Invocation &given, RequestTargets &t
                     api::RequestType type, const QStringList &keys,
                     const std::function<void()> &enterValues = {});
 
+/// Marks a plain value as new if discovery didn't find its secret. The response to a submission
+/// can't say that yet, because an agent is still looking the secret up.
+void labelIfNew(const RequestTarget &target, api::AccessRequest &request);
+
 /// Says that the secret is gone, and how to undo its delete. Is empty unless the server knows that
 /// it is gone: a name that only the last discovery lacks may have a secret by now.
 [[nodiscard]] QString goneSecretText(Session &session, const RequestTarget &target,

@@ -129,7 +129,9 @@ std::vector<Command> runCommands()
     std::vector<Option> options{
         {runSecret, u"NAME"_s,
          u"Secret or folder that contains the keys specified after this option"_s, true},
-        {runKey, u"KEY"_s, u"Key to pass to the command as a variable of the same name"_s, true},
+        {runKey, u"KEY"_s,
+         u"Key to pass to the command as a variable of the same name (in upper case for a folder)"_s,
+         true},
         {runEnv, u"NAME=KEY"_s, u"Like --key, but with a different variable name"_s, true},
         {runAll, {}, u"Pass every known secret in each folder that has no --key or --env"_s},
         {runTogether, {}, u"Have all requests decided together, with one confirmation"_s},

@@ -11,6 +11,7 @@
 #include "cli/requests/request_prompt.h"
 #include "cli/requests/request_view.h"
 #include "cli/requests/secret_choice.h"
+#include "cli/requests/submit/folder.h"
 #include "cli/requests/submit/set_members.h"
 #include "cli/requests/submit/value_options.h"
 #include "cli/requests/submit/value_warnings.h"
@@ -95,6 +96,14 @@ void noteSharedValues(const Invocation &given, const RequestTargets &targets)
     printError(u"The same %1 will be written to %2 secrets."_s.arg(
         entered == 1 && !given.has(envFile) ? u"value"_s : u"values"_s,
         targets.size() == 2 ? u"both"_s : u"all %1"_s.arg(targets.size())));
+}
+
+/// Without its last slash, a folder's name would create a JSON parameter.
+void suggestFolder(Session &session, const RequestTarget &target)
+{
+    if (const QString folder = intendedFolder(session, target); !folder.isEmpty())
+        printError(terminalSafe(
+            u"Did you mean the folder “%1”? A folder's name must end in a slash."_s.arg(folder)));
 }
 
 int submitPatch(Session &session, const Invocation &given)
@@ -194,7 +203,7 @@ void enterValues(Session &session, const Invocation &given, const RequestTarget 
     if (target.draft.set && type.hasValueKey)
         prompt = u"New value for "_s + terminalSafe(target.name);
     addEntered(values, given, prompt);
-    confirmValues(session, given, values,
+    confirmValues(session, given, target.draft.targetProviderType, values,
                   [&](const QString &key) { return nameOfValue(target, key); });
 }
 
@@ -340,14 +349,17 @@ int correct(Session &session, const Invocation &given, const std::vector<Option>
     else if (given.has(anywayOption))
         stop(anywayOption + u" only applies to an undo."_s);
     const RequestDraft draft = correctionOf(session, given, earlier);
+    confirmReasonOfMember(session, given, earlier, draft.justification);
     if (earlier.undoesId)
         return submitUndo(session, given, *earlier.undoesId, draft);
     // Keys, time and justification would be the server's words, and nobody would see them before
     // signing.
     if (!keptOrderOf(earlier.id) && lockOf(draft))
         stop(noOrderToCorrectText.toString(), exit_codes::refused);
-    const auto made = session.orStop(earlier.isPatch() ? correctPatch(session, given, draft)
-                                                       : correctRead(session, given, draft));
+    const auto made = session.orStop(
+        earlier.isPatch()
+            ? correctPatch(session, withOwnNameAsValueKey(session, given, earlier), draft)
+            : correctRead(session, given, draft));
     return finishSubmission(session, given, made);
 }
 
@@ -480,6 +492,8 @@ int submitChanges(Session &session, const Invocation &given, RequestTargets targ
     if (targets.size() > 1 && given.has(generateOption))
         printError(u"Each secret will get a different random value. To use the same value in all "
                    u"of them, use %1 or %2."_s.arg(keyOption, valueFile));
+    if (!keys.contains(api::valueKey))
+        suggestFolder(session, targets.front());
     confirmTargets(session, given, targets, api::RequestType::Patch, keys, [&] {
         noteSharedValues(given, targets);
         enterValues(session, given, targets.front(), values);

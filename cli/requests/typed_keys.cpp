@@ -2,8 +2,10 @@
 
 #include "cli/core/near_secrets.h"
 #include "cli/requests/key_view.h"
+#include "cli/requests/submit/folder.h"
 #include "cli/terminal/questions.h"
 #include "cli/terminal/terminal_text.h"
+#include "shared/api/provider_types.h"
 #include "shared/api/request_warnings.h"
 #include "shared/api/typed_input.h"
 #include "shared/core/wording.h"
@@ -22,6 +24,32 @@ bool hidesKeys(const api::RequestPreview &preview)
     return preview.secretName.isEmpty() && preview.secretKeys.isEmpty();
 }
 
+QString missingSecretText(Session &session, const RequestTarget &target)
+{
+    const QString name = core::quoted(target.name);
+    const QString folder = intendedFolder(session, target);
+    if (const QString &path = target.draft.targetSecretRef;
+        path.startsWith(u'/') && folder.endsWith(path))
+        return u"%1 is a folder, and this command only takes a single secret. Use the secret's "
+               u"full name."_s.arg(core::quoted(folder));
+    const QString others = folder.isEmpty()
+                               ? nearSecretsText(session, target.name)
+                               : u" Did you mean the folder %1?"_s.arg(core::quoted(folder));
+    return u"No agent has reported the secret %1."_s.arg(name) +
+           (others.isEmpty() ? u" If it is new, specify its keys with --key KEY."_s : others);
+}
+
+/// Explains folders if `word` looks like the full name of a neighboring parameter.
+void suggestFolderForm(const RequestTarget &target, const QString &word)
+{
+    const QString folder = target.draft.targetSecretRef.section(u'/', 0, -2);
+    if (api::factsOf(target.draft.targetProviderType).impliesValueKey && !folder.isEmpty() &&
+        word.contains(QString(folder + u'/')))
+        printError(terminalSafe(
+            u"To change several secrets together, name their folder first: sbctl change %1/ %2 …"_s
+                .arg(target.name.section(u'/', 0, -2), target.name.section(u'/', -1))));
+}
+
 /// Ends the command unless each word is a known key of the secret.
 void checkKeyArguments(Session &session, const RequestTarget &target, const QStringList &words)
 {
@@ -31,15 +59,14 @@ void checkKeyArguments(Session &session, const RequestTarget &target, const QStr
         std::ranges::find_if(words, [&](const QString &word) { return !known.contains(word); });
     if (unknown == words.end())
         return;
+    suggestFolderForm(target, *unknown);
     const QString name = core::quoted(target.name);
     QString cause;
     if (preview.warnings.contains("deleted_secret"_L1) &&
         target.state == api::SecretState::Missing) {
         cause = goneSecretText(session, target, preview);
     } else if (target.state == api::SecretState::Missing) {
-        const QString others = nearSecretsText(session, target.name);
-        cause = u"No agent has reported the secret %1."_s.arg(name) +
-                (others.isEmpty() ? u" If it is new, specify its keys with --key KEY."_s : others);
+        cause = missingSecretText(session, target);
     } else if (const auto malformed = api::findWarning(preview, u"malformed_json")) {
         cause = *malformed;
     } else if (hidesKeys(preview)) {

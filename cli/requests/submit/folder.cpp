@@ -1,6 +1,7 @@
 #include "cli/requests/submit/folder.h"
 
 #include "cli/core/named_objects.h"
+#include "cli/core/near_secrets.h"
 #include "cli/core/own_permissions.h"
 #include "cli/core/parsed_object.h"
 #include "cli/requests/named_targets.h"
@@ -180,8 +181,7 @@ QString knownKeysText(const Folder &folder)
         keys.append(folder.keyOf(secret));
     if (keys.size() > api::maxSetSize)
         return u"Run “sbctl secrets” to see its secrets."_s;
-    return keys.isEmpty() ? u"It has no known secrets."_s
-                          : u"It contains %1."_s.arg(core::enumeration(keys));
+    return u"It contains %1."_s.arg(core::enumeration(keys));
 }
 
 } // namespace
@@ -227,7 +227,27 @@ std::optional<Folder> findFolder(Session &session, const Invocation &given, cons
     return folder;
 }
 
-QStringList keyArgumentsIn(const Folder &folder, const Invocation &given)
+QString intendedFolder(Session &session, const RequestTarget &target)
+{
+    QString path = target.draft.targetSecretRef;
+    while (path.endsWith(u'*') || path.endsWith(u'/'))
+        path.chop(1);
+    path = (path.startsWith(u'/') ? u"%1/"_s : u"/%1/"_s).arg(path);
+    const QStringList types = folderTypesFor(u'/', path);
+    // With several stores, the server may have placed an unknown name in one of another type.
+    if (target.state != api::SecretState::Missing ||
+        (!types.contains(target.draft.targetProviderType) &&
+         !target.draft.targetSecretRef.startsWith(u'/')))
+        return {};
+    const std::vector<DiscoveredSecret> secrets = secretsDirectlyIn(session, types, path);
+    if (secrets.empty())
+        return {};
+    const auto own = std::ranges::find(secrets, target.draft.clusterName.value_or(QString()),
+                                       &DiscoveredSecret::clusterName);
+    return (own == secrets.end() ? secrets.front() : *own).shownName().section(u'/', 0, -2) + u'/';
+}
+
+QStringList keyArgumentsIn(Session &session, const Folder &folder, const Invocation &given)
 {
     if (!given.positionals.contains(u"key"_s))
         return {};
@@ -237,6 +257,12 @@ QStringList keyArgumentsIn(const Folder &folder, const Invocation &given)
     if (!folder.isVisible)
         stop(terminalSafe(u"sbctl cannot see the secrets in %1. Specify their exact names with "
                           u"--key KEY. Nothing was requested."_s.arg(name)));
+    if (folder.secrets.empty()) {
+        const QString other = nearFolderText(session, folder.typed.path);
+        stop(terminalSafe(u"There are no known secrets directly in %1.%2"_s.arg(
+            name,
+            other.isEmpty() ? u" Check the folder's name. If it's new, use --key KEY."_s : other)));
+    }
     for (qsizetype at = 0; at < words.size(); ++at) {
         if (!matchOf(folder, words[at]))
             stop(terminalSafe(u"Argument %1 after the folder is not a known secret in %2. %3 %4 "

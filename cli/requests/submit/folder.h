@@ -37,9 +37,14 @@ struct Folder
 [[nodiscard]] std::optional<Folder> findFolder(Session &session, const Invocation &given,
                                                const QString &name);
 
+/// Returns the folder that a missing parameter's name probably means, or nothing: `/shop/prod/` for
+/// `/shop/prod`, `shop/prod/` or `/shop/prod/*`.
+[[nodiscard]] QString intendedFolder(Session &session, const RequestTarget &target);
+
 /// Returns the command's arguments `key`. Ends the command unless each matches a known secret,
 /// because any other word may be a value.
-[[nodiscard]] QStringList keyArgumentsIn(const Folder &folder, const Invocation &given);
+[[nodiscard]] QStringList keyArgumentsIn(Session &session, const Folder &folder,
+                                         const Invocation &given);
 
 /// Returns the key of every known secret, and says how old that knowledge is. Ends the command if
 /// there is none.

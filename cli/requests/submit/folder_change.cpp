@@ -48,7 +48,7 @@ QStringList keysOfFolderChange(const Invocation &given, const Folder &folder,
 int changeFolder(Session &session, Invocation given, const Folder &folder)
 {
     refuseForFolder(given, {u"--also"_s, u"--whole-value"_s, removeKeyOption});
-    QStringList prompted = keyArgumentsIn(folder, given) + given.options.value(keyOption);
+    QStringList prompted = keyArgumentsIn(session, folder, given) + given.options.value(keyOption);
     prompted.removeDuplicates();
     if (!prompted.isEmpty())
         given.options.insert(keyOption, prompted);
@@ -66,9 +66,15 @@ int changeFolder(Session &session, Invocation given, const Folder &folder)
         checkChangesEarly(session, targets);
     confirmTargets(session, given, targets, api::RequestType::Patch, wholeKey, [&] {
         addEntered(values, given);
-        confirmValues(session, given, values, [&](const QString &key) {
-            return targets[static_cast<std::size_t>(keys.indexOf(key))].name;
-        });
+        const auto targetOf = [&](const QString &key) -> const RequestTarget & {
+            return targets[static_cast<std::size_t>(keys.indexOf(key))];
+        };
+        for (const client::PatchValue &each : values.all()) {
+            if (!each.generate && !each.ask)
+                checkValueOfMember(targetOf(each.keyName), each.value);
+        }
+        confirmValues(session, given, folder.providerType, values,
+                      [&](const QString &key) { return targetOf(key).name; });
     });
     if (targets.size() > 1)
         checkChanges(session, given, targets);

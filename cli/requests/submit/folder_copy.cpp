@@ -17,9 +17,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-QStringList keysToCopy(const Invocation &given, const Folder &source)
+QStringList keysToCopy(Session &session, const Invocation &given, const Folder &source)
 {
-    QStringList keys = keyArgumentsIn(source, given) + given.options.value(u"--key"_s);
+    QStringList keys = keyArgumentsIn(session, source, given) + given.options.value(u"--key"_s);
     keys.removeDuplicates();
     if (keys.isEmpty() != given.has(u"--all"_s))
         stop(terminalSafe(u"%1 is a folder. Either name the secrets to copy, or use --all."_s.arg(
@@ -38,7 +38,7 @@ public:
         : m_session(session), m_given(given), m_fromText(u" (copy from %1)"_s.arg(source.name)),
           m_toText(u" (copy to %1)"_s.arg(destination.name))
     {
-        const QStringList keys = keysToCopy(given, source);
+        const QStringList keys = keysToCopy(session, given, source);
         m_sources = targetsIn(session, {}, source, keys);
         m_destinations = targetsIn(session, given, destination,
                                    given.has(copyAs) ? given.options.value(copyAs) : keys);
@@ -74,6 +74,8 @@ public:
             values[at].push_back({.keyName = onlyValueKey.first(), .value = reveal(at)});
             warnOfCopiedValue(m_sources[at].name, values[at].front().value);
         }
+        for (std::size_t at = 0; at < values.size(); ++at)
+            checkValueOfMember(m_destinations[at], values[at].front().value);
         return submitChangesTogether(
             m_session, askingAgainForReason(m_given), m_destinations,
             [&](std::size_t at, client::RequestDraft draft) {

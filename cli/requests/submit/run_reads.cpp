@@ -75,13 +75,14 @@ ReadGroup readsOfFolder(Session &session, const Invocation &given, const RunSour
     ReadGroup group;
     for (const auto &[name, key] :
          variablesInUpperCase(source.hasKeys() ? source.keys : allKeysIn(folder), source.pairs)) {
-        // Several variables can get the same secret.
-        if (!forms.contains(upperCaseForm(key))) {
+        // Several variables can get the same secret. Without a listing, names are exact.
+        const QString form = folder.isVisible ? upperCaseForm(key) : key;
+        if (!forms.contains(form)) {
             keys.append(key);
-            forms.append(upperCaseForm(key));
+            forms.append(form);
             group.variables.emplace_back();
         }
-        group.variables[static_cast<std::size_t>(forms.indexOf(upperCaseForm(key)))].emplace(
+        group.variables[static_cast<std::size_t>(forms.indexOf(form))].emplace(
             name, api::valueKey.toString());
     }
     group.targets = targetsIn(session, given, folder, keys);

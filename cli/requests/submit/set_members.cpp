@@ -4,7 +4,9 @@
 #include "cli/locks/own_orders.h"
 #include "cli/locks/signed_requests.h"
 #include "cli/requests/key_view.h"
+#include "cli/requests/submit/folder.h"
 #include "cli/requests/submit/set_submission.h"
+#include "cli/requests/submit/value_options.h"
 #include "cli/terminal/terminal_text.h"
 #include "shared/api/provider_types.h"
 #include "shared/core/uuid_text.h"
@@ -26,6 +28,13 @@ struct UndoableMember
     api::UndoPreview preview = {};
 };
 
+struct SkippedMembers
+{
+    QStringList lines = {};
+    /// False if none of these members changed its secret.
+    bool mayLeaveChanges = false;
+};
+
 VisibleSet finishedChangesOf(Session &session, const QUuid &id)
 {
     const AccessRequest request = session.orStop(fetchRequest(session, id));
@@ -42,19 +51,31 @@ VisibleSet finishedChangesOf(Session &session, const QUuid &id)
     return set;
 }
 
+bool mayHaveChanged(const AccessRequest &member)
+{
+    if (member.status != api::RequestStatus::Executed)
+        return !member.outcome.isEmpty();
+    return member.versionAfter.isEmpty() || member.versionBefore != member.versionAfter;
+}
+
 /// Adds a line to `skipped` for each member that can't be undone.
 std::vector<UndoableMember> undoableMembersOf(Session &session, const VisibleSet &set,
-                                              QStringList &skipped)
+                                              bool repeatsUndos, SkippedMembers &skipped)
 {
     std::vector<UndoableMember> members;
     const auto skip = [&](const AccessRequest &member, const QString &why) {
-        skipped.append(terminalSafe(u"Can't undo %1: %2"_s.arg(member.shownName(), why)));
+        skipped.lines.append(terminalSafe(u"Can't undo %1: %2"_s.arg(member.shownName(), why)));
+        skipped.mayLeaveChanges = skipped.mayLeaveChanges || mayHaveChanged(member);
     };
     for (const AccessRequest &member : set.members) {
         if (member.status != api::RequestStatus::Executed) {
             skip(member, member.outcome.isEmpty()
                              ? u"It was not written."_s
                              : u"It may have been written. Check it in the store."_s);
+            continue;
+        }
+        if (member.undo && !repeatsUndos) {
+            skip(member, u"It has already been undone."_s);
             continue;
         }
         auto preview = session.tryCall(session.requests().previewUndo, member.id);
@@ -64,9 +85,29 @@ std::vector<UndoableMember> undoableMembersOf(Session &session, const VisibleSet
         else
             members.push_back({member.id, member.shownName(), session.orStop(std::move(preview))});
     }
-    if (const auto hidden = set.state.counts.total() - std::ssize(set.members); hidden > 0)
-        skipped.append(u"Can't undo %1 more that you don't have permission to see."_s.arg(hidden));
+    if (const auto hidden = set.state.counts.total() - std::ssize(set.members); hidden > 0) {
+        skipped.lines.append(
+            u"Can't undo %1 more that you don't have permission to see."_s.arg(hidden));
+        skipped.mayLeaveChanges = true;
+    }
     return members;
+}
+
+/// A script must not mistake a partial undo for a complete one, so it needs --yes.
+void confirmPartialUndo(Session &session, const Invocation &given,
+                        const std::vector<UndoableMember> &members, const SkippedMembers &skipped)
+{
+    if (skipped.lines.isEmpty())
+        return;
+    QStringList names;
+    for (const UndoableMember &member : members)
+        names.append(member.name);
+    QStringList lines = skipped.lines;
+    lines.append(terminalSafe(u"This only undoes %1."_s.arg(core::enumeration(names))));
+    confirmWarnings(session, given, lines);
+    if (skipped.mayLeaveChanges && !asksAboutWarnings(session, given) && !given.has(u"--yes"_s))
+        stop(u"Nothing was requested. To undo only part of the set, add --yes."_s,
+             exit_codes::conflict);
 }
 
 void stopAtNewerValues(const std::vector<UndoableMember> &members)
@@ -95,6 +136,48 @@ AccessRequest memberToCorrect(Session &session, AccessRequest request)
                                         : session.orStop(fetchRequest(session, current->id));
 }
 
+Invocation withOwnNameAsValueKey(Session &session, Invocation given, const AccessRequest &member)
+{
+    if (!member.set || !isPlainValue(member) || given.has(u"--without"_s))
+        return given;
+    const auto formOf = [](const AccessRequest &one) {
+        return upperCaseForm(one.targetSecretRef.section(u'/', -1));
+    };
+    const QString form = formOf(member);
+    // Otherwise the name could mean another member.
+    if (std::ranges::count(session.orStop(fetchSet(session, member)).members, form, formOf) != 1)
+        return given;
+    for (const QString &option : {keyOption, valueFile, valueStdin, generateOption}) {
+        if (!given.has(option))
+            continue;
+        for (QString &text : given.options[option]) {
+            const QString key = option == valueFile ? text.section(u'=', 0, 0) : text;
+            if (upperCaseForm(key) == form)
+                text.replace(0, key.size(), api::valueKey.toString());
+        }
+    }
+    return given;
+}
+
+void confirmReasonOfMember(Session &session, const Invocation &given, const AccessRequest &member,
+                           const QString &reason)
+{
+    if (!member.set || reason == member.justification)
+        return;
+    const VisibleSet set = session.orStop(fetchSet(session, member));
+    QStringList others;
+    for (const AccessRequest &other : set.members) {
+        if (other.id != member.id && other.justification != reason)
+            others.append(shortenedId(core::toText(other.id)));
+    }
+    if (!others.isEmpty())
+        confirmWarnings(session, given,
+                        QStringList{terminalSafe(
+                            u"Warning: This only changes the reason for %1. To change it for the "
+                            u"whole set, also correct %2."_s.arg(core::quoted(member.shownName()),
+                                                                 core::enumeration(others)))});
+}
+
 void stopAtKeysOfFolder(Session &session, const client::RequestDraft &draft,
                         const QStringList &keys)
 {
@@ -107,7 +190,8 @@ void stopAtKeysOfFolder(Session &session, const client::RequestDraft &draft,
     printError(u"Each secret in this set has its own request:"_s);
     for (const QString &line : alignedLines(rows))
         printError(u"  "_s + line);
-    stop(u"To correct one, use its ID and the key “value”: sbctl request correct ID --key value"_s);
+    stop(
+        u"To correct one, use its ID and the key “value”, as in “sbctl request correct ID --key value” or “--value-file value=PATH”."_s);
 }
 
 void confirmUndoOfMember(Session &session, const Invocation &given, const QUuid &id)
@@ -117,7 +201,12 @@ void confirmUndoOfMember(Session &session, const Invocation &given, const QUuid 
     if (keptOrderOf(id) || (!response && response.error().status == 404))
         return;
     const AccessRequest request = session.orStop(std::move(response));
-    if (!request.set || !request.isPatch() || request.set->counts.executed < 2)
+    if (request.undoesId && request.status == api::RequestStatus::Failed)
+        printError(
+            u"This request is an undo that failed. To try again, use the ID of the original "
+            u"change: sbctl request undo %1"_s.arg(shortenedId(core::toText(*request.undoesId))));
+    if (!request.set || !request.isPatch() || request.status != api::RequestStatus::Executed ||
+        request.set->counts.executed < 2)
         return;
     confirmWarnings(
         session, given,
@@ -130,16 +219,17 @@ void confirmUndoOfMember(Session &session, const Invocation &given, const QUuid 
 int undoSet(Session &session, const Invocation &given, const QUuid &id,
             const client::RequestDraft &draft)
 {
-    QStringList skipped;
+    const bool overwrites = given.has(u"--anyway"_s);
+    SkippedMembers skipped;
     const std::vector<UndoableMember> members =
-        undoableMembersOf(session, finishedChangesOf(session, id), skipped);
+        undoableMembersOf(session, finishedChangesOf(session, id), overwrites, skipped);
     if (members.empty()) {
-        std::ranges::for_each(skipped, printError);
+        std::ranges::for_each(skipped.lines, printError);
         stop(u"Nothing in this set can be undone."_s, exit_codes::conflict);
     }
-    if (!given.has(u"--anyway"_s))
+    if (!overwrites)
         stopAtNewerValues(members);
-    confirmWarnings(session, given, skipped);
+    confirmPartialUndo(session, given, members, skipped);
     RequestTargets targets;
     for (const UndoableMember &member : members)
         targets.push_back({.draft = draft, .name = member.name});

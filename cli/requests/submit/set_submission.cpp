@@ -9,6 +9,8 @@
 #include "cli/terminal/terminal_text.h"
 #include "shared/api/provider_types.h"
 #include "shared/api/request_warnings.h"
+#include "shared/api/secret_size.h"
+#include "shared/api/store_rules.h"
 #include "shared/client/call_series.h"
 #include "shared/core/uuid_text.h"
 #include "shared/core/wording.h"
@@ -59,15 +61,24 @@ void withdrawSet(Session &session, const std::vector<AccessRequest> &members)
             shortIdOf(first.id), first.isPatch() ? u"written"_s : u"revealed"_s));
 }
 
+void stopIfInterrupted()
+{
+    if (Interruption::hasCome())
+        stop(u"Interrupted."_s, exit_codes::refused);
+}
+
 /// Ends the command unless the server has added the request to the set.
 void addMember(Session &session, const RequestTarget &target, client::ApiResult<AccessRequest> made,
                std::vector<AccessRequest> &members)
 {
     if (!made) {
+        const QString refused = members.empty()
+                                    ? u"Nothing was requested. The first secret, %1, was refused:"_s
+                                    : u"Not requested: %1"_s;
         printError(
             terminalSafe((client::mayHaveWorked(made.error())
                               ? u"May have been requested: %1. To check: sbctl request list"_s
-                              : u"Not requested: %1"_s)
+                              : refused)
                              .arg(target.name)));
         throw Stop{session.reportCause(made.error())};
     }
@@ -75,6 +86,7 @@ void addMember(Session &session, const RequestTarget &target, client::ApiResult<
     const AccessRequest &member = members.back();
     if (target.isAcceptedAsNew)
         api::removeWarning(members.back(), u"unseen_secret");
+    labelIfNew(target, members.back());
     if (!member.set || member.setId != members.front().id)
         stop(u"The server did not add request %1 to the set."_s.arg(shortIdOf(member.id)),
              exit_codes::refused);
@@ -195,13 +207,24 @@ void checkChanges(Session &session, const Invocation &given, RequestTargets &tar
     }
 }
 
+void checkValueOfMember(const RequestTarget &target, const core::SecretBytes &value)
+{
+    const QString &type = target.draft.targetProviderType;
+    const QString key = api::valueKey.toString();
+    QString fault = api::validateStoreValue(type, key, value, 1);
+    if (fault.isEmpty())
+        fault = api::validateStoreSize(type, {{.key = key, .bytes = value.view()}});
+    if (!fault.isEmpty())
+        stop(terminalSafe(u"%1: %2 No changes were requested."_s.arg(target.name, fault)),
+             exit_codes::refused);
+}
+
 VisibleSet submitSet(Session &session, const RequestTargets &targets, const SendMember &send)
 {
     std::vector<AccessRequest> members;
     try {
         for (const RequestTarget &target : targets) {
-            if (Interruption::hasCome())
-                stop(u"Interrupted."_s, exit_codes::refused);
+            stopIfInterrupted();
             client::RequestDraft draft = target.draft;
             if (members.empty())
                 draft.setSize = std::ssize(targets);
@@ -209,6 +232,7 @@ VisibleSet submitSet(Session &session, const RequestTargets &targets, const Send
                 draft.setId = members.front().id;
             addMember(session, target, send(members.size(), draft), members);
         }
+        stopIfInterrupted();
     } catch (const Stop &) {
         withdrawSet(session, members);
         throw;
@@ -225,7 +249,7 @@ int submitChangesTogether(Session &session, const Invocation &given, const Reque
     const bool waits = given.has(waitOption().name);
     QUuid id;
     {
-        // Ctrl+C withdraws an incomplete set. After that, it only ends the wait.
+        // Ctrl+C during the submission withdraws the set. After that, it only ends the wait.
         const Interruption interruption;
         const VisibleSet set = submitSet(session, targets, send);
         id = set.state.id;

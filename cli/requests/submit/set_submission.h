@@ -18,6 +18,8 @@ void checkChanges(Session &session, const Invocation &given, RequestTargets &tar
                   const QString &reasonSuffix = {});
 /// The same before anybody has been asked for values or a reason, so the reason isn't judged.
 void checkChangesEarly(Session &session, const RequestTargets &targets);
+/// Ends the command if the target's store can't hold this value. checkChanges() sends no values.
+void checkValueOfMember(const RequestTarget &target, const core::SecretBytes &value);
 
 /// Sends the request for the target at this position.
 using SendMember =

@@ -39,13 +39,20 @@ QString nameOfValue(const RequestTarget &target, const QString &key)
                : key;
 }
 
-void confirmValues(Session &session, const Invocation &given, const PatchValues &values,
+void confirmValues(Session &session, const Invocation &given, const QString &providerType,
+                   const PatchValues &values,
                    const std::function<QString(const QString &key)> &nameOf)
 {
+    constexpr std::size_t standardParameterBytes = 4096;
     QStringList lines;
     for (const client::PatchValue &each : values.all()) {
         if (!each.value.isEmpty())
             lines += valueWarnings(nameOf(each.keyName), each.value);
+        // Only the agent knows a parameter's tier, so the server accepts such a value.
+        if (providerType == "aws-params"_L1 && each.value.size() > standardParameterBytes)
+            lines.append(terminalSafe(
+                u"Check the value of %1: it's over 4,096 bytes, so the write will fail unless the "
+                u"parameter is already in the advanced tier."_s.arg(nameOf(each.keyName))));
     }
     confirmWarnings(session, given, lines);
 }

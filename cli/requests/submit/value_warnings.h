@@ -19,7 +19,8 @@ void warnOfCopiedValue(const QString &name, const core::SecretBytes &value);
 
 /// Checks the values that were entered on this machine, except empty ones, which the user has
 /// already allowed. At a terminal, ends the command unless they accept any problems.
-void confirmValues(Session &session, const Invocation &given, const PatchValues &values,
+void confirmValues(Session &session, const Invocation &given, const QString &providerType,
+                   const PatchValues &values,
                    const std::function<QString(const QString &key)> &nameOf);
 
 } // namespace sb::cli

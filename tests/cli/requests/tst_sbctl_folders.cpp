@@ -33,6 +33,15 @@ class TestSbctlFolders : public QObject
             u"SELECT set_id FROM access_requests ORDER BY created_at DESC LIMIT 1"_s);
     }
 
+    /// Returns the ID of a new set that gives both secrets random values.
+    QString changeOfTwo(const QString &folder, const QString &first, const QString &second)
+    {
+        return m_site
+            ->json(u"change %1 --generate %2 --generate %3 --reason x"_s.arg(folder, first,
+                                                                             second))[u"id"]
+            .toString();
+    }
+
     void writeSecretFile(const QString &name, const QByteArray &content)
     {
         QFile file(m_site->files.filePath(name + u".json"_s));
@@ -47,6 +56,7 @@ private Q_SLOTS:
         AwsParametersServer &parameters = m_site->parameters;
         for (const QString &name :
              u"prod/db-user prod/DB_PASSWORD prod/API_URL prod/sub/DEEP dev/A dev/B undo/A undo/B "
+             u"pair/A pair/B "
              u"twins/db-user twins/DB_USER twins/OTHER risky/path risky/OK digits/2FA"_s.split(
                  u' '))
             parameters.put(u"/shop/"_s + name, "old");
@@ -161,6 +171,15 @@ private Q_SLOTS:
         row("change both-* --generate A --generate B", "^1 .*more than one store");
         row("change unknown-* --generate A", "^1 .*more than one store");
         row("read /shop/dev/", "^1 .*is a folder");
+        row("read /shop/dev/ A", "^2 .*is a folder, and this command only takes a single");
+        row("change params:/shop/dev A B", "^2 .*Did you mean the folder “params:/shop/dev/”");
+        row("change params:shop/dev/ A B", "^2 .*Did you mean the folder “params:/shop/dev/”");
+        row("change params:/shop/dev/* A B", "^2 .*Did you mean the folder “params:/shop/dev/”");
+        row("change params:/shop/prdo/ A B", "^2 .*no known secrets.*Did you mean “/shop/prod/”");
+        row("change params:/elsewhere/ hunter2", "^2 .*Check the folder's name");
+        row("change /shop/dev/A /shop/dev/B", "^2 .*sbctl change params:/shop/dev/ A …");
+        row("run --secret /shop/dev/ --key A --key B --for 4h -- true",
+            "^125 .*Nothing was requested. The first secret");
         row("copy /shop/dev/ /shop/undo/", "^2 .*--all");
         row("copy /shop/dev/ /shop/undo/ A --all", "^2 .*--all");
         row("copy /shop/dev/ /shop/undo/ A hunter2", "^2 .*shell history");
@@ -215,11 +234,41 @@ private Q_SLOTS:
         QCOMPARE(statusesOf(newestSet()), u"executed executed"_s);
     }
 
+    void everyValueIsCheckedBeforeTheFirstIsSubmitted()
+    {
+        const int before = m_site->requestCount();
+        VERIFY_MATCH(run(u"change /shop/dev/ --reason x --env-file "_s +
+                         m_site->fileWith("A=new\nB=new\nNEW={{template}}\n")),
+                     u"(?s)^1 .*/NEW: .*doesn't accept values that contain"_s);
+        VERIFY_MATCH(run(u"change /shop/dev/ --reason x --env-file "_s +
+                         m_site->fileWith("A=new\nB=" + QByteArray(9000, 'b'))),
+                     u"(?s)^1 .*/B: .*limit is 8,192 bytes"_s);
+        QCOMPARE(m_site->requestCount(), before);
+    }
+
+    void aFolderWithoutItsSlashIsSuggested()
+    {
+        const auto change = m_site->open(u"change params:/shop/dev --generate A --generate B"_s);
+        QVERIFY2(change->hasNext("Did you mean the folder “params:/shop/dev/”?") &&
+                     replyTo(*change, "[y/N] ", "n") && change->exitCode() == 1,
+                 change->shown());
+    }
+
+    void aNewSecretIsLabeled()
+    {
+        VERIFY_MATCH(run(u"change /shop/dev/ --generate A --generate FRESH --reason x --wait"_s),
+                     u"(?s)^0 .*/shop/dev/FRESH +new\n"_s);
+        const auto one = m_site->open(u"change params:/shop/dev/ONE --generate value --reason x"_s);
+        QVERIFY2(replyTo(*one, "[y/N] ", "y") && one->exitCode() == 0 && one->has("value  new"),
+                 one->shown());
+    }
+
     void aFailedSubmissionWithdrawsTheSet()
     {
         const QByteArray before = stored(u"/shop/dev/A"_s);
-        VERIFY_MATCH(run(u"change /shop/dev/ --reason x --env-file "_s +
-                         m_site->fileWith("A=new\nB=new\nNEW={{template}}\n")),
+        // Only the server checks the length of a random value.
+        VERIFY_MATCH(run(u"change /shop/dev/ --reason x --value-file A=%1 --value-file B=%1 "
+                         u"--generate NEW --length 3"_s.arg(m_site->fileWith("new"))),
                      u"(?s)^1 .*Not requested: \\S+/NEW.*was withdrawn, so nothing will be"_s);
         QCOMPARE(statusesOf(newestSet()), u"cancelled cancelled"_s);
         QCOMPARE(stored(u"/shop/dev/A"_s), before);
@@ -245,12 +294,36 @@ private Q_SLOTS:
         QCOMPARE(statusesOf(newestSet()), u"cancelled"_s);
     }
 
+    void anInterruptionDuringTheLastSubmissionWithdrawsTheSet()
+    {
+        const QString url = PostgresFixture::ownerUrl(m_site->sbctl.programs.databaseUrl());
+        runSql(url, "CREATE TABLE gate ()");
+        runSql(url,
+               "CREATE FUNCTION pass_gate() RETURNS trigger SECURITY DEFINER LANGUAGE plpgsql AS "
+               "'BEGIN LOCK TABLE gate; RETURN NEW; END'");
+        runSql(url, "CREATE TRIGGER gate BEFORE INSERT ON access_requests FOR EACH ROW "
+                    "WHEN (NEW.target_secret_ref LIKE '%/LAST') EXECUTE FUNCTION pass_gate()");
+        sb::storage::Database blocker({.url = url});
+        auto transaction = std::make_unique<sb::storage::Transaction>(blocker.connection());
+        blocker.connection().run(u"LOCK TABLE gate"_s);
+        const auto change = m_site->open(
+            u"change /shop/prod/ --generate DB_USER --generate LAST --reason x --yes"_s);
+        QTRY_COMPARE(m_site->sql(u"SELECT count(*) FROM pg_locks WHERE relation = 'gate'::regclass "
+                                 u"AND NOT granted"_s),
+                     u"1"_s);
+        change->type("\x03");
+        QVERIFY2(change->has("^C"), change->shown());
+        transaction.reset();
+        QVERIFY2(change->has("was withdrawn"), change->shown());
+        QCOMPARE(statusesOf(newestSet()), u"cancelled cancelled"_s);
+    }
+
     void waitFailsUnlessEverySecretWasWritten()
     {
         // Only the agent knows the limit of the standard tier.
         VERIFY_MATCH(run(u"change /shop/dev/ --reason x --wait --env-file "_s +
                          m_site->fileWith("A=fits\nB=" + QByteArray(5000, 'b') + '\n')),
-                     u"(?s)^1 .*1 of 2 secrets was written"_s);
+                     u"(?s)^1 .*/B: it's over 4,096 bytes.*1 of 2 secrets was written"_s);
         QCOMPARE(stored(u"/shop/dev/A"_s), "fits"_ba);
     }
 
@@ -279,6 +352,47 @@ private Q_SLOTS:
         QCOMPARE(stored(u"/shop/prod/DB_PASSWORD"_s), "fixed"_ba);
     }
 
+    void aCorrectionAcceptsTheSubmittedName()
+    {
+        const QString id = changeOfTwo(u"/shop/prod/"_s, u"DB_USER"_s, u"DB_PASSWORD"_s);
+        VERIFY_MATCH(run(u"request correct %1 --value-file DB_USER=%2"_s.arg(
+                         id, m_site->fileWith("from a file"))),
+                     u"^0 "_s);
+        m_site->approve(m_site->pending());
+        VERIFY_MATCH(run(u"request watch "_s + id), u"^0 "_s);
+        QCOMPARE(stored(u"/shop/prod/db-user"_s), "from a file"_ba);
+    }
+
+    void aCorrectedReasonNamesTheOtherMembers()
+    {
+        const QString id = changeOfTwo(u"/shop/prod/"_s, u"DB_USER"_s, u"DB_PASSWORD"_s);
+        const QString second = m_site->pending().last();
+        const QString first = run(u"request correct %1 --reason OPS-12"_s.arg(id));
+        const QString last = run(u"request correct %1 --reason OPS-12"_s.arg(second));
+        VERIFY_MATCH(run(u"request cancel "_s + m_site->pending().last()), u"^0 "_s);
+        VERIFY_MATCH(first, u"(?s)^0 .*only changes the reason.*correct "_s + second.first(8));
+        VERIFY_MATCH(last, u"(?s)^0 (?!.*only changes the reason)"_s);
+    }
+
+    void aHalfFailedUndoCanBeFinished()
+    {
+        const QString id = changeOfTwo(u"/shop/pair/"_s, u"A"_s, u"B"_s);
+        VERIFY_MATCH(run(u"request watch "_s + id), u"^0 "_s);
+        m_site->parameters.put(u"/shop/pair/B"_s, "outside");
+        const QString undo = u"request undo %1 --set --reason x --wait"_s.arg(id);
+        VERIFY_MATCH(run(undo), u"(?s)^1 .*1 of 2 secrets was written"_s);
+        const QString failed = m_site->sql(
+            u"SELECT id FROM access_requests WHERE status = 'failed' AND undoes_id IS NOT NULL"_s);
+        const QString original =
+            m_site->sql(u"SELECT undoes_id FROM access_requests WHERE id = '%1'"_s.arg(failed));
+        VERIFY_MATCH(run(u"request undo %1 --reason x"_s.arg(failed)),
+                     u"(?s)^6 .*sbctl request undo "_s + original.first(8));
+        VERIFY_MATCH(run(undo), u"^2 .*Someone has changed “params:/shop/pair/B” since"_s);
+        VERIFY_MATCH(run(undo + u" --anyway"_s), u"^0 "_s);
+        QCOMPARE(stored(u"/shop/pair/A"_s) + stored(u"/shop/pair/B"_s), "oldold"_ba);
+        VERIFY_MATCH(run(undo), u"(?s)^6 .*already been undone.*Nothing in this set"_s);
+    }
+
     void aSetCanBeUndoneAsAWhole()
     {
         const QString id = m_site
@@ -296,7 +410,10 @@ private Q_SLOTS:
                      u"^2 .*not part of a set"_s);
         const QString undo = u"request undo %1 --set --reason x --wait"_s.arg(id);
         VERIFY_MATCH(run(undo), u"^2 .*/shop/undo/B”.*--anyway"_s);
-        VERIFY_MATCH(run(undo + u" --anyway"_s),
+        const int before = m_site->requestCount();
+        VERIFY_MATCH(run(undo + u" --anyway"_s), u"(?s)^6 .*only undoes \\S+/A and .*add --yes"_s);
+        QCOMPARE(m_site->requestCount(), before);
+        VERIFY_MATCH(run(undo + u" --anyway --yes"_s),
                      u"(?s)^0 .*Can't undo \\S+/NEW: This request created the secret"_s);
         QCOMPARE(statusesOf(newestSet()), u"executed executed"_s);
         QCOMPARE(stored(u"/shop/undo/A"_s) + stored(u"/shop/undo/B"_s), "oldold"_ba);
@@ -394,7 +511,8 @@ private Q_SLOTS:
         QVERIFY2(first->has("read 2 secrets"), first->shown());
         m_site->approve(m_site->pending());
         QVERIFY2(first->exitCode() == 0, first->shown());
-        VERIFY_MATCH(run(line), u"(?s)^0 .*\nhttps://staging\n$"_s);
+        VERIFY_MATCH(run(line),
+                     u"(?s)^0 .*timed access, which ends in [34] hours.*\nhttps://staging\n$"_s);
     }
 
     void fiftySecretsArePolledWithOneCall()
@@ -437,6 +555,9 @@ private Q_SLOTS:
                      u"^2 .*cannot see.*--key"_s);
         VERIFY_MATCH(run(u"run --secret params:/shop/dev/ --all --reason x -- true"_s),
                      u"^125 .*secret\\.list"_s);
+        VERIFY_MATCH(run(u"run --secret params:/shop/twins/ --env A=db-user --env B=DB_USER "
+                         u"--reason x -- true"_s),
+                     u"^125 .*“db-user” and “DB_USER”"_s);
         VERIFY_MATCH(run(u"change params:/shop/dev/ --generate a --generate B --reason x --wait"_s),
                      u"(?s)^0 .*uses the exact names"_s);
         QCOMPARE(stored(u"/shop/dev/a"_s).size(), 32);
