@@ -339,8 +339,8 @@ int correct(Session &session, const Invocation &given, const std::vector<Option>
              exit_codes::refused);
     if (unverified.mayCorrect == false)
         stop(u"You cannot correct this request. Only the requester can correct it, and only while "
-             u"it is open and no agent has picked it up. Run “sbctl request show” to see its "
-             u"status."_s,
+             u"it is open and no agent has picked it up. Its status is “%1”."_s.arg(
+                 terminalSafe(statusText(unverified))),
              exit_codes::refused);
     const AccessRequest earlier =
         orRefuse(lock::requestAsOrdered(ownLocks(), keptOrderOf(unverified.id), unverified));

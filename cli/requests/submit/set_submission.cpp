@@ -120,6 +120,10 @@ void showSetToPerson(const VisibleSet &set, bool suggestsWatch)
     // Otherwise the watch prints it.
     if (suggestsWatch)
         print(setStateText(set.state));
+    if (first.requiredApprovals > 1 &&
+        std::ranges::count(set.members, first.requiredApprovals,
+                           &AccessRequest::requiredApprovals) == std::ssize(set.members))
+        print(u"Each secret needs %1 approvals."_s.arg(first.requiredApprovals));
     if (!first.url.isEmpty())
         print(terminalSafe(first.url));
     if (set.state.needsApproval > 0)

@@ -374,6 +374,26 @@ private Q_SLOTS:
         VERIFY_MATCH(last, u"(?s)^0 (?!.*only changes the reason)"_s);
     }
 
+    void theRequesterSeesHowManyApprovalsAreNeeded()
+    {
+        const QString url = m_site->sbctl.programs.databaseUrl();
+        runSql(url, "UPDATE workflow_definitions SET min_approvers = 2 WHERE min_approvers = 1");
+        const auto change =
+            m_site->open(u"change /shop/prod/ --generate DB_USER --generate API_URL --reason x"_s);
+        QVERIFY2(change->exitCode() == 0, change->shown());
+        runSql(url, "UPDATE workflow_definitions SET min_approvers = 1 WHERE min_approvers = 2");
+        VERIFY_MATCH(run(u"request cancel "_s + newestSet()), u"^0 "_s);
+        QVERIFY2(change->has("Each secret needs 2 approvals."), change->shown());
+    }
+
+    void aRefusedCorrectionGivesTheStatus()
+    {
+        const QString id = changeOfTwo(u"/shop/prod/"_s, u"DB_USER"_s, u"DB_PASSWORD"_s);
+        VERIFY_MATCH(run(u"request cancel "_s + id), u"^0 "_s);
+        VERIFY_MATCH(run(u"request correct %1 --reason y"_s.arg(id)),
+                     u"^1 .*status is “withdrawn”"_s);
+    }
+
     void aHalfFailedUndoCanBeFinished()
     {
         const QString id = changeOfTwo(u"/shop/pair/"_s, u"A"_s, u"B"_s);
