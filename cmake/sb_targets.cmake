@@ -16,6 +16,8 @@ target_compile_options(sb_options INTERFACE
     $<$<AND:$<CXX_COMPILER_ID:GNU>,$<CONFIG:Release,RelWithDebInfo>>:-Wno-maybe-uninitialized>
     # libstdc++ 12 calls a function that it has deprecated itself. g++ reports our own uses of such functions.
     $<$<CXX_COMPILER_ID:Clang>:-Wno-deprecated-declarations>
+    # No test uses Apple's compiler, so a warning that only it reports would reach users first, and stop their build.
+    $<$<CXX_COMPILER_ID:AppleClang>:-Wno-error>
     $<$<CONFIG:Release,RelWithDebInfo>:${SB_OPTIMIZATION} ${fortify} -fstack-protector-strong>
     # Builds in different directories produce identical files.
     $<$<CONFIG:Release,RelWithDebInfo>:-ffile-prefix-map=${PROJECT_SOURCE_DIR}=.>)
@@ -23,7 +25,7 @@ if(WIN32)
     # The first option allows the many sections of large files. The second one adds the library for the checks of stack and buffers.
     target_compile_options(sb_options INTERFACE -Wa,-mbig-obj)
     target_link_options(sb_options INTERFACE -fstack-protector-strong)
-else()
+elseif(NOT APPLE)
     target_link_options(sb_options INTERFACE -Wl,-z,relro,-z,now)
 endif()
 target_compile_definitions(sb_options INTERFACE
@@ -41,7 +43,7 @@ if(SB_SANITIZE)
     target_link_options(sb_options INTERFACE -fsanitize=${SB_SANITIZE})
 endif()
 find_program(SB_MOLD mold)
-if(SB_MOLD AND NOT WIN32)
+if(SB_MOLD AND NOT WIN32 AND NOT APPLE)
     target_link_options(sb_options INTERFACE -fuse-ld=mold)
 endif()
 
@@ -97,35 +99,38 @@ function(_sb_finish_target name)
     endif()
 endfunction()
 
-# sb_add_library(NAME [FOLDERS …] [SOURCES …] [LINUX …] [PUBLIC …] [PRIVATE …] [MOC] [TEST] [PRECOMPILED …]): adds a static library.
+# Replaces each X.cpp in the caller's ARG_SOURCES with X_SYSTEM.cpp, if that exists.
+function(_sb_use_replacements system)
+    file(GLOB_RECURSE found CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *_${system}.cpp)
+    foreach(replacement IN LISTS found)
+        string(REPLACE _${system}.cpp .cpp replaced ${replacement})
+        list(TRANSFORM ARG_SOURCES REPLACE "^${replaced}$" ${replacement})
+        # The macros of system headers such as windows.h must not reach other files.
+        set_source_files_properties(${replacement} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+    endforeach()
+    set(ARG_SOURCES ${ARG_SOURCES} PARENT_SCOPE)
+endfunction()
+
+# sb_add_library(NAME [FOLDERS …] [SOURCES …] [POSIX …] [LINUX …] [PUBLIC …] [PRIVATE …] [MOC] [TEST] [PRECOMPILED …]): adds a static library.
 #
-# It has the SOURCES, and each .cpp file in and below the FOLDERS except main.cpp and tests. Only Linux compiles the files after LINUX.
-# Only Windows compiles a file X_windows.cpp, and then leaves out X.cpp.
+# It has the SOURCES, and each .cpp file in and below the FOLDERS except main.cpp and tests. Only Linux and macOS compile the files after
+# POSIX, and only Linux those after LINUX. X_windows.cpp replaces X.cpp on Windows, and X_macos.cpp replaces it on macOS.
 function(sb_add_library name)
-    cmake_parse_arguments(ARG "MOC;TEST" "PRECOMPILED" "FOLDERS;SOURCES;LINUX;PUBLIC;PRIVATE" ${ARGN})
+    cmake_parse_arguments(ARG "MOC;TEST" "PRECOMPILED" "FOLDERS;SOURCES;POSIX;LINUX;PUBLIC;PRIVATE" ${ARGN})
     foreach(folder IN LISTS ARG_FOLDERS)
         file(GLOB_RECURSE found CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} ${folder}/*.cpp)
         list(FILTER found EXCLUDE REGEX "(^|/)(main|tst_[^/]+)\\.cpp$")
         list(APPEND ARG_SOURCES ${found})
     endforeach()
+    list(APPEND ARG_SOURCES ${ARG_POSIX} ${ARG_LINUX})
+    list(REMOVE_DUPLICATES ARG_SOURCES)
+    list(FILTER ARG_SOURCES EXCLUDE REGEX "_(windows|macos)\\.cpp$")
     if(WIN32)
-        if(NOT ARG_FOLDERS)
-            file(GLOB found CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *_windows.cpp)
-            foreach(replacement IN LISTS found)
-                string(REPLACE _windows.cpp .cpp replaced ${replacement})
-                list(TRANSFORM ARG_SOURCES REPLACE "^${replaced}$" ${replacement})
-            endforeach()
-        endif()
-        set(replacements ${ARG_SOURCES})
-        list(FILTER replacements INCLUDE REGEX "_windows\\.cpp$")
-        list(TRANSFORM replacements REPLACE "_windows\\.cpp$" .cpp OUTPUT_VARIABLE replaced)
-        list(REMOVE_ITEM ARG_SOURCES ${replaced} ${ARG_LINUX})
-        # The macros of windows.h must not reach other files.
-        set_source_files_properties(${replacements} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-    else()
-        list(FILTER ARG_SOURCES EXCLUDE REGEX "_windows\\.cpp$")
-        list(APPEND ARG_SOURCES ${ARG_LINUX})
-        list(REMOVE_DUPLICATES ARG_SOURCES)
+        list(REMOVE_ITEM ARG_SOURCES ${ARG_POSIX} ${ARG_LINUX})
+        _sb_use_replacements(windows)
+    elseif(APPLE)
+        list(REMOVE_ITEM ARG_SOURCES ${ARG_LINUX})
+        _sb_use_replacements(macos)
     endif()
     add_library(${name} STATIC ${ARG_SOURCES})
     target_link_libraries(${name} PUBLIC sb_options ${ARG_PUBLIC} PRIVATE ${ARG_PRIVATE})

@@ -1,6 +1,5 @@
 #include "cli/audit/audit_mirror_file.h"
 
-#include "cli/audit/audit_mirror_sync.h"
 #include "cli/terminal/output.h"
 #include "cli/terminal/stop.h"
 #include "cli/terminal/terminal_text.h"
@@ -129,7 +128,7 @@ core::Result<void> MirrorFile::sync()
 {
     if (!m_file.flush())
         return fault(u"written"_s);
-    if (syncToDisk(m_file.handle()))
+    if (core::syncToDisk(m_file.handle()))
         return {};
     const QString why = QString::fromLocal8Bit(std::strerror(errno));
     return core::failure(core::ErrorCode::Unavailable,

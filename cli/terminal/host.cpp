@@ -1,6 +1,7 @@
 #include "cli/terminal/host.h"
 
 #include "shared/codec/file_text.h"
+#include "shared/core/system.h"
 #include "shared/core/utf8_locale.h"
 
 #include <cerrno>
@@ -68,6 +69,9 @@ bool isReaderGone()
 
 std::unique_ptr<QObject> watchReader(const std::function<void()> &onReaderGone)
 {
+    // macOS can also signal this event for a file or a terminal, which would end the output early.
+    if (core::isMacOs)
+        return nullptr;
     auto reader = std::make_unique<QSocketNotifier>(STDOUT_FILENO, QSocketNotifier::Exception);
     QObject::connect(reader.get(), &QSocketNotifier::activated, reader.get(), onReaderGone);
     return reader;
@@ -111,13 +115,15 @@ core::Result<void> prepareLoginDirectory(const QString &path)
 
 bool hasDesktop()
 {
+    if (core::isMacOs)
+        return !qEnvironmentVariableIsSet("SSH_CONNECTION");
     return qEnvironmentVariableIsSet("DISPLAY") || qEnvironmentVariableIsSet("WAYLAND_DISPLAY") ||
            qEnvironmentVariableIsSet("BROWSER");
 }
 
 bool openInBrowser(const QString &address)
 {
-    return QProcess::startDetached(u"xdg-open"_s, {address});
+    return QProcess::startDetached(core::isMacOs ? u"/usr/bin/open"_s : u"xdg-open"_s, {address});
 }
 
 } // namespace sb::cli

@@ -1,4 +1,4 @@
-// What sbctl needs of the operating system, where Linux and Windows differ.
+// What sbctl needs of the operating system, where Linux, macOS and Windows differ.
 #pragma once
 
 #include "shared/core/result.h"
@@ -19,7 +19,7 @@ void prepareProcess();
 /// Writes to standard output, and leaves no copy in a buffer.
 [[nodiscard]] bool writeUnbuffered(QByteArrayView bytes);
 /// True if the reader of standard output has closed it. A reader such as `head` does so shortly
-/// after it has read enough. Windows does not tell before the next write.
+/// after it has read enough. On macOS and Windows, only the next write reveals it.
 [[nodiscard]] bool isReaderGone();
 /// Calls `onReaderGone` as soon as isReaderGone() would be true, while the result exists.
 [[nodiscard]] std::unique_ptr<QObject> watchReader(const std::function<void()> &onReaderGone);

@@ -1,12 +1,12 @@
 #include "cli/terminal/other_program.h"
 
+#include "cli/terminal/elf_program.h"
+#include "shared/core/system.h"
 #include "shared/core/wording.h"
 
-#include <algorithm>
 #include <cerrno>
 #include <csignal>
 #include <cstring>
-#include <link.h>
 #include <span>
 #include <unistd.h>
 
@@ -15,6 +15,9 @@
 #include <QFileInfo>
 #include <QRegularExpression>
 #include <QStandardPaths>
+
+// POSIX leaves this declaration to the program, and macOS has it in no header.
+extern "C" char **environ; // NOLINT(readability-redundant-declaration)
 
 namespace sb::cli {
 
@@ -55,34 +58,14 @@ QByteArray firstLineOf(const QByteArray &head)
 /// Shells and `env` give a text without a `#!` line to /bin/sh.
 bool isPlainScript(const QByteArray &head)
 {
-    return !head.startsWith("#!") && !head.startsWith(ELFMAG) && !firstLineOf(head).contains('\0');
+    return !head.startsWith("#!") && !head.startsWith(elfMagic) &&
+           !firstLineOf(head).contains('\0');
 }
 
 bool isRunnable(const QString &path)
 {
     const QFileInfo file(path);
     return file.isFile() && file.isExecutable();
-}
-
-/// Returns the loader that a program for this kind of machine names, or an empty text.
-QString loaderIn(const QByteArray &head)
-{
-    const auto size = static_cast<std::size_t>(head.size());
-    ElfW(Ehdr) file{};
-    std::memcpy(&file, head.constData(), std::min(sizeof file, size));
-    if (file.e_phentsize != sizeof(ElfW(Phdr)) || file.e_phoff > size)
-        return {};
-    for (std::size_t number = 0; number < file.e_phnum; ++number) {
-        ElfW(Phdr) part{};
-        const std::size_t at = file.e_phoff + number * sizeof part;
-        if (at + sizeof part > size)
-            break;
-        std::memcpy(&part, head.constData() + at, sizeof part);
-        if (part.p_type == PT_INTERP && part.p_offset < size &&
-            part.p_filesz <= size - part.p_offset)
-            return QFile::decodeName(head.constData() + part.p_offset);
-    }
-    return {};
 }
 
 /// Linux takes a carriage return for a part of the last word of a `#!` line. Perl and Ruby ignore
@@ -114,8 +97,8 @@ QString validateInterpreter(const QByteArray &line)
     if (!isRunnable(interpreter))
         return u"needs the interpreter %1, which was not found or is not executable."_s.arg(
             core::quoted(interpreter));
-    // Linux gives all further words to `env` as one name.
-    if (asksEnv && words.size() > 2)
+    // Linux gives all further words to `env` as one name. macOS splits them.
+    if (!core::isMacOs && asksEnv && words.size() > 2)
         return u"passes multiple arguments to “env” in its first line. Use “env -S” instead."_s;
     if (asksEnv && !words[1].contains(u'/') && qEnvironmentVariableIsSet("PATH") &&
         QStandardPaths::findExecutable(words[1]).isEmpty())
@@ -128,13 +111,8 @@ QString validateInterpreter(const QByteArray &line)
 QString validateStart(const QString &path)
 {
     const QByteArray head = headOfProgram(path);
-    if (head.startsWith(ELFMAG)) {
-        const QString loader = loaderIn(head);
-        return loader.isEmpty() || isRunnable(loader)
-                   ? QString()
-                   : u"was built for another system: its loader %1 is missing."_s.arg(
-                         core::quoted(loader));
-    }
+    if (head.startsWith(elfMagic))
+        return validateElf(head);
     if (head.startsWith("\xef\xbb\xbf") || head.startsWith("\xff\xfe") ||
         head.startsWith("\xfe\xff"))
         return u"starts with a byte order mark. Save it as UTF-8 without one."_s;

@@ -5,7 +5,6 @@ sb_add_library(sb_codec
         json_fault.cpp
         json_reader.cpp
         json_scan.cpp
-        json_schema.cpp
         json_writer.cpp
         object_members.cpp
         object_reader.cpp
@@ -15,7 +14,15 @@ sb_add_library(sb_codec
     PUBLIC sb_core
     PRIVATE PkgConfig::sodium)
 
-if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+if(APPLE)
+    # The compiler doesn't search Homebrew's folders. Versions after RapidJSON 1.1.0 use the second name.
+    target_include_directories(sb_codec SYSTEM PUBLIC ${RAPIDJSON_INCLUDE_DIRS} ${RapidJSON_INCLUDE_DIRS})
+else()
+    # sbctl checks no schemas, so macOS doesn't need valijson.
+    target_sources(sb_codec PRIVATE json_schema.cpp)
+endif()
+
+if(CMAKE_CXX_COMPILER_ID MATCHES "Clang")
     # RapidJSON 1.1 and valijson have errors in templates that nobody uses, so a template is only read where it is used.
     target_compile_options(sb_codec PRIVATE -fdelayed-template-parsing -Wno-delayed-template-parsing-in-cxx20)
 endif()

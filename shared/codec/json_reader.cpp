@@ -5,9 +5,9 @@
 #include "shared/codec/json_schema.h"
 #include "shared/codec/json_tree.h"
 #include "shared/core/json_pointer.h"
+#include "shared/core/system.h"
 
 #include <algorithm>
-#include <charconv>
 #include <rapidjson/error/en.h>
 
 #include <QJsonArray>
@@ -64,9 +64,9 @@ struct JsonDocument::Tree : JsonTreeMemory, JsonTree
             return Int64(whole);
         if (const qulonglong whole = number.toULongLong(&fits); fits)
             return Uint64(whole);
-        double value = 0;
-        const auto read = std::from_chars(number.begin(), number.end(), value);
-        return read.ec == std::errc() && Double(value);
+        // std::from_chars reads a double only on macOS 26 or later.
+        const double value = number.toDouble(&fits);
+        return fits && Double(value);
     }
 };
 
@@ -180,7 +180,12 @@ JsonNode JsonDocument::root() const
 
 Result<void> JsonNode::fitsSchema() const
 {
-    return m_schema ? m_schema->check(*this) : Result<void>();
+    // No schema can exist on macOS, which doesn't build json_schema.cpp.
+    if constexpr (!core::isMacOs) {
+        if (m_schema)
+            return m_schema->check(*this);
+    }
+    return {};
 }
 
 bool JsonNode::isNull() const

@@ -17,14 +17,14 @@ sb_add_library(sb_core
         timestamp_text.cpp
         uuid_text.cpp
         wording.cpp
-    LINUX utf8_locale.cpp
+    POSIX memory_pages.cpp utf8_locale.cpp
     PUBLIC Qt6::Core tl::expected
     PRIVATE PkgConfig::sodium)
 if(WIN32)
     # packaging/windows/toolchain.cmake adds its own to every program.
     add_library(sb_wiping_heap INTERFACE)
-    return()
+elseif(NOT APPLE)
+    # For the server and the console. Replaces free() and realloc() of the whole process.
+    add_library(sb_wiping_heap OBJECT wiping_heap.cpp)
+    target_link_libraries(sb_wiping_heap PRIVATE sb_options ${CMAKE_DL_LIBS})
 endif()
-# For programs. Replaces free() and realloc() of the whole process.
-add_library(sb_wiping_heap OBJECT wiping_heap.cpp)
-target_link_libraries(sb_wiping_heap PRIVATE sb_options ${CMAKE_DL_LIBS})

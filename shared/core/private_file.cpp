@@ -1,14 +1,18 @@
 #include "shared/core/private_file.h"
 
+#include "shared/core/system.h"
+
 #include <cerrno>
 #include <cstring>
 #include <fcntl.h>
 #include <poll.h>
 #include <sys/stat.h>
 #include <unistd.h>
+#include <vector>
 
 #include <QFile>
 #include <QFileInfo>
+#include <QRandomGenerator>
 
 namespace sb::core {
 
@@ -17,8 +21,9 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// Group read access is allowed. Kubernetes (fsGroup), systemd credentials and Vault Agent use it
-/// to hand secrets to a service that does not own the file.
-constexpr mode_t mustBeOff = S_IRWXO | S_IWGRP | S_IXGRP;
+/// to hand secrets to a service that does not own the file. On macOS it is refused, because all
+/// users share the group "staff".
+constexpr mode_t mustBeOff = S_IRWXO | S_IWGRP | S_IXGRP | (isMacOs ? S_IRGRP : 0);
 
 Failure systemFailure(const QString &what, const QString &path)
 {
@@ -69,6 +74,16 @@ bool writeAll(int descriptor, QByteArrayView content)
         content = content.sliced(written);
     }
     return true;
+}
+
+/// Writes random bytes, which take their full size even if the file system compresses them. macOS
+/// has no posix_fallocate().
+bool writeFiller(int descriptor, qint64 bytes)
+{
+    std::vector<quint32> words(static_cast<std::size_t>(bytes) / sizeof(quint32) + 1);
+    QRandomGenerator::global()->generate(words.begin(), words.end());
+    return writeAll(descriptor, {reinterpret_cast<const char *>(words.data()), bytes}) &&
+           syncToDisk(descriptor);
 }
 
 /// Only a regular file of the current user may be replaced. Other programs rely on a device, pipe
@@ -132,12 +147,10 @@ Result<void> probePrivateFile(const QString &path, qint64 bytes)
     const Descriptor file(makeFile(beside));
     if (file.number() < 0)
         return systemFailure(u"created"_s, path);
-    const int fault = bytes > 0 ? ::posix_fallocate(file.number(), 0, bytes) : 0;
     ::unlink(beside.constData());
-    if (fault == 0)
-        return {};
-    errno = fault;
-    return systemFailure(u"stored"_s, path);
+    if (bytes > 0 && !writeFiller(file.number(), bytes))
+        return systemFailure(u"stored"_s, path);
+    return {};
 }
 
 Result<void> writePrivateFile(const QString &path, QByteArrayView content)
@@ -150,7 +163,7 @@ Result<void> writePrivateFile(const QString &path, QByteArrayView content)
         const Descriptor file(makeFile(beside));
         if (file.number() < 0)
             return systemFailure(u"created"_s, path);
-        if (!writeAll(file.number(), content) || ::fsync(file.number()) != 0) {
+        if (!writeAll(file.number(), content) || !syncToDisk(file.number())) {
             const Failure why = systemFailure(u"written"_s, path);
             ::unlink(beside.constData());
             return why;
@@ -164,7 +177,7 @@ Result<void> writePrivateFile(const QString &path, QByteArrayView content)
     // The directory entry must survive a power failure too.
     const QByteArray directory = QFile::encodeName(QFileInfo(path).absolutePath());
     const Descriptor parent(::open(directory.constData(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-    if (parent.number() < 0 || ::fsync(parent.number()) != 0)
+    if (parent.number() < 0 || !syncToDisk(parent.number()))
         return systemFailure(u"synced to disk"_s, path);
     return {};
 }

@@ -1,6 +1,5 @@
 #include "shared/core/system.h"
 
-#include <cstdlib>
 #include <ctime>
 #include <sys/prctl.h>
 #include <unistd.h>
@@ -21,21 +20,9 @@ std::chrono::milliseconds timeSinceBoot()
                std::chrono::nanoseconds(time.tv_nsec));
 }
 
-/// Some ARM kernels have larger pages than 4,096 bytes.
-std::size_t pageSize()
+bool syncToDisk(int descriptor)
 {
-    static const auto size = static_cast<std::size_t>(::sysconf(_SC_PAGESIZE));
-    return size;
-}
-
-void *allocatePages(std::size_t size)
-{
-    return std::aligned_alloc(pageSize(), size);
-}
-
-void freePages(void *pages) noexcept
-{
-    std::free(pages);
+    return ::fsync(descriptor) == 0;
 }
 
 } // namespace sb::core

@@ -1,5 +1,7 @@
 #include "shared/core/system.h"
 
+#include <io.h>
+
 #include <qt_windows.h>
 
 namespace sb::core {
@@ -13,6 +15,11 @@ void forbidMemoryDumps()
 std::chrono::milliseconds timeSinceBoot()
 {
     return std::chrono::milliseconds(::GetTickCount64());
+}
+
+bool syncToDisk(int descriptor)
+{
+    return ::_commit(descriptor) == 0;
 }
 
 std::size_t pageSize()

@@ -3,6 +3,7 @@
 #include "shared/api/provider_types.h"
 #include "shared/api/secret_name.h"
 #include "shared/core/private_file.h"
+#include "shared/core/system.h"
 #include "shared/core/wording.h"
 #include "shared/lock/lock_yaml.h"
 #include "shared/lock/order_request.h"
@@ -159,8 +160,13 @@ bool mayNameLockedSecret(const OwnLocks &locks, const QString &name)
 
 QString ownFolder()
 {
-    return QStandardPaths::writableLocation(QStandardPaths::GenericConfigLocation) +
-           u"/secret-broker"_s;
+    QString settings = QStandardPaths::writableLocation(QStandardPaths::GenericConfigLocation);
+    // Use the same folder as on Linux. Qt would choose ~/Library/Preferences.
+    if (core::isMacOs) {
+        const QString chosen = qEnvironmentVariable("XDG_CONFIG_HOME");
+        settings = chosen.startsWith(u'/') ? chosen : QDir::homePath() + u"/.config"_s;
+    }
+    return settings + u"/secret-broker"_s;
 }
 
 Result<QString> makeOwnFolder(const QString &name)

@@ -1,5 +1,6 @@
 #include "shared/process/secret_prompt.h"
 
+#include "shared/core/system.h"
 #include "shared/process/terminal.h"
 #include "shared/process/terminal_modes.h"
 
@@ -17,9 +18,10 @@ using core::SecretBytes;
 
 namespace {
 
-/// Linux silently drops everything beyond 4,095 bytes of a typed line. A line of that length may be
+/// Linux silently drops everything beyond 4,095 bytes of a typed line. macOS drops everything
+/// beyond 1,024, even Enter, until a character of up to 4 bytes is erased. Such a line may be
 /// incomplete.
-constexpr std::size_t maxLineLength = 4094;
+constexpr std::size_t maxLineLength = core::isMacOs ? 1019 : 4094;
 
 core::Failure terminalFailure(const QString &what)
 {
@@ -52,12 +54,14 @@ Result<SecretBytes> readLine(int terminal, const QString &otherWay)
     auto line = readTypedLine(terminal);
     if (!line)
         return line;
+    // Comes first, because it also keeps the rest of a paste from the shell.
+    const bool hasMore = hasMoreLines(terminal);
     if (line->size() > maxLineLength)
         return failure(ErrorCode::PayloadTooLarge,
                        u"The line is too long: terminal input is limited to %1 bytes. Use %2."_s
                            .arg(maxLineLength)
                            .arg(otherWay));
-    if (hasMoreLines(terminal))
+    if (hasMore)
         return failure(
             ErrorCode::PayloadTooLarge,
             u"More than one line was entered. Use %1 for multiline values."_s.arg(otherWay));

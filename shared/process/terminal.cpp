@@ -2,8 +2,8 @@
 
 #include <cerrno>
 #include <fcntl.h>
-#include <poll.h>
 #include <sys/ioctl.h>
+#include <sys/select.h>
 #include <termios.h>
 #include <unistd.h>
 
@@ -43,13 +43,18 @@ std::optional<std::size_t> readSome(int descriptor, std::span<unsigned char> roo
     }
 }
 
+/// On macOS, poll() doesn't work with /dev/tty.
 bool isKeyWaiting(int terminal, int milliseconds)
 {
-    pollfd input{.fd = terminal, .events = POLLIN, .revents = 0};
-    return ::poll(&input, 1, milliseconds) != 0;
+    fd_set input = {};
+    FD_SET(terminal, &input);
+    timeval limit{.tv_sec = milliseconds / 1000,
+                  .tv_usec = static_cast<suseconds_t>(milliseconds % 1000) * 1000};
+    return ::select(terminal + 1, &input, nullptr, nullptr, &limit) != 0;
 }
 
-/// Only a terminal in non-canonical mode reveals it.
+/// Only a terminal in non-canonical mode reveals it. Reads until the input pauses, because the rest
+/// of a paste that exceeds the terminal's buffer (1 KiB on macOS) would otherwise reach the shell.
 bool hasMoreLines(int terminal)
 {
     termios modes = {};
@@ -58,8 +63,12 @@ bool hasMoreLines(int terminal)
     modes.c_lflag &= ~static_cast<tcflag_t>(ICANON);
     modes.c_cc[VMIN] = 0;
     modes.c_cc[VTIME] = 1; // tenths of a second
-    char byte = 0;
-    return ::tcsetattr(terminal, TCSANOW, &modes) == 0 && ::read(terminal, &byte, 1) > 0;
+    if (::tcsetattr(terminal, TCSANOW, &modes) != 0)
+        return false;
+    bool hasMore = false;
+    for (char byte = 0; ::read(terminal, &byte, 1) > 0;)
+        hasMore = true;
+    return hasMore;
 }
 
 void discardInput(int terminal)

@@ -153,6 +153,21 @@ private Q_SLOTS:
         QCOMPARE(requests().size(), before);
     }
 
+    void restOfLongPasteDoesNotReachTheShell()
+    {
+        const QStringList shell{u"-c"_s, uR"("$0" "$@"; echo ended; read next; echo "[$next]")"_s,
+                                programPath(u"sbctl"_s)};
+        // More than the terminal's buffer of 4 KiB.
+        const QByteArray rest = "another line\n"_ba.repeated(500);
+        for (const qsizetype firstLength : {10, 4500}) {
+            Terminal terminal(u"/bin/sh"_s, shell + patchOf({u"--key"_s, u"K"_s, u"--yes"_s}),
+                              m_fixture->environmentOf(u"developer"_s));
+            typeAtPrompts(terminal, {{"Value for K: ", QByteArray(firstLength, 'x') + '\n' + rest},
+                                     {"ended", "typed later\n"}});
+            QVERIFY2(terminal.has("[typed later]"), terminal.shown());
+        }
+    }
+
     void aSlipIsNoticed()
     {
         const qsizetype before = requests().size();

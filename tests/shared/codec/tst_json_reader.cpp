@@ -49,6 +49,7 @@ void TestJsonReader::refused_data()
     QTest::newRow("NaN") << R"({"a":NaN})"_ba;
     QTest::newRow("infinite") << R"({"a":1e400})"_ba;
     QTest::newRow("just infinite") << R"({"a":10e308})"_ba;
+    QTest::newRow("too close to zero") << R"({"a":1e-400})"_ba;
     QTest::newRow("leading zero") << R"({"a":01})"_ba;
     QTest::newRow("byte order mark") << "\xEF\xBB\xBF{}"_ba;
     QTest::newRow("invalid UTF-8") << QByteArray("{\"a\":\"\xC3\x28\"}");

@@ -2,6 +2,8 @@
 #include "shared/core/private_file.h"
 
 #include <array>
+#include <csignal>
+#include <sys/resource.h>
 #include <sys/stat.h>
 #include <thread>
 #include <unistd.h>
@@ -103,6 +105,24 @@ private Q_SLOTS:
         QCOMPARE(readPrivateFile(path)->view(), std::string_view("the only copy"));
         QCOMPARE(QDir(other.path()).entryList(QDir::Files | QDir::Hidden).size(), 1);
         QVERIFY(!probePrivateFile(other.filePath(u"no/such/place"_s)).has_value());
+    }
+
+    void probeFailsWithoutEnoughSpace()
+    {
+        const QTemporaryDir folder;
+        const QString path = folder.filePath(u"values"_s);
+        rlimit before = {};
+        QCOMPARE(::getrlimit(RLIMIT_FSIZE, &before), 0);
+        const rlimit small{.rlim_cur = 100'001, .rlim_max = before.rlim_max};
+        std::signal(SIGXFSZ, SIG_IGN);
+        QCOMPARE(::setrlimit(RLIMIT_FSIZE, &small), 0);
+        const auto fitting = probePrivateFile(path, 100'001);
+        const auto tooLarge = probePrivateFile(path, 100'002);
+        QCOMPARE(::setrlimit(RLIMIT_FSIZE, &before), 0);
+        QVERIFY(fitting.has_value());
+        QVERIFY(!tooLarge.has_value());
+        QCOMPARE(tooLarge.error().message, path + u" could not be stored: File too large."_s);
+        QVERIFY(QDir(folder.path()).isEmpty());
     }
 
     void aFileThatOthersMayUseIsRefused_data()
