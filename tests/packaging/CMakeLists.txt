@@ -18,7 +18,7 @@ set(options MAY_SKIP IMPORTS tests/stores tests/providers tests/e2e packaging/ge
 foreach(test test_packages test_apt_repository)
     sb_add_python_test(${test} ${options} LABELS long TIMEOUT 600)
 endforeach()
-foreach(test test_package_life test_chart test_compose test_image test_trial test_tutorial)
+foreach(test test_package_life test_chart test_compose test_image test_trial test_tutorial test_macos)
     sb_add_python_test(${test} ${options} LABELS all-only TIMEOUT 1800)
 endforeach()
 foreach(test test_bundle test_equal_bytes test_debian13 test_debian_testing test_released_packages test_windows test_demo_container)
