@@ -79,6 +79,19 @@ class Demo(programs.ProgramTest):
         self.assertFalse(any(row["looks_like_production"] for row in self.sbctl_json("ada", "coverage")["rows"]))
         self.assertEqual(self.sbctl_json("ada", "secret", "list", "--changed-outside")["items"], [])
 
+    def check_script_for_macs(self, password):
+        def check(sbctl, typed):
+            return subprocess.run([f"{SOURCE}/scripts/check-sbctl", sbctl, self.url], input=typed + "\n", env=self.environment | FOREIGN,
+                                  capture_output=True, text=True, check=False, timeout=DEADLINE_SECONDS)
+
+        passed = check(f"{BIN}/sbctl", password)
+        self.assertEqual(passed.returncode, 0, passed.stdout + passed.stderr)
+        self.assertRegex(self.secret("shop/staging/database")["PASSWORD"], "^checked by ")
+        for sbctl, typed in (f"{BIN}/sbctl", "wrong"), ("true", password):
+            failed = check(sbctl, typed)
+            self.assertEqual(failed.returncode, 1)
+            self.assertIn("the check failed", failed.stderr)
+
     def test_a_visitor_finds_a_company_at_work(self):
         demo, output = self.start_demo()
         self.check_walkthrough(output)
@@ -122,6 +135,8 @@ class Demo(programs.ProgramTest):
         self.sbctl("ben", "request", "approve", linked)
         self.sbctl("dora", "request", "watch", linked)
         self.assertNotEqual(self.secret("shop/prod/database")["PASSWORD"], before["PASSWORD"])
+
+        self.check_script_for_macs(password)
 
         second = subprocess.run([DEMO], env=self.environment, capture_output=True, text=True, check=False, timeout=300)
         self.assertIn("another demo is running", second.stderr)
