@@ -7,7 +7,7 @@ import {Slip, ask, field} from './forms.js';
 import {prose} from './links.js';
 import {keysToDecide, reasonBlock, warningsToDecide} from './request_facts.js';
 import {approvalEffect, createsDatabaseUser, deletesOrRestores, isOwn, isProduction, laterTag, productionTag, progressText, requesterName,
-  sentenceParts, withLocalTimes} from './request_text.js';
+  sentenceParts, warningText, withLocalTimes} from './request_text.js';
 import {me} from './session.js';
 import {personText} from './words.js';
 
@@ -76,8 +76,13 @@ export function endAccess(request) {
   const who = isOwn(request) ? 'You' : requesterName(request);
   const effect = createsDatabaseUser(request) ? `All database users from this access will be removed. ${who} will need a new request to get another.`
     : `${who} will no longer be able to reveal the values without a new request. Any values not yet revealed will be deleted.`;
-  return confirm(request, {title: 'End this access?', submit: 'End access', isDangerous: true, fields: [h('p', {}, effect)]},
-    (post) => post('end-access'));
+  const scope = request.set ? `This ends access to all ${request.set.size} secrets in the set. ` : '';
+  return confirm(request, {title: 'End this access?', submit: 'End access', isDangerous: true, fields: [h('p', {}, scope + effect)]},
+    async (post) => {
+      const ended = await post('end-access');
+      if (ended.warnings.includes('access_remains')) throw new Error(warningText(ended, 'access_remains'));
+      return ended;
+    });
 }
 
 /** @param {AccessRequest} request */

@@ -326,6 +326,30 @@ private Q_SLOTS:
         QCOMPARE(statusesOf(ids), u"cancelled cancelled cancelled"_s);
     }
 
+    void endingAccessSaysWhatRemains()
+    {
+        const QStringList ids =
+            m_fixture->submitSet(addSecrets(u"shop/prod/timed-"_s, 2), QJsonArray());
+        const QByteArray members = " WHERE set_id = '" + ids[0].toLatin1() + "'";
+        broker().sql("UPDATE access_requests SET access_seconds = 3600" + members);
+        for (const QString &id : ids)
+            broker().approve(id);
+        QTRY_COMPARE(statusesOf(ids), u"executed executed"_s);
+        broker().sql("INSERT INTO request_accesses SELECT id, now(), now() + '1 hour' FROM "
+                     "access_requests" +
+                     members);
+        test::Visitor &person = visit(u"/requests/"_s + ids[0]);
+        person.browser.evaluate(uR"(window.intercept = (verb) => verb !== 'end-access' ? undefined :
+            Response.json({warnings: ['access_remains'], warning_texts: ['One access remains.']}))"_s);
+        person.press(u"End access…"_s);
+        person.see(u"This ends access to all 2 secrets in the set."_s);
+        person.press(u"End access"_s);
+        person.see(u"One access remains."_s);
+        person.browser.evaluate(u"window.intercept = undefined"_s);
+        person.press(u"End access"_s);
+        QTRY_COMPARE(broker().count("running_accesses"), 0);
+    }
+
     void readsTakeOneCallEach()
     {
         allowEmergencies();

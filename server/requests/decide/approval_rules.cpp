@@ -70,6 +70,9 @@ core::Result<void> checkIsVoter(const Caller &actor, const AccessRequest &reques
         return core::failure(
             ErrorCode::NotEligible,
             u"You are providing a value for this request, so you cannot vote on it."_s);
+    if (!actor.holdsSomewhere(model::permissions::secretApprove))
+        return core::failure(ErrorCode::NotEligible,
+                             u"You need the permission secret.approve to vote on this request."_s);
     if (!holdsFor(actor, model::permissions::secretApprove, placeOf(request)))
         return core::failure(ErrorCode::NotEligible,
                              u"Your secret.approve permission does not cover this request."_s);

@@ -47,6 +47,9 @@ QString whyNoUndo(const AccessRequest &request)
             core::toText(*request.laterDeleteId));
     if (request.deletesSecret)
         return whyNoRestore(request);
+    if (request.status == RequestStatus::Failed && request.undoesId)
+        return u"This undo failed. To try again, undo the original change: %1."_s.arg(
+            core::toText(*request.undoesId));
     if (request.status != RequestStatus::Executed)
         return u"Only an executed change can be undone."_s;
     if (!api::factsOf(request.targetProviderType).keepsVersions)

@@ -2,7 +2,9 @@
 
 #include "server/requests/request_audit.h"
 #include "server/requests/request_visibility.h"
+#include "server/requests/sets/set_access.h"
 #include "server/requests/values/timed_access_rules.h"
+#include "shared/api/request_warnings.h"
 #include "shared/core/wording.h"
 
 namespace sb::services {
@@ -67,25 +69,27 @@ Result<AccessRequest> TimedAccess::revealAgain(const domain::CallContext &call, 
 Result<AccessRequest> TimedAccess::end(const domain::CallContext &call, const QUuid &id) const
 {
     return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<AccessRequest>> {
+        const auto refuse = [&](const core::Error &why) {
+            return auditedRefusal(why, u"request.end_access"_s, requestResource(id), id);
+        };
         const auto named = ifVisible(storage::requests::find(tx, id), call.actor);
         if (!named)
             return failure(named);
         const AccessRequest first = firstOf(tx, *named);
-        auto allowed = domain::checkMayEndAccess(first, call.actor);
-        if (allowed)
-            allowed = domain::checkAccessRuns(first);
-        if (!allowed)
-            return auditedRefusal(allowed.error(), u"request.end_access"_s, requestResource(id),
-                                  id);
-        auto events = m_stop.endAccess(tx, first,
-                                       call.actor.id == first.requesterId ? AccessEnder::Requester
-                                                                          : AccessEnder::Approver);
-        if (events.empty())
-            return failure(core::ErrorCode::WrongState, u"Timed access has just ended."_s);
+        if (const auto allowed = domain::checkMayEndAccess(first, call.actor); !allowed)
+            return refuse(allowed.error());
+        EndedAccesses ended = endAccessesOfSet(tx, call.actor, *named, first);
+        if (ended.events.empty())
+            return refuse(domain::whyNoAccessEnded(first, ended.remaining));
         auto details = m_query.details(tx, call, id);
         if (!details)
             return failure(details);
-        return Audited<AccessRequest>(std::move(*details), std::move(events));
+        // An error would roll back the accesses that were ended.
+        if (ended.remaining > 0)
+            api::addWarning(*details, {.code = u"access_remains"_s,
+                                       .level = u"danger"_s,
+                                       .text = domain::remainingAccessText(ended.remaining)});
+        return Audited<AccessRequest>(std::move(*details), std::move(ended.events));
     });
 }
 

@@ -2,7 +2,6 @@
 // of its repeat reveals.
 #pragma once
 
-#include "server/requests/request_stop.h"
 #include "server/requests/submit/request_submission.h"
 
 namespace sb::services {
@@ -22,7 +21,8 @@ public:
     revealAgain(const domain::CallContext &call, const QUuid &id,
                 const QStringList &keys = {}) const;
 
-    /// Returns request `id` after ending the access, or NotFound, Forbidden or WrongState.
+    /// Returns request `id` after ending the access, or NotFound, Forbidden or WrongState. In a
+    /// set, it ends every access that the caller may end, and adds a warning if others remain.
     [[nodiscard]] core::Result<domain::AccessRequest> end(const domain::CallContext &call,
                                                           const QUuid &id) const;
 
@@ -38,7 +38,6 @@ private:
     const UnitOfWork &m_unitOfWork;
     const RequestSubmission &m_submission;
     const RequestQuery &m_query;
-    RequestStop m_stop;
 };
 
 } // namespace sb::services

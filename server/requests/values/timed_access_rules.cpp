@@ -1,6 +1,7 @@
 #include "server/requests/values/timed_access_rules.h"
 
 #include "server/platform/common/scope_match.h"
+#include "server/platform/common/sentence_text.h"
 #include "server/policies/database_user_advice.h"
 #include "server/requests/decide/approval_rules.h"
 #include "server/requests/request_permissions.h"
@@ -114,6 +115,23 @@ core::Result<void> checkMayEndAccess(const AccessRequest &request, const Caller 
     return core::failure(
         core::ErrorCode::Forbidden,
         u"Only the requester, approvers and people who can manage users can end timed access."_s);
+}
+
+QString remainingAccessText(int remaining)
+{
+    return u"Access has ended only for the secrets that you can approve. It remains for %1 in this "
+           u"set. Ask the requester, another approver or an administrator to end it."_s.arg(
+               countText(remaining, u"other secret"_s));
+}
+
+core::Error whyNoAccessEnded(const AccessRequest &first, int remaining)
+{
+    const auto runs = checkAccessRuns(first);
+    if (remaining > 0 && first.accessEndsAt)
+        return {.code = core::ErrorCode::Forbidden, .message = remainingAccessText(remaining)};
+    return runs ? core::Error{.code = core::ErrorCode::WrongState,
+                              .message = u"Timed access has just ended."_s}
+                : runs.error();
 }
 
 } // namespace sb::domain

@@ -25,5 +25,10 @@ core::Result<void> checkAccessRuns(const AccessRequest &request);
 /// The next two fail with 403. They don't check whether the access is active.
 core::Result<void> checkMayRevealAgain(const AccessRequest &request, const Caller &actor);
 core::Result<void> checkMayEndAccess(const AccessRequest &request, const Caller &actor);
+/// Returns the sentences about a set with `remaining` accesses that the caller isn't allowed to
+/// end.
+[[nodiscard]] QString remainingAccessText(int remaining);
+/// Returns the error for a call that found no running access that the caller may end.
+[[nodiscard]] core::Error whyNoAccessEnded(const AccessRequest &first, int remaining);
 
 } // namespace sb::domain
