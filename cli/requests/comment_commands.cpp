@@ -3,12 +3,15 @@
 #include "cli/core/command_groups.h"
 #include "cli/core/object_commands.h"
 #include "cli/core/report.h"
+#include "cli/locks/own_orders.h"
 #include "cli/requests/request_steps.h"
+#include "cli/requests/sets/set_scope.h"
 #include "cli/terminal/local_time.h"
 #include "cli/terminal/terminal_text.h"
 #include "shared/codec/json_writer.h"
 #include "shared/contract/routes.h"
 #include "shared/core/person_text.h"
+#include "shared/core/uuid_text.h"
 
 #include <QJsonArray>
 #include <QJsonObject>
@@ -35,7 +38,13 @@ int showComment(Session &session, const QJsonValue &comment, const QString &mess
     if (comment[u"nobody_is_told"].toBool())
         printNote(u"No one will be notified about this comment because the workflow has no channel "
                   u"for comments. Contact the people involved directly."_s);
+    noteSingleMember(session, QUuid(comment[u"request_id"].toString()));
     return shown;
+}
+
+QString requestToCommentOn(Session &session, const QString &text)
+{
+    return core::toText(currentMemberId(session, QUuid(lookUpAskingRequest(session, text))));
 }
 
 int listComments(Session &session, const Invocation &given)
@@ -43,10 +52,14 @@ int listComments(Session &session, const Invocation &given)
     session.requireLogin();
     const QString id = lookUpAskingRequest(session, given.argument(u"request"_s));
     if (isForPrograms(session))
-        return session.showList(session.get(contract::pathOf(routes::requestComments, {id})).value,
-                                commentColumns());
-    if (!printComments(session, id))
+        (void)session.showList(session.get(contract::pathOf(routes::requestComments, {id})).value,
+                               commentColumns());
+    else if (!printComments(session, id))
         print(u"This request has no comments."_s);
+    // Someone who was only asked for a value can't fetch the request, and it's never in a set.
+    if (const auto request = fetchRequest(session, QUuid(id)))
+        noteOtherMembers(session, *request, u"These other requests in the set have comments:"_s,
+                         [](const api::AccessRequest &member) { return member.commentCount > 0; });
     return exit_codes::done;
 }
 
@@ -70,6 +83,22 @@ QString commentOrVote(Session &session, const QString &requestId, const QString 
     return found.first();
 }
 
+/// The server also redacts identical copies of a reason or an emergency's reason within a set.
+void noteUnredactedMembers(const Session &session, const QUuid &id, const QString &part)
+{
+    const auto request = fetchRequest(session, id);
+    if (!request || part == "emergency"_L1)
+        return;
+    if (!part.isEmpty())
+        return noteSingleMember(*request);
+    noteOtherMembers(session, *request,
+                     u"These requests in the set have a different reason, which was not removed:"_s,
+                     [&](const api::AccessRequest &member) {
+                         return !member.justification.isEmpty() &&
+                                member.justification != request->justification;
+                     });
+}
+
 int redact(Session &session, const Invocation &given)
 {
     session.requireLogin();
@@ -86,13 +115,16 @@ int redact(Session &session, const Invocation &given)
         json.field(u"part", part);
     session.send("POST"_ba, contract::pathOf(routes::requestRedact, {id}), json.endObject().take(),
                  client::makeIdempotencyKey());
-    return reportChange(
+    const int shown = reportChange(
         session,
         u"Removed the %1. People may have already read it, and it remains in backups."_s.arg(
             isComment        ? u"comment"_s
             : part.isEmpty() ? u"reason"_s
                              : u"text"_s),
         id, u"redacted"_s);
+    if (!isComment)
+        noteUnredactedMembers(session, QUuid(id), part);
+    return shown;
 }
 
 } // namespace
@@ -129,7 +161,7 @@ std::vector<Command> commentCommands()
              .withoutText = u"Specify the comment with --text."_s,
              .successMessage = u"Comment added. A comment does not count as a vote."_s,
              .show = showComment,
-             .find = lookUpAskingRequest}),
+             .find = requestToCommentOn}),
         {.words = {u"request"_s, u"comments"_s},
          .positionals = {u"request"_s},
          .help = u"Show the comments on a request"_s,

@@ -1,13 +1,44 @@
 #include "cli/core/command_groups.h"
 #include "cli/core/object_commands.h"
+#include "cli/core/parsed_object.h"
 #include "cli/requests/request_steps.h"
+#include "cli/requests/sets/set_scope.h"
 #include "shared/contract/routes.h"
+#include "shared/core/uuid_text.h"
 
 namespace sb::cli {
 
 using namespace Qt::StringLiterals;
 
 namespace {
+
+QString requestToRemindAbout(Session &session, const QString &text)
+{
+    return core::toText(unapprovedMemberId(session, QUuid(lookUpId(session, requestRoutes, text))));
+}
+
+QString requestToReview(Session &session, const QString &text)
+{
+    return core::toText(currentMemberId(session, QUuid(lookUpId(session, requestRoutes, text))));
+}
+
+int showEmergencyCall(Session &session, const QJsonValue &response, const QString &message)
+{
+    const int shown = showDecided(session, response, message);
+    // Anyone who can approve a set of changes in an emergency can approve each of its members.
+    if (const auto request = parsed<api::AccessRequest>(response.toObject()); !request.isPatch())
+        noteSingleMember(request);
+    return shown;
+}
+
+int showReview(Session &session, const QJsonValue &response, const QString &message)
+{
+    const int shown = showDecided(session, response, message);
+    noteOtherMembers(session, parsed<api::AccessRequest>(response.toObject()),
+                     u"These requests in the set still need their own review:"_s,
+                     &api::AccessRequest::isToReview);
+    return shown;
+}
 
 Command remindCommand()
 {
@@ -17,10 +48,13 @@ Command remindCommand()
              u"Remind the approvers about your request\n\nYou can send one reminder per hour."_s,
          .example = u"d68d11b5"_s,
          .route = contract::routes::requestRemind,
-         .successMessage = u"The approvers will receive a reminder."_s});
+         .successMessage = u"The approvers will receive a reminder."_s,
+         .find = requestToRemindAbout});
     const Command call =
         takingStep({.route = contract::routes::requestCallEmergency,
-                    .successMessage = u"Emergency approvers will receive an email."_s});
+                    .successMessage = u"Emergency approvers will receive an email."_s,
+                    .show = showEmergencyCall,
+                    .find = requestToRemindAbout});
     const QString option = u"--emergency"_s;
     remind.options.push_back({option, {}, u"Notify the emergency approvers instead"_s});
     remind.run = [=, usual = remind.run](Session &session, const Invocation &given) {
@@ -59,7 +93,9 @@ std::vector<Command> emergencyCommands()
                         .route = contract::routes::requestReview,
                         .text = Option{u"--comment"_s, u"TEXT"_s, u"Your findings (required)"_s},
                         .withoutText = missing.arg(u"comment"_s),
-                        .successMessage = u"Review completed."_s})};
+                        .successMessage = u"Review completed."_s,
+                        .show = showReview,
+                        .find = requestToReview})};
 }
 
 } // namespace sb::cli

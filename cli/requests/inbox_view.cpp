@@ -64,11 +64,28 @@ std::vector<api::AccessRequest> requestsOfPage(const QJsonArray &page)
     return requests;
 }
 
+/// True if the row only has some members of a set, and their timed access is running. Such a row
+/// must not count the others, because their access may have ended.
+bool isPartOfAccess(const RequestRow &row)
+{
+    const core::Timestamp now = core::SystemClock().now();
+    return row.front().set && std::cmp_less(row.size(), row.front().set->size) &&
+           std::ranges::all_of(row, [&](const api::AccessRequest &member) {
+               return api::hasRunningAccess(member, now);
+           });
+}
+
 QString rowTitle(const RequestRow &row)
 {
     const api::AccessRequest &request = row.front();
-    if (row.size() > 1)
-        return setTitle({.state = request.set.value(), .members = row});
+    if (row.size() > 1) {
+        api::RequestSet set = request.set.value();
+        if (isPartOfAccess(row)) {
+            set.size = static_cast<int>(row.size());
+            set.action = u"read %1 secrets"_s.arg(set.size);
+        }
+        return setTitle({.state = set, .members = row});
+    }
     if (!request.summary)
         return requestTitle(request);
     return terminalSafe((request.deletesOrRestores() ? u"%1: %2 %3"_s : u"%1: %2 in %3"_s)
@@ -83,7 +100,8 @@ QString secretsOfRow(const RequestRow &row, const api::RequestSet &set)
     QStringList names;
     for (std::size_t at = 0; at < std::min(row.size(), maxNames); ++at)
         names.append(terminalSafe(row[at].shownName()));
-    if (const qsizetype more = set.counts.total() - names.size(); more > 0)
+    const qsizetype total = isPartOfAccess(row) ? std::ssize(row) : set.counts.total();
+    if (const qsizetype more = total - names.size(); more > 0)
         names.append(u"%1 more"_s.arg(more));
     return core::enumeration(names);
 }
@@ -94,7 +112,7 @@ QStringList tagsOfRow(const RequestRow &row)
     QStringList tags;
     for (const api::AccessRequest &request : row)
         tags += bracketedTags(request);
-    if (const auto &set = row.front().set; set && row.size() == 1)
+    if (const auto &set = row.front().set; set && (row.size() == 1 || isPartOfAccess(row)))
         tags.append(u"[in a set of %1]"_s.arg(set->size));
     tags.removeDuplicates();
     return tags;
@@ -117,6 +135,12 @@ QString statusOfRow(const RequestRow &row)
     const auto isSame = [&](const api::AccessRequest &each) { return statusText(each) == status; };
     if (row.size() == 1)
         return status;
+    // Each access starts with its own first reveal, so show the one that lasts longest.
+    const auto &longest = *std::ranges::max_element(row, {}, [](const api::AccessRequest &each) {
+        return each.accessIsRunning.value_or(false) ? each.accessEndsAt : std::nullopt;
+    });
+    if (longest.accessSeconds && api::hasRunningAccess(longest, core::SystemClock().now()))
+        return statusText(longest);
     const api::RequestSet &set = row.front().set.value();
     return std::cmp_equal(row.size(), set.size) && std::ranges::all_of(row, isSame)
                ? status

@@ -78,8 +78,12 @@ void printIndented(const QStringList &lines)
         print(u"  "_s + line);
 }
 
-QString keyStateText(const api::KeyChange &key)
+QString keyStateText(const api::AccessRequest &request, const api::KeyChange &key)
 {
+    // The agent reports the result of an undo like that of any other change.
+    if (request.undoesId &&
+        (key.state == api::KeyState::Replaced || key.state == api::KeyState::New))
+        return u"restored"_s;
     return key.state == api::KeyState::Present ? QString() : key.state.text();
 }
 
@@ -109,7 +113,8 @@ QStringList keyChangeLines(const api::AccessRequest &request)
     for (const api::KeyChange &key : changes.keys) {
         QStringList remarks = findingsOfKey(request, key.keyName) << key.note;
         remarks.removeAll(QString());
-        rows.push_back({key.keyName, terminalWidth() ? keyStateText(key) : key.state.text(),
+        rows.push_back({key.keyName,
+                        terminalWidth() ? keyStateText(request, key) : key.state.text(),
                         remarks.join(u"; "_s)});
     }
     // The values are checked even if nothing is known about the secret's keys.

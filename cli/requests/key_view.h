@@ -33,7 +33,7 @@ inline constexpr std::chrono::seconds maxWaitForKeys{3};
 void printIndented(const QStringList &lines);
 
 /// Returns `replaced`, for example. A key that a read finds, as expected, needs no word.
-[[nodiscard]] QString keyStateText(const api::KeyChange &key);
+[[nodiscard]] QString keyStateText(const api::AccessRequest &request, const api::KeyChange &key);
 /// Returns what the value checks found for a key. The texts aren't terminal-safe.
 [[nodiscard]] QStringList findingsOfKey(const api::AccessRequest &request, const QString &key);
 /// True if the request only names the whole value of a parameter, so that its key needs no mention.

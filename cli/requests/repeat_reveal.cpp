@@ -2,6 +2,7 @@
 
 #include "cli/core/value_text.h"
 #include "cli/requests/request_view.h"
+#include "cli/requests/sets/set_scope.h"
 #include "cli/requests/typed_keys.h"
 #include "shared/core/uuid_text.h"
 
@@ -24,6 +25,8 @@ QString requestRepeatReveal(Session &session, const QString &requestId, const QS
         refuseValuesInKeys({key}, named.targetKeys);
     if (!named.accessIsRunning.value_or(false) || named.status == api::RequestStatus::Approved)
         return {};
+    // The repeat reveal itself isn't in the set.
+    noteSingleMember(named);
     const auto repeatReveal = session.orStop(session.tryCall(
         session.requests().revealAgain, named.id, key.isEmpty() ? QStringList() : QStringList{key},
         client::makeIdempotencyKey()));

@@ -11,7 +11,7 @@
 #include "cli/requests/key_view.h"
 #include "cli/requests/request_steps.h"
 #include "cli/requests/request_view.h"
-#include "cli/requests/sets/set_view.h"
+#include "cli/requests/sets/set_scope.h"
 #include "cli/requests/watch/request_watch.h"
 #include "cli/terminal/local_time.h"
 #include "cli/terminal/terminal_text.h"
@@ -148,8 +148,12 @@ void printCorrection(const api::Correction &correction)
 
 int showOneRequest(Session &session, const Invocation &given)
 {
-    const QUuid id = namedRequestId(session, given);
-    api::AccessRequest request = session.orStop(fetchRequest(session, id));
+    api::AccessRequest request =
+        session.orStop(fetchRequest(session, namedRequestId(session, given)));
+    // Programs get the request that they asked for, which has the ID of its correction.
+    if (request.set && request.correctedById && !isForPrograms(session))
+        request = session.orStop(fetchRequest(session, currentMemberId(session, request.id)));
+    const QUuid id = request.id;
     if (request.isPending()) {
         // Without an explanation, the request still has its own warnings.
         if (const auto explanation = session.tryCall(session.requests().explain, id))
@@ -182,8 +186,13 @@ Command voting(api::Decision decision, const RequestStep &step)
 
 int explain(Session &session, const Invocation &given)
 {
-    const auto path = contract::pathOf(routes::requestExplain, namedRequestId(session, given));
-    return showExplanation(session, session.get(path).value);
+    QUuid id = namedRequestId(session, given);
+    if (!isForPrograms(session))
+        id = unapprovedMemberId(session, id);
+    const int shown =
+        showExplanation(session, session.get(contract::pathOf(routes::requestExplain, id)).value);
+    noteSingleMember(session, id);
+    return shown;
 }
 
 /// Adds `7 → 8` to the event of a finished change, and the end of its time to a value that an agent
@@ -232,8 +241,10 @@ QJsonArray eventsWithSentences(const QJsonArray &events)
 
 int timeline(Session &session, const Invocation &given)
 {
-    const auto path = contract::pathOf(routes::requestTimeline, namedRequestId(session, given));
-    const QJsonArray events = withTexts(session, fetchAll(session, path));
+    const QUuid id = namedRequestId(session, given);
+    const QJsonArray events =
+        withTexts(session, fetchAll(session, contract::pathOf(routes::requestTimeline, id)));
+    noteSingleMember(session, id);
     const Column version{u"VERSION"_s, u"version_text"_s, Shown::AtTerminal};
     const Column until{u"REVEAL UNTIL"_s, u"until_text"_s, Shown::AtTerminal};
     if (const QJsonArray rows = eventsWithSentences(events);
@@ -257,6 +268,17 @@ int watch(Session &session, const Invocation &given)
 
 int showEndedAccess(Session &session, const QJsonValue &response, const QString &message)
 {
+    const auto request = parsed<api::AccessRequest>(response.toObject());
+    if (const auto remains = api::findWarning(request, u"access_remains")) {
+        if (isForPrograms(session))
+            (void)showRequest(session, request);
+        stop(terminalSafe(*remains), exit_codes::forbidden);
+    }
+    if (request.set && !isForPrograms(session)) {
+        print(u"Access has ended for all %1 secrets in this set."_s.arg(request.set->size));
+        print(message);
+        return exit_codes::done;
+    }
     const bool hasUsers = !response[u"database_users"].toArray().isEmpty();
     return showDecided(session, response,
                        hasUsers ? u"Its database users are being removed."_s : message);
@@ -394,10 +416,13 @@ std::vector<Command> requestCommands()
              .successMessage = u"Withdrawn."_s,
              .ofSet = SetStep::Withdraw}),
         takingStep({.word = u"end-access"_s,
-                    .help = u"End active timed access\n\nThe requester or an approver can end it. "
-                            u"Any values that have not been revealed are deleted, and temporary "
-                            u"database users are removed. If nothing has "
-                            u"been revealed yet, reject or withdraw the request instead."_s,
+                    .help =
+                        u"End active timed access\n\nThe requester or an approver can end it. "
+                        u"Any values that have not been revealed are deleted, and temporary "
+                        u"database users are removed. If nothing has "
+                        u"been revealed yet, reject or withdraw the request instead.\n\n"
+                        u"If the request is in a set, this ends access to all of its secrets. If "
+                        u"you can only end some of them, sbctl ends those and exits with 4."_s,
                     .example = u"d68d11b5"_s,
                     .route = routes::requestEndAccess,
                     .successMessage = u"Any unrevealed values were deleted."_s,

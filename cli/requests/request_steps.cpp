@@ -1,10 +1,12 @@
 #include "cli/requests/request_steps.h"
 
+#include "cli/core/value_text.h"
 #include "cli/locks/own_orders.h"
 #include "cli/locks/signed_requests.h"
 #include "cli/requests/decide/vote_questions.h"
 #include "cli/requests/delete_command.h"
 #include "cli/requests/key_view.h"
+#include "shared/core/uuid_text.h"
 
 #include <QJsonDocument>
 
@@ -25,7 +27,8 @@ client::ApprovalVote confirmApproval(Session &session, const Invocation &given,
     else if (given.has(deleteOption().name))
         stop(u"No vote was cast. This request does not delete a secret, so omit %1."_s.arg(
             deleteOption().name));
-    else
+    // The server refuses a vote from someone who only has the emergency role.
+    else if (request.mayDecide || role != lock::Role::Approve)
         confirmDespiteWarnings(given, request);
     return {.signature = signVote(session, given, request, role), .deletesSecret = deletesSecret};
 }
@@ -46,6 +49,12 @@ api::AccessRequest approveOne(Session &session, const Invocation &given, const Q
         approveAsShown(session, given, shown, approvalSender(session, id, vote, isEmergency));
     if (!response)
         stop(u"No vote was cast."_s, exit_codes::refused);
+    if (!*response && !isEmergency && !shown.mayDecide && shown.mayUseEmergency.value_or(false)) {
+        const int exitCode = session.reportError(response->error());
+        stop(u"If this can't wait, run: sbctl request emergency %1 --reason TEXT"_s.arg(
+                 shortenedId(core::toText(id))),
+             exitCode);
+    }
     return session.orStop(std::move(*response));
 }
 

@@ -375,7 +375,7 @@ QString statusText(const AccessRequest &request)
     if (request.status == RequestStatus::Cancelled)
         return u"withdrawn"_s;
     if (request.waitsForSet.value_or(false))
-        return u"waiting for the set"_s;
+        return u"waiting for its set"_s;
     if (request.accessSeconds && api::hasRunningAccess(request, now))
         return api::accessLeftText(request, now) + u" left"_s;
     return request.isReadyToReveal() ? u"ready to reveal"_s : request.status.text();
@@ -542,7 +542,11 @@ int showSubmitted(Session &session, const AccessRequest &request, bool suggestsW
     if (request.dueAt)
         print(u"After this change, the secret will be due for rotation on %1."_s.arg(
             api::laterText(*request.dueAt)));
-    if (request.correctsId)
+    // The earlier request's ID may also be the set's.
+    if (request.correctsId && request.set)
+        print(u"It replaces the earlier request for this secret. The rest of the set is "
+              u"unchanged."_s);
+    else if (request.correctsId)
         print(u"Request %1 was withdrawn."_s.arg(listedId(*request.correctsId)));
     printAccess(request);
     print(stateText(request));

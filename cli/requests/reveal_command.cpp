@@ -8,6 +8,7 @@
 #include "cli/requests/repeat_reveal.h"
 #include "cli/requests/request_view.h"
 #include "cli/requests/saved_parts.h"
+#include "cli/requests/sets/set_scope.h"
 #include "cli/terminal/host.h"
 #include "cli/terminal/questions.h"
 #include "cli/terminal/terminal_text.h"
@@ -233,8 +234,10 @@ void warnBeforeReveal(const Session &session, const QUuid &id, const api::Access
     if (known.id == id)
         return warnOfRead(known);
     // Values can expire, so a failure of this call does not hold them back.
-    if (const auto request = fetchRequest(session, id))
+    if (const auto request = fetchRequest(session, id)) {
         warnOfRead(*request);
+        noteSingleMember(*request);
+    }
 }
 
 template <typename Keyed> QStringList keyNamesOf(const std::vector<Keyed> &all)

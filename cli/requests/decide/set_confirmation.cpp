@@ -144,7 +144,12 @@ QStringList setConfirmationLines(Session &session, const VisibleSet &set,
         lines.append(QString());
     for (const QString &line : memberLines(listed))
         lines.append(u"  "_s + line);
-    return lines;
+    // Without this, a value that wasn't checked would look like one without findings.
+    return lines + linesOncePerSet(listed, [](const AccessRequest &member) {
+               return member.valueChecks
+                          ? QStringList{terminalSafe(member.valueChecks->summaryText)}
+                          : QStringList();
+           });
 }
 
 std::vector<AccessRequest> askWhichMembers(const api::RequestSet &set,

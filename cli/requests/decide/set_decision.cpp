@@ -144,8 +144,17 @@ void SetDecider::showBeforeApproval() const
              u"without --yes, or specify the ID of each request."_s,
              exit_codes::conflict);
     QStringList lines = setConfirmationLines(m_session, m_set, m_listed, m_asks);
-    if (m_decision.only.isEmpty())
-        lines.append(api::otherApproversText(m_set.state, static_cast<int>(m_listed.size())));
+    if (const QString others =
+            api::otherApproversText(m_set.state, static_cast<int>(m_listed.size()));
+        m_decision.only.isEmpty() && !others.isEmpty())
+        lines.append(others);
+    const api::SetCounts &counts = m_set.state.counts;
+    if (const int approved =
+            counts.pending - m_set.state.needsApproval + counts.approved + counts.executed;
+        approved > 0)
+        lines.append(
+            (approved == 1 ? u"%1 more is already approved."_s : u"%1 more are already approved."_s)
+                .arg(approved));
     lines.append(m_decision.step == SetStep::Approve
                      ? terminalSafe(api::withLocalTimes(m_set.state.approvalEffect))
                      : QString());
@@ -254,6 +263,7 @@ int SetDecider::decideEach(const Members &selected, const QString &done,
 {
     RequestSeries series(m_session, done);
     series.printOnlyFailures();
+    int stillPending = 0;
     for (const AccessRequest &member : m_listed) {
         const QString id = core::toText(member.id);
         const QString secret = secretInSeries(m_session, member);
@@ -267,12 +277,18 @@ int SetDecider::decideEach(const Members &selected, const QString &done,
         }
         series.send(id, secret, [&] {
             Response response = send(member);
-            if (response)
+            if (response) {
                 m_set.state = response->set.value_or(m_set.state);
+                stillPending += stillNeedsApproval(*response) ? 1 : 0;
+            }
             return response;
         });
     }
     const int exitCode = series.end();
+    if (!isForPrograms(m_session) && stillPending > 0)
+        print((stillPending == 1 ? u"%1 also needs someone else's approval."_s
+                                 : u"%1 also need someone else's approval."_s)
+                  .arg(stillPending));
     // After a failed call, the state that we know may be outdated.
     if (!isForPrograms(m_session) && !series.hasFailedCall())
         print(setStateText(m_set.state));

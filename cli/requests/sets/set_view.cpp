@@ -38,7 +38,7 @@ QString memberKeyText(const AccessRequest &member, const QString &key)
     const api::KeyChanges changes = member.keyChanges.value_or(api::KeyChanges());
     if (const auto found = std::ranges::find(changes.keys, key, &api::KeyChange::keyName);
         found != changes.keys.end()) {
-        state = keyStateText(*found);
+        state = keyStateText(member, *found);
         if (found->isSuspicious && !found->note.isEmpty())
             remarks.append(found->note);
     }
@@ -63,9 +63,7 @@ QString memberFailureText(const AccessRequest &member)
 {
     QStringList parts;
     if (member.status == api::RequestStatus::Executed) {
-        // The note of a change that created its secret only repeats an earlier warning.
-        const bool hasCreated = member.versionBefore.isEmpty() && !member.versionAfter.isEmpty();
-        parts = {hasCreated ? QString() : member.note, member.rolloutFailure};
+        parts = {member.note, member.rolloutFailure};
     } else if (member.status == api::RequestStatus::Failed || !member.outcome.isEmpty()) {
         parts = {member.failureReason.isEmpty() ? api::withLocalTimes(member.progressText)
                                                 : member.failureReason,
@@ -73,6 +71,25 @@ QString memberFailureText(const AccessRequest &member)
     }
     parts.removeAll(QString());
     return parts.join(u' ');
+}
+
+/// Returns who rejected the members and why. Members with the same sentence share a line.
+QStringList rejectionLines(const VisibleSet &set)
+{
+    QStringList lines;
+    QStringList sentences;
+    for (const AccessRequest &member : set.members) {
+        if (member.status != api::RequestStatus::Rejected ||
+            sentences.contains(member.progressText))
+            continue;
+        sentences.append(member.progressText);
+        const auto others =
+            std::ranges::count(set.members, member.progressText, &AccessRequest::progressText) - 1;
+        lines.append(terminalSafe(u"%1%2: %3"_s.arg(
+            member.shownName(), others > 0 ? u" and %1 more"_s.arg(others) : QString(),
+            api::withLocalTimes(member.progressText))));
+    }
+    return lines;
 }
 
 } // namespace
@@ -90,6 +107,11 @@ client::ApiResult<VisibleSet> fetchSet(const Session &session, const AccessReque
     if (!set.members.empty())
         set.state = set.members.front().set.value_or(set.state);
     return set;
+}
+
+bool stillNeedsApproval(const AccessRequest &member)
+{
+    return member.isPending() && !member.waitsForSet.value_or(false);
 }
 
 api::RequestStatus statusOfSet(const api::RequestSet &set)
@@ -169,6 +191,7 @@ void printSet(const VisibleSet &set)
     for (const AccessRequest &member : set.members) {
         QStringList tags = bracketedTags(member);
         tags.removeAll(u"[Production]"_s);
+        tags.removeAll(u"[%1]"_s.arg(statusText(member)));
         tags.prepend(memberChangeText(member));
         rows.push_back({shortenedId(core::toText(member.id)), member.shownName(),
                         statusText(member), tags.join(u' ').trimmed()});
@@ -176,7 +199,8 @@ void printSet(const VisibleSet &set)
     QStringList lines{u"Set "_s + setTitle(set)};
     for (const QString &line : alignedLines(rows))
         lines.append(u"  "_s + line);
-    lines << hiddenMembersLines(set) << setStateText(set.state) << memberFailureLines(set);
+    lines << hiddenMembersLines(set) << setStateText(set.state) << rejectionLines(set)
+          << memberFailureLines(set);
     for (const QString &line : std::as_const(lines))
         print(markedRows(line, terminalWidth()).join(u'\n'));
     print({});

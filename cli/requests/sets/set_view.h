@@ -21,6 +21,8 @@ struct VisibleSet
 [[nodiscard]] client::ApiResult<VisibleSet> fetchSet(const Session &session,
                                                      const api::AccessRequest &member);
 
+[[nodiscard]] bool stillNeedsApproval(const api::AccessRequest &member);
+
 /// Returns one status for a whole set. It's `executed` only if every member was executed.
 [[nodiscard]] api::RequestStatus statusOfSet(const api::RequestSet &set);
 

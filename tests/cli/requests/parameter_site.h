@@ -128,6 +128,26 @@ public:
         return ids;
     }
 
+    /// Requests a set of reads, and returns the members' IDs.
+    QStringList readTogether(const QStringList &names, QJsonObject body = {})
+    {
+        using namespace Qt::StringLiterals;
+        QStringList ids;
+        body.insert(u"target_provider_type"_s, u"aws-params"_s);
+        body.insert(u"justification"_s, u"OPS-2"_s);
+        for (const QString &name : names) {
+            QJsonObject member = body;
+            member.insert(u"target_secret_ref"_s, name);
+            member.insert(u"target_keys"_s, QJsonArray{u"value"_s});
+            if (ids.isEmpty())
+                member.insert(u"set_size"_s, names.size());
+            else
+                member.insert(u"set_id"_s, ids.first());
+            ids.append(post("developer", u"/read"_s, member).value(u"id").toString());
+        }
+        return ids;
+    }
+
     QJsonObject request(const QString &id)
     {
         return fixture.programs

@@ -31,25 +31,6 @@ class TestSbctlSetDecisions : public QObject
         return m_site->fixture.shownBy(QString::fromLatin1(person), line);
     }
 
-    /// Requests a set of reads, and returns the members' IDs.
-    QStringList readTogether(const QStringList &names, QJsonObject body = {})
-    {
-        QStringList ids;
-        body.insert(u"target_provider_type"_s, u"aws-params"_s);
-        body.insert(u"justification"_s, u"OPS-2"_s);
-        for (const QString &name : names) {
-            QJsonObject member = body;
-            member.insert(u"target_secret_ref"_s, name);
-            member.insert(u"target_keys"_s, QJsonArray{u"value"_s});
-            if (ids.isEmpty())
-                member.insert(u"set_size"_s, names.size());
-            else
-                member.insert(u"set_id"_s, ids.first());
-            ids.append(m_site->post("developer", u"/read"_s, member).value(u"id").toString());
-        }
-        return ids;
-    }
-
     QString correct(const QString &id, const QString &name)
     {
         return m_site->change(name, {{u"corrects_id"_s, id}});
@@ -79,11 +60,12 @@ private Q_SLOTS:
         const auto terminal = m_site->open("approver", u"approve "_s + ids[0].first(8));
         VERIFY_SHOWS(terminal, u"Approve both? [y/N]"_s);
         QCOMPARE(
-            terminal->lines().first(5),
+            terminal->lines().first(6),
             (QStringList{
                 u"Change 2 secrets in shop/prod [Production]"_s,
                 u"  Requested by Developer (developer@secret-broker.dev): “OPS-1”"_s,
                 u"  /shop/prod/DB_USER      replaced"_s, u"  /shop/prod/DB_PASSWORD  replaced"_s,
+                u"  The value was checked for common mistakes only."_s,
                 u"Nothing is written until both are approved. They are then written one by one."_s}));
         terminal->type("y\n");
         VERIFY_SHOWS(terminal, u"You approved 2 of 2."_s);
@@ -140,7 +122,7 @@ private Q_SLOTS:
 
     void warningThatAllMembersShareTakesOneQuestion()
     {
-        const QStringList ids = readTogether(freshNames(3), {{u"access_seconds"_s, 3600}});
+        const QStringList ids = m_site->readTogether(freshNames(3), {{u"access_seconds"_s, 3600}});
         const auto terminal = m_site->open("approver", u"approve "_s + ids[1]);
         VERIFY_SHOWS(terminal, u"Read 3 secrets"_s, u"Warning: Access for 1 hour"_s,
                      u"Approve all 3 despite the warning? [y/N]"_s);
@@ -278,7 +260,7 @@ private Q_SLOTS:
 
     void readsAreEndedOneByOne()
     {
-        const QStringList ids = readTogether(freshNames(4));
+        const QStringList ids = m_site->readTogether(freshNames(4));
         m_site->run("approver", u"reject --reason no "_s + ids[1]);
         QCOMPARE(m_site->states(ids), u"pending rejected pending pending"_s);
         const auto terminal = m_site->open("developer", u"request cancel "_s + ids[0]);
@@ -301,7 +283,7 @@ private Q_SLOTS:
         const QString reviews = shownTo("admin", u"inbox"_s);
         QCOMPARE(reviews.count(u"emergency to review"_s), 2);
 
-        const QStringList reads = readTogether(freshNames(2));
+        const QStringList reads = m_site->readTogether(freshNames(2));
         const auto terminal = m_site->open("approver", emergency + reads[0]);
         VERIFY_SHOWS(terminal, u"Approve both in an emergency? [y/N]"_s);
         terminal->type("y\n");

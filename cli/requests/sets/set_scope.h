@@ -1,0 +1,28 @@
+// Helps commands that act on a single request: finds the right member of a set, and says what the
+// command has left out.
+#pragma once
+
+#include "cli/requests/sets/set_view.h"
+
+#include <functional>
+
+namespace sb::cli {
+
+/// Returns `id`, unless it's the ID of a set whose first request has been corrected. In that case,
+/// returns the correction's ID.
+[[nodiscard]] QUuid currentMemberId(const Session &session, const QUuid &id);
+/// Like currentMemberId(), but prefers a member that still needs approval.
+[[nodiscard]] QUuid unapprovedMemberId(const Session &session, const QUuid &id);
+
+/// If the request is in a set, says on standard error that the command only covered this member.
+void noteSingleMember(const api::AccessRequest &request);
+/// The same for an ID. Prints nothing if the caller can't fetch the request.
+void noteSingleMember(const Session &session, const QUuid &id);
+
+/// Prints `heading` on standard error, followed by the other members that match `isLeft`. Prints
+/// nothing if there are none.
+void noteOtherMembers(const Session &session, const api::AccessRequest &request,
+                      const QString &heading,
+                      const std::function<bool(const api::AccessRequest &)> &isLeft);
+
+} // namespace sb::cli
