@@ -139,7 +139,7 @@ class Rotation:
             for prompt in (rf"{key}: $", r"again: $"):
                 change.wait_for_output(rf"(?s){key}.*{prompt}" if "again" in prompt else prompt)
                 change.type(f"{value}\n")
-        self.assertIn("Nothing is written until both are approved.", self.finish(change))
+        self.assertIn("Nothing is written until both secrets are approved.", self.finish(change))
         self.assertEqual([self.value(name) for name in names], ["old", "old"])
         set_id = self.approve(names)
         self.assertIn("2 of 2 secrets were written.", self.finish(self.type("developer", "request", "watch", set_id[:8])))

@@ -144,7 +144,7 @@ private Q_SLOTS:
         person.press(u"Approve 2…"_s);
         person.expect(listedSecrets + u" === 'db-user,db-password'"_s);
         person.expect(u"all('.reason').length === 1"_s);
-        person.see(u"Nothing is written until both are approved."_s);
+        person.see(u"Nothing is written until both secrets are approved."_s);
         person.checkLayout(u"set-2-confirmation"_s);
         person.press(u"Approve 2 requests"_s);
         person.expect(u"all('.whole-set > .note.good')[0].innerText.includes('2 of 2 secrets')"_s);

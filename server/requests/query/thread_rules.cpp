@@ -156,7 +156,7 @@ ThreadLine actionLineOf(const AuditEvent &event, const AccessRequest &request)
          {.text = u"gave emergency approval without a vote"_s, .quote = emergency.reason}},
         {u"request.review"_s,
          {.text = u"reviewed the emergency approval"_s, .quote = emergency.reviewComment}},
-        {u"request.set_submitted"_s, {.text = u"submitted the rest of the set"_s}},
+        {u"request.set_submitted"_s, {.text = u"submitted the last request in the set"_s}},
         {u"request.remind"_s, {.text = u"reminded the approvers"_s}},
         {u"request.call_emergency"_s, {.text = u"alerted the emergency approvers"_s}},
         {u"request.redact"_s, {.text = u"removed some text"_s}},

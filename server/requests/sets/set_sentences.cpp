@@ -160,7 +160,7 @@ void addSet(api::AccessRequest &member, const StoredSet &set, const api::Request
 QString holdText(const api::RequestSet &set)
 {
     return u"Nothing is written until %1 are approved."_s.arg(
-        set.size == 2 ? u"both"_s : u"all %1"_s.arg(set.size));
+        set.size == 2 ? u"both secrets"_s : u"all %1"_s.arg(set.size));
 }
 
 QString writtenText(const api::RequestSet &set)

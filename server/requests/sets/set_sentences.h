@@ -12,7 +12,7 @@ namespace sb::domain {
 /// Sets `set` and `waitsForSet`. `described` must come from `set`.
 void addSet(api::AccessRequest &member, const StoredSet &set, const api::RequestSet &described);
 
-/// Returns e.g. `Nothing is written until both are approved.`
+/// Returns e.g. `Nothing is written until both secrets are approved.`
 [[nodiscard]] QString holdText(const api::RequestSet &set);
 /// Returns e.g. `11 of 12 secrets were written`, without a full stop.
 [[nodiscard]] QString writtenText(const api::RequestSet &set);

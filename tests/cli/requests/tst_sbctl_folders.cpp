@@ -87,7 +87,7 @@ private Q_SLOTS:
                      enterTwice(*change, "Value for db_password", "s3cret") &&
                      replyTo(*change, "Reason (shown to approvers): ", "OPS-1") &&
                      change->hasNext("change 2 secrets in params:/shop/prod/") &&
-                     change->hasNext("Nothing is written until both are approved."),
+                     change->hasNext("Nothing is written until both secrets are approved."),
                  change->shown());
         VERIFY_MATCH(change->lines().join(u'\n'),
                      u"\n  params:/shop/prod/db-user +replaced\n  \\S+/DB_PASSWORD +replaced\n"_s);

@@ -55,7 +55,7 @@ private Q_SLOTS:
         const QStringList ids = m_site->changeTogether(m_login);
         const QString title = ids[0].first(8) + u": change 2 secrets in /shop/prod/"_s;
         const auto watch = m_site->open("developer", u"request watch "_s + ids[1]);
-        VERIFY_SHOWS(watch, title, u"Nothing is written until both are approved."_s);
+        VERIFY_SHOWS(watch, title, u"Nothing is written until both secrets are approved."_s);
 
         const auto terminal = m_site->open("approver", u"approve "_s + ids[0].first(8));
         VERIFY_SHOWS(terminal, u"Approve both? [y/N]"_s);
@@ -66,7 +66,7 @@ private Q_SLOTS:
                 u"  Requested by Developer (developer@secret-broker.dev): “OPS-1”"_s,
                 u"  /shop/prod/DB_USER      replaced"_s, u"  /shop/prod/DB_PASSWORD  replaced"_s,
                 u"  The value was checked for common mistakes only."_s,
-                u"Nothing is written until both are approved. They are then written one by one."_s}));
+                u"Nothing is written until both secrets are approved. They are then written one by one."_s}));
         terminal->type("y\n");
         VERIFY_SHOWS(terminal, u"You approved 2 of 2."_s);
         QCOMPARE(terminal->exitCode(), 0);

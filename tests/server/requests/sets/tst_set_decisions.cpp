@@ -38,10 +38,10 @@ private Q_SLOTS:
     {
         const QStringList ids = m_broker->submitSet(twoSecrets);
         QCOMPARE(m_broker->progressOf(ids[0]),
-                 u"Pending. Nothing is written until both are approved."_s);
+                 u"Pending. Nothing is written until both secrets are approved."_s);
         QCOMPARE(m_broker->request(ids[0]).value(u"approval_effect"),
                  u"If you approve, this request will wait for the rest of its set. Nothing is "
-                 u"written until both are approved."_s);
+                 u"written until both secrets are approved."_s);
         const QJsonObject held = m_broker->vote(ids[0]).object();
         QCOMPARE(held.value(u"status"), u"pending"_s);
         QCOMPARE(held.value(u"waits_for_set"), true);

@@ -104,7 +104,7 @@ private Q_SLOTS:
     {
         const QStringList ids = m_broker->submitSet(twoSecrets);
         const QString text = onlyText();
-        QVERIFY2(text.contains(u"Set: Nothing is written until both are approved."),
+        QVERIFY2(text.contains(u"Set: Nothing is written until both secrets are approved."),
                  qPrintable(text));
         QVERIFY2(text.contains(QRegularExpression(u"Open set: \\S+(%1)"_s.arg(ids.join(u'|')))),
                  qPrintable(text));
