@@ -144,7 +144,7 @@ private Q_SLOTS:
         // The reminder gets as far as looking for a way to reach the approvers.
         VERIFY_MATCH(shownTo("developer", u"request remind "_s + ids[0]), u"cannot be reached"_s);
 
-        VERIFY_MATCH(shownTo("developer", u"request correct --reason OPS-3 "_s + ids[0]),
+        VERIFY_MATCH(shownTo("developer", u"request correct --yes --reason OPS-3 "_s + ids[0]),
                      u"^0 (?s).*The rest of the set is unchanged"_s);
 
         m_site->run("approver", u"reject --reason Later "_s + ids[1]);
