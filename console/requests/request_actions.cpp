@@ -19,6 +19,7 @@
 #include "console/texts/secret_text.h"
 #include "console/widgets/button_key.h"
 #include "shared/api/access_text.h"
+#include "shared/api/request_warnings.h"
 #include "shared/core/uuid_text.h"
 #include "shared/lock/order_request.h"
 #include "shared/model/permission.h"
@@ -312,9 +313,13 @@ void RequestActions::endAccess(const api::AccessRequest &request)
     const auto action = [this, id = request.id, key = client::makeIdempotencyKey()](
                             QObject *context, const client::ResponseCallback<void> &done) {
         m_session.requests().endAccess(
-            id, key, context, [done](const client::ApiResult<api::AccessRequest> &response) {
+            id, key, context, [this, done](const client::ApiResult<api::AccessRequest> &response) {
                 if (!response)
                     return done(client::apiFailure(response));
+                if (const auto remains = api::findWarning(*response, u"access_remains"))
+                    m_page.showNotice({.text = oneLine(*remains),
+                                       .tone = Tone::Bad,
+                                       .stay = Notice::Stay::UntilClosed});
                 done({});
             });
     };
@@ -323,13 +328,17 @@ void RequestActions::endAccess(const api::AccessRequest &request)
                                     "need a new request to use %2 again.")
                                : tr("%1 will no longer be able to reveal %2 without a new request. "
                                     "Any values not yet revealed will be deleted.");
-    auto *dialog = new ConfirmDialog({.title = tr("End this access?"),
-                                      .what = effect.arg(request.requesterId == m_session.user().id
-                                                             ? tr("You")
-                                                             : oneLine(requesterText(request)),
-                                                         oneLine(request.shownName().left(400))),
-                                      .action = tr("&End access")},
-                                     action, m_page.window());
+    const QString ofSet =
+        request.set ? tr("This ends access to all %1 secrets in the set. ").arg(request.set->size)
+                    : QString();
+    auto *dialog =
+        new ConfirmDialog({.title = tr("End this access?"),
+                           .what = ofSet + effect.arg(request.requesterId == m_session.user().id
+                                                          ? tr("You")
+                                                          : oneLine(requesterText(request)),
+                                                      oneLine(request.shownName().left(400))),
+                           .action = tr("&End access")},
+                          action, m_page.window());
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     // It may have succeeded even if its reply was lost.
     connect(dialog, &QDialog::finished, &m_detail, &RequestDetail::refresh);
