@@ -37,16 +37,19 @@ int widthOfChips(const std::vector<Chip> &chips)
 }
 
 /// Replaces the last chips with their number until the rest fits, but keeps the most serious one.
-/// The number has the colour of the most serious chip that it hides.
+/// A red chip is hidden only after all others. The number has the colour of the most serious chip
+/// that it hides.
 std::vector<Chip> chipsThatFit(std::vector<Chip> chips, int width)
 {
     const auto severity = [](const Chip &chip) { return severityOf(chip.tone); };
     std::vector<Chip> number;
     for (int hidden = 1; chips.size() > 1 && widthOfChips(chips) + widthOfChips(number) > width;
          ++hidden) {
-        auto last = chips.end() - 1;
-        if (last == std::ranges::max_element(chips, {}, severity))
-            --last;
+        const Chip *worst = &*std::ranges::max_element(chips, {}, severity);
+        const auto minor = std::find_if(chips.rbegin(), chips.rend(), [worst](const Chip &chip) {
+            return chip.tone != Tone::Bad && &chip != worst;
+        });
+        const auto last = (minor == chips.rend() ? chips.end() : minor.base()) - 1;
         const Tone before = number.empty() ? Tone::Neutral : number.front().tone;
         number = {
             {u"+%1"_s.arg(hidden), severity(*last) > severityOf(before) ? last->tone : before}};

@@ -83,7 +83,8 @@ void addTags(const AccessRequest &request, std::vector<Chip> &chips)
         return tag.code == "comment"_L1 || tag.code == "value_problem"_L1;
     });
     for (const api::RequestTag &tag : tags) {
-        if (tag.code != "production"_L1)
+        // The row shows these two in its own way.
+        if (tag.code != "production"_L1 && tag.text != "waiting for its set"_L1)
             addChip(chips, oneLine(tag.text), toneOfTag(request, tag));
     }
     const std::chrono::seconds left(request.expiresAt.seconds() - currentTime().seconds());
@@ -98,7 +99,23 @@ std::optional<ShownStatus> statusOfRow(const AccessRequest &first, bool isBatch)
     if (isBatch && first.set && first.isPatch())
         return first.isPending() && first.set->isFull() ? std::nullopt
                                                         : std::optional(statusOfSet(*first.set));
-    return needsApproval(first) ? std::nullopt : std::optional(statusOf(first));
+    if (needsApproval(first))
+        return std::nullopt;
+    ShownStatus status = statusOf(first);
+    // The review has its own red tag, which a second one would only crowd.
+    if (first.isToReview() && first.status == api::RequestStatus::Executed &&
+        status.text == labelOfRequestStatus(first.status))
+        status.tone = Tone::Neutral;
+    return status;
+}
+
+/// A member that is listed on its own must not hide that its set has failed.
+Chip chipOfMember(const AccessRequest &member)
+{
+    const ShownStatus status = statusOfSet(member.set.value_or(api::RequestSet()));
+    if (member.isPatch() && status.tone == Tone::Bad)
+        return {tr("set: %1").arg(status.text), Tone::Bad};
+    return {tr("in a set"), Tone::Neutral};
 }
 
 /// Production comes first. Then the most serious, because the last ones may have no room.
@@ -112,7 +129,7 @@ std::vector<Chip> chipsOfRow(const AccessRequest &first, const RequestBatch &bat
         addChip(chips, counted(batch.different, tr("is different"), tr("are different")),
                 Tone::Info);
     if (batch.requests.empty() && isInSet(first))
-        addChip(chips, tr("in a set"), Tone::Neutral);
+        chips.push_back(chipOfMember(first));
     std::ranges::stable_sort(chips, std::greater(),
                              [](const Chip &chip) { return severityOf(chip.tone); });
     // Only red tags matter more than how a request has ended.
@@ -245,9 +262,12 @@ ListRow InboxModel::describe(int row, bool isSpoken) const
     const QString age =
         spanText(std::chrono::seconds(currentTime().seconds() - first.createdAt.seconds()));
     shown.aside = isSpoken ? tr("%1 old").arg(age) : age;
+    // Next to “change 2 secrets”, a bare “1 of 2” would seem to count secrets.
+    const QString votes = isSpoken || (isBatch && first.setId)
+                              ? tr("%1 approvals").arg(voteCountText(first))
+                              : voteCountText(first);
     if (hasVotes)
-        shown.aside = (isSpoken ? tr("%1 approvals, %2") : u"%1 · %2"_s)
-                          .arg(voteCountText(first), shown.aside);
+        shown.aside = (isSpoken ? u"%1, %2"_s : u"%1 · %2"_s).arg(votes, shown.aside);
     return shown;
 }
 

@@ -21,6 +21,15 @@ QString idOfView(InboxPage::View view)
     return QString::number(static_cast<int>(view));
 }
 
+/// A set counts once, because it is one decision.
+int countDecisions(const std::vector<api::AccessRequest> &requests)
+{
+    QSet<QUuid> decisions;
+    for (const api::AccessRequest &request : requests)
+        decisions.insert(request.setId.value_or(request.id));
+    return static_cast<int>(decisions.size());
+}
+
 } // namespace
 
 PageInfo InboxPage::pageInfo()
@@ -515,13 +524,13 @@ void InboxPage::countWaiting()
     if (!m_mayApprove)
         return;
     if (view() == View::Waiting)
-        return show(m_model.rowCount());
+        return show(countDecisions(m_model.rows()));
     QObject *context = m_counting.start();
     m_waitingList.fetch(waiting(), {.limit = largestPage}, context,
                         m_counting.ending<WaitingList::Rows>([show](const auto &response) {
                             // The list reports errors, and the next refresh counts again.
                             if (response)
-                                show(static_cast<int>(response->items.size()));
+                                show(countDecisions(response->items));
                         }));
 }
 

@@ -10,6 +10,7 @@
 #include "console/requests/decide/reveal_dialog.h"
 #include "console/requests/decide/vote_rights.h"
 #include "console/requests/request_words.h"
+#include "console/requests/sets/set_again.h"
 #include "console/requests/sets/whole_set_dialog.h"
 #include "console/session/error_text.h"
 #include "console/session/session.h"
@@ -135,12 +136,22 @@ std::vector<RequestActions::Offer> RequestActions::ownSteps(const api::AccessReq
     const QString correction =
         request.isSigned() ? tr("Replace your request with a new one")
                            : tr("Replace your request with a new one. You can reuse its values");
+    const bool isMember = isInSetOfChanges(request);
+    const bool repeatsSet = canRequestSetAgain(m_detail.members());
+    // After a partial write, only the other secrets need a new request.
+    const bool repeatsOne =
+        !m_detail.isBatch() &&
+        !(isPartOfUnwrittenSet(request) && request.status == api::RequestStatus::Executed);
+    const QString again = repeatsSet ? tr("Re&quest set again…")
+                          : isMember ? tr("Re&quest only this secret…")
+                                     : tr("Re&quest again…");
+    const QString repetition = repeatsSet ? tr("Start a new set for the same secrets")
+                                          : tr("Start a new request for the same secret");
     return {{.name = u"withdraw"_s,
              .text = tr("&Withdraw…"),
              .what = tr("Withdraw your request before it takes effect"),
              .run = std::bind_front(&RequestActions::withdraw, this),
-             .isShown = (isSingle || isInSetOfChanges(request)) &&
-                        request.requesterId == m_session.user().id &&
+             .isShown = (isSingle || isMember) && request.requesterId == m_session.user().id &&
                         (request.isPending() || request.mayCancel.value_or(false))},
             {.name = u"endAccess"_s,
              .text = tr("End access…"),
@@ -154,16 +165,16 @@ std::vector<RequestActions::Offer> RequestActions::ownSteps(const api::AccessReq
              .run = std::bind_front(&RequestActions::confirmRemoval, this),
              .isShown = !api::usersToConfirm(request).isEmpty()},
             {.name = u"undo"_s,
-             .text = tr("&Undo…"),
+             .text = isMember ? tr("&Undo this secret…") : tr("&Undo…"),
              .what = tr("Request to revert the keys to their state before this change"),
              .run = std::bind_front(&RequestActions::undo, this),
              .isShown = !m_detail.isBatch() && request.mayUndo.value_or(false)},
             {.name = u"again"_s,
-             .text = corrects ? tr("Corr&ect…") : tr("Re&quest again…"),
-             .what = corrects ? correction : tr("Start a new request for the same secret"),
+             .text = corrects ? tr("Corr&ect…") : again,
+             .what = corrects ? correction : repetition,
              .run = std::bind_front(&RequestActions::requestAgain, this),
-             .isShown = (corrects || m_detail.sequel().requestsAgain) && !m_detail.isBatch() &&
-                        !request.deletesOrRestores() &&
+             .isShown = (corrects || m_detail.sequel().requestsAgain) &&
+                        (repeatsSet || repeatsOne) && !request.deletesOrRestores() &&
                         m_session.may(model::permissions::secretRequest),
              .needs = Needs::Nothing}};
 }
@@ -470,6 +481,12 @@ void RequestActions::openUndo(UndoDialog *dialog)
 
 void RequestActions::requestAgain(const api::AccessRequest &request)
 {
+    if (canRequestSetAgain(m_detail.members())) {
+        auto *form = makeFormForSet(m_session, m_detail.members(), m_page.window());
+        connect(form, &ChangeSeveralDialog::noticeRaised, &m_page, &Page::showNotice);
+        connect(form, &QDialog::finished, this, &RequestActions::refresh);
+        return form->open();
+    }
     const auto earlier = withOwnFiles(lock::requestAsOrdered, request);
     if (!earlier)
         return m_page.showNotice({.text = earlier.error().message, .tone = Tone::Bad});

@@ -361,6 +361,9 @@ void DecideBatchDialog::showUpdate(const Row *changed)
     // The name of the project may have arrived meanwhile.
     showCommon();
     showEffect();
+    // A colleague's vote can turn the user's into the one that releases the set.
+    if (m_set && m_effect->text() != effect)
+        settle();
     if (changed || m_effect->text() != effect) {
         makeRoom();
         bringIntoView(changed ? static_cast<QWidget &>(*changed->line) : *m_effect);
@@ -470,6 +473,9 @@ void DecideBatchDialog::voteFrom(std::size_t at)
 void DecideBatchDialog::takeResponse(std::size_t at, const ApiResult<AccessRequest> &response)
 {
     Row &row = m_rows[at];
+    // Any comment, warning or vote that is new to the user stops a whole set of changes.
+    const bool isOutdated =
+        !response && isInSetOfChanges(row.request) && isStaleApproval(response.error());
     if (response) {
         // The next votes must name only the comments that the user has seen.
         const AccessRequest shown = std::exchange(row.request, *response);
@@ -481,17 +487,17 @@ void DecideBatchDialog::takeResponse(std::size_t at, const ApiResult<AccessReque
         endRow(row, State::Voted, decisionNotice(*response));
     } else {
         row.key.follow(response.error());
-        row.isDue = true;
-        row.line->showResult(failedVoteText(response.error()), u"bad"_s);
+        row.isDue = !isOutdated;
+        row.line->showResult(failedVoteText(response.error()),
+                             isOutdated ? u"warning"_s : u"bad"_s);
     }
-    // An objection to any member stops a whole set of changes.
-    const bool isObjection =
-        !response && isInSetOfChanges(row.request) && client::isUnseenComment(response.error());
-    m_isSetDue = m_isSetDue || isObjection;
-    if (isObjection)
-        row.isDue = false;
-    const bool isOver = isObjection || (!response && client::endsSeries(response.error()));
+    m_isSetDue = m_isSetDue || isOutdated;
+    const bool isOver = isOutdated || (!response && client::endsSeries(response.error()));
     voteFrom(isOver ? m_rows.size() : at + 1);
+    if (isOutdated && decided().empty()) {
+        problemNote().showMessage(Tone::Warning, staleApprovalText(response.error()));
+        makeRoom();
+    }
 }
 
 void DecideBatchDialog::showResults()

@@ -11,6 +11,7 @@
 #include "shared/api/access_text.h"
 #include "shared/api/change_text.h"
 #include "shared/api/later_text.h"
+#include "shared/api/request_text.h"
 #include "shared/core/uuid_text.h"
 
 #include <algorithm>
@@ -104,11 +105,23 @@ QString partialCheckText(const AccessRequest &request)
                : QString();
 }
 
+/// An approver who has read the original must learn that this is a different request.
+QString correctionRemarkOf(const AccessRequest &request)
+{
+    if (!request.correctsId)
+        return {};
+    return request.correction && !request.correction->changes.isEmpty()
+               ? tr("Corrected by the requester: %1")
+                     .arg(oneLine(api::withLocalTimes(request.correction->changes.join(u' '))))
+               : tr("Corrected by the requester. The keys or values may have changed.");
+}
+
 QStringList factsOfLine(const AccessRequest &request, bool hasOneReason, bool showsEffect)
 {
     // The line breaks of users must not look like further facts.
     QStringList facts{
         actionTextOf(request),
+        correctionRemarkOf(request),
         partialCheckText(request),
         request.dueAt ? tr("Next due %1").arg(api::laterText(*request.dueAt)) : QString(),
         api::accessText(request, currentTime()),

@@ -48,9 +48,16 @@ void SetSubmission::start(std::vector<Member> members, Done done)
     m_done = std::move(done);
     std::vector<RequestDraft> secrets;
     std::ranges::transform(m_members, std::back_inserter(secrets), &Member::draft);
-    if (!canFormSet(secrets, m_sender))
-        return finish(
-            tr("Nothing was submitted, because these secrets can't be decided together."));
+    const bool asksOthers = std::ranges::any_of(m_members, [](const Member &member) {
+        return member.content.values &&
+               std::ranges::any_of(*member.content.values, [](const client::PatchValue &value) {
+                   return value.ask.has_value();
+               });
+    });
+    if (asksOthers || !canFormSet(secrets, m_sender))
+        return finish(tr("Nothing was submitted, because these secrets can't be decided together. "
+                         "A set needs a single store and environment, and can't include locked "
+                         "secrets, database users or values that someone else will enter."));
     checkFrom(0);
 }
 

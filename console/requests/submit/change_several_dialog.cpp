@@ -6,9 +6,11 @@
 #include "console/requests/submit/secret_list.h"
 #include "console/requests/submit/value_question.h"
 #include "console/style/text_style.h"
+#include "console/style/time_text.h"
 #include "console/texts/key_text.h"
 #include "console/widgets/text_block.h"
 #include "shared/api/alike_requests.h"
+#include "shared/api/later_text.h"
 #include "shared/api/placed_draft.h"
 #include "shared/api/request_text.h"
 #include "shared/client/call_series.h"
@@ -75,6 +77,7 @@ ChangeSeveralDialog::ChangeSeveralDialog(Session &session, std::vector<SecretToC
     addReason();
     reasonField().setPlainText(reason);
     addToFooter(togetherBox());
+    togetherBox().setChecked(!secrets.empty() && secrets.front().draft.setSize);
     connect(&togetherBox(), &QCheckBox::toggled, this, &ChangeSeveralDialog::showEffect);
     for (const SecretToChange &secret : secrets)
         addEntry(secret);
@@ -115,6 +118,9 @@ void ChangeSeveralDialog::addEntry(const SecretToChange &secret)
     title->setSentence(secret.name);
     entry.values->setAccessibleName(tr("New values for %1").arg(name));
     entry.values->setKeys(std::exchange(entry.draft.targetKeys, {}));
+    entry.values->setGenerated(std::exchange(entry.draft.generatedValues, {}));
+    entry.values->setRemoved(std::exchange(entry.draft.removedKeys, {}));
+    entry.draft.setSize.reset();
     entry.values->shorten();
     entry.values->implyValueKey(impliesPlainValue(entry.draft.targetProviderType, {}));
     entry.effect->setObjectName(u"ownEffect"_s);
@@ -165,9 +171,12 @@ void ChangeSeveralDialog::offerTogether()
     const bool asksOthers = std::ranges::any_of(m_entries, [](const Entry &entry) {
         return entry.isWanted() && !entry.values->asked().isEmpty();
     });
+    const std::vector<client::RequestDraft> secrets = wantedSecrets();
+    // Only the user may turn a set into separate requests.
+    const bool isChosen = togetherBox().isChecked() && secrets.size() > 1;
     // After a partial success, the remaining secrets can't join the requests that exist.
-    togetherBox().setVisible(!asksOthers && std::ranges::none_of(m_entries, &Entry::isCreated) &&
-                             canFormSet(wantedSecrets(), requestSender()));
+    togetherBox().setVisible(std::ranges::none_of(m_entries, &Entry::isCreated) &&
+                             (isChosen || (!asksOthers && canFormSet(secrets, requestSender()))));
 }
 
 void ChangeSeveralDialog::showEffect()
@@ -190,6 +199,9 @@ void ChangeSeveralDialog::showEffect()
     QStringList lines{
         isTogether() ? tr("Nothing will be written until all %1 changes are approved.").arg(count)
                      : tr("A separate request will be created for each secret.")};
+    if (!m_entries.empty() && m_entries.front().draft.notBefore)
+        lines.append(
+            tr("Not before %1").arg(api::notBeforeText(m_entries.front().draft, currentTime())));
     for (const auto &[rule, names] : namesByRule) {
         if (rule.isEmpty() || shared.size() == maxSharedRules || (names.size() == 1 && count > 1))
             continue;

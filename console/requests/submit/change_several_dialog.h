@@ -20,6 +20,7 @@ struct SecretToChange
 {
     QString name = {};
     /// Its place. The form asks for the values of `targetKeys`, and lists the other known keys.
+    /// It presets `removedKeys` and `generatedValues`, and `setSize` selects “Decide together”.
     client::RequestDraft draft = {};
 };
 

@@ -13,7 +13,8 @@ QByteArray SavedDraft::toBytes() const
     QByteArray bytes;
     QDataStream out(&bytes, QIODevice::WriteOnly);
     out << isPatch << texts << keys << qint32(middle.size()) << generated << removed << asked
-        << furtherSecrets << place.keptOptions << accessSeconds << isWholeValue << due;
+        << furtherSecrets << place.keptOptions << accessSeconds << isWholeValue << due
+        << isTogether;
     return bytes;
 }
 
@@ -32,7 +33,8 @@ std::optional<SavedDraft> SavedDraft::fromBytes(const QByteArray &bytes)
         ((in.atEnd() ? void() : void(in >> parts)), ...);
     };
     readIfThere(textCount, draft.generated, draft.removed, draft.asked, draft.furtherSecrets,
-                draft.place.keptOptions, draft.accessSeconds, draft.isWholeValue, draft.due);
+                draft.place.keptOptions, draft.accessSeconds, draft.isWholeValue, draft.due,
+                draft.isTogether);
     if (textCount < 0 || texts.size() - 4 < textCount)
         return std::nullopt;
     draft.place.provider = texts.takeFirst();

@@ -25,6 +25,7 @@ struct SavedDraft
     /// These two are as typed.
     QString notBefore = {};
     QString due = {};
+    bool isTogether = false;
 
     [[nodiscard]] QByteArray toBytes() const;
     /// Also reads the drafts of other versions.

@@ -67,6 +67,21 @@ protected:
     }
 };
 
+/// Also asks before several secrets get the same whole value, because a user name and its password
+/// would end up identical.
+QStringList doubtsAbout(const std::vector<client::PatchValue> &values,
+                        const std::vector<client::RequestDraft> &secrets)
+{
+    QStringList doubts = valueProblems(values);
+    if (secrets.size() > 1 && api::factsOf(secrets.front().targetProviderType).hasValueKey &&
+        values.size() == 1 && values.front().keyName == api::valueKey && lock::carriesValue(values))
+        doubts.prepend(
+            tr("These %1 secrets will all get the same value. To enter a value for each, "
+               "select them together under “Secrets”.")
+                .arg(secrets.size()));
+    return doubts;
+}
+
 } // namespace
 
 SubmitRequestDialog::SubmitRequestDialog(Session &session, ProfileStore &store, QWidget *parent)
@@ -251,10 +266,13 @@ void SubmitRequestDialog::showFields()
     const QString due = m_due->text().trimmed();
     m_times->setSummary(due.isEmpty() ? tr("· %1").arg(m_later->summary())
                                       : tr("· %1 · due on %2").arg(m_later->summary(), due));
+    // Only the user may turn a set into separate requests.
+    const bool isChosen = togetherBox().isChecked() && allDrafts().size() > 1;
     // After a partial success, the remaining secrets can't join the requests that exist.
     togetherBox().setVisible(
         std::cmp_equal(m_several->missing().size(), m_several->secrets().size()) &&
-        (!isPatch || m_values->asked().isEmpty()) && canFormSet(allDrafts(), requestSender()));
+        (isChosen ||
+         ((!isPatch || m_values->asked().isEmpty()) && canFormSet(allDrafts(), requestSender()))));
     m_several->showHint(isTogether());
     const qsizetype count = m_several->missing().size() + (m_secret.path().isEmpty() ? 0 : 1);
     if (m_corrected)
@@ -356,6 +374,7 @@ void SubmitRequestDialog::startWith(const api::AccessRequest &earlier)
 {
     m_isGiven = true;
     m_several->clear();
+    togetherBox().setChecked(false);
     (earlier.isPatch() ? m_patch : m_read)->setChecked(true);
     m_secret.fill(earlier);
     reasonField().setPlainText(earlier.justification);
@@ -411,7 +430,8 @@ void SubmitRequestDialog::keepDraft()
                            .asked = m_values->asked(),
                            .isWholeValue = m_whole->isChecked(),
                            .notBefore = m_later->input().text(),
-                           .due = m_due->text()};
+                           .due = m_due->text(),
+                           .isTogether = isTogether()};
     m_store.setLayout(m_draftView, saved.toBytes());
 }
 
@@ -433,6 +453,7 @@ void SubmitRequestDialog::restoreDraft()
     m_whole->setChecked(saved->isWholeValue);
     m_later->input().setText(saved->notBefore);
     m_due->setText(saved->due);
+    togetherBox().setChecked(saved->isTogether);
 }
 
 bool SubmitRequestDialog::isForDatabaseUser() const
@@ -557,7 +578,8 @@ void SubmitRequestDialog::send()
         changes.push_back(
             {placedDraftOf(each, api::RequestType::Patch, m_values->keys(), m_values->removed()),
              m_values->usesImpliedKey()});
-    confirmChanges(changes, valueProblems(values.value()), [this, asked] { submitPatch(asked); });
+    confirmChanges(changes, doubtsAbout(values.value(), allDrafts()),
+                   [this, asked] { submitPatch(asked); });
 }
 
 void SubmitRequestDialog::submitPatch(const RequestDraft &asked)

@@ -7,6 +7,7 @@
 #include "console/requests/submit/change_several_dialog.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/detail_reader.h"
+#include "tests/console/support/painted_texts.h"
 #include "tests/console/support/proxied_fixture.h"
 #include "tests/console/support/sample_sets.h"
 #include "tests/console/support/settle.h"
@@ -22,6 +23,22 @@ using test::awaitOffer;
 using test::ConsoleFixture;
 using test::expectText;
 using test::SampleShop;
+
+namespace {
+
+struct DisablingSpy : QObject
+{
+    bool eventFilter(QObject *watched, QEvent *event) override
+    {
+        if (event->type() == QEvent::EnabledChange && !watched->property("enabled").toBool())
+            wasDisabled = true;
+        return false;
+    }
+
+    bool wasDisabled = false;
+};
+
+} // namespace
 
 class TestConsoleSets : public QObject
 {
@@ -83,6 +100,14 @@ class TestConsoleSets : public QObject
         if (type == api::RequestType::Patch)
             dialog->keys().rowOf(u"PASSWORD"_s).hold(bytesOf("k8Qz3mVw"), u"pasted"_s);
         return dialog;
+    }
+
+    static void approveAsCarla(ConsoleFixture &fixture, const QStringList &ids)
+    {
+        for (const QString &id : ids)
+            QCOMPARE(
+                fixture.broker.post(u"/api/v1/requests/%1/approve"_s.arg(id), u"carla"_s).status,
+                200);
     }
 
     static core::SecretBytes bytesOf(QByteArray text) { return core::SecretBytes::takeFrom(text); }
@@ -169,8 +194,24 @@ private Q_SLOTS:
         press(inbox, u"approve"_s, u"&Approve…"_s);
         dialog = fixture.dialog<DecideBatchDialog>();
         QCOMPARE(test::visibleTextOf(dialog).count(u"Already approved."_s), 2);
+        QCOMPARE(test::visibleTextOf(dialog).count(u"Corrected by the requester"_s), 1);
         confirm(dialog, u"&Approve 1 request"_s);
         QCOMPARE(fixture.broker.count("sync_jobs WHERE job_type = 'patch'"), 3);
+    }
+
+    void aCommentOnOneMemberCountsAsSeenForAll()
+    {
+        ConsoleFixture fixture;
+        SampleShop shop(fixture.broker);
+        const QStringList ids = shop.submitSet(shop.addSecrets(u"shop/prod/db-"_s, 2));
+        press(inboxOf(fixture, u"approver"_s), u"approve"_s);
+        auto *dialog = fixture.dialog<DecideBatchDialog>();
+        awaitOffer(dialog, u"send"_s, u"&Approve 2 requests"_s);
+        shop.comment(ids[1], u"carla"_s, u"Is this needed?"_s);
+        expectText(dialog, u"Deselected because of a new comment."_s);
+        tickOf(dialog, ids[1])->click();
+        confirm(dialog, u"&Approve 2 requests"_s);
+        QCOMPARE(fixture.broker.count("access_requests WHERE status = 'approved'"), 2);
     }
 
     void anObjectionToAnApprovedMemberStopsTheLastVote()
@@ -218,6 +259,8 @@ private Q_SLOTS:
         InboxPage *inbox = inboxOf(fixture, user);
         QCOMPARE(test::rowsIn(inbox).size(), 1);
         press(inbox, offer);
+        if (offer == "emergency"_L1)
+            expectText(fixture.dialog<console::FormDialog>(), u"written one by one"_s);
         confirm(fixture.dialog<console::FormDialog>(), button);
         QCOMPARE(fixture.broker.count("access_requests WHERE status = '" + status + '\''), 3);
         QCOMPARE(fixture.proxy.requests("POST /api/v1/requests/").size(), 1U);
@@ -237,6 +280,8 @@ private Q_SLOTS:
         InboxPage *inbox = inboxOf(fixture, u"developer"_s);
         QCOMPARE(test::rowsIn(inbox).size(), 2);
         QCOMPARE(test::rowsIn(inbox).filter(u"2 of 3 written"_s).size(), 1);
+        inbox->showView(InboxPage::View::All);
+        QTRY_COMPARE(test::rowsIn(inbox).filter(u"set: 2 of 3 written"_s).size(), 3);
         // First the page of the set, then that of a member that was written.
         for (const InboxPage::View view : {InboxPage::View::Mine, InboxPage::View::All}) {
             inbox->showView(view);
@@ -252,6 +297,161 @@ private Q_SLOTS:
         inbox->open(whole[0]);
         expectText(inbox, u"2 of 2 secrets were written"_s);
         QCOMPARE(toneOfOutcome(inbox), u"good"_s);
+    }
+
+    void aSetCountsOnce()
+    {
+        ConsoleFixture fixture;
+        SampleShop shop(fixture.broker);
+        const QStringList refs = shop.addSecrets(u"shop/prod/db-"_s, 6);
+        shop.submitSet(refs.mid(0, 3));
+        fixture.broker.approve(shop.submitSet(refs.mid(3, 2)).back());
+        shop.submit(refs[5], u"k8Qz3mVw"_s);
+        InboxPage *inbox = inboxOf(fixture, u"approver"_s);
+        for (const InboxPage::View view : {InboxPage::View::Waiting, InboxPage::View::All}) {
+            inbox->showView(view);
+            test::settle(fixture.session());
+            QCOMPARE(fixture.window().windowTitle().left(3), u"(3)"_s);
+        }
+    }
+
+    void anApprovedMemberDoesNotTagItsWholeSet()
+    {
+        ConsoleFixture fixture;
+        SampleShop shop(fixture.broker);
+        fixture.broker.approve(shop.submitSet(shop.addSecrets(u"shop/prod/db-"_s, 2)).front());
+        const QStringList rows = test::rowsIn(inboxOf(fixture, u"developer"_s));
+        QCOMPARE(rows.size(), 1);
+        QVERIFY2(!rows.front().contains(u"waiting for"_s), qPrintable(rows.front()));
+    }
+
+    void aColleaguesVoteStopsTheSeriesWithoutAnError()
+    {
+        test::ProxiedFixture fixture;
+        SampleShop shop(fixture.broker);
+        fixture.broker.sql("UPDATE workflow_definitions SET min_approvers = 2");
+        const QStringList ids = shop.submitSet(shop.addSecrets(u"shop/prod/db-"_s, 2));
+        InboxPage *inbox = inboxOf(fixture, u"approver"_s);
+        fixture.stopPolling();
+        QVERIFY(std::ranges::any_of(test::textsPaintedBy(*inbox->panel().view().viewport()),
+                                    [](const test::PaintedText &each) {
+                                        return each.text.startsWith(u"0 of 2 approvals"_s);
+                                    }));
+        press(inbox, u"approve"_s);
+        auto *dialog = fixture.dialog<DecideBatchDialog>();
+        QPushButton *send = awaitOffer(dialog, u"send"_s, u"&Approve 2 requests"_s);
+        approveAsCarla(fixture, ids);
+        ConsoleFixture::click(send);
+        expectText(dialog, u"Yours is the last approval"_s);
+        QVERIFY2(dialog->problem().contains(u"someone else voted"_s),
+                 qPrintable(dialog->problem()));
+        QCOMPARE(fixture.proxy.requests("POST /api/v1/requests/").size(), 1U);
+        confirm(dialog, u"&Approve 2 requests"_s);
+        QCOMPARE(fixture.broker.count("access_requests WHERE status = 'approved'"), 2);
+    }
+
+    void theButtonPausesWhenAVoteBecomesTheLast()
+    {
+        DisablingSpy spy;
+        ConsoleFixture fixture;
+        SampleShop shop(fixture.broker);
+        fixture.broker.sql("UPDATE workflow_definitions SET min_approvers = 2");
+        const QStringList ids = shop.submitSet(shop.addSecrets(u"shop/prod/db-"_s, 2));
+        press(inboxOf(fixture, u"approver"_s), u"approve"_s);
+        auto *dialog = fixture.dialog<DecideBatchDialog>();
+        awaitOffer(dialog, u"send"_s, u"&Approve 2 requests"_s)->installEventFilter(&spy);
+        approveAsCarla(fixture, ids);
+        expectText(dialog, u"Yours is the last approval"_s);
+        QVERIFY(spy.wasDisabled);
+    }
+
+    void anUnwrittenSetIsRequestedAgainAsAWhole()
+    {
+        ConsoleFixture fixture;
+        SampleShop shop(fixture.broker);
+        const QStringList refs = shop.addSecrets(u"shop/prod/db-"_s, 2);
+        shop.vault.write(refs[1], {u"PASSWORD"_s, u"OLD"_s});
+        const QString later = QDateTime::currentDateTimeUtc().addDays(1).toString(Qt::ISODate);
+        const QString first =
+            shop.submit(refs[0], u"k8Qz3mVw"_s, {{u"set_size"_s, 2}, {u"not_before"_s, later}});
+        shop.submit(refs[1], {},
+                    {{u"set_id"_s, first},
+                     {u"not_before"_s, later},
+                     {u"key_values"_s, QJsonObject{{u"OLD"_s, QJsonObject{{u"remove"_s, true}}}}}});
+        QCOMPARE(
+            fixture.broker.post(u"/api/v1/requests/%1/cancel"_s.arg(first), u"developer"_s).status,
+            200);
+        InboxPage *inbox = inboxOf(fixture, u"developer"_s);
+        awaitOffer(inbox, u"again"_s, u"Re&quest set again…"_s);
+        inbox->showView(InboxPage::View::All);
+        test::settle(fixture.session());
+        inbox->open(first);
+        press(inbox, u"again"_s, u"Re&quest set again…"_s);
+        auto *dialog = fixture.dialog<console::ChangeSeveralDialog>();
+        expectText(dialog, u"Not before"_s);
+        dialog->findChild<console::KeyValueEditor *>()
+            ->rowOf(u"PASSWORD"_s)
+            .hold(bytesOf("r7Tn2pXc"), u"pasted"_s);
+        confirm(dialog, u"Request 2 &changes"_s);
+        const QByteArray renewed = "access_requests WHERE set_size = 2 AND status = 'pending'";
+        QCOMPARE(fixture.broker.count(renewed + " AND not_before = '" + later.toUtf8() + '\''), 2);
+        QCOMPARE(fixture.broker.count(renewed + " AND removed_keys::text LIKE '%OLD%'"), 1);
+    }
+
+    void afterAPartialWriteOnlyTheRestIsRequestedAgain()
+    {
+        ConsoleFixture fixture;
+        SampleShop shop(fixture.broker);
+        const QStringList refs = shop.addSecrets(u"shop/prod/db-"_s, 2);
+        const QStringList ids = shop.submitSet(refs);
+        for (const QString &id : ids)
+            fixture.broker.approve(id);
+        shop.vault.refuseWrites(refs[1]);
+        shop.vault.work();
+        InboxPage *inbox = inboxOf(fixture, u"developer"_s);
+        inbox->showView(InboxPage::View::All);
+        test::settle(fixture.session());
+        inbox->open(ids[0]);
+        test::settle(fixture.session());
+        QVERIFY(!ConsoleFixture::child<QPushButton>(inbox, u"again"_s)->isVisible());
+        awaitOffer(inbox, u"undo"_s, u"&Undo this secret…"_s);
+        inbox->open(ids[1]);
+        awaitOffer(inbox, u"again"_s, u"Re&quest only this secret…"_s);
+    }
+
+    void onlyTheUserTurnsASetIntoSeparateRequests()
+    {
+        ConsoleFixture fixture;
+        SampleShop shop(fixture.broker);
+        auto *dialog = formFor(fixture, inboxOf(fixture, u"developer"_s),
+                               shop.addSecrets(u"shop/prod/db-"_s, 2), api::RequestType::Patch);
+        chooseTogether(dialog);
+        dialog->keys().setAsked(
+            {{u"PASSWORD"_s, QJsonObject{{u"email"_s, u"carla@example.org"_s}}}});
+        press(dialog, u"send"_s);
+        QVERIFY2(dialog->problem().contains(u"can't be decided together"_s),
+                 qPrintable(dialog->problem()));
+        QCOMPARE(fixture.broker.count("access_requests"), 0);
+    }
+
+    void aDraftRemembersDecideTogether()
+    {
+        ConsoleFixture fixture;
+        SampleShop shop(fixture.broker);
+        const QStringList refs = shop.addSecrets(u"shop/prod/db-"_s, 2);
+        InboxPage *inbox = inboxOf(fixture, u"developer"_s);
+        inbox->submit();
+        QPointer<QDialog> dialog = fixture.dialog<console::SubmitRequestDialog>();
+        for (const QString &ref : refs) {
+            test::typeInto(dialog, u"secret"_s, ref);
+            test::clickOn(dialog, u"anotherSecret"_s);
+        }
+        chooseTogether(dialog);
+        dialog->reject();
+        QTRY_VERIFY(!dialog);
+        inbox->submit();
+        dialog = fixture.dialog<console::SubmitRequestDialog>();
+        QVERIFY(ConsoleFixture::child<QCheckBox>(dialog, u"together"_s)->isChecked());
     }
 
     void theConfirmationLoadsAllMembersWithOneCall()

@@ -11,6 +11,7 @@
 #include "tests/support/sample_certificates.h"
 
 #include <QJsonDocument>
+#include <QListWidget>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -256,6 +257,46 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.count("access_requests WHERE type = 'patch'"), 0);
     }
 
+    void severalParametersGetTheSameValueOnlyAfterAQuestion()
+    {
+        ConsoleFixture fixture;
+        addParameterStore(fixture.broker);
+        fixture.signIn(u"developer"_s);
+        auto *form = formFor(fixture, u"aws-params"_s, u"params"_s, u"/shop/DB_USER"_s);
+        test::clickOn(form, u"anotherSecret"_s);
+        test::typeInto(form, u"secret"_s, u"/shop/DB_PASSWORD"_s);
+        enter(form->keys(), u"value"_s, "k8Qz3mVw");
+        expectText(questionOf(fixture, form), u"These 2 secrets will all get the same value."_s);
+        QCOMPARE(fixture.broker.count("access_requests WHERE type = 'patch'"), 0);
+    }
+
+    void aRedTagIsHiddenOnlyAfterAllOthers()
+    {
+        using console::Tone;
+        const console::ListRow row{.kind = console::RowKind::ThreeLines,
+                                   .chips = {{u"Production"_s, Tone::Production},
+                                             {u"emergency to review"_s, Tone::Bad},
+                                             {u"outcome unknown"_s, Tone::Bad}}};
+        QListWidget list;
+        list.setItemDelegate(
+            new console::RowDelegate([row](const QModelIndex &) { return row; }, &list));
+        list.addItem(QString());
+        list.item(0)->setSizeHint({0, console::heightOf(row)});
+        list.show();
+        QSet<qsizetype> shownCounts;
+        for (int width = 250; width < 700; width += 20) {
+            list.setFixedSize(width, 200);
+            list.doItemsLayout();
+            QStringList texts;
+            for (const test::PaintedText &each : test::textsPaintedBy(*list.viewport()))
+                texts.append(each.text);
+            QVERIFY2(!texts.contains(u"Production"_s) || texts.contains(u"outcome unknown"_s),
+                     qPrintable(texts.join(u'|')));
+            shownCounts.insert(texts.count(u"Production"_s) + texts.count(u"outcome unknown"_s));
+        }
+        QCOMPARE(shownCounts.size(), 3);
+    }
+
     void colourFollowsRisk()
     {
         ConsoleFixture fixture;
@@ -300,6 +341,8 @@ private Q_SLOTS:
             const auto painted = test::textsPaintedBy(*inbox->panel().view().viewport());
             QVERIFY(std::ranges::count(painted, u"emergency to review"_s,
                                        &test::PaintedText::text) == 1);
+            QVERIFY(width < 440 ||
+                    std::ranges::count(painted, u"Production"_s, &test::PaintedText::text) == 1);
         }
     }
 };

@@ -356,8 +356,8 @@ private Q_SLOTS:
         console::InboxModel model({}, nullptr);
         model.setRows({request});
         QCOMPARE(model.rowAt(0).chips.size(), 2U);
-        for (const console::Chip &tag : model.rowAt(0).chips)
-            QCOMPARE(tag.tone, console::Tone::Bad);
+        QCOMPARE(model.rowAt(0).chips.front().tone, console::Tone::Bad);
+        QCOMPARE(model.rowAt(0).chips.back().tone, console::Tone::Neutral);
     }
 
     void aRequestIsASentenceAndOneThread()

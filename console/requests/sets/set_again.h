@@ -1,0 +1,15 @@
+// Requests a set of changes again after it has ended.
+#pragma once
+
+#include "console/requests/sets/set_text.h"
+#include "console/requests/submit/change_several_dialog.h"
+
+namespace sb::console {
+
+/// True if the set has ended without a write, and the form for several secrets can repeat it.
+[[nodiscard]] bool canRequestSetAgain(const SetMembers &members);
+/// Returns a form with the same secrets and keys, in which “Decide together” is selected.
+[[nodiscard]] ChangeSeveralDialog *makeFormForSet(Session &session, SetMembers members,
+                                                  QWidget *parent);
+
+} // namespace sb::console
