@@ -12,6 +12,8 @@
 #include "tests/console/support/sample_sets.h"
 #include "tests/console/support/settle.h"
 
+#include <QJsonArray>
+#include <QJsonDocument>
 #include <QSignalSpy>
 #include <QTest>
 
@@ -452,6 +454,40 @@ private Q_SLOTS:
         inbox->submit();
         dialog = fixture.dialog<console::SubmitRequestDialog>();
         QVERIFY(ConsoleFixture::child<QCheckBox>(dialog, u"together"_s)->isChecked());
+    }
+
+    void endingAccessCoversTheSetAndSaysWhatRemains()
+    {
+        test::ProxiedFixture fixture;
+        SampleShop shop(fixture.broker);
+        const QStringList refs = shop.addSecrets(u"shop/prod/db-"_s, 2);
+        const QByteArray read = R"({"target_keys":["PASSWORD"],"access_seconds":7200,)";
+        const QString id = shop.vault.submit(refs[0], read + R"("set_size":2})");
+        fixture.broker.approve(
+            shop.vault.submit(refs[1], read + R"("set_id":")" + id.toUtf8() + R"("})"));
+        fixture.broker.approve(id);
+        shop.vault.work();
+        const QString path = u"/api/v1/requests/"_s + id;
+        const QString wrap = fixture.broker.value(
+            "SELECT id FROM secret_wraps WHERE request_id = '" + id.toUtf8() + '\'');
+        QCOMPARE(
+            fixture.broker.post(u"%1/wraps/%2/consume"_s.arg(path, wrap), u"developer"_s).status,
+            200);
+        const QString remains = u"Access to 1 secret remains."_s;
+        QJsonObject reply =
+            QJsonDocument::fromJson(fixture.broker.get(path, u"developer"_s).body).object();
+        reply[u"warnings"] = QJsonArray{u"access_remains"_s};
+        reply[u"warning_texts"] = QJsonArray{remains};
+        reply[u"warning_levels"] = QJsonArray{u"danger"_s};
+        fixture.proxy.spoil("POST " + path.toUtf8(), {.body = QJsonDocument(reply).toJson()});
+        InboxPage *inbox = inboxOf(fixture, u"developer"_s);
+        inbox->open(id);
+        press(inbox, u"endAccess"_s);
+        auto *dialog = fixture.dialog<console::ConfirmDialog>();
+        expectText(dialog, u"This ends access to all 2 secrets in the set."_s);
+        confirm(dialog, {});
+        QCOMPARE(inbox->notice(), remains);
+        QCOMPARE(inbox->notices().shown().tone, console::Tone::Bad);
     }
 
     void theConfirmationLoadsAllMembersWithOneCall()
