@@ -2,12 +2,15 @@
 import {hasCommentOrProblem, otherApproversText} from './alike_requests.js';
 import {get} from './api.js';
 import {Entry, drawSharedNotes, inListOrder, isUnseenComment, setCommentIds} from './batch_entry.js';
+import {newConcernText} from './confirmation.js';
 import {button, h, setText} from './dom.js';
 import {NeedsReview, Slip, ask, field} from './forms.js';
 import {productionTag, secretText, withLocalTimes} from './request_text.js';
-import {loadMembers, maxSetSize, sharedPlace} from './sets.js';
+import {loadMembers, loadMembersToDecide, maxSetSize, sharedPlace} from './sets.js';
 import {problemsOf} from './value_checks.js';
 import {counted, personText} from './words.js';
+
+const newCommentText = 'This set has a new comment. Review it, then approve again.';
 
 /**
  * @param {Entry[]} confirmed
@@ -55,6 +58,21 @@ export function attentionText(entries) {
 }
 
 /**
+ * Says whether approving the selected members releases a set of changes. Returns nothing if that's uncertain.
+ * @param {Entry[]} entries
+ * @param {RequestSet} set As it was when all entries were last loaded.
+ */
+function releaseText(entries, set) {
+  const needed = entries.filter((entry) => entry.isOpen && !entry.request.waits_for_set);
+  const unselected = needed.filter((entry) => !entry.isTicked).length;
+  if (unselected === needed.length) return '';
+  if (unselected === 1) return 'The set stays pending until the request you haven\'t selected is approved.';
+  if (unselected > 1) return `The set stays pending until the ${unselected} requests you haven't selected are approved.`;
+  const isLast = set.counts.pending === set.size && needed.length === set.needs_approval && needed.every((entry) => entry.needsOnlyThisVote);
+  return isLast ? 'Yours is the last approval that this set needs.' : '';
+}
+
+/**
  * @param {AccessRequest} first
  * @param {string} place
  */
@@ -79,6 +97,8 @@ async function confirmVotes(requests, verb, leftOut) {
   const label = () => `${isApproval ? 'Approve' : 'Reject'} ${counted(ticked().length, 'request')}`;
   const list = h('ul', {class: 'alike'}, ...inListOrder(entries).map((entry) => entry.element));
   const buttons = () => [...list.closest('form')?.querySelectorAll('.buttons button') ?? []];
+  let {set} = first;
+  const release = h('p', {class: 'note accent effect', role: 'status'});
   const attention = h('p', {class: 'note warning total', role: 'status'});
   const shared = h('div', {class: 'alike remarks'});
   // Someone who has read a warning that 50 members share shouldn't need 50 clicks.
@@ -93,6 +113,7 @@ async function confirmVotes(requests, verb, leftOut) {
   function recount() {
     if (!list.isConnected) return;
     drawSharedNotes(entries, shared);
+    if (set && isApproval && first.type === 'patch') setText(release, releaseText(entries, set));
     setText(attention, attentionText(entries) && `${attentionText(entries)} Select only what you have reviewed.`);
     selectShared.hidden = onlySharedWarnings().length < 2;
     setText(selectShared, `Select the ${onlySharedWarnings().length} with these warnings`);
@@ -100,18 +121,44 @@ async function confirmVotes(requests, verb, leftOut) {
     buttons()[1].toggleAttribute('hidden', ticked().length === 0);
   }
 
-  /** @param {unknown} error If it's about a comment on any member of the set, shows the whole set as it is now. */
-  async function showNewComments(error) {
-    if (!first.set || !isUnseenComment(error)) throw error;
-    const members = await loadMembers(first.set.id);
-    for (const entry of entries) entry.showInSet(members.find(({id}) => id === entry.request.id));
-    for (const member of members.filter(({id}) => !entries.some((entry) => entry.request.id === id))) {
+  /**
+   * Shows the whole set as it is now, and asks the user to review it.
+   * @param {string} id Of the set.
+   * @param {string} message Why, unless there is a new comment.
+   */
+  async function reviewSet(id, message) {
+    const comments = setCommentIds(entries);
+    const members = await loadMembersToDecide(id);
+    set = members[0]?.set;
+    for (const entry of entries) entry.showInSet(members.find((each) => each.id === entry.request.id));
+    for (const member of members.filter((each) => !entries.some((entry) => entry.request.id === each.id))) {
       const correction = new Entry(member, verb);
       correction.tick.checked = false;
       entries.push(correction);
       list.prepend(correction.element);
     }
-    throw new NeedsReview('This set has a new comment. Review it, then approve again.');
+    if (entries.some((entry) => entry.hasVote)) setText(buttons()[0], 'Close');
+    throw new NeedsReview(setCommentIds(entries).every((each) => comments.includes(each)) ? message : newCommentText);
+  }
+
+  /**
+   * Votes on the selected requests. If the set has changed meanwhile, it shows the change.
+   * @param {Entry[]} confirmed
+   */
+  async function vote(confirmed) {
+    const seen = confirmed.map((entry) => entry.request);
+    await voteOnEach(confirmed, text.value.trim(), setCommentIds(entries))
+      .catch((error) => first.set && isUnseenComment(error) ? reviewSet(first.set.id, newCommentText) : Promise.reject(error));
+    const missed = confirmed.filter((entry) => !entry.hasVote);
+    if (!first.set || !isApproval || missed.length === 0) return;
+    if (missed.some(({request}) => request.corrected_by_id)) {
+      await reviewSet(first.set.id, 'A request in this set was corrected. Review and select the correction, then approve again.');
+    }
+    const hasOnlyNewVotes = confirmed.every(({hasVote, isOpen, request}, at) =>
+      hasVote || isOpen && request.approve_count > seen[at].approve_count && !newConcernText(seen[at], request));
+    if (!hasOnlyNewVotes) return;
+    for (const entry of missed) entry.showResult('', 'listed');
+    await reviewSet(first.set.id, 'Someone else approved in the meantime. Review the set, then approve again.');
   }
 
   async function action() {
@@ -119,7 +166,7 @@ async function confirmVotes(requests, verb, leftOut) {
     if (confirmed.length === 0) throw new Error('Select at least one request.');
     if (!isApproval && !text.value.trim()) throw new Slip(text, 'Enter a reason.');
     list.setAttribute('inert', '');
-    await voteOnEach(confirmed, text.value.trim(), setCommentIds(entries)).catch(showNewComments).finally(() => {
+    await vote(confirmed).finally(() => {
       list.removeAttribute('inert');
       recount();
     });
@@ -137,7 +184,7 @@ async function confirmVotes(requests, verb, leftOut) {
     : field('Reason', text, 'A single rejection closes a request. The requester will see your reason.');
   const effect = isApproval && first.set?.approval_effect;
   const fields = [submitterLine(first, place), leftOut && h('p', {}, leftOut),
-    effect && h('p', {class: 'note plain effect'}, withLocalTimes(effect)), attention, shared, selectShared,
+    effect && h('p', {class: 'note plain effect'}, withLocalTimes(effect)), release, attention, shared, selectShared,
     // A required field gets the focus, which must not scroll past the requests.
     ...isApproval ? [list, textField] : [textField, list]];
   const title = `${isApproval ? 'Approve' : 'Reject'} ${first.set ? 'this set' : 'these requests'}?`;

@@ -65,6 +65,12 @@ export class Entry {
     return this.tick.checked && this.isOpen;
   }
 
+  /** True if the user's approval is the only one that the request still needs. */
+  get needsOnlyThisVote() {
+    const {approve_count: given, required_approvals: needed, quorum} = this.request;
+    return given + 1 === needed && (!quorum || quorum.groups.some((group) => group.is_open && group.includes_caller));
+  }
+
   /** True if it takes no vote, but has a comment that concerns the votes on the other members. */
   get hasOnlyComments() {
     return !this.isOpen && this.verb !== 'reject' && holdsBackSet(this.request) && commentIds(this.request).length > 0;
@@ -132,7 +138,8 @@ export class Entry {
     const before = this.request;
     const found = await load().catch(() => before);
     if (this.request !== before || !this.isOpen) return;
-    if (found) this.show(withSeenEffect(before, found));
+    // Lists omit the correction.
+    if (found) this.show(withSeenEffect(before, {correction: before.correction, ...found}));
     else this.end(false, 'Skipped. It is not waiting for your vote.');
   }
 
@@ -214,7 +221,9 @@ export class Entry {
 
 /** @param {Entry[]} entries Returns them in the order of the confirmation. */
 export function inListOrder(entries) {
-  const rank = (/** @type {Entry} */ entry) => entry.hasOnlyComments ? 0 : !entry.isOpen ? 2 : Number(!entry.needsAttention);
+  const rank = (/** @type {Entry} */ entry) =>
+    [entry.hasOnlyComments || entry.isOpen && entry.needsAttention, entry.isOpen && entry.request.set && entry.request.corrects_id, entry.isOpen, true]
+      .findIndex(Boolean);
   return [...entries].sort((one, other) => rank(one) - rank(other));
 }
 

@@ -1,10 +1,13 @@
 // What the form for a request begins with: an address, an earlier request, or nothing.
-import {waitsUntil} from './request_text.js';
+import {isOwn, waitsUntil} from './request_text.js';
 import {navigate} from './router.js';
+import {isSetOpen} from './sets.js';
 import {secondsUntil} from './time.js';
 
 /** @type {Draft | undefined} */
 let handedOver;
+/** @type {SeveralDraft | undefined} */
+let handedOverSet;
 
 /**
  * @param {AccessRequest} request If it can still be corrected, the form replaces it and its values can stay.
@@ -30,6 +33,7 @@ export function draftOf(request) {
     notBefore: request.may_correct ? request.not_before : waitsUntil(request),
     dueAt: request.due_at && secondsUntil(request.due_at) > 0 ? request.due_at : undefined,
     corrects: request.may_correct ? request.id : undefined,
+    isFromSet: Boolean(request.set),
   };
 }
 
@@ -38,6 +42,36 @@ export async function openForm(draft) {
   handedOver = draft;
   await navigate('new');
   handedOver = undefined;
+}
+
+/** @param {SetMember[]} members True if their set of changes ended without a write, and the form for several secrets can repeat all of it. */
+export function canRepeatSet(members) {
+  return members.length > 0 && members.every((each) => {
+    const {set} = each;
+    const {isWhole, notBefore, dueAt} = draftOf(each);
+    return isOwn(each) && each.type === 'patch' && members.length === set.size && !isSetOpen(set) && set.counts.executed + set.counts.unknown === 0 &&
+      each.may_see_secret && !each.undoes_id && !isWhole && !notBefore && !dueAt;
+  });
+}
+
+/** @param {SetMember[]} members */
+export async function openSetForm(members) {
+  handedOverSet = {secrets: new Map(members.map((each) => [each.secret_id ?? '', draftOf(each).keys])),
+    justification: members[0].justification, isSet: true};
+  await navigate('new');
+  handedOverSet = undefined;
+}
+
+/** @returns {SeveralDraft} In an address, each secret's keys follow its ID. */
+export function severalDraft() {
+  const secrets = new Map();
+  /** @type {DraftKey[]} */
+  let keys = [];
+  new URLSearchParams(location.search).forEach((value, name) => {
+    if (name === 'secret') secrets.set(value, keys = []);
+    if (name === 'key') keys.push({key: value});
+  });
+  return handedOverSet ?? {secrets};
 }
 
 /** @returns {Draft} Values never come from the address, which histories and logs keep. */

@@ -56,7 +56,7 @@ export class Slip extends Error {
   }
 }
 
-/** The user must read the dialog again before confirming. The message appears at the top, where they start reading. */
+/** The user must read the dialog again before confirming. The message appears in amber at the top, where they start reading. */
 export class NeedsReview extends Error {}
 
 /** The person has cancelled a step that an action needs. There is nothing to tell. */
@@ -94,6 +94,8 @@ export function runner(fault, area) {
       if (place) place.append(fault);
       else if (error instanceof NeedsReview) home?.prepend(fault);
       else if (fault.parentElement !== home) home?.insertBefore(fault, below);
+      fault.classList.toggle('warning', error instanceof NeedsReview);
+      fault.classList.toggle('bad', !(error instanceof NeedsReview));
       setText(fault, messageOf(error));
       if (error instanceof Slip) {
         error.control.setAttribute('aria-invalid', 'true');

@@ -190,7 +190,8 @@ export function drawInbox() {
   update(list, ...groups().map(rowFor));
   update(below, count === 0 && empty(noneText()), shown?.hasOlder && (count < maxListSize && limit < maxListSize ? button('Show older requests', showOlder)
     : empty('Older requests are not shown. Use sbctl to list them all.')));
-  if (shown) setText(statusLine, `${views[view()].title}: ${counted(count, 'request')}`);
+  const decisions = shown && !search.value.trim() ? countDecisions(shown.requests) + shown.running.length : count;
+  if (shown) setText(statusLine, `${views[view()].title}: ${counted(decisions, 'request')}`);
   const current = currentLink();
   // Only for another row, or each update would undo the person's scrolling.
   if (current && links().indexOf(current) !== position) current.scrollIntoView({block: 'nearest'});
@@ -262,9 +263,7 @@ export function startInbox() {
     [limit, position] = [step, -1];
     reloadData();
   });
-  search.addEventListener('keydown', (event) => {
-    if (event.key === 'Enter' || event.key === 'ArrowDown') links()[0]?.focus();
-  });
+  search.addEventListener('keydown', ({key}) => (key === 'Enter' || key === 'ArrowDown') && links()[0]?.focus());
 }
 
 /** @returns {Page} The list by itself. A wide screen goes on to its first request. */

@@ -3,6 +3,7 @@ import {accountPage} from './account_page.js';
 import {alikePage} from './alike_page.js';
 import {showLinkPage} from './asked_values.js';
 import {button, fill, h, part} from './dom.js';
+import {severalDraft} from './drafts.js';
 import {changesUnheard} from './event_effects.js';
 import {checkStream, watchRequests} from './events.js';
 import {form, messageOf} from './forms.js';
@@ -19,7 +20,7 @@ import {addressOf, currentPath, discardPage, mayChangePage, redrawPage, refreshP
 import {secretPage} from './secret_page.js';
 import {secretsPage, startsAtSecrets} from './secrets_page.js';
 import {holds, me, startSession} from './session.js';
-import {linkedSecrets, severalPage} from './several_page.js';
+import {severalPage} from './several_page.js';
 import {followShortcut, showShortcuts} from './shortcuts.js';
 import {setTitleCount} from './title.js';
 
@@ -27,7 +28,7 @@ import {setTitleCount} from './title.js';
 function pageAt(path) {
   if (path === 'login') history.replaceState(null, '', addressOf(''));
   const query = new URLSearchParams(location.search);
-  if (path === 'new') return linkedSecrets().size > 1 ? severalPage() : newPage();
+  if (path === 'new') return severalDraft().secrets.size > 1 ? severalPage() : newPage();
   if (path.startsWith('requests/')) return requestPage(path.slice('requests/'.length));
   if (path === 'secrets') return query.get('view') === 'known-values' ? knownValuesPage() : secretsPage();
   if (path.startsWith('secrets/')) return secretPage(path.slice('secrets/'.length));

@@ -201,7 +201,9 @@ export function newPage() {
 
   const element = form({submit: first.corrects ? 'Submit correction' : title, action: submit, fields: [
     linkFault,
-    first.corrects && h('p', {class: 'note plain'}, 'A new request will replace the original and will need its own approvals.'),
+    first.corrects && h('p', {class: 'note plain'}, 'A new request will replace the original and will need its own approvals.',
+      first.isFromSet && ' It stays in the set, and the other requests keep their approvals.'),
+    !first.corrects && first.isFromSet && h('p', {class: 'note warning'}, 'This request is for one secret only, without the rest of its set.'),
     h('fieldset', {}, h('legend', {class: 'unseen'}, 'Action'), h('div', {class: 'switch'},
       h('label', {class: 'choice'}, write, 'Change values'), h('label', {class: 'choice'}, read, 'Read values'))),
     h('div', {}, picker.element, place.element),

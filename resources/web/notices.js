@@ -6,6 +6,7 @@ import {isOpen as isRequestOpen, progressText, resultTone, secretText, warningTe
 import {addressOf, currentPath} from './router.js';
 import {me} from './session.js';
 import {hasSetFailed, isSetOpen, setTone} from './sets.js';
+import {visible} from './words.js';
 
 /** @type {Map<string, AccessRequest>} By ID, the oldest first. */
 const followed = new Map();
@@ -74,13 +75,15 @@ export function seen(request) {
  */
 function notice(request, from, tone, text) {
   const {id} = request;
-  const name = from === followed && setOf(request) ? `Set with ${secretText(request)}` : secretText(request);
+  const isAboutSet = from === followed && setOf(request);
+  const place = request.target_scope.environment || request.location.cluster_name || 'the unnamed store';
+  const name = isAboutSet ? `Set in ${visible(place)}` : secretText(request);
   const dismiss = () => {
     from.delete(id);
     draw();
   };
   return h('div', {class: `notice ${tone}`},
-    h('p', {}, h('a', {'href': addressOf(`requests/${id}`), 'data-key': from === exposed ? `exposed ${id}` : id}, name), ' ', text),
+    h('p', {}, h('a', {'href': addressOf(`requests/${id}`), 'data-key': from === exposed ? `exposed ${id}` : id}, name), isAboutSet ? ': ' : ' ', text),
     button('×', dismiss, {'class': 'quiet', 'aria-label': `Dismiss the notice about ${name}`}));
 }
 

@@ -4,7 +4,7 @@ import {accessLeft} from './access.js';
 import {get, getWithApprovers, isProblem, poster} from './api.js';
 import {addComment, approve, approveInEmergency, callEmergency, closeReview, endAccess, reject, withdraw} from './decisions.js';
 import {button, fill, h, heading, setText, update} from './dom.js';
-import {draftOf, openForm} from './drafts.js';
+import {canRepeatSet, draftOf, openForm, openSetForm} from './drafts.js';
 import {isStep, mayChangeRequest} from './event_effects.js';
 import {closeDialogs, faultLine, runner} from './forms.js';
 import {followInbox, onwardLink, showListOf} from './inbox.js';
@@ -21,7 +21,7 @@ import {navigate, reloadData, reloadSoon, scrollToTop} from './router.js';
 import {me} from './session.js';
 import {approveSet} from './set_decisions.js';
 import {setButtons, setPanel} from './set_panel.js';
-import {isSetOpen, loadMembers, setSentence, setTags, sharedPlace} from './sets.js';
+import {isSetOpen, loadMembers, loadMembersToDecide, setSentence, setTags, sharedPlace} from './sets.js';
 import {threadItems} from './thread.js';
 import {setTitle} from './title.js';
 import {undo, undoAgain} from './undo.js';
@@ -89,7 +89,7 @@ export function requestPage(id) {
   const decideSet = (decision) => run(async () => {
     const {set} = /** @type {SetMember} */ (request);
     // The page may be five minutes old.
-    const members = await loadMembers(set.id);
+    const members = await loadMembersToDecide(set.id);
     if (!isClosed && members.length > 0 && await decision(members)) {
       hasVoted = !isOwn(request);
       // Until the details have arrived, no button offers the same decision again.
@@ -147,12 +147,14 @@ export function requestPage(id) {
   /** In a set, these apply only to this member. */
   function followUpButtons() {
     const revealsAgain = request.may_reveal_again && !isOpen(request) && Boolean(accessLeft(request));
+    const only = request.set ? ` only ${secretText(request)}` : '';
+    const isWrittenMember = request.set && request.type === 'patch' && request.status === 'executed';
     return [request.may_review && button('Review…', () => decide(closeReview), {'class': 'primary', 'aria-keyshortcuts': 'E'}),
-      request.may_end_access && Boolean(accessLeft(request)) && button('End access…', () => endAccess(request).then(reloadData)),
+      request.may_end_access && Boolean(accessLeft(request)) && button('End access…', () => run(() => endAccess(request).finally(reloadData))),
       revealsAgain && button(createsDatabaseUser(request) ? 'Get another user' : 'Reveal again', () => run(revealAgain), {class: 'primary'}),
-      request.may_undo && button('Undo…', () => undo(request)),
+      request.may_undo && button(`Undo${only}…`, () => undo(request)),
       isOwn(request) && !isOpen(request) && !revealsAgain && !request.corrected_by_id && !request.order && !deletesOrRestores(request) &&
-        button('Request again', again)];
+        !isWrittenMember && !canRepeatSet(loaded.members) && button(`Request${only} again`, again)];
   }
 
   function drawActions() {
@@ -160,7 +162,8 @@ export function requestPage(id) {
     const correct = request.may_correct && button('Correct…', again);
     const onward = hasVoted && ![request, ...loaded.members].some((each) => each.may_decide) && onwardLink();
     if (request.set) update(memberActions, correct, ...followUpButtons());
-    update(actions, ...request.set ? setButtons(loaded.members, decideSet) : [correct, ...decisionButtons(), ...followUpButtons()], onward);
+    const repeatSet = canRepeatSet(loaded.members) && button('Request set again', () => openSetForm(loaded.members));
+    update(actions, ...request.set ? setButtons(loaded.members, decideSet) : [correct, ...decisionButtons(), ...followUpButtons()], repeatSet, onward);
   }
 
   /** @param {SetMember} member */

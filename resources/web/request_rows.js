@@ -2,7 +2,9 @@
 import {h, tag} from './dom.js';
 import {isOwn, requesterName, secretText, statusTag, summaryTags} from './request_text.js';
 import {addressOf} from './router.js';
+import {memberTag} from './sets.js';
 import {exact, shortAge, timeLeft} from './time.js';
+import {counted} from './words.js';
 
 /** The most that the API returns at once. */
 export const maxListSize = 1000;
@@ -20,9 +22,11 @@ export const withSummary = {with_summary: 'true'};
  */
 
 /** @param {AccessRequest} request */
-function votes({status, approve_count: given, required_approvals: needed, quorum}) {
+function votes({status, approve_count: given, required_approvals: needed, quorum, set}) {
   const title = `${given} of ${needed} approvals${quorum?.waits_for ? `, waiting for ${quorum.waits_for}` : ''}`;
-  return status === 'pending' && needed > 0 && h('span', {'role': 'img', 'aria-label': title, title}, `${given} of ${needed}`);
+  // The row of a set also counts secrets.
+  const text = `${given} of ${set ? counted(needed, 'approval') : needed}`;
+  return status === 'pending' && needed > 0 && h('span', {'role': 'img', 'aria-label': title, title}, text);
 }
 
 /** @param {RowParts} parts */
@@ -44,7 +48,7 @@ export function row(request, isCurrent, awaitsReply) {
   const tags = request.summary.tags.filter(({code}) => !awaitsReply || code !== 'comment');
   return h('li', {}, rowLink({path: `requests/${request.id}`, request, action: request.summary.action, place: secretText(request), isCurrent,
     tags: [awaitsReply && tag('needs reply', 'warning'), ...summaryTags({...request, summary: {...request.summary, tags}}),
-      statusTag(request), request.set && tag(`set of ${request.set.size}`, 'plain')]}));
+      statusTag(request), request.set && memberTag(request.set)]}));
 }
 
 /** @param {string} title */

@@ -69,7 +69,9 @@ export function statusTag(request) {
   if (request.status === 'pending' || request.undo) return false;
   if (accessLeft(request)) return accessTag(request);
   const label = request.status === 'cancelled' ? 'withdrawn' : request.status;
-  return tag(isReadyToReveal(request) ? 'ready to reveal' : label, hasFailedRollout(request) ? 'plain' : resultTone(request));
+  // In a set, red must single out the members that failed. An unreviewed emergency has its own tag.
+  const isPlain = hasFailedRollout(request) || request.set && request.status === 'executed' && reviewText(request);
+  return tag(isReadyToReveal(request) ? 'ready to reveal' : label, isPlain ? 'plain' : resultTone(request));
 }
 
 /** @param {AccessRequest} request */

@@ -21,7 +21,7 @@ export const valuesAreLost = 'The values you entered will be lost.';
 
 /**
  * @param {SecretDetails} secret
- * @param {string[]} firstKeys
+ * @param {DraftKey[]} firstKeys
  * @param {{pause: number, changed: () => void}} page
  */
 export function secretPart({secret_name: secretName, location: where, project_name: project, environment}, firstKeys, {pause, changed}) {
@@ -35,7 +35,7 @@ export function secretPart({secret_name: secretName, location: where, project_na
   // An answer was lost. No later refusal says what became of that call.
   let mayExist = false;
   let hasBegun = firstKeys.length > 0;
-  const keys = keyRows((hasBegun ? firstKeys : ['']).map((key) => ({key})), () => preview.check());
+  const keys = keyRows(firstKeys, () => preview.check());
   const preview = previewer(() => ({target: targetOf(target), keys: {type: 'patch', ...keysToCheck(keys.peek(), true)}}), showPreview, pause);
   const fault = faultLine();
   const title = h('h2', {id: newId(), tabindex: -1}, name);

@@ -31,24 +31,28 @@ function rowLink(secret, withEnvironment) {
     secret.changed_at && h('span', {class: 'when'}, `changed ${(secret.may_be_older ? atLeastAgo : ago)(secret.changed_at)}`));
 }
 
-/** @param {KnownSecret[]} secrets Sorted by project and environment. */
-function groups(secrets) {
+/**
+ * @param {KnownSecret[]} secrets Sorted by project and environment.
+ * @param {HTMLElement[]} rows One for each secret.
+ */
+function groups(secrets, rows) {
   const keyOf = (/** @type {KnownSecret} */ secret) => `${secret.project_id} ${secret.environment}`;
   const keys = [...new Set(secrets.map(keyOf))];
   return keys.map((key) => {
     const members = secrets.filter((secret) => keyOf(secret) === key);
     const title = environmentText(members[0]) || keys.length > 1 && 'No project';
     return h('section', {}, title && h('h2', {}, title, ' ', productionTag(members[0])),
-      h('ul', {class: 'rows secrets'}, ...members.map((secret) => h('li', {}, rowLink(secret, false)))));
+      h('ul', {class: 'rows secrets'}, ...rows.filter((_, at) => keyOf(secrets[at]) === key)));
   });
 }
 
 /**
  * @param {KnownSecret} secret
+ * @param {boolean} withEnvironment
  * @returns {import('./work_list.js').Task}
  */
-const taskOf = (secret) => ({id: secret.id, name: visible(secret.secret_name), secretId: secret.id, changeWaits: Boolean(secret.change_waits),
-  link: rowLink(secret, true)});
+const taskOf = (secret, withEnvironment) => ({id: secret.id, name: visible(secret.secret_name), secretId: secret.id,
+  changeWaits: Boolean(secret.change_waits), link: rowLink(secret, withEnvironment)});
 
 /** Developers and auditors start at the secrets. But the mail that asks for a value leads to the start page. */
 export async function startsAtSecrets() {
@@ -87,7 +91,6 @@ export function secretsPage() {
   const [showDue, showOutside] = [showAlarm('Show overdue', 'due'), showAlarm('Show outside changes', 'outside')];
   const alarms = h('div', {class: 'note warning alarms unseen'}, alarmsText, showDue, showOutside);
   const gaps = h('div', {class: 'remarks'});
-  const list = h('div', {class: 'groups'});
   const actions = h('div', {class: 'buttons'});
   const work = workList(actions);
   const below = h('div', {class: 'below'});
@@ -125,8 +128,7 @@ export function secretsPage() {
     showOutside.hidden = summary.changed_outside === 0;
     setText(count, (total > items.length ? `${items.length} of ` : '') + counted(total, 'secret') + (note ? `. ${note}` : ''));
     update(gaps, ...warnings, filter.read() === 'outside' && h('p', {class: 'note'}, summary.watch_note));
-    update(list, ...isDue ? [] : groups(items));
-    work.show(isDue ? items.map(taskOf) : []);
+    work.show(items.map((secret) => taskOf(secret, isDue)), isDue ? undefined : (rows) => groups(items, rows));
     update(below, total === 0 && h('p', {class: 'empty'}, none),
       total > items.length &&
         (limit < maxListSize ? button('Show more secrets', showMore) : h('p', {class: 'empty'}, 'Use search to find more secrets.')));
@@ -134,7 +136,7 @@ export function secretsPage() {
 
   return {
     title,
-    content: [top, alarms, controls, count, gaps, h('div', {}, list, work.element, below)],
+    content: [top, alarms, controls, count, gaps, h('div', {}, work.element, below)],
     actions,
     // On a phone, the keyboard would cover the list.
     opened: () => matchMedia('(pointer: coarse)').matches || search.focus(),

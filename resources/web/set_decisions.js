@@ -9,7 +9,7 @@ import {NeedsReview, Slip, ask, field} from './forms.js';
 import {follow} from './notices.js';
 import {requesterName, secretText, withLocalTimes} from './request_text.js';
 import {me} from './session.js';
-import {loadMembers, sharedPlace} from './sets.js';
+import {loadMembers, loadMembersToDecide, sharedPlace} from './sets.js';
 
 /** @param {SetMember[]} members The server ends a set of changes as a whole. A set of reads only groups the decision. */
 const isChange = (members) => members[0].type === 'patch';
@@ -110,7 +110,7 @@ export async function approveSetInEmergency(first) {
   async function explain(error) {
     if (!isProblem(error, 'precondition_failed', 'not_pending', 'signed_in_again')) throw error;
     const [before, commentsBefore] = [seen, seenComments];
-    show(await loadMembers(first[0].set.id));
+    show(await loadMembersToDecide(first[0].set.id));
     const hasNewConcern = seenComments.some((id) => !commentsBefore.includes(id)) ||
       seen.some((now) => before.some((each) => each.id === now.id && newConcernText(each, now)));
     throw new NeedsReview(error.code === 'signed_in_again' ? error.message
@@ -118,9 +118,9 @@ export async function approveSetInEmergency(first) {
   }
 
   show(first);
+  const effect = h('p', {class: 'note bad'}, emergencyEffect, isChange(first) && ' The secrets will be written one by one.');
   // The reason doesn't get the focus, which would scroll past the requests.
-  const fields = [submitterLine(first[0], await sharedPlace(first[0])), h('p', {class: 'note bad'}, emergencyEffect), attention, shared, list,
-    field('Reason', reason, noValue)];
+  const fields = [submitterLine(first[0], await sharedPlace(first[0])), effect, attention, shared, list, field('Reason', reason, noValue)];
   return ask({...emergencyWords, fields, action() {
     if (!reason.value.trim()) throw new Slip(reason, 'Explain why this cannot wait.');
     return send(reason.value.trim()).catch(explain);

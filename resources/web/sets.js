@@ -17,6 +17,15 @@ export async function loadMembers(id) {
   return (await get('requests', {set_id: id, with_summary: 'true', limit: String(maxSetSize)})).reverse();
 }
 
+/**
+ * Like `loadMembers`, and adds what each pending correction changed, which lists omit.
+ * @param {string} id Of the set.
+ */
+export async function loadMembersToDecide(id) {
+  return Promise.all((await loadMembers(id)).map(async (each) =>
+    each.corrects_id && each.status === 'pending' ? {...each, correction: (await get(`requests/${each.id}`)).correction} : each));
+}
+
 /** @param {AccessRequest} request The last vote writes a whole set of changes, so a comment on any pending member concerns every vote. */
 export const holdsBackSet = ({set, type, status}) => set !== undefined && type === 'patch' && status === 'pending';
 
@@ -52,6 +61,9 @@ function statusText(set) {
   return counts.rejected > 0 ? 'rejected' : counts.cancelled > 0 ? 'withdrawn' : 'expired';
 }
 
+/** @param {RequestSet} set For a row that shows only one member, whose own status may hide the failure of another. */
+export const memberTag = (set) => hasSetFailed(set) ? tag(`set: ${statusText(set)}`, 'bad') : tag(`set of ${set.size}`, 'plain');
+
 /**
  * Returns the tags of all members, and the status of the whole set.
  * @param {RequestSet} set
@@ -59,7 +71,8 @@ function statusText(set) {
  */
 export function setTags(set, members) {
   const tone = members.some(hasFailedRollout) && !hasSetFailed(set) ? 'plain' : setTone(set, members);
-  return [...levelTags(members.flatMap(({summary}) => summary.tags)), Boolean(statusText(set)) && tag(statusText(set), tone)];
+  const tags = members.flatMap(({summary}) => summary.tags).filter(({text}) => text !== 'waiting for its set');
+  return [...levelTags(tags), Boolean(statusText(set)) && tag(statusText(set), tone)];
 }
 
 /**

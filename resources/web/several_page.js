@@ -1,6 +1,7 @@
 // One form for changes of several secrets. They share a reason, and each gets its own request, either separately or as part of a set.
 import {Problem} from './api.js';
 import {fill, h, heading, setText} from './dom.js';
+import {severalDraft} from './drafts.js';
 import {Slip, field, form} from './forms.js';
 import {confirmEmpty} from './key_rows.js';
 import {lockedSecretText} from './locked.js';
@@ -16,18 +17,6 @@ import {maxSecretsInForm} from './work_list.js';
 /** @typedef {import('./secret_part.js').PartState} PartState */
 /** @typedef {{part: ReturnType<typeof secretPart>, entered: import('./secret_part.js').Entries}} Change */
 
-/** @returns {Map<string, string[]>} The secrets of the address by their IDs, each with the keys that follow it. */
-export function linkedSecrets() {
-  const secrets = new Map();
-  /** @type {string[]} */
-  let keys = [];
-  new URLSearchParams(location.search).forEach((value, name) => {
-    if (name === 'secret') secrets.set(value, keys = []);
-    if (name === 'key') keys.push(value);
-  });
-  return secrets;
-}
-
 /** @param {SecretDetails} [secret] Returns nothing if the form can change it. */
 function whyLeftOut(secret) {
   if (!secret) return 'One of the linked secrets does not exist, or you do not have permission to view it.';
@@ -37,7 +26,8 @@ function whyLeftOut(secret) {
 
 /** @returns {Page} */
 export function severalPage() {
-  const linked = [...linkedSecrets()];
+  const first = severalDraft();
+  const linked = [...first.secrets];
   const title = 'Change multiple secrets';
   /** @type {ReturnType<typeof secretPart>[]} */
   let parts = [];
@@ -49,8 +39,8 @@ export function severalPage() {
   const leftOut = h('div', {class: 'remarks'});
   const list = h('div', {'class': 'remarks', 'aria-busy': 'true', 'onchange': changed});
   const demands = h('strong');
-  const justification = h('textarea', {name: 'justification', rows: 2, maxlength: 4000, autocomplete: 'off'});
-  const together = h('input', {type: 'checkbox', name: 'together', onchange: changed});
+  const justification = h('textarea', {name: 'justification', rows: 2, maxlength: 4000, autocomplete: 'off'}, first.justification);
+  const together = h('input', {type: 'checkbox', name: 'together', checked: first.isSet, onchange: changed});
   const togetherField = h('div', {}, h('label', {class: 'choice'}, together, 'Decide together'),
     h('p', {class: 'hint'}, 'Approvers confirm once, and nothing is written until every secret is approved. One rejection ends them all.'));
   const sets = setSubmitter(() => isClosed);

@@ -438,4 +438,14 @@ interface Draft {
   secretId?: string;
   /** The ID of the request that this one replaces. */
   corrects?: string;
+  /** It's based on a member of a set. */
+  isFromSet?: boolean;
+}
+
+/** What the form for several secrets begins with. */
+interface SeveralDraft {
+  /** The keys of each secret, by its ID. */
+  secrets: Map<string, DraftKey[]>;
+  justification?: string;
+  isSet?: boolean;
 }

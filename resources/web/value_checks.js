@@ -2,7 +2,7 @@
 import {isProblem, keyAt} from './api.js';
 import {h} from './dom.js';
 import {Cancelled, ask} from './forms.js';
-import {visible} from './words.js';
+import {valueKey, visible} from './words.js';
 
 /** @typedef {{label: string, text: string}} ValueProblem */
 
@@ -47,7 +47,9 @@ export function problemsIn(error, keys, secret) {
   return error.errors.flatMap(({pointer, detail}) => {
     const key = keyAt(pointer) ?? keys[0].key;
     const isConfirmed = keys.some((each) => each.key === key && each.value === '');
-    return isConfirmed ? [] : [{label: [secret, visible(key)].filter(Boolean).join(' '), text: detail}];
+    // The user never typed the key of a plain value.
+    const isPlain = keys.length === 1 && key === valueKey;
+    return isConfirmed ? [] : [{label: [secret, !isPlain && visible(key)].filter(Boolean).join(' ') || 'Value', text: detail}];
   });
 }
 
@@ -55,7 +57,7 @@ export function problemsIn(error, keys, secret) {
 export async function confirmProblems(problems) {
   if (problems.length === 0) return;
   const isOne = new Set(problems.map(({label}) => label)).size === 1;
-  const fields = [h('ul', {class: 'remarks'}, ...problems.map(({label, text}) => h('li', {class: 'remark warning'}, h('code', {}, label), ' ', text))),
+  const fields = [h('ul', {class: 'remarks'}, ...problems.map(({label, text}) => h('li', {class: 'remark warning'}, h('code', {}, label), ': ', text))),
     h('p', {}, `If you continue, approvers will see ${problems.length === 1 ? 'this result' : 'these results'}, but not the ${isOne ? 'value' : 'values'}.`)];
   const title = isOne ? 'This value may be wrong' : 'These values may be wrong';
   if (!await ask({title, fields, submit: 'Send anyway', cancel: 'Go back'})) throw new Cancelled();
@@ -78,6 +80,9 @@ export function checkingPoster(post) {
       }
     }
     confirmed = text;
-    return post(path, body);
+    const result = await post(path, body);
+    // It contains the values.
+    confirmed = '';
+    return result;
   };
 }

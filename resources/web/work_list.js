@@ -1,4 +1,4 @@
-// Rows of secrets that need a new value. The ticked ones take one form.
+// Rows of secrets that the user can select, to change them with one form.
 import {button, h, update} from './dom.js';
 import {navigate} from './router.js';
 import {holds} from './session.js';
@@ -28,6 +28,8 @@ export function workList(actions) {
   const all = h('input', {type: 'checkbox'});
   const selectAll = h('label', {class: 'choice', hidden: true}, all, 'Select all with no pending change');
   const list = h('ul', {class: 'rows secrets work'});
+  const sections = h('div', {class: 'groups'});
+  const lists = h('div', {}, sections, list);
   const untouched = () => tasks.filter((task) => !task.changeWaits);
   const chosen = () => tasks.filter(({id}) => ticked.has(id));
   const chosenSecrets = () => [...new Set(chosen().map((task) => task.secretId))];
@@ -39,7 +41,7 @@ export function workList(actions) {
   }
 
   function drawTicks() {
-    for (const tick of list.querySelectorAll('input')) tick.checked = ticked.has(tick.value);
+    for (const tick of lists.querySelectorAll('input')) tick.checked = ticked.has(tick.value);
     selectAll.hidden = !mayChange || untouched().length < 2;
     all.checked = untouched().every(({id}) => ticked.has(id));
     const count = chosenSecrets().length;
@@ -57,18 +59,23 @@ export function workList(actions) {
   }
 
   all.addEventListener('change', () => setTicks(untouched().map(({id}) => id), all.checked));
-  list.addEventListener('change', ({target}) => target instanceof HTMLInputElement && setTicks([target.value], target.checked));
+  lists.addEventListener('change', ({target}) => target instanceof HTMLInputElement && setTicks([target.value], target.checked));
 
   /** @param {Task} task */
   const tickFor = ({id, name}) => h('label', {class: 'choice'}, h('input', {'type': 'checkbox', 'value': id, 'data-key': `tick ${id}`}),
     h('span', {class: 'unseen'}, `Select ${name}`));
 
   return {
-    element: h('div', {}, selectAll, list),
-    /** @param {Task[]} now A row that is not shown is not changed, whatever its tick was. */
-    show(now) {
+    element: h('div', {class: 'work-list'}, selectAll, lists),
+    /**
+     * @param {Task[]} now A row that is not shown is not changed, whatever its tick was.
+     * @param {(rows: HTMLElement[]) => HTMLElement[]} [group] Arranges the rows in sections, instead of one list.
+     */
+    show(now, group) {
       tasks = now;
-      update(list, ...tasks.map((task) => h('li', {}, mayChange && tickFor(task), task.link)));
+      const rows = tasks.map((task) => h('li', {}, mayChange && tickFor(task), task.link));
+      update(list, ...group ? [] : rows);
+      update(sections, ...group?.(rows) ?? []);
       drawTicks();
     },
   };

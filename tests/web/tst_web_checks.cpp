@@ -373,7 +373,7 @@ private Q_SLOTS:
             visit(u"/new?ref=shop/staging/a&key=PASSWORD&justification=lost"_s, u"developer"_s);
         person.type(u"Value"_s, u"changeme"_s);
         person.press(u"Create request"_s);
-        person.see(u"PASSWORD looks like a placeholder"_s);
+        person.see(u"PASSWORD: looks like a placeholder"_s);
         person.checkLayout(u"value-question"_s);
         person.browser.evaluate(uR"(
             const real = fetch;
@@ -396,7 +396,7 @@ private Q_SLOTS:
         test::Visitor &person = visit(u"/requests/"_s + id, u"developer"_s);
         person.press(u"Correct…"_s);
         person.type(u"Value"_s, u"tulip "_s);
-        expectQuestion(u"Submit correction"_s, u"B starts or ends with a space"_s);
+        expectQuestion(u"Submit correction"_s, u"B: starts or ends with a space"_s);
         QCOMPARE(broker().statusOf(id), u"pending"_s);
         person.type(u"Value"_s, u"rose"_s);
         person.press(u"Submit correction"_s);
@@ -410,7 +410,7 @@ private Q_SLOTS:
         test::Visitor &person = visit(u"/"_s, u"carla"_s);
         person.press(u"Enter value…"_s);
         person.type(u"Value"_s, u"4711\n"_s);
-        expectQuestion(u"Send value"_s, u"PIN ends with a line break"_s);
+        expectQuestion(u"Send value"_s, u"PIN: ends with a line break"_s);
         person.type(u"Value"_s, u"4711"_s);
         person.press(u"Send value"_s);
         person.see(u"You entered a value for “PIN”."_s);
@@ -430,6 +430,8 @@ private Q_SLOTS:
         person.see(u"In AWS Parameter Store · app"_s);
         person.expect(u"all('[name=key], .tools button, .key-offers button').length === 0"_s);
         person.miss(u"will fail"_s);
+        person.type(u"Value"_s, u"changeme"_s);
+        expectQuestion(u"Create request"_s, u"Value: looks like a placeholder"_s);
         person.type(u"Value"_s, u"tulip-4711"_s);
         person.checkLayout(u"parameter-form"_s);
         person.press(u"Create request"_s);

@@ -239,7 +239,9 @@ private Q_SLOTS:
         person.see(u"Approve 2 requests"_s);
         const QString correction = correct(ids[0], refs[0]);
         person.press(u"Approve 2 requests"_s);
-        person.see(u"You approved 1 request. See the list for what happened to "_s + refs[0]);
+        person.see(u"A request in this set was corrected."_s);
+        person.see(u"Changes since the previous request"_s);
+        person.expect(selection + u" === '001'"_s);
         QCOMPARE(votesOn(correction), 0);
         // The link in the email names the replaced request, and still leads to the whole set.
         person.press(u"Close"_s);
@@ -247,6 +249,56 @@ private Q_SLOTS:
         person.press(u"Approve 1 request"_s);
         person.see(u"2 of 2 secrets were written."_s);
         QCOMPARE(statusesOf({correction, ids[1]}), u"executed executed"_s);
+    }
+
+    void confirmationsShowWhatACorrectionChanged()
+    {
+        allowEmergencies();
+        const QStringList refs = addSecrets(u"shop/prod/amended-"_s, 2);
+        const QStringList ids = m_fixture->submitSet(refs, oneValue);
+        const QString correction = correct(ids[1], refs[1]);
+        test::Visitor &person = visit(u"/requests/"_s + ids[0]);
+        for (const QString &button : {u"Approve set…"_s, u"Emergency…"_s}) {
+            person.press(button);
+            person.expect(u"!front.querySelector('[aria-busy=true]') && "
+                          u"all('.alike > li')[0].querySelector('.correction')"_s);
+            person.see(u"written one by one"_s);
+            person.press(u"Cancel"_s);
+        }
+        visit(u"/requests/"_s + correction, u"developer"_s).press(u"Correct…"_s);
+        person.see(u"It stays in the set"_s);
+    }
+
+    void lastApprovalIsAnnounced()
+    {
+        broker().sql("UPDATE workflow_definitions SET min_approvers = 2");
+        const QString last = u"Yours is the last approval"_s;
+        const QStringList refs = addSecrets(u"shop/prod/last-"_s, 2);
+        const QStringList ids = m_fixture->submitSet(refs, oneValue);
+        test::Visitor &person = visit(u"/requests/"_s + ids[0]);
+        person.press(u"Approve set…"_s);
+        person.see(u"Approve 2 requests"_s);
+        person.miss(last);
+        for (const QString &id : ids)
+            m_fixture->post(id, u"approve"_s, u"carla"_s);
+        person.press(u"Approve 2 requests"_s);
+        person.see(last);
+        person.expect(u"all('.warning[role=alert]')[0].innerText.startsWith('Someone else')"_s);
+        person.checkLayout(u"set-last-approval"_s);
+        person.press(refs[1]);
+        person.see(u"The set stays pending until the request you haven't selected is approved."_s);
+        person.miss(last);
+        person.press(u"Cancel"_s);
+        person.see(u"1 of 2 approvals"_s);
+        person.see(u"Waiting: 1 request"_s);
+
+        m_fixture->post(ids[0], u"approve"_s, u"admin"_s);
+        person.see(u"waiting for the rest"_s);
+        person.expect(u"!all('.title')[0].innerText.includes('waiting for its set')"_s);
+        person.press(u"Approve set…"_s);
+        person.see(last);
+        person.press(u"Approve 1 request"_s);
+        person.see(u"2 of 2 secrets were written."_s);
     }
 
     void commentOnAnApprovedMemberStopsTheLastVote()
@@ -281,6 +333,7 @@ private Q_SLOTS:
         person.press(u"Approve set…"_s);
         person.see(u"1 more needs another approver."_s);
         person.miss(u"hidden/b"_s);
+        person.miss(u"last approval"_s);
         person.press(u"Approve 1 request"_s);
         person.see(u"waiting for the rest"_s);
         QCOMPARE(statusesOf(ids), u"pending pending"_s);
@@ -301,11 +354,57 @@ private Q_SLOTS:
         person.expect(nothingIsGreen);
         person.checkLayout(u"set-2-failed"_s);
         person.press(u"Account"_s);
-        person.expect(
-            u"all('.notice').length === 1 && all('.notice.bad')[0].innerText.includes('1 of 2')"_s);
+        person.expect(u"all('.notice').length === 1 && "
+                      u"all('.notice.bad')[0].innerText.startsWith('Set in prod: 1 of 2')"_s);
         visit(u"/?view=mine"_s, u"developer"_s);
         person.expect(
             u"all('.row')[0].querySelector('.tag.bad').innerText === '1 of 2 executed'"_s);
+    }
+
+    void memberOfAPartlyWrittenSetShowsTheFailure()
+    {
+        const QStringList refs = addSecrets(u"shop/prod/half-"_s, 2);
+        const QStringList ids = m_fixture->submitSet(refs, oneValue);
+        m_fixture->writeSecret(refs[1], "not JSON");
+        for (const QString &id : ids)
+            m_fixture->post(id, u"approve"_s, u"carla"_s);
+        test::Visitor &person = visit(u"/requests/"_s + ids[0], u"developer"_s);
+        person.see(u"1 of 2 secrets was written."_s);
+        person.pressKey(u"/"_s);
+        person.type({}, refs[0]);
+        person.expect(u"all('.row').length === 1 && "
+                      u"all('.row .tag.bad')[0].innerText === 'set: 1 of 2 executed'"_s);
+        person.expect(nothingIsGreen);
+
+        // Only the secret that wasn't written can be requested again.
+        person.expect(u"!all('button').some((each) => each.innerText.endsWith('again'))"_s);
+        person.press(refs[1]);
+        person.see(u"Request only shop/prod/half-2 again"_s);
+        person.checkLayout(u"set-failed-member"_s);
+        person.press(u"Request only shop/prod/half-2 again"_s);
+        person.see(u"This request is for one secret only"_s);
+    }
+
+    void rejectedSetIsRequestedAgainAsASet()
+    {
+        const QStringList refs = addSecrets(u"shop/prod/again-"_s, 2);
+        const QJsonObject random{{u"generate"_s, QJsonObject{{u"length"_s, 40}}}};
+        const QStringList ids = m_fixture->submitSet(
+            refs,
+            QJsonObject{{u"TOKEN"_s, random}, {u"PASSWORD"_s, QJsonObject{{u"remove"_s, true}}}});
+        m_fixture->post(ids[0], u"reject"_s, u"carla"_s, {{u"reason"_s, u"Not today"_s}});
+        test::Visitor &person = visit(u"/requests/"_s + ids[1], u"developer"_s);
+        person.see(u"Nothing was written."_s);
+        person.expect(u"all('button').map((each) => each.innerText).filter((text) => "
+                      u"text.endsWith('again')).join() === 'Request set again'"_s);
+        person.press(u"Request set again"_s);
+        person.expect(u"all('[name=kind]').map((kind) => kind.value).join() === "
+                      u"'remove,random,remove,random'"_s);
+        person.press(u"Create a set of 2"_s);
+        person.see(u"Withdraw set…"_s);
+        QCOMPARE(broker().count("access_requests WHERE status = 'pending' AND set_size = 2 AND "
+                                "justification = 'OPS-840: release 4.2'"),
+                 2);
     }
 
     void rejectionAndWithdrawalTakeOneCall()
@@ -392,6 +491,7 @@ private Q_SLOTS:
         person.press(u"Approve without votes"_s);
         person.see(u"2 of 2 secrets were written."_s);
         person.expect(u"all('.title .tag')[0].innerText === 'emergency to review'"_s);
+        person.expect(u"all('.members .tag.bad').every((tag) => tag.innerText !== 'executed')"_s);
         person.expect(nothingIsGreen);
     }
 
@@ -408,11 +508,27 @@ private Q_SLOTS:
         person.type(u"Value"_s, u"changeme"_s);
         person.checkLayout(u"set-form"_s);
         person.press(u"Create a set of 3"_s);
-        person.see(u"shop/prod/form-3 PASSWORD looks like a placeholder"_s);
+        person.see(u"shop/prod/form-3 PASSWORD: looks like a placeholder"_s);
         QCOMPARE(broker().count(made), 0);
         person.press(u"Send anyway"_s);
         person.see(u"Sven Okafor wants to change 3 secrets in shop/prod."_s);
         QCOMPARE(broker().count(made + " AND set_size = 3"), 3);
+    }
+
+    void secretsThatAreNotDueCanBeSelectedForASet()
+    {
+        const QStringList refs = addSecrets(u"shop/prod/picked-"_s, 3);
+        test::Visitor &person = visit(u"/secrets"_s, u"developer"_s);
+        person.press(u"Select "_s + refs[0]);
+        person.see(u"Change 1 secret…"_s);
+        person.type(u"Search by name or key"_s, u"picked"_s);
+        person.expect(u"all('.row').length === 3"_s);
+        person.press(u"Select "_s + refs[2]);
+        person.checkLayout(u"set-selection"_s);
+        person.press(u"Change 2 secrets…"_s);
+        person.press(u"Decide together"_s);
+        person.see(u"Create a set of 2"_s);
+        person.expect(u"all('.part h2').map((each) => each.innerText.at(-1)).join() === '1,3'"_s);
     }
 
     void formWithdrawsTheSetIfASubmissionFails()
