@@ -72,11 +72,15 @@ export function withdraw(request) {
 }
 
 /** @param {AccessRequest} request */
-export function endAccess(request) {
+export async function endAccess(request) {
+  // A repeat reveal ends the access of the original request's set.
+  /** @type {AccessRequest} */
+  const {set} = request.set || !request.access_request_id ? request
+    : await get(`requests/${request.access_request_id}`).catch((error) => isProblem(error, 'not_found') ? request : Promise.reject(error));
   const who = isOwn(request) ? 'You' : requesterName(request);
   const effect = createsDatabaseUser(request) ? `All database users from this access will be removed. ${who} will need a new request to get another.`
     : `${who} will no longer be able to reveal the values without a new request. Any values not yet revealed will be deleted.`;
-  const scope = request.set ? `This ends access to all ${request.set.size} secrets in the set. ` : '';
+  const scope = set ? `This ends access to all ${set.size} secrets in the set. ` : '';
   return confirm(request, {title: 'End this access?', submit: 'End access', isDangerous: true, fields: [h('p', {}, scope + effect)]},
     async (post) => {
       const ended = await post('end-access');

@@ -407,6 +407,29 @@ private Q_SLOTS:
                  2);
     }
 
+    void endingAccessFromARepeatRevealNamesTheSet()
+    {
+        broker().sql("UPDATE workflow_definitions SET max_access_seconds = 3600");
+        const QStringList refs = addSecrets(u"shop/prod/repeated-"_s, 2);
+        const auto read = [&](const QString &ref, QJsonObject link) {
+            link.insert(u"access_seconds"_s, 3600);
+            return m_fixture->submit(u"developer"_s, ref, QJsonArray(), u"INC-9"_s, link);
+        };
+        const QString id = read(refs[0], {{u"set_size"_s, 2}});
+        const QString other = read(refs[1], {{u"set_id"_s, id}});
+        for (const QString &each : {id, other})
+            m_fixture->post(each, u"approve"_s, u"carla"_s);
+        test::Visitor &person = visit(u"/requests/"_s + id, u"developer"_s);
+        person.press(u"Reveal PASSWORD"_s);
+        // A repeat reveal isn't a member of the set.
+        person.press(u"Reveal again"_s);
+        person.see(u"Show original access request"_s);
+        person.press(u"End access…"_s);
+        person.see(u"This ends access to all 2 secrets in the set."_s);
+        m_fixture->post(other, u"cancel"_s, u"developer"_s);
+        m_fixture->post(id, u"end-access"_s, u"developer"_s);
+    }
+
     void rejectionAndWithdrawalTakeOneCall()
     {
         const QStringList refs = addSecrets(u"shop/prod/ended-"_s, 3);
