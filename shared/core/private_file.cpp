@@ -194,7 +194,9 @@ Result<SecretBytes> readPrivateFile(const QString &path)
         return systemFailure(u"read"_s, path);
     if (!S_ISREG(facts.st_mode) && !S_ISFIFO(facts.st_mode))
         return failure(ErrorCode::Unavailable, u"%1 is not a file."_s.arg(path));
-    if ((facts.st_mode & mustBeOff) != 0)
+    // macOS reports mode 0660 for an anonymous pipe, although no other user can open it.
+    const bool isAnonymousPipe = isMacOs && S_ISFIFO(facts.st_mode) && facts.st_nlink == 0;
+    if (!isAnonymousPipe && (facts.st_mode & mustBeOff) != 0)
         return tooOpen(path);
     if (S_ISFIFO(facts.st_mode))
         return readPipe(file.number(), path);

@@ -7,8 +7,10 @@ import re
 import signal
 import socket
 import subprocess
+import tempfile
 import unittest
 import urllib.parse
+from pathlib import Path
 
 import programs
 from harness import BIN, DEADLINE_SECONDS, SOURCE, free_port
@@ -91,6 +93,14 @@ class Demo(programs.ProgramTest):
             failed = check(sbctl, typed)
             self.assertEqual(failed.returncode, 1)
             self.assertIn("the check failed", failed.stderr)
+        for command, complaint in ("reveal", "sbctl reveal printed 'wrong'"), ("run", "sbctl run passed 'wrong'"):
+            with tempfile.TemporaryDirectory() as folder:
+                faulty = Path(folder, "sbctl")
+                faulty.write_text(f'#!/bin/sh\n[ "$1" != {command} ] || exec echo wrong\nexec "{BIN}/sbctl" "$@"\n', encoding="utf-8")
+                faulty.chmod(0o700)
+                failed = check(faulty, password)
+            self.assertEqual(failed.returncode, 1)
+            self.assertIn(complaint, failed.stderr)
 
     def test_a_visitor_finds_a_company_at_work(self):
         demo, output = self.start_demo()
