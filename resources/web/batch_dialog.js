@@ -53,7 +53,7 @@ async function followReports(entries, changed) {
 export function attentionText(entries) {
   const marked = entries.filter((entry) => entry.needsAttention && entry.isOpen || entry.hasOnlyComments);
   if (marked.length === 0) return '';
-  const concerns = marked.some(({request}) => problemsOf(request).length > 0) ? 'a warning, comment or problem value' : 'a warning or comment';
+  const concerns = marked.some(({request}) => problemsOf(request).length > 0) ? 'a warning, comment or value problem' : 'a warning or comment';
   return `${counted(marked.length, 'request')} at the top ${marked.length === 1 ? 'has' : 'have'} ${concerns}.`;
 }
 

@@ -77,7 +77,7 @@ QString whyNotProposed(const AccessRequest &first, const AccessRequest &request)
     if (request.colleagueComment)
         return u"Requests with a colleague's comment must be reviewed individually."_s;
     if (request.hasValueProblem())
-        return u"Requests with a problem value must be reviewed individually."_s;
+        return u"Requests with a value problem must be reviewed individually."_s;
     return {};
 }
 

@@ -310,7 +310,9 @@ int SetDecider::showResult(const AccessRequest &response, const QString &done)
 
 Option wholeSetOption()
 {
-    return {u"--set"_s, {}, u"Include the rest of the request's set (the default in a terminal)"_s};
+    return {u"--set"_s,
+            {},
+            u"Include the rest of the request's set (the default in a terminal, without --yes)"_s};
 }
 
 std::optional<int> decideSet(Session &session, const Invocation &given, const AccessRequest &named,
