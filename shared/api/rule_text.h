@@ -7,7 +7,7 @@
 
 namespace sb::api {
 
-/// Returns `Folder crm/prod/`, `Reads in every production environment` or `Everything else`.
+/// Returns `Folder crm/prod/`, `Reads in every production environment` or `Default rule`.
 /// `projectName` is empty if the reader may not see the project. With `names`, a folder of a store
 /// has the name that its secrets have.
 [[nodiscard]] QString whereText(const Selector &selector, const QString &projectName,
