@@ -257,6 +257,7 @@ Result<domain::Page<api::AccessRequest>> RequestQuery::list(const domain::CallCo
         auto found = storage::requests::list(tx, viewerOf(call.actor),
                                              withSecretNamesRead(tx, filter), page, withSummary);
         std::vector<api::AccessRequest *> items;
+        items.reserve(found.items.size());
         for (api::AccessRequest &request : found.items)
             items.push_back(&request);
         const auto sets = addSetStates(tx, items);
