@@ -8,6 +8,7 @@
 #include "server/platform/rest/body_schema.h"
 #include "server/platform/rest/routes.h"
 #include "shared/api/provider_types.h"
+#include "shared/codec/file_text.h"
 #include "shared/codec/json_writer.h"
 
 #include <algorithm>
@@ -86,8 +87,9 @@ template <typename OnOther> QJsonObject textsFrom(const JsonNode &object, const 
         if (!node.isString()) {
             onOther(node);
         } else if (bytes <= domain::maxLabelBytes) {
-            bytes += name.size() + std::ssize(node.utf8());
-            texts.insert(name, node.toText());
+            const std::string_view text = node.utf8().substr(0, domain::maxLabelBytes + 1);
+            bytes += name.size() + std::ssize(text);
+            texts.insert(name, codec::textFromUtf8(text));
         }
     }
     return texts;
