@@ -11,15 +11,16 @@ namespace sb::services {
 
 struct EndedAccesses
 {
-    /// Empty if no running access was ended.
+    /// Empty if nothing was ended.
     std::vector<AuditEvent> events = {};
-    /// The number of accesses that are running or can still start, but that the caller can't end.
+    /// The number of reads that can still reveal a value, but that the caller can't end.
     int remaining = 0;
 };
 
 /// Ends the access that `first` started and `named` belongs to, along with those of all members of
-/// their sets. If any was running, also stops the members whose access hasn't started yet. Skips
-/// accesses that the caller may not see or end.
+/// their sets. Also stops every other member that could still reveal a value, and does the same for
+/// each set whose access a member uses. Members that the caller may not see or end are only
+/// counted. Does nothing if no access has ever started.
 [[nodiscard]] EndedAccesses endAccessesOfSet(storage::Transaction &tx, const domain::Caller &caller,
                                              const domain::AccessRequest &named,
                                              const domain::AccessRequest &first);

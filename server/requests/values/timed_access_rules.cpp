@@ -127,8 +127,12 @@ QString remainingAccessText(int remaining)
 core::Error whyNoAccessEnded(const AccessRequest &first, int remaining)
 {
     const auto runs = checkAccessRuns(first);
-    if (remaining > 0 && first.accessEndsAt)
-        return {.code = core::ErrorCode::Forbidden, .message = remainingAccessText(remaining)};
+    if (remaining > 0)
+        return {
+            .code = core::ErrorCode::Forbidden,
+            .message =
+                u"No access was ended. It remains for %1 in this set that you cannot approve. Ask the requester, another approver or an administrator to end it."_s
+                    .arg(countText(remaining, u"other secret"_s))};
     return runs ? core::Error{.code = core::ErrorCode::WrongState,
                               .message = u"Timed access has just ended."_s}
                 : runs.error();

@@ -1,11 +1,7 @@
 // Calls about one set that reach two servers at the same time. No member of a set of changes has a
 // job unless all do, and no set stays pending once all its members are approved.
+#include "tests/server/requests/sets/racing_calls.h"
 #include "tests/server/requests/sets/set_broker.h"
-#include "tests/support/deadline.h"
-
-#include <atomic>
-#include <barrier>
-#include <thread>
 
 #include <QTest>
 
@@ -17,13 +13,6 @@ using test::Reply;
 namespace {
 
 constexpr int rounds = 6;
-
-struct RacingCall
-{
-    QString path = {};
-    QString who = {};
-    QJsonObject body = {};
-};
 
 RacingCall voteOn(const QString &id, const QString &who = approver)
 {
@@ -40,30 +29,9 @@ private:
     std::unique_ptr<SetBroker> m_broker;
     std::unique_ptr<app::Application> m_other;
 
-    /// Sends the calls to the two servers in turn, all at once. Returns their statuses.
     QList<int> race(const std::vector<RacingCall> &calls)
     {
-        std::vector<int> statuses(calls.size());
-        std::atomic<std::size_t> finished = 0;
-        std::barrier start(std::ssize(calls));
-        std::vector<std::jthread> threads;
-        for (std::size_t at = 0; at < calls.size(); ++at) {
-            const QUrl url((at % 2 == 0 ? m_broker->application : m_other)->url());
-            const test::Call call{.method = "POST",
-                                  .path = u"/api/v1"_s + calls[at].path,
-                                  .body = test::jsonText(calls[at].body),
-                                  .headers = test::bearer(m_broker->tokenOf(calls[at].who))};
-            threads.emplace_back([&, at, url, call] {
-                test::HttpCaller caller(url);
-                start.arrive_and_wait();
-                statuses[at] = caller.send(call).status;
-                ++finished;
-            });
-        }
-        // The servers accept connections in this thread.
-        if (!test::waitUntil([&] { return finished == calls.size(); }))
-            qFatal("a call hangs");
-        return {statuses.begin(), statuses.end()};
+        return raceOnTwoServers(*m_broker, *m_other, calls);
     }
 
 private Q_SLOTS:
