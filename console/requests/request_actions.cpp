@@ -339,9 +339,10 @@ void RequestActions::endAccess(const api::AccessRequest &request)
                                     "need a new request to use %2 again.")
                                : tr("%1 will no longer be able to reveal %2 without a new request. "
                                     "Any values not yet revealed will be deleted.");
-    const QString ofSet =
-        request.set ? tr("This ends access to all %1 secrets in the set. ").arg(request.set->size)
-                    : QString();
+    const QString ofSet = request.set ? tr("This ends access to all %1 secrets in the set, except "
+                                           "any that you lack permission for. ")
+                                            .arg(request.set->size)
+                                      : QString();
     auto *dialog =
         new ConfirmDialog({.title = tr("End this access?"),
                            .what = ofSet + effect.arg(request.requesterId == m_session.user().id

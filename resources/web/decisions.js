@@ -80,7 +80,7 @@ export async function endAccess(request) {
   const who = isOwn(request) ? 'You' : requesterName(request);
   const effect = createsDatabaseUser(request) ? `All database users from this access will be removed. ${who} will need a new request to get another.`
     : `${who} will no longer be able to reveal the values without a new request. Any values not yet revealed will be deleted.`;
-  const scope = set ? `This ends access to all ${set.size} secrets in the set. ` : '';
+  const scope = set ? `This ends access to all ${set.size} secrets in the set, except any that you lack permission for. ` : '';
   return confirm(request, {title: 'End this access?', submit: 'End access', isDangerous: true, fields: [h('p', {}, scope + effect)]},
     async (post) => {
       const ended = await post('end-access');

@@ -425,7 +425,8 @@ private Q_SLOTS:
         person.press(u"Reveal again"_s);
         person.see(u"Show original access request"_s);
         person.press(u"End access…"_s);
-        person.see(u"This ends access to all 2 secrets in the set."_s);
+        person.see(
+            u"This ends access to all 2 secrets in the set, except any that you lack permission for."_s);
         m_fixture->post(other, u"cancel"_s, u"developer"_s);
         m_fixture->post(id, u"end-access"_s, u"developer"_s);
     }
@@ -464,7 +465,8 @@ private Q_SLOTS:
         person.browser.evaluate(uR"(window.intercept = (verb) => verb !== 'end-access' ? undefined :
             Response.json({warnings: ['access_remains'], warning_texts: ['One access remains.']}))"_s);
         person.press(u"End access…"_s);
-        person.see(u"This ends access to all 2 secrets in the set."_s);
+        person.see(
+            u"This ends access to all 2 secrets in the set, except any that you lack permission for."_s);
         person.press(u"End access"_s);
         person.see(u"One access remains."_s);
         person.browser.evaluate(u"window.intercept = undefined"_s);

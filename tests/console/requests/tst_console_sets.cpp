@@ -484,7 +484,9 @@ private Q_SLOTS:
         inbox->open(id);
         press(inbox, u"endAccess"_s);
         auto *dialog = fixture.dialog<console::ConfirmDialog>();
-        expectText(dialog, u"This ends access to all 2 secrets in the set."_s);
+        expectText(
+            dialog,
+            u"This ends access to all 2 secrets in the set, except any that you lack permission for."_s);
         confirm(dialog, {});
         QCOMPARE(inbox->notice(), remains);
         QCOMPARE(inbox->notices().shown().tone, console::Tone::Bad);
