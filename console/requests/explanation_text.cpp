@@ -32,7 +32,10 @@ QString ruleText(const api::Explanation &explanation)
                                           .approverRoleId = workflow.approverRoleId,
                                           .approverRoleName = workflow.approverRoleName,
                                           .furtherGroups = workflow.furtherGroups});
-    const QString rule = explanation.policy
+    // The built-in policy is called the default rule, unless someone has renamed it.
+    const bool hasOwnRule =
+        explanation.policy && explanation.policy->name != "match-all (system default)"_L1;
+    const QString rule = hasOwnRule
                              ? tr("Rule “%1”").arg(oneLine(explanation.policy->name))
                              : tr("The default rule “%1” applies").arg(oneLine(workflow.name));
     const QString access = workflow.maxAccessSeconds == 0

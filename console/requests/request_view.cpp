@@ -85,8 +85,11 @@ CardLine lineOfKey(const AccessRequest &request, const QString &key, const api::
     if (known)
         line.chip = {labelOfKeyState(known->state),
                      known->state == api::KeyState::Removed ? removal : Tone::Neutral};
-    if (isSuspicious)
-        line.chip.tone = Tone::Bad;
+    Emphasis noteEmphasis = Emphasis::None;
+    if (isSuspicious) {
+        line.chip.tone = toneOfSuspiciousKey(*known);
+        noteEmphasis = line.chip.tone == Tone::Bad ? Emphasis::Alarm : Emphasis::Caution;
+    }
     if (isRemoved && !known)
         line.chip = {tr("remove"), removal};
     else if (isRemoved && known->state != api::KeyState::Removed)
@@ -96,7 +99,7 @@ CardLine lineOfKey(const AccessRequest &request, const QString &key, const api::
     if (known && known->lastSetAt)
         line.aside = tr("last set %1").arg(relativeText(*known->lastSetAt));
     else if (known)
-        line.text.addItem(oneLine(known->note), isSuspicious ? Emphasis::Alarm : Emphasis::None);
+        line.text.addItem(oneLine(known->note), noteEmphasis);
     if (request.generatedValues.contains(key))
         line.text.addItem(oneLine(randomValueText(request, key)));
     for (const api::AskedValue &value : request.askedValues) {

@@ -15,11 +15,16 @@ QString labelOfKeyState(const api::OpenEnum<api::KeyState> &state)
     return state == api::KeyState::Absent ? tr("not in the secret") : state.text();
 }
 
-QStringList keyLines(const api::KeyChanges &changes, bool areSuspicious)
+Tone toneOfSuspiciousKey(const api::KeyChange &key)
+{
+    return key.state == api::KeyState::Replaced ? Tone::Warning : Tone::Bad;
+}
+
+QStringList keyLines(const api::KeyChanges &changes, Tone tone)
 {
     QStringList lines;
     for (const api::KeyChange &key : changes.keys) {
-        if (key.isSuspicious != areSuspicious)
+        if (!key.isSuspicious || toneOfSuspiciousKey(key) != tone)
             continue;
         QStringList marks{labelOfKeyState(key.state), oneLine(key.note)};
         marks.removeAll(QString());
@@ -61,14 +66,16 @@ Tone toneOfLevel(const QString &level)
 QStringList previewWarnings(const api::RequestPreview &preview)
 {
     return api::warningLines({.warnings = preview.warnings, .warningTexts = preview.warningTexts}) +
-           keyLines(preview.keyChanges, true);
+           keyLines(preview.keyChanges, Tone::Bad) + keyLines(preview.keyChanges, Tone::Warning);
 }
 
 Tone toneOfWarnings(const api::RequestPreview &preview)
 {
     if (preview.warningLevels.contains(u"danger"_s) ||
-        !keyLines(preview.keyChanges, true).isEmpty())
+        !keyLines(preview.keyChanges, Tone::Bad).isEmpty())
         return Tone::Bad;
+    if (!keyLines(preview.keyChanges, Tone::Warning).isEmpty())
+        return Tone::Warning;
     return preview.warningLevels.count(u"info"_s) == preview.warnings.size() ? Tone::Info
                                                                              : Tone::Warning;
 }

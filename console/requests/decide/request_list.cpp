@@ -197,7 +197,8 @@ QStringList RequestLine::showWarnings(const AccessRequest &request, const Shared
         else if (same->secrets.size() < shared.count && warning.tone != Tone::Info)
             lines[warning.tone].append(console::tr("See the warning above the list."));
     }
-    lines[Tone::Bad] += keyLines(request.keyChanges.value_or(api::KeyChanges()), true);
+    for (const Tone tone : {Tone::Bad, Tone::Warning})
+        lines[tone] += keyLines(request.keyChanges.value_or(api::KeyChanges()), tone);
     if (request.valueChecks)
         lines[Tone::Warning] += problemLines(request.valueChecks->findings);
     QStringList all;
