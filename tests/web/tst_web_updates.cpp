@@ -191,6 +191,7 @@ private Q_SLOTS:
     void theDetailsNameTheApproversAndServeTheNotice()
     {
         test::Visitor &person = openRequest();
+        person.see(u"Needs 1 approval"_s);
         person.see(u"Can approve: "_s);
         person.press(u"Approve…"_s);
         person.expect(u"front.matches('.settled') && running === 0"_s);

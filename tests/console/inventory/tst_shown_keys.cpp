@@ -178,6 +178,12 @@ private Q_SLOTS:
                                  .object()
                                  .value(u"id")
                                  .toString();
+        page->open(undo);
+        QTRY_COMPARE(test::cardIn(page), u"DB_USER, restored\nPORT, removed"_s);
+        QCOMPARE(factIn(page, u"Undo"_s), u"Back to version 1"_s);
+        page->open(change);
+        QTRY_COMPARE(core::toText(page->detail().request().id), change);
+        link = ConsoleFixture::child<QPushButton>(page, u"itsUndo"_s);
         fixture.broker.approve(undo);
         QCOMPARE(vault.work(), 1);
         QVERIFY(ConsoleFixture::waitFor([&] { return link->isVisible(); }));
