@@ -107,10 +107,10 @@ QJsonValue resolved(const QJsonValue &value)
             {u"$providerTypes"_s, QJsonArray::fromStringList(api::providerTypeNames())},
             {u"$providerOptions"_s,
              QString(options.join(u", "_s) +
-                     u". A patch for aws-sm can also set `wholeValue`: if true, the value of its "
-                     u"only key, `value`, replaces the whole secret, even if the secret is a JSON "
-                     u"object with other members. In azure-kv and gcp-sm, that key always means "
-                     u"the whole secret."_s)}};
+                     u". A patch for aws-sm can also set `wholeValue`. If true, the patch has a "
+                     u"single key, `value`, which replaces the whole secret, even if the secret is "
+                     u"a JSON object with other fields. In azure-kv and gcp-sm, `value` always "
+                     u"refers to the whole secret."_s)}};
     }();
     return named.contains(value.toString()) ? named.value(value.toString()) : value;
 }

@@ -187,7 +187,7 @@ void addSchema(QString &page, const QString &name, const QJsonObject &schema)
     if (properties.isEmpty())
         page += u'\n' + kindOf(schema) + u'\n';
     else
-        page += u"\n| member | | description |\n|---|---|---|\n"_s;
+        page += u"\n| field | | description |\n|---|---|---|\n"_s;
     for (auto member = properties.begin(); member != properties.end(); ++member) {
         const QJsonObject about = member.value().toObject();
         if (!isForReaders(about))
@@ -214,8 +214,8 @@ in its current state.
 openapi-generator (Go, Java, Python, TypeScript) and oapi-codegen (Go) can generate clients from this description. These clients keep
 working when new fields are added to responses.
 
-In Java, give the token to its scheme: `((HttpBearerAuth) client.getAuthentication("session")).setBearerToken(token)`, or
-`"apiToken"` for an API token. `client.setBearerToken` gives it to the scheme for SCIM, and other calls then get a 401.
+In Java, set the token on its security scheme: `((HttpBearerAuth) client.getAuthentication("session")).setBearerToken(token)`. For an
+API token, use `"apiToken"` instead. `client.setBearerToken` sets only the SCIM token, so other calls return 401.
 )"_s;
 
 } // namespace

@@ -130,7 +130,7 @@ QJsonObject successOf(int status, const QString &schema, const Route &route,
     QJsonObject response{
         {u"description"_s, schema.isEmpty() ? u"Success, with no response body."_s : schema}};
     if (status == 304)
-        response.insert(u"description"_s, u"The client already has this version."_s);
+        response.insert(u"description"_s, u"Not modified. You already have this version."_s);
     QJsonObject content;
     if (!schema.isEmpty())
         content = contentOf(u"application/json"_s, schemaOf(schema));
@@ -158,7 +158,7 @@ QJsonObject successOf(int status, const QString &schema, const Route &route,
     if (route.query.contains(u"cursor"_s)) {
         headers.insert(u"Link"_s, headerObject(u"`rel=\"next\"` if there are more results."_s));
         headers.insert(QLatin1StringView(contract::remainingLimitHeader),
-                       headerObject(u"The `limit` for the remaining rows, if the page ended "
+                       headerObject(u"The `limit` for the remaining results, if the page ended "
                                     u"early to stay within 32 MiB."_s));
     }
     if (!headers.isEmpty())
@@ -178,7 +178,8 @@ QJsonObject failureOf(int status, const QStringList &codes, const Route &route)
     if (status == 429 || status == 503)
         headers.insert(u"Retry-After"_s, headerObject(u"Seconds to wait before retrying."_s));
     if (status == 401)
-        headers.insert(u"WWW-Authenticate"_s, headerObject(u"RFC 9110."_s));
+        headers.insert(u"WWW-Authenticate"_s,
+                       headerObject(u"The authentication challenge (RFC 9110)."_s));
     if (!headers.isEmpty())
         response.insert(u"headers"_s, headers);
     return response;
@@ -249,20 +250,21 @@ QJsonObject infoObject()
     return {{u"title"_s, u"Secret Broker"_s},
             {u"version"_s, QString::fromLatin1(core::version)},
             {u"x-commit"_s, core::commit()},
-            {u"description"_s, uR"(- **Format:** bodies and responses are JSON in UTF-8.
-- **More members:** responses can have more members than their schemas, and later versions add some. A body can have
-  more members only if its schema allows them.
-- **Bodies:** `null` means absent. A client can send back the object that GET returned: members that only the server
-  sets are ignored.
-- **Names** are stored as sent. Two names are the same if they differ only in invisible characters or in the Unicode
-  form of accents. The path of a secret is compared byte by byte and must not have invisible characters.
+            {u"description"_s, uR"(- **Format:** request and response bodies are UTF-8 encoded JSON.
+- **Additional fields:** responses can include fields that aren't in their schema, and later versions will add more.
+  A request body can include additional fields only if its schema allows them.
+- **Request bodies:** `null` is the same as omitting the field. You can send back an object that GET returned, because
+  read-only fields are ignored.
+- **Names** are stored as sent. Two names are considered equal if they differ only in invisible characters or in the
+  Unicode form of accents. Secret paths are compared byte by byte and must not contain invisible characters.
 - **Times** are in UTC (RFC 3339).
-- **Lists** come in pages. A page can have fewer rows than `limit`, so follow the `Link` header until there is none.
-  If the next row would take a page past 32 MiB, the page ends early, with at least one row. The header
-  `X-Remaining-Limit` then contains the `limit` to use for the remaining rows.
+- **Lists** are paginated. A page can have fewer results than `limit`, so follow the `Link` header until a response
+  has none. A page ends early if the next result would take it past 32 MiB, but it still has at least one result. The
+  `X-Remaining-Limit` header then contains the `limit` to use for the remaining results.
 - **Errors** are problem documents (RFC 9457) with a stable code in `error`.
-- **Extensions of OpenAPI:** `x-auth` is the kind of credential that a route needs, and `x-permission` the permission.
-  `x-edge-errors` lists errors that are possible at any path, and `x-ignored` further members that a body or response can have.)"_s}};
+- **OpenAPI extensions:** `x-auth` is the type of credential that an endpoint requires, and `x-permission` is the
+  required permission. `x-edge-errors` lists the errors that any endpoint can return. `x-ignored` lists additional
+  fields that a request or response body can contain.)"_s}};
 }
 
 } // namespace
