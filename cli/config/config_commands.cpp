@@ -251,10 +251,10 @@ void showJson(const Proposal &proposal, const std::set<std::size_t> *applied)
     for (std::size_t at = 0; at < proposal.steps.size(); ++at) {
         const ConfigStep &step = proposal.steps[at];
         QJsonObject change = jsonOf(step);
-        const FilePlace place = proposal.source.placeOf(step.object, step.name);
-        if (place.line > 0) {
-            change.insert(u"file"_s, place.file);
-            change.insert(u"line"_s, place.line);
+        const FilePosition position = proposal.source.positionOf(step.object, step.name);
+        if (position.line > 0) {
+            change.insert(u"file"_s, position.file);
+            change.insert(u"line"_s, position.line);
         }
         if (proposal.isDenied(at))
             change.insert(u"denied"_s, proposal.review.denied.at(at).reason);

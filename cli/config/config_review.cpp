@@ -73,7 +73,7 @@ public:
         }
         std::stable_sort(
             m_review.errors.begin(), m_review.errors.end(),
-            [](const auto &one, const auto &other) { return one.place < other.place; });
+            [](const auto &one, const auto &other) { return one.position < other.position; });
         return std::move(m_review);
     }
 
@@ -88,7 +88,7 @@ private:
     [[nodiscard]] ConfigFinding findingOf(StepObject object, const QString &name,
                                           const QString &member, const QString &text) const
     {
-        return {.place = m_source.placeOf(object, name, member),
+        return {.position = m_source.positionOf(object, name, member),
                 .subject = name.isEmpty() ? QString() : subjectOf(object, name),
                 .text = text};
     }

@@ -22,7 +22,7 @@ struct Denial
 
 struct Review
 {
-    /// Errors in the files, sorted by place. The plan cannot be applied.
+    /// Errors in the files, sorted by position. The plan cannot be applied.
     std::vector<ConfigFinding> errors = {};
     std::vector<ConfigFinding> warnings = {};
     /// By index of the step.

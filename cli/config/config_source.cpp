@@ -23,10 +23,10 @@ ConfigFinding findingOf(const QString &file, const QString &message)
         QRegularExpression::DotMatchesEverythingOption);
     const auto match = position.match(message);
     if (!match.hasMatch())
-        return {.place = {.file = file}, .text = message};
-    return {.place = {.file = file,
-                      .line = match.captured(u"line"_s).toInt(),
-                      .column = match.captured(u"column"_s).toInt()},
+        return {.position = {.file = file}, .text = message};
+    return {.position = {.file = file,
+                         .line = match.captured(u"line"_s).toInt(),
+                         .column = match.captured(u"column"_s).toInt()},
             .text = match.captured(u"text"_s)};
 }
 
@@ -63,20 +63,20 @@ std::vector<NamedPart> partsOf(StepObject object, const QJsonObject &element)
 
 } // namespace
 
-QString FilePlace::text() const
+QString FilePosition::text() const
 {
-    QString place = file;
+    QString position = file;
     for (const int number : {line, column}) {
         if (number > 0)
-            place += u':' + QString::number(number);
+            position += u':' + QString::number(number);
     }
-    return place;
+    return position;
 }
 
 QString ConfigFinding::line() const
 {
     QStringList parts;
-    for (const QString &part : {place.text(), subject, text}) {
+    for (const QString &part : {position.text(), subject, text}) {
         if (!part.isEmpty())
             parts.append(part);
     }
@@ -86,10 +86,10 @@ QString ConfigFinding::line() const
 QJsonObject ConfigFinding::json() const
 {
     QJsonObject json{{u"message"_s, text}};
-    if (!place.file.isEmpty())
-        json.insert(u"file"_s, place.file);
-    if (place.line > 0)
-        json.insert(u"line"_s, place.line);
+    if (!position.file.isEmpty())
+        json.insert(u"file"_s, position.file);
+    if (position.line > 0)
+        json.insert(u"line"_s, position.line);
     if (!subject.isEmpty())
         json.insert(u"subject"_s, subject);
     return json;
@@ -118,11 +118,11 @@ ConfigSource::from(const std::vector<ConfigFile> &files)
             continue;
         }
         for (const core::ErrorDetail &detail : document.error().details)
-            errors.push_back({.place = source.placeOf(
+            errors.push_back({.position = source.positionOf(
                                   {.file = source.m_files.size() - 1, .pointer = detail.pointer}),
                               .text = detail.detail});
         if (document.error().details.empty())
-            errors.push_back({.place = {.file = file.name}, .text = document.error().message});
+            errors.push_back({.position = {.file = file.name}, .text = document.error().message});
     }
     for (ConfigFinding &repeated : source.findObjects())
         errors.push_back(std::move(repeated));
@@ -173,28 +173,30 @@ std::vector<ConfigFinding> ConfigSource::findObjects()
                 if (isNew ||
                     (part.object == StepObject::Mapping && first->second.file == origin.file))
                     continue;
-                repeated.push_back({.place = placeOf(origin),
+                repeated.push_back({.position = positionOf(origin),
                                     .subject = subjectOf(part.object, part.name),
                                     .text = u"This is already defined in %1."_s.arg(
-                                        placeOf(first->second).text())});
+                                        positionOf(first->second).text())});
             }
         }
     }
     return repeated;
 }
 
-FilePlace ConfigSource::placeOf(const Origin &origin) const
+FilePosition ConfigSource::positionOf(const Origin &origin) const
 {
     const SourceFile &file = m_files[origin.file];
     return {.file = file.name, .line = codec::lineOf(file.lines, origin.pointer)};
 }
 
-FilePlace ConfigSource::placeOf(StepObject object, const QString &name, const QString &member) const
+FilePosition ConfigSource::positionOf(StepObject object, const QString &name,
+                                      const QString &member) const
 {
     const auto found = m_objects.find({object, name});
     if (found == m_objects.end())
         return {};
-    return placeOf(Origin{.file = found->second.file, .pointer = found->second.pointer + member});
+    return positionOf(
+        Origin{.file = found->second.file, .pointer = found->second.pointer + member});
 }
 
 } // namespace sb::cli

@@ -15,7 +15,7 @@
 
 namespace sb::cli {
 
-struct FilePlace
+struct FilePosition
 {
     QString file = {};
     /// From 1 on. 0 if it is unknown.
@@ -25,8 +25,8 @@ struct FilePlace
     /// Returns a text such as `broker.yaml:12`.
     [[nodiscard]] QString text() const;
 
-    /// Orders places by file and line.
-    bool operator<(const FilePlace &other) const
+    /// Orders positions by file and line.
+    bool operator<(const FilePosition &other) const
     {
         return std::tie(file, line, column) < std::tie(other.file, other.line, other.column);
     }
@@ -35,13 +35,13 @@ struct FilePlace
 /// An error or a warning about a configuration.
 struct ConfigFinding
 {
-    FilePlace place = {};
+    FilePosition position = {};
     /// Object that it is about, such as `role “admin”`. May be empty.
     QString subject = {};
     /// One sentence.
     QString text = {};
 
-    /// Returns place, subject and text on one line.
+    /// Returns position, subject and text on one line.
     [[nodiscard]] QString line() const;
     [[nodiscard]] QJsonObject json() const;
 };
@@ -62,10 +62,10 @@ public:
     /// Replaces the document by one with the same objects in the same order, under other names.
     void rename(const ConfigDocument &renamed);
 
-    /// `member` is a JSON pointer into the object. If it is not in the file, this is the place of
-    /// the value around it. Returns an empty place for an object that no file contains.
-    [[nodiscard]] FilePlace placeOf(StepObject object, const QString &name,
-                                    const QString &member = {}) const;
+    /// `member` is a JSON pointer into the object. If it is not in the file, this is the position
+    /// of the value around it. Returns an empty position for an object that no file contains.
+    [[nodiscard]] FilePosition positionOf(StepObject object, const QString &name,
+                                          const QString &member = {}) const;
 
 private:
     /// A value in a file.
@@ -84,7 +84,7 @@ private:
     void add(std::size_t file, const ConfigDocument &document);
     /// Fills m_objects. Returns the objects that are written twice.
     [[nodiscard]] std::vector<ConfigFinding> findObjects();
-    [[nodiscard]] FilePlace placeOf(const Origin &origin) const;
+    [[nodiscard]] FilePosition positionOf(const Origin &origin) const;
 
     ConfigDocument m_document;
     std::vector<SourceFile> m_files;

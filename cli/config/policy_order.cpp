@@ -66,7 +66,7 @@ std::vector<ConfigFinding> orderWarnings(const ConfigSource &source,
             continue;
         reported.insert(loser);
         warnings.push_back(
-            {.place = source.placeOf(StepObject::Policy, loser),
+            {.position = source.positionOf(StepObject::Policy, loser),
              .subject = subjectOf(StepObject::Policy, loser),
              .text =
                  u"This policy is listed before %1, but %1 takes precedence where they overlap. "

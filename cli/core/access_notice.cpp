@@ -67,7 +67,7 @@ QStringList confirmGrant(Session &session, const Invocation &given, const QStrin
         const QStringList warnings = warnOfAccess(access);
         const QJsonObject probableScope = access[u"probable_scope"].toObject();
         const QString scope =
-            ReadableText(session, ReadableText::Place::Fields).of(u"scope"_s, probableScope);
+            ReadableText(session, ReadableText::Layout::Fields).of(u"scope"_s, probableScope);
         if (probableScope.isEmpty() ||
             !askYesNo(
                 terminalSafe(

@@ -12,17 +12,17 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// Returns the position of the command's group in commandSections().
-std::size_t placeOf(const Command &command)
+std::size_t groupPositionOf(const Command &command)
 {
-    std::size_t place = 0;
+    std::size_t position = 0;
     for (const CommandSection &section : commandSections()) {
         for (const CommandGroup &group : section.groups) {
             if (group.word == command.words.first())
-                return place;
-            ++place;
+                return position;
+            ++position;
         }
     }
-    return place;
+    return position;
 }
 
 /// These options have the same former name in every command.
@@ -76,7 +76,7 @@ const std::vector<Command> &commandTable()
         std::ranges::move(dailyCommands(all), std::back_inserter(all));
         std::ranges::for_each(all, addFormerNames);
         std::stable_sort(all.begin(), all.end(), [](const Command &left, const Command &right) {
-            return placeOf(left) < placeOf(right);
+            return groupPositionOf(left) < groupPositionOf(right);
         });
         return all;
     }();

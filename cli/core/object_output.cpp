@@ -105,7 +105,7 @@ void printForPeople(Session &session, const QJsonArray &list, std::vector<Column
                    return plainText(memberOf(object, column.member)).isEmpty();
                });
     });
-    ReadableText texts(session, ReadableText::Place::Table);
+    ReadableText texts(session, ReadableText::Layout::Table);
     QStringList ids;
     for (const QJsonValue &object : list)
         ids.append(object[u"id"].toString());
@@ -180,7 +180,7 @@ void printObject(Session &session, const QJsonValue &object, const std::vector<C
         if (isTerminal)
             titleWidth = std::max(titleWidth, static_cast<int>(column.title.size()) + 1);
     }
-    ReadableText texts(session, ReadableText::Place::Fields);
+    ReadableText texts(session, ReadableText::Layout::Fields);
     for (const Column &column : shown) {
         const QJsonValue value = memberOf(object, column.member);
         const QString text = isTerminal

@@ -115,7 +115,7 @@ QString ReadableText::of(const QString &member, const QJsonValue &value)
     if (name == "further_groups"_L1)
         return object["role_name"_L1].toString() + u'=' + plainText(object["min_approvers"_L1]);
     // With their keys, a table would cut the targets before their folders.
-    if (name == "targets"_L1 && m_place == Place::Table && object.contains("provider_type"_L1))
+    if (name == "targets"_L1 && m_layout == Layout::Table && object.contains("provider_type"_L1))
         return placeOfTarget(object);
     for (auto part = object.begin(); part != object.end(); ++part) {
         // Commands accept such rules with this key and the name of the project.
@@ -151,7 +151,7 @@ QString ReadableText::ofText(const QString &name, const QString &text)
 
 QString ReadableText::ofId(const QString &name, const QString &id)
 {
-    if (name == "id"_L1 && m_place == Place::Fields)
+    if (name == "id"_L1 && m_layout == Layout::Fields)
         return id;
     const QString known = m_names.nameOf(name, id);
     return known.isEmpty() ? id.first(std::min(m_idLength, id.size())) : known;
@@ -163,7 +163,7 @@ QString ReadableText::ofTime(const QString &name, core::Timestamp time) const
     // A grant that ends at midnight has the day before as its last one.
     const QString relative =
         relativeTime(name == "ends_at"_L1 ? time.plusSeconds(-1) : time, m_now);
-    if (m_place == Place::Table)
+    if (m_layout == Layout::Table)
         return isExact(name) ? exact : relative;
     // The relative time is only the date if it is long ago.
     return exact.startsWith(relative) ? exact : u"%1 (%2)"_s.arg(exact, relative);

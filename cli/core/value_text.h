@@ -30,13 +30,13 @@ namespace sb::cli {
 class ReadableText
 {
 public:
-    enum class Place {
+    enum class Layout {
         /// Short texts in one line.
         Table,
         Fields,
     };
 
-    ReadableText(Session &session, Place place) : m_place(place), m_names(session) {}
+    ReadableText(Session &session, Layout layout) : m_layout(layout), m_names(session) {}
 
     /// Makes shortened ids long enough to differ from each other.
     void disambiguate(const QStringList &ids);
@@ -47,7 +47,7 @@ private:
     [[nodiscard]] QString ofId(const QString &name, const QString &id);
     [[nodiscard]] QString ofTime(const QString &name, core::Timestamp time) const;
 
-    Place m_place;
+    Layout m_layout;
     ObjectNames m_names;
     core::Timestamp m_now = core::SystemClock().now();
     qsizetype m_idLength = 8;

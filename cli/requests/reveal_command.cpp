@@ -210,7 +210,7 @@ QString proposeRequest(Session &session)
             continue;
         print(terminalSafe(u"Your most recent request with values: %1 in %2, created %3"_s.arg(
             keys.join(u", "_s), request.shownName(),
-            ReadableText(session, ReadableText::Place::Table)
+            ReadableText(session, ReadableText::Layout::Table)
                 .of(u"created_at"_s, request.source[u"created_at"]))));
         // The server can describe the request in other words when ValueOpener asks.
         orRefuse(lock::checkMayReveal(ownLocks(), keptOrderOf(request.id), request));
@@ -256,9 +256,10 @@ bool usesParts(const Invocation &given)
 
 /// Returns the values that failed reveals have saved. Ends the command unless the wraps have all
 /// the rest.
-std::vector<RevealedValue> savedValues(const PartPlace &place, const std::vector<WrapInfo> &wraps)
+std::vector<RevealedValue> savedValues(const OutputTarget &output,
+                                       const std::vector<WrapInfo> &wraps)
 {
-    SavedParts parts = orStop(readParts(place), exit_codes::refused);
+    SavedParts parts = orStop(readParts(output), exit_codes::refused);
     for (const WrapInfo &wrap : wraps) {
         if (!wrap.consumed)
             parts.missing.removeAll(wrap.keyName);
@@ -268,7 +269,7 @@ std::vector<RevealedValue> savedValues(const PartPlace &place, const std::vector
             terminalSafe(
                 u"%1 was not changed because these keys can no longer be revealed: %2. Request the "
                 u"values again, then delete %3, which contains the secrets saved so far."_s.arg(
-                    place.file, parts.missing.join(u", "_s), core::enumeration(parts.paths))),
+                    output.file, parts.missing.join(u", "_s), core::enumeration(parts.paths))),
             exit_codes::conflict);
     return std::move(parts.values);
 }
@@ -322,10 +323,10 @@ int revealEach(Session &session, ValueOpener &opener, const QUuid &requestId,
     return exit_codes::done;
 }
 
-void keepAsPart(const PartPlace &place, const RevealProgress &progress)
+void keepAsPart(const OutputTarget &output, const RevealProgress &progress)
 {
-    const QString file = QFileInfo(place.file).absoluteFilePath();
-    const auto path = savePart(place, progress.values, progress.missing);
+    const QString file = QFileInfo(output.file).absoluteFilePath();
+    const auto path = savePart(output, progress.values, progress.missing);
     if (!path)
         return printError(
             terminalSafe(u"The revealed values were lost. "_s + path.error().message));
@@ -334,7 +335,7 @@ void keepAsPart(const PartPlace &place, const RevealProgress &progress)
                                               : u"%1 was not changed. The values received so far "
                                                 u"are in %2, which contains secrets."_s)
                          .arg(file, *path)));
-    const QString id = shortenedId(place.readId);
+    const QString id = shortenedId(output.readId);
     printError(terminalSafe(
         progress.missing.isEmpty()
             ? u"The partial file is JSON with base64-encoded values. To get a file with all keys, "
@@ -346,12 +347,13 @@ void keepAsPart(const PartPlace &place, const RevealProgress &progress)
 
 /// Reveals what is left of the wraps, and outputs it. Returns the exit code.
 int revealRest(Session &session, const Invocation &given, ValueOpener &opener,
-               const PartPlace &place, std::vector<WrapInfo> wraps, const api::AccessRequest &known)
+               const OutputTarget &output, std::vector<WrapInfo> wraps,
+               const api::AccessRequest &known)
 {
-    const QString &requestId = place.readId;
+    const QString &requestId = output.readId;
     RevealProgress progress;
     if (usesParts(given))
-        progress.values = savedValues(place, wraps);
+        progress.values = savedValues(output, wraps);
     const QStringList saved = keyNamesOf(progress.values);
     for (const QString &key : saved)
         opener.noteOpened(key);
@@ -366,7 +368,7 @@ int revealRest(Session &session, const Invocation &given, ValueOpener &opener,
         refuseKeysForShell(saved + progress.missing);
     // A value can be revealed only once. Check first that it can be written.
     if (given.has(u"--out"_s))
-        orStop(core::probePrivateFile(place.file, roomFor(progress.values.size() + wraps.size())),
+        orStop(core::probePrivateFile(output.file, roomFor(progress.values.size() + wraps.size())),
                exit_codes::refused);
     warnBeforeReveal(session, QUuid(requestId), known);
     if (!revealedBefore.isEmpty())
@@ -378,7 +380,7 @@ int revealRest(Session &session, const Invocation &given, ValueOpener &opener,
         const int handed = hand(session, given, progress.values);
         if (handed != exit_codes::done && given.has(u"--out"_s)) {
             if (progress.hasUsedUp)
-                keepAsPart(place, progress);
+                keepAsPart(output, progress);
             return handed;
         }
         if (!given.has(u"--key"_s))
@@ -391,7 +393,7 @@ int revealRest(Session &session, const Invocation &given, ValueOpener &opener,
         printError(terminalSafe(
             u"These keys were not received: %1."_s.arg(progress.missing.join(u", "_s))));
     if (usesParts(given) && progress.hasUsedUp)
-        keepAsPart(place, progress);
+        keepAsPart(output, progress);
     else if (!given.has(u"--out"_s) && !progress.values.empty())
         (void)hand(session, given, progress.values);
     return exitCode;
@@ -421,20 +423,20 @@ int revealValues(Session &session, const Invocation &given, const api::AccessReq
         wraps.empty() || std::ranges::any_of(wraps, [](const WrapInfo &wrap) {
             return wrap.consumed || wrap.expiresAt <= core::SystemClock().now();
         });
-    PartPlace place{.file = given.value(u"--out"_s),
-                    .namedId = requestId,
-                    .readId = requestId,
-                    .login = session.tokens()};
+    OutputTarget output{.file = given.value(u"--out"_s),
+                        .namedId = requestId,
+                        .readId = requestId,
+                        .login = session.tokens()};
     if (const QString repeatId = isAnyMissing && !opener.isSealed()
                                      ? requestRepeatReveal(session, requestId, key)
                                      : QString();
         !repeatId.isEmpty()) {
-        place.readId = repeatId;
+        output.readId = repeatId;
         wraps = wrapsOf(session, repeatId, key);
     }
-    const int exitCode = revealRest(session, given, opener, place, std::move(wraps), known);
+    const int exitCode = revealRest(session, given, opener, output, std::move(wraps), known);
     if (exitCode == exit_codes::done && usesParts(given))
-        removeParts(place);
+        removeParts(output);
     return exitCode;
 }
 

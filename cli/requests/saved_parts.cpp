@@ -21,9 +21,9 @@ namespace {
 
 const QString partNoteSuffix = u".path"_s;
 
-QString folderOfParts(const PartPlace &place)
+QString folderOfParts(const OutputTarget &output)
 {
-    const QDir folder = QFileInfo(place.file).dir();
+    const QDir folder = QFileInfo(output.file).dir();
     return folder.exists() ? folder.canonicalPath() : folder.absolutePath();
 }
 
@@ -35,11 +35,11 @@ QStringList pathsMatching(const QDir &folder, const QString &pattern)
     return paths;
 }
 
-QStringList notesOfParts(const PartPlace &place, const QString &pattern)
+QStringList notesOfParts(const OutputTarget &output, const QString &pattern)
 {
-    const QStringList notes = pathsMatching(place.login.directory(), pattern + partNoteSuffix);
+    const QStringList notes = pathsMatching(output.login.directory(), pattern + partNoteSuffix);
     // sbctl writes no notes into a directory that others can change.
-    return !notes.isEmpty() && place.login.prepareDirectory() ? notes : QStringList();
+    return !notes.isEmpty() && output.login.prepareDirectory() ? notes : QStringList();
 }
 
 core::Result<void> notePart(const TokenStore &login, const QString &path)
@@ -52,10 +52,10 @@ core::Result<void> notePart(const TokenStore &login, const QString &path)
 }
 
 /// Also looks beside the file, because the notes end with the user's session.
-core::Result<QStringList> pathsOfParts(const PartPlace &place, const QString &pattern)
+core::Result<QStringList> pathsOfParts(const OutputTarget &output, const QString &pattern)
 {
-    QStringList paths = pathsMatching(folderOfParts(place), pattern);
-    for (const QString &note : notesOfParts(place, pattern)) {
+    QStringList paths = pathsMatching(folderOfParts(output), pattern);
+    for (const QString &note : notesOfParts(output, pattern)) {
         const auto text = core::readPrivateFile(note);
         if (!text)
             return core::failure(text);
@@ -105,10 +105,10 @@ core::Result<void> addPart(SavedParts &parts, const QString &path)
 
 } // namespace
 
-core::Result<SavedParts> readParts(const PartPlace &place)
+core::Result<SavedParts> readParts(const OutputTarget &output)
 {
     // Only the last ID in a name counts, so that the values of two reads never mix.
-    const auto paths = pathsOfParts(place, u"*.%1.????????.part"_s.arg(place.readId));
+    const auto paths = pathsOfParts(output, u"*.%1.????????.part"_s.arg(output.readId));
     if (!paths)
         return core::failure(paths);
     SavedParts parts{.paths = *paths};
@@ -122,7 +122,7 @@ core::Result<SavedParts> readParts(const PartPlace &place)
     return parts;
 }
 
-core::Result<QString> savePart(const PartPlace &place,
+core::Result<QString> savePart(const OutputTarget &output,
                                const std::vector<client::RevealedValue> &values,
                                const QStringList &missing)
 {
@@ -137,32 +137,32 @@ core::Result<QString> savePart(const PartPlace &place,
     // The file's name comes first, for patterns such as `.env*` in .gitignore. It is cut, because a
     // name has at most 255 bytes. With the random end, no run replaces the part of another.
     const QString ids =
-        place.namedId == place.readId ? place.readId : place.namedId + u'.' + place.readId;
+        output.namedId == output.readId ? output.readId : output.namedId + u'.' + output.readId;
     QString path =
-        QDir(folderOfParts(place))
-            .filePath(u"%1.%2.%3.part"_s.arg(QFileInfo(place.file).fileName().left(48), ids,
+        QDir(folderOfParts(output))
+            .filePath(u"%1.%2.%3.part"_s.arg(QFileInfo(output.file).fileName().left(48), ids,
                                              QUuid::createUuid().toString(QUuid::Id128).left(8)));
     const auto written = core::writePrivateFile(path, text);
     core::wipe(text);
     if (!written)
         return core::failure(written);
-    if (const auto noted = notePart(place.login, path); !noted)
+    if (const auto noted = notePart(output.login, path); !noted)
         printError(terminalSafe(
             u"sbctl will only find the partial file if --out points to the same folder. "_s +
             noted.error().message));
     return path;
 }
 
-void removeParts(const PartPlace &place)
+void removeParts(const OutputTarget &output)
 {
-    const QString pattern = u"*.%1.*.part"_s.arg(place.namedId);
-    const auto paths = pathsOfParts(place, pattern);
+    const QString pattern = u"*.%1.*.part"_s.arg(output.namedId);
+    const auto paths = pathsOfParts(output, pattern);
     if (!paths)
         return printError(
             terminalSafe(u"A partial file containing secrets may have been left behind. "_s +
                          paths.error().message));
     // A note that stays has no secret, and no effect without its part.
-    for (const QString &note : notesOfParts(place, pattern))
+    for (const QString &note : notesOfParts(output, pattern))
         QFile::remove(note);
     for (const QString &path : *paths) {
         if (!QFile::remove(path))

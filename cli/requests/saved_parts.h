@@ -12,7 +12,7 @@
 
 namespace sb::cli {
 
-struct PartPlace
+struct OutputTarget
 {
     /// The file of --out.
     QString file;
@@ -33,14 +33,14 @@ struct SavedParts
 };
 
 /// Reads the parts of `readId`, whichever file they were meant for.
-[[nodiscard]] core::Result<SavedParts> readParts(const PartPlace &place);
+[[nodiscard]] core::Result<SavedParts> readParts(const OutputTarget &output);
 
 /// Writes a new part, and returns its path. It has the form of `-o json`, with null for `missing`.
-[[nodiscard]] core::Result<QString> savePart(const PartPlace &place,
+[[nodiscard]] core::Result<QString> savePart(const OutputTarget &output,
                                              const std::vector<client::RevealedValue> &values,
                                              const QStringList &missing);
 
 /// Deletes the parts of `namedId` and of its repeat reads. Warns of each part that stays.
-void removeParts(const PartPlace &place);
+void removeParts(const OutputTarget &output);
 
 } // namespace sb::cli

@@ -159,7 +159,7 @@ public:
                                  Q_EMIT pageWanted(u"inbox"_s, core::toText(*job.requestId));
                              },
                          .isShown = [](const Job &job) { return job.requestId.has_value(); },
-                         .place = ActionPlace::Button}}};
+                         .placement = ActionPlacement::Button}}};
         if (session().may(model::permissions::secretList))
             record.actions.push_back(
                 {.name = u"showSecret"_s,

@@ -301,7 +301,7 @@ void MainWindow::followState(Session::State state)
             tr("Sign in"));
         break;
     }
-    showPlace();
+    showProfile();
 }
 
 void MainWindow::returnFocus()
@@ -312,16 +312,16 @@ void MainWindow::returnFocus()
         focusPage();
 }
 
-void MainWindow::showPlace()
+void MainWindow::showProfile()
 {
     const ConnectionProfile &profile = m_session.profile();
     m_sidebar->setProfile(profile, m_session.user().name());
-    const QString place = profile.title();
+    const QString profileTitle = profile.title();
     const QString pause = pauseLabelOf(m_session.state());
     const QString name = !pause.isEmpty() ? tr("%1 — Secret Broker").arg(pause)
                          : m_waiting > 0  ? tr("(%1) Secret Broker").arg(m_waiting)
                                           : tr("Secret Broker");
-    setWindowTitle(place.isEmpty() ? name : u"%1 — %2"_s.arg(name, place));
+    setWindowTitle(profileTitle.isEmpty() ? name : u"%1 — %2"_s.arg(name, profileTitle));
 }
 
 void MainWindow::renewPages()
@@ -344,7 +344,7 @@ void MainWindow::buildPages()
     Q_EMIT waitingChanged(0);
     m_navigation->clear();
     m_goMenu->clear();
-    m_places.clear();
+    m_pageSlots.clear();
     m_sections.clear();
     while (m_pages->count() > 0)
         delete m_pages->widget(0);
@@ -355,11 +355,11 @@ void MainWindow::buildPages()
                         [this] { showPage(u"requests"_s); });
     for (const PageEntry &entry : allPages()) {
         if (!entry.info.listId.isEmpty() && mayOpen(entry.info))
-            m_places[entry.info.id] = {.entry = &entry};
+            m_pageSlots[entry.info.id] = {.entry = &entry};
     }
     for (const PageEntry &entry : allPages()) {
         if (entry.info.isMadeAtOnce && mayOpen(entry.info))
-            makePage(m_places.at(entry.info.id));
+            makePage(m_pageSlots.at(entry.info.id));
     }
     // Developers start at their secrets.
     const bool isDeveloper = pageInfo(u"secrets"_s) &&
@@ -382,30 +382,30 @@ bool MainWindow::mayOpen(const PageInfo &info) const
 
 void MainWindow::addSection(const PageSection &section)
 {
-    SectionPlace place{.title = section.title,
-                       .isListed = !section.isForOverseers || isOverseer(m_session),
-                       .isManaging = section.isManaging};
-    if (section.isManaging && std::ranges::none_of(m_sections, &SectionPlace::isManaging) &&
+    NavigationSection added{.title = section.title,
+                            .isListed = !section.isForOverseers || isOverseer(m_session),
+                            .isManaging = section.isManaging};
+    if (section.isManaging && std::ranges::none_of(m_sections, &NavigationSection::isManaging) &&
         std::ranges::any_of(section.pages, std::bind_front(&MainWindow::mayOpen, this),
                             &PageEntry::info))
         m_navigation->addHeading(managingHeading, tr("Manage"));
-    const auto number = std::ranges::count(m_sections, true, &SectionPlace::isListed) + 1;
+    const auto number = std::ranges::count(m_sections, true, &NavigationSection::isListed) + 1;
     for (const PageEntry &entry : section.pages) {
         const PageInfo &info = entry.info;
         if (!mayOpen(info))
             continue;
-        const bool isFirst = place.pageIds.isEmpty();
-        const QString shortcut = isFirst && place.isListed ? u"Ctrl+%1"_s.arg(number) : QString();
+        const bool isFirst = added.pageIds.isEmpty();
+        const QString shortcut = isFirst && added.isListed ? u"Ctrl+%1"_s.arg(number) : QString();
         if (isFirst)
             m_navigation->addPage(info.id, section.title.isEmpty() ? info.title : section.title,
                                   info.icon, shortcut);
-        place.pageIds.append(info.id);
+        added.pageIds.append(info.id);
         QAction *go = m_goMenu->addAction(icon(info.icon), info.title, QKeySequence(shortcut), this,
                                           [this, id = info.id] { showPage(id); });
-        m_places[info.id] = {.entry = &entry, .go = go};
+        m_pageSlots[info.id] = {.entry = &entry, .go = go};
     }
-    if (!place.pageIds.isEmpty())
-        m_sections.push_back(std::move(place));
+    if (!added.pageIds.isEmpty())
+        m_sections.push_back(std::move(added));
 }
 
 void MainWindow::updateNavigation()
@@ -414,10 +414,10 @@ void MainWindow::updateNavigation()
     const QString currentId = shown ? navigationId(shown->info()) : QString();
     const QSignalBlocker quiet(m_navigation);
     bool managesAny = false;
-    for (const SectionPlace &section : m_sections) {
+    for (const NavigationSection &section : m_sections) {
         QStringList offered = section.pageIds;
         offered.removeIf([&](const QString &id) {
-            const Page *made = m_places.at(id).made;
+            const Page *made = m_pageSlots.at(id).made;
             return made && !made->isOffered() && id != currentId;
         });
         const bool isCurrent = offered.contains(currentId);
@@ -442,13 +442,13 @@ void MainWindow::showTabs(const QString &title, const QStringList &pageIds)
     shown.heading().setTabs(tabs, shown.info().id);
 }
 
-void MainWindow::makePage(PagePlace &place)
+void MainWindow::makePage(PageSlot &slot)
 {
-    Page *made = place.entry->make({m_session, m_store}, m_pages);
-    place.made = made;
+    Page *made = slot.entry->make({m_session, m_store}, m_pages);
+    slot.made = made;
     m_pages->addWidget(made);
     const QString id = made->info().id;
-    QAction *go = place.go;
+    QAction *go = slot.go;
     const auto offer = [this, made, go] {
         go->setVisible(made->isOffered());
         updateNavigation();
@@ -475,14 +475,14 @@ void MainWindow::showNotice(const QString &text)
 
 const PageInfo *MainWindow::pageInfo(const QString &id) const
 {
-    const auto found = m_places.find(todaysPageId(id));
-    return found == m_places.end() ? nullptr : &found->second.entry->info;
+    const auto found = m_pageSlots.find(todaysPageId(id));
+    return found == m_pageSlots.end() ? nullptr : &found->second.entry->info;
 }
 
 Page *MainWindow::page(const QString &id)
 {
-    const auto found = m_places.find(todaysPageId(id));
-    if (found == m_places.end())
+    const auto found = m_pageSlots.find(todaysPageId(id));
+    if (found == m_pageSlots.end())
         return nullptr;
     if (!found->second.made)
         makePage(found->second);
@@ -606,7 +606,7 @@ void MainWindow::setCount(const QString &pageId, int count)
     const Page *counting = page(pageId);
     if (counting && counting->refreshesInBackground()) {
         m_waiting = count;
-        showPlace();
+        showProfile();
         Q_EMIT waitingChanged(count);
     }
 }

@@ -70,7 +70,7 @@ protected:
 
 private:
     /// A page that the user may open.
-    struct PagePlace
+    struct PageSlot
     {
         const PageEntry *entry = nullptr;
         /// Its item in the menu, if it has one.
@@ -79,7 +79,7 @@ private:
     };
 
     /// An entry of the navigation. It has the id of its first page.
-    struct SectionPlace
+    struct NavigationSection
     {
         QString title = {};
         QStringList pageIds = {};
@@ -109,10 +109,10 @@ private:
     void showTabs(const QString &title, const QStringList &pageIds);
     /// Moves the focus from the sidebar to the list, to the detail, and back.
     void focusNextPart(bool isForward);
-    void makePage(PagePlace &place);
+    void makePage(PageSlot &slot);
     /// Leads into the page of the current entry in the navigation.
     void enterChosenPage();
-    void showPlace();
+    void showProfile();
     void refreshPages(const ReceivedEvents &events);
     /// Offers a new request on every page. Ctrl+N belongs to the page's own action, if it has one.
     void offerNewRequest();
@@ -135,8 +135,8 @@ private:
     Banner *m_expired;
     NavigationList *m_navigation;
     /// By id.
-    std::map<QString, PagePlace> m_places;
-    std::vector<SectionPlace> m_sections;
+    std::map<QString, PageSlot> m_pageSlots;
+    std::vector<NavigationSection> m_sections;
     QStackedWidget *m_pages;
     Cover *m_cover;
     LoginFlow m_login;
@@ -153,8 +153,8 @@ private:
     bool m_arePagesStale = false;
     int m_waiting = 0;
     bool m_hasTray = false;
-    /// Place and size of the window while it is in the tray.
-    QByteArray m_placeBeforeTray;
+    /// Position and size of the window while it is in the tray.
+    QByteArray m_geometryBeforeTray;
     bool m_isQuitting = false;
     /// Page and argument requested before the login.
     std::pair<QString, QString> m_wantedPage;

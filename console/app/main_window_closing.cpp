@@ -36,7 +36,7 @@ void MainWindow::closeEvent(QCloseEvent *event)
 
 void MainWindow::hideInTray()
 {
-    m_placeBeforeTray = saveGeometry();
+    m_geometryBeforeTray = saveGeometry();
     hide();
 }
 
@@ -74,8 +74,9 @@ void MainWindow::askWhetherToStay()
 void MainWindow::raiseUp()
 {
     // The window manager would place a window that appears again like a new one.
-    if (const QByteArray place = std::exchange(m_placeBeforeTray, {}); !place.isEmpty())
-        restoreGeometry(place);
+    if (const QByteArray savedGeometry = std::exchange(m_geometryBeforeTray, {});
+        !savedGeometry.isEmpty())
+        restoreGeometry(savedGeometry);
     setWindowState(windowState() & ~Qt::WindowMinimized);
     show();
     raise();

@@ -171,7 +171,7 @@ std::vector<RecordAction<AuditRow>> AuditPage::rowActions()
                  chooseExportFile(*this, tr("Export events"), u"audit"_s,
                                   [this](const QString &path) { exportTo(path); });
              },
-         .place = ActionPlace::Header},
+         .placement = ActionPlacement::Header},
         {.name = u"onlyActor"_s,
          .what = tr("Filter by this actor"),
          .run = [this](const AuditRow &row) { m_filter->narrow(Field::Actor, row.lead().actor); },
@@ -197,7 +197,7 @@ std::vector<RecordAction<AuditRow>> AuditPage::rowActions()
              [this](const AuditRow &row) {
                  return eventOfSecret(row) && session().may(model::permissions::secretList);
              },
-         .place = ActionPlace::Button},
+         .placement = ActionPlacement::Button},
         {.name = u"openRequest"_s,
          .text = tr("Show &request"),
          .what = tr("Open the request and its timeline in the request list"),
@@ -206,7 +206,7 @@ std::vector<RecordAction<AuditRow>> AuditPage::rowActions()
                  Q_EMIT pageWanted(u"inbox"_s, accessRequestOf(row.lead()));
              },
          .isShown = [](const AuditRow &row) { return !accessRequestOf(row.lead()).isEmpty(); },
-         .place = ActionPlace::Button}};
+         .placement = ActionPlacement::Button}};
 }
 
 Callback AuditPage::linkOfName(const api::AuditName &name, const QString &text)

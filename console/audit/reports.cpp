@@ -307,7 +307,7 @@ public:
                               [this](const RequestReportRow &row) {
                                   Q_EMIT pageWanted(u"inbox"_s, core::toText(row.id));
                               },
-                          .place = ActionPlace::Button}}},
+                          .placement = ActionPlacement::Button}}},
             &client::ReportApi::requests);
         m_type->addItem(tr("Any environment"));
         for (const auto &[label, name] : stages())

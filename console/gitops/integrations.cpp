@@ -248,7 +248,7 @@ public:
                          return newMapping(session(), names(), {.endpointId = endpoint.id}, window);
                      },
                  .notice = always(tr("Application mapped.")),
-                 .place = ActionPlace::Main});
+                 .placement = ActionPlacement::Main});
         start(std::move(record));
     }
 

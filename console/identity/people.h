@@ -69,7 +69,7 @@ template <typename T> RecordAction<T> invitation(Session &session)
         .text = tr("In&vite people…"),
         .what = tr("Each colleague will receive a sign-in link"),
         .dialog = [&session](const T &, QWidget *parent) { return invitePeople(session, parent); },
-        .place = ActionPlace::Header};
+        .placement = ActionPlacement::Header};
 }
 
 /// Makes the page load again after a dialog that has no moment of success.

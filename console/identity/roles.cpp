@@ -114,7 +114,7 @@ std::vector<RecordAction<Role>> roleActions(Session &session, NameDirectory &nam
              .notice = [](const Role &role) { return tr("Role “%1” updated.").arg(role.name); },
              .isShown = mayEdit,
              .isUsual = true,
-             .place = ActionPlace::Button}),
+             .placement = ActionPlacement::Button}),
         {.name = u"grantRole"_s,
          .text = tr("&Add person…"),
          .what = tr("Grant this role. Defaults to the scope shared by its current members"),
@@ -124,7 +124,7 @@ std::vector<RecordAction<Role>> roleActions(Session &session, NameDirectory &nam
              },
          .notice = always(tr("Role granted.")),
          .isShown = mayGrant,
-         .place = ActionPlace::Main}};
+         .placement = ActionPlacement::Main}};
 }
 
 /// Offers no group on a server without an identity provider.

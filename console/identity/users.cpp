@@ -380,7 +380,7 @@ Record<User> users(const PageContext &context, NameDirectory &names)
                      .what = tr("Change the name or email address"),
                      .dialog = std::bind_front(editUser, std::ref(session)),
                      .notice = userChange,
-                     .place = ActionPlace::Button},
+                     .placement = ActionPlacement::Button},
                     {.name = u"grantRole"_s,
                      .text = tr("Gr&ant role…"),
                      .what = tr("Grant a role everywhere or within a scope"),
@@ -390,7 +390,7 @@ Record<User> users(const PageContext &context, NameDirectory &names)
                          },
                      .notice = about(tr("Role granted to %1.")),
                      .isShown = [=](const User &user) { return mayGrant && user.enabled; },
-                     .place = ActionPlace::Main},
+                     .placement = ActionPlacement::Main},
                     reportingAccess<User>(
                         {.name = u"enableUser"_s,
                          .text = tr("E&nable…"),
@@ -418,7 +418,7 @@ Record<User> users(const PageContext &context, NameDirectory &names)
                               .call = callById(session, &BrokerApis::users, &UserApi::eraseName),
                               .notice = about(tr("%1's name was erased from the account.")),
                               .isShown = [](const User &user) { return !user.enabled; },
-                              .place = ActionPlace::Menu});
+                              .placement = ActionPlacement::Menu});
     return record;
 }
 

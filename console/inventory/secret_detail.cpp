@@ -75,32 +75,32 @@ SecretDetail::SecretDetail(Page &page, const PageContext &context)
 
 void SecretDetail::makeFooter()
 {
-    using Place = DetailView::Place;
-    const auto add = [this](Place place, const QString &name, const QString &text,
+    using Placement = DetailView::Placement;
+    const auto add = [this](Placement placement, const QString &name, const QString &text,
                             const QString &what, const std::function<void()> &run) {
-        QPushButton *button = m_view->addToFooter(place, name, text, what);
+        QPushButton *button = m_view->addToFooter(placement, name, text, what);
         connect(button, &QPushButton::clicked, this, run);
         return button;
     };
-    m_link =
-        add(Place::Link, u"copyLink"_s, tr("Copy link"), tr("Copy a link to this secret"), [this] {
-            QGuiApplication::clipboard()->setText(m_secret.url);
-            m_page.showNotice({.text = tr("Link copied.")});
-        });
+    m_link = add(Placement::Link, u"copyLink"_s, tr("Copy link"), tr("Copy a link to this secret"),
+                 [this] {
+                     QGuiApplication::clipboard()->setText(m_secret.url);
+                     m_page.showNotice({.text = tr("Link copied.")});
+                 });
     m_edit =
-        add(Place::Link, u"editWatch"_s, tr("&Edit monitoring…"),
+        add(Placement::Link, u"editWatch"_s, tr("&Edit monitoring…"),
             tr("Set the due date and whether to ignore outside changes"), [this] { editWatch(); });
     m_delete =
-        add(Place::Link, u"deleteSecret"_s, tr("Delete…"),
+        add(Placement::Link, u"deleteSecret"_s, tr("Delete…"),
             tr("Request to delete this secret and all its keys"), [this] { requestDelete(); });
-    m_read = add(Place::Button, u"read"_s, tr("&Read…"),
+    m_read = add(Placement::Button, u"read"_s, tr("&Read…"),
                  tr("Request to view the values of the selected keys, or of all keys"),
                  [this] { request(preset(RequestType::Read)); });
-    m_rotate = add(Place::Button, u"rotate"_s, tr("Ro&tate…"),
+    m_rotate = add(Placement::Button, u"rotate"_s, tr("Ro&tate…"),
                    tr("Request random values for the selected keys, or for the passwords"),
                    [this] { rotate(); });
     m_change =
-        add(Place::Main, u"change"_s, tr("&Change…"),
+        add(Placement::Main, u"change"_s, tr("&Change…"),
             tr("Request new values. Hold Shift or Ctrl to select multiple secrets in the list"),
             [this] {
                 if (m_rows.size() > 1)
@@ -109,7 +109,7 @@ void SecretDetail::makeFooter()
                     request(preset(RequestType::Patch));
             });
     m_undoDelete =
-        add(Place::Main, u"undoDelete"_s, tr("&Undo deletion…"),
+        add(Placement::Main, u"undoDelete"_s, tr("&Undo deletion…"),
             tr("Request to restore the secret and its values"), [this] { undoDelete(); });
 }
 

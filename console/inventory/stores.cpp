@@ -268,7 +268,7 @@ RecordAction<StoreRow> discoverySwitch(Session &session, bool isOn)
         .notice =
             always(isOn ? tr("Automatic discovery enabled.") : tr("Automatic discovery disabled.")),
         .isShown = [=](const Store &store) { return store.autoDiscover != isOn; },
-        .place = ActionPlace::Menu};
+        .placement = ActionPlacement::Menu};
 }
 
 Confirmation mountConfirmation(Session &session, const Store &store)
@@ -346,7 +346,7 @@ RecordAction<StoreRow> agentAdding(Session &session)
                 },
             // The new agent would get a store with a name.
             .isShown = [](const Store &store) { return !store.name.isEmpty(); },
-            .place = ActionPlace::Main};
+            .placement = ActionPlacement::Main};
 }
 
 RecordAction<StoreRow> agentRevoking(Session &session)
@@ -364,7 +364,7 @@ RecordAction<StoreRow> agentRevoking(Session &session)
                     return row.isAgent && row.servedBy.front().status != api::AgentStatus::Revoked;
                 },
             .isDangerous = true,
-            .place = ActionPlace::Menu};
+            .placement = ActionPlacement::Menu};
 }
 
 std::vector<RecordAction<StoreRow>> storeActions(Session &session, Page &page)
@@ -377,7 +377,7 @@ std::vector<RecordAction<StoreRow>> storeActions(Session &session, Page &page)
              .what = tr("List this store's secret names. Values are never read."),
              .run = std::bind_front(&DiscoveryWatch::startFor, new DiscoveryWatch(session, page)),
              .isShown = [](const Store &store) { return store.agentCount > 0; },
-             .place = ActionPlace::Button},
+             .placement = ActionPlacement::Button},
             discoverySwitch(session, true),
             discoverySwitch(session, false)};
     if (session.may(model::permissions::agentMint))
@@ -394,7 +394,7 @@ std::vector<RecordAction<StoreRow>> storeActions(Session &session, Page &page)
                  },
              .notice = always(tr("Default mount confirmed.")),
              .isShown = [](const Store &store) { return !store.reportedMount.isEmpty(); },
-             .place = ActionPlace::Button});
+             .placement = ActionPlacement::Button});
     if (session.may(model::permissions::agentMint))
         actions.push_back({.name = u"renameStore"_s,
                            .text = tr("Re&name…"),

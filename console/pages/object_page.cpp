@@ -60,7 +60,7 @@ void ObjectPage::showList()
             showCurrentRow();
     });
     connect(&panel().filter(), &TableFilterModel::filtersChanged, this, [this] {
-        m_place = 0;
+        m_selectedRow = 0;
         if (currentRow() < 0)
             showCurrentRow();
     });
@@ -80,20 +80,20 @@ void ObjectPage::showList()
 
 void ObjectPage::makeHeader()
 {
-    const auto addAll = [this](ActionPlace place) {
+    const auto addAll = [this](ActionPlacement placement) {
         for (std::size_t action = 0; action < m_table->actions.size(); ++action) {
-            if (m_table->actions[action].place == place)
+            if (m_table->actions[action].placement == placement)
                 addToHeader(m_table->actions[action],
                             [this, action] { follow(m_table->begin(action, -1, window())); });
         }
     };
-    addAll(ActionPlace::HeaderLink);
+    addAll(ActionPlacement::HeaderLink);
     if (!m_table->creation.name.isEmpty()) {
         const auto create = [this] { follow(m_table->beginCreation(window())); };
         addToHeader(m_table->creation, create);
         connect(&panel(), &TablePanel::emptyActionTriggered, this, create);
     }
-    addAll(ActionPlace::Header);
+    addAll(ActionPlacement::Header);
 }
 
 void ObjectPage::makeFooter()
@@ -121,7 +121,7 @@ void ObjectPage::addToHeader(const RecordTable::Button &spec, const std::functio
     button->setToolTip(spec.what);
     if (!spec.icon.isEmpty())
         button->setIcon(icon(spec.icon));
-    if (spec.place == ActionPlace::HeaderLink)
+    if (spec.placement == ActionPlacement::HeaderLink)
         setTone(*button, u"quiet"_s);
     if (&spec == &m_table->creation) {
         new QShortcut(QKeySequence::New, button, button, &QPushButton::click);
@@ -133,18 +133,20 @@ void ObjectPage::addToHeader(const RecordTable::Button &spec, const std::functio
 
 void ObjectPage::addDetailButton(std::size_t action)
 {
-    using Place = DetailView::Place;
-    static const std::map<ActionPlace, Place> places{{ActionPlace::Link, Place::Link},
-                                                     {ActionPlace::Menu, Place::Menu},
-                                                     {ActionPlace::Button, Place::Button},
-                                                     {ActionPlace::Main, Place::Main}};
+    using Placement = DetailView::Placement;
+    static const std::map<ActionPlacement, Placement> placements{
+        {ActionPlacement::Link, Placement::Link},
+        {ActionPlacement::Menu, Placement::Menu},
+        {ActionPlacement::Button, Placement::Button},
+        {ActionPlacement::Main, Placement::Main}};
     const RecordTable::Button &spec = m_table->actions[action];
-    if (!places.contains(spec.place))
+    if (!placements.contains(spec.placement))
         return m_buttons.push_back(nullptr);
     QString what = spec.what;
     if (spec.isUsual || spec.isDangerous)
         what = (spec.isUsual ? tr("%1 (Enter in the list)") : tr("%1 (Del in the list)")).arg(what);
-    m_buttons.push_back(m_view->addToFooter(places.at(spec.place), spec.name, spec.text, what));
+    m_buttons.push_back(
+        m_view->addToFooter(placements.at(spec.placement), spec.name, spec.text, what));
     connect(m_buttons.back(), &QPushButton::clicked, this, [this, action] {
         if (currentRow() >= 0)
             follow(m_table->begin(action, currentRow(), window()));
@@ -296,7 +298,7 @@ void ObjectPage::addFilter(int at, QComboBox &choices, const QString &name, cons
         choices.setProperty("role", u"filter"_s);
     panel().bar().insertWidget(at, &choices);
     connect(&choices, &QComboBox::currentIndexChanged, this, [this] {
-        m_place = 0;
+        m_selectedRow = 0;
         startOver();
     });
 }
@@ -366,7 +368,7 @@ void ObjectPage::showCurrentRow()
     // Queued, because a refresh may select the same object again, whose detail then stays as it is.
     if (row < 0)
         return QTimer::singleShot(0, this, &ObjectPage::selectAnother);
-    m_place = panel().view().currentIndex().row();
+    m_selectedRow = panel().view().currentIndex().row();
     m_isLinkBroken = false;
     const QString id = panel().filter().table().rowId(row);
     // An open context menu would act on another object than the one that it was opened for.
@@ -385,8 +387,8 @@ void ObjectPage::selectAnother()
         return;
     if (shown.rowCount() == 0 || m_isLinkBroken || !m_wantedId.isEmpty())
         return detailPart()->hide();
-    const int place = std::min(m_place, shown.rowCount() - 1);
-    panel().view().selectSourceRow(shown.mapToSource(shown.index(place, 0)).row());
+    const int row = std::min(m_selectedRow, shown.rowCount() - 1);
+    panel().view().selectSourceRow(shown.mapToSource(shown.index(row, 0)).row());
 }
 
 int ObjectPage::currentRow()

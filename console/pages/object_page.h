@@ -119,7 +119,7 @@ private:
     /// Returns false if the list does not have the object of `select`.
     bool selectWanted();
 
-    /// Selects the row at the place of the former one.
+    /// Selects the row at the position of the former one.
     void selectAnother();
 
     NameDirectory m_names{session()};
@@ -129,7 +129,7 @@ private:
     /// By action. Null for one in the header.
     std::vector<QPushButton *> m_buttons;
     /// The last selected row, as it was displayed.
-    int m_place = 0;
+    int m_selectedRow = 0;
     /// The object of a link is missing, and no other one may pass for it.
     bool m_isLinkBroken = false;
     /// Id of the object to select.

@@ -51,8 +51,8 @@ void fetchWhole(const List &list, QObject *context,
     });
 }
 
-/// Where the button of a RecordAction stands. Those of one place keep their order.
-enum class ActionPlace {
+/// Where the button of a RecordAction stands. Those with the same placement keep their order.
+enum class ActionPlacement {
     /// At the left of the footer. The last links go into the menu “More” if there is no room.
     Link,
     /// Always in that menu.
@@ -90,7 +90,7 @@ template <typename T> struct RecordAction
     bool isDangerous = false;
     /// In a RecordPanel: needs any row for which it is possible, not a selected one.
     bool isForAll = false;
-    ActionPlace place = ActionPlace::Link;
+    ActionPlacement placement = ActionPlacement::Link;
     /// Replaces `text`, e.g. with `Change 6…`.
     std::function<QString(const T &)> textFor{};
 };

@@ -21,7 +21,7 @@ public:
         bool isUsual = false;
         bool isDangerous = false;
         bool isForAll = false;
-        ActionPlace place = ActionPlace::Link;
+        ActionPlacement placement = ActionPlacement::Link;
     };
 
     /// An action that has begun. It has no dialog if it has already run.
@@ -151,7 +151,7 @@ private:
                 .isUsual = action.isUsual,
                 .isDangerous = action.isDangerous,
                 .isForAll = action.isForAll,
-                .place = action.place};
+                .placement = action.placement};
     }
 
     /// Without its columns, which the model has.

@@ -163,7 +163,7 @@ client::ResponseCallback<QString> TablePage::showingCollected()
         const int missing = m_rowsWanted - m_model->collectedCount();
         if (!isFurther && missing > 0 && !nextCursor->isEmpty())
             return fetch({.limit = limitFor(missing), .cursor = *nextCursor});
-        m_panel->view().keepPlaceDuring([&] {
+        m_panel->view().keepScrollPositionDuring([&] {
             if (isFurther)
                 m_model->appendCollected();
             else

@@ -154,7 +154,7 @@ void Bar::resizeEvent(QResizeEvent *event)
     placeLegend();
 }
 
-std::vector<QRect> Bar::places() const
+std::vector<QRect> Bar::segmentRects() const
 {
     // One of many thousands can still be seen and clicked.
     constexpr int least = 6;
@@ -216,7 +216,7 @@ void Bar::paintEvent(QPaintEvent *)
     QPainter painter(this);
     if (!m_days.empty())
         return drawDays(painter);
-    const std::vector<QRect> all = places();
+    const std::vector<QRect> all = segmentRects();
     for (std::size_t at = 0; at < all.size(); ++at) {
         if (all[at].isValid())
             drawSegment(painter, all[at], m_segments[at].tone, 4);
@@ -225,7 +225,7 @@ void Bar::paintEvent(QPaintEvent *)
 
 void Bar::mouseReleaseEvent(QMouseEvent *event)
 {
-    const std::vector<QRect> all = places();
+    const std::vector<QRect> all = segmentRects();
     for (std::size_t at = 0; at < all.size(); ++at) {
         if (event->button() == Qt::LeftButton && m_segments[at].open &&
             all[at].contains(event->position().toPoint()))

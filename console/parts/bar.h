@@ -52,8 +52,8 @@ protected:
 
 private:
     [[nodiscard]] QWidget *makeEntry(std::size_t at);
-    /// Returns the place of each segment.
-    [[nodiscard]] std::vector<QRect> places() const;
+    /// Returns the rectangle of each segment.
+    [[nodiscard]] std::vector<QRect> segmentRects() const;
     void drawDays(QPainter &painter) const;
     void placeLegend();
 

@@ -52,16 +52,16 @@ DetailView::DetailView(const QString &name, QWidget *parent)
     hide();
 }
 
-QPushButton *DetailView::addToFooter(Place place, const QString &name, const QString &text,
+QPushButton *DetailView::addToFooter(Placement placement, const QString &name, const QString &text,
                                      const QString &what)
 {
-    const bool isLink = place == Place::Link || place == Place::Menu;
+    const bool isLink = placement == Placement::Link || placement == Placement::Menu;
     QPushButton *button = isLink ? addLink(name, text, what) : addButton(name, text, what);
     button->hide();
-    m_footerButtons.emplace_back(button, place);
+    m_footerButtons.emplace_back(button, placement);
     // These stay last.
-    for (const auto &[other, itsPlace] : m_footerButtons) {
-        if (itsPlace == Place::Main)
+    for (const auto &[other, itsPlacement] : m_footerButtons) {
+        if (itsPlacement == Placement::Main)
             moveToEnd(*other);
     }
     moveToEnd(*m_more);
@@ -89,24 +89,24 @@ void DetailView::fitFooter()
     int ofLinks = 0;
     bool hasMenu = false;
     bool hasBlue = false;
-    for (const auto &[button, place] : m_footerButtons | std::views::reverse) {
+    for (const auto &[button, placement] : m_footerButtons | std::views::reverse) {
         if (!m_offered.contains(button))
             continue;
-        if (place == Place::Main)
+        if (placement == Placement::Main)
             setTone(*button, std::exchange(hasBlue, true) ? QString() : u"primary"_s);
-        if (place == Place::Menu)
+        if (placement == Placement::Menu)
             hasMenu = true;
-        else if (place == Place::Link)
+        else if (placement == Placement::Link)
             ofLinks += widthOf(button);
         else
             room -= widthOf(button);
     }
     hasMenu = hasMenu || ofLinks > room;
     room -= hasMenu ? widthOf(m_more) : 0;
-    for (const auto &[button, place] : m_footerButtons) {
-        const bool isOffered = m_offered.contains(button) && place != Place::Menu;
-        room -= isOffered && place == Place::Link ? widthOf(button) : 0;
-        button->setVisible(isOffered && (place != Place::Link || room >= 0));
+    for (const auto &[button, placement] : m_footerButtons) {
+        const bool isOffered = m_offered.contains(button) && placement != Placement::Menu;
+        room -= isOffered && placement == Placement::Link ? widthOf(button) : 0;
+        button->setVisible(isOffered && (placement != Placement::Link || room >= 0));
     }
     m_more->setVisible(std::ranges::any_of(m_offered, &QWidget::isHidden));
 }

@@ -17,7 +17,7 @@ class DetailView final : public Detail
 
 public:
     /// Main is the blue button. If several are offered, only the last one is blue.
-    enum class Place { Link, Menu, Button, Main };
+    enum class Placement { Link, Menu, Button, Main };
 
     /// `name` says what the object is, e.g. `Role`.
     DetailView(const QString &name, QWidget *parent);
@@ -26,7 +26,7 @@ public:
     void setContent(const QString &id, const DetailContent &content, const QJsonObject &json);
 
     /// `name` is the object name of the button, and `what` its tool tip.
-    QPushButton *addToFooter(Place place, const QString &name, const QString &text,
+    QPushButton *addToFooter(Placement placement, const QString &name, const QString &text,
                              const QString &what);
     /// Sets which buttons the object has.
     void offer(const QList<QPushButton *> &buttons);
@@ -52,7 +52,7 @@ private:
     std::vector<SectionView *> m_views;
     FactList *m_facts;
     TextBlock *m_source;
-    std::vector<std::pair<QPushButton *, Place>> m_footerButtons;
+    std::vector<std::pair<QPushButton *, Placement>> m_footerButtons;
     QList<QPushButton *> m_offered;
     QPushButton *m_more;
     QPushButton *m_details;

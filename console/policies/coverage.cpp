@@ -88,7 +88,7 @@ private:
                          .text = tr("E&xport CSV…"),
                          .what = tr("Save a report of all folders and their rules"),
                          .run = [this](const CoverageRow &) { chooseFile(); },
-                         .place = ActionPlace::HeaderLink}}};
+                         .placement = ActionPlacement::HeaderLink}}};
         if (!session().may(model::permissions::policyEdit))
             return folders;
         const auto form = [this](const CoverageRow &row, QWidget *parent) {
@@ -106,7 +106,7 @@ private:
         selected.isShown = [](const CoverageRow &row) {
             return row.secretRefPrefix.endsWith(u'/');
         };
-        selected.place = ActionPlace::Main;
+        selected.placement = ActionPlacement::Main;
         folders.actions.push_back(std::move(selected));
         return folders;
     }

@@ -11,7 +11,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// The value of the form is the index of the rule that will follow the moved one.
-struct RulePlace
+struct RulePosition
 {
     QVariant before = {};
 };
@@ -22,7 +22,7 @@ Rules onlyPolicies(Rules rules)
     return rules;
 }
 
-class MoveRuleDialog final : public FormFields<RulePlace, FormDialog>
+class MoveRuleDialog final : public FormFields<RulePosition, FormDialog>
 {
 public:
     MoveRuleDialog(Session &session, NameDirectory &names, const Rules &rules, const Rule &moved,
@@ -32,16 +32,16 @@ public:
           m_session(session), m_names(names), m_rules(onlyPolicies(rules)), m_id(moved.id)
     {
         setObjectName(u"moveRuleDialog"_s);
-        choice(u"place"_s, tr("&New position"), &RulePlace::before,
-               [this](const QVariant &) { return places(); },
+        choice(u"place"_s, tr("&New position"), &RulePosition::before,
+               [this](const QVariant &) { return positions(); },
                {.hint = tr("Rules higher in the list take precedence. If you keep your rules in a "
                            "file, change the order there too, or “sbctl apply” will reset it."),
-                .placeholder =
-                    places().empty() ? tr("No other position available") : tr("Choose a position"),
+                .placeholder = positions().empty() ? tr("No other position available")
+                                                   : tr("Choose a position"),
                 .whenEmpty = tr("Choose a position.")})
             ->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
-        m_preview =
-            &preview(session, [this](const RulePlace &place) { return callsOf(editsFor(place)); });
+        m_preview = &preview(
+            session, [this](const RulePosition &position) { return callsOf(editsFor(position)); });
         reserveRoom(144);
         fillFields({before});
     }
@@ -55,7 +55,7 @@ private:
                                         m_rules.begin());
     }
 
-    [[nodiscard]] Choices places() const
+    [[nodiscard]] Choices positions() const
     {
         Choices found;
         const std::size_t own = from();
@@ -73,13 +73,14 @@ private:
         return found;
     }
 
-    [[nodiscard]] Edits editsFor(const RulePlace &place) const
+    [[nodiscard]] Edits editsFor(const RulePosition &position) const
     {
         Edits edits;
-        if (!place.before.isValid())
+        if (!position.before.isValid())
             return edits;
         const std::vector<api::Policy> policies(m_rules.begin(), m_rules.end());
-        for (const PriorityChange &change : movedPolicy(policies, from(), place.before.toUInt())) {
+        for (const PriorityChange &change :
+             movedPolicy(policies, from(), position.before.toUInt())) {
             edits.push_back(
                 {.value = *std::ranges::find(policies, change.policyId, &api::Policy::id)});
             edits.back().value.priority = change.priority;

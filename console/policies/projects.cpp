@@ -304,7 +304,7 @@ Record<Project> projects(Session &session, NameDirectory & /*names*/)
                  .what = tr("Add an environment to this project, such as dev or prod"),
                  .dialog = std::bind_front(newEnvironment, std::ref(session)),
                  .notice = always(tr("Environment created. Next, add its secret paths.")),
-                 .place = ActionPlace::Main}}};
+                 .placement = ActionPlacement::Main}}};
 }
 
 QDialog *newProject(Session &session, QWidget *parent)

@@ -75,8 +75,8 @@ private:
                         const client::ResponseCallback<Doubt<std::any>> &done);
     void warnIfNeverMatches(QObject *context,
                             const client::ResponseCallback<Doubt<std::any>> &done);
-    void offerPlaceAbove(const api::LintFinding &finding, QObject *context,
-                         const client::ResponseCallback<Doubt<std::any>> &done);
+    void offerMoveAbove(const api::LintFinding &finding, QObject *context,
+                        const client::ResponseCallback<Doubt<std::any>> &done);
 
     /// Returns true if a rule shares the workflow that did not before.
     bool noteSharers(const Rules &rules);

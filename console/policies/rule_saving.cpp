@@ -225,7 +225,7 @@ void RuleDialog::reviewWarnings(const api::DryRun &dryRun, QObject *context,
         return done(m_priority && m_preview->isWeaker() ? Found() : doubtAboutOverriding(*finding));
     if (!finding || !finding->otherPolicyId)
         return done(Found{.text = finding.value_or(api::LintFinding()).detail});
-    offerPlaceAbove(*finding, context, done);
+    offerMoveAbove(*finding, context, done);
 }
 
 /// A dry run doesn't check the path of an unchanged policy. Only the slow company-wide lint reports
@@ -244,8 +244,8 @@ void RuleDialog::warnIfNeverMatches(QObject *context,
     });
 }
 
-void RuleDialog::offerPlaceAbove(const api::LintFinding &finding, QObject *context,
-                                 const client::ResponseCallback<Doubt<std::any>> &done)
+void RuleDialog::offerMoveAbove(const api::LintFinding &finding, QObject *context,
+                                const client::ResponseCallback<Doubt<std::any>> &done)
 {
     // The form says that already, and its button is “Save anyway”.
     if (m_preview->isOutranked())

@@ -313,14 +313,14 @@ void RulesPage::addPolicyActions(Record<Rule> &record)
                          [this](const QUuid &id) { select(id); });
                  return dialog;
              },
-         .place = ActionPlace::HeaderLink},
+         .placement = ActionPlacement::HeaderLink},
         {.name = u"protectFolder"_s,
          .text = tr("&Protect folder…"),
          .what = tr("Choose who must approve requests in a folder"),
          .dialog = [this](const Rule &,
                           QWidget *parent) { return protectFolder(session(), {}, parent); },
          .notice = always(tr("Folder protected. This applies to new requests.")),
-         .place = ActionPlace::Header},
+         .placement = ActionPlacement::Header},
         {.name = u"movePolicy"_s,
          .text = tr("Mo&ve…"),
          .what = tr("Change the rule's position in the list. You can also drag it"),
@@ -358,7 +358,7 @@ void RulesPage::addPolicyActions(Record<Rule> &record)
          .notice = saved,
          .isShown = &Rule::isPolicy,
          .isUsual = true,
-         .place = ActionPlace::Main}};
+         .placement = ActionPlacement::Main}};
 }
 
 void RulesPage::addWorkflowActions(Record<Rule> &record)
@@ -372,7 +372,7 @@ void RulesPage::addWorkflowActions(Record<Rule> &record)
         .notice = always(tr("Workflow created. To use it, select it in a rule.")),
         // It stands at the end of the list, where the new workflow appears.
         .isShown = [](const Rule &rule) { return rule.selector.empty(); },
-        .place = ActionPlace::Menu};
+        .placement = ActionPlacement::Menu};
     (mayEditPolicies() ? record.actions.emplace_back() : record.creation) = creation;
     record.actions.push_back(
         {.name = u"deleteWorkflow"_s,
@@ -397,7 +397,7 @@ void RulesPage::addWorkflowActions(Record<Rule> &record)
          .notice = always(tr("Workflow saved. It applies to new requests.")),
          .isShown = [this](const Rule &rule) { return !rule.isPolicy() || !mayEditPolicies(); },
          .isUsual = true,
-         .place = ActionPlace::Main});
+         .placement = ActionPlacement::Main});
 }
 
 } // namespace

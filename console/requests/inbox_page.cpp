@@ -76,8 +76,8 @@ void InboxPage::connectList()
     });
     connect(m_filters, &RequestFilters::changed, this, [this] { startView(View::All); });
     connect(&panel(), &TablePanel::emptyActionTriggered, this, &InboxPage::submit);
-    connect(&list, &TableView::currentSourceRowChanged, this, &InboxPage::notePlace);
-    connect(&panel().filter(), &TableFilterModel::rowsChanged, this, &InboxPage::notePlace);
+    connect(&list, &TableView::currentSourceRowChanged, this, &InboxPage::noteSelection);
+    connect(&panel().filter(), &TableFilterModel::rowsChanged, this, &InboxPage::noteSelection);
     connect(&panel().filter(), &TableFilterModel::filtersChanged, this, &InboxPage::formBatches);
     connect(&list, &TableView::contextMenuWanted, this, [this](QMenu *menu) {
         m_actions.fillMenu(*menu);
@@ -541,22 +541,23 @@ void InboxPage::decided(const api::AccessRequest &request)
     takeFocus();
 }
 
-void InboxPage::notePlace()
+void InboxPage::noteSelection()
 {
     const QModelIndex current = panel().view().currentIndex();
     if (!current.isValid())
         return;
     m_selected = current.data(TableModel::IdRole).toString();
-    m_place = current.row();
+    m_selectedRow = current.row();
 }
 
 bool InboxPage::selectNext()
 {
     const TableFilterModel &shown = panel().filter();
     const bool isListed = m_model.rowOf(std::exchange(m_selected, {})) >= 0;
-    const int below = isListed ? m_place + 1 : m_place;
+    const int below = isListed ? m_selectedRow + 1 : m_selectedRow;
     // The row above only when there is none below.
-    const int next = below < shown.rowCount() ? below : std::min(m_place, shown.rowCount()) - 1;
+    const int next =
+        below < shown.rowCount() ? below : std::min(m_selectedRow, shown.rowCount()) - 1;
     if (next < 0)
         return false;
     panel().view().selectSourceRow(shown.mapToSource(shown.index(next, 0)).row());

@@ -77,7 +77,7 @@ private:
     /// Gives each request of the selected batch a row of its own.
     void showEach();
     void foldAgain();
-    void notePlace();
+    void noteSelection();
     /// Returns the selected request, and all of its requester for its environment that the filter
     /// shows. Unlike a batch, they include reads, removals and requests with a warning.
     [[nodiscard]] std::vector<api::AccessRequest> alike();
@@ -113,7 +113,7 @@ private:
     QSet<QUuid> m_apart;
     /// The request that was selected last, and its row on the screen.
     QString m_selected;
-    int m_place = 0;
+    int m_selectedRow = 0;
     /// The user has decided several requests since the list arrived.
     bool m_hasVoted = false;
     /// False while the last answer had none, and no event can have added one.

@@ -71,10 +71,10 @@ RequestActions::RequestActions(const PageContext &context, Page &page, RequestDe
       m_projectName(std::move(projectName)), m_watch(context.session)
 {
     for (const Offer &offer : offers()) {
-        if (offer.place == Place::Menu)
+        if (offer.placement == Placement::Menu)
             continue;
-        QPushButton *button = detail.addToFooter(offer.name, offer.place == Place::Link);
-        if (offer.place == Place::Main)
+        QPushButton *button = detail.addToFooter(offer.name, offer.placement == Placement::Link);
+        if (offer.placement == Placement::Main)
             setTone(*button, u"primary"_s);
         connect(button, &QPushButton::clicked, this, [this, name = offer.name] { trigger(name); });
         m_buttons.insert(offer.name, button);
@@ -105,28 +105,28 @@ std::vector<RequestActions::Offer> RequestActions::links(const api::AccessReques
              .run = [this](const auto &) { Q_EMIT eachWanted(); },
              .isShown = !isSingle,
              .needs = Needs::Nothing,
-             .place = Place::Link},
+             .placement = Placement::Link},
             {.name = u"comment"_s,
              .text = tr("Co&mment…"),
              .what = tr("Ask a question or reply without voting"),
              .key = Qt::Key_C,
              .run = std::bind_front(&RequestActions::comment, this),
              .isShown = isSingle && request.mayComment.value_or(false),
-             .place = Place::Link},
+             .placement = Placement::Link},
             {.name = u"copyLink"_s,
              .text = m_copied.isActive() ? tr("Copied") : tr("Copy link"),
              .what = tr("Copy a link to this request"),
              .run = std::bind_front(&RequestActions::copyLink, this),
              .isShown = isSingle || m_detail.isSet(),
              .needs = Needs::Nothing,
-             .place = Place::Link},
+             .placement = Placement::Link},
             {.name = u"showSecret"_s,
              .text = tr("Show secret"),
              .key = Qt::Key_S,
              .run = std::bind_front(&RequestActions::showSecretOf, this),
              .isShown = isSingle && seesSecret,
              .needs = Needs::Nothing,
-             .place = Place::Menu}};
+             .placement = Placement::Menu}};
 }
 
 std::vector<RequestActions::Offer> RequestActions::ownSteps(const api::AccessRequest &request)
@@ -213,7 +213,7 @@ std::vector<RequestActions::Offer> RequestActions::mainSteps(const api::AccessRe
              .run = std::bind_front(
                  revealsAgain ? &RequestActions::revealAgain : &RequestActions::reveal, this),
              .isShown = m_detail.sequel().reveals,
-             .place = Place::Main},
+             .placement = Placement::Main},
             {.name = u"approve"_s,
              .text = tr("&Approve%1…").arg(count),
              .what = tr("See what your approval will do, then confirm"),
@@ -221,7 +221,7 @@ std::vector<RequestActions::Offer> RequestActions::mainSteps(const api::AccessRe
              .run = std::bind_front(&RequestActions::decide, this, Decision::Approve),
              .isShown = rights.votes > 0,
              .needs = Needs::Vote,
-             .place = Place::Main}};
+             .placement = Placement::Main}};
 }
 
 std::vector<RequestActions::Offer> RequestActions::offers()

@@ -49,7 +49,7 @@ private:
     /// A vote also waits while the detail settles.
     enum class Needs { Nothing, Server, Vote };
     /// One in the menu has no button.
-    enum class Place { Menu, Link, Button, Main };
+    enum class Placement { Menu, Link, Button, Main };
 
     struct Offer
     {
@@ -61,7 +61,7 @@ private:
         std::function<void(const api::AccessRequest &)> run = {};
         bool isShown = false;
         Needs needs = Needs::Server;
-        Place place = Place::Button;
+        Placement placement = Placement::Button;
     };
 
     using TextOfSeveral = QString (*)(const std::vector<api::AccessRequest> &);

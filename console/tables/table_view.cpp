@@ -260,7 +260,7 @@ void TableView::scrollTo(const QModelIndex &index, ScrollHint hint)
     QTableView::scrollTo(index, hint);
 }
 
-void TableView::keepPlaceDuring(const std::function<void()> &change)
+void TableView::keepScrollPositionDuring(const std::function<void()> &change)
 {
     const auto idAt = [this](int row) {
         return m_table->index(row, 0).data(TableModel::IdRole).toString();

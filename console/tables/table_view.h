@@ -33,7 +33,7 @@ public:
     void scrollTo(const QModelIndex &index, ScrollHint hint = EnsureVisible) override;
 
     /// Calls `change`, which replaces rows. The row at the upper edge then stays where it was.
-    void keepPlaceDuring(const std::function<void()> &change);
+    void keepScrollPositionDuring(const std::function<void()> &change);
 
     /// Returns the visible columns in display order.
     [[nodiscard]] std::vector<int> shownColumns() const;

@@ -60,7 +60,7 @@ void FactList::makeValue(Line &line, bool isMono)
     line.value->setIsName(true);
     line.value->setFont(fontOf(isMono ? TextRole::Mono : TextRole::Body));
     line.isMono = isMono;
-    m_places.clear();
+    m_cells.clear();
 }
 
 bool FactList::fitsBeside(const Line &line, int room) const
@@ -83,8 +83,8 @@ void FactList::place()
     constexpr int charactersOfTwo = 90;
     const bool isWide = width() >= fontMetrics().averageCharWidth() * charactersOfTwo;
     const int room = width() / 2 - nameWidth - spacing::four;
-    std::vector<Place> places;
-    Place next;
+    std::vector<GridCell> cells;
+    GridCell next;
     bool followsList = false;
     for (std::size_t at = 0; at < m_lines.size(); ++at) {
         const bool isBare = m_lines[at].isBare;
@@ -92,19 +92,19 @@ void FactList::place()
         if (isAlone && next.column > 0)
             next = {next.row + 1, 0};
         next.isAlone = isAlone;
-        places.push_back(next);
+        cells.push_back(next);
         // A sentence about a list of keys stands below them. Any other begins at the edge, where it
         // cannot pass for a part of a user's text.
         if (isBare && !followsList)
-            places.back().column = -1;
+            cells.back().column = -1;
         followsList = isBare ? followsList : m_lines[at].isMono;
-        next = isAlone || next.column > 0 ? Place{next.row + 1, 0} : Place{next.row, 2};
+        next = isAlone || next.column > 0 ? GridCell{next.row + 1, 0} : GridCell{next.row, 2};
     }
-    if (places == m_places)
+    if (cells == m_cells)
         return;
-    m_places = std::move(places);
+    m_cells = std::move(cells);
     for (std::size_t at = 0; at < m_lines.size(); ++at) {
-        const auto &[row, column, isAlone] = m_places[at];
+        const auto &[row, column, isAlone] = m_cells[at];
         m_grid->addWidget(m_lines[at].name, row, std::max(column, 0), Qt::AlignTop);
         const int span = (isAlone && isWide ? 3 : 1) + (column < 0 ? 1 : 0);
         m_grid->addWidget(m_lines[at].value, row, column + 1, 1, span, Qt::AlignTop);

@@ -50,14 +50,14 @@ private:
         bool isBare = false;
     };
 
-    struct Place
+    struct GridCell
     {
         int row = 0;
         int column = 0;
         /// A long value has the whole row.
         bool isAlone = false;
 
-        bool operator==(const Place &) const = default;
+        bool operator==(const GridCell &) const = default;
     };
 
     void makeValue(Line &line, bool isMono);
@@ -66,7 +66,7 @@ private:
 
     QGridLayout *m_grid;
     std::vector<Line> m_lines;
-    std::vector<Place> m_places;
+    std::vector<GridCell> m_cells;
     /// Number of lines that are shown.
     std::size_t m_used = 0;
 };

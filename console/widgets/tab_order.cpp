@@ -14,7 +14,7 @@ namespace {
 void collect(QWidget &widget, QList<QWidget *> &found);
 
 /// Returns the row and column of an item. Other layouts have one row or column.
-std::pair<int, int> placeIn(const QLayout &layout, int index)
+std::pair<int, int> cellIn(const QLayout &layout, int index)
 {
     int row = index;
     int column = 0;
@@ -32,13 +32,13 @@ std::pair<int, int> placeIn(const QLayout &layout, int index)
 
 void collect(const QLayout &layout, QList<QWidget *> &found)
 {
-    std::vector<std::tuple<int, int, int>> places;
+    std::vector<std::tuple<int, int, int>> cells;
     for (int index = 0; index < layout.count(); ++index) {
-        const auto [row, column] = placeIn(layout, index);
-        places.emplace_back(row, column, index);
+        const auto [row, column] = cellIn(layout, index);
+        cells.emplace_back(row, column, index);
     }
-    std::sort(places.begin(), places.end());
-    for (const auto &[row, column, index] : places) {
+    std::sort(cells.begin(), cells.end());
+    for (const auto &[row, column, index] : cells) {
         QLayoutItem &item = *layout.itemAt(index);
         if (item.layout())
             collect(*item.layout(), found);

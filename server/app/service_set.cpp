@@ -89,7 +89,7 @@ services::InvitationSettings invitationSettingsFrom(const config::ServerConfig &
 }
 
 /// Event streams may use at most 3/4 of the connections. The rest stays free for other requests.
-services::ConcurrencyLimit listenerPlaces(const config::ServerConfig &config)
+services::ConcurrencyLimit listenerLimit(const config::ServerConfig &config)
 {
     return {std::max(1, config.maxConnections * 3 / 4), config.listenersPerUser};
 }
@@ -168,7 +168,7 @@ ServiceSet::ServiceSet(const Foundation &base, services::FingerprintKey fingerpr
       gitopsPolling(unitOfWork, kms, argocd, pollLimitsFrom(config.gitops)),
       jobQueue(unitOfWork, jobLimitsFrom(config), config.gitops.enabled ? &gitopsFanOut : nullptr),
       readiness(base.database, base.migrator, kms, config.kms.checkInterval),
-      listeners(listenerPlaces(config)),
+      listeners(listenerLimit(config)),
       idempotentCalls(base.database, fingerprints, base.auditLog, &base.observer),
       dryRun(base.database, base.auditLog),
       admission(authentication, scimTokens,

@@ -5,7 +5,7 @@
 #include "server/platform/common/not_found.h"
 #include "server/platform/common/permission_rules.h"
 #include "server/policies/coverage/coverage_repository.h"
-#include "server/policies/coverage/places.h"
+#include "server/policies/coverage/place_search.h"
 #include "server/projects/secret_name_repository.h"
 #include "shared/api/provider_types.h"
 #include "shared/api/typed_input.h"

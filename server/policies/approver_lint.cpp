@@ -44,7 +44,7 @@ std::optional<std::vector<GroupMember>> tooFewEverywhere(const PolicyVoters &vot
 {
     std::optional<std::vector<GroupMember>> most;
     for (const Area &area : voters.areas()) {
-        auto people = voters.tooFewIn(area);
+        auto people = voters.findQuorumShortfall(area);
         if (!people)
             return std::nullopt;
         if (!most || people->size() > most->size())
@@ -101,9 +101,9 @@ QStringList localShortagesOf(const RuleSet &rules, PolicyVoters voters)
     const api::Workflow &workflow = voters.workflow();
     const bool isAllShort = tooFewEverywhere(voters).has_value();
     const bool isAllUnheld = voters.lacksEmergencyRoleIn(voters.areas());
-    voters.keepUsualRequests();
+    voters.restrictToTypicalRequests();
     const QString tooFew = listAreas(rules, voters.areas(), [&](const Area &area) {
-        return !isAllShort && voters.tooFewIn(area);
+        return !isAllShort && voters.findQuorumShortfall(area);
     });
     const QString unheld = listAreas(rules, voters.areas(), [&](const Area &area) {
         return !isAllUnheld && voters.lacksEmergencyRoleIn({&area, 1});

@@ -151,8 +151,9 @@ private:
     [[nodiscard]] bool anyPlace(const LiveRule &rule, const Bounds &narrower,
                                 const PlaceTest &isWanted) const
     {
-        return std::ranges::any_of(
-            rule.areas, [&](const Area &area) { return m_places.any(area, narrower, isWanted); });
+        return std::ranges::any_of(rule.areas, [&](const Area &area) {
+            return m_places.anyPlace(area, narrower, isWanted);
+        });
     }
 
     /// Returns the production environments with a wanted place of the rule.
@@ -161,7 +162,7 @@ private:
     {
         EnvironmentKeys found;
         const Bounds production{.environmentType = toName(api::EnvironmentType::Prod)};
-        (void)anyPlace(rule, production.within(narrower), [&](const ScopeTarget &place) {
+        (void)anyPlace(rule, production.intersection(narrower), [&](const ScopeTarget &place) {
             const std::pair key(place.projectId.value(), place.environment.value());
             if (!found.contains(key) && isWanted(place))
                 found.insert(key);
@@ -229,9 +230,9 @@ private:
     void checkDatabaseUsers(const LiveRule &rule)
     {
         const Selector &selector = rule.policy->selector;
-        if (!api::factsOf(ruleIn(selector, providerKey)).createsDatabaseUsers)
+        if (!api::factsOf(scopeValue(selector, providerKey)).createsDatabaseUsers)
             return;
-        if (ruleIn(selector, typeKey) == api::toName(api::RequestType::Patch))
+        if (scopeValue(selector, typeKey) == api::toName(api::RequestType::Patch))
             report(LintCode::NeverMatches, rule,
                    u"This rule only matches changes, and database roles can't be changed."_s);
         else if (rule.workflow->maxAccessSeconds == 0)
@@ -250,12 +251,12 @@ private:
         const Selector anywhere = withoutOwner(selector);
         // An environment can still get what no other one claims.
         if (anyPlace(rule, {}, std::bind_front(matchesPlace, selector)) ||
-            m_places.any({.bounds = m_places.boundsOf(anywhere)}, {},
-                         std::bind_front(matchesPlace, anywhere)))
+            m_places.anyPlace({.bounds = m_places.boundsOf(anywhere)}, {},
+                              std::bind_front(matchesPlace, anywhere)))
             return {};
         for (const Area &area : m_places.areasOf(anywhere)) {
             if (area.kind == Area::Kind::Claimed &&
-                m_places.any(area, {}, std::bind_front(matchesPlace, anywhere)))
+                m_places.anyPlace(area, {}, std::bind_front(matchesPlace, anywhere)))
                 return u"Every location that the selector matches belongs to the environment %1."_s
                     .arg(core::quoted(area.bounds.environment));
         }
@@ -264,7 +265,7 @@ private:
 
     bool checkShadow(const LiveRule &rule)
     {
-        const Policy *shadow = m_places.shadowOf(*rule.policy);
+        const Policy *shadow = m_places.shadowingPolicy(*rule.policy);
         if (!shadow)
             return false;
         report(LintCode::Shadowed, rule,
@@ -296,7 +297,7 @@ private:
         const Policy &strict = *m_rules[at].policy;
         for (std::size_t before = 0; before < at; ++before) {
             const LiveRule &lax = m_rules[before];
-            if (!lax.workflow || lax.bounds.excludes(m_rules[at].bounds) ||
+            if (!lax.workflow || lax.bounds.isDisjointFrom(m_rules[at].bounds) ||
                 !isLaxer(*lax.workflow, *m_rules[at].workflow))
                 continue;
             // A higher priority is an exception on purpose, unless only the later rule was written
@@ -362,7 +363,7 @@ private:
         if (*strict.coversOnlyClaimedLocations)
             return false;
         const Policy anywhere{.selector = withoutOwner(selector)};
-        return m_places.any(
+        return m_places.anyPlace(
             {.bounds = lax.bounds}, m_places.boundsOf(anywhere.selector),
             [&](const ScopeTarget &place) { return takes(lax.policy, place, anywhere, place); });
     }
@@ -402,10 +403,10 @@ private:
                 const auto sent = leaveOut(place);
                 return sent && takes(other.policy, *sent, *rule.policy, place);
             };
-            return other.workflow && !bounds.excludes(rule.bounds) &&
+            return other.workflow && !bounds.isDisjointFrom(rule.bounds) &&
                    isLaxer(*other.workflow, *rule.workflow) &&
                    std::ranges::any_of(areas, [&](const Area &area) {
-                       return m_places.any(area, bounds, isTaken);
+                       return m_places.anyPlace(area, bounds, isTaken);
                    });
         };
         for (const LiveRule &later : std::span(m_rules).subspan(at + 1)) {
@@ -479,7 +480,7 @@ private:
             return;
         const QString listed = listEnvironments([&](const api::Environment &environment) {
             return environment.targets.empty() &&
-                   !rule.bounds.excludes(boundsOfEnvironment(environment));
+                   !rule.bounds.isDisjointFrom(boundsOfEnvironment(environment));
         });
         if (listed.isEmpty())
             return;
@@ -499,7 +500,7 @@ private:
             return environment.type == api::EnvironmentType::Prod &&
                    std::none_of(m_rules.cbegin(), fallback,
                                 [&](const LiveRule &rule) {
-                                    return !rule.bounds.excludes(bounds) &&
+                                    return !rule.bounds.isDisjointFrom(bounds) &&
                                            anyPlace(rule, bounds, [&](const ScopeTarget &place) {
                                                return m_places.decides(*rule.policy, place);
                                            });
@@ -568,7 +569,7 @@ private:
     }
 
     const LintInput &m_input;
-    Places m_places;
+    PlaceSearch m_places;
     VoterGrants m_grants;
     std::vector<LiveRule> m_rules;
     std::vector<LintFinding> m_findings;

@@ -1,7 +1,7 @@
 #include "server/policies/policy_ties.h"
 
 #include "server/platform/common/selector_keys.h"
-#include "server/policies/coverage/places.h"
+#include "server/policies/coverage/place_search.h"
 #include "shared/core/wording.h"
 
 #include <algorithm>
@@ -49,7 +49,7 @@ int placeCostOf(const RuleSet &rules)
     int largest = 0;
     for (const Policy &policy : rules.policies)
         largest =
-            std::max(largest, ++countsByPath[ruleIn(policy.selector, refPrefixKey).toLower()]);
+            std::max(largest, ++countsByPath[scopeValue(policy.selector, refPrefixKey).toLower()]);
     return 1 + largest / policiesPerUnit;
 }
 
@@ -81,7 +81,7 @@ public:
                 const Policy *earlier = tier.policies[at];
                 if (earlier->workflowId != policy.workflowId &&
                     std::ranges::count(winners, earlier) == 0 &&
-                    isDecidedBy(policy, {area.kind, area.bounds.within(tier.areas.at(at))},
+                    isDecidedBy(policy, {area.kind, area.bounds.intersection(tier.areas.at(at))},
                                 [&](const Policy &other) { return &other == earlier; }))
                     winners.push_back(earlier);
             }
@@ -107,7 +107,7 @@ private:
     {
         if (--m_budget < 0)
             return false;
-        return m_places.any(area, {}, [&](const ScopeTarget &place) {
+        return m_places.anyPlace(area, {}, [&](const ScopeTarget &place) {
             m_budget -= m_placeCost;
             return std::ranges::any_of(ruledTypes, [&](api::RequestType type) {
                 if (!selectorMatches(policy.selector, place, type))
@@ -118,7 +118,7 @@ private:
         });
     }
 
-    Places m_places;
+    PlaceSearch m_places;
     int m_placeCost;
     /// Checking an area costs 1, plus m_placeCost for each place in it.
     int m_budget;

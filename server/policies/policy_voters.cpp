@@ -31,12 +31,12 @@ bool approvesAt(const ScopeTarget &place, const VoterGrant &held)
 }
 
 /// Adds the new parts of `whole` in which the holder has the role and can approve.
-void addParts(const Places &places, const Bounds &whole, const VoterGrant &held,
+void addParts(const PlaceSearch &places, const Bounds &whole, const VoterGrant &held,
               std::vector<Bounds> &parts)
 {
-    if (whole.excludes(held.bounds))
+    if (whole.isDisjointFrom(held.bounds))
         return;
-    const Bounds withRole = whole.within(held.bounds);
+    const Bounds withRole = whole.intersection(held.bounds);
     const auto add = [&](const Bounds &part) {
         if (std::ranges::find(parts, part) == parts.end())
             parts.push_back(part);
@@ -45,7 +45,7 @@ void addParts(const Places &places, const Bounds &whole, const VoterGrant &held,
         return add(withRole);
     for (const Grant &grant : held.voter->grants) {
         if (canApprove(grant))
-            add(withRole.within(places.boundsOf(grant.scope)));
+            add(withRole.intersection(places.boundsOf(grant.scope)));
     }
 }
 
@@ -67,7 +67,7 @@ std::vector<api::PolicyApprover> sortedByName(const ApproversByVoter &found)
 
 } // namespace
 
-VoterGrants grantsOfVoters(const Places &places, const std::vector<PossibleVoter> &voters)
+VoterGrants grantsOfVoters(const PlaceSearch &places, const std::vector<PossibleVoter> &voters)
 {
     VoterGrants grants;
     for (const PossibleVoter &voter : voters) {
@@ -82,7 +82,7 @@ VoterGrants grantsOfVoters(const Places &places, const std::vector<PossibleVoter
     return grants;
 }
 
-PolicyVoters::PolicyVoters(const Places &places, const VoterGrants &grants,
+PolicyVoters::PolicyVoters(const PlaceSearch &places, const VoterGrants &grants,
                            const api::Policy &policy, const api::Workflow &workflow)
     : m_places(places), m_grants(grants), m_policy(policy), m_workflow(workflow),
       m_groups(api::groupsOf(workflow)), m_areas(places.areasOf(policy.selector))
@@ -91,11 +91,11 @@ PolicyVoters::PolicyVoters(const Places &places, const VoterGrants &grants,
         return place.location.kvMount != anyOtherMount && places.decides(policy, place);
     };
     m_decides = std::ranges::any_of(
-        m_areas, [&](const Area &area) { return places.any(area, {}, isDecided); });
+        m_areas, [&](const Area &area) { return places.anyPlace(area, {}, isDecided); });
     dropEmptyAreas();
     const Bounds bounds = places.boundsOf(policy.selector);
     if (m_areas.empty()) {
-        m_areas = {{.kind = Area::Kind::Later, .bounds = bounds}};
+        m_areas = {{.kind = Area::Kind::Future, .bounds = bounds}};
         dropEmptyAreas();
     }
 }
@@ -117,10 +117,10 @@ std::vector<const VoterGrant *> PolicyVoters::grantsIn(std::span<const Area> are
     return {found.begin(), found.end()};
 }
 
-bool PolicyVoters::counts(const ScopeTarget &place) const
+bool PolicyVoters::appliesAt(const ScopeTarget &place) const
 {
-    if (m_isUsualOnly && (!m_decides || place.location.kvMount == anyOtherMount ||
-                          (place.projectId && !place.isOwned && !namesOwner(m_policy.selector))))
+    if (m_isTypicalOnly && (!m_decides || place.location.kvMount == anyOtherMount ||
+                            (place.projectId && !place.isOwned && !namesOwner(m_policy.selector))))
         return false;
     return !m_places.index().isArchived(place) &&
            (m_decides ? m_places.decides(m_policy, place) : matchesPlace(m_policy.selector, place));
@@ -128,45 +128,48 @@ bool PolicyVoters::counts(const ScopeTarget &place) const
 
 void PolicyVoters::dropEmptyAreas()
 {
-    std::erase_if(m_areas, [this](const Area &area) { return !reaches({&area, 1}, {}, {}, {}); });
+    std::erase_if(m_areas, [this](const Area &area) {
+        return !scopesOverlapIn({&area, 1}, {}, {}, {});
+    });
 }
 
-void PolicyVoters::keepUsualRequests()
+void PolicyVoters::restrictToTypicalRequests()
 {
-    m_isUsualOnly = true;
+    m_isTypicalOnly = true;
     if (m_decides && namesOwner(m_policy.selector)) {
         std::erase_if(m_areas, [](const Area &area) { return area.kind == Area::Kind::Unclaimed; });
         const Bounds bounds = m_places.boundsOf(m_policy.selector);
         for (const Bounds &environment : m_places.openEnvironments()) {
-            if (!environment.excludes(bounds))
-                m_areas.push_back({.bounds = environment.within(bounds)});
+            if (!environment.isDisjointFrom(bounds))
+                m_areas.push_back({.bounds = environment.intersection(bounds)});
         }
     }
     dropEmptyAreas();
 }
 
 /// Whether both scopes cover one of the requests. `bounds` are those of both.
-bool PolicyVoters::reaches(std::span<const Area> areas, const Bounds &bounds, const Scope &one,
-                           const Scope &other) const
+bool PolicyVoters::scopesOverlapIn(std::span<const Area> areas, const Bounds &bounds,
+                                   const Scope &one, const Scope &other) const
 {
     const auto isCovered = [&](const ScopeTarget &place) {
-        return scopeCovers(one, place) && scopeCovers(other, place) && counts(place);
+        return scopeCovers(one, place) && scopeCovers(other, place) && appliesAt(place);
     };
-    return std::ranges::any_of(
-        areas, [&](const Area &area) { return m_places.any(area, bounds, std::cref(isCovered)); });
+    return std::ranges::any_of(areas, [&](const Area &area) {
+        return m_places.anyPlace(area, bounds, std::cref(isCovered));
+    });
 }
 
 /// Returns a grant that lets the holder approve a request that `held` covers, or null.
 const Grant *PolicyVoters::approvingGrant(const VoterGrant &held, std::span<const Area> areas) const
 {
-    if (!reaches(areas, held.bounds, held.grant->scope, {}))
+    if (!scopesOverlapIn(areas, held.bounds, held.grant->scope, {}))
         return nullptr;
     if (held.canApprove)
         return held.grant;
     const auto found = std::ranges::find_if(held.voter->grants, [&](const Grant &grant) {
         return canApprove(grant) &&
-               reaches(areas, held.bounds.within(m_places.boundsOf(grant.scope)), held.grant->scope,
-                       grant.scope);
+               scopesOverlapIn(areas, held.bounds.intersection(m_places.boundsOf(grant.scope)),
+                               held.grant->scope, grant.scope);
     });
     return found == held.voter->grants.end() ? nullptr : &*found;
 }
@@ -184,10 +187,10 @@ bool PolicyVoters::holdsEverywhere(const PossibleVoter &voter, const QList<QUuid
     const PlaceTest isMissed = [&](const ScopeTarget &place) {
         return std::ranges::none_of(
                    scopes, [&](const Scope &scope) { return scopeCovers(scope, place); }) &&
-               counts(place);
+               appliesAt(place);
     };
-    return std::ranges::none_of(m_areas,
-                                [&](const Area &area) { return m_places.any(area, {}, isMissed); });
+    return std::ranges::none_of(
+        m_areas, [&](const Area &area) { return m_places.anyPlace(area, {}, isMissed); });
 }
 
 std::vector<GroupMember> PolicyVoters::membersIn(std::span<const Area> areas) const
@@ -199,7 +202,7 @@ std::vector<GroupMember> PolicyVoters::membersIn(std::span<const Area> areas) co
 
 /// People with grants for different folders or projects do not add up. So this tries the area as a
 /// whole, and then the parts that grants cut out of it.
-std::optional<std::vector<GroupMember>> PolicyVoters::tooFewIn(const Area &area) const
+std::optional<std::vector<GroupMember>> PolicyVoters::findQuorumShortfall(const Area &area) const
 {
     // Hundreds of grants in one area cut too many parts. Then all who approve in any part count.
     constexpr std::size_t maxSteps = 50'000;
@@ -207,7 +210,7 @@ std::optional<std::vector<GroupMember>> PolicyVoters::tooFewIn(const Area &area)
     std::size_t steps = 0;
     std::vector<GroupMember> most;
     const PlaceTest endsSearch = [&](const ScopeTarget &place) {
-        if (!counts(place))
+        if (!appliesAt(place))
             return false;
         auto people = membersAmong(grants, std::bind_front(approvesAt, std::cref(place)));
         const bool areEnough = shortageOf(m_groups, people).isEmpty();
@@ -218,7 +221,7 @@ std::optional<std::vector<GroupMember>> PolicyVoters::tooFewIn(const Area &area)
     };
     std::vector<Bounds> parts{area.bounds};
     for (std::size_t at = 0;
-         at < parts.size() && steps <= maxSteps && !m_places.any(area, parts[at], endsSearch);
+         at < parts.size() && steps <= maxSteps && !m_places.anyPlace(area, parts[at], endsSearch);
          ++at) {
         const Bounds whole = parts[at];
         for (const VoterGrant *held : grants) {
@@ -263,7 +266,7 @@ bool PolicyVoters::lacksEmergencyRoleIn(std::span<const Area> areas) const
     return m_workflow.emergencyRoleId && m_workflow.minApprovers > 0 &&
            std::ranges::none_of(grantsIn(areas), [&](const VoterGrant *held) {
                return held->grant->roleId == m_workflow.emergencyRoleId &&
-                      reaches(areas, held->bounds, held->grant->scope, {});
+                      scopesOverlapIn(areas, held->bounds, held->grant->scope, {});
            });
 }
 
@@ -295,7 +298,7 @@ std::vector<api::PolicyApprover> PolicyVoters::emergencyApprovers() const
     ApproversByVoter found;
     for (const VoterGrant *held : grantsIn(m_areas)) {
         if (held->grant->roleId == m_workflow.emergencyRoleId &&
-            reaches(m_areas, held->bounds, held->grant->scope, {}))
+            scopesOverlapIn(m_areas, held->bounds, held->grant->scope, {}))
             found[held->voter] = {.viaRole = m_workflow.emergencyRoleName,
                                   .approvesAll =
                                       holdsEverywhere(*held->voter, {held->grant->roleId})};
@@ -308,7 +311,7 @@ std::vector<api::PolicyApprover> approversOf(const RuleSet &rules,
                                              const api::Policy &policy,
                                              const api::Workflow &workflow, bool inEmergency)
 {
-    const Places places(rules);
+    const PlaceSearch places(rules);
     const VoterGrants grants = grantsOfVoters(places, people);
     const PolicyVoters voters(places, grants, policy, workflow);
     return inEmergency ? voters.emergencyApprovers() : voters.approvers();

@@ -1,7 +1,7 @@
 // Finds the people who can approve the requests of a policy.
 #pragma once
 
-#include "server/policies/coverage/places.h"
+#include "server/policies/coverage/place_search.h"
 #include "server/policies/group_rules.h"
 #include "shared/api/policy_approver.h"
 
@@ -36,7 +36,7 @@ struct VoterGrants
     BoundsIndex index = {};
 };
 
-[[nodiscard]] VoterGrants grantsOfVoters(const Places &places,
+[[nodiscard]] VoterGrants grantsOfVoters(const PlaceSearch &places,
                                          const std::vector<PossibleVoter> &voters);
 
 /// Counts the requests that the policy decides. If other policies decide in its place, it counts
@@ -45,7 +45,7 @@ class PolicyVoters
 {
 public:
     /// All arguments must outlive this.
-    PolicyVoters(const Places &places, const VoterGrants &grants, const api::Policy &policy,
+    PolicyVoters(const PlaceSearch &places, const VoterGrants &grants, const api::Policy &policy,
                  const api::Workflow &workflow);
 
     [[nodiscard]] const api::Policy &policy() const { return m_policy; }
@@ -57,7 +57,7 @@ public:
 
     /// From now on, leaves out mounts that no rule knows, and requests that name a project without
     /// need. Each area then has one environment, or none.
-    void keepUsualRequests();
+    void restrictToTypicalRequests();
 
     /// Returns people who can approve some requests in the areas, each with the groups for which.
     ///
@@ -65,7 +65,8 @@ public:
     /// search for its members ends there.
     [[nodiscard]] std::vector<GroupMember> membersIn(std::span<const Area> areas) const;
     /// If no single request in the area can be approved, returns the most people that one has.
-    [[nodiscard]] std::optional<std::vector<GroupMember>> tooFewIn(const Area &area) const;
+    [[nodiscard]] std::optional<std::vector<GroupMember>>
+    findQuorumShortfall(const Area &area) const;
     /// Whether the workflow has an emergency role that nobody holds in the areas.
     [[nodiscard]] bool lacksEmergencyRoleIn(std::span<const Area> areas) const;
 
@@ -75,27 +76,27 @@ public:
     [[nodiscard]] std::vector<api::PolicyApprover> emergencyApprovers() const;
 
 private:
-    [[nodiscard]] bool counts(const ScopeTarget &place) const;
+    [[nodiscard]] bool appliesAt(const ScopeTarget &place) const;
     void dropEmptyAreas();
     /// Returns the grants of the workflow's roles that can matter in the areas.
     [[nodiscard]] std::vector<const VoterGrant *> grantsIn(std::span<const Area> areas) const;
     [[nodiscard]] std::vector<GroupMember>
     membersAmong(const std::vector<const VoterGrant *> &grants,
                  const std::function<bool(const VoterGrant &)> &approves) const;
-    [[nodiscard]] bool reaches(std::span<const Area> areas, const Bounds &bounds, const Scope &one,
-                               const Scope &other) const;
+    [[nodiscard]] bool scopesOverlapIn(std::span<const Area> areas, const Bounds &bounds,
+                                       const Scope &one, const Scope &other) const;
     [[nodiscard]] const Grant *approvingGrant(const VoterGrant &held,
                                               std::span<const Area> areas) const;
     [[nodiscard]] bool holdsEverywhere(const PossibleVoter &voter, const QList<QUuid> &roles) const;
 
-    const Places &m_places;
+    const PlaceSearch &m_places;
     const VoterGrants &m_grants;
     const api::Policy &m_policy;
     const api::Workflow &m_workflow;
     api::ApproverGroups m_groups;
     std::vector<Area> m_areas;
     bool m_decides = false;
-    bool m_isUsualOnly = false;
+    bool m_isTypicalOnly = false;
 };
 
 /// For a single policy. One that is not among `rules` decides nothing, so all that it matches

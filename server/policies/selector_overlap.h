@@ -1,4 +1,4 @@
-// Judges selectors by their wording. coverage/places.h tells which places they reach.
+// Judges selectors by their wording. coverage/place_search.h tells which places they reach.
 #pragma once
 
 #include "shared/api/policy.h"

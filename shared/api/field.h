@@ -144,22 +144,22 @@ constexpr Field<Object, Value> field(const char *name, Value Object::*member)
     return {.name = QLatin1StringView(name), .member = member};
 }
 
-template <std::size_t Place, typename Part> struct ListedPart
+template <std::size_t Index, typename Part> struct ListedPart
 {
     Part part;
 };
 
-template <typename Places, typename... Parts> struct ListedParts;
+template <typename Indexes, typename... Parts> struct ListedParts;
 
-template <std::size_t... Places, typename... Parts>
-struct ListedParts<std::index_sequence<Places...>, Parts...> : ListedPart<Places, Parts>...
+template <std::size_t... Indexes, typename... Parts>
+struct ListedParts<std::index_sequence<Indexes...>, Parts...> : ListedPart<Indexes, Parts>...
 {
-    constexpr explicit ListedParts(const Parts &...parts) : ListedPart<Places, Parts>{parts}... {}
+    constexpr explicit ListedParts(const Parts &...parts) : ListedPart<Indexes, Parts>{parts}... {}
 
     /// Calls `use` with all parts.
     template <typename Use> constexpr auto apply(Use use) const
     {
-        return use(static_cast<const ListedPart<Places, Parts> &>(*this).part...);
+        return use(static_cast<const ListedPart<Indexes, Parts> &>(*this).part...);
     }
 };
 

@@ -20,10 +20,10 @@ bool isResponse(const QNetworkReply &reply)
            reply.attribute(QNetworkRequest::HttpStatusCodeAttribute).isValid();
 }
 
-QString placeOfReply(const QNetworkReply &reply)
+QString destinationTextOf(const QNetworkReply &reply)
 {
-    const QString given = reply.property(placeProperty).toString();
-    return given.isEmpty() ? placeOf(reply.url()) + systemProxyText(reply) : given;
+    const QString given = reply.property(destinationProperty).toString();
+    return given.isEmpty() ? originOf(reply.url()) + systemProxyText(reply) : given;
 }
 
 /// Qt would send the body again on a new connection. This client's bodies can be sent only once,
@@ -56,7 +56,7 @@ QString schemeAdvice(const QNetworkReply &reply)
 QString adviceFor(const QNetworkReply &reply)
 {
     // Qt has no common error code for a proxy that refuses a tunnel either.
-    if (reply.property(placeProperty).isValid() &&
+    if (reply.property(destinationProperty).isValid() &&
         reply.errorString().contains("proxy"_L1, Qt::CaseInsensitive))
         return u". Check the proxy's address, password and rules. Only Basic authentication is "
                u"supported, not NTLM or Kerberos"_s;
@@ -65,7 +65,7 @@ QString adviceFor(const QNetworkReply &reply)
 
 } // namespace
 
-QString placeOf(const QUrl &url)
+QString originOf(const QUrl &url)
 {
     return url.toString(QUrl::RemovePath | QUrl::RemoveQuery | QUrl::RemoveUserInfo);
 }
@@ -94,7 +94,7 @@ std::optional<ApiError> certificateErrorOf(const QNetworkReply &reply)
                     ? u"expired at "_s + end.toString(Qt::ISODate)
                     : u"is not trusted"_s;
     ApiError error =
-        ApiError::unreachable(u"The certificate for %1 %2."_s.arg(placeOfReply(reply), fault));
+        ApiError::unreachable(u"The certificate for %1 %2."_s.arg(destinationTextOf(reply), fault));
     error.refusedCertificate = refused;
     return error;
 }
@@ -195,20 +195,20 @@ HttpResponse HttpCall::response()
 
 ApiError HttpCall::failure() const
 {
-    const QString place = placeOfReply(*m_reply);
+    const QString destination = destinationTextOf(*m_reply);
     if (auto refused = certificateErrorOf(*m_reply)) {
         refused->isUnsent = !m_isSent;
         return std::move(*refused);
     }
     if (m_isTooLong)
         return ApiError::malformed(
-            u"The response from %1 exceeds %2 bytes."_s.arg(place).arg(m_maxResponseSize), 0);
+            u"The response from %1 exceeds %2 bytes."_s.arg(destination).arg(m_maxResponseSize), 0);
     if (m_isLate)
-        return ApiError::unreachable(u"%1 did not respond in time."_s.arg(place));
+        return ApiError::unreachable(u"%1 did not respond in time."_s.arg(destination));
     const QString fault =
         isClosedWhileSending(*m_reply) ? u"Connection closed"_s : m_reply->errorString();
-    ApiError error = ApiError::unreachable(
-        u"%1 %2: %3"_s.arg(QString::fromLatin1(m_method), place, fault + adviceFor(*m_reply)));
+    ApiError error = ApiError::unreachable(u"%1 %2: %3"_s.arg(
+        QString::fromLatin1(m_method), destination, fault + adviceFor(*m_reply)));
     // Qt may have sent the request on an earlier connection.
     error.isUnsent = !m_isSent && (m_reply->error() == QNetworkReply::ConnectionRefusedError ||
                                    m_reply->error() == QNetworkReply::HostNotFoundError ||

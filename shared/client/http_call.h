@@ -21,11 +21,12 @@ inline constexpr char refusedCertificateProperty[] = "sb_refused_certificate";
 /// Property of the same reply: the text of certificateFault().
 inline constexpr char certificateFaultProperty[] = "sb_certificate_fault";
 
-/// Property of a reply through a tunnel, whose URL has only an address: its place for messages.
-inline constexpr char placeProperty[] = "sb_place";
+/// Property of a reply through a tunnel, whose URL has only an address: the destination to name in
+/// messages.
+inline constexpr char destinationProperty[] = "sb_place";
 
 /// Returns scheme, host and port.
-[[nodiscard]] QString placeOf(const QUrl &url);
+[[nodiscard]] QString originOf(const QUrl &url);
 
 /// Returns ` through the proxy HOST:PORT` if the system has chosen one for the reply, or nothing.
 [[nodiscard]] QString systemProxyText(const QNetworkReply &reply);

@@ -239,8 +239,8 @@ void HttpClient::send(const HttpRequest &request, QObject *context, HttpCallback
         body->setParent(reply);
     }
     if (isTunnel)
-        reply->setProperty(placeProperty, u"%1 through the proxy set in %2"_s.arg(
-                                              placeOf(request.url), route->setting));
+        reply->setProperty(destinationProperty, u"%1 through the proxy set in %2"_s.arg(
+                                                    originOf(request.url), route->setting));
     watchCertificate(*reply);
     auto *call = new HttpCall(reply, request, context, std::move(callback));
     call->setParent(this);

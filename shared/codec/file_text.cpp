@@ -217,7 +217,7 @@ SecretBytes fileBytesOf(std::string_view utf8, TextForm form)
     return marked;
 }
 
-QString placeIn(std::string_view utf8, std::size_t offset)
+QString positionIn(std::string_view utf8, std::size_t offset)
 {
     const std::string_view before = utf8.substr(0, std::min(offset, utf8.size()));
     const std::size_t lineFeed = before.rfind('\n');

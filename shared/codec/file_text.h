@@ -50,7 +50,7 @@ struct FileText
 
 /// Returns `line 3, column 7` for an offset in valid UTF-8. Both begin at 1. Columns count
 /// characters.
-[[nodiscard]] QString placeIn(std::string_view utf8, std::size_t offset);
+[[nodiscard]] QString positionIn(std::string_view utf8, std::size_t offset);
 
 /// Keeps a U+FEFF at the front, which QString::fromUtf8 removes as a byte order mark.
 [[nodiscard]] QString textFromUtf8(std::string_view utf8);

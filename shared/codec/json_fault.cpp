@@ -19,7 +19,7 @@ QString validateJson(std::string_view utf8)
     const rapidjson::ParseResult parsed = reader.Parse<flags>(bytes, nobody);
     if (!parsed.IsError())
         return {};
-    return placeIn(utf8, parsed.Offset()) + QStringLiteral(": ") +
+    return positionIn(utf8, parsed.Offset()) + QStringLiteral(": ") +
            QLatin1StringView(rapidjson::GetParseError_En(parsed.Code()));
 }
 

@@ -141,7 +141,7 @@ core::Result<std::vector<ObjectMember>> membersOf(QByteArrayView utf8)
     if (isStopped && !splitter.isInObject())
         return refused(u"not a JSON object"_s);
     if (!parsed)
-        return refused(placeIn({utf8.data(), size}, parsed.Offset()) + u": "_s +
+        return refused(positionIn({utf8.data(), size}, parsed.Offset()) + u": "_s +
                        QLatin1StringView(isStopped ? "incomplete character in a string"
                                                    : rapidjson::GetParseError_En(parsed.Code())));
     // It would be unclear which of two members with the same name counts.

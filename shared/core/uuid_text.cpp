@@ -9,10 +9,10 @@ std::optional<QUuid> uuidFromText(QStringView text)
         return std::nullopt;
     for (qsizetype at = 0; at < length; ++at) {
         const char16_t c = text[at].unicode();
-        const bool isDashPlace = at == 8 || at == 13 || at == 18 || at == 23;
+        const bool isDashPosition = at == 8 || at == 13 || at == 18 || at == 23;
         const bool isHex =
             (c >= u'0' && c <= u'9') || (c >= u'a' && c <= u'f') || (c >= u'A' && c <= u'F');
-        if (isDashPlace ? c != u'-' : !isHex)
+        if (isDashPosition ? c != u'-' : !isHex)
             return std::nullopt;
     }
     return QUuid::fromString(text);

@@ -59,7 +59,7 @@ private:
         AgentFixture fixture;
     };
 
-    static QString placeOf(const QUrl &url) { return url.authority(); }
+    static QString authorityOf(const QUrl &url) { return url.authority(); }
 
     [[nodiscard]] QByteArray doctorWith(Settings settings) const
     {
@@ -103,8 +103,8 @@ private Q_SLOTS:
         const QByteArray output = doctorWith({{u"SB_OUTBOUND_PROXY"_s, proxy.url()}});
         QVERIFY2(output.contains("ok    login") && output.contains("ok    kms"),
                  output.constData());
-        QCOMPARE(proxy.tunnels(),
-                 (QStringList{placeOf(QUrl(m_provider.issuer())), placeOf(m_transit.url())}));
+        QCOMPARE(proxy.tunnels(), (QStringList{authorityOf(QUrl(m_provider.issuer())),
+                                               authorityOf(m_transit.url())}));
     }
 
     void doctorNamesAWrongPassword()
@@ -124,7 +124,7 @@ private Q_SLOTS:
         settings[u"SB_OUTBOUND_PROXY"_s] = proxy.url();
         ServeProcess server(PostgresFixture::instance().freshDatabase(), freePort(), settings);
         server.start();
-        QCOMPARE(proxy.tunnels(), QStringList{placeOf(m_transit.url())});
+        QCOMPARE(proxy.tunnels(), QStringList{authorityOf(m_transit.url())});
     }
 
     void theAgentReachesOnlyItsStoresThroughIt()
@@ -140,8 +140,8 @@ private Q_SLOTS:
         }
         const QStringList tunnels = proxy.tunnels();
         QCOMPARE(QSet<QString>(tunnels.begin(), tunnels.end()),
-                 (QSet<QString>{placeOf(stores.vault.url()), placeOf(stores.cluster.url()),
-                                placeOf(stores.aws.url())}));
+                 (QSet<QString>{authorityOf(stores.vault.url()), authorityOf(stores.cluster.url()),
+                                authorityOf(stores.aws.url())}));
         QVERIFY(!stores.fixture.agent->output().contains("canary"));
     }
 
@@ -154,8 +154,8 @@ private Q_SLOTS:
         stores.fixture.start();
         QCOMPARE(stores.patch(u"kubernetes"_s).status, u"succeeded"_s);
         QCOMPARE(stores.patch(u"vault"_s).status, u"succeeded"_s);
-        QVERIFY(proxy.tunnels().contains(placeOf(stores.vault.url())));
-        QVERIFY(!proxy.tunnels().contains(placeOf(stores.cluster.url())));
+        QVERIFY(proxy.tunnels().contains(authorityOf(stores.vault.url())));
+        QVERIFY(!proxy.tunnels().contains(authorityOf(stores.cluster.url())));
     }
 
     void theAgentGivesItTheNamesThatAreListed()
@@ -166,7 +166,7 @@ private Q_SLOTS:
         stores.fixture.variables[u"SB_OUTBOUND_PROXY_NAMES"_s] = u"localhost"_s;
         stores.fixture.start();
         QCOMPARE(stores.patch(u"kubernetes"_s).status, u"succeeded"_s);
-        QVERIFY(proxy.tunnels().contains(placeOf(stores.named)));
+        QVERIFY(proxy.tunnels().contains(authorityOf(stores.named)));
     }
 
     void theAgentNamesAProxyThatRefuses_data()

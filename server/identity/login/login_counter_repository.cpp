@@ -6,7 +6,8 @@ namespace sb::storage {
 
 using namespace Qt::StringLiterals;
 
-CountedLogin login_counters::raise(Transaction &tx, const LoginPlace &place, const LockRule &rule)
+CountedLogin login_counters::raise(Transaction &tx, const LoginAttemptKey &key,
+                                   const LockRule &rule)
 {
     // After the end of a lock, or when the count is too old, a new count starts.
     static const QString raiseCounter = uR"(
@@ -23,68 +24,68 @@ CountedLogin login_counters::raise(Transaction &tx, const LoginPlace &place, con
         WHERE c.locked_until IS NULL OR c.locked_until <= now()
         RETURNING locked_until IS NOT NULL AS is_locking)"_s;
 
-    const auto row = tx.queryRow(raiseCounter, {place.subject, place.place, rule.attempts,
+    const auto row = tx.queryRow(raiseCounter, {key.subject, key.origin, rule.attempts,
                                                 rule.lockSeconds, rule.countSeconds});
     if (row)
         return {.isLocking = row->flag("is_locking"_L1)};
-    return {.lockedSeconds = lockOf(tx, place).value_or(1)};
+    return {.lockedSeconds = lockOf(tx, key).value_or(1)};
 }
 
-void login_counters::takeBack(Transaction &tx, const LoginPlace &place)
+void login_counters::takeBack(Transaction &tx, const LoginAttemptKey &key)
 {
     static const QString lowerCounter = uR"(
         UPDATE login_counters SET failures = failures - 1, locked_until = NULL
         WHERE subject = ? AND place = ? AND failures > 0)"_s;
 
-    tx.execute(lowerCounter, {place.subject, place.place});
+    tx.execute(lowerCounter, {key.subject, key.origin});
 }
 
-std::optional<int> login_counters::lockOf(Transaction &tx, const LoginPlace &place)
+std::optional<int> login_counters::lockOf(Transaction &tx, const LoginAttemptKey &key)
 {
     static const QString findLock = uR"(
         SELECT ceil(extract(epoch FROM locked_until - now()))::bigint AS seconds
         FROM login_counters WHERE subject = ? AND place = ? AND locked_until > now())"_s;
 
-    const auto row = tx.queryRow(findLock, {place.subject, place.place});
+    const auto row = tx.queryRow(findLock, {key.subject, key.origin});
     return row ? std::optional(std::max(1, static_cast<int>(row->integer("seconds"_L1))))
                : std::nullopt;
 }
 
-bool login_counters::isKnown(Transaction &tx, const LoginPlace &place)
+bool login_counters::isKnown(Transaction &tx, const LoginAttemptKey &key)
 {
     static const QString findLogin = uR"(
         SELECT EXISTS (SELECT FROM login_counters
                        WHERE subject = ? AND place = ? AND signed_in_at IS NOT NULL) AS known)"_s;
 
-    return tx.queryRow(findLogin, {place.subject, place.place}).value().flag("known"_L1);
+    return tx.queryRow(findLogin, {key.subject, key.origin}).value().flag("known"_L1);
 }
 
-void login_counters::rememberLogin(Transaction &tx, const LoginPlace &place)
+void login_counters::rememberLogin(Transaction &tx, const LoginAttemptKey &key)
 {
-    static const QString keepPlace = uR"(
+    static const QString keepOrigin = uR"(
         INSERT INTO login_counters (subject, place, signed_in_at) VALUES (?, ?, now())
         ON CONFLICT (subject, place) DO UPDATE SET
             failures = 0, counted_since = now(), locked_until = NULL, last_attempt_at = now(),
             signed_in_at = now())"_s;
 
-    tx.execute(keepPlace, {place.subject, place.place});
+    tx.execute(keepOrigin, {key.subject, key.origin});
 }
 
-void login_counters::forget(Transaction &tx, const LoginPlace &place)
+void login_counters::forget(Transaction &tx, const LoginAttemptKey &key)
 {
-    static const QString forgetPlace =
+    static const QString forgetOrigin =
         u"DELETE FROM login_counters WHERE subject = ? AND place = ?"_s;
 
-    tx.execute(forgetPlace, {place.subject, place.place});
+    tx.execute(forgetOrigin, {key.subject, key.origin});
 }
 
-void login_counters::forgetLoginsElsewhere(Transaction &tx, const LoginPlace &place)
+void login_counters::forgetLoginsElsewhere(Transaction &tx, const LoginAttemptKey &key)
 {
     static const QString forgetLogins = uR"(
         UPDATE login_counters SET signed_in_at = NULL
         WHERE subject = ? AND place <> ? AND signed_in_at IS NOT NULL)"_s;
 
-    tx.execute(forgetLogins, {place.subject, place.place});
+    tx.execute(forgetLogins, {key.subject, key.origin});
 }
 
 std::map<QByteArray, core::Timestamp>

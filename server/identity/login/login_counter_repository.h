@@ -23,12 +23,12 @@ struct LockRule
 };
 
 /// Account and origin of a login attempt. Each origin has a separate count.
-struct LoginPlace
+struct LoginAttemptKey
 {
     /// Keyed fingerprint of the e-mail address.
     QByteArray subject = {};
     /// Address, or another key for callers that share a count.
-    QString place = {};
+    QString origin = {};
 };
 
 struct CountedLogin
@@ -42,18 +42,18 @@ struct CountedLogin
 namespace login_counters {
 
 /// Counts an attempt before it is verified. The row lock decides between concurrent attempts.
-[[nodiscard]] CountedLogin raise(Transaction &tx, const LoginPlace &place, const LockRule &rule);
+[[nodiscard]] CountedLogin raise(Transaction &tx, const LoginAttemptKey &key, const LockRule &rule);
 /// Takes back one attempt that was no failure, and the lock that it may have triggered.
-void takeBack(Transaction &tx, const LoginPlace &place);
+void takeBack(Transaction &tx, const LoginAttemptKey &key);
 /// Returns the seconds until the lock ends, or nullopt without a lock.
-[[nodiscard]] std::optional<int> lockOf(Transaction &tx, const LoginPlace &place);
+[[nodiscard]] std::optional<int> lockOf(Transaction &tx, const LoginAttemptKey &key);
 /// Returns whether a login has succeeded from there.
-[[nodiscard]] bool isKnown(Transaction &tx, const LoginPlace &place);
+[[nodiscard]] bool isKnown(Transaction &tx, const LoginAttemptKey &key);
 /// Resets the count and the lock, and records that a login succeeded from there.
-void rememberLogin(Transaction &tx, const LoginPlace &place);
-void forget(Transaction &tx, const LoginPlace &place);
-/// Forgets that logins of the account have succeeded from other places.
-void forgetLoginsElsewhere(Transaction &tx, const LoginPlace &place);
+void rememberLogin(Transaction &tx, const LoginAttemptKey &key);
+void forget(Transaction &tx, const LoginAttemptKey &key);
+/// Forgets that logins of the account have succeeded from other origins.
+void forgetLoginsElsewhere(Transaction &tx, const LoginAttemptKey &key);
 
 /// Returns the end of the longest lock of each subject. Leaves out subjects without a lock.
 [[nodiscard]] std::map<QByteArray, core::Timestamp>

@@ -5,7 +5,7 @@
 namespace sb::services {
 
 using namespace Qt::StringLiterals;
-using storage::LoginPlace;
+using storage::LoginAttemptKey;
 
 namespace {
 
@@ -14,9 +14,9 @@ const QString allAddresses = QStringLiteral("*");
 const QString allCodes = QStringLiteral("*codes");
 
 /// An address with an earlier login has a count of its own, which others cannot use up.
-LoginPlace placeOfCodes(const LoginPlace &here, bool isKnown)
+LoginAttemptKey attemptKeyForCodes(const LoginAttemptKey &here, bool isKnown)
 {
-    return {here.subject, isKnown ? allCodes + u' ' + here.place : allCodes};
+    return {here.subject, isKnown ? allCodes + u' ' + here.origin : allCodes};
 }
 
 } // namespace
@@ -24,8 +24,8 @@ LoginPlace placeOfCodes(const LoginPlace &here, bool isKnown)
 GuardedLogin LoginGuard::count(storage::Transaction &tx, const QString &email,
                                const QString &address) const
 {
-    const LoginPlace here{m_fingerprints.ofLoginSubject(email), addressBlock(address)};
-    const LoginPlace everywhere{here.subject, allAddresses};
+    const LoginAttemptKey here{m_fingerprints.ofLoginSubject(email), addressBlock(address)};
+    const LoginAttemptKey everywhere{here.subject, allAddresses};
     const bool isKnown = storage::login_counters::isKnown(tx, here);
     // Check this lock first. Attempts that it rejects are not verified and must not count against
     // the address.
@@ -44,15 +44,15 @@ GuardedLogin LoginGuard::count(storage::Transaction &tx, const QString &email,
 storage::CountedLogin LoginGuard::countCode(storage::Transaction &tx, const QString &email,
                                             const QString &address) const
 {
-    const LoginPlace here{m_fingerprints.ofLoginSubject(email), addressBlock(address)};
+    const LoginAttemptKey here{m_fingerprints.ofLoginSubject(email), addressBlock(address)};
     return storage::login_counters::raise(
-        tx, placeOfCodes(here, storage::login_counters::isKnown(tx, here)), codeRule);
+        tx, attemptKeyForCodes(here, storage::login_counters::isKnown(tx, here)), codeRule);
 }
 
 void LoginGuard::takeBack(storage::Transaction &tx, const QString &email,
                           const QString &address) const
 {
-    const LoginPlace here{m_fingerprints.ofLoginSubject(email), addressBlock(address)};
+    const LoginAttemptKey here{m_fingerprints.ofLoginSubject(email), addressBlock(address)};
     storage::login_counters::takeBack(tx, here);
     if (!storage::login_counters::isKnown(tx, here))
         storage::login_counters::takeBack(tx, {here.subject, allAddresses});
@@ -61,22 +61,22 @@ void LoginGuard::takeBack(storage::Transaction &tx, const QString &email,
 void LoginGuard::takeBackCode(storage::Transaction &tx, const QString &email,
                               const QString &address) const
 {
-    const LoginPlace here{m_fingerprints.ofLoginSubject(email), addressBlock(address)};
+    const LoginAttemptKey here{m_fingerprints.ofLoginSubject(email), addressBlock(address)};
     storage::login_counters::takeBack(
-        tx, placeOfCodes(here, storage::login_counters::isKnown(tx, here)));
+        tx, attemptKeyForCodes(here, storage::login_counters::isKnown(tx, here)));
 }
 
 void LoginGuard::succeeded(storage::Transaction &tx, const QString &email,
                            const QString &address) const
 {
-    const LoginPlace here{m_fingerprints.ofLoginSubject(email), addressBlock(address)};
+    const LoginAttemptKey here{m_fingerprints.ofLoginSubject(email), addressBlock(address)};
     const bool wasKnown = storage::login_counters::isKnown(tx, here);
     // Use the address row first, in the same order as count(), to prevent deadlocks.
     storage::login_counters::rememberLogin(tx, here);
     // An address with an earlier login does not use the shared counters. Only the first login from
     // an address resets them. Otherwise regular logins would keep them from ever reaching the
     // limit.
-    storage::login_counters::forget(tx, placeOfCodes(here, wasKnown));
+    storage::login_counters::forget(tx, attemptKeyForCodes(here, wasKnown));
     if (!wasKnown)
         storage::login_counters::forget(tx, {here.subject, allAddresses});
 }

@@ -45,7 +45,8 @@ void recordLock(const UnitOfWork &unitOfWork, const domain::CallContext &call,
 
 /// Each session has its own counter. Failed attempts elsewhere, even in another stolen session,
 /// cannot block the owner's password change.
-storage::LoginPlace placeOf(const FingerprintKey &fingerprints, const domain::Caller &actor)
+storage::LoginAttemptKey attemptKeyOf(const FingerprintKey &fingerprints,
+                                      const domain::Caller &actor)
 {
     return {fingerprints.ofLoginSubject(actor.email),
             u"session:"_s + core::toText(actor.sessionId.value())};
@@ -254,8 +255,8 @@ Result<PasswordService::Attempt> PasswordService::countChange(const domain::Call
 {
     return m_parts.unitOfWork.write(call, [&](Transaction &tx) -> Result<Unaudited<Attempt>> {
         // Limits password guesses from a stolen session.
-        const auto counted =
-            storage::login_counters::raise(tx, placeOf(m_parts.fingerprints, call.actor), lockRule);
+        const auto counted = storage::login_counters::raise(
+            tx, attemptKeyOf(m_parts.fingerprints, call.actor), lockRule);
         if (counted.lockedSeconds)
             return failure(lockedOut(*counted.lockedSeconds));
         auto user = storage::users::find(tx, call.actor.id);
@@ -292,18 +293,19 @@ Result<ProvenUser> PasswordService::proveAgain(const domain::CallContext &call,
             return refused(right.error());
         if (!right) {
             takeBackAttempt(m_parts.unitOfWork, call, [&](Transaction &tx) {
-                storage::login_counters::takeBack(tx, placeOf(m_parts.fingerprints, call.actor));
+                storage::login_counters::takeBack(tx,
+                                                  attemptKeyOf(m_parts.fingerprints, call.actor));
             });
             return failure(right);
         }
         useCode = right->use;
     }
     user.confirm = [this, verified, useCode, address = call.peerAddress,
-                    place = placeOf(m_parts.fingerprints, call.actor)](
+                    attemptKey = attemptKeyOf(m_parts.fingerprints, call.actor)](
                        Transaction &tx, const storage::UserWithPassword &now) {
         if (!isSame(verified, now) || !useCode(tx))
             return false;
-        storage::login_counters::forget(tx, place);
+        storage::login_counters::forget(tx, attemptKey);
         m_parts.guard.succeeded(tx, verified.user.email, address);
         return true;
     };
@@ -341,7 +343,7 @@ Result<void> PasswordService::change(const domain::CallContext &call,
                 return refuseOwner(call, wrongPassword(u"/current_password"_s), u"auth.password"_s);
             storage::users::setPassword(tx, call.actor.id, hash, false);
             const int ended = storage::sessions::revokeAllOf(tx, call.actor.id);
-            storage::login_counters::forget(tx, placeOf(m_parts.fingerprints, call.actor));
+            storage::login_counters::forget(tx, attemptKeyOf(m_parts.fingerprints, call.actor));
             return Audited<bool>(true, AuditEvent{.action = u"auth.password"_s,
                                                   .resource = call.actor.actor(),
                                                   .metadata = {{u"sessions_ended"_s, ended}}});

@@ -56,8 +56,9 @@ core::Failure notEnabled()
 }
 
 /// Each key has its own count of attempts to confirm it.
-storage::LoginPlace placeOfKey(const FingerprintKey &fingerprints, const domain::Caller &owner,
-                               const SealedTotpSecret &sealed)
+storage::LoginAttemptKey attemptKeyForSetup(const FingerprintKey &fingerprints,
+                                            const domain::Caller &owner,
+                                            const SealedTotpSecret &sealed)
 {
     return {fingerprints.ofLoginSubject(owner.email), u"key:"_s + core::toText(sealed.id)};
 }
@@ -127,11 +128,12 @@ Result<std::int64_t> SecondFactorAdmin::stepOfFirstCode(const domain::CallContex
     const auto typed = domain::secondFactorCodeFrom(code);
     if (!typed || typed->isRecovery)
         return notTheFirstCode();
-    const auto place = placeOfKey(m_parts.fingerprints, call.actor, sealed);
+    const auto attemptKey = attemptKeyForSetup(m_parts.fingerprints, call.actor, sealed);
     const auto counted = m_parts.unitOfWork.write(
         call, [&](Transaction &tx) -> Result<Unaudited<storage::CountedLogin>> {
             return Unaudited<storage::CountedLogin>{
-                AuditExemption::LoginCounters, storage::login_counters::raise(tx, place, lockRule)};
+                AuditExemption::LoginCounters,
+                storage::login_counters::raise(tx, attemptKey, lockRule)};
         });
     if (!counted)
         return failure(counted);
@@ -142,8 +144,9 @@ Result<std::int64_t> SecondFactorAdmin::stepOfFirstCode(const domain::CallContex
             .retryAfterSeconds = *counted->lockedSeconds});
     const auto step = m_parts.codes.stepOf(sealed, typed->text);
     if (!step) {
-        takeBackAttempt(m_parts.unitOfWork, call,
-                        [&](Transaction &tx) { storage::login_counters::takeBack(tx, place); });
+        takeBackAttempt(m_parts.unitOfWork, call, [&](Transaction &tx) {
+            storage::login_counters::takeBack(tx, attemptKey);
+        });
         return failure(step);
     }
     if (!*step)
@@ -193,7 +196,8 @@ Result<EnabledSecondFactor> SecondFactorAdmin::confirm(const domain::CallContext
             return failure(actor);
         if (!now || !storage::second_factors::confirmSecret(tx, *sealed, *step, hashes))
             return notBegun();
-        storage::login_counters::forget(tx, placeOfKey(m_parts.fingerprints, call.actor, *sealed));
+        storage::login_counters::forget(
+            tx, attemptKeyForSetup(m_parts.fingerprints, call.actor, *sealed));
         // Somebody who knows only the password may have logged in elsewhere.
         m_parts.guard.distrustOthers(tx, call.actor.email, call.peerAddress);
         const int ended = storage::sessions::revokeAllOf(tx, call.actor.id, call.actor.sessionId);

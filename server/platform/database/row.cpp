@@ -131,8 +131,8 @@ int Row::indexOf(QLatin1StringView column) const
             return m_column = near;
     }
     // All rows of a list are read alike, so a name is usually where the row before has had it.
-    thread_local std::array<int, 1021> lastPlaces{};
-    int &index = lastPlaces.at(std::hash<const char *>()(column.data()) % lastPlaces.size());
+    thread_local std::array<int, 1021> lastIndexes{};
+    int &index = lastIndexes.at(std::hash<const char *>()(column.data()) % lastIndexes.size());
     if (m_index == 0 || index < 0 || index >= columns ||
         column != QLatin1StringView(PQfname(m_result.get(), index)))
         index = PQfnumber(m_result.get(), column.data());

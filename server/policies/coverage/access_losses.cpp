@@ -5,7 +5,7 @@
 #include "server/platform/common/scope_match.h"
 #include "server/platform/common/selector_keys.h"
 #include "server/platform/common/sentence_text.h"
-#include "server/policies/coverage/places.h"
+#include "server/policies/coverage/place_search.h"
 #include "server/policies/selector_overlap.h"
 #include "shared/core/uuid_text.h"
 #include "shared/core/wording.h"
@@ -27,9 +27,9 @@ bool hasAllSourcesOf(const NamedHolding &now, const NamedHolding &was)
                                [&](const QString &group) { return now.viaGroups.contains(group); });
 }
 
-bool appliesIn(const Places &places, const Scope &scope, const api::Environment &environment)
+bool appliesIn(const PlaceSearch &places, const Scope &scope, const api::Environment &environment)
 {
-    return !places.boundsOf(scope).excludes(boundsOfEnvironment(environment)) &&
+    return !places.boundsOf(scope).isDisjointFrom(boundsOfEnvironment(environment)) &&
            places.isReached(places.areasOf(environment), scope);
 }
 
@@ -155,7 +155,7 @@ private:
 
     [[nodiscard]] PlacedGrant placed(const NamedHolding &held) const
     {
-        const QUuid project = QUuid::fromString(ruleIn(held.scope, projectKey));
+        const QUuid project = QUuid::fromString(scopeValue(held.scope, projectKey));
         PlacedGrant one{.roleName = held.role,
                         .place = grantPlaceText(
                             held.scope, project.isNull() ? QString() : projectName(project))};
@@ -185,7 +185,7 @@ private:
             const auto hasApplied = [&](const api::Environment &environment) {
                 return environment.projectId == id && appliesIn(m_placesBefore, scope, environment);
             };
-            if (QUuid::fromString(ruleIn(scope, projectKey)) == id ||
+            if (QUuid::fromString(scopeValue(scope, projectKey)) == id ||
                 std::ranges::any_of(m_before.environments, hasApplied))
                 places.append(u"the project %1, which is being archived"_s.arg(
                     core::quoted(projectName(id))));
@@ -238,8 +238,8 @@ private:
 
     const AccessSnapshot &m_before;
     const AccessSnapshot &m_after;
-    Places m_placesBefore;
-    Places m_placesAfter;
+    PlaceSearch m_placesBefore;
+    PlaceSearch m_placesAfter;
     bool m_namesHolders;
     /// By `isGroup`, holder and role.
     std::map<std::tuple<bool, QString, QString>, std::vector<const NamedHolding *>> m_remaining;

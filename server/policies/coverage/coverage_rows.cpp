@@ -28,7 +28,7 @@ namespace {
 bool hasOnlyPolicyForAll(const std::vector<RequestVariant> &variants)
 {
     const RequestVariant &variant = variants.front();
-    return variant.obstacle == Obstacle::None &&
+    return variant.refusal == RefusalReason::None &&
            (!variant.choice.policy || variant.choice.policy->selector.empty());
 }
 
@@ -65,7 +65,7 @@ bool mayBelongInProduction(const ScopeTarget &place)
 QStringList shortcutsOf(const RequestVariant &variant, const QString &requests)
 {
     const api::Workflow *workflow = variant.choice.workflow;
-    if (variant.obstacle != Obstacle::None || api::approvalsNeeded(*workflow) == 0)
+    if (variant.refusal != RefusalReason::None || api::approvalsNeeded(*workflow) == 0)
         return {};
     QStringList notes;
     if (workflow->allowSelfApproval)
@@ -90,7 +90,7 @@ QStringList shortcutNotes(const PlaceVariants &variants)
         notes = notesOf(variants.change, u"changes"_s) + notesOf(variants.read, u"reads"_s);
     std::int64_t longest = 0;
     for (const RequestVariant &variant : variants.read) {
-        if (variant.obstacle == Obstacle::None &&
+        if (variant.refusal == RefusalReason::None &&
             api::approvalsNeeded(*variant.choice.workflow) > 0)
             longest = std::max(longest, variant.choice.workflow->maxAccessSeconds);
     }
@@ -100,16 +100,16 @@ QStringList shortcutNotes(const PlaceVariants &variants)
     return notes;
 }
 
-QString obstacleText(Obstacle obstacle)
+QString refusalReasonText(RefusalReason refusal)
 {
-    switch (obstacle) {
-    case Obstacle::NoWorkflow:
+    switch (refusal) {
+    case RefusalReason::NoWorkflow:
         return u"No rule matches, and no default workflow is enabled."_s;
-    case Obstacle::UnknownStoreName:
+    case RefusalReason::UnknownStoreName:
         return u"A rule refers to a store that does not exist, and this store is unnamed."_s;
-    case Obstacle::UnknownMount:
+    case RefusalReason::UnknownMount:
         return u"Requests must specify the mount because the default mount is unknown."_s;
-    case Obstacle::None:
+    case RefusalReason::None:
         break;
     }
     return {};
@@ -128,7 +128,7 @@ QString choiceText(const api::Requirement &needed)
 QString mountText(const RequestVariant &variant)
 {
     const QString mount =
-        variant.choice.policy ? ruleIn(variant.choice.policy->selector, mountKey) : QString();
+        variant.choice.policy ? scopeValue(variant.choice.policy->selector, mountKey) : QString();
     return mount.isEmpty() ? mount : u"Only in the mount %1."_s.arg(core::quoted(mount));
 }
 
@@ -139,9 +139,12 @@ CoverageRow coverageRowOf(const RuleIndex &index, const PlaceVariants &variants)
     const RequestVariant &read = weakestOf(variants.read, RequestType::Read);
     CoverageRow row;
     row.rules = index.rulesOf(variants, change, read);
-    QStringList notes{
-        obstacleText(change.obstacle), obstacleText(read.obstacle), choiceText(row.rules.change),
-        choiceText(row.rules.read),    mountText(change),           mountText(read)};
+    QStringList notes{refusalReasonText(change.refusal),
+                      refusalReasonText(read.refusal),
+                      choiceText(row.rules.change),
+                      choiceText(row.rules.read),
+                      mountText(change),
+                      mountText(read)};
     notes += shortcutNotes(variants);
     if (index.isArchived(variants.place))
         notes.append(u"Its project is archived, so the server refuses requests."_s);
@@ -166,13 +169,14 @@ std::map<QString, CoverageRow> rowsByPrefix(const RuleIndex &index, const RuleSt
     constexpr std::size_t maxRowsForHints = 2000;
     const bool isProduction =
         api::endOfProduction(store.name + u'/' + area.mount.value_or(QString())) > 0;
-    const auto classes = classesOf(index.prefixesIn(barePlaceOf(store, area.mount)), area.paths);
+    const auto classes =
+        classesOf(index.prefixesIn(placeWithoutOwner(store, area.mount)), area.paths);
     std::map<QString, CoverageRow> rows;
     std::vector<CoverageRow> outcomes;
     std::vector<QString> rowOfClass;
     for (const PathClass &one : classes) {
         const PlaceVariants variants =
-            index.variantsAt(store, barePlaceOf(store, area.mount, one.prefix));
+            index.variantsAt(store, placeWithoutOwner(store, area.mount, one.prefix));
         outcomes.push_back(coverageRowOf(index, variants));
         const CoverageRow &outcome = outcomes.back();
         const bool isAsParent = !one.prefix.isEmpty() && outcome == outcomes[one.parent];
@@ -207,7 +211,7 @@ void addCoverageRows(const RuleIndex &index, const RuleStore &store, const Secre
     for (const auto &[prefix, found] : rows) {
         CoverageRow &row = all.emplace_back(found);
         static_cast<api::SecretFolder &>(row) =
-            index.folderOf(barePlaceOf(store, area.mount, prefix), rest);
+            index.folderOf(placeWithoutOwner(store, area.mount, prefix), rest);
         row.secrets = found.secrets;
     }
     // The row “(everything else)” goes last, after the rows of the folders that it excludes.
@@ -225,9 +229,9 @@ QString otherMountsGap(const RuleSet &rules, const RuleIndex &index, const RuleS
     if (!store.defaultMount)
         return {};
     const RequestVariant inside =
-        index.variantsAt(store, barePlaceOf(store, std::nullopt)).read.front();
+        index.variantsAt(store, placeWithoutOwner(store, std::nullopt)).read.front();
     const RequestVariant outside =
-        index.variantsAt(store, barePlaceOf(store, anyOtherMount)).read.front();
+        index.variantsAt(store, placeWithoutOwner(store, anyOtherMount)).read.front();
     if (mountText(inside).isEmpty() || lossesOf(inside, outside, RequestType::Read).isEmpty())
         return {};
     const QString name = core::quoted(
@@ -289,14 +293,14 @@ std::vector<SecretArea> secretsListedBy(const Caller &caller, const RuleSet &rul
         const auto store = std::ranges::find(rules.stores, area.storeId, &RuleStore::id);
         if (store == rules.stores.end())
             continue;
-        QStringList prefixes = index.prefixesIn(barePlaceOf(*store, area.mount));
+        QStringList prefixes = index.prefixesIn(placeWithoutOwner(*store, area.mount));
         for (const Grant &grant : caller.grants)
             prefixes.append(
-                api::foldedName(store->providerType, ruleIn(grant.scope, refPrefixKey)));
+                api::foldedName(store->providerType, scopeValue(grant.scope, refPrefixKey)));
         for (const PathClass &one : classesOf(prefixes, paths)) {
             if (!one.paths.empty() &&
                 holdsFor(caller, model::permissions::secretList,
-                         index.withOwner(barePlaceOf(*store, area.mount, one.prefix))))
+                         index.withOwner(placeWithoutOwner(*store, area.mount, one.prefix))))
                 area.paths.insert(area.paths.end(), one.paths.begin(), one.paths.end());
         }
         sortPaths(area.paths);
@@ -365,8 +369,8 @@ api::FolderList foldersOf(const RuleSet &rules, const std::vector<SecretArea> &s
             continue;
         const QHash<QString, int> counts = folderCounts(area, hasFolders(store->providerType));
         for (auto count = counts.begin(); count != counts.end(); ++count) {
-            api::SecretFolder folder =
-                index.folderOf(barePlaceOf(*store, area.mount, count.key()), u"(everything)"_s);
+            api::SecretFolder folder = index.folderOf(
+                placeWithoutOwner(*store, area.mount, count.key()), u"(everything)"_s);
             folder.secrets = count.value();
             if (folder.folder.contains(search, Qt::CaseInsensitive))
                 sorted.emplace(std::pair(api::endOfProduction(folder.folder) == 0, folder.folder),

@@ -77,8 +77,8 @@ QStringList EmergencyReach::valuesIn(const RuleStore &store, const QString &key)
 {
     QStringList values;
     for (const GrantGroup *grant : m_grants) {
-        const QString type = ruleIn(grant->scope, providerKey);
-        const QString name = ruleIn(grant->scope, clusterKey);
+        const QString type = scopeValue(grant->scope, providerKey);
+        const QString name = scopeValue(grant->scope, clusterKey);
         if (grant->scope.contains(key) && (type.isEmpty() || type == store.providerType) &&
             (name.isEmpty() || store.names.contains(name)))
             values.append(grant->scope.at(key));
@@ -96,7 +96,7 @@ bool EmergencyReach::gains(const GrantGroup &grant, const PlaceVariants &then,
     if (!scopeCovers(grant.scope, is) || scopeCovers(grant.scope, was))
         return false;
     const auto isAccepted = [](const RequestVariant &variant) {
-        return variant.obstacle == Obstacle::None;
+        return variant.refusal == RefusalReason::None;
     };
     const auto hasRole = [&](const RequestVariant &variant) {
         return hasEmergencyRole(variant.choice.workflow, grant.role);
@@ -133,7 +133,7 @@ QStringList EmergencyReach::rolesGaining(const PlaceVariants &then, const PlaceV
     };
     QStringList roles;
     for (const GrantGroup *grant : m_grants) {
-        const QString prefix = ruleIn(grant->scope, refPrefixKey);
+        const QString prefix = scopeValue(grant->scope, refPrefixKey);
         if (roles.contains(grant->role) ||
             (!prefix.isEmpty() && !ruleMatches(now.place, refPrefixKey, prefix)))
             continue;

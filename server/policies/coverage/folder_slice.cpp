@@ -13,7 +13,7 @@ namespace {
 
 QString prefixOfPolicy(const Policy &policy)
 {
-    return ruleIn(policy.selector, refPrefixKey);
+    return scopeValue(policy.selector, refPrefixKey);
 }
 
 bool overlapsFolder(const QString &prefix, const QString &folder)
@@ -60,14 +60,14 @@ void addMentions(const Policy &policy, QSet<QStringList> &mentions)
             mentions.insert({key, selector.at(key)});
     }
     if (policy.enabled)
-        mentions.insert({ruleIn(selector, mountKey), ruleIn(selector, providerKey),
-                         ruleIn(selector, clusterKey)});
+        mentions.insert({scopeValue(selector, mountKey), scopeValue(selector, providerKey),
+                         scopeValue(selector, clusterKey)});
 }
 
-/// Places evaluates such a policy for the store types of all targets, in any folder.
+/// PlaceSearch evaluates such a policy for the store types of all targets, in any folder.
 bool awaitsUntypedStore(const RuleSet &rules, const Policy &policy)
 {
-    const QString name = ruleIn(policy.selector, clusterKey);
+    const QString name = scopeValue(policy.selector, clusterKey);
     return policy.enabled && !policy.selector.contains(providerKey) &&
            std::ranges::none_of(rules.stores, [&](const RuleStore &store) {
                return name.isEmpty() || store.names.contains(name);

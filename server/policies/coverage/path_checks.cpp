@@ -98,7 +98,7 @@ Scope placeIn(const Scope &scope)
 {
     Scope place;
     for (const QString &key : {providerKey, clusterKey, mountKey, refPrefixKey})
-        place = withRule(std::move(place), key, ruleIn(scope, key));
+        place = withRule(std::move(place), key, scopeValue(scope, key));
     return place;
 }
 
@@ -107,10 +107,11 @@ Scope placeIn(const Scope &scope)
 bool standsInFor(const TypedPath &other, const TypedPath &path, const QString &rooted)
 {
     if (!other.isInForce || other.kind != path.kind ||
-        !ruleIn(other.scope, refPrefixKey).startsWith(rooted))
+        !scopeValue(other.scope, refPrefixKey).startsWith(rooted))
         return false;
     for (const QString &key : {typeKey, projectKey, environmentKey, environmentTypeKey}) {
-        if (other.scope.contains(key) && ruleIn(other.scope, key) != ruleIn(path.scope, key))
+        if (other.scope.contains(key) &&
+            scopeValue(other.scope, key) != scopeValue(path.scope, key))
             return false;
     }
     // Only the first holder is known by name, so a grant with more holders is assumed to include
@@ -128,8 +129,8 @@ QString placeWords(const Scope &place, const Scope &known)
     for (const auto &[key, noun] :
          {std::pair(refPrefixKey, u"the path "_s), std::pair(mountKey, u"the mount "_s),
           std::pair(clusterKey, u"the store "_s), std::pair(providerKey, u"the type "_s)}) {
-        if (const QString value = ruleIn(place, key);
-            !value.isEmpty() && value != ruleIn(known, key)) {
+        if (const QString value = scopeValue(place, key);
+            !value.isEmpty() && value != scopeValue(known, key)) {
             if (!words.isEmpty())
                 words += key == providerKey ? u" of "_s : u" in "_s;
             words += noun + core::quoted(value);
@@ -159,13 +160,13 @@ public:
             for (const SecretArea &area : secrets) {
                 if (area.storeId != store.id)
                     continue;
-                m_spots.push_back(
-                    {barePlaceOf(store, area.mount), area.paths, withFolders, store.isListed});
+                m_spots.push_back({placeWithoutOwner(store, area.mount), area.paths, withFolders,
+                                   store.isListed});
                 hasDefault = hasDefault || area.mount == store.defaultMount;
             }
             if (!hasDefault && !isPartial)
                 m_spots.push_back(
-                    {barePlaceOf(store, std::nullopt), {}, withFolders, store.isListed});
+                    {placeWithoutOwner(store, std::nullopt), {}, withFolders, store.isListed});
         }
     }
 
@@ -193,7 +194,7 @@ public:
     /// the rule misses such secrets, and no other rule stands in for it. Otherwise empty.
     [[nodiscard]] QString leadingSlashAdvice(const TypedPath &path) const
     {
-        const QString prefix = ruleIn(path.scope, refPrefixKey);
+        const QString prefix = scopeValue(path.scope, refPrefixKey);
         if (prefix.isEmpty() || prefix.startsWith(u'/'))
             return {};
         const QString rooted = u'/' + prefix;
@@ -234,7 +235,7 @@ private:
                                                           const Spot &spot)
     {
         const auto below = pathsBelow(spot.paths, api::foldedName(spot.bare.location.providerType,
-                                                                  ruleIn(place, refPrefixKey)));
+                                                                  scopeValue(place, refPrefixKey)));
         if (below.empty())
             return below;
         ScopeTarget first = spot.bare;
@@ -303,7 +304,7 @@ private:
     void findLeadingMount(const TypedPath &path, PathCheck &check) const
     {
         const auto guesses =
-            api::readTypedPath({.path = ruleIn(check.place, refPrefixKey)}).guesses;
+            api::readTypedPath({.path = scopeValue(check.place, refPrefixKey)}).guesses;
         for (const Spot *spot : spotsOf(check.place)) {
             for (const api::NameParts &guess : guesses) {
                 if (guess.mount && guess.mount == spot->bare.location.kvMount &&
@@ -338,7 +339,7 @@ private:
     [[nodiscard]] QString otherValue(const TypedPath &path, const Scope &place,
                                      const QString &key) const
     {
-        const QString typed = ruleIn(place, key);
+        const QString typed = scopeValue(place, key);
         if (typed.isEmpty() || !spotsOf({{key, typed}}).empty())
             return {};
         // `respelledPrefix` compares prefixes, so a slash marks the end of each value.
@@ -362,7 +363,7 @@ private:
             if (const QString value = otherValue(path, place, key); !value.isEmpty())
                 guesses.push_back(withRule(place, key, value));
         }
-        const QString prefix = ruleIn(place, refPrefixKey);
+        const QString prefix = scopeValue(place, refPrefixKey);
         const auto name = api::readSecretName(prefix);
         for (const Spot *spot : spotsOf(place)) {
             const Location &at = spot->bare.location;
@@ -404,17 +405,17 @@ private:
             check.state = PathState::Dead;
             return dead;
         }
-        if (check.correction.empty() && ruleIn(check.place, refPrefixKey).contains(u'*')) {
+        if (check.correction.empty() && scopeValue(check.place, refPrefixKey).contains(u'*')) {
             check.state = PathState::NearMiss;
             return u"Paths don't support wildcards. A rule covers every path that starts with the "
                    u"text you enter."_s;
         }
-        const QString store = ruleIn(check.place, clusterKey);
+        const QString store = scopeValue(check.place, clusterKey);
         if (m_isPartial || store.isEmpty() || !spotsOf({{clusterKey, store}}).empty())
             return {};
         // An unknown store name is a mistake only if a store of the type exists, because people
         // write rules before they connect the first store.
-        if (!spotsOf(withRule({}, providerKey, ruleIn(check.place, providerKey))).empty())
+        if (!spotsOf(withRule({}, providerKey, scopeValue(check.place, providerKey))).empty())
             check.state = PathState::NearMiss;
         return u"There is no store named %1."_s.arg(core::quoted(store));
     }

@@ -18,7 +18,7 @@ using TypeAndName = std::pair<QString, QString>;
 
 TypeAndName storeMentionedIn(const Scope &scope)
 {
-    return {ruleIn(scope, providerKey), ruleIn(scope, clusterKey)};
+    return {scopeValue(scope, providerKey), scopeValue(scope, clusterKey)};
 }
 
 RuleStore placeholderFor(const TypeAndName &wanted)

@@ -2,7 +2,7 @@
 
 #include "server/platform/common/selector_keys.h"
 #include "server/platform/common/sentence_text.h"
-#include "server/policies/coverage/places.h"
+#include "server/policies/coverage/place_search.h"
 #include "server/policies/coverage/secret_paths.h"
 #include "shared/api/provider_types.h"
 #include "shared/core/wording.h"
@@ -99,19 +99,19 @@ void countDecisions(const RuleIndex &index, const RuleStore &store, const Secret
 {
     std::vector<const Policy *> nearby;
     for (const auto &[policy, count] : counts) {
-        if (!pathsBelow(area.paths,
-                        api::foldedName(store.providerType, ruleIn(policy->selector, refPrefixKey)))
+        if (!pathsBelow(area.paths, api::foldedName(store.providerType,
+                                                    scopeValue(policy->selector, refPrefixKey)))
                  .empty())
             nearby.push_back(policy);
     }
     if (nearby.empty())
         return;
     for (const PathClass &one :
-         classesOf(index.prefixesIn(barePlaceOf(store, area.mount)), area.paths)) {
+         classesOf(index.prefixesIn(placeWithoutOwner(store, area.mount)), area.paths)) {
         if (one.paths.empty())
             continue;
         const PlaceVariants variants =
-            index.variantsAt(store, barePlaceOf(store, area.mount, one.prefix));
+            index.variantsAt(store, placeWithoutOwner(store, area.mount, one.prefix));
         for (const Policy *policy : nearby)
             counts[policy].add(*policy, variants, static_cast<int>(one.paths.size()));
     }
@@ -119,10 +119,10 @@ void countDecisions(const RuleIndex &index, const RuleStore &store, const Secret
 
 /// For a policy that matches no known secret. A rule below an empty protected folder would decide
 /// only in other mounts or stores, which is not what its author expects.
-void findTakersOfNewSecrets(const Places &places, const Policy &policy, DecisionCount &count)
+void findTakersOfNewSecrets(const PlaceSearch &places, const Policy &policy, DecisionCount &count)
 {
     for (const Area &area : places.areasOf(policy.selector)) {
-        (void)places.any(area, {}, [&](const ScopeTarget &place) {
+        (void)places.anyPlace(area, {}, [&](const ScopeTarget &place) {
             for (const RequestType type : ruledTypes)
                 count.noteWinner(policy, place, type, places.index().choiceAt(place, type).policy);
             return false;
@@ -152,12 +152,12 @@ QString takersSentence(const Policy &first, const DecisionCount &count)
     return u"%1 precedence for %2."_s.arg(who, what);
 }
 
-api::RuleDecision decisionOfCount(const Places &places, const Policy &policy, DecisionCount count,
-                                  bool isPartial)
+api::RuleDecision decisionOfCount(const PlaceSearch &places, const Policy &policy,
+                                  DecisionCount count, bool isPartial)
 {
     api::RuleDecision decision{.policyId = policy.id, .secrets = count.decided};
     const QString name = core::quoted(policy.name);
-    const Policy *first = count.decided == 0 ? places.shadowOf(policy) : nullptr;
+    const Policy *first = count.decided == 0 ? places.shadowingPolicy(policy) : nullptr;
     decision.isShadowed = first != nullptr;
     if (first) {
         decision.text = u"The rule %1 never applies because the rule %2 takes precedence."_s.arg(
@@ -192,7 +192,7 @@ std::vector<api::RuleDecision> decisionsOf(const RuleSet &before, const RuleSet 
     DecisionCounts counts = writtenPolicies(before, after);
     if (counts.empty())
         return {};
-    const Places places(after);
+    const PlaceSearch places(after);
     for (const SecretArea &area : secrets) {
         if (const auto store = std::ranges::find(after.stores, area.storeId, &RuleStore::id);
             store != after.stores.end())

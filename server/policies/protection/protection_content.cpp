@@ -56,7 +56,7 @@ bool looksLikeProtection(const api::Policy &policy, const api::Workflow &workflo
     if (!policy.selector.contains(providerKey) || workflow.name != policy.name ||
         workflow.approverRoleName != approverRoleFor({.label = policy.name}).name)
         return false;
-    const QString path = ruleIn(policy.selector, refPrefixKey);
+    const QString path = scopeValue(policy.selector, refPrefixKey);
     const auto name = api::readSecretName(policy.name);
     return name && name->path == (path.endsWith(u'/') ? path.chopped(1) : path);
 }
@@ -112,9 +112,9 @@ bool matchesGeneratedEnvironment(const api::Environment &environment, const Rule
 std::optional<ProtectedFolder> folderWithSelector(const api::Selector &selector,
                                                   const RuleSet &rules)
 {
-    api::NameParts parts{.providerType = ruleIn(selector, providerKey),
-                         .store = ruleIn(selector, clusterKey),
-                         .path = ruleIn(selector, refPrefixKey)};
+    api::NameParts parts{.providerType = scopeValue(selector, providerKey),
+                         .store = scopeValue(selector, clusterKey),
+                         .path = scopeValue(selector, refPrefixKey)};
     if (selector.contains(mountKey))
         parts.mount = selector.at(mountKey);
     const auto named = rules.names.storesOf(parts);

@@ -41,7 +41,7 @@ bool storeTakesMount(const RuleStore &store)
 /// Returns a place that only rules for the whole folder cover.
 ScopeTarget widestPlaceOf(const ProtectedFolder &folder)
 {
-    return folder.hasAllMounts ? barePlaceOf(folder.store, anyOtherMount) : folder.place;
+    return folder.hasAllMounts ? placeWithoutOwner(folder.store, anyOtherMount) : folder.place;
 }
 
 /// Without a path, the name must tell a whole store from its default mount.
@@ -213,13 +213,13 @@ std::vector<FolderDecider> decidersIn(const ProtectedFolder &folder, const RuleS
     std::vector<FolderDecider> deciders;
     for (const std::optional<QString> &mount : mounts) {
         QStringList prefixes =
-            QStringList{path} + index.prefixesIn(barePlaceOf(folder.store, mount));
+            QStringList{path} + index.prefixesIn(placeWithoutOwner(folder.store, mount));
         prefixes.removeDuplicates();
         for (const QString &prefix : std::as_const(prefixes)) {
             if (!prefix.startsWith(path))
                 continue;
             const PlaceVariants variants =
-                index.variantsAt(folder.store, barePlaceOf(folder.store, mount, prefix));
+                index.variantsAt(folder.store, placeWithoutOwner(folder.store, mount, prefix));
             const bool isWhole = prefix == path && mount == mounts.front();
             deciders.push_back({variants.change.front().choice, RequestType::Patch, isWhole});
             deciders.push_back({variants.read.front().choice, RequestType::Read, isWhole});
@@ -271,7 +271,7 @@ void noteKeptPart(const api::Policy &policy, const RuleSet &rules, const api::Wo
 {
     const api::Workflow &kept =
         *std::ranges::find(rules.workflows, policy.workflowId, &api::Workflow::id);
-    const QString path = ruleIn(policy.selector, refPrefixKey);
+    const QString path = scopeValue(policy.selector, refPrefixKey);
     QString note =
         u"The rule %1 still applies to its part of the folder: requests%2 still need %3."_s.arg(
             core::quoted(policy.name), path.isEmpty() ? path : u" in %1"_s.arg(path),
@@ -302,7 +302,7 @@ RivalPolicies rivalsIn(const ProtectedFolder &folder, const RuleSet &rules,
             continue;
         const bool isForOneType =
             policy->selector.contains(typeKey) &&
-            ruleIn(policy->selector, refPrefixKey) == folder.target.secretRefPrefix;
+            scopeValue(policy->selector, refPrefixKey) == folder.target.secretRefPrefix;
         if (decider.isForWholeFolder && !isForOneType)
             add(wide, policy);
         const bool stays = std::ranges::count(wide, policy) == 0 &&
@@ -339,7 +339,7 @@ ProtectedFolder folderInStore(const RuleStore &store, const api::NamedStore &nam
     QString path = api::foldedName(store.providerType, parts.path);
     if (!path.isEmpty() && !path.endsWith(u'/') && hasFolders(store.providerType))
         path += u'/';
-    ProtectedFolder folder{.store = store, .place = barePlaceOf(store, parts.mount, path)};
+    ProtectedFolder folder{.store = store, .place = placeWithoutOwner(store, parts.mount, path)};
     folder.target = {.providerType = store.providerType,
                      .clusterName = folder.place.location.clusterName,
                      .kvMount = folder.place.location.kvMount,
@@ -385,7 +385,7 @@ Result<ProtectedFolder> findFolder(const QString &text, const RuleSet &rules,
 
 bool isSelectorOf(const ProtectedFolder &folder, api::Selector selector)
 {
-    const QString store = ruleIn(selector, clusterKey);
+    const QString store = scopeValue(selector, clusterKey);
     Scope wanted = folder.scope;
     wanted.erase(clusterKey);
     selector.erase(clusterKey);
@@ -396,7 +396,7 @@ bool isSelectorOf(const ProtectedFolder &folder, api::Selector selector)
 bool isForPartOf(const ProtectedFolder &folder, api::Selector selector)
 {
     const QString &path = folder.target.secretRefPrefix;
-    if (!ruleIn(selector, refPrefixKey).startsWith(path))
+    if (!scopeValue(selector, refPrefixKey).startsWith(path))
         return false;
     selector.erase(refPrefixKey);
     if (!path.isEmpty())
@@ -421,7 +421,7 @@ QUuid environmentWithTarget(const ProtectedFolder &folder, const RuleSet &rules)
 bool isForOneMountOf(const ProtectedFolder &folder, const api::Policy &policy)
 {
     api::Selector selector = policy.selector;
-    const QString mount = ruleIn(selector, mountKey);
+    const QString mount = scopeValue(selector, mountKey);
     selector.erase(mountKey);
     // The store may have got another default mount since.
     return folder.hasAllMounts && isSelectorOf(folder, selector) &&
@@ -632,8 +632,8 @@ QString needsSummary(const ProtectedFolder &folder, RuleSet rules, const QUuid &
 
 bool isForProduction(const api::Policy &policy)
 {
-    return policy.enabled &&
-           ruleIn(policy.selector, environmentTypeKey) == api::toName(api::EnvironmentType::Prod);
+    return policy.enabled && scopeValue(policy.selector, environmentTypeKey) ==
+                                 api::toName(api::EnvironmentType::Prod);
 }
 
 std::vector<PolicyChoice> productionRulesOf(const ProtectedFolder &folder, const RuleSet &placed)

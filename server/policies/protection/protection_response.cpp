@@ -88,7 +88,7 @@ private:
     void describeJoin()
     {
         const domain::FolderOwner &owner = m_outcome.owner;
-        const domain::Places places(m_rules);
+        const domain::PlaceSearch places(m_rules);
         const auto grants = domain::grantsOfVoters(places, m_voters);
         api::Policy folder{.selector = m_folder.scope};
         folder.selector.insert({{domain::projectKey, core::toText(owner.project.id)},

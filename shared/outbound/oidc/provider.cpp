@@ -35,7 +35,7 @@ constexpr auto retryPause = 30s;
 constexpr int maxWaiting = 3;
 const QString googleIssuer = QStringLiteral("https://accounts.google.com");
 
-QString placeOf(const QUrl &url)
+QString urlWithoutQuery(const QUrl &url)
 {
     return url.toDisplayString(QUrl::RemoveQuery | QUrl::RemoveFragment);
 }
@@ -43,7 +43,7 @@ QString placeOf(const QUrl &url)
 core::Failure providerFault(const QUrl &url, const QString &what,
                             ErrorCode code = ErrorCode::InvalidValue)
 {
-    return failure(code, u"%1: %2"_s.arg(placeOf(url), what));
+    return failure(code, u"%1: %2"_s.arg(urlWithoutQuery(url), what));
 }
 
 Result<QJsonObject> objectIn(const QUrl &url, const QByteArray &body)

@@ -78,14 +78,14 @@ private Q_SLOTS:
         QVERIFY(source);
         QCOMPARE(source->document().roles->size(), 2);
         QVERIFY(source->document().policies && !source->document().projects);
-        const auto placeOf = [&](const QString &name, const QString &member = {}) {
-            return source->placeOf(StepObject::Role, name, member).text();
+        const auto positionOf = [&](const QString &name, const QString &member = {}) {
+            return source->positionOf(StepObject::Role, name, member).text();
         };
-        QCOMPARE(placeOf(u"r"_s), u"a:1"_s);
-        QCOMPARE(placeOf(u"s"_s), u"b:3"_s);
-        QCOMPARE(placeOf(u"s"_s, u"/permissions/0"_s), u"b:4"_s);
-        QCOMPARE(placeOf(u"s"_s, u"/description"_s), u"b:3"_s);
-        QCOMPARE(placeOf(u"t"_s), QString());
+        QCOMPARE(positionOf(u"r"_s), u"a:1"_s);
+        QCOMPARE(positionOf(u"s"_s), u"b:3"_s);
+        QCOMPARE(positionOf(u"s"_s, u"/permissions/0"_s), u"b:4"_s);
+        QCOMPARE(positionOf(u"s"_s, u"/description"_s), u"b:3"_s);
+        QCOMPARE(positionOf(u"t"_s), QString());
     }
 
     void knowsPartsOfObjects()
@@ -103,9 +103,9 @@ grants:
     scope: {environment: e}
 )"}});
         QVERIFY(source);
-        QCOMPARE(source->placeOf(StepObject::Environment, joined(u"shop"_s, u"prod"_s)).line, 5);
+        QCOMPARE(source->positionOf(StepObject::Environment, joined(u"shop"_s, u"prod"_s)).line, 5);
         const QString grant = joined(joined(u"r"_s, u"b@x"_s), uR"({"environment":"e"})"_s);
-        QCOMPARE(source->placeOf(StepObject::Grant, grant).line, 10);
+        QCOMPARE(source->positionOf(StepObject::Grant, grant).line, 10);
     }
 
     void reportsBothLocationsOfADuplicateObject()

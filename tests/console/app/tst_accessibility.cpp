@@ -169,7 +169,7 @@ QStringList faultsIn(ConsoleFixture &fixture, QWidget *widget, const QString &wh
 /// to the start. A side column begins at the top again.
 QStringList backwardStepsIn(QDialog &dialog)
 {
-    const auto placeOf = [&dialog](const QWidget *widget) {
+    const auto rectOf = [&dialog](const QWidget *widget) {
         return QRect(widget->mapTo(&dialog, QPoint()), widget->size());
     };
     const auto *side = dialog.findChild<QWidget *>(u"side"_s);
@@ -183,8 +183,8 @@ QStringList backwardStepsIn(QDialog &dialog)
         now = dialog.focusWidget();
         if (side && side->isAncestorOf(now) && !side->isAncestorOf(before))
             continue;
-        const QRect from = placeOf(before);
-        const QRect to = placeOf(now);
+        const QRect from = rectOf(before);
+        const QRect to = rectOf(now);
         const bool isInLine = to.center().y() >= from.top() && to.center().y() <= from.bottom();
         if (to.center().y() < from.top() || (isInLine && to.right() < from.left()))
             steps.append(u"%1: from %2 back to %3"_s.arg(dialog.objectName(), before->objectName(),

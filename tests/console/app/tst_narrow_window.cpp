@@ -92,21 +92,21 @@ private Q_SLOTS:
 
     void theHighestRankGivesWayFirst()
     {
-        using Places = std::set<std::size_t>;
+        using Indexes = std::set<std::size_t>;
         const ColumnNeed column{.usual = 100, .whole = 100};
         ColumnNeed name = column;
         name.isName = true;
         ColumnNeed spare = column;
         spare.rank = 1;
         const std::vector<ColumnNeed> needs{column, spare, column, spare, name};
-        QVERIFY(columnsWithoutRoom(needs, 500) == Places());
-        QVERIFY(columnsWithoutRoom(needs, 400) == Places({3}));
-        QVERIFY(columnsWithoutRoom(needs, 300) == Places({1, 3}));
+        QVERIFY(columnsWithoutRoom(needs, 500) == Indexes());
+        QVERIFY(columnsWithoutRoom(needs, 400) == Indexes({3}));
+        QVERIFY(columnsWithoutRoom(needs, 300) == Indexes({1, 3}));
         // Three columns stay, with the name among them.
-        QVERIFY(columnsWithoutRoom(needs, 100) == Places({1, 3}));
+        QVERIFY(columnsWithoutRoom(needs, 100) == Indexes({1, 3}));
         ColumnNeed fixed = spare;
         fixed.isFixed = true;
-        QVERIFY(columnsWithoutRoom({column, column, column, fixed}, 300) == Places({2}));
+        QVERIFY(columnsWithoutRoom({column, column, column, fixed}, 300) == Indexes({2}));
     }
 
     void aLongTextIsCutBeforeItsColumnGoes()

@@ -167,7 +167,7 @@ private Q_SLOTS:
         ConsoleFixture fixture;
         const QString id = fixture.broker.submitPatch();
         InboxPage *inbox = inboxWith(fixture, 1);
-        const auto placeOf = [inbox](const QWidget *part) {
+        const auto rectOf = [inbox](const QWidget *part) {
             test::settle();
             return QRect(part->mapTo(inbox, QPoint()), part->size());
         };
@@ -177,11 +177,11 @@ private Q_SLOTS:
             test::settle();
             inbox->open(id);
             test::settle(fixture.session());
-            const QRect before = placeOf(approve);
+            const QRect before = rectOf(approve);
             inbox->showNotice({.text = u"A long notice. "_s.repeated(40)});
-            QCOMPARE(placeOf(approve), before);
+            QCOMPARE(rectOf(approve), before);
             QVERIFY(inbox->notices().isVisible());
-            QVERIFY(!placeOf(&inbox->notices()).intersects(placeOf(&inbox->detail())));
+            QVERIFY(!rectOf(&inbox->notices()).intersects(rectOf(&inbox->detail())));
             inbox->notices().removeLatest();
         }
     }

@@ -40,7 +40,7 @@ std::vector<GroupMember> membersOf(const Policy &policy, const Workflow &workflo
                                    const std::vector<PossibleVoter> &people)
 {
     const RuleSet rules;
-    const Places places(rules);
+    const PlaceSearch places(rules);
     const auto grants = grantsOfVoters(places, people);
     const PolicyVoters voters(places, grants, policy, workflow);
     return voters.membersIn(voters.areas());

@@ -122,7 +122,7 @@ private Q_SLOTS:
         QFETCH(const bool, meets);
         const LintInput rules =
             sb::test::withClaims({{.projects = projects(), .environments = environments()}});
-        const Places places(rules);
+        const PlaceSearch places(rules);
         QCOMPARE(places.isReached(places.areasOf(selector), scope), meets);
     }
 

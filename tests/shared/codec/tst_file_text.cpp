@@ -135,9 +135,9 @@ private Q_SLOTS:
 
     void namesPlaces()
     {
-        QCOMPARE(placeIn("", 0), u"line 1, column 1"_s);
-        QCOMPARE(placeIn("ab\nüx", 5), u"line 2, column 2"_s);
-        QCOMPARE(placeIn("ab\n", 99), u"line 2, column 1"_s);
+        QCOMPARE(positionIn("", 0), u"line 1, column 1"_s);
+        QCOMPARE(positionIn("ab\nüx", 5), u"line 2, column 2"_s);
+        QCOMPARE(positionIn("ab\n", 99), u"line 2, column 1"_s);
     }
 };
 

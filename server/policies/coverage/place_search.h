@@ -1,6 +1,6 @@
 // The places for which requests can be made, with today's stores and targets. Whoever asks what a
-// policy or a grant reaches lets Places::any() offer places, and tests them with the functions that
-// decide a real request. So the answer also holds for secrets that do not exist yet.
+// policy or a grant reaches lets PlaceSearch::anyPlace() offer places, and tests them with the
+// functions that decide a real request. So the answer also holds for secrets that do not exist yet.
 #pragma once
 
 #include "server/policies/coverage/rule_index.h"
@@ -26,8 +26,8 @@ struct Bounds
     bool operator==(const Bounds &) const = default;
 
     /// True: no place lies within both. False proves nothing.
-    [[nodiscard]] bool excludes(const Bounds &other) const;
-    [[nodiscard]] Bounds within(const Bounds &other) const;
+    [[nodiscard]] bool isDisjointFrom(const Bounds &other) const;
+    [[nodiscard]] Bounds intersection(const Bounds &other) const;
 };
 
 [[nodiscard]] Bounds boundsOfEnvironment(const api::Environment &environment);
@@ -40,7 +40,7 @@ public:
 
     [[nodiscard]] const Bounds &at(std::size_t position) const { return m_all[position]; }
 
-    /// Returns the positions of those that `bounds` do not exclude, in ascending order.
+    /// Returns the positions of those not disjoint from `bounds`, in ascending order.
     [[nodiscard]] std::vector<std::size_t> find(const Bounds &bounds) const;
 
 private:
@@ -58,7 +58,7 @@ struct Area
         /// Requesters can name any project here, and any environment without targets.
         Unclaimed,
         /// The selector has these places once a fitting environment gets them.
-        Later,
+        Future,
     };
 
     Kind kind = Kind::Unclaimed;
@@ -76,11 +76,11 @@ using PlaceTest = std::function<bool(const ScopeTarget &)>;
 /// Whether the selector matches the reads or the changes of the place.
 [[nodiscard]] bool matchesPlace(const api::Selector &selector, const ScopeTarget &place);
 
-class Places
+class PlaceSearch
 {
 public:
     /// `rules` must outlive this.
-    explicit Places(const RuleSet &rules);
+    explicit PlaceSearch(const RuleSet &rules);
 
     [[nodiscard]] const RuleIndex &index() const { return m_index; }
 
@@ -97,15 +97,15 @@ public:
     /// It offers only the plainest places: the shortest path, and no mount, project or environment
     /// that the bounds do not need. Whatever matches such a place also matches those that it stands
     /// for. A selector's keys only guide the search, so `isWanted` must test them.
-    [[nodiscard]] bool any(const Area &area, const Bounds &narrower,
-                           const PlaceTest &isWanted) const;
+    [[nodiscard]] bool anyPlace(const Area &area, const Bounds &narrower,
+                                const PlaceTest &isWanted) const;
 
     /// Whether a grant with this scope covers a place in one of the areas.
     [[nodiscard]] bool isReached(const std::vector<Area> &areas, const Scope &scope) const;
     /// Whether the policy decides the reads or the changes of the place.
     [[nodiscard]] bool decides(const api::Policy &policy, const ScopeTarget &place) const;
     /// Returns a policy that decides instead, if this one matches requests but can decide none.
-    [[nodiscard]] const api::Policy *shadowOf(const api::Policy &policy) const;
+    [[nodiscard]] const api::Policy *shadowingPolicy(const api::Policy &policy) const;
 
 private:
     [[nodiscard]] std::vector<ScopeTarget> rootsOf(const Area &area, const Bounds &bounds) const;

@@ -1,4 +1,4 @@
-#include "server/policies/coverage/places.h"
+#include "server/policies/coverage/place_search.h"
 
 #include "server/platform/common/selector_keys.h"
 #include "server/policies/selector_overlap.h"
@@ -88,7 +88,7 @@ Bounds boundsOfEnvironment(const api::Environment &environment)
             .environmentType = environment.type.text()};
 }
 
-bool Bounds::excludes(const Bounds &other) const
+bool Bounds::isDisjointFrom(const Bounds &other) const
 {
     if (projectId != other.projectId && !projectId.isNull() && !other.projectId.isNull())
         return true;
@@ -100,7 +100,7 @@ bool Bounds::excludes(const Bounds &other) const
            });
 }
 
-Bounds Bounds::within(const Bounds &other) const
+Bounds Bounds::intersection(const Bounds &other) const
 {
     Bounds both = *this;
     if (projectId.isNull())
@@ -130,7 +130,7 @@ std::vector<std::size_t> BoundsIndex::find(const Bounds &bounds) const
     std::vector<std::size_t> found;
     const auto take = [&](const auto &range) {
         for (auto entry = range.first; entry != range.second; ++entry) {
-            if (!m_all[entry->second].excludes(bounds))
+            if (!m_all[entry->second].isDisjointFrom(bounds))
                 found.push_back(entry->second);
         }
     };
@@ -147,7 +147,7 @@ std::vector<std::size_t> BoundsIndex::find(const Bounds &bounds) const
     return found;
 }
 
-Places::Places(const RuleSet &rules) : m_rules(rules), m_index(rules, rules, Caller())
+PlaceSearch::PlaceSearch(const RuleSet &rules) : m_rules(rules), m_index(rules, rules, Caller())
 {
     for (const RuleStore &store : rules.stores) {
         for (const QString &name : store.names)
@@ -174,30 +174,31 @@ Places::Places(const RuleSet &rules) : m_rules(rules), m_index(rules, rules, Cal
     }
 }
 
-Bounds Places::boundsOf(const Scope &scope) const
+Bounds PlaceSearch::boundsOf(const Scope &scope) const
 {
-    const QString store = ruleIn(scope, clusterKey);
-    const QString prefix = ruleIn(scope, refPrefixKey);
-    return {.projectId = QUuid::fromString(ruleIn(scope, projectKey)),
-            .environment = ruleIn(scope, environmentKey),
-            .environmentType = ruleIn(scope, environmentTypeKey),
-            .providerType = scope.contains(mountKey) ? u"vault"_s : ruleIn(scope, providerKey),
+    const QString store = scopeValue(scope, clusterKey);
+    const QString prefix = scopeValue(scope, refPrefixKey);
+    return {.projectId = QUuid::fromString(scopeValue(scope, projectKey)),
+            .environment = scopeValue(scope, environmentKey),
+            .environmentType = scopeValue(scope, environmentTypeKey),
+            .providerType = scope.contains(mountKey) ? u"vault"_s : scopeValue(scope, providerKey),
             .store = m_todaysNames.value(store, store),
-            .mount = ruleIn(scope, mountKey),
+            .mount = scopeValue(scope, mountKey),
             .prefix = prefix,
             .lowerPrefix = prefix.toLower()};
 }
 
-std::vector<Area> Places::areasOf(const api::Selector &selector) const
+std::vector<Area> PlaceSearch::areasOf(const api::Selector &selector) const
 {
     const Bounds bounds = boundsOf(selector);
     std::vector<Area> areas{{.bounds = bounds}};
     for (const std::size_t at : m_targets.find(bounds))
-        areas.push_back({.kind = Area::Kind::Claimed, .bounds = m_targets.at(at).within(bounds)});
+        areas.push_back(
+            {.kind = Area::Kind::Claimed, .bounds = m_targets.at(at).intersection(bounds)});
     return areas;
 }
 
-std::vector<Area> Places::areasOf(const api::Environment &environment) const
+std::vector<Area> PlaceSearch::areasOf(const api::Environment &environment) const
 {
     return areasOf(api::Selector{{projectKey, core::toText(environment.projectId)},
                                  {environmentKey, environment.name}});
@@ -205,7 +206,7 @@ std::vector<Area> Places::areasOf(const api::Environment &environment) const
 
 /// Returns the default mount of each store. People write rules before they connect a store, so an
 /// area without a store has those that it could get.
-std::vector<ScopeTarget> Places::rootsOf(const Area &area, const Bounds &bounds) const
+std::vector<ScopeTarget> PlaceSearch::rootsOf(const Area &area, const Bounds &bounds) const
 {
     std::vector<ScopeTarget> roots;
     bool hasStore = false;
@@ -214,7 +215,7 @@ std::vector<ScopeTarget> Places::rootsOf(const Area &area, const Bounds &bounds)
             continue;
         hasStore = true;
         if (isStoreWithin(store, bounds))
-            roots.push_back(barePlaceOf(store, std::nullopt));
+            roots.push_back(placeWithoutOwner(store, std::nullopt));
     }
     if (hasStore)
         return roots;
@@ -226,27 +227,28 @@ std::vector<ScopeTarget> Places::rootsOf(const Area &area, const Bounds &bounds)
     return roots;
 }
 
-std::vector<const Bounds *> Places::ownersOf(const Area &area, const Bounds &bounds) const
+std::vector<const Bounds *> PlaceSearch::ownersOf(const Area &area, const Bounds &bounds) const
 {
     if (area.kind != Area::Kind::Unclaimed ||
         (bounds.environment.isEmpty() && bounds.environmentType.isEmpty()))
         return {&bounds};
     std::vector<const Bounds *> owners;
     for (const Bounds &environment : m_openEnvironments) {
-        if (!environment.excludes(bounds))
+        if (!environment.isDisjointFrom(bounds))
             owners.push_back(&environment);
     }
     return owners;
 }
 
-bool Places::any(const Area &area, const Bounds &narrower, const PlaceTest &isWanted) const
+bool PlaceSearch::anyPlace(const Area &area, const Bounds &narrower,
+                           const PlaceTest &isWanted) const
 {
-    if (area.bounds.excludes(narrower))
+    if (area.bounds.isDisjointFrom(narrower))
         return false;
-    const Bounds bounds = area.bounds.within(narrower);
+    const Bounds bounds = area.bounds.intersection(narrower);
     const std::vector<const Bounds *> owners = ownersOf(area, bounds);
     const auto isFound = [&](const ScopeTarget &bare) {
-        const ScopeTarget place = area.kind == Area::Kind::Later ? bare : m_index.withOwner(bare);
+        const ScopeTarget place = area.kind == Area::Kind::Future ? bare : m_index.withOwner(bare);
         if (area.kind == Area::Kind::Claimed)
             return place.projectId == bounds.projectId && place.environment == bounds.environment &&
                    isWanted(place);
@@ -260,15 +262,15 @@ bool Places::any(const Area &area, const Bounds &narrower, const PlaceTest &isWa
            });
 }
 
-bool Places::isReached(const std::vector<Area> &areas, const Scope &scope) const
+bool PlaceSearch::isReached(const std::vector<Area> &areas, const Scope &scope) const
 {
     const Bounds bounds = boundsOf(scope);
     const PlaceTest isCovered = [&](const ScopeTarget &place) { return scopeCovers(scope, place); };
     return std::ranges::any_of(areas,
-                               [&](const Area &area) { return any(area, bounds, isCovered); });
+                               [&](const Area &area) { return anyPlace(area, bounds, isCovered); });
 }
 
-bool Places::decides(const Policy &policy, const ScopeTarget &place) const
+bool PlaceSearch::decides(const Policy &policy, const ScopeTarget &place) const
 {
     return std::ranges::any_of(ruledTypes, [&](RequestType type) {
         return selectorMatches(policy.selector, place, type) &&
@@ -276,11 +278,11 @@ bool Places::decides(const Policy &policy, const ScopeTarget &place) const
     });
 }
 
-const Policy *Places::shadowOf(const Policy &policy) const
+const Policy *PlaceSearch::shadowingPolicy(const Policy &policy) const
 {
     const api::Selector &selector = policy.selector;
     // A higher rule for the whole path spares the search through every store.
-    const ScopeTarget path{.location = {.effectiveRef = ruleIn(selector, refPrefixKey)}};
+    const ScopeTarget path{.location = {.effectiveRef = scopeValue(selector, refPrefixKey)}};
     const Policy *wider = m_index.choiceAt(path, RequestType::Read).policy;
     if (wider && ranksBefore(*wider, policy) && covers(wider->selector, selector))
         return wider;
@@ -296,23 +298,24 @@ const Policy *Places::shadowOf(const Policy &policy) const
         });
     };
     if (std::ranges::any_of(areasOf(selector),
-                            [&](const Area &area) { return any(area, {}, isDecided); }))
+                            [&](const Area &area) { return anyPlace(area, {}, isDecided); }))
         return nullptr;
     // A rule for all requests waits for later stores.
     if (selector.empty() && isDecided({}))
         return nullptr;
     const bool isForOneEnvironment =
         selector.contains(projectKey) && selector.contains(environmentKey);
-    const Area later{.kind = Area::Kind::Later,
-                     .bounds = boundsOf(withImpliedType(selector, m_rules.environments))};
-    return namesOwner(selector) && (!shadow || !isForOneEnvironment) && any(later, {}, isDecided)
+    const Area future{.kind = Area::Kind::Future,
+                      .bounds = boundsOf(withImpliedType(selector, m_rules.environments))};
+    return namesOwner(selector) && (!shadow || !isForOneEnvironment) &&
+                   anyPlace(future, {}, isDecided)
                ? nullptr
                : shadow;
 }
 
 std::vector<Scope> scopesOutsideProject(const RuleSet &rules, const QUuid &projectId)
 {
-    const Places places(rules);
+    const PlaceSearch places(rules);
     const QString project = core::toText(projectId);
     std::vector<Area> areas;
     for (const api::Environment &environment : rules.environments) {
@@ -323,7 +326,8 @@ std::vector<Scope> scopesOutsideProject(const RuleSet &rules, const QUuid &proje
         areas = places.areasOf(api::Selector{{projectKey, project}});
     std::vector<Scope> scopes;
     for (const GrantGroup &grants : rules.grants) {
-        if (ruleIn(grants.scope, projectKey) != project && !places.isReached(areas, grants.scope))
+        if (scopeValue(grants.scope, projectKey) != project &&
+            !places.isReached(areas, grants.scope))
             scopes.push_back(grants.scope);
     }
     return scopes;

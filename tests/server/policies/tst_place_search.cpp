@@ -1,5 +1,5 @@
-// Places offers only a few plain places. In random companies, its answers equal those of a walk
-// through every request that can be made.
+// PlaceSearch offers only a few plain places. In random companies, its answers equal those of a
+// walk through every request that can be made.
 #include "shared/core/uuid_text.h"
 #include "tests/server/policies/rule_sets.h"
 
@@ -62,7 +62,8 @@ public:
             for (const QString &mount : mounts + QStringList{u"spare"_s}) {
                 for (const QString &folder : folders + QStringList{QString()})
                     addWithOwners(
-                        claimedPlace(barePlaceOf(store, mount, folder + u'x'), rules.claims), all);
+                        claimedPlace(placeWithoutOwner(store, mount, folder + u'x'), rules.claims),
+                        all);
             }
         }
         return all;
@@ -114,7 +115,7 @@ private:
 
 } // namespace
 
-class TestPlaces : public QObject
+class TestPlaceSearch : public QObject
 {
     Q_OBJECT
 
@@ -124,13 +125,13 @@ private Q_SLOTS:
     {
         for (quint32 seed = 0; seed < 150; ++seed) {
             RandomCompany company(seed);
-            const Places places(company.rules);
+            const PlaceSearch places(company.rules);
             for (const api::Policy &policy : company.rules.policies) {
                 std::vector<ScopeTarget> decided = company.allPlaces();
                 std::erase_if(decided, [&](const ScopeTarget &place) {
                     return !places.decides(policy, place);
                 });
-                QVERIFY2(decided.empty() || !places.shadowOf(policy),
+                QVERIFY2(decided.empty() || !places.shadowingPolicy(policy),
                          QByteArray::number(seed).constData());
                 for (int count = 0; count < 8; ++count)
                     QVERIFY2(agrees(places, policy, decided, company.scope()),
@@ -141,12 +142,12 @@ private Q_SLOTS:
 
 private:
     /// Asks whether the scope covers some of the policy's places, and whether it misses some.
-    static bool agrees(const Places &places, const api::Policy &policy,
+    static bool agrees(const PlaceSearch &places, const api::Policy &policy,
                        const std::vector<ScopeTarget> &decided, const Scope &scope)
     {
         const auto finds = [&](const Bounds &bounds, bool isCovered) {
             return std::ranges::any_of(places.areasOf(policy.selector), [&](const Area &area) {
-                return places.any(area, bounds, [&](const ScopeTarget &place) {
+                return places.anyPlace(area, bounds, [&](const ScopeTarget &place) {
                     return places.decides(policy, place) && scopeCovers(scope, place) == isCovered;
                 });
             });
@@ -157,5 +158,5 @@ private:
     }
 };
 
-QTEST_GUILESS_MAIN(TestPlaces)
-#include "tst_places.moc"
+QTEST_GUILESS_MAIN(TestPlaceSearch)
+#include "tst_place_search.moc"
