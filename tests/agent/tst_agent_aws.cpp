@@ -86,7 +86,7 @@ private Q_SLOTS:
             fixture.agent->output().contains("Using AWS credentials from the profile shop"));
     }
 
-    void aFileIsNotPutBesideTheOldOne_data()
+    void fileReplacingJsonSecretRequiresWholeValueOption_data()
     {
         QTest::addColumn<QByteArray>("stored");
         QTest::addColumn<QByteArray>("value");
@@ -98,7 +98,7 @@ private Q_SLOTS:
             << R"({"private_key":"new"})"_ba;
     }
 
-    void aFileIsNotPutBesideTheOldOne()
+    void fileReplacingJsonSecretRequiresWholeValueOption()
     {
         QFETCH(QByteArray, stored);
         QFETCH(QByteArray, value);
@@ -115,7 +115,7 @@ private Q_SLOTS:
         QVERIFY(!m_aws.isBinary(name));
     }
 
-    void aMemberNamedValueIsSetWithANote_data()
+    void settingMemberNamedValueSuggestsWholeValueOption_data()
     {
         QTest::addColumn<QByteArray>("stored");
         QTest::addColumn<QByteArray>("value");
@@ -134,7 +134,7 @@ private Q_SLOTS:
             << R"({"name":"a","id":1,"value":"{\"name\":\"x\"}"})"_ba << object << quoted;
     }
 
-    void aMemberNamedValueIsSetWithANote()
+    void settingMemberNamedValueSuggestsWholeValueOption()
     {
         QFETCH(QByteArray, stored);
         QFETCH(QByteArray, value);
@@ -147,7 +147,7 @@ private Q_SLOTS:
         QVERIFY(m_aws.content(name).endsWith(R"("value":)" + member + '}'));
     }
 
-    void theNoteComesWithFurtherKeysAndOnlyForOtherMembers()
+    void wholeValueHintAppearsOnlyIfSecretHasOtherMembers()
     {
         const QString name = u"further"_s;
         m_aws.put(name, R"({"private_key":"old","value":"{}"})");
@@ -179,7 +179,7 @@ private Q_SLOTS:
         }
     }
 
-    void textInABinarySecretIsNoted()
+    void writingTextToBinarySecretAddsNote()
     {
         const QString name = u"bytes"_s;
         for (const QJsonObject &config : {m_whole, QJsonObject()}) {
@@ -194,7 +194,7 @@ private Q_SLOTS:
         }
     }
 
-    void aNewSecretGetsTheFormOfItsValue()
+    void newSecretIsStoredAsJsonTextOrBinaryDependingOnValue()
     {
         QCOMPARE(patch(u"new/json"_s, "abc").status, u"succeeded"_s);
         QCOMPARE(m_aws.content(u"new/json"_s), R"({"value":"abc"})"_ba);
@@ -207,7 +207,7 @@ private Q_SLOTS:
         QVERIFY(m_aws.isBinary(u"new/bytes"_s));
     }
 
-    void aWholeValueIsUndoneAsAWhole()
+    void undoRestoresWholeValueUnlessSecretBecameBinary()
     {
         const QString name = u"back"_s;
         m_aws.put(name, m_oldFile);
@@ -220,7 +220,7 @@ private Q_SLOTS:
         QVERIFY2(refused.error.contains("between text and binary"_L1), qPrintable(refused.error));
     }
 
-    void aReadNeverGetsTheWholeValue()
+    void readRejectsWholeValueOption()
     {
         m_aws.put(u"read"_s, m_oldFile);
         const JobEnd end = m_fixture.endOf(
@@ -231,7 +231,7 @@ private Q_SLOTS:
         QVERIFY2(end.error.contains("Unknown option"_L1), qPrintable(end.error));
     }
 
-    void theLabelOfARotationIsNoted()
+    void pendingRotationLabelIsReportedInNote()
     {
         const QString name = u"rotated"_s;
         m_aws.put(name, "old");

@@ -88,7 +88,7 @@ private Q_SLOTS:
         m_vault.reset();
     }
 
-    void aNewVersionKeepsOtherKeysTagsAndTheirExpiry()
+    void newVersionKeepsOtherKeysTagsAndExpiry()
     {
         const qint64 now = QDateTime::currentSecsSinceEpoch();
         const QString first = m_vault->put(
@@ -108,7 +108,7 @@ private Q_SLOTS:
         QCOMPARE(m_vault->content(u"shop-db"_s), R"({"PORT":5432,"K":"old"})"_ba);
     }
 
-    void onlyANewValueGetsANewLifetime()
+    void expiryIsExtendedOnlyForNewValue()
     {
         constexpr qint64 day = 24 * 3600;
         const QString db = u"db"_s;
@@ -138,7 +138,7 @@ private Q_SLOTS:
         QCOMPARE(expiryOf(db), qint64{2'000'000'000});
     }
 
-    void versionsOfOneSecondAreListedWithThatSecond()
+    void versionsCreatedInSameSecondAreListedByTimeWithoutId()
     {
         const QJsonObject made{{u"attributes"_s, QJsonObject{{u"created"_s, 1'700'000'000}}}};
         m_vault->put(u"db"_s, "1", made);
@@ -155,7 +155,7 @@ private Q_SLOTS:
         QVERIFY(change.secret.contains(u"version_created_at"));
     }
 
-    void theKeyValueIsTheWholeSecret()
+    void keyNamedValueReplacesWholeSecret()
     {
         m_fixture->variables[u"SB_AZURE_NEW_SECRETS_VALID"_s] = u"24h"_s;
         QCOMPARE(patch(u"plain"_s, u"value"_s, "hunter2").secret[u"form"].toString(), u"text"_s);
@@ -187,7 +187,7 @@ private Q_SLOTS:
         QCOMPARE(m_vault->count("set"), 1);
     }
 
-    void aWriterBeforeTheLastReadLosesNothing()
+    void concurrentWriteBeforeFinalReadIsPreserved()
     {
         m_vault->put(u"db"_s, R"({"K":"old"})");
         once("versions", [&] {
@@ -221,7 +221,7 @@ private Q_SLOTS:
         QCOMPARE(m_vault->count("set"), 1);
     }
 
-    void aLaterClaimFindsTheWriteAmongThoseOfOthers_data()
+    void reclaimedJobFindsOwnWriteAmongOtherVersions_data()
     {
         // One letter for each version after the recorded one: the job's own, a foreign one, or a
         // foreign one that has copied the job's tag.
@@ -230,7 +230,7 @@ private Q_SLOTS:
             QTest::newRow(writers) << QByteArray(writers);
     }
 
-    void aLaterClaimFindsTheWriteAmongThoseOfOthers()
+    void reclaimedJobFindsOwnWriteAmongOtherVersions()
     {
         QFETCH(QByteArray, writers);
         QStringList versions{m_vault->put(u"db"_s, "old", madeAgo(60))};
@@ -253,7 +253,7 @@ private Q_SLOTS:
         QCOMPARE(m_vault->count("set"), 0);
     }
 
-    void aWriteThatArrivesLateIsAwaited()
+    void delayedWriteIsAwaitedInsteadOfResent()
     {
         m_vault->put(u"db"_s, "old", madeAgo(60));
         m_vault->intercept([this, reads = std::make_shared<int>()](const QByteArray &operation) {
@@ -271,7 +271,7 @@ private Q_SLOTS:
         QCOMPARE(m_vault->count("set"), 1);
     }
 
-    void throttlingAndExpiredTokensPass()
+    void writeIsRetriedAfterThrottlingOrTokenExpiry()
     {
         once("set", [] { return AzureFault{.status = 429}; });
         QCOMPARE(patch(u"db"_s, u"value"_s, "1").status, u"succeeded"_s);
@@ -305,7 +305,7 @@ private Q_SLOTS:
         QCOMPARE_GE(pause.load(), 7500);
     }
 
-    void finalRefusalsNameTheCause()
+    void permanentErrorsNameTheCause()
     {
         // Two versions of one second: nothing tells which one is current.
         const QJsonObject disabled = madeAgo(0, {}, {{u"enabled"_s, false}});
@@ -350,7 +350,7 @@ private Q_SLOTS:
         QCOMPARE(m_vault->count("set"), 1);
     }
 
-    void noExpiryLiesBeyondTheYear9999()
+    void expiryIsCappedAtYear9999()
     {
         constexpr qint64 last = 253'402'300'799;
         m_vault->put(u"db"_s, "old", madeAgo(9000, {}, {{u"exp"_s, last}}));
@@ -378,7 +378,7 @@ private Q_SLOTS:
         QCOMPARE(inspect().value(u"keys").toArray(), QJsonArray{u"B"_s});
     }
 
-    void withoutTheRightToListItSaysThatItHasNotChecked()
+    void missingListPermissionAddsCouldNotCheckNote()
     {
         m_vault->intercept([](const QByteArray &operation) {
             return operation == "versions" ? std::optional(AzureFault{.code = u"ForbiddenByRbac"_s})
@@ -387,7 +387,7 @@ private Q_SLOTS:
         QVERIFY(patch(u"db"_s, u"value"_s, "new").note.contains("could not check"_L1));
     }
 
-    void aDiscoveryHasVersionsAndExpiryButNoCertificates()
+    void discoveryReportsVersionsAndExpiryAndSkipsCertificates()
     {
         m_vault->put(u"cert"_s, "x", {{u"managed"_s, true}});
         for (int number = 10; number < 40; ++number)
@@ -435,7 +435,7 @@ private Q_SLOTS:
         QCOMPARE(m_vault->count("token"), 1);
     }
 
-    void noMetadataServiceIsAskedWithoutItsSetting()
+    void managedIdentityIsNotUsedUnlessEnabled()
     {
         m_fixture->variables.erase(u"SB_AZURE_CLIENT_SECRET"_s);
         m_fixture->start();

@@ -111,7 +111,7 @@ private Q_SLOTS:
         QCOMPARE(config.vault.kvMount, u"kv"_s);
     }
 
-    void anUnknownNameIsWarnedOf()
+    void unknownSettingCausesWarning()
     {
         QProcessEnvironment environment = goodEnvironment();
         environment.insert(u"SB_VAULT_KV_PREFX"_s, u"shop"_s);
@@ -154,7 +154,7 @@ private Q_SLOTS:
     }
 
     /// The file is read again when Vault rejects the token.
-    void theFileOfVaultsTokenIsKept()
+    void vaultTokenFileIsReadAndItsPathIsKept()
     {
         QTemporaryFile file;
         QVERIFY(file.open() && file.write("hvs.token\n") > 0 && file.flush());
@@ -167,7 +167,7 @@ private Q_SLOTS:
         QCOMPARE(reading.config.vault.login.tokenFile, file.fileName());
     }
 
-    void theRegionOfAwsIsFound()
+    void autoAwsRegionIsReadFromProfile()
     {
         QTemporaryFile profiles;
         QVERIFY(profiles.open() && profiles.write("[default]\nregion=eu-west-3\n") > 0 &&
@@ -189,7 +189,7 @@ private Q_SLOTS:
     }
 
     /// The process often has an access key of another account, which would win.
-    void aStoreOfTheFileUsesItsOwnLogin()
+    void storesFileProfileOverridesProcessCredentials()
     {
         QTemporaryFile file;
         QVERIFY(file.open() &&
@@ -213,7 +213,7 @@ private Q_SLOTS:
         QCOMPARE(reading.config.more.back().aws.credentials.accessKeyId, u"AKIAOFTHEPROCESS"_s);
     }
 
-    void aFaultInTheFileOfStoresHasItsLine_data()
+    void storesFileErrorNamesLineOrCause_data()
     {
         QTest::addColumn<QByteArray>("text");
         QTest::addColumn<QString>("words");
@@ -229,7 +229,7 @@ private Q_SLOTS:
                                   << u"Markdown"_s;
     }
 
-    void aFaultInTheFileOfStoresHasItsLine()
+    void storesFileErrorNamesLineOrCause()
     {
         QFETCH(QByteArray, text);
         QFETCH(QString, words);
@@ -238,7 +238,7 @@ private Q_SLOTS:
                  qPrintable(problems));
     }
 
-    void aFileThatOlderAgentsTookGivesAWarning_data()
+    void storesFileAcceptedByOlderAgentsLoadsWithWarning_data()
     {
         QTest::addColumn<QByteArray>("more");
         QTest::addColumn<QString>("served");
@@ -260,7 +260,7 @@ private Q_SLOTS:
             u"line 6: A key starts with a non-breaking space"_s);
     }
 
-    void aFileThatOlderAgentsTookGivesAWarning()
+    void storesFileAcceptedByOlderAgentsLoadsWithWarning()
     {
         QFETCH(QByteArray, more);
         QFETCH(QString, served);
@@ -273,7 +273,7 @@ private Q_SLOTS:
                  qPrintable(reading.warnings.join(u'\n')));
     }
 
-    void theStartWarnsOnceOfWhatAKubeconfigHides()
+    void duplicateKubeconfigKeyCausesOneWarning()
     {
         QTemporaryFile file;
         QVERIFY(file.open());
@@ -292,7 +292,7 @@ private Q_SLOTS:
                              u"on line 5 is ignored."_s.arg(file.fileName())});
     }
 
-    void storesShareSettingsByAMerge()
+    void storesShareSettingsViaYamlMergeKey()
     {
         const AgentReading reading = readWithStores(
             firstStore + "  - <<: *first\n    cluster_name: 007\nSB_VAULT_KV_MOUNT: kv\n---\n");
@@ -305,7 +305,7 @@ private Q_SLOTS:
                              u"list, so it does not apply to any store."_s});
     }
 
-    void filesMayBeSavedAnywhere_data()
+    void configFilesAreAcceptedInCommonEncodings_data()
     {
         QTest::addColumn<QString>("variable");
         QTest::addColumn<QByteArray>("text");
@@ -320,7 +320,7 @@ private Q_SLOTS:
                                    "    SB_VAULT_TOKEN: hvs.x\n"_ba;
     }
 
-    void filesMayBeSavedAnywhere()
+    void configFilesAreAcceptedInCommonEncodings()
     {
         QFETCH(QString, variable);
         QFETCH(QByteArray, text);
@@ -342,7 +342,7 @@ private Q_SLOTS:
         }
     }
 
-    void quotesAroundAValueAreNamed()
+    void quotedSettingValuesAreReported()
     {
         QProcessEnvironment environment = goodEnvironment();
         environment.insert(u"SB_CLUSTER_NAME"_s, u"\"eu\""_s);
@@ -354,7 +354,7 @@ private Q_SLOTS:
         QVERIFY(reading.warnings.first().startsWith(u"SB_CLUSTER_NAME has quotes"_s));
     }
 
-    void aWrongSettingIsNamed_data()
+    void invalidSettingIsNamedInError_data()
     {
         QTest::addColumn<QString>("variable");
         QTest::addColumn<QString>("value");
@@ -401,7 +401,7 @@ private Q_SLOTS:
         row("SB_KUBERNETES_CONFIG", "/nowhere/config");
     }
 
-    void aWrongSettingIsNamed()
+    void invalidSettingIsNamedInError()
     {
         QFETCH(QString, variable);
         QFETCH(QString, value);
@@ -416,7 +416,7 @@ private Q_SLOTS:
                 !reading.problems.first().contains(value));
     }
 
-    void flagsStandForAllButCredentials()
+    void flagsExistForSettingsButNotForCredentials()
     {
         const QMap<QString, QString> &flags = agent::variablesByFlag();
         QCOMPARE(flags.value(u"--cp-endpoint"_s), u"SB_CP_ENDPOINT"_s);

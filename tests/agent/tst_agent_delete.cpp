@@ -272,9 +272,9 @@ class TestAgentDelete : public QObject
 
 private Q_SLOTS:
 
-    void aDeletedSecretComesBack_data() { addTypes(); }
+    void deletedSecretCanBeRestored_data() { addTypes(); }
 
-    void aDeletedSecretComesBack()
+    void deletedSecretCanBeRestored()
     {
         QFETCH(QString, type);
         Scene scene(type);
@@ -325,9 +325,9 @@ private Q_SLOTS:
         QCOMPARE(scene.fixture.plane.count("/write"), 0);
     }
 
-    void aWriteAfterTheReadSurvives_data() { addTypes(); }
+    void deleteFailsIfSecretChangesAfterRead_data() { addTypes(); }
 
-    void aWriteAfterTheReadSurvives()
+    void deleteFailsIfSecretChangesAfterRead()
     {
         QFETCH(QString, type);
         Scene scene(type);
@@ -338,12 +338,12 @@ private Q_SLOTS:
         QVERIFY(end.wroteNothing);
     }
 
-    void aWriteAtTheLastMomentIsReportedAndRestored_data()
+    void writeRacingWithDeleteIsReportedAndRestorable_data()
     {
         addTypes({u"aws-sm"_s, u"azure-kv"_s});
     }
 
-    void aWriteAtTheLastMomentIsReportedAndRestored()
+    void writeRacingWithDeleteIsReportedAndRestorable()
     {
         QFETCH(QString, type);
         Scene scene(type);
@@ -359,9 +359,9 @@ private Q_SLOTS:
         QCOMPARE(scene.live(), second);
     }
 
-    void aRestoreReplacesNothing_data() { addTypes(); }
+    void restoreFailsIfSecretWasRecreatedOrDestroyed_data() { addTypes(); }
 
-    void aRestoreReplacesNothing()
+    void restoreFailsIfSecretWasRecreatedOrDestroyed()
     {
         QFETCH(QString, type);
         Scene scene(type);
@@ -381,9 +381,9 @@ private Q_SLOTS:
         QCOMPARE(scene.live(), "");
     }
 
-    void aRestoreOfALiveSecretChangesNothing_data() { addTypes(); }
+    void restoringExistingSecretIsNoOp_data() { addTypes(); }
 
-    void aRestoreOfALiveSecretChangesNothing()
+    void restoringExistingSecretIsNoOp()
     {
         QFETCH(QString, type);
         Scene scene(type);
@@ -394,7 +394,7 @@ private Q_SLOTS:
         QCOMPARE(scene.fixture.plane.count("/write"), 0);
     }
 
-    void aMissingRightIsNamed_data()
+    void missingPermissionIsNamedInError_data()
     {
         QTest::addColumn<QString>("type");
         QTest::addColumn<QString>("toDelete");
@@ -407,7 +407,7 @@ private Q_SLOTS:
                                   << u"permission to recover"_s;
     }
 
-    void aMissingRightIsNamed()
+    void missingPermissionIsNamedInError()
     {
         QFETCH(QString, type);
         QFETCH(QString, toDelete);
@@ -423,12 +423,12 @@ private Q_SLOTS:
         QVERIFY(failsWith(gone, toRestore) && gone.wroteNothing);
     }
 
-    void lostCallsAndResponsesDoNoHarm_data()
+    void deleteAndRestoreSucceedDespiteDroppedConnections_data()
     {
         addTypes({u"vault"_s, u"aws-sm"_s, u"azure-kv"_s});
     }
 
-    void lostCallsAndResponsesDoNoHarm()
+    void deleteAndRestoreSucceedDespiteDroppedConnections()
     {
         QFETCH(QString, type);
         Scene scene(type);
@@ -444,12 +444,12 @@ private Q_SLOTS:
         }
     }
 
-    void aLostDeleteIsNotRepeatedOnANewerSecret_data()
+    void interruptedDeleteIsNotRetriedIfSecretChanged_data()
     {
         addTypes({u"vault"_s, u"aws-sm"_s, u"azure-kv"_s});
     }
 
-    void aLostDeleteIsNotRepeatedOnANewerSecret()
+    void interruptedDeleteIsNotRetriedIfSecretChanged()
     {
         QFETCH(QString, type);
         Scene scene(type);
@@ -500,9 +500,9 @@ private Q_SLOTS:
         }
     }
 
-    void aRepeatedClaimLeavesANewSecretAlone_data() { addTypes(); }
+    void reclaimedJobDoesNotTouchRecreatedSecret_data() { addTypes(); }
 
-    void aRepeatedClaimLeavesANewSecretAlone()
+    void reclaimedJobDoesNotTouchRecreatedSecret()
     {
         QFETCH(QString, type);
         Scene scene(type);
@@ -522,9 +522,9 @@ private Q_SLOTS:
         QCOMPARE(scene.live(), second);
     }
 
-    void aRepeatedClaimTakesNoOtherDeleteForItsOwn_data() { addTypes({u"vault"_s, u"file"_s}); }
+    void reclaimedJobFailsIfSomeoneElseDeletedSecret_data() { addTypes({u"vault"_s, u"file"_s}); }
 
-    void aRepeatedClaimTakesNoOtherDeleteForItsOwn()
+    void reclaimedJobFailsIfSomeoneElseDeletedSecret()
     {
         QFETCH(QString, type);
         Scene scene(type);
@@ -552,7 +552,7 @@ private Q_SLOTS:
         QCOMPARE(scene.live(), first);
     }
 
-    void vaultsSameNumberFromAnotherTimeIsAnotherSecret()
+    void recreatedVaultSecretWithSameVersionNumberIsRejected()
     {
         Scene scene(u"vault"_s);
         const QJsonObject named{{u"version"_s, u"1"_s},
@@ -570,7 +570,7 @@ private Q_SLOTS:
         QCOMPARE(scene.changes.load(), 0);
     }
 
-    void awsKeepsReplicasAndManagedSecrets()
+    void replicatedAndManagedAwsSecretsAreNotDeleted()
     {
         Scene scene(u"aws-sm"_s);
         scene.aws.setPrimaryRegion(name, u"eu-central-1"_s);
@@ -586,7 +586,7 @@ private Q_SLOTS:
         QCOMPARE(scene.changes.load(), 0);
     }
 
-    void azureDeletesOnlyWhatItCanRecover()
+    void azureSecretIsDeletedOnlyIfRecoverable()
     {
         Scene scene(u"azure-kv"_s);
         const auto put = [&](const QJsonObject &attributes, bool isManaged = false) {
@@ -607,9 +607,9 @@ private Q_SLOTS:
         QCOMPARE(scene.live(), first);
     }
 
-    void aChangeOfADeletedSecretAdvisesTheUndo_data() { addTypes({u"aws-sm"_s, u"azure-kv"_s}); }
+    void patchOfDeletedSecretFailsAndSuggestsUndo_data() { addTypes({u"aws-sm"_s, u"azure-kv"_s}); }
 
-    void aChangeOfADeletedSecretAdvisesTheUndo()
+    void patchOfDeletedSecretFailsAndSuggestsUndo()
     {
         QFETCH(QString, type);
         Scene scene(type);
@@ -620,7 +620,7 @@ private Q_SLOTS:
         QCOMPARE(scene.live(), "");
     }
 
-    void googleRefuses()
+    void deleteIsRejectedForGoogleSecrets()
     {
         GoogleSecretsServer google;
         google.put(name, first);
@@ -636,7 +636,7 @@ private Q_SLOTS:
         QCOMPARE(google.content(name), first);
     }
 
-    void anUnclearJobDoesNothing()
+    void invalidJobFailsWithoutChangingSecret()
     {
         Scene scene(u"file"_s);
         const QJsonObject named{{u"version"_s, scene.version}};
@@ -648,7 +648,7 @@ private Q_SLOTS:
         QCOMPARE(scene.live(), first);
     }
 
-    void aDeletedFileFromABackupIsNamed()
+    void restoreSuggestsManualRenameIfFileTimeChanged()
     {
         Scene scene(u"file"_s);
         VERIFY_SUCCESS(scene.endOf(scene.addDelete()));
@@ -659,7 +659,7 @@ private Q_SLOTS:
         QVERIFY(failsWith(scene.endOf(scene.addRestore()), deleted + u"” to “old.json”"_s));
     }
 
-    void anAgentWithALockFileNeitherAnnouncesNorRunsTheJobs()
+    void agentWithLockFileDoesNotAdvertiseOrRunDeleteJobs()
     {
         Scene scene(u"file"_s);
         const auto announces = [&] {

@@ -138,7 +138,7 @@ private Q_SLOTS:
             QVERIFY(!request.body.contains("canary-of-content"));
     }
 
-    void linksAreNamedInListingsAndFailures()
+    void symlinksAreReportedInListingsAndErrors()
     {
         writeFile(u"shop/db"_s);
         const QDir root(m_fixture->root.path());
@@ -160,7 +160,7 @@ private Q_SLOTS:
         }
     }
 
-    void filesThatNoRequestCanNameAreGaps()
+    void filesWithUnsupportedNamesAreReportedAsNotListed()
     {
         const QString longName = QString(250, u'x') + u'/';
         for (const QString &ref : {u"büro/a\nb"_s, u".old/deep/db"_s, u"folder.json/db"_s,
@@ -175,7 +175,7 @@ private Q_SLOTS:
                               longName.repeated(2).left(300) + u'…'}));
     }
 
-    void namesInVaultThatNoRequestCanHaveAreGaps()
+    void unsupportedVaultNamesAreReportedAsNotListed()
     {
         m_vault->put("kv/data/app/db", "{}");
         m_vault->intercept([](const ScriptedRequest &request) {
@@ -189,7 +189,7 @@ private Q_SLOTS:
         QCOMPARE(leftOutOf(all), (QStringList{u"app/."_s, u"app//"_s, u"app/a%09b"_s}));
     }
 
-    void aTimeThatTheServerWouldRejectIsNotReported()
+    void outOfRangeCreationTimeIsOmitted()
     {
         m_vault->put("kv/data/db", "{}");
         m_vault->intercept([](const ScriptedRequest &request) {
@@ -257,7 +257,7 @@ private Q_SLOTS:
             QVERIFY(!request.body.contains("canary-of-content"));
     }
 
-    void theAgentsOwnPrefixIsNoPartOfTheRefs()
+    void agentKvPrefixIsStrippedFromRefs()
     {
         m_vault->put("kv/data/team/pay/db", "{}");
         m_vault->put("kv/data/elsewhere", "{}");
@@ -274,7 +274,7 @@ private Q_SLOTS:
                  QStringList{u"pay/db"_s});
     }
 
-    void whatCannotBeDoneFails_data()
+    void invalidOrUnsupportedDiscoveryJobFails_data()
     {
         QTest::addColumn<QJsonObject>("payload");
         QTest::addColumn<QString>("words");
@@ -299,7 +299,7 @@ private Q_SLOTS:
             << u"must not contain “.”"_s;
     }
 
-    void whatCannotBeDoneFails()
+    void invalidOrUnsupportedDiscoveryJobFails()
     {
         QFETCH(QJsonObject, payload);
         QFETCH(QString, words);
@@ -313,7 +313,7 @@ private Q_SLOTS:
         QVERIFY(m_fixture->plane.reports().empty());
     }
 
-    void anOlderServerNeedsTheNameOfTheStore()
+    void discoveryFailsOnOlderServerWithoutStoreName()
     {
         m_fixture->plane.intercept([](const ScriptedRequest &request) {
             return request.body.contains(R"("cluster_name":"")")
@@ -331,7 +331,7 @@ private Q_SLOTS:
     }
 
     /// Missing secrets count as deleted, unless the report names their directory as inaccessible.
-    void aDeniedDirectoryIsNamed()
+    void forbiddenDirectoryIsReportedAsNotListed()
     {
         m_vault->put("kv/data/open/a", "{}");
         m_vault->put("kv/data/shut/b", "{}");
@@ -349,7 +349,7 @@ private Q_SLOTS:
         QCOMPARE(report.value(u"not_listed"_s).toArray(), QJsonArray{u"shut/"_s});
     }
 
-    void aVaultThatIsAwayIsAskedAgain()
+    void listingIsRetriedWhileVaultIsUnavailable()
     {
         m_vault->put("kv/data/a", "{}");
         const auto calls = std::make_shared<std::atomic<int>>(0);
@@ -374,7 +374,7 @@ private Q_SLOTS:
         QCOMPARE(calls->load(), 3);
     }
 
-    void aSlowVaultCostsNoLease()
+    void leaseIsRenewedWhileVaultIsSlow()
     {
         m_fixture->plane.setLease(3s);
         m_vault->put("kv/data/a", "{}");
@@ -389,7 +389,7 @@ private Q_SLOTS:
         QVERIFY(m_fixture->plane.count("/renew") >= 2);
     }
 
-    void aLostClaimReportsNothing()
+    void noReportIsSentAfterClaimIsLost()
     {
         m_fixture->plane.setLease(2s);
         m_vault->put("kv/data/a", "{}");

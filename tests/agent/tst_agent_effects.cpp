@@ -116,7 +116,7 @@ private Q_SLOTS:
 
     /// The scripted server ends no lease by itself. A job that it gave to a killed agent would stay
     /// there.
-    void theLastClaimOfAKilledAgentLapsesToo()
+    void inFlightClaimOfKilledAgentAlsoExpires()
     {
         ScriptedControlPlane plane;
         const QUuid job = plane.addRead(u"file"_s, u"db"_s, {});
@@ -176,11 +176,11 @@ private Q_SLOTS:
         }
     }
 
-    void removalsAndUndosAreWholeAndOnce_data() { addSeeds(); }
+    void removalsAndUndosAreAtomicAndAppliedAtMostOnce_data() { addSeeds(); }
 
     /// Each job removes one key and writes another one: a random value, or that of an earlier
     /// version. Its secret has no other job.
-    void removalsAndUndosAreWholeAndOnce()
+    void removalsAndUndosAreAtomicAndAppliedAtMostOnce()
     {
         QFETCH(QString, provider);
         QFETCH(unsigned, seed);
@@ -240,11 +240,11 @@ private Q_SLOTS:
         }
     }
 
-    void killedAgentsWriteOnce_data() { addSeeds(); }
+    void killedAgentsNeverWriteTwice_data() { addSeeds(); }
 
     /// The agent is killed at any moment, and other claims continue its jobs. Half of the values
     /// are made by the agent, so a second write would be seen.
-    void killedAgentsWriteOnce()
+    void killedAgentsNeverWriteTwice()
     {
         QFETCH(QString, provider);
         QFETCH(unsigned, seed);

@@ -89,7 +89,7 @@ private Q_SLOTS:
 
     void cleanup() { m_fixture.reset(); }
 
-    void aPatchAddsOneVersionAndIsUndone()
+    void patchAddsOneVersionAndCanBeUndone()
     {
         const JobEnd end = patchDb();
         QCOMPARE(outcomeOf(end) + end.note, u"succeeded 1>2"_s);
@@ -100,7 +100,7 @@ private Q_SLOTS:
         QCOMPARE(m_google->content(m_db), m_old);
     }
 
-    void theKeyValueIsTheWholeContent()
+    void keyNamedValueReadsAndWritesWholeSecret()
     {
         QCOMPARE(read(u"value"_s), QString::fromUtf8(m_old));
         const QByteArray bytes("\xfe\x00\x01", 3);
@@ -112,7 +112,7 @@ private Q_SLOTS:
         QCOMPARE(m_google->content(m_db), m_old);
     }
 
-    void whatGoogleCannotTakeIsNotSent()
+    void unsupportedWritesAreRejectedBeforeSending()
     {
         QVERIFY(patch(m_db, u"value"_s, "").error.contains("empty"_L1));
         QVERIFY(patch(m_db, u"A"_s, QByteArray(65'536, 'x')).wroteNothing);
@@ -124,7 +124,7 @@ private Q_SLOTS:
         QCOMPARE(patch(u"large"_s, u"value"_s, QByteArray(65'536, 'x')).error, QString());
     }
 
-    void aNewSecretIsCreatedOnlyIfItHasNoName()
+    void secretIsCreatedOnlyIfItDoesNotExist()
     {
         m_fixture->variables[u"SB_GCP_REPLICAS"_s] = u"us-east1, us-west1"_s;
         m_google->setMembers(u"empty"_s);
@@ -154,7 +154,7 @@ private Q_SLOTS:
         QCOMPARE(m_google->content(m_db), R"({"A":"new"})"_ba);
     }
 
-    void aStaleLatestLosesNoKey()
+    void staleLatestAliasDoesNotCauseLostUpdate()
     {
         m_google->put(m_db, R"({"A":"old","B":"2"})");
         m_google->setState(m_db, 2, u"DESTROYED"_s);
@@ -167,7 +167,7 @@ private Q_SLOTS:
         QCOMPARE(m_google->content(m_db), R"({"A":"new","B":"3"})"_ba);
     }
 
-    void aWriterBeforeTheLastReadLosesNothing()
+    void concurrentWriteBeforeFinalReadIsPreserved()
     {
         m_fixture->plane.intercept([&](const ScriptedRequest &request) {
             if (request.target.endsWith("/write") && m_google->history(m_db).size() == 1)
@@ -213,7 +213,7 @@ private Q_SLOTS:
         QCOMPARE(read(u"A"_s), isRaced ? u"other"_s : u"old"_s);
     }
 
-    void aVersionThatCannotBeReadLeavesAnEarlierClaimInDoubt()
+    void reclaimedJobReportsUnknownOutcomeIfVersionIsUnreadable()
     {
         m_google->put(m_db, m_new);
         m_google->setState(m_db, 2, u"DESTROYED"_s);
@@ -228,7 +228,7 @@ private Q_SLOTS:
     }
 
     /// Each claim makes another random value, so a second write would be a second version.
-    void aKillAtEachStepLeavesOneVersion()
+    void agentKilledAtAnyStepWritesExactlyOneVersion()
     {
         const QTemporaryDir keys;
         m_fixture->variables[u"SB_AGENT_PRIVATE_KEY_FILE"_s] = keys.filePath(u"agent.key"_s);
@@ -263,7 +263,7 @@ private Q_SLOTS:
         }
     }
 
-    void aRefusedWriteIsRepeated()
+    void writeIsRetriedAfterTransientErrors()
     {
         before("versions.add", [] { return GoogleFault{.status = 429}; });
         QCOMPARE(outcomeOf(patch(m_db, u"A"_s, "1")), u"succeeded 1>2"_s);
@@ -277,7 +277,7 @@ private Q_SLOTS:
         QCOMPARE(m_google->count("versions.add"), 6);
     }
 
-    void aMissingRightIsNamed()
+    void missingPermissionIsNamedInError()
     {
         for (const QByteArray &right : {"versions.add"_ba, "secrets.create"_ba}) {
             before(right,
@@ -302,7 +302,7 @@ private Q_SLOTS:
         m_google->intercept({});
     }
 
-    void aDisabledVersionFailsAndADestroyedOneIsNoSecret()
+    void disabledVersionFailsAndDestroyedVersionCountsAsMissing()
     {
         m_google->put(m_db, m_old);
         m_google->setState(m_db, 2, u"DISABLED"_s);
@@ -325,7 +325,7 @@ private Q_SLOTS:
         QCOMPARE(m_google->content(m_db), "new"_ba);
     }
 
-    void anUndoWaitsForAVersionThatGoogleDoesNotDescribeYet()
+    void undoRetriesWhileVersionIsNotYetVisible()
     {
         const JobEnd change = patchDb();
         // The first call is that of the undo's read.
@@ -337,7 +337,7 @@ private Q_SLOTS:
         QCOMPARE(outcomeOf(undo(change)), u"succeeded 2>3"_s);
     }
 
-    void aDenialNamesAnUnknownReason()
+    void permissionErrorIncludesUnrecognizedReason()
     {
         before("versions.add", [] {
             return GoogleFault{
@@ -346,7 +346,7 @@ private Q_SLOTS:
         QVERIFY(patchDb().error.contains("NEW_RULE"_L1));
     }
 
-    void aSecretThatIsDeletedMeanwhileIsNotCreated()
+    void secretDeletedDuringPatchIsNotRecreated()
     {
         before("versions.add", [&] {
             m_google->remove(m_db);
@@ -357,7 +357,7 @@ private Q_SLOTS:
         QCOMPARE(m_google->count("secrets.create"), 0);
     }
 
-    void anAliasOfTheReplacedVersionIsNoted()
+    void aliasOfReplacedVersionIsReportedInNote()
     {
         m_google->setMembers(m_db, {{u"versionAliases"_s, QJsonObject{{u"live"_s, u"1"_s}}}});
         QVERIFY(!patch(m_db, u"A"_s, "old").note.contains(u"“live”"_s));
@@ -377,7 +377,7 @@ private Q_SLOTS:
                  qPrintable(end.note));
     }
 
-    void aLaterClaimNotesTheAliasToo()
+    void reclaimedJobAlsoReportsAliasOfReplacedVersion()
     {
         m_google->setMembers(m_db, {{u"versionAliases"_s, QJsonObject{{u"live"_s, u"1"_s}}}});
         m_google->put(m_db, m_new);
@@ -389,7 +389,7 @@ private Q_SLOTS:
         QVERIFY2(end.note.contains(u"“live”"_s), qPrintable(end.note));
     }
 
-    void anUndoNeedsTheVersionsOfItsChange()
+    void undoFailsIfOriginalVersionsAreUnavailable()
     {
         const JobEnd change = patchDb();
         for (const QString &state : {u"DISABLED"_s, u"DESTROYED"_s}) {
@@ -433,7 +433,7 @@ private Q_SLOTS:
         QCOMPARE(read(u"A"_s), u"new"_s);
     }
 
-    void aDiscoveryReadsAllPagesAndNoValue()
+    void discoveryListsAllPagesWithoutReadingValues()
     {
         m_google->put(m_db, m_new);
         m_google->setMembers(m_db, {{u"labels"_s, QJsonObject{{u"team"_s, u"shop"_s}}}});

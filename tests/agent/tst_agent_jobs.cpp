@@ -46,7 +46,7 @@ private Q_SLOTS:
         m_fixture.reset();
     }
 
-    void aPatchKeepsTheOtherKeysToTheDigit()
+    void patchPreservesOtherKeysByteForByte()
     {
         m_fixture->writeSecret(u"app"_s,
                                R"({"n": 1.50e3, "A":"old", "o":{"x":[1,null]},"b":true})");
@@ -77,7 +77,7 @@ private Q_SLOTS:
     }
 
     /// A single invalid key must not fail a read that was approved for all keys.
-    void aKeyThatCannotBeReadIsLeftOutByName()
+    void readSkipsAndReportsUnsupportedKeyNames()
     {
         m_fixture->writeSecret(u"app"_s, R"({"A":"1","":"nameless","B":"2"})");
         const QUuid job = m_fixture->plane.addRead(u"file"_s, u"app"_s, {});
@@ -107,7 +107,7 @@ private Q_SLOTS:
         }
     }
 
-    void aReadOfTooManyKeysPostsNone()
+    void readOfTooManyKeysFailsWithoutSendingValues()
     {
         QByteArray bundle = "{";
         for (int key = 0; key < 1001; ++key)
@@ -125,7 +125,7 @@ private Q_SLOTS:
         QVERIFY(m_fixture->plane.postedFor(job).empty());
     }
 
-    void aSecretThatIsMissingIsMade()
+    void patchCreatesMissingSecret()
     {
         const QUuid job =
             m_fixture->plane.addPatch(u"file"_s, u"team/app"_s, {{.key = u"K"_s, .value = "v"}});
@@ -134,7 +134,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->secret(u"team/app"_s), R"({"K":"v"})"_ba);
     }
 
-    void valuesThatAreThereAreNotWritten()
+    void patchWithUnchangedValuesDoesNotRewriteFile()
     {
         // The formatting differs from the agent's own. Only an untouched file keeps it.
         const QByteArray before = R"( { "K" : "\u0076" , "n" : 1 } )";
@@ -146,7 +146,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->secret(u"app"_s), before);
     }
 
-    void theVectorsEnvelopeIsOpened()
+    void sealedEnvelopeTestVectorIsDecrypted()
     {
         const QJsonObject vector =
             cryptoVectors(u"sealed_envelope"_s).value(u"cases"_s).toArray().first().toObject();
@@ -167,7 +167,7 @@ private Q_SLOTS:
                     .body.contains(vector.value(u"agent_public_key"_s).toString().toLatin1()));
     }
 
-    void aPatchIsRefused_data()
+    void invalidPatchFailsWithoutChangingSecret_data()
     {
         QTest::addColumn<QByteArray>("before");
         QTest::addColumn<QString>("ref");
@@ -210,7 +210,7 @@ private Q_SLOTS:
         row("a target outside", bundle, u"../app"_s, good, u"must not contain “.”"_s);
     }
 
-    void aPatchIsRefused()
+    void invalidPatchFailsWithoutChangingSecret()
     {
         QFETCH(QByteArray, before);
         QFETCH(QString, ref);
@@ -275,7 +275,7 @@ private Q_SLOTS:
         QVERIFY(m_fixture->plane.postedFor(job).empty());
     }
 
-    void whatThisAgentDoesNotDoFails_data()
+    void unsupportedJobFails_data()
     {
         QTest::addColumn<QString>("type");
         QTest::addColumn<QJsonObject>("payload");
@@ -294,7 +294,7 @@ private Q_SLOTS:
             << u"patch"_s << QJsonObject() << u"The job is not valid"_s;
     }
 
-    void whatThisAgentDoesNotDoFails()
+    void unsupportedJobFails()
     {
         QFETCH(QString, type);
         QFETCH(QJsonObject, payload);

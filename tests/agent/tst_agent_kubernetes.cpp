@@ -84,7 +84,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->plane.postedFor(read).at(u"K"_s), bytes);
     }
 
-    void anotherToolIsNamedWithTheJob()
+    void jobNoteNamesHelmReleaseThatManagesSecret()
     {
         const QJsonObject notes{{u"meta.helm.sh/release-name"_s, u"web"_s}};
         m_cluster->put(app, {{u"K"_s, "old"}},
@@ -94,7 +94,7 @@ private Q_SLOTS:
         QVERIFY2(end.note.contains(u"Helm release “web”"_s), qPrintable(end.note));
     }
 
-    void anOldValueInAnAnnotationIsNamed()
+    void jobNoteWarnsAboutOldValueInAnnotation()
     {
         for (const auto &[manifest, isNamed] :
              {std::pair(uR"({"data":{"K":"b2xk"}})"_s, true),
@@ -114,7 +114,7 @@ private Q_SLOTS:
         }
     }
 
-    void aChangeThatWouldBeUndoneIsNotMade()
+    void secretOwnedByExternalSecretIsReadOnly()
     {
         const QJsonObject owner{{u"apiVersion"_s, u"external-secrets.io/v1"_s},
                                 {u"kind"_s, u"ExternalSecret"_s},
@@ -131,7 +131,7 @@ private Q_SLOTS:
     }
 
     /// A busy server has not begun with the call, so the other change is no riddle.
-    void aBusyServerAndAnotherWriterOnlyDelayAChange()
+    void patchSucceedsDespiteThrottlingAndConcurrentWrite()
     {
         m_cluster->put(app, {{u"K"_s, "old"}});
         m_cluster->intercept([this, isBusy = true](const ScriptedRequest &request) mutable {
@@ -147,7 +147,7 @@ private Q_SLOTS:
     }
 
     /// The login program of a store in SB_STORES_FILE needs the environment too.
-    void aStoreOfTheFileHasItsLoginProgram()
+    void storesFileEntryLogsInWithExecPlugin()
     {
         m_cluster->put(app, {{u"K"_s, "old"}});
         QTemporaryFile stores;

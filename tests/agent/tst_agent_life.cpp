@@ -74,7 +74,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->secret(u"app"_s), R"({"K":"v"})"_ba);
     }
 
-    void aClaimThatIsTakenAwayStopsTheWork()
+    void jobStopsWhenClaimIsRevoked()
     {
         m_fixture->plane.setLease(3s);
         const auto isHeld = std::make_shared<std::atomic<bool>>(true);
@@ -90,7 +90,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->secret(u"app"_s), ""_ba);
     }
 
-    void aRefusedClaimIsNoFailure_data()
+    void lostClaimIsNotReportedAsFailure_data()
     {
         QTest::addColumn<QByteArray>("part");
         QTest::newRow("fetch") << "/wraps/"_ba;
@@ -98,7 +98,7 @@ private Q_SLOTS:
         QTest::newRow("post") << "/wraps"_ba;
     }
 
-    void aRefusedClaimIsNoFailure()
+    void lostClaimIsNotReportedAsFailure()
     {
         // After a lost claim, the agent must not report `failed`. The server would accept that
         // until another agent claims the job, and `failed` is final.
@@ -129,7 +129,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->plane.count("/public-key"), 3);
     }
 
-    void aLeaseThatRunsOutStopsTheWork()
+    void jobStopsWhenLeaseExpires()
     {
         // The lease cannot be renewed and the wrap arrives late. Another agent may have the job by
         // then.
@@ -168,7 +168,7 @@ private Q_SLOTS:
         QVERIFY(attempts->load() >= 4);
     }
 
-    void aCompletionMayComeAfterTheLease()
+    void completionIsStillSentAfterLeaseExpires()
     {
         // The work ended within the lease, only its report is late. The server accepts it until
         // another agent claims the job.
@@ -191,7 +191,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->endOf(job).status, u"succeeded"_s);
     }
 
-    void aWrapAndAPostAreAskedForAgain()
+    void valueTransfersAreRetriedAfterDroppedConnection()
     {
         const auto seen = std::make_shared<std::map<QByteArray, int>>();
         m_fixture->plane.intercept([seen](const ScriptedRequest &request) {
@@ -210,7 +210,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->plane.postedFor(read).at(u"K"_s), "v"_ba);
     }
 
-    void aPostWhoseResponseIsLostTakesAFreshKey()
+    void retriedValueUploadUsesNewDataKey()
     {
         // The server accepts a data key only once. A repeated post therefore needs a new key,
         // whether the agent or Qt's network code repeats it.
@@ -255,7 +255,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->endOf(second).status, u"succeeded"_s);
     }
 
-    void noMoreJobsAreClaimedThanMayRun()
+    void claimsRespectConcurrencyLimit()
     {
         m_fixture->variables[u"SB_CLAIM_CONCURRENCY"_s] = u"1"_s;
         const auto isHeld = std::make_shared<std::atomic<bool>>(true);
@@ -272,7 +272,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->endOf(second).status, u"succeeded"_s);
     }
 
-    void aStopFinishesWhatRuns()
+    void shutdownFinishesRunningJobsAndClaimsNoNewOnes()
     {
         const auto isHeld = std::make_shared<std::atomic<bool>>(true);
         respondWith("/wraps/", unavailable, isHeld);
@@ -296,7 +296,7 @@ private Q_SLOTS:
         QVERIFY(!m_fixture->plane.isClaimed(left));
     }
 
-    void aStopReleasesWhatIsNotDoneInTime()
+    void shutdownReleasesUnfinishedJobAfterGracePeriod()
     {
         m_fixture->variables[u"SB_SHUTDOWN_GRACE"_s] = u"300ms"_s;
         const auto isHeld = std::make_shared<std::atomic<bool>>(true);
@@ -314,7 +314,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->secret(u"app"_s), ""_ba);
     }
 
-    void aSecondStopDoesNotWait()
+    void secondStopSignalSkipsGracePeriod()
     {
         m_fixture->variables[u"SB_SHUTDOWN_GRACE"_s] = u"1h"_s;
         const auto isHeld = std::make_shared<std::atomic<bool>>(true);
@@ -330,7 +330,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->plane.count("/release"), 1);
     }
 
-    void anIdleStopIsImmediate()
+    void idleAgentShutsDownImmediately()
     {
         m_fixture->start();
         QTRY_VERIFY(m_fixture->plane.count("/jobs/claim") > 0);
@@ -338,7 +338,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->agent->exitCode(), 0);
     }
 
-    void aServerThatIsAwayIsWaitedFor()
+    void agentRecoversAfterServerOutage()
     {
         m_fixture->plane.server().goAway();
         m_fixture->start();
@@ -357,7 +357,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->secret(u"app"_s), R"({"K":"w"})"_ba);
     }
 
-    void aServerThatRestartsInTheMiddleOfAJobGetsItsEnd()
+    void completionIsDeliveredAfterServerRestart()
     {
         const auto isHeld = std::make_shared<std::atomic<bool>>(true);
         respondWith("/complete", ScriptedResponse{.silent = true}, isHeld);
@@ -370,7 +370,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->endOf(job).status, u"succeeded"_s);
     }
 
-    void aSecretThatIsRefusedIsTriedAgain()
+    void agentIsUnreadyAndRetriesWhileCredentialIsRejected()
     {
         m_fixture->start();
         QTRY_COMPARE(m_fixture->agent->probe(u"/readyz"_s).first, 200);
@@ -392,7 +392,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->endOf(addPatch()).status, u"succeeded"_s);
     }
 
-    void theServerNamesTheNextBeat()
+    void serverCanOverrideHeartbeatInterval()
     {
         m_fixture->variables[u"SB_HEARTBEAT_INTERVAL"_s] = u"10m"_s;
         m_fixture->plane.intercept([](const ScriptedRequest &request) {

@@ -194,7 +194,7 @@ private Q_SLOTS:
         QCOMPARE(patch(u"/shop/new"_s, "y").note, QString());
     }
 
-    void otherSpellingsNeverReachAws()
+    void nonCanonicalAndReservedNamesAreRejectedLocally()
     {
         for (const QString &name :
              {u"/shop/db:1"_s, u"/shop/db:live"_s, u" /shop/db"_s, u"/shop/db "_s, u"shop/db"_s,
@@ -227,7 +227,7 @@ private Q_SLOTS:
         QVERIFY(patch(m_db, QByteArray(8193, 'x')).wroteNothing);
     }
 
-    void refusalsAreFinalAndNeverQuoteTheValue_data()
+    void rejectedWriteIsNotRetriedAndDoesNotLeakValue_data()
     {
         QTest::addColumn<QByteArray>("type");
         QTest::addColumn<QByteArray>("message");
@@ -244,7 +244,7 @@ private Q_SLOTS:
                              << "to perform: kms:Encrypt"_ba << u"kms:Encrypt"_s;
     }
 
-    void refusalsAreFinalAndNeverQuoteTheValue()
+    void rejectedWriteIsNotRetriedAndDoesNotLeakValue()
     {
         QFETCH(const QByteArray, type);
         QFETCH(const QByteArray, message);
@@ -257,7 +257,7 @@ private Q_SLOTS:
         QCOMPARE(writes(), 1);
     }
 
-    void aThrottledWriteIsRepeatedButALostOneIsNot()
+    void writeIsRetriedAfterThrottlingButNotAfterLostResponse()
     {
         for (const QByteArray &type : {"TooManyUpdates"_ba, "ThrottlingException"_ba}) {
             before("PutParameter", [=] { return AwsFault{.type = type}; });
@@ -269,7 +269,7 @@ private Q_SLOTS:
         QCOMPARE(writes(), 5);
     }
 
-    void aWriteThatArrivesAfterAServerErrorIsFound()
+    void writeAppliedDespiteServerErrorIsDetected()
     {
         before("PutParameter", [this] {
             putBefore("GetParameter", m_db, "new");
@@ -279,7 +279,7 @@ private Q_SLOTS:
         QCOMPARE(writes(), 1);
     }
 
-    void aWriteThatNeverArrivesIsLeftToTheNextClaim_data()
+    void lostWriteIsRetriedOnlyAfterJobIsReclaimed_data()
     {
         QTest::addColumn<bool>("isCut");
         QTest::addColumn<bool>("isKilled");
@@ -289,7 +289,7 @@ private Q_SLOTS:
             QTest::newRow("the agent gives up after a minute") << false << false;
     }
 
-    void aWriteThatNeverArrivesIsLeftToTheNextClaim()
+    void lostWriteIsRetriedOnlyAfterJobIsReclaimed()
     {
         QFETCH(const bool, isCut);
         QFETCH(const bool, isKilled);
@@ -315,7 +315,7 @@ private Q_SLOTS:
         QCOMPARE(writes(), 2);
     }
 
-    void anotherWriterBeforeTheLastReadLosesNothing()
+    void concurrentWriteBeforeFinalReadIsPreserved()
     {
         m_aws->put(m_db, R"({"A":"1"})");
         putBefore("GetParameterHistory", m_db, R"({"A":"2"})", {{u"KeyId"_s, u"alias/other"_s}});
@@ -344,7 +344,7 @@ private Q_SLOTS:
         QCOMPARE(attributesOf(m_db).value(u"Type").toString(), u"SecureString"_s);
     }
 
-    void aRecreatedParameterKeepsItsNewKey()
+    void recreatedParameterKeepsItsNewKmsKey()
     {
         // Between the history and the last read, with the same version number and value.
         before("GetParameterHistory", [this] {
@@ -370,9 +370,9 @@ private Q_SLOTS:
         QCOMPARE(read(m_db), u"new"_s);
     }
 
-    void aLabelLeftBehindIsNoted_data() { addResponseRows(); }
+    void labelOnReplacedVersionIsReportedInNote_data() { addResponseRows(); }
 
-    void aLabelLeftBehindIsNoted()
+    void labelOnReplacedVersionIsReportedInNote()
     {
         m_aws->put(m_db, "old", {{u"Labels"_s, QJsonArray{u"live"_s}}});
         before("PutParameter", [fault = faultOfRow()] { return fault; });
@@ -422,7 +422,7 @@ private Q_SLOTS:
         QCOMPARE(end.status + end.note, u"succeeded"_s);
     }
 
-    void aFoundWriteSucceedsWithoutTheHistory()
+    void recoveredWriteSucceedsEvenIfHistoryIsDenied()
     {
         before("PutParameter", [this] {
             before("GetParameterHistory", [] { return AwsFault{.type = "AccessDeniedException"}; });
@@ -433,7 +433,7 @@ private Q_SLOTS:
         QVERIFY2(end.note.contains("labels"_L1), qPrintable(end.note));
     }
 
-    void anUndoNeedsTheVersionsOfItsChange()
+    void undoFailsIfOriginalVersionsAreUnavailable()
     {
         const JobEnd change = patch(m_db, "new");
         // Version 2 is then from a parameter that was recreated after the change.
@@ -445,7 +445,7 @@ private Q_SLOTS:
         QCOMPARE(writes(), 1);
     }
 
-    void aDiscoveryAddsTheSlashAndAgreesWithWrites()
+    void discoveryAddsLeadingSlashAndReportsWrittenVersion()
     {
         m_aws->put(u"flat"_s, "old");
         const JobEnd change = patch(u"/flat"_s, "new");

@@ -41,7 +41,7 @@ class TestAgentProgram : public QObject
 
 private Q_SLOTS:
 
-    void itExplainsItself()
+    void helpAndVersionFlagsWork()
     {
         AgentProcess help({}, {u"--help"_s});
         QCOMPARE(help.exitCode(), 0);
@@ -53,7 +53,7 @@ private Q_SLOTS:
         QVERIFY(version.output().startsWith("sb-agent "));
     }
 
-    void aWrongSettingIsNamed_data()
+    void invalidSettingIsNamedInError_data()
     {
         QTest::addColumn<QString>("variable");
         QTest::addColumn<QString>("value");
@@ -66,7 +66,7 @@ private Q_SLOTS:
         QTest::newRow("no provider") << u"SB_FILE_ROOT"_s << QString();
     }
 
-    void aWrongSettingIsNamed()
+    void invalidSettingIsNamedInError()
     {
         QFETCH(QString, variable);
         QFETCH(QString, value);
@@ -79,7 +79,7 @@ private Q_SLOTS:
         QVERIFY(!fixture.agent->output().contains(fixture.plane.agentSecret()));
     }
 
-    void everyWrongSettingIsNamedAtOnce()
+    void allInvalidSettingsAreReportedTogether()
     {
         const std::map<QString, QString> variables{{u"SB_CLAIM_CONCURRENCY"_s, u"0"_s},
                                                    {u"LOG_LEVEL"_s, u"loud"_s}};
@@ -105,7 +105,7 @@ private Q_SLOTS:
         QCOMPARE(agent.exitCode(), 2);
     }
 
-    void aFlagIsNotTakenForAValue()
+    void nextFlagIsNotConsumedAsValue()
     {
         AgentProcess agent({}, {u"--insecure-transport"_s, u"--log-level"_s, u"info"_s});
         QCOMPARE(agent.exitCode(), 2);
@@ -123,7 +123,7 @@ private Q_SLOTS:
         QVERIFY(!keyThatWasPut(fixture).isEmpty());
     }
 
-    void plainHttpNeedsAWord()
+    void plainHttpRequiresInsecureTransportSetting()
     {
         AgentFixture fixture;
         fixture.variables.erase(u"SB_INSECURE_TRANSPORT"_s);
@@ -174,7 +174,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.agent->probe(u"/healthz"_s).first, 200);
     }
 
-    void aKeyFileThatIsWrongIsRefused_data()
+    void invalidOrWorldReadableKeyFileIsRejected_data()
     {
         QTest::addColumn<QByteArray>("content");
         QTest::addColumn<QFile::Permissions>("rights");
@@ -184,7 +184,7 @@ private Q_SLOTS:
         QTest::newRow("empty") << QByteArray() << QFile::Permissions(ownersAlone);
     }
 
-    void aKeyFileThatIsWrongIsRefused()
+    void invalidOrWorldReadableKeyFileIsRejected()
     {
         QFETCH(QByteArray, content);
         QFETCH(QFile::Permissions, rights);
@@ -198,7 +198,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.plane.count("/public-key"), 0);
     }
 
-    void itsMemoryIsNotDumped()
+    void processIsNotDumpable()
     {
         AgentFixture fixture;
         fixture.start();
@@ -208,7 +208,7 @@ private Q_SLOTS:
         QCOMPARE(QFileInfo(path).ownerId(), 0U);
     }
 
-    void aProbeThatIsNoneIsNotFound()
+    void unknownProbePathReturns404()
     {
         AgentFixture fixture;
         fixture.start();
@@ -218,7 +218,7 @@ private Q_SLOTS:
         QVERIFY(metrics.contains("sb_agent_running_jobs 0"));
     }
 
-    void theAddressForMetricsServesNothingElse()
+    void metricsAddressServesOnlyMetrics()
     {
         QTcpServer other;
         QVERIFY(other.listen(QHostAddress::LocalHost));
@@ -239,7 +239,7 @@ private Q_SLOTS:
         QVERIFY(responseTo("/readyz").startsWith("HTTP/1.1 404 "));
     }
 
-    void aProbeTakesNoMoreThanItNeeds_data()
+    void probeEndpointAcceptsOnlyWellFormedGetRequests_data()
     {
         QTest::addColumn<QByteArray>("sent");
         QTest::addColumn<QByteArray>("expectedStart");
@@ -252,7 +252,7 @@ private Q_SLOTS:
                                    << "HTTP/1.1 200 "_ba;
     }
 
-    void aProbeTakesNoMoreThanItNeeds()
+    void probeEndpointAcceptsOnlyWellFormedGetRequests()
     {
         QFETCH(QByteArray, sent);
         QFETCH(QByteArray, expectedStart);
@@ -270,7 +270,7 @@ private Q_SLOTS:
         QVERIFY2(got.startsWith(expectedStart), got.constData());
     }
 
-    void nobodyKeepsAProbeOut()
+    void idleConnectionsDoNotBlockHealthProbe()
     {
         AgentFixture fixture;
         fixture.start();

@@ -258,9 +258,9 @@ private Q_SLOTS:
         QCOMPARE(created.secret, m_stores->writtenState(type, {u"A"_s}));
     }
 
-    void nothingIsCreatedAgainstTheServer_data() { addStoreTypes(); }
+    void secretIsNotCreatedIfServerRejectsWrite_data() { addStoreTypes(); }
 
-    void nothingIsCreatedAgainstTheServer()
+    void secretIsNotCreatedIfServerRejectsWrite()
     {
         QFETCH(QString, type);
         m_stores->plane.intercept([](const ScriptedRequest &request) {
@@ -288,7 +288,7 @@ private Q_SLOTS:
                  (QJsonObject{{u"exists"_s, true}, {u"version"_s, u"2"_s}}));
     }
 
-    void singleValuesInAwsHaveTheirForm()
+    void singleValueAwsSecretsAreReportedAsTextOrBinary()
     {
         const QString aws = u"aws-sm"_s;
         const QStringList only{u"value"_s};
@@ -374,7 +374,7 @@ private Q_SLOTS:
                     request.header("accept").contains("as=PartialObjectMetadataList"));
     }
 
-    void aListingNamesItsClaimAndItsNamespaces()
+    void listingIncludesClaimIdAndListedNamespaces()
     {
         m_stores->variables[u"SB_KUBERNETES_NAMESPACES"_s] = u"shop,hr"_s;
         QCOMPARE(m_stores->discover(u"kubernetes"_s).value(u"listed_only"_s).toArray(),
@@ -425,7 +425,7 @@ private Q_SLOTS:
         QVERIFY(m_stores->plane.reports().empty());
     }
 
-    void inspectionsHaveTheLimitsOfReads()
+    void inspectionsHaveSameRestrictionsAsReads()
     {
         const auto fails = [](const JobEnd &end, const QString &cause) {
             return end.status == "failed"_L1 && end.error.contains(cause) && end.secret.isEmpty();
@@ -448,7 +448,7 @@ private Q_SLOTS:
         QVERIFY(fails(m_stores->inspect(u"file"_s), u"SB_FILE_ROOT"_s));
     }
 
-    void manyOrOddKeysStopNoPatch_data()
+    void patchSucceedsWithManyOrUnusualKeyNames_data()
     {
         QTest::addColumn<QStringList>("keys");
         // -1: no names are reported.
@@ -468,7 +468,7 @@ private Q_SLOTS:
             << 6 << 4;
     }
 
-    void manyOrOddKeysStopNoPatch()
+    void patchSucceedsWithManyOrUnusualKeyNames()
     {
         QFETCH(QStringList, keys);
         QFETCH(int, reportedKeyCount);
@@ -484,7 +484,7 @@ private Q_SLOTS:
         }
     }
 
-    void aFileThatCannotBeReadHasNoKeys()
+    void unparsableFileIsReportedWithoutKeys()
     {
         for (const QByteArray &content : {"canary-of-content"_ba, R"({"\udc00":"x"})"_ba}) {
             m_stores->writeSecret(shopDb, content);
@@ -494,14 +494,14 @@ private Q_SLOTS:
         }
     }
 
-    void aRefusedCompletionIsSentWithoutKeys_data()
+    void rejectedCompletionIsResentWithoutKeyNames_data()
     {
         QTest::addColumn<int>("status");
         for (const int status : {200, 403, 404})
             QTest::addRow("%d", status) << status;
     }
 
-    void aRefusedCompletionIsSentWithoutKeys()
+    void rejectedCompletionIsResentWithoutKeyNames()
     {
         QFETCH(int, status);
         m_stores->put(u"file"_s, {u"A"_s});
@@ -516,7 +516,7 @@ private Q_SLOTS:
         QCOMPARE(end.secret.value(u"version"_s).toString(), end.versionAfter);
     }
 
-    void namesCanBeSwitchedOff()
+    void keyNameReportingCanBeDisabled()
     {
         m_stores->variables[u"SB_REPORT_KEY_NAMES"_s] = u"false"_s;
         m_stores->put(u"vault"_s, {u"A"_s, u"UNTOLD"_s});
@@ -551,7 +551,7 @@ private Q_SLOTS:
         QCOMPARE(unchangedAfter("new"), QJsonValue(QJsonArray{u"A"_s, u"B"_s}));
     }
 
-    void aWholeValuePatchReportsTheUnchangedKeysWithinIt()
+    void wholeValuePatchReportsUnchangedJsonKeys()
     {
         const auto unchangedAfter = [&](const QByteArray &value) {
             m_stores->patch(u"aws-sm"_s, u"value"_s, value, {{u"wholeValue"_s, true}});

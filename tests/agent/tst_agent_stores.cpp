@@ -92,7 +92,7 @@ private Q_SLOTS:
 
     void cleanup() { m_fixture.reset(); }
 
-    void workWaitsForARootThatIsAway()
+    void jobsWaitWhileFileRootIsMissing()
     {
         m_fixture->start();
         QTRY_COMPARE(readiness().first, 200);
@@ -122,10 +122,10 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->secret(u"app"_s), writtenBundle);
     }
 
-    void aRootThatIsReadOnlyServesReads_data() { addServers(); }
+    void readOnlyFileRootStillServesReads_data() { addServers(); }
 
     /// A read-only mount can be intended. Only patches wait, and only they cause a report.
-    void aRootThatIsReadOnlyServesReads()
+    void readOnlyFileRootStillServesReads()
     {
         m_fixture->variables[u"SB_CLUSTER_NAME"_s] = u"eu"_s;
         m_fixture->writeSecret(u"db"_s, writtenBundle);
@@ -163,7 +163,7 @@ private Q_SLOTS:
     }
 
     /// Otherwise the server would show users for a while that no agent is online.
-    void heartbeatsReportAChangeImmediately()
+    void storeHealthChangeTriggersImmediateHeartbeat()
     {
         m_fixture->variables[u"SB_HEARTBEAT_INTERVAL"_s] = u"10m"_s;
         const auto lastBeat = [this] {
@@ -191,7 +191,7 @@ private Q_SLOTS:
     }
 
     /// The server keeps what it handles last, and might handle two at once in either order.
-    void heartbeatWaitsForTheOneBefore()
+    void heartbeatsDoNotOverlap()
     {
         m_fixture->variables[u"SB_HEARTBEAT_INTERVAL"_s] = u"10m"_s;
 
@@ -223,10 +223,10 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->endOf(job).status, u"succeeded"_s);
     }
 
-    void otherStoresAreServedMeanwhile_data() { addServers(); }
+    void otherStoresAreServedWhileVaultIsSealed_data() { addServers(); }
 
     /// An old server sends jobs for any store. All work waits then, but none is lost.
-    void otherStoresAreServedMeanwhile()
+    void otherStoresAreServedWhileVaultIsSealed()
     {
         QFETCH(bool, isOldServer);
         Kv2Server vault;

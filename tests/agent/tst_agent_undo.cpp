@@ -66,7 +66,7 @@ private Q_SLOTS:
 
     void cleanupTestCase() { m_fixture.agent.reset(); }
 
-    void aFileKeepsItsLayout_data()
+    void removingKeysPreservesFileFormatting_data()
     {
         QTest::addColumn<QStringList>("keys");
         QTest::addColumn<QByteArray>("left");
@@ -76,7 +76,7 @@ private Q_SLOTS:
         QTest::newRow("all") << QStringList{u"a"_s, u"c"_s, u"b"_s} << "{\n}\n"_ba;
     }
 
-    void aFileKeepsItsLayout()
+    void removingKeysPreservesFileFormatting()
     {
         QFETCH(QStringList, keys);
         QFETCH(QByteArray, left);
@@ -85,7 +85,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture.secret(u"app"_s), left);
     }
 
-    void aKeyThatIsNotThereIsNoted()
+    void removingMissingKeySucceedsWithNote()
     {
         m_vault.put("kv/data/noted", R"({"K":"v"})");
         const JobEnd end = remove(u"vault"_s, u"noted"_s, {u"k"_s});
@@ -94,7 +94,7 @@ private Q_SLOTS:
         QCOMPARE(m_vault.version("kv/data/noted"), 1);
     }
 
-    void noSecretIsCreated()
+    void removalAndUndoDoNotCreateMissingSecret()
     {
         const QJsonObject random{{u"length"_s, 20}, {u"alphabet"_s, u"0123456789"_s}};
         for (const QString &provider : {u"file"_s, u"vault"_s, u"aws-sm"_s}) {
@@ -111,7 +111,7 @@ private Q_SLOTS:
         QCOMPARE(m_vault.version("kv/data/none"), 0);
     }
 
-    void plainTextKeepsItsOnlyKey()
+    void plainTextSecretRejectsKeyRemovalAndUndoFromJson()
     {
         m_aws.put(u"plain"_s, "text");
         expectRefusal(remove(u"aws-sm"_s, u"plain"_s, {u"value"_s}), "cannot be removed");
@@ -120,7 +120,7 @@ private Q_SLOTS:
         expectRefusal(undo(u"aws-sm"_s, u"plain"_s, text, {}), "between plain text and a JSON");
     }
 
-    void anUndoSetsBackItsKeysWithTheirTypes()
+    void undoRestoresKeysWithOriginalJsonTypes()
     {
         const QByteArray path = "kv/data/back";
         m_vault.put(path, R"({"N":1.50,"GONE":{"a":null},"other":"1"})");
@@ -138,7 +138,7 @@ private Q_SLOTS:
         QCOMPARE(m_vault.content(path), R"({"other":"2"})"_ba);
     }
 
-    void anUndoWithoutAWarningKeepsNewerValues()
+    void undoDoesNotOverwriteNewerValuesWithoutPriorWarning()
     {
         const QByteArray path = "kv/data/newer";
         const auto back = [&] {
@@ -157,7 +157,7 @@ private Q_SLOTS:
         QCOMPARE(m_vault.content(path), R"({"N":"old","other":"by hand","GONE":"x"})"_ba);
     }
 
-    void aVersionThatIsYoungerThanTheChangeIsNoted()
+    void undoWarnsIfSecretWasRecreatedAfterChange()
     {
         m_vault.put("kv/data/again", R"({"N":"first"})");
         m_vault.put("kv/data/again", R"({"N":"second"})");
@@ -180,7 +180,7 @@ private Q_SLOTS:
     }
 
     /// The write of an earlier claim may be what has pushed the version out of Vault.
-    void aVersionThatIsLostAfterAnAttemptLeavesTheOutcomeOpen()
+    void retriedUndoReportsUnknownOutcomeIfVersionIsGone()
     {
         m_vault.put("kv/data/pushed", R"({"N":"new"})");
         m_vault.put("kv/data/pushed", R"({"N":"old"})");
@@ -198,7 +198,7 @@ private Q_SLOTS:
         QCOMPARE(m_vault.version("kv/data/pushed"), 2);
     }
 
-    void aLostVersionChangesNothing()
+    void undoFailsWithoutWritingIfVersionIsUnavailable()
     {
         m_vault.put("kv/data/lost", R"({"N":"old"})");
         m_vault.put("kv/data/lost", R"({"N":"new"})");

@@ -64,7 +64,7 @@ private Q_SLOTS:
         QVERIFY(!m_fixture->agent->output().contains("hvs."));
     }
 
-    void aLostRaceIsRunAgainOnFreshData()
+    void writeConflictIsRetriedWithFreshData()
     {
         m_vault->put(path, R"({"K":"old"})");
         const auto writes = std::make_shared<std::atomic<int>>(0);
@@ -81,7 +81,7 @@ private Q_SLOTS:
         QCOMPARE(writes->load(), 13);
     }
 
-    void aRaceThatIsAlwaysLostEnds()
+    void jobFailsAfterRepeatedWriteConflicts()
     {
         m_vault->put(path, "{}");
         const auto writes = std::make_shared<std::atomic<int>>(0);
@@ -118,7 +118,7 @@ private Q_SLOTS:
 
     /// The write of the earlier claim was on its way when the claim ended. Somebody has changed the
     /// value since, and that must stay.
-    void aLateWriteOfAnEarlierClaimCounts()
+    void delayedWriteFromEarlierClaimCountsAsSuccess()
     {
         m_vault->put(path, R"({"K":"old"})");
         m_vault->intercept([this, isLate = true](const ScriptedRequest &request) mutable {
@@ -140,7 +140,7 @@ private Q_SLOTS:
     /// Another agent has the job by the time this one wakes up, for example with its virtual
     /// machine. It freezes while it waits for the answer to a write. Frozen later, between its look
     /// at the lease and a write, only the version of the secret stops it.
-    void aFrozenAgentDoesNotTrustAnOldLease()
+    void suspendedAgentDoesNotWriteAfterLeaseExpires()
     {
         constexpr auto lease = 4s;
         m_vault->put(path, R"({"K":"old"})");
@@ -178,7 +178,7 @@ private Q_SLOTS:
         QCOMPARE(m_vault->content(path), R"({"K":"old"})"_ba);
     }
 
-    void aVaultThatIsAwayIsAskedAgain()
+    void patchIsRetriedWhileVaultIsUnavailable()
     {
         // An approved job must not fail because the provider restarts.
         m_vault->put(path, "{}");
@@ -192,7 +192,7 @@ private Q_SLOTS:
         QCOMPARE(m_vault->content(path), R"({"K":"v"})"_ba);
     }
 
-    void aVaultThatStaysAwayCostsTheLeaseNotTheJob()
+    void longVaultOutageLosesLeaseWithoutFailingJob()
     {
         m_fixture->plane.setLease(3s);
         m_fixture->plane.intercept([](const ScriptedRequest &request) {
@@ -230,7 +230,7 @@ private Q_SLOTS:
         QVERIFY(!m_fixture->agent->output().contains("hvs."));
     }
 
-    void aSlowVaultCostsNoLease()
+    void leaseIsRenewedWhileVaultIsSlow()
     {
         m_fixture->plane.setLease(3s);
         m_vault->put(path, "{}");

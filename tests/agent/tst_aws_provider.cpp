@@ -77,7 +77,7 @@ private Q_SLOTS:
         m_aws.reset();
     }
 
-    void jsonKeepsItsForm()
+    void jsonSecretIsReadAndWrittenVerbatim()
     {
         m_aws->put(m_app.secretRef, R"({"n": 1.50,"K":"old"})");
         const StoredSecret before = stored(m_app);
@@ -89,7 +89,7 @@ private Q_SLOTS:
     }
 
     /// A draft changes nothing for readers.
-    void itNotesWhetherAChangeMayTakeEffect()
+    void writeErrorReportsWhetherValueMayHaveBeenWritten()
     {
         m_aws->put(m_app.secretRef, R"({"K":"old"})");
         const StoredSecret before = stored(m_app);
@@ -107,7 +107,7 @@ private Q_SLOTS:
     }
 
     /// AWS makes it current at once, whatever becomes of the call that moves the label.
-    void aFirstValueIsNoDraft()
+    void firstValueBecomesCurrentEvenIfStageUpdateFails()
     {
         m_aws->createEmpty(m_app.secretRef);
         m_aws->intercept([](const QByteArray &operation) {
@@ -145,7 +145,7 @@ private Q_SLOTS:
         QCOMPARE(m_aws->content(m_app.secretRef), "new\n"_ba);
     }
 
-    void bytesStayBytes()
+    void binarySecretStaysBinary()
     {
         const QByteArray bytes("\x00\xff\x7f", 3);
         m_aws->putBytes(m_app.secretRef, bytes);
@@ -162,7 +162,7 @@ private Q_SLOTS:
         QVERIFY(m_aws->isBinary(m_app.secretRef));
     }
 
-    void anotherWritersVersionStays()
+    void concurrentChangeCausesConflictAndIsPreserved()
     {
         m_aws->put(m_app.secretRef, R"({"K":"old"})");
         const StoredSecret before = stored(m_app);
@@ -173,7 +173,7 @@ private Q_SLOTS:
     }
 
     /// The other writer comes between the agent's last look and its write.
-    void aLostRaceLeavesNoLabel()
+    void stagingLabelIsRemovedAfterWriteConflict()
     {
         m_aws->put(m_app.secretRef, R"({"K":"old"})");
         const StoredSecret before = stored(m_app);
@@ -191,7 +191,7 @@ private Q_SLOTS:
         QCOMPARE(m_aws->content(m_app.secretRef), R"({"K":"ours"})"_ba);
     }
 
-    void aRefusedRepeatHidesNoChange_data()
+    void lostResponseIsReportedAsPossibleWriteWithoutRetry_data()
     {
         QTest::addColumn<QByteArray>("operation");
         for (const char *operation : {"CreateSecret", "PutSecretValue", "UpdateSecretVersionStage",
@@ -200,7 +200,7 @@ private Q_SLOTS:
     }
 
     /// AWS makes the change, loses the response, and would refuse the same call again.
-    void aRefusedRepeatHidesNoChange()
+    void lostResponseIsReportedAsPossibleWriteWithoutRetry()
     {
         QFETCH(QByteArray, operation);
         if (operation == "PutSecretValue")
@@ -257,7 +257,7 @@ private Q_SLOTS:
     }
 
     /// A later claim of the job must not undo a change that came after the job's write.
-    void theJobsWriteIsRecognised()
+    void repeatedWriteBySameJobIsSkipped()
     {
         m_aws->put(m_app.secretRef, R"({"K":"old"})");
         QCOMPARE(write(m_app, stored(m_app), R"({"K":"ours"})"), std::nullopt);
@@ -271,7 +271,7 @@ private Q_SLOTS:
 
     /// The new value of a plain text can itself be a JSON object. A later claim then finds a secret
     /// of another form.
-    void theJobsWriteIsRecognisedInAnotherForm()
+    void repeatedWriteIsSkippedEvenIfTextBecameJson()
     {
         const QByteArray document = "{\"a\":\"b\"}";
         const QByteArray value = "\"value\":\"{\\\"a\\\":\\\"b\\\"}\"}";
@@ -287,7 +287,7 @@ private Q_SLOTS:
     }
 
     /// AWS keeps only the label of the previous version, so the job's write is not certain.
-    void twoLaterChangesStay()
+    void repeatedWriteFailsAfterTwoLaterChanges()
     {
         m_aws->put(m_app.secretRef, R"({"K":"old"})");
         QCOMPARE(write(m_app, stored(m_app), R"({"K":"ours"})"), std::nullopt);
@@ -304,7 +304,7 @@ private Q_SLOTS:
     }
 
     /// The agent ended between its draft and the change of the label.
-    void aDraftThatWasNeverCurrentIsNoWrite()
+    void stagedButUnpromotedVersionDoesNotCountAsWritten()
     {
         m_aws->put(m_app.secretRef, R"({"K":"old"})");
         m_aws->intercept([](const QByteArray &operation) {
@@ -319,7 +319,7 @@ private Q_SLOTS:
         QCOMPARE(m_aws->content(m_app.secretRef), R"({"K":"ours"})"_ba);
     }
 
-    void aReplicaNamesItsRegion()
+    void writeToReplicaFailsAndNamesPrimaryRegion()
     {
         m_aws->put(m_app.secretRef, R"({"K":"old"})");
         m_aws->setPrimaryRegion(m_app.secretRef, u"us-east-1"_s);
@@ -353,7 +353,7 @@ private Q_SLOTS:
     }
 
     /// Terraform, for example, creates secrets without a value.
-    void aSecretWithoutAValueGetsIts()
+    void emptySecretGetsValueWithoutBeingRecreated()
     {
         m_aws->createEmpty(m_app.secretRef);
         const StoredSecret before = stored(m_app);
@@ -363,7 +363,7 @@ private Q_SLOTS:
         QCOMPARE(m_aws->count("CreateSecret"), 0);
     }
 
-    void whatAwsWouldNotKeepIsRefused()
+    void writesToOversizedManagedOrDeletedSecretsAreRejected()
     {
         m_aws->put(m_app.secretRef, "{}");
         const StoredSecret before = stored(m_app);
@@ -386,7 +386,7 @@ private Q_SLOTS:
         QCOMPARE(write(m_app, before, "{}"), ErrorCode::WrongState);
     }
 
-    void nothingIsDeletedWithoutTheClaim()
+    void deleteIsAbortedIfClaimIsLost()
     {
         m_aws->put(m_app.secretRef, "{}");
         Target lost = m_app;
@@ -395,7 +395,7 @@ private Q_SLOTS:
         QCOMPARE(m_aws->count("DeleteSecret"), 0);
     }
 
-    void tagsLimitTheTarget()
+    void secretMustMatchTagFilterAndRegion()
     {
         m_aws->put(m_app.secretRef, "{}");
         m_aws->setTags(m_app.secretRef, {{u"team"_s, u"pay"_s}});
@@ -473,7 +473,7 @@ private Q_SLOTS:
     }
 
     /// AWS may refuse a label that has moved, and still describe the secret as before.
-    void anOutdatedDescriptionIsNoFailure()
+    void staleSecretDescriptionCausesRetryableConflict()
     {
         m_aws->put(m_app.secretRef, R"({"K":"old"})");
         m_aws->intercept([this](const QByteArray &operation) {
@@ -486,7 +486,7 @@ private Q_SLOTS:
         QCOMPARE(m_aws->content(m_app.secretRef), R"({"K":"ours"})"_ba);
     }
 
-    void manyTagsFitIntoACall()
+    void listingSupportsMoreThanTenTagFilters()
     {
         QJsonObject tags;
         for (int at = 0; at < 11; ++at)
@@ -501,7 +501,7 @@ private Q_SLOTS:
         QCOMPARE(listed->size(), 1U);
     }
 
-    void aProbeNeedsNoRight()
+    void probeSucceedsWithoutIamPermissions()
     {
         QVERIFY(m_provider->probe({}));
         m_aws->intercept(

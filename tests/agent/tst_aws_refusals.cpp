@@ -15,7 +15,7 @@ class TestAwsRefusals : public QObject
 
 private Q_SLOTS:
 
-    void theCauseIsNamed_data()
+    void awsErrorsMapToCodeAndMessage_data()
     {
         QTest::addColumn<QByteArray>("type");
         QTest::addColumn<QByteArray>("message");
@@ -54,7 +54,7 @@ private Q_SLOTS:
         row("InvalidParameterException", "", ErrorCode::InvalidValue, u"GetSecretValue"_s);
     }
 
-    void theCauseIsNamed()
+    void awsErrorsMapToCodeAndMessage()
     {
         QFETCH(QByteArray, type);
         QFETCH(QByteArray, message);
@@ -73,7 +73,7 @@ private Q_SLOTS:
         QCOMPARE(refused.error().code, code);
     }
 
-    void aWrongClockIsNamed_data()
+    void signatureErrorReportsClockSkew_data()
     {
         QTest::addColumn<int>("minutes");
         QTest::addColumn<QString>("words");
@@ -82,7 +82,7 @@ private Q_SLOTS:
         QTest::newRow("right") << 1 << u"secret access key"_s;
     }
 
-    void aWrongClockIsNamed()
+    void signatureErrorReportsClockSkew()
     {
         QFETCH(int, minutes);
         QFETCH(QString, words);
@@ -102,7 +102,7 @@ private Q_SLOTS:
         QVERIFY2(refused.error().message.contains(words), qPrintable(refused.error().message));
     }
 
-    void anUnresponsiveRegionIsNamed()
+    void connectionErrorNamesRegion()
     {
         AwsSecretsServer aws;
         crypto::SystemRandom random;

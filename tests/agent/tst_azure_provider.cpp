@@ -41,7 +41,7 @@ private Q_SLOTS:
     void init() { m_vault = std::make_unique<AzureVaultServer>(); }
 
     /// Azure's messages name the secret.
-    void onlyAFaultOfTheVaultHoldsUpOtherJobs_data()
+    void onlyVaultWideErrorsPauseStore_data()
     {
         QTest::addColumn<int>("status");
         QTest::addColumn<QString>("code");
@@ -59,7 +59,7 @@ private Q_SLOTS:
         QTest::newRow("tenant") << 401 << QString() << u"same tenant"_s << true;
     }
 
-    void onlyAFaultOfTheVaultHoldsUpOtherJobs()
+    void onlyVaultWideErrorsPauseStore()
     {
         QFETCH(int, status);
         QFETCH(QString, code);
@@ -101,7 +101,7 @@ private Q_SLOTS:
         QVERIFY2(note.contains("network rules"_L1), qPrintable(note));
     }
 
-    void theTokenFollowsNoLinkToAnotherServer()
+    void paginationLinkToOtherServerIsNotFollowed()
     {
         const ScriptedHttpServer vault([this](const ScriptedRequest &) -> ScriptedResponse {
             return {.body = R"({"value":[],"nextLink":")" + m_vault->url().toEncoded() +
@@ -112,7 +112,7 @@ private Q_SLOTS:
         QCOMPARE(m_vault->count("list"), 0);
     }
 
-    void aMetadataServiceIsQuoted()
+    void loginErrorIncludesMetadataServiceResponse()
     {
         const ScriptedHttpServer metadata([](const ScriptedRequest &) -> ScriptedResponse {
             return {.status = 403, .body = "no identity found\n"};
@@ -123,7 +123,7 @@ private Q_SLOTS:
         QVERIFY(!probed && probed.error().message.contains("no identity found"_L1));
     }
 
-    void aTokenIsRenewedEarlyAndOutlastsAFailedLogin()
+    void cachedTokenIsStillUsedIfEarlyRenewalFails()
     {
         int logins = 0;
         TokenCache cache([&](const std::stop_token &) -> core::Result<AccessToken> {

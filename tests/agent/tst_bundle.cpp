@@ -139,7 +139,7 @@ private Q_SLOTS:
         QCOMPARE(changeBy(R"({"host":"h",})"), Bundle::Change::MadeText);
     }
 
-    void theLayoutStays_data()
+    void settingKeysPreservesFormatting_data()
     {
         QTest::addColumn<QByteArray>("before");
         QTest::addColumn<QByteArray>("after");
@@ -158,7 +158,7 @@ private Q_SLOTS:
                                  << "{\r\n  \"A\": \"new\",\r\n  \"K\": \"v\"\r\n}\r\n"_ba;
     }
 
-    void theLayoutStays()
+    void settingKeysPreservesFormatting()
     {
         QFETCH(QByteArray, before);
         auto bundle = Bundle::parse(secretOf(before));
@@ -169,7 +169,7 @@ private Q_SLOTS:
         QTEST(textOf(bundle->toJson()), "after");
     }
 
-    void onlyAnObjectIsABundle_data()
+    void parseAcceptsOnlyValidJsonObjects_data()
     {
         QTest::addColumn<QByteArray>("content");
         for (const char *content :
@@ -179,7 +179,7 @@ private Q_SLOTS:
                 << QByteArray(content);
     }
 
-    void onlyAnObjectIsABundle()
+    void parseAcceptsOnlyValidJsonObjects()
     {
         QFETCH(QByteArray, content);
         const auto bundle = Bundle::parse(secretOf(content));
@@ -189,7 +189,7 @@ private Q_SLOTS:
     }
 
     /// Encodings of editors and PowerShell. Readers of the file expect the encoding to stay.
-    void theEncodingStays_data()
+    void settingKeyPreservesEncoding_data()
     {
         QTest::addColumn<QByteArray>("before");
         QTest::addColumn<QByteArray>("after");
@@ -203,7 +203,7 @@ private Q_SLOTS:
                                 << wide(u"\ufeff{\"A\":\"1\",\"K\":\"\u00e4\"}\r\n");
     }
 
-    void theEncodingStays()
+    void settingKeyPreservesEncoding()
     {
         QFETCH(QByteArray, before);
         auto bundle = Bundle::parse(secretOf(before));
@@ -233,7 +233,7 @@ private Q_SLOTS:
                  qPrintable(bundle.error().message));
     }
 
-    void bytesThatAreNoTextAreRefusedByName_data()
+    void nonTextValueIsRejectedWithKeyNameInError_data()
     {
         QTest::addColumn<QByteArray>("value");
         QTest::newRow("a stray byte") << "ab\xff"_ba;
@@ -243,7 +243,7 @@ private Q_SLOTS:
         QTest::newRow("NUL") << QByteArray("a\0b", 3);
     }
 
-    void bytesThatAreNoTextAreRefusedByName()
+    void nonTextValueIsRejectedWithKeyNameInError()
     {
         QFETCH(QByteArray, value);
         Bundle bundle;
@@ -267,7 +267,7 @@ private Q_SLOTS:
         QCOMPARE(textOf(values.at(1).bytes), bytes);
     }
 
-    void valuesAreTextsOrJson()
+    void stringsAreReturnedUnquotedAndOtherValuesAsJson()
     {
         const auto bundle =
             Bundle::parse(secretOf("{\"t\":\"a\\\"b\","

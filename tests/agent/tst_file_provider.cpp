@@ -158,7 +158,7 @@ private Q_SLOTS:
     void init() { m_root = std::make_unique<QTemporaryDir>(); }
 
     /// The application that reads the file runs as another user.
-    void ownerAndModeStay()
+    void writePreservesOwnerAndMode()
     {
         FileProvider provider(m_root->path());
         const Target target{.secretRef = u"app"_s};
@@ -177,7 +177,7 @@ private Q_SLOTS:
         QCOMPARE(facts.st_uid, mayGive ? other : ::geteuid());
     }
 
-    void aSecretThatCouldNotBeReadIsNotWritten()
+    void secretOverReadSizeLimitIsNotWritten()
     {
         FileProvider provider(m_root->path());
         const auto written =
@@ -187,7 +187,7 @@ private Q_SLOTS:
         QVERIFY(!QFile::exists(path(u"huge.json"_s)));
     }
 
-    void aDeletedFileIsNoSecretAndKeepsItsReaders()
+    void deletedFileIsHiddenAndKeepsItsPermissions()
     {
         FileProvider provider(m_root->path());
         const Target target{.secretRef = u"app/db"_s, .deleteRequestId = QUuid::createUuid()};
@@ -217,14 +217,14 @@ private Q_SLOTS:
         QVERIFY(!QFile::exists(path(deleted)));
     }
 
-    void aWriterWithoutTheLockLosesNoFile_data()
+    void deleteAndRestorePreserveConcurrentUnlockedWrites_data()
     {
         QTest::addColumn<bool>("isNfs");
         QTest::newRow("local") << false;
         QTest::newRow("NFS") << true;
     }
 
-    void aWriterWithoutTheLockLosesNoFile()
+    void deleteAndRestorePreserveConcurrentUnlockedWrites()
     {
         QFETCH(bool, isNfs);
         const QScopedValueRollback plain(isRenamePlain, isNfs);
@@ -258,7 +258,7 @@ private Q_SLOTS:
         QCOMPARE(contentOf(file), "[2]");
     }
 
-    void nothingIsDeletedWithoutTheClaim()
+    void deleteIsAbortedIfClaimIsLost()
     {
         FileProvider provider(m_root->path());
         const Target target{.secretRef = u"db"_s,
@@ -271,7 +271,7 @@ private Q_SLOTS:
     }
 
     /// These names belong to the lock, to bundles and to temporary files.
-    void directoriesHaveOtherNamesThanFiles()
+    void directoryNamesThatCollideWithFileNamesAreRejected()
     {
         FileProvider provider(m_root->path());
         for (const QString &ref : {u".lock/x"_s, u"svc.json/x"_s, u".svc.json.new/x"_s}) {
@@ -284,7 +284,7 @@ private Q_SLOTS:
     }
 
     /// Every file system has this directory at its top. Only root can read it.
-    void lostAndFoundIsPassedOver()
+    void listingSkipsLostAndFoundDirectory()
     {
         makeShutDirectory(u"lost+found"_s);
         write(path(u"app.json"_s), "{}");
@@ -295,7 +295,7 @@ private Q_SLOTS:
     }
 
     /// The other secrets are still listed.
-    void aDirectoryThatMayNotBeReadIsLeftOutByName()
+    void unreadableDirectoryIsSkippedAndReported()
     {
         makeShutDirectory(u"team/shut"_s);
         write(path(u"team/app.json"_s), "{}");
@@ -363,7 +363,7 @@ private Q_SLOTS:
     }
 
     /// A fault is a refusal only as long as the file is the old one.
-    void itNotesWhetherTheFileMayBeNew()
+    void writeErrorReportsWhetherFileMayHaveBeenWritten()
     {
         FileProvider provider(m_root->path());
         const Target target{.secretRef = u"app"_s};
@@ -415,7 +415,7 @@ private Q_SLOTS:
         QCOMPARE(contentOf(file), now.isNull() ? "there is no file"_ba : now);
     }
 
-    void racersLoseNoChange()
+    void concurrentWritersDoNotLoseUpdates()
     {
         // Threads of one agent, and a second provider with the same root.
         const Target target{.secretRef = u"team/number"_s};
@@ -434,7 +434,7 @@ private Q_SLOTS:
         QCOMPARE(textOf(first.read(target, {})->content).toInt(), racers * rounds);
     }
 
-    void aWriterThatIsKilledLeavesAWholeSecretAndNoLock()
+    void killedWriterLeavesNoPartialFileOrStaleLock()
     {
         const Target target{.secretRef = u"app"_s};
         const std::string big(2'000'000, 'x');
@@ -467,7 +467,7 @@ private Q_SLOTS:
                  QStringList());
     }
 
-    void nothingOutsideTheRootIsReached_data()
+    void invalidRefsAndPathsOutsideRootAreRejected_data()
     {
         QTest::addColumn<QString>("ref");
         for (const char *ref : {"../outside", "a/../../outside", "/etc/passwd", "..", ".", "",
@@ -479,7 +479,7 @@ private Q_SLOTS:
         QTest::newRow("a pipe") << u"pipe"_s;
     }
 
-    void nothingOutsideTheRootIsReached()
+    void invalidRefsAndPathsOutsideRootAreRejected()
     {
         QFETCH(QString, ref);
         const QTemporaryDir outside;
@@ -504,7 +504,7 @@ private Q_SLOTS:
         QCOMPARE(QDir(outside.path()).entryList(QDir::Files).size(), 1);
     }
 
-    void configurationIsRefused()
+    void providerOptionsInJobAreRejected()
     {
         FileProvider provider(m_root->path());
         const auto read =
@@ -512,7 +512,7 @@ private Q_SLOTS:
         QCOMPARE(read.error().code, ErrorCode::InvalidValue);
     }
 
-    void aStopWritesNothing()
+    void cancelledWriteDoesNotCreateFile()
     {
         FileProvider provider(m_root->path());
         std::stop_source stop;

@@ -98,7 +98,7 @@ private Q_SLOTS:
         ::close(m_directory);
     }
 
-    void readersStay_data()
+    void groupAndModeArePreservedWherePossible_data()
     {
         QTest::addColumn<uint>("owner");
         QTest::addColumn<uint>("group");
@@ -118,7 +118,7 @@ private Q_SLOTS:
             << foreign << agent << 0644 << true << 0644;
     }
 
-    void readersStay()
+    void groupAndModeArePreservedWherePossible()
     {
         QFETCH(uint, owner);
         QFETCH(uint, group);
@@ -135,7 +135,7 @@ private Q_SLOTS:
             QCOMPARE(facts.st_gid, group == foreign ? agent : group);
     }
 
-    void accessListsStay()
+    void aclIsPreserved()
     {
         const int old = makeFile("old", agent, agent, 0600);
         const AccessList list;
@@ -148,7 +148,7 @@ private Q_SLOTS:
         ::close(old);
     }
 
-    void whatIsNewIsItsOwn()
+    void newFileIsAccessibleOnlyToOwner()
     {
         QVERIFY(keptByAgent(m_made, m_directory));
         struct stat facts = {};

@@ -80,7 +80,7 @@ private Q_SLOTS:
         QCOMPARE(m_google->count("token"), 2);
     }
 
-    void aKeyFileComesFirstAndIsReadAgain()
+    void keyFileTakesPrecedenceAndIsReloaded()
     {
         GoogleSecretsServer other;
         QJsonObject wrong = m_google->keyFile();
@@ -106,7 +106,7 @@ private Q_SLOTS:
         QCOMPARE(readBy(provider), u"1"_s);
     }
 
-    void aTokenFromAUrlCanActAsAServiceAccount()
+    void federatedLoginCanImpersonateServiceAccount()
     {
         m_google->requireImpersonation();
         QJsonObject file = m_google->externalAccount();
@@ -118,7 +118,7 @@ private Q_SLOTS:
         QCOMPARE(m_google->count("token"), 2 + 3);
     }
 
-    void aMetadataServiceIsQuotedUnlessItSendsAPage()
+    void errorIncludesMetadataServiceResponseUnlessHtml()
     {
         const auto refusedWith = [&](const QByteArray &body) {
             const ScriptedHttpServer metadata([body](const ScriptedRequest &) -> ScriptedResponse {
@@ -137,7 +137,7 @@ private Q_SLOTS:
         QVERIFY(refusedWith("<html>No</html>").contains("(status 403)"_L1));
     }
 
-    void aFileOfAPodNamesTheModeOfItsVolume()
+    void worldReadableCredentialsInPodSuggestDefaultMode()
     {
         const Variables variables = withFile(m_google->externalAccount());
         QFile file(m_files.filePath(u"google"_s));
@@ -148,7 +148,7 @@ private Q_SLOTS:
         QVERIFY2(m_problems.contains("defaultMode: 0440"_L1), qPrintable(m_problems));
     }
 
-    void theProbeDistinguishesTroubleFromAMissingPermission_data()
+    void probeFailsOnStoreErrorsButNotOnMissingPermission_data()
     {
         QTest::addColumn<int>("status");
         QTest::addColumn<QString>("name");
@@ -171,7 +171,7 @@ private Q_SLOTS:
         row(404, {}, {}, u"does not appear to come from"_s);
     }
 
-    void theProbeDistinguishesTroubleFromAMissingPermission()
+    void probeFailsOnStoreErrorsButNotOnMissingPermission()
     {
         QFETCH(int, status);
         QFETCH(QString, name);
@@ -201,7 +201,7 @@ private Q_SLOTS:
         QCOMPARE(m_problems, QString());
     }
 
-    void wrongSettingsAreNamed()
+    void invalidSettingsAreNamedInError()
     {
         for (const auto &[name, value] :
              Variables{{u"SB_GCP_PROJECT"_s, u"Shop/Prod"_s},
@@ -217,7 +217,7 @@ private Q_SLOTS:
         }
     }
 
-    void filesThatCannotWorkAreRefusedAtTheStart()
+    void unusableCredentialFilesAreRejectedAtStartup()
     {
         const auto isRefused = [&](QJsonObject file, const QString &member, const QJsonValue &value,
                                    const QString &expectedError) {

@@ -13,7 +13,7 @@ class TestJournalRules : public QObject
 
 private Q_SLOTS:
 
-    void aLaterOrderCountsIfItMayHaveWrittenTheKey_data()
+    void orderIsRejectedIfLaterOrderMayHaveWrittenSameKey_data()
     {
         QTest::addColumn<QString>("provider");
         QTest::addColumn<QString>("key");
@@ -28,7 +28,7 @@ private Q_SLOTS:
         QTest::newRow("whole secret") << u"azure-kv"_s << u"value"_s << u"executed"_s << false;
     }
 
-    void aLaterOrderCountsIfItMayHaveWrittenTheKey()
+    void orderIsRejectedIfLaterOrderMayHaveWrittenSameKey()
     {
         QFETCH(QString, provider);
         QFETCH(QString, key);

@@ -69,7 +69,7 @@ private Q_SLOTS:
 
     void init() { m_cluster = std::make_unique<KubernetesServer>(m_identity.configuration); }
 
-    void aTokenOfEachKind()
+    void inlineFileAndExecTokensAllWork()
     {
         QCOMPARE(errorTextOf(configFor("{token: " + m_cluster->token() + "}")), QString());
         write(u"token"_s, m_cluster->token() + "\n", QFile::ReadOther);
@@ -91,7 +91,7 @@ private Q_SLOTS:
         QVERIFY(provider.probe({}));
     }
 
-    void aPluginRunsAgainAfterARefusal()
+    void execPluginRunsAgainAfterTokenIsRejected()
     {
         writePass(m_cluster->token());
         KubernetesProvider provider(configFor("{exec: {command: cat, args: [\"" +
@@ -103,7 +103,7 @@ private Q_SLOTS:
         QVERIFY(provider.probe({}));
     }
 
-    void aPluginExplainsItsFailure()
+    void execPluginFailureReportsExitStatusAndStderr()
     {
         QTemporaryFile log;
         QVERIFY(log.open());
@@ -118,7 +118,7 @@ private Q_SLOTS:
         QVERIFY(log.readAll().contains("no login"));
     }
 
-    void aPluginLearnsOfItsCluster()
+    void execPluginReceivesClusterInfo()
     {
         write(u"ca.crt"_s, m_identity.certificatePem, QFile::ReadOther);
         write(u"config"_s,
@@ -135,7 +135,7 @@ private Q_SLOTS:
                  m_identity.certificatePem.toBase64());
     }
 
-    void theAccountOfAPod()
+    void inClusterConfigUsesPodServiceAccount()
     {
         write(u"token"_s, m_cluster->token());
         write(u"ca.crt"_s, m_identity.certificatePem, QFile::ReadOther);
@@ -150,7 +150,7 @@ private Q_SLOTS:
         QVERIFY(none.error().message.contains("automountServiceAccountToken"_L1));
     }
 
-    void aKubeconfigMayBeSavedAnywhere()
+    void kubeconfigIsAcceptedInCommonEncodings()
     {
         const KubernetesSettings settings = configFor("{token: 007}");
         QFile file(settings.config);
@@ -162,7 +162,7 @@ private Q_SLOTS:
         }
     }
 
-    void aKubeconfigThatOlderAgentsTookGivesWarnings()
+    void kubeconfigAcceptedByOlderAgentsLoadsWithWarnings()
     {
         QStringList warnings;
         const auto access =
@@ -177,7 +177,7 @@ private Q_SLOTS:
         QVERIFY(!warnings.join(u' ').contains("s3cr3t"_L1));
     }
 
-    void faultsAreNamed_data()
+    void kubeconfigErrorsNameTheCause_data()
     {
         QTest::addColumn<QByteArray>("user");
         QTest::addColumn<QByteArray>("cluster");
@@ -205,7 +205,7 @@ private Q_SLOTS:
         QTest::newRow("an old token") << token << ""_ba << u"have expired"_s;
     }
 
-    void faultsAreNamed()
+    void kubeconfigErrorsNameTheCause()
     {
         QFETCH(QByteArray, user);
         QFETCH(QByteArray, cluster);
@@ -215,7 +215,7 @@ private Q_SLOTS:
         QVERIFY(!fault.contains("s3cr3t"_L1));
     }
 
-    void filesOfOthersAndUnknownServersAreRefused()
+    void badContextUnsafeFileModeAndUntrustedServerAreRejected()
     {
         KubernetesSettings settings = configFor("{token: x}");
         settings.context = u"night"_s;

@@ -125,7 +125,7 @@ private Q_SLOTS:
         QVERIFY(!m_cluster->requests().back().body.contains("blob"));
     }
 
-    void anotherWritersValueStays()
+    void concurrentChangeCausesConflictAndIsPreserved()
     {
         m_cluster->put(m_app.secretRef, {{u"K"_s, "old"}});
         const StoredSecret before = stored(m_app);
@@ -138,7 +138,7 @@ private Q_SLOTS:
     }
 
     /// A later claim of the job must not undo a change that came after the job's write.
-    void theJobsWriteIsRecognised()
+    void repeatedWriteBySameJobIsSkipped()
     {
         m_cluster->put(m_app.secretRef, {{u"K"_s, "old"}});
         QCOMPARE(write(m_app, stored(m_app), R"({"K":"bmV3"})"), std::nullopt);
@@ -148,7 +148,7 @@ private Q_SLOTS:
     }
 
     /// After a lost response, it is unknown whose write replaced a version.
-    void theNotesIdentifyTheWriter()
+    void annotationsIdentifyWhichJobWroteSecret()
     {
         const auto settled = [this](const Target &target, const QString &version) {
             const auto found =
@@ -188,7 +188,7 @@ private Q_SLOTS:
     }
 
     /// An Ingress and a kubelet accept only Secrets of their type, and it can never change.
-    void newSecretsHaveTheTypeOfTheirKeys_data()
+    void newSecretTypeIsInferredFromKeys_data()
     {
         QTest::addColumn<QByteArray>("content");
         QTest::addColumn<QString>("type");
@@ -199,7 +199,7 @@ private Q_SLOTS:
                                   << u"kubernetes.io/dockerconfigjson"_s;
     }
 
-    void newSecretsHaveTheTypeOfTheirKeys()
+    void newSecretTypeIsInferredFromKeys()
     {
         QFETCH(QByteArray, content);
         QCOMPARE(write(m_app, stored(m_app), content), std::nullopt);
@@ -207,7 +207,7 @@ private Q_SLOTS:
     }
 
     /// The agent's process may have been frozen since it read the Secret.
-    void nothingIsSentAfterTheClaim()
+    void writeIsAbortedIfClaimIsLost()
     {
         m_cluster->put(m_app.secretRef, {{u"K"_s, "old"}});
         Target late = m_app;
@@ -219,7 +219,7 @@ private Q_SLOTS:
         QCOMPARE(m_cluster->values(m_app.secretRef), (Values{{u"K"_s, "old"}}));
     }
 
-    void otherManagersAreNamed_data()
+    void toolsThatManageSecretAreReported_data()
     {
         QTest::addColumn<QJsonObject>("more");
         QTest::addColumn<QString>("whyReadOnly");
@@ -298,7 +298,7 @@ private Q_SLOTS:
             << u"service account"_s << nothing;
     }
 
-    void otherManagersAreNamed()
+    void toolsThatManageSecretAreReported()
     {
         QFETCH(QJsonObject, more);
         QFETCH(QString, whyReadOnly);
@@ -314,7 +314,7 @@ private Q_SLOTS:
     }
 
     /// The agent's first change takes the key from the client that applies it.
-    void aSecondPatchStillNamesTheServerSideApply()
+    void serverSideApplyManagerIsStillReportedAfterPatch()
     {
         m_cluster->put(m_app.secretRef, {{u"K"_s, "old"}, {u"other"_s, "1"}});
         m_cluster->put(m_app.secretRef, {{u"K"_s, "old"}, {u"other"_s, "1"}},
@@ -324,7 +324,7 @@ private Q_SLOTS:
         QVERIFY2(again.remark.contains(u"“kubectl”"_s), qPrintable(again.remark));
     }
 
-    void whatKubernetesWouldNotKeepIsRefused()
+    void oversizedSecretsAndInvalidNamesAreRejected()
     {
         const QByteArray most = QByteArray(1024 * 1024, 'x').toBase64();
         const QByteArray whole = "{\"K\":\"" + most + "\"}";
@@ -345,7 +345,7 @@ private Q_SLOTS:
             ErrorCode::InvalidValue);
     }
 
-    void theCauseIsNamed_data()
+    void apiErrorsMapToCodeAndMessage_data()
     {
         QTest::addColumn<int>("status");
         QTest::addColumn<QString>("message");
@@ -381,7 +381,7 @@ private Q_SLOTS:
                                  << u"kubeconfig"_s;
     }
 
-    void theCauseIsNamed()
+    void apiErrorsMapToCodeAndMessage()
     {
         QFETCH(int, status);
         QFETCH(QString, message);
@@ -407,7 +407,7 @@ private Q_SLOTS:
         QVERIFY(secret.error().message.contains("404"_L1));
     }
 
-    void onlyTheClustersOwnResponseShowsItAsReachable()
+    void probeFailsOnTruncatedOrNonKubernetesResponse()
     {
         for (const KubernetesFault &fault :
              {KubernetesFault{.kind = KubernetesFault::Kind::Half},
@@ -443,7 +443,7 @@ private Q_SLOTS:
 
     /// `kubectl apply` keeps the whole Secret in an annotation, which is part of the metadata. Each
     /// Secret can have 256 KiB of them, and the agent accepts answers of 16 MiB.
-    void largeAnnotationsFitIntoPages()
+    void listPageSizeLeavesRoomForLargeAnnotations()
     {
         constexpr int secrets = 70;
         constexpr int maxInPage = 16 * 1024 / 256;
@@ -459,7 +459,7 @@ private Q_SLOTS:
         QVERIFY(limit > 0 && limit < maxInPage);
     }
 
-    void anExpiredPageIsRenewed()
+    void listingRecoversFromExpiredContinueToken()
     {
         for (int at = 0; at < 60; ++at)
             m_cluster->put(u"shop/s%1"_s.arg(at), {});
@@ -473,7 +473,7 @@ private Q_SLOTS:
         QCOMPARE(listed->size(), 60U);
     }
 
-    void aScopeLeadsNowhereElse()
+    void invalidScopeIsRejectedWithoutApiCall()
     {
         for (const char *scope : {"../", "shop?x=/", "/", "Shop/a"})
             QCOMPARE(m_provider->list({.scope = QString::fromLatin1(scope)}, {}).error().code,

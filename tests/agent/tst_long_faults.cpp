@@ -54,7 +54,7 @@ private:
 private Q_SLOTS:
 
     /// `list` never begins again by itself, so a result shows that it has gone on.
-    void everyListingOutlastsAMinuteWithoutQuota()
+    void listingsSurviveOneMinuteOfThrottling()
     {
         const QDeadlineTimer quota(65s);
         const auto refusing = [quota](bool applies, auto fault) {
@@ -108,7 +108,7 @@ private Q_SLOTS:
         QVERIFY(quota.hasExpired());
     }
 
-    void aRefusedLoginIsTriedLessAndLessOften()
+    void rejectedLoginIsRetriedWithBackoff()
     {
         AzureVaultServer azure;
         azure.intercept([](const QByteArray &) { return AzureFault{.status = 400}; });

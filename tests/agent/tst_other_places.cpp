@@ -25,7 +25,7 @@ private:
 
 private Q_SLOTS:
 
-    void anotherMountGetsNoCall()
+    void otherMountsAreRejectedWithoutCallingVault()
     {
         const test::Kv2Server vault;
         VaultSettings settings = test::settingsFor(vault);
@@ -58,7 +58,7 @@ private Q_SLOTS:
     }
 
     /// A job that is let through stops at the missing kubeconfig.
-    void anotherNamespaceIsRefusedOnlyOnRequest()
+    void otherNamespacesAreRejectedOnlyIfConfigured()
     {
         for (const bool refuses : {false, true}) {
             KubernetesProvider provider({.config = u"/nonexistent"_s,
@@ -74,7 +74,7 @@ private Q_SLOTS:
         }
     }
 
-    void refusingNeedsNamespaces()
+    void refuseOtherNamespacesSettingRequiresNamespaceList()
     {
         QProcessEnvironment environment;
         environment.insert(u"SB_KUBERNETES_REFUSE_OTHER_NAMESPACES"_s, u"true"_s);

@@ -41,7 +41,7 @@ private:
 
 private Q_SLOTS:
 
-    void nextSecretCountsIfTheResponseWasLost()
+    void nextSecretIsUsedIfRotationResponseWasLost()
     {
         write(R"(,"next_agent_secret":"next")");
         OwnIdentity identity = opened();
@@ -59,7 +59,7 @@ private Q_SLOTS:
         QVERIFY(!identity.isDue());
     }
 
-    void secretBeforeCountsAfterARestoredBackup()
+    void previousSecretIsUsedAfterBackupRestore()
     {
         write({});
         OwnIdentity identity = opened();

@@ -100,7 +100,7 @@ private Q_SLOTS:
     void cleanup() { m_stores.clear(); }
 
     /// The server may have given the job to another agent meanwhile.
-    void nothingIsWrittenAfterTheClaim()
+    void writeIsNotRetriedAfterClaimIsLost()
     {
         Kv2Server vault;
         vault.put("kv/data/app", R"({"K":"old"})");
@@ -121,7 +121,7 @@ private Q_SLOTS:
         QCOMPARE(vault.content("kv/data/app"), R"({"K":"old"})"_ba);
     }
 
-    void aTypeThatCannotStayIsNoted()
+    void changedJsonTypeIsReportedInNote()
     {
         Kv2Server vault;
         vault.put("kv/data/app", R"({"port":5432,"pin":1234})");
@@ -137,7 +137,7 @@ private Q_SLOTS:
     }
 
     /// Its name may be mistyped.
-    void aNewSecretIsNoted()
+    void secretCreationIsReportedInNote()
     {
         Kv2Server vault;
         vault.put("kv/data/app", R"({"K":"old"})");
@@ -183,7 +183,7 @@ private Q_SLOTS:
     }
 
     /// An earlier claim of the job has found the secret.
-    void theServerKnowsThatASecretWasDeleted()
+    void secretIsNotCreatedIfServerReportsItDeleted()
     {
         KubernetesServer cluster;
         serve(cluster);

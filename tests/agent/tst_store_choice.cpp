@@ -24,7 +24,7 @@ private:
 
 private Q_SLOTS:
 
-    void eachJobHasOneStore_data()
+    void storeIsSelectedByTypeAndName_data()
     {
         QTest::addColumn<QString>("ownName");
         QTest::addColumn<QString>("type");
@@ -49,7 +49,7 @@ private Q_SLOTS:
         row("another type", eu, u"kubernetes"_s, u"us"_s, none);
     }
 
-    void eachJobHasOneStore()
+    void storeIsSelectedByTypeAndName()
     {
         QFETCH(QString, ownName);
         QFETCH(QString, type);

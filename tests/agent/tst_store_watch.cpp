@@ -111,7 +111,7 @@ private Q_SLOTS:
     }
 
     /// A broken webhook concerns a few secrets. The others must not wait.
-    void theFaultOfOnePlacePausesNothing()
+    void errorForOneSecretDoesNotPauseStore()
     {
         StoreWatch watch(m_stores, m_random, 1h);
         watch.start();

@@ -55,7 +55,7 @@ private Q_SLOTS:
         QCOMPARE(token->text.view(), "true");
     }
 
-    void withoutATokenTheStoreWaits_data()
+    void failedCommandOrInvalidOutputPausesStore_data()
     {
         QTest::addColumn<QString>("command");
         QTest::addColumn<QString>("expectedError");
@@ -66,7 +66,7 @@ private Q_SLOTS:
         QTest::newRow("JSON") << uR"(printf \042canary\042)"_s << u"nothing else"_s;
     }
 
-    void withoutATokenTheStoreWaits()
+    void failedCommandOrInvalidOutputPausesStore()
     {
         QFETCH(QString, command);
         QFETCH(QString, expectedError);
@@ -80,7 +80,7 @@ private Q_SLOTS:
         }
     }
 
-    void aSecondLoginIsRefused()
+    void commandConflictsWithOtherLoginMethods()
     {
         for (const QString &other : {u"SB_AZURE_CLIENT_SECRET"_s, u"AZURE_FEDERATED_TOKEN_FILE"_s,
                                      u"SB_AZURE_MANAGED_IDENTITY"_s,
@@ -93,7 +93,7 @@ private Q_SLOTS:
         }
     }
 
-    void anEntryWithACommandInheritsNoLogin()
+    void storeWithTokenCommandIgnoresSharedCredentials()
     {
         QTemporaryFile file;
         QVERIFY(file.open());

@@ -12,7 +12,7 @@ class TestVaultDatabaseError : public QObject
 
 private Q_SLOTS:
 
-    void errorsAreCutAndClassified_data()
+    void errorsAreStrippedOfSqlAndClassified_data()
     {
         QTest::addColumn<QString>("error");
         QTest::addColumn<QString>("logged");
@@ -57,7 +57,7 @@ private Q_SLOTS:
         kept("first connection", "error verifying - ping: driver: bad connection", true);
     }
 
-    void errorsAreCutAndClassified()
+    void errorsAreStrippedOfSqlAndClassified()
     {
         QFETCH(const QString, error);
         const QString logged = agent::withoutQuotedSql(error);

@@ -78,7 +78,7 @@ private Q_SLOTS:
     }
 
     /// With `delete_version_after`, a version's end is known from its creation.
-    void aVersionIsThereUntilItsEnd()
+    void secretIsListedUntilItsDeletionTime()
     {
         Kv2Server vault;
         vault.put("kv/data/ended", "{}");
@@ -89,7 +89,7 @@ private Q_SLOTS:
         QCOMPARE(refsOf(provider.list({}, {})), QStringList{u"lasting"_s});
     }
 
-    void aHiccupCostsOneCallNotTheWalk()
+    void transientErrorRetriesOneCallNotWholeListing()
     {
         Kv2Server vault;
         QStringList refs;
@@ -113,7 +113,7 @@ private Q_SLOTS:
                  2);
     }
 
-    void vaultSaysWhenToComeAgain()
+    void listingRespectsRetryAfterHeader()
     {
         Kv2Server vault;
         vault.put("kv/data/app", "{}");
@@ -132,7 +132,7 @@ private Q_SLOTS:
     }
 
     /// An empty result would clear the inventory.
-    void aMountOfVersion1IsNotEmpty()
+    void listingKvVersion1MountFails()
     {
         Kv2Server vault;
         vault.makeVersion1("kv");
@@ -142,7 +142,7 @@ private Q_SLOTS:
         QCOMPARE(listed.error().message, u"The mount “kv” is not a KV version 2 engine."_s);
     }
 
-    void aMountThatIsNoneIsNotEmpty()
+    void listingMissingMountFails()
     {
         Kv2Server vault;
         vault.intercept([](const ScriptedRequest &request) {
@@ -182,7 +182,7 @@ private Q_SLOTS:
         QCOMPARE(leftOut, (QStringList{u"hr/: 403"_s, u"shop/key: 403"_s}));
     }
 
-    void whereAllIsClosedItIsAFault_data()
+    void listingFailsIfRootOrEverySecretIsForbidden_data()
     {
         QTest::addColumn<QByteArray>("closed");
         QTest::addColumn<QString>("needed");
@@ -193,7 +193,7 @@ private Q_SLOTS:
             << "/metadata/top"_ba << u"It needs the read capability on kv/metadata/*"_s;
     }
 
-    void whereAllIsClosedItIsAFault()
+    void listingFailsIfRootOrEverySecretIsForbidden()
     {
         QFETCH(QByteArray, closed);
         QFETCH(QString, needed);

@@ -40,7 +40,7 @@ private:
 
 private Q_SLOTS:
 
-    void aSecretIsReadToTheDigit()
+    void readPreservesNumberFormatting()
     {
         Kv2Server vault;
         vault.put(appPath, R"({"n":1.50e3,"K":"v"})");
@@ -52,7 +52,7 @@ private Q_SLOTS:
         QCOMPARE(read->version, u"1"_s);
     }
 
-    void aWriteNamesTheVersionItSaw()
+    void writeUsesCheckAndSet()
     {
         Kv2Server vault;
         vault.put(appPath, R"({"K":"old"})");
@@ -67,7 +67,7 @@ private Q_SLOTS:
         QCOMPARE(vault.version(appPath), 2);
     }
 
-    void nothingIsDeletedWithoutTheClaim()
+    void deleteIsAbortedIfClaimIsLost()
     {
         Kv2Server vault;
         vault.put(appPath, "{}");
@@ -78,7 +78,7 @@ private Q_SLOTS:
         QCOMPARE(vault.content(appPath), "{}"_ba);
     }
 
-    void aSecretThatIsMissingIsMadeOnce()
+    void createConflictsIfSecretWasCreatedConcurrently()
     {
         Kv2Server vault;
         VaultProvider provider(settingsFor(vault), m_random);
@@ -90,7 +90,7 @@ private Q_SLOTS:
         QCOMPARE(vault.content(appPath), R"({"by":"another"})"_ba);
     }
 
-    void aDeletedSecretIsWrittenAnew()
+    void writeToDeletedSecretAddsNewVersion()
     {
         Kv2Server vault;
         vault.put(appPath, "{}");
@@ -151,7 +151,7 @@ private Q_SLOTS:
                  qPrintable(written.error().message));
     }
 
-    void thePlaceComesFromJobAndSettings_data()
+    void requestPathCombinesJobOptionsAndSettings_data()
     {
         QTest::addColumn<QJsonObject>("config");
         QTest::addColumn<QByteArray>("path");
@@ -162,7 +162,7 @@ private Q_SLOTS:
                               << "/v1/kv2/data/own/prefix/p/a%20b"_ba;
     }
 
-    void thePlaceComesFromJobAndSettings()
+    void requestPathCombinesJobOptionsAndSettings()
     {
         QFETCH(QJsonObject, config);
         QFETCH(QByteArray, path);
@@ -181,7 +181,7 @@ private Q_SLOTS:
         QCOMPARE(seen.header("x-vault-request"), "true"_ba);
     }
 
-    void aTargetThatLeavesItsPlaceIsRefused_data()
+    void pathTraversalAndInvalidOptionsAreRejected_data()
     {
         QTest::addColumn<QString>("ref");
         QTest::addColumn<QJsonObject>("config");
@@ -195,7 +195,7 @@ private Q_SLOTS:
         QTest::newRow("a number") << u"a"_s << QJsonObject{{u"kvMount"_s, 1}};
     }
 
-    void aTargetThatLeavesItsPlaceIsRefused()
+    void pathTraversalAndInvalidOptionsAreRejected()
     {
         QFETCH(QString, ref);
         QFETCH(QJsonObject, config);
@@ -206,7 +206,7 @@ private Q_SLOTS:
         QVERIFY(vault.requests("/data/").empty());
     }
 
-    void aNameWithSignsReachesOnlyItsSecret()
+    void specialCharactersAreEncodedAndDecodingProxyIsDetected()
     {
         for (const auto &[name, sign] : {std::pair("no#1", "%23"), std::pair("why?", "%3F"),
                                          std::pair("back\\slash", "%5C")}) {
@@ -278,7 +278,7 @@ private Q_SLOTS:
     }
 
     /// The denial affects this job only, because other secrets are accessible.
-    void aSecretThatAPolicyDeniesIsFinal()
+    void policyDenialIsPermanentAndNamesCapability()
     {
         Kv2Server vault;
         vault.intercept([](const ScriptedRequest &request) {
@@ -317,7 +317,7 @@ private Q_SLOTS:
         QVERIFY(agent::isStoreTrouble(provider.list({}, {}).error()));
     }
 
-    void aFolderIsNoMount()
+    void folderPathAsMountIsRejectedWithHint()
     {
         Kv2Server vault;
         VaultProvider provider(settingsFor(vault), m_random);
@@ -356,7 +356,7 @@ private Q_SLOTS:
         QCOMPARE(vault.logins(), 3);
     }
 
-    void aRefusalAfterAFreshLoginIsOne()
+    void forbiddenIsReturnedAfterOneNewLoginAttempt()
     {
         Kv2Server vault;
         vault.allowLogin("kubernetes", u"broker"_s, u"jwt"_s);
@@ -378,7 +378,7 @@ private Q_SLOTS:
         QCOMPARE(vault.logins(), 2);
     }
 
-    void aLoginThatFailsForNowMayPass()
+    void temporaryLoginFailureIsRetryable()
     {
         Kv2Server vault;
         vault.intercept(

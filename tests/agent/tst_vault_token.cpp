@@ -39,7 +39,7 @@ private:
 
 private Q_SLOTS:
 
-    void itIsRenewedBeforeItEnds()
+    void tokenIsRenewedBeforeExpiry()
     {
         Kv2Server vault;
         vault.limitToken(1);
@@ -48,7 +48,7 @@ private Q_SLOTS:
     }
 
     /// Near its max TTL, Vault renews a token with a shorter TTL each time.
-    void itsLastDayIsKnown()
+    void finalExpiryIsReportedWhenRenewalIsCapped()
     {
         Kv2Server vault;
         vault.intercept([](const ScriptedRequest &request) {
@@ -67,7 +67,7 @@ private Q_SLOTS:
         QVERIFY2(left > 3500 && left <= 3600, qPrintable(QString::number(left)));
     }
 
-    void withoutAnEndItIsNotRenewed()
+    void tokenWithoutExpiryIsNotRenewed()
     {
         Kv2Server vault;
         const VaultProvider provider(settingsFor(vault), m_random);
@@ -76,7 +76,7 @@ private Q_SLOTS:
         QVERIFY(vault.requests("/auth/token/renew-self").empty());
     }
 
-    void itServesAlsoWhereItMayNotBeRenewed()
+    void tokenWorksWithoutPermissionToRenew()
     {
         Kv2Server vault;
         vault.put("kv/data/app", "{}");
@@ -90,7 +90,7 @@ private Q_SLOTS:
         QVERIFY(provider.read(app, {}).has_value());
     }
 
-    void onlyVaultsOwnResponseConfirmsIt_data()
+    void probeFailsOnTruncatedOrNonVaultResponse_data()
     {
         QTest::addColumn<QByteArray>("body");
         QTest::newRow("a gateway's page") << "<html>Maintenance</html>"_ba;
@@ -98,7 +98,7 @@ private Q_SLOTS:
         QTest::newRow("a cut response") << "{\n"_ba;
     }
 
-    void onlyVaultsOwnResponseConfirmsIt()
+    void probeFailsOnTruncatedOrNonVaultResponse()
     {
         QFETCH(const QByteArray, body);
         Kv2Server vault;
@@ -112,7 +112,7 @@ private Q_SLOTS:
     }
 
     /// A refreshed token file needs no restart of the agent.
-    void aRefusedOneIsReadAgain()
+    void tokenFileIsReloadedAfterTokenIsRejected()
     {
         Kv2Server vault;
         vault.put("kv/data/app", "{}");
@@ -137,7 +137,7 @@ private Q_SLOTS:
         QCOMPARE(vault.content("kv/data/app"), R"({"K":"v"})"_ba);
     }
 
-    void aRoleIdLogsInAndAnewBeforeItsTokenEnds()
+    void appRoleLogsInAgainBeforeTokenExpires()
     {
         Kv2Server vault;
         vault.put("kv/data/app", "{}");

@@ -47,7 +47,7 @@ private:
 
 private Q_SLOTS:
 
-    void aPatchSaysWhatChanges_data()
+    void mergePatchContainsOnlyChangedKeys_data()
     {
         QTest::addColumn<QByteArray>("before");
         QTest::addColumn<QByteArray>("after");
@@ -66,7 +66,7 @@ private Q_SLOTS:
         row("objects would be merged", R"({"a":{"b":1}})", R"({"a":{"c":1}})", {});
     }
 
-    void aPatchSaysWhatChanges()
+    void mergePatchContainsOnlyChangedKeys()
     {
         QFETCH(QByteArray, before);
         QFETCH(QByteArray, after);
@@ -93,14 +93,14 @@ private Q_SLOTS:
         QCOMPARE(vault.version(path), 2);
     }
 
-    void withoutTheRightToPatchAllIsWritten_data()
+    void fallsBackToFullWriteIfPatchIsNotAllowed_data()
     {
         QTest::addColumn<int>("status");
         QTest::newRow("no capability") << 403;
         QTest::newRow("an old Vault") << 405;
     }
 
-    void withoutTheRightToPatchAllIsWritten()
+    void fallsBackToFullWriteIfPatchIsNotAllowed()
     {
         QFETCH(int, status);
         Kv2Server vault;
@@ -125,7 +125,7 @@ private Q_SLOTS:
     }
 
     /// Vault reports this error with the same status as an internal error.
-    void whatTheStorageDoesNotTakeIsFinal()
+    void storageSizeLimitErrorIsPermanent()
     {
         Kv2Server vault;
         vault.put(path, "{}");

@@ -92,7 +92,7 @@ private Q_SLOTS:
             QVERIFY2(isRead(program, name), qPrintable(name + u" is told but read nowhere"_s));
     }
 
-    void secretsAreMarked()
+    void secretSettingsAreMarkedAsSecret()
     {
         for (const QString &program : {u"sb-server"_s, u"sb-agent"_s}) {
             QSet<QString> secrets = read(program, u"\\.secret"_s);

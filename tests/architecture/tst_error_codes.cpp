@@ -60,7 +60,7 @@ private Q_SLOTS:
         QVERIFY(rows[code].meaning.size() > 20);
     }
 
-    void nothingElseIsDocumented()
+    void everyDocumentedCodeExists()
     {
         QStringList known;
 #define SB_ERROR_NAME(enumerator, name) known << QStringLiteral(name);

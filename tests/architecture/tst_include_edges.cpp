@@ -140,7 +140,7 @@ class TestIncludeEdges : public QObject
 
 private Q_SLOTS:
 
-    void noEdgeIsForbidden()
+    void sourcesHaveNoForbiddenIncludes()
     {
         const QStringList paths = sourcePaths(
             {u"shared"_s, u"server"_s, u"agent"_s, u"cli"_s, u"console"_s}, {u"h"_s, u"cpp"_s});
@@ -161,7 +161,7 @@ private Q_SLOTS:
             QVERIFY2(!sourceText(path).contains(sending), qPrintable(path));
     }
 
-    void aPlantedEdgeIsFound_data()
+    void checkerDetectsForbiddenIncludes_data()
     {
         QTest::addColumn<QString>("path");
         QTest::addColumn<QString>("layer");
@@ -202,7 +202,7 @@ private Q_SLOTS:
         row("agent/jobs/x.cpp", "agent", "agent/providers/y.h", false);
     }
 
-    void aPlantedEdgeIsFound()
+    void checkerDetectsForbiddenIncludes()
     {
         QFETCH(QString, path);
         QFETCH(QString, layer);

@@ -18,7 +18,7 @@ class TestMigrationSums : public QObject
 
 private Q_SLOTS:
 
-    void everyMigrationIsAsItWas()
+    void everyMigrationMatchesItsChecksum()
     {
         std::map<QString, QByteArray> sums;
         for (const QString &line :

@@ -69,7 +69,7 @@ class TestReadme : public QObject
 
 private Q_SLOTS:
 
-    void linksLeadSomewhere_data()
+    void relativeLinksPointToExistingFiles_data()
     {
         QTest::addColumn<QString>("page");
         for (const QString &page :
@@ -80,7 +80,7 @@ private Q_SLOTS:
             QTest::newRow(qPrintable(u"docs/"_s + page)) << u"docs/"_s + page;
     }
 
-    void linksLeadSomewhere()
+    void relativeLinksPointToExistingFiles()
     {
         QFETCH(QString, page);
         const QString folder = QFileInfo(page).path();
@@ -90,7 +90,7 @@ private Q_SLOTS:
         }
     }
 
-    void anchorsLeadToHeadings_data() { linksLeadSomewhere_data(); }
+    void anchorsLeadToHeadings_data() { relativeLinksPointToExistingFiles_data(); }
 
     void anchorsLeadToHeadings()
     {
@@ -102,7 +102,7 @@ private Q_SLOTS:
         }
     }
 
-    void pathsAreThere_data()
+    void mentionedSourcePathsExist_data()
     {
         QTest::addColumn<QString>("page");
         for (const QString &page : guides())
@@ -112,7 +112,7 @@ private Q_SLOTS:
 
     /// Paths in code style must name an existing file or folder, with or without the suffix .h or
     /// .cpp.
-    void pathsAreThere()
+    void mentionedSourcePathsExist()
     {
         QFETCH(QString, page);
         const QStringList roots{u"shared"_s,  u"server"_s,    u"agent"_s,      u"cli"_s,
@@ -130,7 +130,7 @@ private Q_SLOTS:
     }
 
     /// test_trial.py types the commands of the manual, so the README has no copy of them.
-    void trialIsThatOfTheManual()
+    void readmeLinksToManualForTrialSetup()
     {
         const QString readme = sourceText(u"README.md"_s);
         QVERIFY(readme.contains("](docs/install.md#first-run)"_L1));
@@ -146,7 +146,7 @@ private Q_SLOTS:
             QVERIFY2(index.contains(u"]("_s + page + u')'), qPrintable(page));
     }
 
-    void headingsThatReleasedProgramsNameExist_data()
+    void headingsLinkedFromReleasedProgramsExist_data()
     {
         QTest::addColumn<QString>("link");
         for (const char *link :
@@ -158,14 +158,14 @@ private Q_SLOTS:
             QTest::newRow(link) << QString::fromLatin1(link);
     }
 
-    void headingsThatReleasedProgramsNameExist()
+    void headingsLinkedFromReleasedProgramsExist()
     {
         QFETCH(QString, link);
         QVERIFY(anchorsOf(u"docs/"_s + link.section(u'#', 0, 0)).contains(link.section(u'#', 1)));
     }
 
     /// The README shows these scripts. CI runs scripts/test --full.
-    void commandsAreThere()
+    void mentionedScriptsAreExecutable()
     {
         const QString readme = sourceText(u"README.md"_s);
         for (const QString &command : {u"scripts/demo"_s, u"scripts/try"_s, u"scripts/test"_s}) {

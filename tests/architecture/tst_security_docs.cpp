@@ -39,7 +39,7 @@ class TestSecurityDocs : public QObject
 
 private Q_SLOTS:
 
-    void everyInvariantHasATestInTheCore()
+    void everyInvariantHasTestInCoreSuite()
     {
         QSet<QString> core;
         for (const QString &name : coreNames())
@@ -57,7 +57,7 @@ private Q_SLOTS:
     }
 
     /// Otherwise a renamed test would leave the core unnoticed.
-    void everyNameOfTheCoreIsThere()
+    void everyTestListedInCoreSuiteExists()
     {
         const QSet<QString> known = testsIn(u"tests"_s);
         const QStringList names = coreNames();
@@ -66,7 +66,7 @@ private Q_SLOTS:
             QVERIFY2(known.contains(name) || isFolder(name), qPrintable(name));
     }
 
-    void everyTestIsThere()
+    void everyCitedTestExists()
     {
         const QSet<QString> known = testsIn(u"tests"_s);
         static const QRegularExpression name(u"`(te?st_[a-z_0-9]+)`"_s);

@@ -24,7 +24,7 @@ struct Extent
     bool operator==(const Extent &) const = default;
 };
 
-/// Each release replaces this with what `theLastReleaseIsNamed` prints.
+/// Each release replaces this with what `recordedLastReleaseMatchesChangelog` prints.
 const Extent lastRelease{.version = {0, 9, 1}, .migrations = 130, .routes = 214, .settings = 184};
 
 qsizetype linesLike(const QString &page, const QString &pattern)
@@ -54,7 +54,7 @@ class TestVersion : public QObject
 
 private Q_SLOTS:
 
-    void whatIsNewHasANewVersion()
+    void additionsSinceLastReleaseRequireVersionBump()
     {
         const Extent now = extentOfSources();
         QVERIFY(now.routes >= lastRelease.routes && now.settings >= lastRelease.settings);
@@ -63,7 +63,7 @@ private Q_SLOTS:
                  "release” in packaging/README.md.");
     }
 
-    void eachKindOfAdditionCounts()
+    void checkDetectsNewMigrationRouteOrSetting()
     {
         QVERIFY(mayFollow(lastRelease, lastRelease));
         for (const auto kind : {&Extent::migrations, &Extent::routes, &Extent::settings}) {
@@ -76,7 +76,7 @@ private Q_SLOTS:
     }
 
     /// Fails after a release until `lastRelease` is that one.
-    void theLastReleaseIsNamed()
+    void recordedLastReleaseMatchesChangelog()
     {
         static const QRegularExpression released(u"^## ([0-9.]+) \\([0-9-]{10}\\)$"_s,
                                                  QRegularExpression::MultilineOption);

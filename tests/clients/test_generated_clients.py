@@ -73,7 +73,7 @@ class GeneratedClients(unittest.TestCase):
             if not shutil.which(program):
                 self.skipTest(f"{program} is not installed")
 
-    def test_go(self):
+    def test_go_client_works_against_server(self):
         self.needs("java", "go")
         client = self.generate("go", "--additional-properties=packageName=sb", "--git-host=example.org", "--git-user-id=sb", "--git-repo-id=sb")
         run("go", "mod", "edit", "-module", "example.org/sb", cwd=client)
@@ -83,7 +83,7 @@ class GeneratedClients(unittest.TestCase):
         output = run("go", "run", "./program", cwd=client, env={**self.environment, "GOFLAGS": "-mod=mod", "GOPROXY": "off", "GOTOOLCHAIN": "local"})
         self.assertEqual(output, "true 409 not_pending\n")
 
-    def test_java(self):
+    def test_java_client_works_against_server(self):
         self.needs("java", "javac", "mvn")
         client = self.generate("java")
         shutil.copy(f"{HERE}/Main.java", f"{client}/src/main/java")

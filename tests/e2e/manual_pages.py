@@ -19,7 +19,7 @@ Each shown line must be a whole line of the real output, in the same order. The 
 The build finds each file tests/e2e/pages/test_page_*.py. A test of a page looks like this:
 
     class Requests(PageTest):
-        def test_the_page(self):
+        def test_documented_commands_work(self):
             self.open_site(ben="approver", dora="developer")
             self.add_store({"shop/prod/db": {"PASSWORD": "old"}}, provider="vault", name="eu")
             change, approve = recipes_of("requests", "A change")

@@ -63,7 +63,7 @@ class ConsoleKeys(programs.ProgramTest):
         settings.write_text("[General]\nclipboard_seconds=300\n")
         self.console = self.start("sb-console", env=home)
 
-    def test_everyday_tasks(self):
+    def test_everyday_tasks_work_with_keyboard(self):
         try:
             self.start_to_inbox()
             self.approve()

@@ -102,7 +102,7 @@ class Demo(programs.ProgramTest):
             self.assertEqual(failed.returncode, 1)
             self.assertIn(complaint, failed.stderr)
 
-    def test_a_visitor_finds_a_company_at_work(self):
+    def test_demo_starts_with_sample_data_and_stops_cleanly(self):
         demo, output = self.start_demo()
         self.check_walkthrough(output)
         self.url, password = re.search(r"open (\S+) and sign in. The password for all users is (\S+)", output).groups()

@@ -116,7 +116,7 @@ class AgentTest(unittest.TestCase):
 
 
 class Signatures(AgentTest):
-    def test_the_vector(self):
+    def test_order_id_and_sealed_value_match_test_vector(self):
         order = Order("set: PASSWORD", once=X25519PrivateKey.from_private_bytes(bytes(range(33, 65))), made="2027-01-08T09:00:00Z",
                       until="2027-01-11T09:00:00Z", **{"from": "2027-01-08T09:00:00Z"})
         self.assertRegex(order.id, "^6f1ab616.*aa852a51$")
@@ -133,7 +133,7 @@ class Signatures(AgentTest):
             self.assertNotIn(b"canary", self.server.received + journal.read() + self.server.posted["A"])
         self.assertEqual(self.server.lock["places"][1], OPEN)
 
-    def test_too_few_signatures(self):
+    def test_order_with_too_few_valid_signatures_is_refused(self):
         carl, ana, bob = USUAL
         cases = {"none": ([], "from its requester"), "no requester": ([ana, bob], "from its requester"),
                  "unlisted requester": ([(EVE, "request"), ana, bob], "does not contain the key"),
@@ -149,21 +149,21 @@ class Signatures(AgentTest):
                 self.assert_refused(self.send(Order("set: A"), signers), cause)
         self.assertIn(f"sb_agent_lock_refusals_total {len(cases)}\n", self.probe("metrics"))
 
-    def test_only_by_can_request(self):
+    def test_order_needs_signature_of_its_listed_requester(self):
         self.assert_refused(self.send(Order("set: A", by="ana@example.org"), [(ANA, "request"), (CARL, "approve"), USUAL[2]]), "does not list")
         self.assert_refused(self.send(Order("set: A", by="olli@example.org"), [USUAL[0], (CARL, "approve"), USUAL[1]]), "was created by")
 
-    def test_a_hardware_key_without_a_touch(self):
+    def test_hardware_key_signature_without_touch_does_not_count(self):
         BOB.flags = 0
         self.addCleanup(setattr, BOB, "flags", 1)
         self.assert_refused(self.send(Order("set: A")), "1 of the 2")
 
-    def test_a_removed_key_counts_no_more_even_if_the_server_makes_the_agent_wait(self):
+    def test_signing_key_removed_during_job_no_longer_counts(self):
         self.server.on["write"] = lambda: self.write_lock(people={**PEOPLE, "bob@example.org": []})
         self.assert_refused(self.send(Order("set: A")), "1 of the 2", [("read", DB)])
         self.assert_refused(self.send(Order("set: A")), "1 of the 2")
 
-    def test_each_line_is_signed(self):
+    def test_tampering_with_any_order_line_is_refused(self):
         order = Order("read: A", age=60)
         other = Order("read: B", age=30, agent=b64(os.urandom(32)), why="other", by="ana@example.org", provider="file", store="us", mount="other",
                       secret="prod/other")
@@ -171,21 +171,21 @@ class Signatures(AgentTest):
             with self.subTest(new):
                 self.assert_refused(self.send(order, text=order.text.replace(old, new)), "")
 
-    def test_a_text_that_reads_in_two_ways(self):
+    def test_ambiguous_order_text_is_refused(self):
         self.assert_refused(self.send(Order("secret: prod/other", "read: A")), "canonical form")
         self.assert_refused(self.send(Order("read: A", why="\x1b[2Krotation")), "U+001B")
 
-    def test_an_order_for_another_agent(self):
+    def test_order_for_another_agent_is_refused(self):
         self.assert_refused(self.send(Order("remove: A", agent=b64(os.urandom(32)))), "a different key")
 
-    def test_a_key_that_everybody_knows(self):
+    def test_order_with_publicly_known_one_time_key_is_refused(self):
         order = Order("read: A")
         order.text = re.sub("once: .*", f"once: {b64(bytes(32))}", order.text)
         self.assert_refused(self.send(order), "publicly known")
 
 
 class Places(AgentTest):
-    def test_unsigned_jobs_stay_in_their_place(self):
+    def test_unsigned_jobs_are_confined_to_allowed_locations(self):
         self.assertEqual(self.send_unsigned("dev/db")["status"], "succeeded")
         cases = [("prod/db", {}, "is locked"), ("db", {"target_provider_config": {"kvPrefix": "prod"}}, "is locked"),
                  ("dev/db", {"target_provider_config": {"kvPrefix": "prod"}}, "is locked"),
@@ -198,7 +198,7 @@ class Places(AgentTest):
             with self.subTest(name=name, **more):
                 self.assert_refused(self.send_unsigned(name, **more), cause)
 
-    def test_a_prefix_counts_only_where_the_store_uses_it(self):
+    def test_kv_prefix_cannot_bypass_lock_in_file_store(self):
         os.makedirs(f"{self.folder}/files/prod")
         self.write_lock(places=[{"provider_type": "file", "cluster_name": "eu", "secret_ref_prefix": "dev/", "unsigned": ["patch"]}])
         self.start(SB_FILE_ROOT=f"{self.folder}/files")
@@ -206,21 +206,21 @@ class Places(AgentTest):
                             NO_PLACE)
         self.assertEqual(self.send_unsigned("", "discover", target_provider_type="file")["status"], "succeeded")
 
-    def test_a_place_counts_only_for_its_provider(self):
+    def test_lock_location_applies_only_to_its_store_type(self):
         os.makedirs(f"{self.folder}/files/dev")
         self.write_lock(places=[{"provider_type": "aws-sm", "cluster_name": "eu", "secret_ref_prefix": "dev/", "unsigned": ["patch"]}])
         self.start(SB_FILE_ROOT=f"{self.folder}/files")
         self.assert_refused(self.send_unsigned("dev/db", target_provider_type="file"), NO_PLACE)
         self.assertEqual(os.listdir(f"{self.folder}/files/dev"), [])
 
-    def test_an_order_needs_exactly_a_locked_place(self):
+    def test_order_must_exactly_match_locked_location(self):
         for head in ({"secret": "dev/db"}, {"secret": "other/db"}, {"mount": "other"}, {"store": "us"}, {"store": ""}):
             with self.subTest(**head):
                 self.assert_refused(self.send(Order("read: A", **head)), "no locked location")
         self.write_lock(places=[{**LOCKED, "cluster_name": "us"}])
         self.assert_refused(self.send(Order("read: A", store="us")), "exactly matches the name")
 
-    def test_the_rest_of_the_payload_does_not_count(self):
+    def test_unsigned_payload_fields_are_ignored(self):
         order = Order("set: A")
         lies = {"target_secret_ref": "dev/leak", "target_provider_config": {"kvPrefix": "dev"}, "target_keys": ["B"], "remove": ["B"],
                 "generate": {"B": {"length": 8, "alphabet": "a"}}, "undo": {"version_before": "0"}}
@@ -262,22 +262,22 @@ class Waiting(AgentTest):
                     self.assertEqual(self.vault.calls.count(("write", DB)), int(service is self.vault))
         self.assertIn("sb_agent_lock_refusals_total 9\n", self.probe("metrics"))
 
-    def test_no_job_confirms_a_value_of_a_secret_that_was_locked_meanwhile(self):
+    def test_change_to_same_value_is_refused_if_secret_becomes_locked(self):
         self.change_at(self.server, "fetch", [LOCKED], None)
         end = self.send_unsigned("prod/db", values=[("A", OLD["A"].encode())])
         self.assert_refused(end, "is locked", [("read", DB)])
 
-    def test_a_refusal_says_whether_the_store_may_have_the_value(self):
+    def test_refusal_reports_whether_value_may_have_been_written(self):
         for service, wrote_nothing in ((self.server, True), (self.vault, False)):
             self.change_at(service, "write", [LOCKED])
             end = self.send_unsigned("prod/db")
             self.assertEqual((end["status"], end.get("wrote_nothing", False)), ("failed", wrote_nothing), end)
 
-    def test_a_change_waits_while_the_file_has_a_fault(self):
+    def test_change_is_postponed_while_lock_file_is_invalid(self):
         self.change_at(self.server, "write", [{"provider_typ": "vault"}])
         self.assertEqual((self.send_unsigned("prod/db")["status"], self.vault.calls), ("released", [("read", DB)]))
 
-    def test_a_change_goes_on_if_its_place_stays(self):
+    def test_change_continues_if_new_lock_file_still_allows_it(self):
         self.change_at(self.server, "write", [self.BOTH, OPEN])
         self.assertEqual((self.send_unsigned("prod/db")["status"], self.stored()), ("succeeded", {**self.NEW, "A": "evil"}))
 
@@ -291,14 +291,14 @@ class Waiting(AgentTest):
                     self.assertEqual(self.server.posted, {})
                     self.assert_refused(end, cause, self.vault.calls)
 
-    def test_no_job_reveals_the_keys_of_a_secret_that_was_locked_meanwhile(self):
+    def test_key_names_are_not_reported_if_secret_becomes_locked(self):
         for kind, more in (("discover", {"secret_ref": "prod/db"}), ("read", {}), ("patch", {})):
             with self.subTest(kind):
                 self.change_at(self.vault, "read", [LOCKED], None)
                 end = self.send_unsigned("prod/db", kind, **more)
                 self.assertEqual((end["status"], end.get("secret")), ("failed", None))
 
-    def test_a_removed_key_ends_an_order_that_waits(self):
+    def test_removing_signing_key_fails_order_waiting_for_retry(self):
         def remove():
             self.write_lock(people={**PEOPLE, "bob@example.org": []})
             return 429, None
@@ -313,7 +313,7 @@ class Waiting(AgentTest):
 
 
 class Values(AgentTest):
-    def test_other_values_are_not_written(self):
+    def test_values_not_matching_order_are_refused(self):
         once = X25519PrivateKey.generate()
         other = Order("set: A", "set: B", once=once, why="other")
         cases = {"swapped": lambda order: [("A", order.seal("B", "b")), ("B", order.seal("A", "a"))],
@@ -328,17 +328,17 @@ class Values(AgentTest):
         order = Order("set: A", "set: B")
         self.assert_refused(self.send(order, values=[("A", order.seal("A", "a"))]), "values sent by the server (1)")
 
-    def test_a_sealed_value_stays_sealed_in_an_unsigned_place(self):
+    def test_unsigned_job_does_not_decrypt_sealed_value(self):
         self.send_unsigned("dev/db", values=[("A", Order("set: A").seal("A", "new-canary"))])
         self.assertNotIn(b"new-canary", self.vault.received)
 
-    def test_an_agent_without_the_lock_does_nothing_with_an_order(self):
+    def test_agent_without_lock_file_refuses_orders(self):
         self.start("--log-level", "info")
         self.assert_refused(self.send(Order("set: A"), payload={"target_provider_type": "vault", "target_keys": ["A"]}), "not valid")
 
 
 class Time(AgentTest):
-    def test_early_and_late(self):
+    def test_early_order_is_postponed_and_expired_order_is_refused(self):
         self.assertEqual((self.send(Order("set: A", age=-600))["status"], self.vault.calls), ("released", []))
         self.assert_refused(self.send(Order("set: A", age=3600)), "order expired at")
 
@@ -361,7 +361,7 @@ class Time(AgentTest):
         error = self.send(order)["error"]
         self.assert_refused(self.send(order), error)
 
-    def test_a_lost_journal_voids_all_orders(self):
+    def test_lost_journal_invalidates_earlier_orders(self):
         order = Order("set: A")
         self.assert_executed(order, self.send(order), 2)
         self.vault.put(DB, OLD)
@@ -370,7 +370,7 @@ class Time(AgentTest):
         self.start()
         self.assert_refused(self.send(order), "older than the agent's journal")
 
-    def test_an_older_order_does_not_follow_a_newer_one(self):
+    def test_older_order_is_refused_after_newer_one_for_same_key(self):
         # The newer one finds its value in place, so it writes nothing.
         newer = Order("set: A")
         self.assert_executed(newer, self.send(newer, values=[("A", newer.seal("A", OLD["A"]))]), 1)
@@ -380,7 +380,7 @@ class Time(AgentTest):
         other_key = Order("set: B", age=10)
         self.assert_executed(other_key, self.send(other_key), 2)
 
-    def test_a_read_is_served_for_15_minutes(self):
+    def test_read_order_can_be_repeated_for_15_minutes(self):
         order = Order("read-all: yes", age=1000)
         for _ in range(2):
             self.assertEqual((self.send(order)["status"], sorted(self.server.posted)), ("succeeded", ["A", "B"]))
@@ -394,13 +394,13 @@ class Time(AgentTest):
         self.start()
         self.assert_refused(self.send(order), "were already read at")
 
-    def test_a_false_earlier_write_earns_no_receipt_without_a_write(self):
+    def test_false_claim_of_earlier_write_does_not_skip_write(self):
         self.vault.put(DB, {**OLD, "A": "new-canary"})
         self.vault.put(DB, OLD)
         order = Order("set: A")
         self.assert_executed(order, self.send(order, earlier_write={"version": "1"}), 4)
 
-    def test_a_kill_after_each_line_has_one_effect(self):
+    def test_order_writes_once_when_agent_is_killed_at_any_step(self):
         def kill():
             self.kill()
             return 503, None
@@ -417,7 +417,7 @@ class Time(AgentTest):
                 self.start()
                 self.assert_executed(order, self.send(order), 1 + count)
 
-    def test_an_undo_goes_by_the_journal(self):
+    def test_undo_uses_versions_from_journal(self):
         first = Order("set: A", "set: C", age=20)
         self.assert_executed(first, self.send(first), 2)
         self.assert_refused(self.send(Order(f"undo: {'a' * 64}")), "not recorded as executed")
@@ -429,7 +429,7 @@ class Time(AgentTest):
         self.assertIn("never overwrites newer values", self.send(Order(f"undo: {first.id}"))["error"])
         self.assertEqual(len(self.vault.versions[DB]), 4)
 
-    def test_an_order_that_has_written_nothing_is_not_undone(self):
+    def test_undo_is_refused_if_order_created_no_version(self):
         idle = Order("set: A", age=10)
         self.assert_executed(idle, self.send(idle, values=[("A", idle.seal("A", OLD["A"]))]), 1)
         self.assert_refused(self.send(Order(f"undo: {idle.id}")), "no record that the original order created a version")
@@ -443,7 +443,7 @@ class Start(AgentTest):
         self.assertEqual((self.server.jobs.qsize(), self.vault.calls), (1, []))
         self.server.jobs.get()
 
-    def test_a_lock_that_does_not_hold_stops_all_jobs(self):
+    def test_invalid_lock_setup_stops_all_jobs(self):
         for members, cause in (({"plces": []}, "is not recognized"), ({"agent": b64(bytes(32))}, "does not match this agent's key")):
             self.write_lock(**members)
             self.start(is_ready=False)
@@ -459,7 +459,7 @@ class Start(AgentTest):
         self.start(is_ready=False)
         self.assert_no_job("Line 2 is corrupted")
 
-    def test_each_own_file_stays_out_of_reach_of_jobs(self):
+    def test_lock_journal_or_key_inside_file_root_stops_all_jobs(self):
         root = f"{self.folder}/files"
         os.mkdir(root)
         usual = {"--lock": f"{self.folder}/lock", "--journal": self.journal, "--agent-private-key-file": f"{self.folder}/key"}
@@ -470,13 +470,13 @@ class Start(AgentTest):
             self.start(*(word for pair in flags.items() for word in pair), is_ready=False, SB_FILE_ROOT=root, SB_AGENT_PRIVATE_KEY="")
             self.assert_no_job(f"{flags[flag]} is inside SB_FILE_ROOT")
 
-    def test_a_file_that_breaks_counts_for_the_next_job(self):
+    def test_lock_file_broken_at_runtime_blocks_next_job(self):
         self.write_lock(plces=[])
         self.server.offer("patch", {"target_provider_type": "vault", "target_secret_ref": "dev/db"}, [("A", b"v")])
         self.wait_for_readyz("is not recognized")
         self.assertEqual(self.vault.calls, [])
 
-    def test_a_journal_serves_one_agent(self):
+    def test_journal_cannot_be_shared_by_two_agents(self):
         first, self.agent = self.agent, None
         self.addCleanup(first.communicate)
         self.addCleanup(first.kill)
@@ -485,7 +485,7 @@ class Start(AgentTest):
         first.kill()
         self.wait_for_readyz('"ready"')
 
-    def test_a_journal_that_cannot_grow_names_the_cause(self):
+    def test_journal_write_error_releases_job_with_cause(self):
         # Python ignores the signal for a file that is too large, and the agent inherits that.
         self.start(restore_signals=False)
         resource.prlimit(self.agent.pid, resource.RLIMIT_FSIZE, (os.path.getsize(self.journal) + 10,) * 2)
@@ -493,7 +493,7 @@ class Start(AgentTest):
         self.assertEqual((end["status"], self.vault.calls), ("released", []))
         self.assertIn("File too large. Fix the problem", end["store_trouble"])
 
-    def test_the_flags(self):
+    def test_print_key_works_and_incomplete_flags_are_rejected(self):
         def run(*flags):
             return subprocess.run([AGENT, *flags], env={}, capture_output=True, text=True, check=False)
         first = run("--print-key", "--agent-private-key-file", f"{self.folder}/key")

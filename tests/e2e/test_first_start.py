@@ -15,7 +15,7 @@ import programs
 class FirstStart(programs.ProgramTest):
     server_settings = {}
 
-    def test_a_first_request_goes_through_all_four(self):
+    def test_first_request_works_across_server_agent_cli_and_console(self):
         self.start_server()
         self.log_in("admin", "developer")
         self.start_agent()

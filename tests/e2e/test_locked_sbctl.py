@@ -98,7 +98,7 @@ class Life(LockedTest):
         self.check(site.attempt("developer", f"reveal {request['id']}"), 6, "already been revealed")
         self.check_canary_is_unseen()
 
-    def test_run_gets_the_value_and_its_own_input(self):
+    def test_run_passes_value_and_stdin_to_command(self):
         site.write_secret("prod/run", {"A": CANARY})
         with ThreadPoolExecutor() as pool:
             run = pool.submit(site.sbctl, "developer", *"run file prod/run --key A --justification job --timeout 2m --".split(),
@@ -131,14 +131,14 @@ class Life(LockedTest):
         self.assertEqual(refused["signature"], accepted["signature"])
         self.assertIn("other_request_waits", accepted["seen_warnings"])
 
-    def test_a_comment_is_asked_about_even_if_the_order_is_named(self):
+    def test_a_comment_needs_confirmation_even_with_order_option(self):
         request = site.request("patch file prod/objected --generate A")
         site.sbctl("admin", "request", "comment", request["id"], "--text", "Wait")
         run = site.at_terminal("approver", f"request approve {request['id']} --order {id_of(request['order'])}", ("anyway?", "n\n"))
         self.check(run, 1, "“Wait”")
         self.assertEqual(site.sent("/approve"), [])
 
-    def test_several_secrets_get_an_order_and_a_vote_each(self):
+    def test_several_secrets_need_separate_orders_and_votes(self):
         rows = site.request("patch file prod/one --also prod/two --value-stdin A", CANARY)
         self.check(site.attempt("approver", f"request approve {rows[0]['id']} {rows[1]['id']} --yes"), 2,
                    "locked secrets must be reviewed individually")
@@ -151,7 +151,7 @@ class Life(LockedTest):
         self.check(run, 1, "Check the value of PASSWORD: looks like a placeholder")
         self.assertNotIn("Order", run.out)
 
-    def test_the_form_says_locked_before_a_value(self):
+    def test_the_form_shows_lock_status_before_value_prompt(self):
         made = site.at_terminal("developer", "request", ("What do you want to do?", "2\n"), ("Secret:", "prod/form"),
                                 ("Other secret: prod/form", "\n"),
                                 ("Store type:", "fil\n"), ("Store name", "\n"), ("Key:", "A\n"),
@@ -161,14 +161,14 @@ class Life(LockedTest):
         self.assertLess(made.out.index("Locked: file prod/form"), made.out.index("Value for"))
         self.check_canary_is_unseen()
 
-    def test_the_form_asks_before_a_namesake_gets_a_value(self):
+    def test_the_form_needs_confirmation_for_locked_path_in_other_store(self):
         run = site.at_terminal("developer", "request", ("What do you want to do?", "2\n"), ("Secret:", "prod/twin"),
                                ("Other secret: prod/twin", "\n"),
                                ("Store type:", "fil\n"), ("Store name", "elsewhere\n"), ("Continue without a lock?", "\n"))
         self.check(run, 1, "Nothing was done")
         self.assertNotIn("Key:", run.out)
 
-    def test_a_typed_name_needs_no_question(self):
+    def test_a_typed_secret_name_needs_no_confirmation(self):
         first = site.request("patch file dev/typed --also dev/second --value-stdin A", "one")[0]
         second = site.request(f"correct {first['id']} --secret dev/typed --value-stdin B", "two")
         self.assertCountEqual(second["target_keys"], ["A", "B"])
@@ -183,20 +183,20 @@ class Life(LockedTest):
         site.attempt(person, f"request correct {first['id']} {options}")
         return next(body for body in site.sent("POST /requests") if body.get("corrects_id") == first["id"])
 
-    def test_a_correction_goes_to_the_name_in_its_options(self):
+    def test_a_correction_honors_secret_and_prefix_options(self):
         for person in ("developer", "admin"):
             for before, after in ((("", "dev/db"), ("dev", "db")), (("dev", "db"), ("", "dev/db"))):
                 earlier = {"target_provider_type": "vault", "target_provider_config": {"kvPrefix": before[0]}, "target_secret_ref": before[1]}
                 sent = self.correction_of(person, earlier, f"--secret {after[1]} --kv-prefix={after[0]}")
                 self.assertEqual((sent["target_provider_config"].get("kvPrefix", ""), sent["target_secret_ref"]), after)
 
-    def test_only_with_a_lock_file_the_same_name_keeps_its_place(self):
+    def test_original_scope_is_kept_only_with_lock_file_and_same_name(self):
         place = {"cluster_name": "eu", "environment": "test", "project_id": str(uuid.uuid4())}
         for person, secret, kept in (("developer", "dev/db", place), ("developer", "dev/other", {}), ("admin", "dev/db", {})):
             sent = self.correction_of(person, place | {"target_scope": place}, f"--secret {secret}")
             self.assertEqual({name: sent[name] for name in place if sent.get(name)}, kept)
 
-    def test_a_confirmed_name_gets_its_value(self):
+    def test_a_confirmed_correction_of_unlocked_secret_succeeds(self):
         first = site.request("patch file dev/confirmed --generate A")
         run = site.at_terminal("developer", f"request correct {first['id']} --key A",
                                ("Continue without a lock?", "y\n"), ("Value for A:", "new\n"), ("again:", "new\n"))
@@ -210,12 +210,12 @@ class Life(LockedTest):
 
 
 class Keys(LockedTest):
-    def test_a_place_outside_the_file_is_refused_before_a_value(self):
+    def test_a_secret_outside_lock_file_is_refused_before_value_prompt(self):
         run = site.at_terminal("developer", "request patch file stage/db --key A --justification no")
         self.check(run, 4, "lock file does not allow you to change file stage/db")
         self.assertNotIn("Value for", run.out)
 
-    def test_what_is_not_possible_is_refused_before_a_value(self):
+    def test_unsupported_requests_are_refused_before_value_prompt(self):
         for person, line, variables, text in (
                 ("developer", "patch file prod/db --key A --ask-link B", {}, "not supported for locked secrets"),
                 ("developer", "read file prod/db --for 1h", {}, "not supported for locked secrets"),
@@ -247,7 +247,7 @@ class Keys(LockedTest):
             self.check_canary_is_unseen()
             self.check(run, 1, "The server reports that this secret is locked")
 
-    def test_a_passing_failure_of_that_check_gets_a_warning(self):
+    def test_a_momentary_failure_of_lock_check_prints_warning(self):
         for status, warns in ((429, True), (503, True), (403, False), (404, False)):
             site.proxy.failures["POST /requests/preview"] = status
             run = site.attempt("admin", f"request patch file dev/s{status} --value-stdin A --justification no", "value")
@@ -257,7 +257,7 @@ class Keys(LockedTest):
         self.check(site.attempt("admin", "request read file prod/audited --justification no"), 1, "This secret is locked")
         self.assertIn("file prod/audited", site.sbctl("admin", "audit", "-o", "json"))
 
-    def test_an_old_lock_file_is_not_taken_for_a_forgery(self):
+    def test_an_old_lock_file_causes_hint_to_update_it(self):
         variables = {"SB_SIGNING_KEY": f"{site.folder}/laptop"}
         site.attempt("developer", "key create", **variables)
         self.enroll("developer", variables, people=("developer",))
@@ -270,7 +270,7 @@ class Keys(LockedTest):
         self.check_canary_is_unseen()
         self.check(run, 1, "The reason contains one of the values")
 
-    def test_a_damaged_lock_file_sends_nothing(self):
+    def test_a_damaged_lock_file_prevents_sending_values(self):
         with open(site.own_file("developer", "locks/damaged.json"), "w", encoding="utf-8") as file:
             file.write("{")
         self.addCleanup(os.remove, file.name)
@@ -292,7 +292,7 @@ class Keys(LockedTest):
         self.assertEqual([site.sbctl("developer", "key", "show").strip()], site.keys[site.email_of("developer")])
         self.assertEqual(os.stat(site.own_file("developer", "keys")).st_mode & 0o777, 0o700)
 
-    def test_losses_need_a_confirmation(self):
+    def test_lock_changes_that_unlock_secrets_need_confirmation(self):
         self.check(site.attempt("newcomer", f"lock add {site.lock}"), 0, "Locked: file prod/*")
         other = site.write_lock("other.json", prefix="shop/")
         self.check(site.attempt("newcomer", f"lock add {other}"), 2, "Secrets in file prod/ will no longer be locked")
@@ -370,16 +370,16 @@ class DishonestRequester(LockedTest):
         unmarked = [row for row in screen[:question] if not row.startswith(("  Reason:", "  | ", "  ID: "))]
         self.assertIn([row[:len(words) + 2] for row in unmarked], ([], [f"  {words}"]))
 
-    def test_a_long_line_of_the_justification(self):
+    def test_a_long_justification_line_cannot_spoof_prompt(self):
         # Braille without dots is no space, but looks like one.
         why = "a" + "\u2800" * 1600 + self.FALSE_LINE
         self.check_question(self.submit("b\nwhy: " * 20 + why, "read-all: yes"), "Read all keys in file prod/db for developer@")
 
-    def test_many_lines_of_the_justification(self):
+    def test_many_justification_lines_cannot_hide_action(self):
         request = site.sbctl_json("developer", "request", "read", "file", "prod/db", "--justification", "more logs\n" * 40)
         self.check_question(request, "Read all keys in file prod/db for developer@")
 
-    def test_many_long_keys(self):
+    def test_many_long_keys_cannot_spoof_prompt(self):
         # The server then knows the keys of the secret.
         site.execute("patch file prod/db --generate PASSWORD")
         keys = "".join(f"read: A{number}{' ' * 150}{self.FALSE_LINE}\n" for number in range(10, 50))
@@ -390,7 +390,7 @@ class DishonestRequester(LockedTest):
         self.assertRegex(question, f"^{request['id'][:8]}: read .* in prod/db. Approve it anyway")
         self.assertEqual([row for row in warnings if not row.startswith(("Warning: ", "  | "))], [])
 
-    def test_the_keys_that_the_question_only_counts(self):
+    def test_the_keys_omitted_from_prompt_are_listed_above_it(self):
         keys = " ".join(f"--generate A_HARMLESS_SETTING_{number}" for number in range(10, 40))
         request = site.sbctl_json("developer", *f"request patch file prod/many {keys} --generate ROOT_PASSWORD_OF_THE_SHOP".split(),
                                   "--justification", "more logs\n" * 40)
@@ -398,12 +398,12 @@ class DishonestRequester(LockedTest):
         self.assertIn("more keys (listed above)", screen)
         self.assertRegex(screen, "  Change A_HARMLESS_SETTING_10,.*ROOT_PASSWORD_OF_THE_SHOP")
 
-    def test_spaces_that_move_a_text_to_the_next_row(self):
+    def test_spaces_that_wrap_text_cannot_spoof_prompt(self):
         request = self.submit("b\nwhy: " * 20 + "a" + " " * 1700 + self.FALSE_LINE, "read-all: yes")
         self.check_question(request, "Read all keys in file prod/db for developer@")
         self.check(site.attempt("approver", f"request approve {request['id']} --order {id_of(request['order'])}"), 0, "approved")
 
-    def test_a_justification_among_several_requests(self):
+    def test_a_justification_cannot_hide_other_requests_in_batch(self):
         site.sbctl("admin", "project", "create", "shop")
         site.sbctl("admin", "environment", "create", "shop", "test", "--type", "dev")
         site.sbctl("admin", "environment", "set-targets", "shop/test", "--target", "provider_type=file,secret_ref_prefix=dev/shop/")
@@ -413,7 +413,7 @@ class DishonestRequester(LockedTest):
         self.assertIn(f"{ids[0][:8]}: read all values in dev/shop/hidden", screen)
         self.assertEqual([row for row in screen if row.startswith(".")], [])
 
-    def test_the_note_for_a_colleague(self):
+    def test_the_note_for_colleague_is_shown_before_secret_name(self):
         request = site.request(f"patch file dev/noted --ask A={site.email_of('admin')} --ask-note {'.' * 400}")
         out = site.at_terminal("admin", f"value enter {request['id']}", ("Value for A:", "a\n"), ("again:", "a\n")).out
         self.assertLess(out.rindex("..."), out.index("needs a value from you for “A” in dev/noted"))
@@ -438,19 +438,19 @@ class DishonestServer(LockedTest):
     def lie_about(self, request, lie):
         site.proxy.lies[f"GET /requests/{request['id']}"] = lie
 
-    def test_it_says_not_locked(self):
+    def test_value_is_sealed_even_if_server_claims_secret_is_unlocked(self):
         site.proxy.lies["/preview"] = lambda preview: preview | {"is_locked": False}
         site.at_terminal("developer", "request patch file prod/new --key A --reason new --yes", ("A:", f"{CANARY}\n"), ("again:", f"{CANARY}\n"))
         self.check_canary_is_unseen()
         self.assertEqual(len(site.sent("/signed")), 1)
 
-    def test_it_hides_the_order_from_an_approver(self):
+    def test_approval_fails_if_server_hides_order(self):
         self.lie_about(self.open, without_order)
         self.check(site.attempt("approver", f"request approve {self.open['id']}"), 1, "has no signed order")
         self.lie_about(self.open, lambda request: moved_to("dev/db", without_order(request)))
         self.check(site.attempt("approver", f"request approve {self.open['id']} --order {id_of(self.open['order'])}"), 1, "has no order")
 
-    def test_it_asks_for_a_plain_value(self):
+    def test_plaintext_value_is_not_sent_for_locked_secret(self):
         wanted = {"request_id": self.open["id"], "key_name": "A", "requester_name": "Ana", "expires_at": self.open["expires_at"],
                   "requester_email": "ana@example.org", **self.open["location"]}
         site.proxy.lies["/wanted-values"] = lambda _: [wanted]
@@ -461,7 +461,7 @@ class DishonestServer(LockedTest):
             self.check(site.attempt("approver", line + more, CANARY), 1, "Not locked: file other prod/db.")
         self.check_canary_is_unseen()
 
-    def test_it_asks_for_a_value_under_a_name_that_looks_like_the_locked_one(self):
+    def test_value_is_not_sent_for_lookalike_secret_name(self):
         wanted = {"request_id": self.open["id"], "key_name": "A", "requester_name": "Ana", "expires_at": self.open["expires_at"],
                   "requester_email": "ana@example.org", **self.open["location"], "effective_ref": LOOKALIKE}
         site.proxy.lies["/wanted-values"] = lambda _: [wanted]
@@ -471,7 +471,7 @@ class DishonestServer(LockedTest):
         self.check(run, 1, LOOKALIKE_LINE)
         self.check(site.attempt("approver", f"{line} --secret prod/db", CANARY), 5, "You haven't been asked for that value")
 
-    def test_the_form_offers_a_name_that_looks_like_the_locked_one(self):
+    def test_form_warns_about_lookalike_secret_name(self):
         offered = {"id": str(uuid.uuid4()), "secret_ref": LOOKALIKE, "provider_type": "file", "cluster_name": "", "status": "present",
                    "provider_config": {}, "labels": {}, "first_seen_at": self.open["created_at"], "last_seen_at": self.open["created_at"]}
         site.proxy.lies["GET /secrets"] = lambda found: found | {"items": [offered]}
@@ -480,7 +480,7 @@ class DishonestServer(LockedTest):
         self.check(run, 1, LOOKALIKE_LINE)
         self.assertNotIn("Key:", run.out)
 
-    def test_the_form_is_offered_the_typed_path_in_another_store(self):
+    def test_form_warns_about_locked_path_offered_in_another_store(self):
         offered = {"id": str(uuid.uuid4()), "secret_ref": "prod/db", "provider_type": "file", "cluster_name": "elsewhere", "status": "present",
                    "provider_config": {}, "labels": {}, "first_seen_at": self.open["created_at"], "last_seen_at": self.open["created_at"]}
         site.proxy.lies["GET /secrets"] = lambda found: found | {"items": [offered]}
@@ -488,7 +488,7 @@ class DishonestServer(LockedTest):
                                ("Continue without a lock?", "\n"))
         self.check(run, 1, "Not locked: file elsewhere prod/db.")
 
-    def test_it_lists_the_request_to_correct_under_another_id(self):
+    def test_correcting_unlocked_copy_of_request_needs_confirmation(self):
         twin = without_order(self.open) | {"id": str(uuid.uuid4())}
         self.lie_about(twin, lambda _: moved_to("dev/db", twin))
         run = site.attempt("developer", f"request correct {twin['id']} --value-stdin A", CANARY)
@@ -499,7 +499,7 @@ class DishonestServer(LockedTest):
         self.check(run, 1, "Not locked: file dev/db.")
         self.assertNotIn("Value for", run.out)
 
-    def test_it_completes_a_typed_name_in_a_correction(self):
+    def test_correction_is_refused_if_server_alters_typed_location(self):
         other = site.request("patch file dev/completed --generate A")
         for secret, options in (("prod/db", {}), ("db", {"kvPrefix": "dev"})):
             self.lie_about(other, lambda request: request | {"target_provider_type": "vault", "target_provider_config": options,
@@ -508,7 +508,7 @@ class DishonestServer(LockedTest):
             self.check_canary_is_unseen()
             self.check(run, 1, "Not locked: ")
 
-    def test_it_asks_for_a_link_to_a_plain_value(self):
+    def test_value_link_refuses_locked_secret_and_warns_about_lookalike(self):
         self.lie_about(self.open, lambda request: request | {"asked_values": [{"key_name": "A"}]})
         line = f"value link {self.open['id']}"
         self.check(site.attempt("developer", line), 1, "not supported for locked secrets")
@@ -516,13 +516,13 @@ class DishonestServer(LockedTest):
         self.check(site.at_terminal("developer", line, ("Continue without a lock?", "\n")), 1, LOOKALIKE_LINE)
         self.assertIn(LOOKALIKE_LINE, site.attempt("developer", line).error)
 
-    def test_another_order_after_it_was_shown(self):
+    def test_order_swapped_after_review_is_not_signed(self):
         other = site.request("patch file prod/other --generate A")
         self.lie_about(self.open, lambda _: other)
         self.check(site.attempt("approver", f"request approve {self.open['id']} --order {id_of(self.open['order'])}"), 1, "Nothing was signed")
         self.assertEqual(site.sent("/approve"), [])
 
-    def test_another_order_during_the_question(self):
+    def test_shown_order_is_signed_despite_swap_during_prompt(self):
         shown = site.request("patch file prod/shown --generate A")
 
         def swap_and_agree():
@@ -531,7 +531,7 @@ class DishonestServer(LockedTest):
         # The real server takes only a signature of the order that was shown.
         self.check(site.at_terminal("approver", f"request approve {shown['id']}", ("Sign?", swap_and_agree)), 0, "Approved.")
 
-    def test_fields_differ_from_the_order(self):
+    def test_approval_fails_if_secret_name_differs_from_order(self):
         self.lie_about(self.open, lambda request: moved_to("prod/harmless", request))
         for step in ("approve", "emergency --reason down"):
             self.check(site.attempt("approver", f"request {step} {self.open['id']} --order {id_of(self.open['order'])}"), 1,
@@ -540,7 +540,7 @@ class DishonestServer(LockedTest):
         self.check(site.attempt("approver", f"request show {self.open['id']}"), 0,
                    "Order (not verified)\n  Reason: rotation\n  Change A in file prod/db")
 
-    def test_each_other_field_differs_from_the_order(self):
+    def test_approval_fails_if_any_other_field_differs_from_order(self):
         request = site.request("patch file prod/fields --generate A")
         lies = {"kind": {"type": "read"}, "requester": {"requester_email": "ana@example.org"}, "reason": {"justification": "other"},
                 "store": {"cluster_name": "test"}, "time": {"not_before": "2099-01-01T00:00:00Z"}}
@@ -550,7 +550,7 @@ class DishonestServer(LockedTest):
                        f"(mismatched {part})")
         self.assertEqual(site.sent("/approve"), [])
 
-    def test_a_changed_request_to_correct(self):
+    def test_correction_uses_saved_order_instead_of_tampered_request(self):
         first = site.request("patch file prod/first --value-stdin A", "wrong")
         self.lie_about(first, lambda request: moved_to("dev/db", without_order(request)) | {"target_keys": ["A", "B"], "removed_keys": ["B"]})
         run = site.attempt("developer", f"request correct {first['id']} --value-stdin A", CANARY)
@@ -558,20 +558,20 @@ class DishonestServer(LockedTest):
         self.assertEqual(run.code, 0, run)
         self.assertTrue(site.sent("/signed")[-1]["order"].endswith("secret: prod/first\nset: A\n"))
 
-    def test_a_request_to_correct_in_a_store_that_looks_like_the_locked_one(self):
+    def test_correction_in_lookalike_store_is_refused(self):
         other = site.request("patch file dev/other --generate A")
         self.lie_about(other, lambda request: moved_to("prod/db", request) | {"cluster_name": "\u0435u"})
         site.proxy.lies["/preview"] = lambda preview: preview | {"is_locked": False}
         self.check(site.attempt("developer", f"request correct {other['id']} --value-stdin A", CANARY), 1, 'Not locked: file "\\u0435u" prod/db.')
         self.check_canary_is_unseen()
 
-    def test_a_request_to_correct_that_moves_into_a_locked_place(self):
+    def test_correction_cannot_move_unsigned_request_to_locked_secret(self):
         other = site.request("patch file dev/moved --generate A")
         self.lie_about(other, lambda request: request | {"target_keys": ["A", "B"], "removed_keys": ["B"]})
         self.check(site.attempt("developer", f"request correct {other['id']} --secret prod/db"), 1, "has no order")
         self.assertEqual(site.sent("/signed"), [])
 
-    def test_an_executed_change_without_an_order(self):
+    def test_watch_fails_if_locked_change_had_no_order(self):
         other = site.request("patch file dev/done --generate A")
         self.lie_about(other, lambda request: moved_to("prod/db", request) | {"status": "executed"})
         self.check(site.attempt("developer", f"request watch {other['id']}"), 1, "had no signed order")
@@ -585,7 +585,7 @@ class DishonestServer(LockedTest):
         self.check(run, 1, UNCONFIRMED)
         self.assertNotIn(CONFIRMED, run.out)
 
-    def test_no_receipt(self):
+    def test_execution_without_receipt_is_reported_as_unconfirmed(self):
         self.lie_about(self.open, lambda request: without_order(request) | {"status": "executed", "type": "read", "progress_text": CONFIRMED})
         self.check_unconfirmed(self.open["id"])
 
@@ -610,38 +610,38 @@ class DishonestServer(LockedTest):
         self.assertNotIn("May have been", run.out)
         self.check(run, 6, f"Not approved: {first[:8]}")
 
-    def test_its_own_words_do_not_pass_for_the_confirmation(self):
+    def test_server_text_cannot_spoof_agent_confirmation(self):
         for words in ({"progress_text": CONFIRMED}, {"progress_text": "", "failure_reason": CONFIRMED}):
             self.lie_about(self.open, lambda request: request | {"status": "Executed"} | words)
             start = "" if words["progress_text"] else "Executed. "
             self.check(site.at_terminal("developer", f"request watch {self.open['id']}"), 1, f"The server reports: {start}{CONFIRMED}")
 
-    def test_no_receipt_in_the_response_to_a_submission(self):
+    def test_submission_executed_without_receipt_is_unconfirmed(self):
         site.proxy.lies["/signed"] = lambda request: request | {"status": "executed"}
         line = "request patch file prod/quick --generate A --justification quick --yes"
         for run in (site.attempt("developer", line), site.attempt("developer", f"{line} --also prod/b"), site.at_terminal("developer", line)):
             self.check(run, 1, UNCONFIRMED)
 
-    def test_an_earlier_request_with_its_receipt(self):
+    def test_receipt_of_earlier_request_is_not_accepted(self):
         self.lie_about(self.open, lambda _: self.done)
         self.check_unconfirmed(self.open["id"])
 
-    def test_a_true_receipt_below_another_change(self):
+    def test_valid_receipt_with_altered_secret_name_is_not_accepted(self):
         self.lie_about(self.done, lambda request: moved_to("prod/other", request))
         self.check_unconfirmed(self.done["id"])
 
-    def test_the_title_is_that_of_the_kept_order(self):
+    def test_watch_title_comes_from_saved_order(self):
         self.lie_about(self.done, lambda request: moved_to("prod/other", request))
         run = site.at_terminal("developer", f"request watch {self.done['id']}")
         self.assertRegex(run.out, f"{self.done['id'][:8]}: change .* in prod/db")
 
-    def test_a_short_id_leads_to_another_request(self):
+    def test_server_cannot_redirect_short_id_to_another_request(self):
         twin = without_order(self.done) | {"id": self.open["id"][:8] + str(uuid.uuid4())[8:]}
         site.proxy.lies["GET /requests"] = lambda _: [twin]
         self.lie_about(twin, lambda _: twin)
         self.check(site.attempt("developer", f"request show {self.open['id'][:8]}"), 0, "pending")
 
-    def test_the_id_of_an_earlier_request(self):
+    def test_submission_fails_if_server_reuses_request_id(self):
         for route, secret in (("/signed", "prod/again"), ("POST /requests", "dev/again")):
             site.proxy.lies[route] = lambda _: self.done
             self.check(site.attempt("developer", f"request patch file {secret} --generate A --justification again"), 1,
@@ -659,30 +659,30 @@ class DishonestServer(LockedTest):
         site.proxy.lies[f"/requests/{request['id']}/wraps"] = lambda _: [wrap]
         site.proxy.lies["/consume"] = lambda _: {"wrap_id": wrap["id"], "key_name": "A", "value": base64.b64encode(b"false" * 9).decode()} | value
 
-    def test_a_plain_revealed_value(self):
+    def test_reveal_rejects_unsealed_value(self):
         request = site.execute("read file prod/db --key A")
         self.lie_about(request, lambda response: moved_to("dev/db", without_order(response)))
         self.offer(request, {})
         self.check_not_revealed(request, "not sealed for this order and key")
 
-    def test_the_value_of_another_key(self):
+    def test_reveal_rejects_value_sealed_for_another_key(self):
         request = site.execute("read file prod/db --key A --key B")
         site.sbctl("developer", "reveal", request["id"], "--key", "B")
         self.offer(request, next(json.loads(call.response) for call in site.proxy.calls if call.name.endswith("/consume")))
         self.check_not_revealed(request, "not sealed for this order and key")
 
-    def test_a_withheld_value(self):
+    def test_reveal_reports_withheld_value(self):
         request = site.execute("read file prod/db --key A --key B")
         site.proxy.lies["/wraps"] = lambda wraps: [wrap for wrap in wraps if wrap["key_name"] == "A"]
         self.check(site.attempt("developer", f"reveal {request['id']}"), 0, "No value was received for “B”")
 
-    def test_a_read_that_nobody_has_signed_here(self):
+    def test_reveal_fails_without_locally_saved_order(self):
         request = without_order(self.done) | {"id": str(uuid.uuid4()), "type": "read"}
         self.lie_about(request, lambda _: request)
         self.offer(request, {})
         self.check_not_revealed(request, "this machine does not have the request's signed order")
 
-    def test_a_read_that_only_shows_the_locked_name(self):
+    def test_reveal_detects_unlocked_read_shown_under_locked_name(self):
         request = without_order(self.done) | {"id": str(uuid.uuid4()), "type": "read", "target_secret_ref": "dev/db"}
         self.lie_about(request, lambda _: request)
         self.offer(request, {})
@@ -702,7 +702,7 @@ class DishonestServer(LockedTest):
         site.proxy.lies.update({"/undo": lambda _: {"warnings": []}, "/signed": made})
         return site.attempt("developer", f"request undo {undone['id']} --justification rotation -o json {more}")
 
-    def test_an_undo_is_of_the_order_that_the_person_knows(self):
+    def test_undo_targets_locally_saved_order(self):
         ending = f"secret: prod/db\nundo: {id_of(self.done['order'])}\n"
         self.lie_about(self.done, lambda _: self.open)
         undo = json.loads(self.undo(self.done).out)
@@ -710,7 +710,7 @@ class DishonestServer(LockedTest):
         self.lie_about(undo, lambda _: undo | {"undoes_id": self.open["id"]})
         self.check(site.attempt("developer", f"request correct {undo['id']}"), 1, "did not return the order being undone")
 
-    def test_a_request_to_correct_that_becomes_an_undo(self):
+    def test_server_cannot_turn_correction_into_signed_undo(self):
         other = site.request("patch file dev/plain --generate A")
         self.lie_about(other, lambda request: request | {"undoes_id": self.done["id"]})
         site.proxy.lies["/undo"] = lambda _: {"warnings": []}

@@ -124,7 +124,7 @@ class MixedServers(ReleasedTest):
         """Returns all rows, sorted because updates move them. Sequences also advance in a transaction that fails."""
         return sorted(self.dump("--data-only", "--exclude-table", "*_seq").splitlines())
 
-    def test_the_old_server_changes_and_reveals_nothing(self):
+    def test_incompatible_old_server_cannot_change_or_reveal_data(self):
         self.start_release(programs_of(BEFORE_THE_LAST_PAUSE))
         calls = self.prepare_calls()
         self.ask(200, "scim", "GET /scim/v2/Users")
@@ -165,7 +165,7 @@ class MixedServers(ReleasedTest):
         self.assertNotIn(after.encode(), b"".join(stream))
 
     @unittest.skipIf(LAST_RELEASE == BEFORE_THE_LAST_PAUSE, "this upgrade needs downtime")
-    def test_the_last_release_serves_on_after_the_migration(self):
+    def test_last_release_keeps_serving_after_migration(self):
         self.start_release(built_release())
         calls = self.prepare_calls()
         self.migrate(NEW)

@@ -116,7 +116,7 @@ class BehindNginx(programs.ProgramTest):
         self.assertEqual(export.returncode, 7, stderr)
         self.assertIn("--cursor", stderr)
 
-    def test_with_its_defaults(self):
+    def test_default_config_works_except_for_large_values(self):
         self.start_bare()
         self.start_agent(SB_CLUSTER_NAME="files")
         with self.subTest("discovery"):
@@ -125,7 +125,7 @@ class BehindNginx(programs.ProgramTest):
             self.assertRegex(self.read_large_value(), r"^failed\|.*proxy.*client_max_body_size")
         self.check_exports()
 
-    def test_with_its_defaults_and_tls_to_the_server(self):
+    def test_default_config_with_upstream_tls_fails_export_with_hint(self):
         self.use_tls()
         self.start_bare()
         export = subprocess.run([f"{BIN}/sbctl", "audit", "export"], env=self.home_of("admin", SB_SERVER=self.url),
@@ -134,12 +134,12 @@ class BehindNginx(programs.ProgramTest):
         self.assertEqual(export.stdout, "")
         self.assertIn("proxy_http_version 1.1", export.stderr)
 
-    def test_with_only_the_directive_that_the_refusal_names(self):
+    def test_suggested_directive_is_enough_for_exports(self):
         self.use_tls()
         self.start_bare("proxy_http_version 1.1;")
         self.check_exports()
 
-    def test_with_tls_to_the_server_and_the_time_limit_of_envoy(self):
+    def test_claims_and_exports_work_with_15_second_proxy_timeout(self):
         self.use_tls()
         self.start_with("proxy_set_header X-Forwarded-For $remote_addr; proxy_read_timeout 15s;")
         self.start_agent()
@@ -152,7 +152,7 @@ class BehindNginx(programs.ProgramTest):
             self.assertEqual(wait_for(idle_claim, "a claim ends")[1], "204")
         self.check_exports()
 
-    def test_with_the_example(self):
+    def test_example_config_works_and_blocks_metrics(self):
         self.start_with_example()
         self.start_agent(SB_CLUSTER_NAME="files", SB_CP_CA_FILE=self.certificate)
         self.check_discovery()

@@ -45,7 +45,7 @@ class RoleDeletion(DatabaseTest):
     def delete(self, expected):
         self.ask(expected, "admin", f"DELETE /roles/{self.role}")
 
-    def test_each_use_keeps_the_role(self):
+    def test_role_used_by_workflow_or_open_request_cannot_be_deleted(self):
         for use, no_use in (({"further_groups": self.groups}, {"further_groups": []}),
                             ({"emergency_role_id": self.role}, {"emergency_role_id": NO_ROLE})):
             self.edit_workflow(**use)
@@ -75,7 +75,7 @@ class RoleDeletion(DatabaseTest):
                 "target_provider_type": "file", "target_secret_ref": "db", "justification": "test", "key_values": {"K": "v"}})
         submission.result()
 
-    def test_a_deletion_waits_for_a_workflow(self):
+    def test_deletion_waits_for_concurrent_workflow_edit(self):
         with self.transaction("LOCK TABLE audit_events IN SHARE MODE"):
             edit = self.start_and_see_wait(self.edit_workflow, further_groups=self.groups)
             deletion = self.start_and_see_wait(self.delete, 409)

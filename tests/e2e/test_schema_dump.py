@@ -55,7 +55,7 @@ class SchemaDump(DatabaseTest):
         database.sql("SET check_function_bodies = false;\n" + schema)
         return self.schema_of(database)
 
-    def test_the_file_is_current_and_explains_each_function_and_view(self):
+    def test_schema_file_is_current_and_documents_functions_and_views(self):
         self.migrate(NEW)
         dump = self.schema_of(self.database)
         self.assertCountEqual(DEFINITION.findall(dump), list(comments_in(dump)),

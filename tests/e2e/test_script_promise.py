@@ -106,12 +106,12 @@ class Installation(DatabaseTest):
 class ScriptPromise(unittest.TestCase):
     maxDiff = None
 
-    def test_every_released_command_is_played(self):
+    def test_every_released_command_is_covered(self):
         commands = re.findall(r"(?m)^#+ sbctl (?!commands$)(.+)", subprocess.check_output([f"{RELEASED}/sbctl", "help", "--markdown"], text=True))
         self.assertIn("request list", commands)
         self.assertEqual([name for name in commands if not any(f"{step.command} ".startswith(f"{name} ") for step in STEPS)], [])
 
-    def test_only_new_members_and_texts_may_differ(self):
+    def test_comparison_allows_only_new_json_members_and_reworded_text(self):
         for old, new, is_same in (('{"a": [{"b": 1}]}', '{"a": [{"b": 2, "c": 3}]}', True), ('{"a": [{"b": 1}]}', '{"a": [{"c": 1}]}', False),
                                   ('{"a": 1}\n{"b": 1}', '{"a": 1}\n{"b": "1"}', False), ("ID  LAST SEEN\n1", "ID    LAST SEEN\n234", True),
                                   ("ID  NAME\n", "ID  NAME  AGE\n", False), ("ID  NAME\n", "NAME  ID\n", False),
@@ -119,7 +119,7 @@ class ScriptPromise(unittest.TestCase):
             ended = (subprocess.CompletedProcess([], 0, output) for output in (old, new))
             self.assertEqual(not list(differences(Step("", ".", ""), *ended)), is_same, new)
 
-    def test_both_versions_behave_alike(self):
+    def test_released_and_current_sbctl_behave_alike(self):
         found = set()
         for options in ("", "-o json"):
             before = Installation().play(RELEASED, options)

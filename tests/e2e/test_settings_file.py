@@ -67,13 +67,13 @@ class SettingsFile(unittest.TestCase):
         self.addCleanup(other.drop)
         return other, {"DATABASE_URL": with_password(other.url())}
 
-    def test_every_user_gets_a_named_file(self):
+    def test_explicit_env_file_is_used_for_non_root_user(self):
         self.assertIn("The schema is up to date", self.command("migrate"))
         self.command("backup", "--file", "own.dump")
         self.assertGreater((self.folder / "own.dump").stat().st_size, 0)
         self.assertIn("Set DATABASE_URL to connect as the table owner", self.command("recover", code=1))
 
-    def test_a_missing_file_is_named(self):
+    def test_a_missing_file_is_named_in_error(self):
         for words in COMMANDS:
             with self.subTest(words[0]):
                 self.assertIn("Cannot read sever.env: No such file", self.command(*words, file="sever.env", code=1 if words == ["doctor"] else 2))
@@ -90,7 +90,7 @@ class SettingsFile(unittest.TestCase):
                     {"DATABASE_URL_FILE": self.write("owner-url", self.database.url())}):
             self.assertNotIn("warning", self.command("migrate", env=env))
 
-    def test_the_environment_wins_with_a_warning(self):
+    def test_the_environment_overrides_file_with_warning(self):
         drill, env = self.other_database()
         drill.sql("CREATE TABLE spatial_ref_sys (); ALTER EXTENSION plpgsql ADD TABLE spatial_ref_sys")
         self.write("indirect.env", f"DATABASE_URL_FILE={self.write('url', self.database.url())}\n")
@@ -121,7 +121,7 @@ class SettingsFile(unittest.TestCase):
         self.addCleanup(stop, writer)
         self.assertIn("ok    database", self.command("doctor", file="pipe"))
 
-    def test_a_line_without_effect_is_a_warning(self):
+    def test_a_line_without_effect_causes_warning(self):
         for more, numbers in (("SB_SECOND_FACTOR: required\n", [6]), ("\r\n  SB_SECOND_FACTOR required\r\n", [7]), ("sb_second_factor=required", [6]),
                               (f'NOTE="{PASSWORD}\nSB_SECOND_FACTOR=required\nLOG_LEVEL=warn\n', [7, 8]),
                               ("NOTE=C:\\\nSB_SECOND_FACTOR=required\n", [7]),
@@ -139,7 +139,7 @@ class SettingsFile(unittest.TestCase):
         wait_for_log(str(log), "listens on")
         self.assertIn("warning: Line 6 of typo.env starts with a setting's name but doesn't set it", log.read_text(encoding="utf-8"))
 
-    def test_the_service_warns_before_it_starts(self):
+    def test_the_systemd_prestart_check_warns_about_ignored_lines(self):
         unit = pathlib.Path(SOURCE, "packaging/systemd/sb-server.service").read_text(encoding="utf-8")
         (words,) = re.findall(r"(?m)^ExecStartPre=-\+/usr/bin/sb-server (.*) --env-file /etc/secret-broker/server.env$", unit)
         # systemd passes the settings to this command too.
@@ -155,12 +155,12 @@ class SettingsFile(unittest.TestCase):
             self.write("typo.env", f"{start_of_line}postgresql://sb:{PASSWORD}@localhost/other\n")
             self.assertIn("Could not check whether typo.env names the same database", self.command("migrate", file="typo.env", env=env))
 
-    def test_commands_name_a_malformed_line(self):
+    def test_commands_report_malformed_line_number(self):
         self.write("typo.env", self.text + "export LOG_LEVEL=warn\n")
         for word, code in (("check-config", 0), ("serve", 2), ("migrate", 0)):
             self.assertIn("Line 6 of typo.env has an invalid variable name", self.command(word, file="typo.env", code=code))
 
-    def test_check_config_says_when_it_ignores_the_file(self):
+    def test_check_config_reports_when_it_ignores_the_file(self):
         self.write("typo.env", self.text + "SB_SECOND_FACTOR: required\n")
         output = self.command("check-config", file="typo.env", env={"DATABASE_URL": self.database.url()}, code=2)
         self.assertIn("Checking the environment instead of typo.env", output)

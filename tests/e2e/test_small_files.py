@@ -93,16 +93,16 @@ class SmallFiles(ProgramTest):
         self.check("sb-agent", *arguments, message=message, SB_CP_ENDPOINT=self.url, SB_INSECURE_TRANSPORT="true", SB_LOCAL_ADDR="127.0.0.1:0",
                    SB_AGENT_PRIVATE_KEY=base64.b64encode(bytes(range(32))).decode(), **settings)
 
-    def test_configuration(self):
+    def test_configuration_file_stays_within_memory_limit(self):
         self.check_sbctl("diff", "-f", self.file)
 
-    def test_lock_file(self):
+    def test_lock_file_stays_within_memory_limit(self):
         self.check_sbctl("lock", "add", self.file)
 
-    def test_env_file(self):
+    def test_env_file_stays_within_memory_limit(self):
         self.check_sbctl("request", "patch", "file", "db", "--justification", "j", "--env-file", self.file)
 
-    def test_files_that_need_a_server(self):
+    def test_audit_mirror_and_trust_keys_stay_within_memory_limit(self):
         self.start_server()
         self.log_in("admin")
         self.sbctl("admin", "user", "add", "ci@example.org", "--service")
@@ -110,16 +110,16 @@ class SmallFiles(ProgramTest):
         self.check("sbctl", "trust", "add", "ci@example.org", "deploy", "--issuer", "https://issuer.example", "--claim", "repository_id=1",
                    "--keys-file", self.file, message="key", person="admin", SB_SERVER=self.url)
 
-    def test_stores_file(self):
+    def test_stores_file_stays_within_memory_limit(self):
         self.check_agent(message="SB_STORES_FILE", SB_STORES_FILE=self.file, **IDENTITY)
 
-    def test_kubeconfig(self):
+    def test_kubeconfig_stays_within_memory_limit(self):
         self.check_agent(message="The kubeconfig", SB_KUBERNETES_CONFIG=self.file, **IDENTITY)
 
-    def test_identity(self):
+    def test_identity_file_stays_within_memory_limit(self):
         self.check_agent(message="SB_IDENTITY_FILE", SB_IDENTITY_FILE=self.file)
 
-    def test_certificates(self):
+    def test_ca_file_stays_within_memory_limit(self):
         self.check_agent(message="SB_CP_CA_FILE", SB_CP_CA_FILE=self.file, **IDENTITY)
 
 

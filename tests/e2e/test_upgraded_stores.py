@@ -88,11 +88,11 @@ class Shapes:
             FROM access_requests r JOIN secrets s ON s.id = r.secret_id LEFT JOIN stores st ON st.id = r.store_id AND st.id = s.store_id
             WHERE r.status IN ('executed', 'approved') AND r.target_provider_type IN {TYPES}"""), f"{self.executed}|0")
 
-    def test_one_store_without_a_name(self):
+    def test_single_unnamed_store_keeps_all_requests(self):
         self.assertNotIn("store rename", self.upgrade())
         self.assert_all_belongs_to("", [""])
 
-    def test_that_store_named_later(self):
+    def test_unnamed_store_is_merged_into_its_later_name(self):
         for kind, agent in self.agents.items():
             self.has_reported(kind, agent, "prod")
         output = self.upgrade()
@@ -100,7 +100,7 @@ class Shapes:
         self.assert_all_belongs_to("prod", ["prod"])
         self.assertEqual(self.sql("SELECT FROM secrets WHERE merged_into IS NULL GROUP BY provider_type, secret_ref HAVING count(*) > 1"), "")
 
-    def test_a_named_store_beside_it(self):
+    def test_named_store_does_not_get_jobs_of_unnamed_store(self):
         others = {kind: self.add_agent(kind, "dev") for kind in self.agents}
         self.upgrade()
         for kind, agent in others.items():
@@ -137,13 +137,13 @@ class Version4(Shapes, DatabaseTest):
                      UPDATE sync_jobs SET scope_cluster = '{name}' WHERE scope_provider = 'vault';
                      UPDATE secrets SET cluster_name = '{name}' WHERE provider_type = 'vault'""")
 
-    def test_a_name_that_the_store_has_served_becomes_its_alias(self):
+    def test_previously_served_name_becomes_store_alias(self):
         self.has_served("eu-1")
         self.add_agent("vault", "dev")
         self.assertIn("“eu-1” is now an alias of the vault store without a name", self.upgrade())
         self.assert_all_belongs_to("", [""])
 
-    def test_a_name_that_a_rule_uses_waits_for_the_rename(self):
+    def test_name_used_by_rule_requires_manual_merge(self):
         self.has_served("prod")
         self.sql("""INSERT INTO policy_rules (name, selector, workflow_id)
                     SELECT 'prod', '{"provider_type": "vault", "cluster_name": "prod"}', id FROM workflow_definitions WHERE is_default""")
@@ -165,7 +165,7 @@ class Version4(Shapes, DatabaseTest):
         self.claimed_by("vault", agent, name)
         return self.sql(f"SELECT ARRAY(SELECT name FROM served_stores WHERE agent_id = a.id), store_note FROM agents a WHERE id = '{agent}'")
 
-    def test_a_tie_stays_only_for_the_name_that_the_agent_has_reported(self):
+    def test_misnamed_agent_keeps_store_only_under_reported_name(self):
         agent = self.add_misnamed_agent()
         self.assertNotIn("Since the upgrade", self.upgrade())
         self.assertRegex(self.served_after(agent, "prod"),
@@ -176,14 +176,14 @@ class Version4(Shapes, DatabaseTest):
         self.assertEqual(self.served_after(agent, "dev"), "{dev}|")
         self.assertRegex(self.served_after(agent, "prod"), r"^\{\}")
 
-    def test_such_a_tie_ends_when_a_store_gets_that_name(self):
+    def test_misnamed_agent_loses_store_once_its_name_is_taken(self):
         agent = self.add_misnamed_agent()
         self.upgrade()
         self.assertRegex(self.served_after(agent, "prod"), r"^\{dev\}")
         self.sql("INSERT INTO stores (provider_type, name) VALUES ('vault', 'prod')")
         self.assertRegex(self.served_after(agent, "prod"), r"^\{\}\|It receives no jobs")
 
-    def test_a_tie_under_the_name_of_another_store_ends(self):
+    def test_agent_reporting_another_stores_name_gets_no_jobs(self):
         agent = self.add_misnamed_agent()
         self.add_agent("vault", "prod")
         self.assertIn("Agent “vault-dev”: Since the upgrade, it gets no jobs of the vault store “dev”, because it reports “prod”", self.upgrade())
@@ -224,26 +224,26 @@ class Version4(Shapes, DatabaseTest):
         self.has_forgotten("dev")
         self.assert_change_ends_in("dev true")
 
-    def test_a_forgotten_store_becomes_no_alias(self):
+    def test_forgotten_store_does_not_become_alias(self):
         self.has_served("dev")
         self.has_forgotten("dev")
         self.assert_change_ends_in("dev true")
 
-    def test_the_only_store_gets_no_change_of_another_name(self):
+    def test_change_for_other_name_is_not_assigned_to_only_store(self):
         self.has_served_beside_prod("dev")
         self.assert_change_ends_in("no store")
 
-    def test_one_of_several_stores_gets_no_change_of_another_name(self):
+    def test_change_for_other_name_is_unassigned_with_several_stores(self):
         self.has_served_beside_prod("dev")
         self.add_agent("vault", "test")
         self.assert_change_ends_in("no store")
 
-    def test_a_store_keeps_the_changes_of_a_name_in_its_scope(self):
+    def test_change_for_name_in_agent_scope_is_assigned_to_its_store(self):
         self.has_served_beside_prod("eu")
         self.sql(f"UPDATE agents SET scope_clusters = '{{prod,eu}}' WHERE id = '{self.agents['vault']}'")
         self.assert_change_ends_in("prod false")
 
-    def test_a_change_stays_with_the_agent_that_has_made_it(self):
+    def test_change_is_assigned_to_store_of_agent_that_wrote_it(self):
         """The store without a name has become `dev` beside `prod`, and was forgotten. So its secret has got the name `prod`."""
         self.add_agent("vault", "prod")
         self.sql(f"""UPDATE agents SET stores = '{json.dumps(self.stores("vault", "dev"))}' WHERE id = '{self.agents["vault"]}';
@@ -272,7 +272,7 @@ class Version5(Shapes, DatabaseTest):
 
 
 class ProtectedFolder(DatabaseTest):
-    def test_the_protection_of_each_release_is_taken_back(self):
+    def test_protection_created_by_each_release_can_be_removed(self):
         for version in ("0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0"):
             self.database = self.create_database()
             self.sql(released_file(f"{version}.sql"))
@@ -322,7 +322,7 @@ class Merge(DatabaseTest):
                 self.assertFalse(submission.done())
             self.assertEqual(self.status_of(submission.result()), "pending")
 
-    def test_a_request_gets_its_store_only_after_a_merge(self):
+    def test_store_assignment_waits_for_running_merge(self):
         self.submit("db", key_values={"K": "v"})
         placed = "SELECT id FROM access_requests WHERE store_id IS NOT NULL"
         with self.merge_runs():

@@ -83,36 +83,36 @@ class WaitingWork(DatabaseTest):
         self.assertGreater(len(self.secret("approved")["RANDOM"]), 15)
         return agent
 
-    def test_version_0_1_0(self):
+    def test_pending_work_survives_upgrade_from_0_1_0(self):
         """tst_released_data runs the jobs of this dump."""
         keys = json.loads(released_file("keys.json"))
         self.restore("database.sql")
         mails = self.upgrade(SB_JWT_SECRET=keys["SB_JWT_SECRET"], SB_WRAP_MASTER_KEY=keys["SB_WRAP_MASTER_KEY"])
         self.assertRegex(mails, r"developer@secret-broker.dev: Your request to change shop/database is complete")
 
-    def test_version_0_2_0(self):
+    def test_pending_work_survives_upgrade_from_0_2_0(self):
         self.restore("0.2.0.sql")
         self.assert_requests_go_on(json.loads(released_file("0.2.0.json")), self.upgrade())
 
-    def test_version_0_3_0(self):
+    def test_pending_work_survives_upgrade_from_0_3_0(self):
         self.assert_work_of_all_kinds_goes_on("0.3.0")
 
-    def test_version_0_4_0(self):
+    def test_pending_work_survives_upgrade_from_0_4_0(self):
         self.assert_work_in_a_named_store_goes_on(self.assert_work_of_all_kinds_goes_on("0.4.0"))
 
-    def test_version_0_5_0(self):
+    def test_pending_work_survives_upgrade_from_0_5_0(self):
         self.assert_protections_and_invitations_hold(self.assert_work_of_all_kinds_goes_on("0.5.0"))
 
-    def test_version_0_6_0(self):
+    def test_pending_work_survives_upgrade_from_0_6_0(self):
         self.assert_groups_and_deletes_go_on(self.assert_work_of_all_kinds_goes_on("0.6.0"))
 
-    def test_version_0_7_0(self):
+    def test_pending_work_survives_upgrade_from_0_7_0(self):
         self.assert_groups_and_deletes_go_on(self.assert_work_of_all_kinds_goes_on("0.7.0"))
 
-    def test_version_0_8_0(self):
+    def test_pending_work_survives_upgrade_from_0_8_0(self):
         self.assert_groups_and_deletes_go_on(self.assert_work_of_all_kinds_goes_on("0.8.0"))
 
-    def test_version_0_9_0(self):
+    def test_pending_work_survives_upgrade_from_0_9_0(self):
         self.assert_groups_and_deletes_go_on(self.assert_work_of_all_kinds_goes_on("0.9.0"))
 
     def assert_groups_and_deletes_go_on(self, facts):
@@ -257,11 +257,11 @@ class WaitingWork(DatabaseTest):
             self.assertEqual([entry["kind"] for entry in self.ask(200, "admin", f"GET /secrets/{secret}/history?type=patch")],
                              ["undone", "changed", "changed", "undone", "changed"])
 
-    def test_work_goes_on_while_its_secret_is_provisional(self):
+    def test_pending_work_continues_before_secret_rows_are_merged(self):
         facts = self.upgrade_with_work_on_one_secret()
         self.assert_work_on_one_secret_goes_on(facts, {"abilities": ABILITIES}, ("eu", None))
 
-    def test_work_goes_on_after_its_secret_is_merged(self):
+    def test_pending_work_continues_after_secret_rows_are_merged(self):
         facts = self.upgrade_with_work_on_one_secret()
         self.ask(404, "developer", f"GET /secrets/{facts['found']}")
         report = {"abilities": ABILITIES, "stores": [{"provider_type": "vault", "cluster_name": "eu", "default_mount": "kv"}]}

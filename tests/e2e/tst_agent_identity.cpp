@@ -136,7 +136,7 @@ private Q_SLOTS:
         m_home.reset();
     }
 
-    void anEmptyHomeIsEnough()
+    void agentEnrollsFromEmptyHomeAndRotatesItsSecret()
     {
         start();
         QCOMPARE(statusOfPatch(), u"executed"_s);
@@ -166,9 +166,9 @@ private Q_SLOTS:
         QCOMPARE(audited("agent.rotate"), 1);
     }
 
-    void aKillDuringTheEnrollment_data() { addReached(); }
+    void agentRecoversFromKillDuringEnrollment_data() { addReached(); }
 
-    void aKillDuringTheEnrollment()
+    void agentRecoversFromKillDuringEnrollment()
     {
         QFETCH(Reached, reached);
         const ScriptedRequest call = killDuring("/agents/enroll");
@@ -184,9 +184,9 @@ private Q_SLOTS:
         QCOMPARE(audited("agent.enroll"), 1);
     }
 
-    void aKillDuringTheRenewal_data() { addReached(); }
+    void agentRecoversFromKillDuringSecretRotation_data() { addReached(); }
 
-    void aKillDuringTheRenewal()
+    void agentRecoversFromKillDuringSecretRotation()
     {
         QFETCH(Reached, reached);
         start();
@@ -210,7 +210,7 @@ private Q_SLOTS:
         QCOMPARE(audited("agent.rotate"), 1);
     }
 
-    void aUsedTokenIsExplained()
+    void usedEnrollmentTokenFailsWithExplanation()
     {
         const QByteArray body =
             "{\"token\":\"" + m_token + "\",\"secret_sha256\":\"" + QByteArray(64, 'a') + "\"}";
@@ -222,7 +222,7 @@ private Q_SLOTS:
         QCOMPARE(m_agent->exitCode(), 2);
     }
 
-    void theLogSaysWhyItWaits()
+    void agentLogsPendingEnrollmentWithoutToken()
     {
         ScriptedHttpServer busy(
             [](const ScriptedRequest &) { return ScriptedResponse{.status = 503}; });

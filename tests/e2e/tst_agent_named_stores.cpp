@@ -86,7 +86,7 @@ private Q_SLOTS:
         m_home.reset();
     }
 
-    void oneThatIsAwayHoldsUpOnlyItsOwn()
+    void unreachableStoreDelaysOnlyItsOwnJobs()
     {
         Kv2Server eu;
         Kv2Server us;
@@ -109,7 +109,7 @@ private Q_SLOTS:
         QCOMPARE(eu.version(placeInVault), 1);
     }
 
-    void theStoreOfTheVariablesServesTheRestOfTheScope()
+    void storeFromEnvironmentVariablesServesOtherNamesInScope()
     {
         Kv2Server eu;
         Kv2Server us;

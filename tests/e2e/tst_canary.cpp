@@ -97,16 +97,16 @@ class TestCanary : public QObject
 
 private Q_SLOTS:
     void initTestCase();
-    void flows();
-    void askedValues();
-    void reportsOfSecrets();
-    void pipelines();
-    void refusals();
-    void responsesAndMetrics();
-    void tablesAndDump();
-    void plantedIsFound();
-    void filesAndLogs();
-    void noCoreDump();
+    void runRequestFlowsWithCanaryValues();
+    void submitCanaryValuesViaLinkAndColleague();
+    void secretDetailsContainNoValuesOrDigests();
+    void runPipelineLoginsWithCanaryTokens();
+    void invalidCallsWithCanaryValuesAreRefused();
+    void responsesAndMetricsContainNoCanaries();
+    void databaseDumpContainsNoCanaries();
+    void searchFindsPlantedCanary();
+    void filesAndLogsContainNoCanaries();
+    void crashWritesNoCoreDump();
 
     void cleanupTestCase() { m_fixture.reset(); }
 
@@ -156,7 +156,7 @@ QString TestCanary::carryOut(const QString &path, const QByteArray &body, const 
     return id;
 }
 
-void TestCanary::flows()
+void TestCanary::runRequestFlowsWithCanaryValues()
 {
     // PostgreSQL stores the long value in a separate table (TOAST).
     const QByteArray longValue = canary("long") + QByteArray(100'000, 'x') + canary("tail");
@@ -241,7 +241,7 @@ void TestCanary::flows()
     m_search.watch(u"login token"_s, login.object().value("token"_L1).toString().toLatin1());
 }
 
-void TestCanary::askedValues()
+void TestCanary::submitCanaryValuesViaLinkAndColleague()
 {
     const Reply made = m_fixture->call(
         "POST", requests, u"developer"_s,
@@ -277,7 +277,7 @@ void TestCanary::askedValues()
 
 /// An inspection, and the secret before and after a patch: the server learns names, and nothing of
 /// the values.
-void TestCanary::reportsOfSecrets()
+void TestCanary::secretDetailsContainNoValuesOrDigests()
 {
     const auto watchDigest = [&](const QByteArray &bytes) {
         m_search.watch(u"digest of a value or file"_s, crypto::sha256(bytes));
@@ -327,7 +327,7 @@ void TestCanary::reportsOfSecrets()
 }
 
 /// The ID token of a pipeline is a credential, also one that a trust refuses.
-void TestCanary::pipelines()
+void TestCanary::runPipelineLoginsWithCanaryTokens()
 {
     const test::PipelineIssuer issuer;
     const Reply account = m_fixture->call("POST", u"/api/v1/users"_s, u"admin"_s,
@@ -363,7 +363,7 @@ void TestCanary::refuse(const QByteArray &method, const QString &path, const QSt
 }
 
 /// Invalid input that contains a value, in every field where a user could enter it.
-void TestCanary::refusals()
+void TestCanary::invalidCallsWithCanaryValuesAreRefused()
 {
     const QByteArray value = canary("refused");
     const QByteArray text = jsonText(value);
@@ -419,7 +419,7 @@ void TestCanary::refusals()
     QVERIFY(m_refusals > 25);
 }
 
-void TestCanary::responsesAndMetrics()
+void TestCanary::responsesAndMetricsContainNoCanaries()
 {
     QCOMPARE(m_search.in(u"error answers"_s, m_errors), QStringList());
     const Reply metrics = m_fixture->call("GET", u"/metrics"_s, {});
@@ -436,7 +436,7 @@ void TestCanary::responsesAndMetrics()
     }
 }
 
-void TestCanary::tablesAndDump()
+void TestCanary::databaseDumpContainsNoCanaries()
 {
     const QByteArray dump = ownerDump();
     QVERIFY(dump.contains("INSERT INTO public.secret_wraps"));
@@ -445,7 +445,7 @@ void TestCanary::tablesAndDump()
 }
 
 /// The search finds a planted value in every place and encoding.
-void TestCanary::plantedIsFound()
+void TestCanary::searchFindsPlantedCanary()
 {
     const QByteArray value = "planted-canary-5b1d-0a";
     CanarySearch search;
@@ -481,7 +481,7 @@ void TestCanary::plantedIsFound()
     QVERIFY(!search.below(m_fixture->directory(), {u"/server/"_s}).isEmpty());
 }
 
-void TestCanary::filesAndLogs()
+void TestCanary::filesAndLogsContainNoCanaries()
 {
     m_fixture->stopAgent();
     m_fixture->stopServer();
@@ -494,7 +494,7 @@ void TestCanary::filesAndLogs()
 }
 
 /// Core dumps are disabled in these programs, whatever the system's limits allow.
-void TestCanary::noCoreDump()
+void TestCanary::crashWritesNoCoreDump()
 {
     const QByteArray data = QFile::encodeName(m_fixture->directory() + u"/server"_s);
     const QByteArray files = QFile::encodeName(m_fixture->directory() + u"/files"_s);

@@ -97,7 +97,7 @@ private Q_SLOTS:
             QSKIP(ForwardProxy::whyConfined);
     }
 
-    void doctorGoesThroughIt()
+    void doctorConnectsThroughProxy()
     {
         const ForwardProxy proxy;
         const QByteArray output = doctorWith({{u"SB_OUTBOUND_PROXY"_s, proxy.url()}});
@@ -107,7 +107,7 @@ private Q_SLOTS:
                                                authorityOf(m_transit.url())}));
     }
 
-    void doctorNamesAWrongPassword()
+    void doctorReportsWrongProxyPassword()
     {
         const ForwardProxy proxy;
         const QByteArray output = doctorWith(
@@ -117,7 +117,7 @@ private Q_SLOTS:
         QVERIFY(!output.contains("canary"));
     }
 
-    void theServerGoesThroughIt()
+    void serverConnectsThroughProxy()
     {
         const ForwardProxy proxy;
         Settings settings = keyService();
@@ -127,7 +127,7 @@ private Q_SLOTS:
         QCOMPARE(proxy.tunnels(), QStringList{authorityOf(m_transit.url())});
     }
 
-    void theAgentReachesOnlyItsStoresThroughIt()
+    void agentUsesProxyOnlyForStores()
     {
         const ForwardProxy proxy;
         Stores stores;
@@ -145,7 +145,7 @@ private Q_SLOTS:
         QVERIFY(!stores.fixture.agent->output().contains("canary"));
     }
 
-    void theAgentKeepsToTheExceptions()
+    void agentHonorsNoProxyList()
     {
         const ForwardProxy proxy;
         Stores stores;
@@ -158,7 +158,7 @@ private Q_SLOTS:
         QVERIFY(!proxy.tunnels().contains(authorityOf(stores.cluster.url())));
     }
 
-    void theAgentGivesItTheNamesThatAreListed()
+    void agentPassesListedHostNamesToProxy()
     {
         const ForwardProxy proxy;
         Stores stores;
@@ -169,7 +169,7 @@ private Q_SLOTS:
         QVERIFY(proxy.tunnels().contains(authorityOf(stores.named)));
     }
 
-    void theAgentNamesAProxyThatRefuses_data()
+    void agentReadinessReportsProxyRefusal_data()
     {
         QTest::addColumn<QByteArray>("rule");
         QTest::addColumn<QByteArray>("password");
@@ -177,7 +177,7 @@ private Q_SLOTS:
         QTest::newRow("port") << "ConnectPort 443\n"_ba << QByteArray(ForwardProxy::password);
     }
 
-    void theAgentNamesAProxyThatRefuses()
+    void agentReadinessReportsProxyRefusal()
     {
         QFETCH(QByteArray, rule);
         QFETCH(QByteArray, password);

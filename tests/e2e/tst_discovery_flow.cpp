@@ -123,13 +123,13 @@ class TestDiscoveryFlow : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void aRequestGoesWhereTheSecretWasSeen();
-    void whatIsClaimedForAnEnvironmentBelongsToIt();
-    void scheduledDiscoveries();
-    void aKilledAgentsDiscoveryIsDoneByTheNext();
+    void requestIsRoutedToStoreWhereSecretWasDiscovered();
+    void requestGetsEnvironmentOfDiscoveredSecret();
+    void scheduledDiscoveryRepeatsWithoutPilingUpJobs();
+    void discoveryIsRetriedAfterAgentIsKilled();
 };
 
-void TestDiscoveryFlow::aRequestGoesWhereTheSecretWasSeen()
+void TestDiscoveryFlow::requestIsRoutedToStoreWhereSecretWasDiscovered()
 {
     BrokerFixture fixture;
     Site eu(fixture, u"prod-eu"_s);
@@ -188,7 +188,7 @@ void TestDiscoveryFlow::aRequestGoesWhereTheSecretWasSeen()
 }
 
 /// Targets of environments also match the cluster that discovery filled in.
-void TestDiscoveryFlow::whatIsClaimedForAnEnvironmentBelongsToIt()
+void TestDiscoveryFlow::requestGetsEnvironmentOfDiscoveredSecret()
 {
     BrokerFixture fixture;
     Site eu(fixture, u"prod-eu"_s);
@@ -212,7 +212,7 @@ void TestDiscoveryFlow::whatIsClaimedForAnEnvironmentBelongsToIt()
              u"environment_mismatch"_s);
 }
 
-void TestDiscoveryFlow::scheduledDiscoveries()
+void TestDiscoveryFlow::scheduledDiscoveryRepeatsWithoutPilingUpJobs()
 {
     BrokerFixture fixture([](config::ServerConfig &config) {
         config.hasPeriodicWork = true;
@@ -233,7 +233,7 @@ void TestDiscoveryFlow::scheduledDiscoveries()
         [&] { return fixture.count("sync_jobs WHERE status = 'succeeded'") >= 2; }));
 }
 
-void TestDiscoveryFlow::aKilledAgentsDiscoveryIsDoneByTheNext()
+void TestDiscoveryFlow::discoveryIsRetriedAfterAgentIsKilled()
 {
     Kv2Server vault;
     vault.put("kv/data/pay/db", "{}");

@@ -18,13 +18,13 @@ private Q_SLOTS:
     void initTestCase();
     void init();
 
-    void agent_data() { certificates(); }
+    void agentRejectsExpiredCertificate_data() { certificates(); }
 
-    void agent();
+    void agentRejectsExpiredCertificate();
 
-    void sbctl_data() { certificates(); }
+    void sbctlRejectsExpiredCertificate_data() { certificates(); }
 
-    void sbctl();
+    void sbctlRejectsExpiredCertificate();
 
 private:
     static void certificates();
@@ -59,7 +59,7 @@ void TestExpiredCertificate::init()
         [](const ScriptedRequest &) -> ScriptedResponse { return {.status = 401}; }, tls);
 }
 
-void TestExpiredCertificate::agent()
+void TestExpiredCertificate::agentRejectsExpiredCertificate()
 {
     QFETCH(bool, isGood);
     AgentProcess agent({{u"SB_CP_ENDPOINT"_s, m_server->url().toString()},
@@ -77,7 +77,7 @@ void TestExpiredCertificate::agent()
     QVERIFY(m_server->requests().empty());
 }
 
-void TestExpiredCertificate::sbctl()
+void TestExpiredCertificate::sbctlRejectsExpiredCertificate()
 {
     QFETCH(bool, isGood);
     QProcess program;

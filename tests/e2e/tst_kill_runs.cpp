@@ -68,8 +68,8 @@ class TestKillRuns : public QObject
 
 private Q_SLOTS:
     void initTestCase();
-    void runs();
-    void nothingLeaked();
+    void requestsStayConsistentUnderRandomKills();
+    void logsAndServerFilesContainNoValues();
     void cleanupTestCase();
 
 private:
@@ -106,7 +106,7 @@ void TestKillRuns::initTestCase()
     m_fixture->startAgent();
 }
 
-void TestKillRuns::runs()
+void TestKillRuns::requestsStayConsistentUnderRandomKills()
 {
     const unsigned seed = seedOfThisRun();
     const int count = wantedRuns();
@@ -288,7 +288,7 @@ void TestKillRuns::checkReveal(const Run &run, const QString &id)
 }
 
 /// S4: no value is in the tables, in the write-ahead log after the crashes, or in a log file.
-void TestKillRuns::nothingLeaked()
+void TestKillRuns::logsAndServerFilesContainNoValues()
 {
     m_fixture->stopAgent();
     m_fixture->stopServer();

@@ -20,16 +20,16 @@ class TestLifeCycle : public QObject
 
 private Q_SLOTS:
     void initTestCase();
-    void patchArrives();
-    void patchKeepsWhatItDoesNotName();
+    void approvedPatchIsWrittenAndAudited();
+    void patchPreservesOtherKeys();
     void sameValuesAreNotWrittenAgain();
-    void patchOfWhatIsNoObjectFails();
+    void patchFailsIfSecretIsNotJsonObject();
     void readIsRevealedOnce();
     void readOfMissingKeysFails();
-    void rejectedGoesNowhere();
-    void cancelledGoesNowhere();
-    void productionNeedsItsOwnWorkflow();
-    void restartsAreSurvived();
+    void rejectedRequestIsNotExecuted();
+    void cancelledRequestIsNotExecuted();
+    void productionPolicyRequiresTwoApprovals();
+    void approvedRequestSurvivesRestarts();
     void cleanupTestCase();
 
 private:
@@ -95,7 +95,7 @@ void TestLifeCycle::store(const QString &ref, const QByteArray &content) const
     file.write(content);
 }
 
-void TestLifeCycle::patchArrives()
+void TestLifeCycle::approvedPatchIsWrittenAndAudited()
 {
     const QString id =
         submit(u"team/new"_s,
@@ -123,7 +123,7 @@ void TestLifeCycle::patchArrives()
              u"3"_s);
 }
 
-void TestLifeCycle::patchKeepsWhatItDoesNotName()
+void TestLifeCycle::patchPreservesOtherKeys()
 {
     store(u"team/old"_s, R"({"N":1,"L":[true,null],"S":"x","A":"old"})");
     const QString id = submit(u"team/old"_s, R"(,"key_values":{"A":"new"})");
@@ -144,7 +144,7 @@ void TestLifeCycle::sameValuesAreNotWrittenAgain()
     QCOMPARE(bundle(u"team/same"_s), R"({ "A" : "x" })"_ba);
 }
 
-void TestLifeCycle::patchOfWhatIsNoObjectFails()
+void TestLifeCycle::patchFailsIfSecretIsNotJsonObject()
 {
     store(u"team/list"_s, R"(["not","an","object"])");
     const QString id = submit(u"team/list"_s, R"(,"key_values":{"A":"x"})");
@@ -194,7 +194,7 @@ void TestLifeCycle::readOfMissingKeysFails()
     QCOMPARE(m_fixture->waitForStatus(absent, {u"executed"_s, u"failed"_s}), u"failed"_s);
 }
 
-void TestLifeCycle::rejectedGoesNowhere()
+void TestLifeCycle::rejectedRequestIsNotExecuted()
 {
     const QString id = submit(u"team/rejected"_s, R"(,"key_values":{"A":"x"})");
     decide(id, u"reject"_s, R"({"reason":"not today"})");
@@ -208,7 +208,7 @@ void TestLifeCycle::rejectedGoesNowhere()
              u"0"_s);
 }
 
-void TestLifeCycle::cancelledGoesNowhere()
+void TestLifeCycle::cancelledRequestIsNotExecuted()
 {
     const QString id = submit(u"team/cancelled"_s, R"(,"key_values":{"A":"x"})");
     decide(id, u"cancel"_s);
@@ -221,7 +221,7 @@ void TestLifeCycle::cancelledGoesNowhere()
 }
 
 /// The policy names no environment, and is older than the one that it covers.
-void TestLifeCycle::productionNeedsItsOwnWorkflow()
+void TestLifeCycle::productionPolicyRequiresTwoApprovals()
 {
     const auto create = [&](const QString &kind, const QByteArray &body) {
         const Reply made = m_fixture->call("POST", u"/api/v1/"_s + kind, u"admin"_s, body);
@@ -253,7 +253,7 @@ void TestLifeCycle::productionNeedsItsOwnWorkflow()
 
 /// Server and agent are stopped normally while a request waits. The request is executed after their
 /// restart.
-void TestLifeCycle::restartsAreSurvived()
+void TestLifeCycle::approvedRequestSurvivesRestarts()
 {
     m_fixture->stopAgent();
     const QString id = submit(u"team/later"_s, R"(,"key_values":{"A":"x"})");

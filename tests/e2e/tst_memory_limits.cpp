@@ -54,11 +54,11 @@ class TestMemoryLimits : public QObject
 
 private Q_SLOTS:
     void initTestCase();
-    void strangersAnnounceMuch();
-    void strangersAnnounceWithinTheLimits();
-    void strangersPipelineRequests();
-    void strangersStallTheirConnections();
-    void friendsSendMuchAtOnce();
+    void hugeAnonymousContentLengthsDoNotExhaustMemory();
+    void stalledAnonymousUploadsDoNotBlockOtherCalls();
+    void pipelinedAnonymousRequestsDoNotExhaustMemory();
+    void stalledConnectionsDoNotExhaustMemory();
+    void concurrentLargeSubmissionsDoNotExhaustMemory();
     void cleanupTestCase();
 
 private:
@@ -106,7 +106,7 @@ qint64 TestMemoryLimits::slowestGoodCall()
     return slowest;
 }
 
-void TestMemoryLimits::strangersAnnounceMuch()
+void TestMemoryLimits::hugeAnonymousContentLengthsDoNotExhaustMemory()
 {
     Sockets sockets(
         m_server, 200,
@@ -130,7 +130,7 @@ void TestMemoryLimits::strangersAnnounceMuch()
 
 /// Each announced body is within the limits. Together they must not block votes, requests or
 /// reports.
-void TestMemoryLimits::strangersAnnounceWithinTheLimits()
+void TestMemoryLimits::stalledAnonymousUploadsDoNotBlockOtherCalls()
 {
     const QJsonObject agent = m_fixture
                                   ->call("POST", u"/api/v1/agents"_s, u"admin"_s,
@@ -174,7 +174,7 @@ void TestMemoryLimits::strangersAnnounceWithinTheLimits()
 
 /// The server handles one request at a time. It does not read the next ones, so they stay with the
 /// client.
-void TestMemoryLimits::strangersPipelineRequests()
+void TestMemoryLimits::pipelinedAnonymousRequestsDoNotExhaustMemory()
 {
     const QByteArray block =
         QByteArray("GET /healthz HTTP/1.1\r\nHost: a\r\n\r\n").repeated(200'000);
@@ -194,7 +194,7 @@ void TestMemoryLimits::strangersPipelineRequests()
     QVERIFY2(residentKib("VmHWM:") < limitKib, qPrintable(QString::number(residentKib("VmHWM:"))));
 }
 
-void TestMemoryLimits::strangersStallTheirConnections()
+void TestMemoryLimits::stalledConnectionsDoNotExhaustMemory()
 {
     const Sockets mute(m_server, 200, {});
     const Sockets halfHeads(
@@ -205,7 +205,7 @@ void TestMemoryLimits::strangersStallTheirConnections()
 
 /// Authenticated users send 800 MB at once. Requests without room get a 503, and none is stored in
 /// part.
-void TestMemoryLimits::friendsSendMuchAtOnce()
+void TestMemoryLimits::concurrentLargeSubmissionsDoNotExhaustMemory()
 {
     const QByteArray token = m_fixture->bearerOf(u"developer"_s);
     const QString all = u"/api/v1/requests?limit=1000"_s;

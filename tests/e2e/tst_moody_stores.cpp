@@ -127,7 +127,7 @@ private Q_SLOTS:
               qPrintable(value("SELECT sum(store_troubles) FROM sync_jobs")));
     }
 
-    void aChangeIsUndone()
+    void undoRestoresPreviousValues()
     {
         const QByteArray place = "kv/data/undone";
         const auto stored = [&] { return QJsonDocument::fromJson(m_vault.content(place)); };
@@ -162,7 +162,7 @@ private Q_SLOTS:
     }
 
     /// The store stays down, so the request must expire and not count as executed.
-    void aRequestEndsByItsOwnTime()
+    void approvedRequestExpiresWhileStoreIsSealed()
     {
         m_mood = Mood::Sealed;
         const Asked request = ask(u"late"_s, true);

@@ -116,7 +116,7 @@ class TestPooler : public QObject
 
 private Q_SLOTS:
 
-    void sessionsHaveTheirLimits_data()
+    void sessionSettingsApplyBehindPooler_data()
     {
         QTest::addColumn<QByteArray>("ignored");
         QTest::addColumn<QString>("chosen");
@@ -126,7 +126,7 @@ private Q_SLOTS:
             << "extra_float_digits,options"_ba << u"&options=-c%20timezone%3DEurope/Berlin"_s;
     }
 
-    void sessionsHaveTheirLimits()
+    void sessionSettingsApplyBehindPooler()
     {
         QFETCH(QByteArray, ignored);
         QFETCH(QString, chosen);
@@ -181,7 +181,7 @@ private Q_SLOTS:
     }
 
     /// The second run meets the prepared statements of the first.
-    void otherCommandsNameThePooler()
+    void migrateErrorSuggestsSessionPoolMode()
     {
         const Pooler pooler("pool_mode = transaction\n" + settingToShareStatements());
         const test::Settings settings{{u"DATABASE_URL"_s, pooler.url()}};

@@ -123,7 +123,7 @@ private Q_SLOTS:
         m_mail.reset();
     }
 
-    void everyFacePrintsTheSameName()
+    void emailsListsAndReportsPrintSameSecretName()
     {
         QStringList mails;
         for (const test::ReceivedMail &mail : m_mail->mails())
@@ -141,7 +141,7 @@ private Q_SLOTS:
         }
     }
 
-    void everySearchTakesTheName()
+    void searchesAcceptPrintedName()
     {
         for (const Secret &secret : m_secrets) {
             const QString words = u" list -o json --search "_s + secret.name;
@@ -151,13 +151,13 @@ private Q_SLOTS:
         }
     }
 
-    void everyCommandTakesTheName()
+    void commandsAcceptPrintedName()
     {
         for (const Secret &secret : m_secrets)
             checkCommands(secret);
     }
 
-    void aReleasedCommandCreatesNoSecretOfThatName()
+    void requestPatchDoesNotTreatPrintedNameAsNewPath()
     {
         for (const Secret &secret : m_secrets) {
             for (const QString &text : {secret.name, QString(secret.mount + u'/' + secret.path)}) {
@@ -170,7 +170,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->count("secrets"), 4);
     }
 
-    void theShortCommandsTakeTheName()
+    void shortCommandsAcceptPrintedName()
     {
         for (const Secret &secret : m_secrets) {
             const QString words = secret.name + u" --reason x --yes "_s;
@@ -188,7 +188,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->count("secrets"), 4);
     }
 
-    void theFormTakesTheName()
+    void interactiveFormAcceptsPrintedName()
     {
         for (const Secret &secret : m_secrets) {
             const QByteArray name = secret.name.toUtf8();

@@ -53,10 +53,10 @@ class TestProduction : public QObject
 
 private Q_SLOTS:
     void initTestCase();
-    void checkConfigAgrees();
-    void wholeLife();
-    void reloadBySignal();
-    void keysOfVaultOnly();
+    void checkConfigAcceptsSettingsButRejectsWorldReadableKey();
+    void changeAndReadWorkEndToEnd();
+    void sighupReloadsTlsCertificate();
+    void storedKeysAreEncryptedOnlyByVaultTransit();
     void cleanupTestCase();
 
 private:
@@ -133,7 +133,7 @@ void TestProduction::initTestCase()
     startAgent();
 }
 
-void TestProduction::checkConfigAgrees()
+void TestProduction::checkConfigAcceptsSettingsButRejectsWorldReadableKey()
 {
     runToEnd({u"check-config"_s}, serverSettings());
     Settings open = serverSettings();
@@ -223,7 +223,7 @@ QString TestProduction::waitForEnd(const QString &request)
     return status;
 }
 
-void TestProduction::wholeLife()
+void TestProduction::changeAndReadWorkEndToEnd()
 {
     const QByteArray target =
         R"("target_provider_type":"file","target_secret_ref":"app","justification":"because")";
@@ -269,7 +269,7 @@ QSslCertificate TestProduction::shown() const
     return socket.waitForEncrypted(deadlineMs) ? socket.peerCertificate() : QSslCertificate();
 }
 
-void TestProduction::reloadBySignal()
+void TestProduction::sighupReloadsTlsCertificate()
 {
     const QSslCertificate before = shown();
     QVERIFY(!before.isNull());
@@ -280,11 +280,11 @@ void TestProduction::reloadBySignal()
     // The signal must work faster than the regular check of the files.
     QTRY_VERIFY_WITH_TIMEOUT(shown() != before, 4'000);
     QCOMPARE(m_server.state(), QProcess::Running);
-    wholeLife();
+    changeAndReadWorkEndToEnd();
 }
 
 /// All keys in the database are encrypted by Vault.
-void TestProduction::keysOfVaultOnly()
+void TestProduction::storedKeysAreEncryptedOnlyByVaultTransit()
 {
     const QString owner = PostgresFixture::ownerUrl(m_databaseUrl);
     QCOMPARE(sqlValue(owner, "SELECT count(*) FROM secret_wraps WHERE kms_key_id <> "

@@ -37,12 +37,12 @@ class TestReadyFile : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void content();
-    void listsKnownPasswordsOnly();
-    void isThisRuns();
+    void fileIsPrivateAndListsUrlsAndUsers();
+    void changedPasswordsAreOmitted();
+    void failedStartRemovesOnlyStaleReadyFile();
 };
 
-void TestReadyFile::content()
+void TestReadyFile::fileIsPrivateAndListsUrlsAndUsers()
 {
     ProgramFixture fixture;
     fixture.startServer();
@@ -70,7 +70,7 @@ void TestReadyFile::content()
         QCOMPARE(modeOf(fixture.directory() + u"/server/keys/"_s + name), 0600);
 }
 
-void TestReadyFile::listsKnownPasswordsOnly()
+void TestReadyFile::changedPasswordsAreOmitted()
 {
     ProgramFixture fixture;
     fixture.startServer();
@@ -96,7 +96,7 @@ void TestReadyFile::listsKnownPasswordsOnly()
 }
 
 /// A script that waits for the file must not get the address of a stopped server.
-void TestReadyFile::isThisRuns()
+void TestReadyFile::failedStartRemovesOnlyStaleReadyFile()
 {
     ProgramFixture fixture;
     fixture.startServer();

@@ -42,9 +42,9 @@ class TestReleasedData : public QObject
 
 private Q_SLOTS:
     void initTestCase();
-    void rowsAreComplete();
+    void allRowsSurviveMigration();
     void apiTokenStillWorks();
-    void sealedValueOpensOnce();
+    void encryptedValueIsRevealedOnce();
     void openRequestsAreCarriedOut();
 
 private:
@@ -111,7 +111,7 @@ QString TestReleasedData::idOf(const QString &request) const
     return m_keys["requests"_L1][request].toString();
 }
 
-void TestReleasedData::rowsAreComplete()
+void TestReleasedData::allRowsSurviveMigration()
 {
     const std::map<QString, qsizetype> counts{{u"users"_s, 4},
                                               {u"projects"_s, 1},
@@ -147,7 +147,7 @@ void TestReleasedData::apiTokenStillWorks()
     QCOMPARE(reply.object().value("email"_L1).toString(), u"deploy@example.org"_s);
 }
 
-void TestReleasedData::sealedValueOpensOnce()
+void TestReleasedData::encryptedValueIsRevealedOnce()
 {
     const QString wraps = u"requests/"_s + idOf(u"read"_s) + u"/wraps"_s;
     const QString wrap = call("GET", wraps, u"developer"_s).json()[0]["id"_L1].toString();

@@ -77,20 +77,20 @@ class TestSbServer : public QObject
 
 private Q_SLOTS:
     void dataOutlivesRestarts();
-    void aRestartCreatesNoUserAgain();
+    void restartDoesNotRecreateSeededUsers();
     void secondServerIsRefused();
     void stopsCleanly_data();
     void stopsCleanly();
-    void drainFinishesWhatRuns();
-    void needsNoWindow();
+    void gracefulShutdownFinishesRunningCalls();
+    void programsDoNotLinkGuiLibraries();
     void waitsWithEpoll();
-    void helpAndVersion();
-    void badCommandLines_data();
-    void badCommandLines();
-    void productionRefuses_data();
-    void productionRefuses();
-    void wrongSettingsAreReportedAtOnce();
-    void firstPeopleOfAProduction();
+    void helpAndVersionArePrinted();
+    void badCommandLineExitsWithUsageError_data();
+    void badCommandLineExitsWithUsageError();
+    void productionRejectsMissingOrUnsafeSettings_data();
+    void productionRejectsMissingOrUnsafeSettings();
+    void invalidSettingsAreReportedTogether();
+    void userAddCreatesFirstUsers();
     void webhookSecretsArePrinted();
     void newerSchemaIsRefused();
 };
@@ -136,7 +136,7 @@ void TestSbServer::dataOutlivesRestarts()
                  .contains(users.toArray().at(0)[u"password"].toString().toUtf8()));
 }
 
-void TestSbServer::aRestartCreatesNoUserAgain()
+void TestSbServer::restartDoesNotRecreateSeededUsers()
 {
     ProgramFixture fixture;
     fixture.startServer();
@@ -199,7 +199,7 @@ void TestSbServer::stopsCleanly()
 
 /// During shutdown, /readyz first reports 503. Then the server rejects new connections and finishes
 /// the running calls.
-void TestSbServer::drainFinishesWhatRuns()
+void TestSbServer::gracefulShutdownFinishesRunningCalls()
 {
     ProgramFixture fixture(ProgramFixture::Environment{{u"SB_DRAIN_DELAY"_s, u"10m"_s},
                                                        {u"API_SHUTDOWN_GRACE"_s, u"1h"_s}});
@@ -236,7 +236,7 @@ void TestSbServer::drainFinishesWhatRuns()
     QVERIFY(test::waitUntil([&] { return !fixture.serverRuns(); }));
 }
 
-void TestSbServer::needsNoWindow()
+void TestSbServer::programsDoNotLinkGuiLibraries()
 {
     for (const QString &name : {u"sb-server"_s, u"sb-agent"_s, u"sbctl"_s}) {
         QProcess ldd;
@@ -267,7 +267,7 @@ void TestSbServer::waitsWithEpoll()
     QCOMPARE(loops, 1);
 }
 
-void TestSbServer::helpAndVersion()
+void TestSbServer::helpAndVersionArePrinted()
 {
     const Ended help = serverRun({u"--help"_s});
     QCOMPARE(help.exitCode, 0);
@@ -317,7 +317,7 @@ void TestSbServer::webhookSecretsArePrinted()
                 .error.contains("SB_WEBHOOK_SECRET"));
 }
 
-void TestSbServer::badCommandLines_data()
+void TestSbServer::badCommandLineExitsWithUsageError_data()
 {
     QTest::addColumn<QStringList>("arguments");
     QTest::addColumn<QByteArray>("named");
@@ -331,7 +331,7 @@ void TestSbServer::badCommandLines_data()
                                  << "nowhere"_ba;
 }
 
-void TestSbServer::badCommandLines()
+void TestSbServer::badCommandLineExitsWithUsageError()
 {
     QFETCH(QStringList, arguments);
     QFETCH(QByteArray, named);
@@ -341,7 +341,7 @@ void TestSbServer::badCommandLines()
 }
 
 /// S12: both commands name each wrong setting.
-void TestSbServer::productionRefuses_data()
+void TestSbServer::productionRejectsMissingOrUnsafeSettings_data()
 {
     QTest::addColumn<QString>("name");
     QTest::addColumn<QString>("value");
@@ -353,7 +353,7 @@ void TestSbServer::productionRefuses_data()
     QTest::newRow("plain HTTP for all") << u"API_ADDR"_s << u":8080"_s;
 }
 
-void TestSbServer::productionRefuses()
+void TestSbServer::productionRejectsMissingOrUnsafeSettings()
 {
     QFETCH(QString, name);
     QFETCH(QString, value);
@@ -369,7 +369,7 @@ void TestSbServer::productionRefuses()
     }
 }
 
-void TestSbServer::wrongSettingsAreReportedAtOnce()
+void TestSbServer::invalidSettingsAreReportedTogether()
 {
     auto settings = complete(u"postgresql:///x"_s);
     settings[u"SB_JOB_LEASE"_s] = u"soon"_s;
@@ -386,7 +386,7 @@ void TestSbServer::wrongSettingsAreReportedAtOnce()
              0);
 }
 
-void TestSbServer::firstPeopleOfAProduction()
+void TestSbServer::userAddCreatesFirstUsers()
 {
     const QString owner = PostgresFixture::ownerUrl(PostgresFixture::instance().freshDatabase());
     const auto settings = complete(owner);

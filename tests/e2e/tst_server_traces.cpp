@@ -19,9 +19,9 @@ class TestServerTraces : public QObject
 
 private Q_SLOTS:
     void initTestCase();
-    void oneLineForEachCall();
-    void noLineForRoutine();
-    void bodiesAreWiped();
+    void eachCallLogsOneLine();
+    void probesHeartbeatsAndIdleClaimsAreNotLogged();
+    void valuesAreWipedFromServerMemory();
     void cleanupTestCase();
 
 private:
@@ -65,7 +65,7 @@ std::vector<QJsonObject> TestServerTraces::linesOf(const QByteArray &requestId) 
     return lines;
 }
 
-void TestServerTraces::oneLineForEachCall()
+void TestServerTraces::eachCallLogsOneLine()
 {
     struct Row
     {
@@ -110,7 +110,7 @@ void TestServerTraces::oneLineForEachCall()
 }
 
 /// Health checks and idle agents would fill the log.
-void TestServerTraces::noLineForRoutine()
+void TestServerTraces::probesHeartbeatsAndIdleClaimsAreNotLogged()
 {
     QCOMPARE(m_fixture->call("GET", u"/healthz"_s, {}).status, 200);
     QCOMPARE(m_fixture->call("GET", u"/readyz"_s, {}).status, 200);
@@ -176,7 +176,7 @@ QByteArray TestServerTraces::enterByLink(const QByteArray &value)
     return entered.status == 204 ? token : QByteArray();
 }
 
-void TestServerTraces::bodiesAreWiped()
+void TestServerTraces::valuesAreWipedFromServerMemory()
 {
 #if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
     QSKIP("a sanitizer maps terabytes of shadow, which nobody can search");

@@ -24,7 +24,7 @@ class TestServiceNotices : public QObject
 
 private Q_SLOTS:
 
-    void theServer()
+    void serverNotifiesSystemdOfItsState()
     {
         NotifyInbox inbox;
         ServeProcess server(
@@ -74,7 +74,7 @@ private Q_SLOTS:
         QVERIFY2(asked->split('=').last().toLongLong() > 15'200'000, "delay and grace, and more");
     }
 
-    void theServerThatCannotStart()
+    void failedServerStartSendsNoNotification()
     {
         NotifyInbox inbox;
         QProcess server;
@@ -88,7 +88,7 @@ private Q_SLOTS:
         QCOMPARE(inbox.all(), QByteArrayList());
     }
 
-    void theAgentThoughTheServerIsAway()
+    void agentNotifiesSystemdWhileServerIsUnreachable()
     {
         NotifyInbox inbox;
         QTemporaryDir files;

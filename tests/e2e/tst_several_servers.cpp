@@ -144,10 +144,10 @@ class TestSeveralServers : public QObject
 
 private Q_SLOTS:
     void initTestCase();
-    void nothingSticksToAServer();
-    void rollingRestart();
-    void killsUnderLoad();
-    void nothingLeaked();
+    void sessionsAndRequestsWorkAcrossServers();
+    void requestsSurviveRollingRestart();
+    void requestsSurviveServerKillsUnderLoad();
+    void logsAndAuditContainNoValues();
     void cleanupTestCase();
 
 private:
@@ -170,7 +170,7 @@ void TestSeveralServers::initTestCase()
 }
 
 /// A login, a repeated call, a claim and a single-use value, each step on another server.
-void TestSeveralServers::nothingSticksToAServer()
+void TestSeveralServers::sessionsAndRequestsWorkAcrossServers()
 {
     const Reply login = test::HttpCaller(m_group->server(0).url())
                             .send({.method = "POST",
@@ -223,7 +223,7 @@ void TestSeveralServers::nothingSticksToAServer()
 }
 
 /// Each server drains, stops and starts again under load.
-void TestSeveralServers::rollingRestart()
+void TestSeveralServers::requestsSurviveRollingRestart()
 {
     Load load(*m_group, u"roll"_s);
     QTest::qWait(1'000);
@@ -242,7 +242,7 @@ void TestSeveralServers::rollingRestart()
 }
 
 /// Kills random servers with SIGKILL at random times.
-void TestSeveralServers::killsUnderLoad()
+void TestSeveralServers::requestsSurviveServerKillsUnderLoad()
 {
     const unsigned seed = seedOfThisRun();
     qInfo("SB_TEST_SEED=%u", seed);
@@ -320,7 +320,7 @@ void TestSeveralServers::checkOne(const Played &played, bool mayFail)
 }
 
 /// S4: no value is in a log or in the audit trail.
-void TestSeveralServers::nothingLeaked()
+void TestSeveralServers::logsAndAuditContainNoValues()
 {
     const QByteArray logs = m_group->logs();
     QVERIFY(logs.contains("sb.access"));

@@ -48,7 +48,7 @@ class AptRepository(unittest.TestCase):
         return subprocess.run([program, *options, *arguments], stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
                               check=False)
 
-    def test_apt_believes_it_and_finds_the_packages(self):
+    def test_apt_accepts_repository_and_finds_packages(self):
         updated = self.apt("apt-get", "update")
         self.assertEqual(updated.returncode, 0, updated.stdout)
         self.assertNotIn("W:", updated.stdout)
@@ -65,7 +65,7 @@ class AptRepository(unittest.TestCase):
         self.assertIn("NO_PUBKEY", updated.stdout)
         self.assertNotIn("Candidate: 0.", self.apt("apt-cache", "policy", "secret-broker-cli").stdout)
 
-    def test_it_refuses_an_empty_directory(self):
+    def test_script_refuses_empty_directory(self):
         os.makedirs(f"{self.directory}/empty", exist_ok=True)
         done = subprocess.run([f"{SOURCE}/scripts/apt-repository", f"{self.directory}/empty", "packages@example.org"],
                               env=self.environment, capture_output=True, text=True, check=False)

@@ -95,7 +95,7 @@ class Bundle(unittest.TestCase):
         cls.start("windows", "openbox", "--sm-disable")
         wait_for(lambda: run("xdotool", "get_desktop", check=False) == "0\n", "openbox is ready")
 
-    def test_rpms_need_only_the_base_and_offer_no_libraries(self):
+    def test_rpms_need_only_base_system_and_provide_no_libraries(self):
         self.assertEqual(len(os.listdir(f"{self.directory}/made")), 2 * len(PROGRAMS))
         for name, path in self.rpms.items():
             offers, needs = ({line.split()[0] for line in run("rpm", "--query", "--package", what, path).splitlines()}
@@ -116,7 +116,7 @@ class Bundle(unittest.TestCase):
             for line in output.splitlines():
                 self.assertTrue(any(place in line for place in (self.unpacked, ALMA_GLIBC, "linux-vdso", "statically linked")), f"{path}: {line}")
 
-    def test_no_file_names_the_directory_of_the_build(self):
+    def test_no_file_contains_build_path(self):
         self.assertEqual(run("grep", "--recursive", "--files-with-matches", "--fixed-strings", BUNDLE, self.unpacked, check=False), "")
 
     def test_libraries_come_with_licences_and_a_bill_of_materials(self):
@@ -129,7 +129,7 @@ class Bundle(unittest.TestCase):
             for library in named:
                 self.assertTrue(os.listdir(f"{self.unpacked}/share/licenses/secret-broker-{name}/{library}"), library)
 
-    def test_rpms_on_debian_11(self):
+    def test_rpms_run_and_uninstall_on_debian_11(self):
         machine = self.machine
         for path in self.rpms.values():
             machine.put(path, f"/root/rpms/{os.path.basename(path)}")
@@ -163,7 +163,7 @@ class Bundle(unittest.TestCase):
         self.assertEqual(left.split(), ["/etc/secret-broker"])
         self.assertEqual(machine.run("ls /etc/secret-broker").split(), ["agent.env.rpmnew", "agent.env.rpmsave", "identity.json"])
 
-    def test_archives_with_the_glibc_of_almalinux(self):
+    def test_archives_work_with_almalinux_glibc(self):
         machine = self.machine
         run("cp", "--archive", f"{ALMA_GLIBC}/lib64/.", f"{machine.tree}/alma/lib64")
         shutil.copytree(f"{ALMA_GLIBC}/usr/lib/locale/C.utf8", f"{machine.tree}/alma/usr/lib/locale/C.utf8")

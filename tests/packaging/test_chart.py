@@ -184,7 +184,7 @@ class Chart(unittest.TestCase):
             at = end + len(listed[end:]) - len(listed[end:].lstrip())
         return found
 
-    def test_lint(self):
+    def test_lint_passes(self):
         for values in (SERVER, AGENT, EVERYTHING, USUAL, KEY_FILE):
             done = self.helm(values, "lint", "--strict", CHART)
             self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
@@ -198,7 +198,7 @@ class Chart(unittest.TestCase):
         for values in (SERVER, AGENT, EVERYTHING, USUAL, KEY_FILE):
             self.accepted(self.rendered(values, "another"))
 
-    def test_versions_as_flux_makes_them(self):
+    def test_versions_with_flux_build_metadata_are_accepted(self):
         # The second is cut after its dot.
         for version in ("0.4.0+1518a748", "0.4.0+" + 42 * "a" + ".b"):
             run(f"{HELM}/helm", "package", CHART, "--version", version, "--destination", self.place.name, env=self.environment())
@@ -223,7 +223,7 @@ class Chart(unittest.TestCase):
             status, response = dry_run(pod_of(objects[name])["spec"])
             self.assertEqual(status, 201, response)
 
-    def test_inside_another_chart(self):
+    def test_inclusion_as_subchart_renders_same_objects(self):
         outer = f"{self.place.name}/outer"
         shutil.copytree(CHART, f"{outer}/charts/secret-broker")
         os.makedirs(f"{outer}/templates")
@@ -238,7 +238,7 @@ class Chart(unittest.TestCase):
                 json.dump({"secret-broker": {**values, "enabled": True}}, file)
             self.assertEqual(self.objects({}, outer), self.objects(values))
 
-    def test_the_usual_values_have_their_effect(self):
+    def test_the_usual_helm_values_are_applied(self):
         objects = self.objects(USUAL)
         for name, item in objects.items():
             self.assertRegex(name, "/sb-")
@@ -266,7 +266,7 @@ class Chart(unittest.TestCase):
         self.assertEqual(environment_of(objects["Deployment/sb-agent"])["SB_SHUTDOWN_GRACE"], "100s")
         self.assertGreater(pod_of(objects["Deployment/sb-agent"])["spec"]["terminationGracePeriodSeconds"], 100)
 
-    def test_the_agent_gets_the_identity_of_its_pod(self):
+    def test_the_agent_supports_workload_identity(self):
         label = "azure.workload.identity/use"
         for values, used in ((ON_AKS, "true"), (ON_GKE, None), (changed(ON_AKS, "agent/serviceAccountAnnotations", {}), None),
                              (changed(ON_AKS, "agent/podLabels", {label: "false"}), "false")):
@@ -280,7 +280,7 @@ class Chart(unittest.TestCase):
             self.assertFalse(pod_of(agent)["spec"]["automountServiceAccountToken"])
             self.assertEqual(objects["NetworkPolicy/trial-agent"]["spec"]["policyTypes"], ["Ingress"])
 
-    def test_a_locked_agent_has_its_file_and_a_volume_for_the_journal(self):
+    def test_a_locked_agent_mounts_lock_file_and_journal_volume(self):
         values = changed(AGENT, "agent/lock", {"configMapName": "people", "journalClaimName": "disk"})
         self.accepted(self.rendered(values, "locked"))
         pod = pod_of(self.objects(values)["Deployment/trial-agent"])["spec"]
@@ -290,7 +290,7 @@ class Chart(unittest.TestCase):
         self.assertEqual(mounted[os.path.dirname(lock)]["configMap"], {"name": "people"})
         self.assertEqual(mounted[os.path.dirname(journal)]["persistentVolumeClaim"], {"claimName": "disk"})
 
-    def test_notes_warn_if_the_key_of_a_locked_agent_is_in_reach(self):
+    def test_notes_warn_if_key_of_locked_agent_is_exposed(self):
         alone = changed(AGENT, "agent/lock", {"configMapName": "people", "journalClaimName": "disk"})
         self.assertNotIn("agent's key", self.notes(changed(alone, "agent/kubernetes/namespaces", ["shop"])))
         for values, way_out in (({**SERVER, "agent": alone["agent"]}, "Install the agent as a separate release"),
@@ -298,7 +298,7 @@ class Chart(unittest.TestCase):
             self.assertIn(way_out, self.notes(values))
             self.assertNotIn(way_out, self.notes(changed(values, "agent/lock", {})))
 
-    def test_variables_annotations_and_zones(self):
+    def test_variables_annotations_and_topology_spread_are_applied(self):
         more = {"annotations": {"example.org/owner": "platform"}, "envFrom": [{"secretRef": {"name": "more"}}],
                 "extraEnv": [{"name": "TZ", "value": "UTC"}, {"name": "NODE", "valueFrom": {"fieldRef": {"fieldPath": "spec.nodeName"}}},
                              {"name": "SB_SMTP_PASSWORD", "valueFrom": {"secretKeyRef": {"name": "mail", "key": "password"}}}]}
@@ -315,12 +315,12 @@ class Chart(unittest.TestCase):
         server = objects["Deployment/trial-server"]["spec"]
         self.assertEqual(server["template"]["spec"]["topologySpreadConstraints"], [{**zones, "labelSelector": server["selector"]}])
 
-    def test_without_network_policies(self):
+    def test_without_network_policies_other_objects_remain(self):
         values = {**SERVER, "agent": {**AGENT["agent"], "podMonitor": {"enabled": True}}}
         self.assertEqual(set(self.objects(values)) - set(self.objects(changed(values, "networkPolicy/enabled", False))),
                          {"NetworkPolicy/trial-server", "NetworkPolicy/trial-agent"})
 
-    def test_global_values(self):
+    def test_global_registry_and_pull_secrets_are_applied(self):
         values = {**SERVER, "imagePullSecrets": ["own"], "global": {"imageRegistry": "mirror.example.org", "imagePullSecrets": ["shared"]}}
         for image, used in (("tools/sb:1", "mirror.example.org/tools/sb:1"), ({"repository": "sb", "tag": "1"}, "mirror.example.org/sb:1"),
                             ("registry:5000/sb:1", "registry:5000/sb:1"), (SERVER["image"], SERVER["image"])):
@@ -357,7 +357,7 @@ class Chart(unittest.TestCase):
                          {"hostname": "broker.example.org", "wellKnownCACertificates": "System"})
         self.assertEqual(environment_of(objects["Deployment/sb-server"])["SB_PUBLIC_URL"], "https://broker.example.org")
 
-    def test_a_sealed_key_service_takes_no_server_out(self):
+    def test_a_readiness_probe_uses_routez_unless_image_is_too_old(self):
         with open(f"{CHART}/Chart.yaml", encoding="utf-8") as chart:
             version = re.search(r"^appVersion: (.*)", chart.read(), re.MULTILINE)[1]
         name, digest = "registry.example.org/secret-broker", "@sha256:" + 64 * "0"
@@ -375,7 +375,7 @@ class Chart(unittest.TestCase):
                     self.assertEqual("checked with /readyz" in output.partition("NOTES:")[2], images is older)
                     self.assertEqual("set server.readinessPath to /readyz" in output.partition("NOTES:")[2], images is unknown)
 
-    def test_the_alerts_get_their_series(self):
+    def test_the_alerts_match_scraped_metrics_targets(self):
         objects = self.objects(USUAL)
         job = objects["Service/sb-metrics"]["metadata"]["labels"][objects["ServiceMonitor/sb-server"]["spec"]["jobLabel"]]
         with open(f"{SOURCE}/docs/monitoring/alerts.yml", encoding="utf-8") as rules:
@@ -388,7 +388,7 @@ class Chart(unittest.TestCase):
                          [{"ports": [{"port": port["name"]}], "from": USUAL["agent"]["podMonitor"]["allowFrom"]}])
         self.assertNotIn("ingress", self.objects(EVERYTHING)["NetworkPolicy/trial-agent"]["spec"])
 
-    def test_only_settings_that_the_chart_sets_are_called_so(self):
+    def test_only_settings_managed_by_chart_are_reserved(self):
         for part, values, names in (("server", SERVER, ["API_SHUTDOWN_GRACE"]), ("agent", AGENT, ["SB_SHUTDOWN_GRACE", "SB_LOCAL_ADDR"])):
             self.assertLessEqual(set(names), set(environment_of(self.objects(values)[f"Deployment/trial-{part}"])))
             for name in names:
@@ -402,14 +402,14 @@ class Chart(unittest.TestCase):
         self.assertEqual(done.returncode, 0, done.stderr)
         return done.stdout.partition("NOTES:")[2]
 
-    def test_notes(self):
+    def test_notes_show_urls_and_setup_hints(self):
         output = self.notes(USUAL)
         for words in ("at https://broker.example.org.", "https://sb-server.broker.svc", "sbctl agent create NAME --store eu "):
             self.assertIn(words, output)
         self.assertIn("Set server.settings.SB_PUBLIC_URL", self.notes(SERVER))
         self.assertIn("Warning: The agent's store has no name", self.notes(AGENT))
 
-    def test_the_values_of_the_manual(self):
+    def test_the_values_from_manual_are_accepted(self):
         with open(f"{SOURCE}/docs/containers.md", encoding="utf-8") as page:
             blocks = [textwrap.dedent(block) for block in re.findall(r"(?ms)^ *```yaml\n(.*?)^ *```", page.read())]
         self.assertGreater(len(blocks), 3)
@@ -448,7 +448,7 @@ class Chart(unittest.TestCase):
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
         return done.stdout + done.stderr
 
-    def test_backup_and_restore_of_the_manual(self):
+    def test_backup_and_restore_steps_from_manual_work(self):
         self.apply_the_manual("restored", *container_blocks("Kubernetes", "yaml"))
         server = self.get("restored", "deployment/secret-broker-server")
         (backup,), (stop, _, start, _) = container_blocks("Backup and restore"), container_blocks("Restore")
@@ -475,7 +475,7 @@ class Chart(unittest.TestCase):
         self.assertEqual(self.get("restored", "pods")["items"], [])
         self.assertEqual(self.get("restored", "deployment/secret-broker-server")["spec"]["replicas"], server["spec"]["replicas"])
 
-    def test_the_agent_for_vault_of_the_manual(self):
+    def test_the_agent_example_for_vault_can_log_in(self):
         agent = container_blocks("An agent", "yaml")[0].partition("  kubernetes:")[0]
         self.apply_the_manual("vault", *container_blocks("Kubernetes", "yaml"), agent, *container_blocks("An agent for Vault", "yaml"))
         deployment = self.get("vault", "deployment/secret-broker-agent")
@@ -505,7 +505,7 @@ class Chart(unittest.TestCase):
         wait_for(lambda: bao.call("POST", f"{settings['SB_VAULT_KV_MOUNT']}/data/app/db", {"data": {"A": "1"}}, token)[0] == 200, "it may write")
         self.assertFalse(login("secret-broker-server"))
 
-    def test_values_have_their_effect(self):
+    def test_values_are_applied_to_rendered_objects(self):
         objects = self.objects(EVERYTHING)
         server = objects["Deployment/trial-server"]["spec"]
         pod = server["template"]["spec"]
@@ -528,14 +528,14 @@ class Chart(unittest.TestCase):
             for word, value in EVERYTHING["scheduling"].items():
                 self.assertEqual(pod[word], value)
 
-    def test_settings_exist(self):
+    def test_settings_used_by_chart_are_documented(self):
         for values, name in ((EVERYTHING, "trial"), (USUAL, "sb")):
             objects = self.objects(values)
             for part in ("server", "agent"):
                 known, secrets = settings_in_docs(f"sb-{part}")
                 self.assertLessEqual(set(environment_of(objects[f"Deployment/{name}-{part}"])), known | {f"{secret}_FILE" for secret in secrets})
 
-    def test_secrets_are_refused(self):
+    def test_secrets_in_plain_settings_are_refused(self):
         for program, values, part in (("sb-server", SERVER, "server"), ("sb-agent", AGENT, "agent")):
             for name in settings_in_docs(program)[1]:
                 self.refused(changed(values, f"{part}/settings/{name}", "user:password@host"),
@@ -546,7 +546,7 @@ class Chart(unittest.TestCase):
         self.assertNotEqual(done.returncode, 0, message)
         self.assertIn(message, done.stderr)
 
-    def test_refusals(self):
+    def test_rendering_fails_for_invalid_values(self):
         for values, path, value, message in (
                 (AGENT, "agent/enabled", False, "Nothing to install. Set server.enabled or agent.enabled"),
                 (SERVER, "image", "", "image must point to the scripts/image build"),
@@ -626,7 +626,7 @@ class Chart(unittest.TestCase):
         run(f"{HELM}/helm", "uninstall", "trial", env=self.environment())
         self.cluster.kubectl("delete", "--ignore-not-found", "job/trial-migration", "pod/trial-test")
 
-    def test_an_upgrade_from_the_released_chart(self):
+    def test_an_upgrade_from_released_chart_keeps_objects(self):
         archive = f"{self.place.name}/released.tgz"
         if subprocess.run(["git", "-C", SOURCE, "archive", "--prefix", "secret-broker/", "--output", archive,
                            f"{RELEASED}:packaging/helm/secret-broker"], check=False).returncode:
@@ -653,7 +653,7 @@ class Chart(unittest.TestCase):
         self.released("upgrade", EVERYTHING, "example.org/sb:5")
         self.assertEqual(installed_objects(), before)
 
-    def test_helm_test_checks_as_a_server(self):
+    def test_helm_test_runs_check_config_with_server_settings(self):
         self.released("install", SERVER, SERVER["image"])
         self.addCleanup(self.uninstall)
         with subprocess.Popen([f"{HELM}/helm", "test", "trial", "--timeout", "60s"], env=self.environment(), stdout=subprocess.DEVNULL) as process:
@@ -668,7 +668,7 @@ class Chart(unittest.TestCase):
         # Otherwise the Service would send calls to it.
         self.assertFalse(server["spec"]["selector"]["matchLabels"].items() <= pod["metadata"]["labels"].items())
 
-    def test_migrations_come_before_servers(self):
+    def test_migrations_run_before_servers_are_updated(self):
         one, two, three = (f"registry.example.org/secret-broker:{number}" for number in (1, 2, 3))
         before, output = self.released("install", SERVER, one)
         self.addCleanup(self.uninstall)

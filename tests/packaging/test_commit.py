@@ -32,7 +32,7 @@ class Commit(unittest.TestCase):
         with open(f"{self.directory}/commit.txt", encoding="ascii") as file:
             return file.read().strip()
 
-    def test_a_clone_and_its_archive_have_the_same(self):
+    def test_clone_and_its_archive_report_same_commit(self):
         commit = self.git("rev-parse", "HEAD")[:12]
         self.assertEqual(self.commit_of(self.clone), commit)
         self.git("archive", "--prefix", "archive/", "--output", f"{self.directory}/sources.tar", "HEAD")
@@ -42,15 +42,15 @@ class Commit(unittest.TestCase):
         # So nothing is compiled again.
         self.assertEqual(os.path.getmtime(f"{self.directory}/commit.cpp"), 1)
 
-    def test_changed_files_are_reported(self):
+    def test_changed_files_add_dirty_suffix(self):
         os.remove(f"{self.clone}/.gitattributes")
         self.assertEqual(self.commit_of(self.clone), self.git("rev-parse", "HEAD")[:12] + "-dirty")
 
-    def test_a_copy_has_none_even_inside_of_another_repository(self):
+    def test_copied_sources_ignore_commit_of_enclosing_repository(self):
         shutil.copytree(f"{self.clone}/cmake", f"{self.clone}/copy/cmake")
         self.assertEqual(self.commit_of(f"{self.clone}/copy"), "")
 
-    def test_the_programs_name_it(self):
+    def test_programs_print_commit_with_version(self):
         version, commit = cached("CMAKE_PROJECT_VERSION"), built_commit()
         for program in ("sb-server", "sb-agent", "sbctl", "sb-console"):
             self.assertEqual(run(f"{BUILD}/bin/{program}", "--version"), f"{program} {version}" + (f" ({commit})\n" if commit else "\n"))

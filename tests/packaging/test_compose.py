@@ -48,7 +48,7 @@ class Compose(unittest.TestCase):
         (port,) = self.services["server"]["ports"]
         self.assertEqual(self.services["server"]["environment"]["SB_PUBLIC_URL"], f"http://{port['host_ip']}:{port['published']}")
 
-    def test_people_and_agent_are_created(self):
+    def test_people_service_creates_users_and_agent(self):
         """Runs the script of the service `people` with this build's programs."""
         with tempfile.TemporaryDirectory(prefix="compose-") as directory:
             broker = Broker(directory, "vault")
@@ -68,7 +68,7 @@ class Compose(unittest.TestCase):
         self.assertLessEqual({"Ada", "Ben"}, {user["display_name"] for user in users})
         self.assertEqual(agent["scope"]["clusters"], [self.services["agent"]["environment"]["SB_CLUSTER_NAME"]])
 
-    def test_settings_exist(self):
+    def test_settings_used_by_services_are_documented(self):
         for name in ("server", "agent"):
             known, secrets = settings_in_docs(f"sb-{name}")
             self.assertLessEqual(set(self.services[name]["environment"]), known | {f"{secret}_FILE" for secret in secrets})

@@ -47,7 +47,7 @@ class DemoContainer(unittest.TestCase):
         os.close(theirs)
         return process, ours
 
-    def test_ben_approves_from_the_host(self):
+    def test_demo_request_can_be_approved_from_host(self):
         port = free_port()
         process, terminal = self.type_the_line(port)
         output = ""

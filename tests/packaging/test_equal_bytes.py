@@ -22,7 +22,7 @@ def differences(directory, one, other):
 
 
 class EqualBytes(unittest.TestCase):
-    def test_two_builds(self):
+    def test_two_builds_produce_identical_packages(self):
         # As in scripts/package.
         os.umask(0o022)
         with tempfile.TemporaryDirectory(prefix="sb-equal-") as directory:

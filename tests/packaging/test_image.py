@@ -160,7 +160,7 @@ class Image(unittest.TestCase):
     def add_user(self, settings, role):
         self.once(settings, "sb-server", "user", "add", "--email", PEOPLE[role], "--role", role, "--password-stdin", given=PASSWORD)
 
-    def test_the_first_request(self):
+    def test_the_first_change_and_read_work_end_to_end(self):
         bao, settings = self.install()
         for role in PEOPLE:
             self.add_user(settings, role)
@@ -202,7 +202,7 @@ class Image(unittest.TestCase):
         self.assertTrue(found, commands)
         return "".join(self.in_container(pod["spec"], containers[name or default], *shlex.split(command)) for name, command in found)
 
-    def test_backup_and_restore_of_the_manual(self):
+    def test_backup_and_restore_steps_from_manual_work(self):
         _, settings = self.install()
         self.add_user(settings, "admin")
         for secret, role in (("broker", "sb_app"), ("broker-owner", "sb_owner")):
@@ -240,7 +240,7 @@ class Image(unittest.TestCase):
         self.assertEqual(self.build(), self.digest)
         self.assertEqual(run("sha256sum", self.archive), before)
 
-    def test_labels(self):
+    def test_labels_user_and_command_are_set(self):
         settings = json.loads(self.podman("image", "inspect", self.image))[0]["Config"]
         labels = {name.rpartition(".")[2]: value for name, value in settings["Labels"].items()}
         self.assertEqual(labels["version"], run("dpkg-deb", "--field", glob.glob(f"{self.packages}/*server*.deb")[0], "Version").strip())
@@ -249,7 +249,7 @@ class Image(unittest.TestCase):
         self.assertNotIn("Entrypoint", settings)
         self.assertEqual(settings["Cmd"], ["sb-server", "serve"])
 
-    def test_content(self):
+    def test_content_has_sboms_and_no_setuid_files_or_build_leftovers(self):
         mounted = self.podman("image", "mount", self.image).strip()
         self.addCleanup(self.podman, "image", "unmount", "--all")
         found = run("find", mounted, "-type", "f", "-printf", "%m /%P\n")

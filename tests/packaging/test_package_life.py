@@ -81,7 +81,7 @@ class PackageLife(unittest.TestCase):
     server = ""
 
     # The steps build on each other, so one test runs them in this order.
-    def test_life(self):
+    def test_packages_install_run_upgrade_and_purge(self):
         for step in (self.conffiles, self.install, self.first_run, self.agent, self.access, self.life_cycle,
                      self.hang, self.slow_stop, self.database_comes_late, self.tls, self.production, self.upgrade, self.restore,
                      self.old_data, self.another_key_service, self.purge):

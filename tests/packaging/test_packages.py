@@ -52,18 +52,18 @@ class Packages(unittest.TestCase):
             found[path.split(" -> ")[0].removeprefix(".")] = (mode, owner)
         return found
 
-    def test_there_is_one_for_each_program(self):
+    def test_each_program_has_package(self):
         for name, program in PROGRAMS.items():
             self.assertIn(name, self.packages)
             self.assertEqual(self.modes(name)[f"/usr/bin/{program}"], ("-rwxr-xr-x", "root/root"))
 
-    def test_everything_belongs_to_root_and_to_nobody_else(self):
+    def test_files_are_owned_and_writable_only_by_root(self):
         for name in self.packages:
             for path, (mode, owner) in self.modes(name).items():
                 self.assertEqual(owner, "root/root", path)
                 self.assertNotIn("w", mode[4:], path)
 
-    def test_pages_come_with_what_they_point_at(self):
+    def test_packaged_docs_have_no_broken_links(self):
         for name in self.packages:
             folder = f"{self.trees[name]}/usr/share/doc/secret-broker-{name}"
             pages = glob.glob(f"{folder}/**/*.md", recursive=True)
@@ -75,7 +75,7 @@ class Packages(unittest.TestCase):
                 for link in links:
                     self.assertTrue(os.path.exists(f"{os.path.dirname(path)}/{link}"), f"{path}: {link}")
 
-    def test_each_has_the_changes_of_its_version(self):
+    def test_each_package_has_changelog_for_its_version(self):
         for name in self.packages:
             with open(f"{self.trees[name]}/usr/share/doc/secret-broker-{name}/CHANGELOG.md", encoding="utf-8") as changes:
                 text = changes.read()
@@ -86,13 +86,13 @@ class Packages(unittest.TestCase):
             self.assertEqual(newest.count("\n  * "), 1, "Changes belong in CHANGELOG.md only.")
 
     @unittest.skipUnless(built_commit(), "these sources name no commit")
-    def test_each_names_its_commit(self):
+    def test_each_package_records_its_commit(self):
         for name in self.packages:
             self.assertIn(f"Built from commit {built_commit()}.", self.field(name, "Description"))
             with open(f"{self.trees[name]}/usr/share/doc/secret-broker-{name}/sbom.spdx.json", encoding="utf-8") as bill:
                 self.assertEqual(json.load(bill)["packages"][0]["sourceInfo"], f"built from commit {built_commit()}")
 
-    def test_dpkg_has_nothing_to_ask(self):
+    def test_packages_have_no_conffiles(self):
         """The packages contain no conffiles.
 
         An upgrade without a terminal stops at a changed conffile, and every installation changes
@@ -105,7 +105,7 @@ class Packages(unittest.TestCase):
             wanted = ("/etc/", "/etc/secret-broker") if name in DAEMONS else ()
             self.assertEqual(owned, [f"{self.trees[name]}{path}" for path in wanted])
 
-    def test_example_for_haproxy_is_sound(self):
+    def test_haproxy_example_is_valid(self):
         """Checks the packaged file, with the files that it refers to."""
         with open(f"{self.trees['server']}/usr/share/doc/secret-broker-server/examples/haproxy.cfg", encoding="utf-8") as example:
             text = example.read()
@@ -137,13 +137,13 @@ class Packages(unittest.TestCase):
             self.assertEqual(chosen, {"server": [], "agent": [
                 "SB_AGENT_PRIVATE_KEY_FILE=/var/lib/secret-broker-agent/agent.key"]}[name])
 
-    def test_server_refuses_to_start_as_it_is_delivered_and_says_why(self):
+    def test_unconfigured_server_reports_missing_setting(self):
         done = subprocess.run([f"{self.trees['server']}/usr/bin/sb-server", "check-config"], env={}, capture_output=True,
                               text=True, check=False)
         self.assertEqual(done.returncode, 2)
         self.assertIn("SB_JWT_SECRET", done.stderr)
 
-    def test_dependencies(self):
+    def test_packages_declare_expected_dependencies(self):
         for name in self.packages:
             self.assertRegex(self.field(name, "Depends"), r"libc6 \(>= [0-9.]+\)")
             self.assertRegex(self.field(name, "Depends"), rf"libqt6core6{T64} \(>= 6\.")
@@ -155,7 +155,7 @@ class Packages(unittest.TestCase):
         self.assertIn("adduser", self.field("agent", "Depends"))
         self.assertNotIn("libpq5", self.field("agent", "Depends"))
 
-    def test_units_are_sound_and_shut_in(self):
+    def test_systemd_units_are_valid_and_hardened(self):
         for name in DAEMONS:
             unit = f"{self.trees[name]}{cached('SB_UNIT_DIR')}/sb-{name}.service"
             # The programs are not installed here, so errors about missing programs are expected.
@@ -173,7 +173,7 @@ class Packages(unittest.TestCase):
             self.assertRegex(text, r"\nLimitMEMLOCK=\d+M\n")
             self.assertIn(f"User=secret-broker{'-agent' if name == 'agent' else ''}\n", text)
 
-    def test_pages_match_the_help(self):
+    def test_man_pages_match_help_output(self):
         sections = {"server": 8, "agent": 8, "cli": 1, "console": 1}
         pages = {}
         for name, program in PROGRAMS.items():
@@ -193,7 +193,7 @@ class Packages(unittest.TestCase):
         self.assertIn(".SS request patch\n", pages["cli"])
         self.assertIn("--value-stdin", pages["cli"])
 
-    def test_the_desktop_knows_the_console(self):
+    def test_console_has_valid_desktop_entry_and_icon(self):
         share = f"{self.trees['console']}/usr/share"
         self.assertEqual(run("desktop-file-validate", f"{share}/applications/sb-console.desktop"), "")
         output = run("appstreamcli", "validate", "--no-net", f"{share}/metainfo/org.secret_broker.console.metainfo.xml")
@@ -237,7 +237,7 @@ class Packages(unittest.TestCase):
         path = f"{share}/fish/vendor_completions.d/sbctl.fish"
         self.assertIn("patch", run("fish", "-c", f"source {path}; complete -C 'sbctl request '", env=surroundings))
 
-    def test_bill_of_materials(self):
+    def test_bill_of_materials_matches_libraries_and_binary(self):
         for name, program in PROGRAMS.items():
             with open(f"{self.trees[name]}/usr/share/doc/secret-broker-{name}/sbom.spdx.json", encoding="utf-8") as text:
                 bill = json.load(text)
@@ -255,7 +255,7 @@ class Packages(unittest.TestCase):
             for relation in bill["relationships"]:
                 self.assertLessEqual({relation["spdxElementId"], relation["relatedSpdxElement"]}, ids)
 
-    def test_maintainer_is_whom_the_build_names(self):
+    def test_maintainer_matches_build_setting(self):
         contact = cached("SB_PACKAGE_CONTACT")
         for name in self.packages:
             self.assertEqual(self.field(name, "Maintainer"), contact)
@@ -269,7 +269,7 @@ class Packages(unittest.TestCase):
         self.assertEqual(errors, [])
         self.assertNotIn("internal error", output)
 
-    def test_the_same_build_packs_to_the_same_bytes(self):
+    def test_repackaging_same_build_gives_identical_bytes(self):
         again = make_packages("DEB", f"{self.directory}/again", *ONE_PACKAGE, *QUICKLY_PACKED)
         self.assertIn("cli", again)
         for name, path in again.items():

@@ -23,7 +23,7 @@ def recipes():
 
 
 class Recipes(unittest.TestCase):
-    def test_an_agent_is_limited_to_the_store_that_it_names(self):
+    def test_examples_limit_agent_to_its_configured_store(self):
         self.assertGreaterEqual(len(recipes()), 5)
         for name, text in recipes().items():
             named = re.findall(r"SB_CLUSTER_NAME(?:=|: |\s+value: )([\w-]+)", text)
@@ -39,7 +39,7 @@ class Recipes(unittest.TestCase):
                     self.assertRegex(text, r"SB_CP_ENDPOINT(?:=|: |\s+value: )https://")
                     self.assertNotRegex(text, r"(?m)^ *SB_INSECURE_TRANSPORT")
 
-    def test_no_recipe_stores_the_token_of_whoever_types_it(self):
+    def test_examples_do_not_use_readers_own_vault_token(self):
         for page in ("agents", "containers", "install", "tutorial"):
             self.assertNotRegex(text_of(f"docs/{page}.md"), r"\$\{?VAULT_TOKEN")
 

@@ -108,7 +108,7 @@ class ReleasedPackages(unittest.TestCase):
         self.assertEqual([name.split("+")[0] for name in self.sql("SELECT agent_version FROM agents")], [version])
         self.log_in("ada")
 
-    def test_each_release(self):
+    def test_upgrade_from_each_release_works(self):
         for release in RELEASES:
             with self.subTest(release):
                 self.upgrade_from(release)

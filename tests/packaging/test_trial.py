@@ -15,7 +15,7 @@ from trial_steps import try_out
 
 
 class Trial(unittest.TestCase):
-    def test_the_manual_as_it_stands(self):
+    def test_trial_instructions_work_as_written(self):
         with tempfile.TemporaryDirectory(prefix="sb-trial-") as directory:
             try_out(self, release_here(), make_packages("DEB", directory).values())
 

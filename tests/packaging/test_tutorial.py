@@ -203,7 +203,7 @@ class Tutorial(unittest.TestCase):
         self.assertNotIn(VALUE, "".join(self.mails_to("ben") + self.mails_to("dora")))
         self.assertEqual(self.mails_to("emil"), [])
 
-    def test_the_page_as_it_stands(self):
+    def test_tutorial_works_as_written(self):
         try:
             self.set_up_as_ada()
             self.change_a_password()

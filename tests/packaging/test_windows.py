@@ -133,7 +133,7 @@ class Windows(programs.ProgramTest):
         self.admin = self.people["admin"]
         self.sbctl("developer", "request", "patch", "file", SECRET, "--value-stdin", "PASSWORD", "--justification", "Grüße", typed=VALUE)
 
-    def test_life(self):
+    def test_programs_install_run_upgrade_and_uninstall(self):
         try:
             for step in (self.install, self.trust_a_file, self.trust_the_issuer, self.limit_trust, self.use_the_proxy, self.ask_at_the_terminal,
                          self.use_sbctl, self.start_first, self.approve, self.follow_the_theme, self.refuse_an_upgrade, self.upgrade,

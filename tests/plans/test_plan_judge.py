@@ -13,7 +13,7 @@ def node(kind, table=None, rows=0, loops=1, discarded=0, inner=()):
 
 
 class Judge(unittest.TestCase):
-    def test_rows_count_over_all_loops(self):
+    def test_row_counts_are_summed_over_all_loops(self):
         for root, expected in [
                 (node("Seq Scan", "access_requests", rows=10_000), []),
                 (node("Seq Scan", "access_requests", rows=1, discarded=10_000), [("access_requests", 10_001)]),
@@ -26,13 +26,13 @@ class Judge(unittest.TestCase):
                 self.assertEqual(findings_of({"Query Text": "PREPARE p_1 AS \n SELECT\n  1", "Plan": root}),
                                  [Finding("SELECT 1", *each) for each in expected])
 
-    def test_an_excuse_has_its_statement_table_and_limit(self):
+    def test_exemption_covers_only_its_statement_table_and_row_limit(self):
         excuse, finding = Excuse("count(*)", "approvals", "A total."), Finding("SELECT count(*)", "approvals", 100_000)
         self.assertTrue(excuse.covers(finding))
         for other in ({"statement": "SELECT 1"}, {"table": "sync_jobs"}, {"rows": 100_001}):
             self.assertFalse(excuse.covers(finding._replace(**other)))
 
-    def test_half_a_plan_waits_for_its_rest(self):
+    def test_partially_logged_plan_is_buffered_until_complete(self):
         plan = {"Query Text": "SELECT 1", "Plan": node("Result")}
         entry = ("LOG:  duration: 1.5 ms  plan:\n" + textwrap.indent(json.dumps(plan, indent=2), "\t") + "\n").encode()
         plans, rest = plans_in(entry + entry[:-5])

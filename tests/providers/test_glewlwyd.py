@@ -28,7 +28,7 @@ class BesideGlewlwyd(unittest.TestCase):
         cls.company = Company(place.name, url, cls.provider.issuer, SB_OIDC_SCOPES="openid")
         cls.addClassCleanup(cls.company.stop)
 
-    def test_each_algorithm_and_a_logout(self):
+    def test_login_works_with_each_algorithm_and_logout_ends_it(self):
         browser = self.provider.browser_of("ada", PASSWORD)
         for key in ("RS256", "PS256", "ES256", "EdDSA"):
             with self.subTest(key):

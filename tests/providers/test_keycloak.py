@@ -41,7 +41,7 @@ class BesideKeycloak(unittest.TestCase):
         code, output, page = self.company.browse(browser.name, browser.visit, "login", "--sso")
         self.assertEqual(code, 0, f"{output} {page}")
 
-    def test_groups_give_and_take_roles(self):
+    def test_group_membership_grants_and_revokes_roles(self):
         with open(f"{self.place}/groups.yaml", "w", encoding="utf-8") as file:
             file.write("group_roles:\n  - role: approver\n    groups: [shop-leads]\n")
         self.company.broker.sbctl("admin", "apply", "--yes", "-f", file.name)
@@ -68,7 +68,7 @@ class BesideKeycloak(unittest.TestCase):
         self.assertEqual(broker.pipeline(self.provider.add_workload("other", self.url)[1], "whoami"), "sub")
         self.assertEqual(broker.pipeline(self.provider.add_workload("elsewhere", "vault")[1], "whoami"), "aud")
 
-    def test_leavers_are_logged_out(self):
+    def test_login_ends_when_user_is_disabled_deleted_or_logged_out(self):
         browsers = {name: self.provider.add_person(name) for name in ("stays", "disabled", "deleted", "logged-out")}
         for browser in browsers.values():
             self.log_in(browser)
@@ -80,7 +80,7 @@ class BesideKeycloak(unittest.TestCase):
             wait_for(lambda name=name: not self.company.whoami(name), f"the login ends: {name}")
         self.assertTrue(self.company.whoami("stays"))
 
-    def test_fresh_login(self):
+    def test_fresh_login_rule_forces_reauthentication(self):
         broker = self.company.broker
         eve = self.provider.add_person("eve")
         self.log_in(eve)
@@ -94,7 +94,7 @@ class BesideKeycloak(unittest.TestCase):
         code, output, _ = self.company.browse("eve", eve.visit, "request", "approve", number)
         self.assertEqual((code, eve.logins), (0, 2), output)
 
-    def test_new_address(self):
+    def test_move_identities_keeps_account_after_issuer_change(self):
         kim = self.provider.add_person("kim")
         self.log_in(kim)
         account = self.company.whoami("kim")["id"]

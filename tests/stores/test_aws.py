@@ -26,7 +26,7 @@ class BesideAws(unittest.TestCase):
         ended = self.broker.ended(number)
         self.assertEqual(ended["status"], "executed", ended)
 
-    def test_a_patch_and_a_read(self):
+    def test_a_patch_writes_one_version_and_can_be_read_back(self):
         self.aws.must("CreateSecret", Name="shop/db", SecretString='{"PORT":5432,"PASSWORD":"old"}')
         before = self.aws.labels("shop/db")["AWSCURRENT"]
         self.executed(self.broker.patch("shop/db", "PASSWORD", "new"))
@@ -41,7 +41,7 @@ class BesideAws(unittest.TestCase):
         self.executed(read)
         self.assertIn("new", self.broker.sbctl("developer", "reveal", read, "--key", "PASSWORD"))
 
-    def test_a_removal_and_its_undo(self):
+    def test_a_removal_of_key_can_be_undone(self):
         self.aws.must("CreateSecret", Name="shop/undo", SecretString='{"PORT":5432,"OLD":"x"}')
         change = self.broker.approved("patch", "aws-sm", "shop/undo", "--remove", "OLD", "--value-stdin", "NEW", given="y")
         self.executed(change)
@@ -53,18 +53,18 @@ class BesideAws(unittest.TestCase):
         self.assertEqual(self.aws.value("shop/undo"), '{"PORT":5433,"OLD":"x"}')
         self.assertIn("had changed the secret in the meantime", self.broker.status(undo)["note"])
 
-    def test_the_undo_of_a_new_secret(self):
+    def test_undo_of_new_secret_leaves_it_empty(self):
         change = self.broker.patch("shop/made", "K", "v")
         self.executed(change)
         self.executed(self.broker.approved("undo", change))
         self.assertEqual(self.aws.value("shop/made"), "{}")
 
-    def test_plain_text(self):
+    def test_plain_text_secret_can_be_replaced(self):
         self.aws.must("CreateSecret", Name="shop/plain", SecretString="old")
         self.executed(self.broker.patch("shop/plain", "value", "new"))
         self.assertEqual(self.aws.value("shop/plain"), "new")
 
-    def test_a_key_file(self):
+    def test_a_json_secret_is_replaced_only_with_whole_value_option(self):
         self.aws.must("CreateSecret", Name="shop/key", SecretString='{"key": "old"}')
         ended = self.broker.ended(self.broker.patch("shop/key", "value", '{"key": "new"}'))
         self.assertIn("--whole-value", ended["failure_reason"])
@@ -74,21 +74,21 @@ class BesideAws(unittest.TestCase):
         self.executed(self.broker.approved("undo", change))
         self.assertEqual(self.aws.value("shop/key"), '{"key": "old"}')
 
-    def test_secrets_without_a_value(self):
+    def test_secrets_that_are_new_or_empty_can_be_patched(self):
         self.executed(self.broker.patch("shop/new", "K", "v"))
         self.assertEqual(self.aws.value("shop/new"), '{"K":"v"}')
         self.aws.must("CreateSecret", Name="shop/empty")
         self.executed(self.broker.patch("shop/empty", "K", "v"))
         self.assertEqual(self.aws.value("shop/empty"), '{"K":"v"}')
 
-    def test_a_deleted_secret(self):
+    def test_a_deleted_secret_fails_patch_with_restore_hint(self):
         self.aws.must("CreateSecret", Name="shop/old", SecretString="{}")
         self.aws.must("DeleteSecret", SecretId="shop/old")
         ended = self.broker.ended(self.broker.patch("shop/old", "K", "v"))
         self.assertEqual(ended["status"], "failed", ended)
         self.assertIn("restore-secret", json.dumps(ended))
 
-    def test_a_discovery(self):
+    def test_a_discovery_imports_tags_as_labels(self):
         self.aws.must("CreateSecret", Name="hr/pay", SecretString="{}", Tags=[{"Key": "team", "Value": "hr"}])
         job = json.loads(self.broker.sbctl("admin", "job", "discover", "aws-sm", "--cluster", "day"))["id"]
 

@@ -35,7 +35,7 @@ class BesideParameterStore(unittest.TestCase):
         tags = self.aws.must("ListTagsForResource", ResourceType="Parameter", ResourceId=name)["TagList"]
         return {member: described.get(member) for member in ("Type", "KeyId", "Tier", "Description", "AllowedPattern")} | {"Tags": tags}
 
-    def test_a_change_a_read_and_an_undo(self):
+    def test_a_change_can_be_read_and_undone_keeping_attributes(self):
         name = "/shop/prod/DB_PASSWORD"
         self.aws.put(name, "old", KeyId="alias/shop", Tier="Advanced", Description="The database", AllowedPattern="^[a-z]+$",
                      Tags=[{"Key": "team", "Value": "shop"}])
@@ -49,7 +49,7 @@ class BesideParameterStore(unittest.TestCase):
         self.assertEqual(self.executed(self.broker.approved("undo", change))["version_after"], "3")
         self.assertEqual((self.aws.value(name), self.attributes(name)), ("old", attributes))
 
-    def test_a_removal_and_its_undo(self):
+    def test_a_removal_of_key_can_be_undone(self):
         self.aws.put("/shop/db", '{"PORT":5432,"OLD":"x"}', Type="String")
         change = self.broker.approved("patch", "aws-params", "/shop/db", "--remove", "OLD", "--value-stdin", "NEW", given="y")
         self.assertIn("unencrypted", self.executed(change)["note"])
@@ -57,7 +57,7 @@ class BesideParameterStore(unittest.TestCase):
         self.executed(self.broker.approved("undo", change))
         self.assertEqual(json.loads(self.aws.value("/shop/db")), {"PORT": 5432, "OLD": "x"})
 
-    def test_a_new_parameter_with_a_random_value(self):
+    def test_a_new_parameter_is_created_as_secure_string(self):
         self.executed(self.broker.approved("patch", "aws-params", "/shop/token", "--generate", "value", "--length", "40"))
         self.assertEqual(len(self.aws.value("/shop/token")), 40)
         attributes = self.attributes("/shop/token")
@@ -82,14 +82,14 @@ class BesideParameterStore(unittest.TestCase):
         self.broker.sbctl("admin", "job", "discover", "aws-params", "--store", "day", "--wait")
         self.assertIn("/flat", [secret["secret_ref"] for secret in json.loads(self.broker.sbctl("admin", "secret", "list"))["items"]])
 
-    def test_the_agent_conforms(self):
+    def test_the_agent_passes_conformance_check(self):
         checked = run([f"{BIN}/sbctl", "agent", "conformance", "--provider", "aws-params", "--run", f"-u SB_FILE_ROOT {BIN}/sb-agent"],
                       env={**self.aws.settings(), "PATH": "/usr/bin:/bin", "HOME": self.place.name, "SB_CLAIM_INTERVAL": "200ms"})
         self.assertIn("undoes a change", checked.stdout)
 
 
 class Locked(unittest.TestCase):
-    def test_signed_changes_and_their_undo(self):
+    def test_signed_changes_can_be_executed_and_undone(self):
         folder = self.enterContext(tempfile.TemporaryDirectory(prefix="aws-params-"))
         aws = AwsParameters(f"{BUILD}/tests", folder)
         self.addCleanup(aws.stop)

@@ -99,7 +99,7 @@ class ByGoogle(Judge, unittest.TestCase):
     def create(self, name):
         return self.sdk.create_secret(parent=self.parent, secret_id=name, secret={"replication": {"automatic": {}}}).name
 
-    def test_each_reads_what_the_other_has_written(self):
+    def test_agent_and_sdk_read_each_others_writes(self):
         name = self.create("both")
         self.sdk.add_secret_version(parent=name, payload={"data": b'{"A":"old","B":1}'})
         self.patch("both", "A", "new")
@@ -107,14 +107,14 @@ class ByGoogle(Judge, unittest.TestCase):
         self.assertEqual((newest.name, newest.payload.data), (f"{name}/versions/2", b'{"A":"new","B":1}'))
         self.assertEqual(self.sdk.get_secret_version(name=newest.name).state, secrets.SecretVersion.State.ENABLED)
 
-    def test_the_bodies_of_the_agent_pass_the_strict_parser(self):
+    def test_the_bodies_sent_by_agent_pass_strict_sdk_parser(self):
         self.patch("made", "value", "123456789")
         payload = secrets.AddSecretVersionRequest.from_json(self.posts("made:addVersion", by_agent=True)[-1]).payload
         self.assertEqual((payload.data, payload.data_crc32c), (b"123456789", 0xE3069283))
         made = secrets.Secret.from_json(self.posts("secretId=made", by_agent=True)[-1])
         self.assertEqual([replica.location for replica in made.replication.user_managed.replicas], ["us-east1"])
 
-    def test_pages_and_refusals_are_understood(self):
+    def test_sdk_understands_pagination_and_errors_of_fake_server(self):
         names = {self.create(f"page{number}") for number in range(7)}
         self.assertLessEqual(names, {secret.name for secret in self.sdk.list_secrets(parent=self.parent)})
         name = min(names)
@@ -123,7 +123,7 @@ class ByGoogle(Judge, unittest.TestCase):
         self.sdk.add_secret_version(parent=name, payload={"data": b"123456789", "data_crc32c": 0xE3069283})
         self.assertRaises(exceptions.BadRequest, self.sdk.add_secret_version, parent=name, payload={"data": b"other", "data_crc32c": 0xE3069283})
 
-    def test_the_agent_signs_what_the_sdk_signs(self):
+    def test_the_agent_signs_same_jwt_claims_as_sdk(self):
         def signed(by_agent):
             # The path of an exchange ends with the same word.
             forms = [dict(urllib.parse.parse_qsl(body)) for body in self.posts("/token", by_agent)]
@@ -163,7 +163,7 @@ class ByAzure(Judge, unittest.TestCase):
         self.sdk = SecretClient(url, login, api_version="7.4", verify_challenge_resource=False, **trust)
         self.addCleanup(self.sdk.close)
 
-    def test_each_reads_what_the_other_has_written(self):
+    def test_agent_and_sdk_read_each_others_writes(self):
         end = datetime.datetime.now(datetime.timezone.utc) + datetime.timedelta(days=30)
         old = self.sdk.set_secret("Both", '{"A":"old","B":1}', tags={"team": "shop"}, content_type="application/json", expires_on=end)
         self.patch("both", "A", "new")
@@ -177,7 +177,7 @@ class ByAzure(Judge, unittest.TestCase):
         ours, theirs = (json.loads(self.posts("/secrets/Both", by_agent)[-1]) for by_agent in (True, False))
         self.assertEqual((ours.keys(), ours["attributes"].keys()), (theirs.keys(), theirs["attributes"].keys()))
 
-    def test_pages_and_refusals_are_understood(self):
+    def test_sdk_understands_pagination_and_errors_of_fake_server(self):
         names = {self.sdk.set_secret(f"page{number}", "x").name for number in range(30)}
         self.assertLessEqual(names, {secret.name for secret in self.sdk.list_properties_of_secrets()})
         self.assertRaises(ResourceNotFoundError, self.sdk.get_secret, "none")

@@ -23,7 +23,7 @@ from postgres import Postgres
 class DatabaseUsers(DatabaseSite):
     """The tests for PostgreSQL that also run with the fake Vault."""
 
-    def test_the_manual_ends_with_a_working_psql(self):
+    def test_the_documented_steps_give_working_psql_session(self):
         self.assertIn(PROTECT.splitlines()[1].removesuffix(" --yes"), self.advice)
         before = self.creations()
         query = Path(self.directory, "query")
@@ -146,7 +146,7 @@ class DatabaseUsers(DatabaseSite):
         self.database.sql("DROP TABLE elsewhere", "postgres")
         wait_for(lambda: not self.in_database(request), "the user is dropped", pause=0.5)
 
-    def test_a_lease_that_vault_lost_is_not_confirmed(self):
+    def test_a_lease_lost_by_vault_needs_manual_confirmation(self):
         request = self.approved()
         user = self.reveal(request)
         lease = psql(self.broker.server.database_url, f"SELECT lease_id FROM database_users WHERE request_id = '{request}'")
@@ -182,7 +182,7 @@ class DatabaseUsers(DatabaseSite):
         sbctl(*confirm, "--all", env=admin)
         self.expect_removed(request)
 
-    def test_a_creation_waits_only_if_no_user_can_exist(self):
+    def test_a_creation_is_retried_only_if_no_user_was_created(self):
         for trouble in ({"status": 429}, {"status": 503, "error": "Vault is sealed"}):
             refused = self.to_vault.refuse("^/v1/database/creds/", **trouble)
             request = self.approved()
@@ -205,7 +205,7 @@ class DatabaseUsers(DatabaseSite):
             failed = self.wait_until(self.approved(), lambda shown: shown["status"] == "failed")
             self.assertIn("agent's log", failed["failure_reason"])
 
-    def test_a_failed_renewal_waits_only_if_its_user_was_dropped(self):
+    def test_a_failed_renewal_is_retried_only_if_user_was_dropped(self):
         before = self.creations()
         self.to_vault.refuse("/leases/renew/", 429)
         request = self.approved()
@@ -218,7 +218,7 @@ class DatabaseUsers(DatabaseSite):
         ended = self.wait_until(self.approved(), lambda shown: shown["status"] != "approved")
         self.assertEqual((ended["status"], self.creations()), ("failed", before + 3))
 
-    def test_the_agent_has_narrow_rights(self):
+    def test_the_agent_has_minimal_vault_permissions(self):
         token = Path(self.directory, "vault-token").read_text(encoding="utf-8")
         for method, path, body, status in (
                 ("GET", "database/creds/shop-read", None, 403),
@@ -249,7 +249,7 @@ class DatabaseUsers(DatabaseSite):
         self.assertEqual(self.creations(), before + 1)
         wait_for(lambda: not self.in_database(request), "the user is revoked", pause=0.5)
 
-    def test_a_user_whose_record_is_in_doubt_is_left_to_the_server(self):
+    def test_a_user_with_lost_record_response_is_still_removed(self):
         def cut_off():
             self.to_server.is_down = True
             self.agent.terminate()
@@ -283,7 +283,7 @@ class DatabaseUsers(DatabaseSite):
         self.reveal(request)
         self.end(request)
 
-    def test_with_simpler_statements_a_user_works_until_its_expiry(self):
+    def test_with_plain_drop_role_an_undroppable_user_works_until_expiry(self):
         self.add_role("shop-plain", "15s", 'DROP ROLE \\"{{name}}\\";')
         request = self.approved("shop-plain")
         user = self.reveal(request)
@@ -305,7 +305,7 @@ class DatabaseUsers(DatabaseSite):
             self.confirm(request)
         self.expect_removed(request, user)
 
-    def test_users_end_on_time_after_crashes_and_with_everything_stopped(self):
+    def test_users_expire_on_time_despite_crashes_and_outages(self):
         vault, server = self.to_vault, self.to_server
         requests = []
         for tap, step in ((vault, "/token/create/"), (vault, "^/v1/database/creds/"), (vault, "/leases/renew/"), (server, "/database-user$"),
@@ -463,7 +463,7 @@ class WithRealVault(DatabaseUsers, AnyDatabaseTests):
         self.wait_until(request, lambda shown: any(user["state"] != "active" for user in shown["database_users"]))
         self.expect_removed(request)
 
-    def test_an_agent_with_a_batch_token_says_so(self):
+    def test_an_agent_with_batch_token_fails_request_with_cause(self):
         token = self.vault.must("POST", "auth/token/create-orphan", {"policies": ["secret-broker-database-agent"], "type": "batch"})
         Path(self.directory, "batch-token").write_text(token["auth"]["client_token"], encoding="utf-8")
         os.chmod(f"{self.directory}/batch-token", 0o600)
@@ -506,7 +506,7 @@ class InOpenBaoWithMariaDb(WithOpenBao, AnyDatabaseTests, unittest.TestCase):
     def start_database(cls):
         return MariaDb()
 
-    def test_the_manual_ends_with_a_working_client(self):
+    def test_the_documented_steps_give_working_mysql_session(self):
         request = self.approved(seconds=7200)
         self.reveal(request)
         output = run(["bash", "-c", MYSQL_REQUEST], self.environment("developer"), typed="SELECT current_user(), id FROM orders").stdout

@@ -103,7 +103,7 @@ class Delete:
         self.assertIn("has changed since the request", self.carry_out(request, "failed")["failure_reason"])
         self.assertEqual(self.read(ref), {"PASSWORD": "newer"})
 
-    def test_a_change_of_the_deleted_name(self):
+    def test_a_change_after_delete_either_fails_or_blocks_restore(self):
         ref = self.known("shop/again")
         delete = self.carry_out(self.ask_to_delete(ref))
         change = self.broker.ended(self.broker.patch(ref, "K", "new"))
@@ -164,7 +164,7 @@ class InOpenBao(Delete, unittest.TestCase):
         self.assertIn(status, (200, 404))
         return response["data"]["data"] if status == 200 else None
 
-    def test_each_right_is_needed_and_named(self):
+    def test_each_missing_capability_is_reported(self):
         self.addCleanup(self.allow, self.policy)
         ref = self.known("shop/rights")
         self.allow(self.policy.replace("kv/delete/", "other/"))
@@ -176,32 +176,32 @@ class InOpenBao(Delete, unittest.TestCase):
         self.undo(delete)
         self.assertEqual(self.read(ref), VALUES)
 
-    def test_the_agents_rights_destroy_nothing(self):
+    def test_the_agent_policy_forbids_permanent_deletion(self):
         self.put("shop/safe", VALUES)
         self.assertEqual(self.bao.call("POST", "kv/destroy/shop/safe", {"versions": [1]}, self.token)[0], 403)
         self.assertEqual(self.bao.call("DELETE", "kv/metadata/shop/safe", None, self.token)[0], 403)
 
-    def test_a_restore_revives_no_other_version(self):
+    def test_a_restore_undeletes_only_the_deleted_version(self):
         ref = self.known("shop/leaked")
         self.bao.must("POST", f"kv/delete/{ref}", {"versions": [1]})
         self.undo(self.carry_out(self.ask_to_delete(ref)))
         self.assertEqual(self.bao.secret(ref), (VALUES, 2))
         self.assertIsNone(self.read(f"{ref}?version=1"))
 
-    def test_a_restore_replaces_no_secret_that_the_server_has_not_seen(self):
+    def test_a_restore_does_not_replace_secret_created_outside(self):
         ref = self.known("shop/taken")
         restore = self.call("developer", f"POST /requests/{self.carry_out(self.ask_to_delete(ref))['id']}/undo", {"justification": "back"})
         self.put(ref, {"K": "new"})
         self.assertIn("A different secret now has this name", self.carry_out(restore, "failed")["failure_reason"])
         self.assertEqual(self.read(ref), {"K": "new"})
 
-    def test_a_destroyed_version_cannot_come_back(self):
+    def test_a_destroyed_version_cannot_be_restored(self):
         ref = self.known("shop/destroyed")
         delete = self.carry_out(self.ask_to_delete(ref))
         self.bao.must("POST", f"kv/destroy/{ref}", {"versions": [2]})
         self.assertIn("no longer available in the store", self.undo(delete, "failed")["failure_reason"])
 
-    def test_the_same_number_of_a_new_secret_is_not_deleted(self):
+    def test_the_delete_fails_for_recreated_secret_with_same_version(self):
         ref = self.known("shop/twin")
         request = self.ask_to_delete(ref)
         self.bao.must("DELETE", f"kv/metadata/{ref}")
@@ -271,18 +271,18 @@ class InAws(Delete, unittest.TestCase):
         self.assertIn(status, (200, 400))
         return json.loads(response["SecretString"]) if status == 200 else None
 
-    def test_a_missing_right_is_named(self):
+    def test_a_missing_iam_permission_is_reported(self):
         self.addCleanup(setattr, self.gate, "statements", self.gate.statements)
         self.gate.statements = self.for_changes
         ref = self.known("shop/rights")
         self.assertIn("secretsmanager:DeleteSecret", self.carry_out(self.ask_to_delete(ref), "failed")["failure_reason"])
         self.assertEqual(self.read(ref), VALUES)
 
-    def test_the_agents_rights_destroy_nothing_early(self):
+    def test_the_agent_policy_forbids_shortening_recovery_window(self):
         for more in ({"ForceDeleteWithoutRecovery": True}, {"RecoveryWindowInDays": 7}):
             self.assertFalse(self.gate.allows("DeleteSecret", {"SecretId": "shop/safe", **more}))
 
-    def test_a_secret_with_replicas_stays(self):
+    def test_a_secret_with_replicas_is_not_deleted(self):
         ref = self.known("shop/everywhere")
         self.aws.must("ReplicateSecretToRegions", SecretId=ref, AddReplicaRegions=[{"Region": "eu-west-1"}])
         self.assertIn("has replicas", self.carry_out(self.ask_to_delete(ref), "failed")["failure_reason"])

@@ -15,7 +15,7 @@ from openbao import OpenBao, program
 
 
 class FirstHour(unittest.TestCase):
-    def test_the_change_of_a_colleague_arrives(self):
+    def test_console_setup_leads_to_approved_change_in_openbao(self):
         place = tempfile.TemporaryDirectory(prefix="openbao-")
         self.addCleanup(place.cleanup)
         bao = OpenBao(program(f"{BUILD}/tests"), place.name)
@@ -29,7 +29,7 @@ class FirstHour(unittest.TestCase):
         os.makedirs(pictures, exist_ok=True)
         settings = {"SB_TEST_VAULT_ADDR": bao.url, "SB_TEST_VAULT_TOKEN": bao.new_token("agent"), "SB_TEST_PICTURES": pictures,
                     "QT_QPA_PLATFORM": "offscreen", "TZ": "UTC"}
-        subprocess.run([f"{BUILD}/tests/tst_first_hour", "threeDialogsLeadToAnApprovedChange"], env=os.environ | settings, check=True)
+        subprocess.run([f"{BUILD}/tests/tst_first_hour", "freshInstallReachesApprovedChangeInThreeDialogs"], env=os.environ | settings, check=True)
         self.assertEqual(bao.secret("shop/prod/db"), ({"PASSWORD": "new"}, 2))
         self.assertEqual(bao.secret("shop/dev/db"), ({"PASSWORD": "old"}, 1))
 

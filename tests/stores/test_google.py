@@ -37,7 +37,7 @@ class BesideFake(unittest.TestCase):
         self.broker.sbctl("admin", "job", "discover", "gcp-sm", "--cluster", "day", "--wait")
         return {secret["secret_ref"]: secret for secret in json.loads(self.broker.sbctl("admin", "secret", "list"))["items"]}
 
-    def test_a_change_a_read_and_an_undo(self):
+    def test_a_change_can_be_read_back_and_undone(self):
         self.google.create("db", b'{"PORT":5432,"OLD":"x"}')
         change = self.executed(self.broker.approved("patch", "gcp-sm", "db", "--remove", "OLD", "--value-stdin", "NEW", given="fresh"))
         self.assertEqual(self.google.newest("db"), (2, b'{"PORT":5432,"NEW":"fresh"}'))
@@ -46,13 +46,13 @@ class BesideFake(unittest.TestCase):
         self.executed(self.broker.approved("undo", change))
         self.assertEqual(self.google.newest("db"), (3, b'{"PORT":5432,"OLD":"x"}'))
 
-    def test_a_new_plain_secret_with_a_random_value(self):
+    def test_a_new_plain_secret_can_get_generated_value(self):
         self.executed(self.broker.approved("patch", "gcp-sm", "made", "--generate", "value"))
         number, value = self.google.newest("made")
         self.assertEqual(number, 1)
         self.assertRegex(value, rb"^[^{]{16,}$")
 
-    def test_a_discovered_secret_without_a_version_gets_its_first(self):
+    def test_a_discovered_secret_without_versions_can_be_patched(self):
         self.google.create("by-terraform", labels={"team": "hr"})
         self.assertEqual(self.discovered()["by-terraform"]["labels"], {"team": "hr"})
         self.executed(self.broker.patch("by-terraform", "value", "first"))
@@ -67,7 +67,7 @@ class BesideDrongo(BesideFake):
         cls.addClassCleanup(drongo.stop)
         return {"SB_GCP_ENDPOINT": drongo.url}
 
-    def test_no_patch_builds_on_the_version_before_a_disabled_one(self):
+    def test_patch_fails_if_latest_version_is_disabled(self):
         """Unlike Google, drongo answers `latest` with that version."""
         self.google.create("off", b'{"K":"1"}')
         self.google.add("off", b'{"K":"2"}')

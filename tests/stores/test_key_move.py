@@ -20,7 +20,7 @@ class KeyMove(KeyFileTest):
         bao.must("POST", "transit/keys/broker")
         return bao, {"SB_KMS_BACKEND": "vault-transit", "SB_KMS_VAULT_ADDR": bao.url, "SB_KMS_VAULT_KEY": "broker"}
 
-    def test_a_start_with_a_refused_secret_id_waits_and_locks_no_role(self):
+    def test_rejected_secret_id_delays_start_without_role_lockout(self):
         bao, transit = self.start_transit()
         bao.must("PUT", "sys/policies/acl/server", {"policy": 'path "transit/*" { capabilities = ["update"] }'})
         bao.must("POST", "sys/auth/approle", {"type": "approle"})
@@ -58,7 +58,7 @@ class KeyMove(KeyFileTest):
         for command in ("doctor", "check-config"):
             self.assertIn("Vault rejected the login", self.command(1, command, "", self.old, **transit))
 
-    def test_second_factors_and_waiting_values_survive(self):
+    def test_second_factors_and_pending_values_survive_move_to_transit(self):
         bao, transit = self.start_transit()
         transit["SB_KMS_VAULT_TOKEN"] = bao.token
         self.add_second_factor("approver")

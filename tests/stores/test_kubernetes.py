@@ -64,7 +64,7 @@ class BesideKubernetes(unittest.TestCase):
         jobs = json.loads(self.broker.sbctl("admin", "job", "list"))
         return next(job for job in jobs if job.get("request_id") == number)
 
-    def test_a_pod_logs_in(self):
+    def test_a_pod_logs_in_with_service_account_token(self):
         """As docs/pipelines.md describes it."""
         keys = f"{self.place.name}/keys.json"
         with open(keys, "w", encoding="utf-8") as file:
@@ -82,7 +82,7 @@ class BesideKubernetes(unittest.TestCase):
         made = self.broker.pipeline(token("deploy", "--audience", AUDIENCE), "request", "read", "kubernetes", "shop/pod", "--justification", "a test")
         self.assertEqual(made["pipeline_text"], "Requested by a pipeline running as “system:serviceaccount:shop:deploy”.")
 
-    def test_the_life_of_a_secret(self):
+    def test_the_agent_creates_changes_reads_and_discovers_secret(self):
         self.ended(self.broker.patch("shop/new", "K", "first"), "executed")
         self.assertEqual(self.cluster.secret("shop/new")["type"], "Opaque")
         # Another client changes another key.
@@ -97,7 +97,7 @@ class BesideKubernetes(unittest.TestCase):
         wait_for(lambda: json.loads(self.broker.sbctl("admin", "job", "show", discovery))["status"] == "succeeded", "the discovery ends")
         self.assertIn("shop/new", self.broker.sbctl("admin", "secret", "list"))
 
-    def test_a_secret_that_another_tool_replaces(self):
+    def test_a_secret_being_replaced_by_another_tool_is_still_patched(self):
         """`kubectl replace --force` deletes the Secret and creates it a moment later."""
         self.assertEqual(self.cluster.create("shop/replaced", {"K": "old", "other": "1"}, labels={"webhook": "replaced"}), 201)
         created = []
@@ -114,14 +114,14 @@ class BesideKubernetes(unittest.TestCase):
         self.assertEqual(created, [201])
         self.assertEqual(self.cluster.values("shop/replaced"), {"K": "new", "other": "2"})
 
-    def test_a_secret_that_somebody_deletes(self):
+    def test_a_secret_deleted_during_patch_is_not_recreated(self):
         self.assertEqual(self.cluster.create("shop/deleted", {"K": "old", "other": "1"}, labels={"webhook": "deleted"}), 201)
         webhook = Webhook(self.cluster, "deleted", lambda: self.cluster.delete("shop/deleted"))
         self.assertIn("was deleted", json.dumps(self.ended(self.broker.patch("shop/deleted", "K", "new"), "failed")))
         webhook.remove()
         self.assertIsNone(self.cluster.secret("shop/deleted"))
 
-    def test_a_secret_that_somebody_deletes_while_its_job_waits(self):
+    def test_a_secret_deleted_while_job_is_queued_is_not_recreated(self):
         self.assertEqual(self.cluster.create("shop/waiting", {"K": "old", "other": "1"}, labels={"webhook": "waiting"}), 201)
         webhook = Webhook(self.cluster, "waiting", lambda: False)
         number = self.broker.patch("shop/waiting", "K", "new")
@@ -132,12 +132,12 @@ class BesideKubernetes(unittest.TestCase):
         webhook.remove()
         self.assertIsNone(self.cluster.secret("shop/waiting"))
 
-    def test_a_secret_that_waits_for_its_deletion(self):
+    def test_a_secret_pending_deletion_is_not_patched(self):
         self.assertEqual(self.cluster.create("shop/leaving", {"K": "old"}, finalizers=["example.org/test"]), 201)
         self.assertEqual(self.cluster.delete("shop/leaving"), 200)
         self.assertIn("deleting", json.dumps(self.ended(self.broker.patch("shop/leaving", "K", "new"), "failed")))
 
-    def test_server_side_apply(self):
+    def test_server_side_applied_secret_is_patched_with_note(self):
         manifest = json.dumps({"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "applied", "namespace": "shop"},
                                "stringData": {"K": "old"}})
         apply = ("apply", "--server-side", "--filename", "-")
@@ -148,7 +148,7 @@ class BesideKubernetes(unittest.TestCase):
             self.assertIn("“kubectl”", self.job(number)["note"])
             self.assertEqual(self.cluster.values("shop/applied"), {"K": value})
 
-    def test_a_broken_webhook(self):
+    def test_a_broken_webhook_delays_only_affected_secrets(self):
         # More jobs than the agent runs at once.
         refs = [f"shop/checked{number}" for number in range(6)]
         for ref in refs:
@@ -166,7 +166,7 @@ class BesideKubernetes(unittest.TestCase):
             self.ended(number, "executed")
             self.assertEqual(self.cluster.values(ref), {"K": "new"})
 
-    def test_a_new_token_in_the_file(self):
+    def test_a_new_token_in_file_is_picked_up(self):
         self.assertEqual(self.cluster.create("shop/token", {"K": "old"}), 201)
         # The agent's account renews its token itself, while that is valid.
         self.put_token(self.new_token(self.config))

@@ -103,7 +103,7 @@ class Life:
     def change_by_hand(self, ref, values):
         self.put(ref, values)
 
-    def test_one_life(self):
+    def test_secret_is_tracked_through_changes_and_due_dates(self):
         (store,) = self.call("admin", "GET /stores")
         self.assertEqual((store["name"], store.get("default_mount")), (self.name, self.mount))
         self.assertEqual(self.first_listed[f"{self.shop}db"]["cluster_name"], self.name)
@@ -147,7 +147,7 @@ class Life:
         wait_for(lambda: f"{self.shop}db" in self.listed(f"due_before={in_seconds(0)}"), "the secret comes due")
         self.assertEqual(self.details(secret)["due_source"], "own_date")
 
-    def test_a_change_of_an_existing_secret_never_creates_it(self):
+    def test_a_change_does_not_recreate_secret_deleted_meanwhile(self):
         self.put(f"{self.shop}lost", {"K": "old", "OTHER": "1"})
         request = self.with_known_keys(self.submit(f"{self.shop}lost", key_values={"K": "new"}))
         self.assertEqual(request["key_changes"]["keys"][0]["state"], "replaced")
@@ -165,7 +165,7 @@ class Life:
 class BusyLife(Life):
     """Adds the test that takes longest."""
 
-    def test_changes_beside_discoveries_are_not_changes_outside(self):
+    def test_changes_during_discovery_are_not_flagged_as_outside_changes(self):
         print(f"SB_TEST_SEED={SEED}")
         chance = random.Random(SEED)
         # The first change of each creates it. Some repeat a value, which makes no new version.
@@ -221,7 +221,7 @@ class InFiles(Life, unittest.TestCase):
     def delete(self, ref):
         os.remove(f"{self.directory}/{ref}.json")
 
-    def test_many_or_odd_keys_hold_up_no_request(self):
+    def test_many_or_unusual_keys_do_not_block_requests(self):
         for ref, keys, known in (("shop/many", [f"K{number}" for number in range(1001)], []),
                                  ("shop/odd", ["K1", "a\0b", "a\nb", "", "x" * 600, "ü🔑"], ["K1", "ü🔑"])):
             self.put(ref, dict.fromkeys(keys, "old"))
@@ -260,7 +260,7 @@ class InOpenBao(BusyLife, unittest.TestCase):
     def delete(self, ref):
         self.bao.must("DELETE", f"team/data/{ref}")
 
-    def test_a_sealed_store_marks_nothing_as_missing(self):
+    def test_a_sealed_store_does_not_mark_secret_as_missing(self):
         self.put("shop/sealed", {"K": "old"})
         self.discover()
         secret = self.listed()["shop/sealed"]["id"]
@@ -368,7 +368,7 @@ class InAzure(InFakeCloud, unittest.TestCase):
         time.sleep(1)
         self.put(ref, values)
 
-    def test_a_discovery_of_a_prefix_misses_a_secret(self):
+    def test_a_discovery_by_prefix_marks_only_deleted_secret_as_missing(self):
         for ref in ("Part-gone", "Part-stays", "other"):
             self.put(ref, {"K": "old"})
         self.discover()
@@ -403,7 +403,7 @@ class InKubernetes(BusyLife, unittest.TestCase):
     def delete(self, ref):
         self.assertEqual(self.cluster.delete(ref), 200)
 
-    def test_a_namespace_that_is_not_listed_loses_no_secret(self):
+    def test_a_secret_in_unlisted_namespace_is_not_marked_missing(self):
         secret = self.carry_out(self.submit("other/db", key_values={"K": "new"}))["secret_id"]
         self.discover()
         self.assertEqual(self.details(secret)["state"], "present")

@@ -99,7 +99,7 @@ class LockedLife(unittest.TestCase):
             "SB_AGENT_PRIVATE_KEY_FILE": f"{self.folder}/agent.key", "SB_LOCAL_ADDR": "127.0.0.1:0", "SB_CLUSTER_NAME": "eu", **self.bao.settings()})
         return agent
 
-    def test_the_page(self):
+    def test_documented_commands_for_locked_secrets_work(self):
         carl, ana = (re.search(r"ssh-ed25519 \S+", self.follow(person, "sbctl key create"))[0] for person in (CARL, ANA))
         self.words["B6N8…HHw="] = self.type("admin", "sb-agent --print-key").split()[-1]
         self.words["ssh-ed25519 AAAA…"] = ana

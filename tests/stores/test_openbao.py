@@ -67,7 +67,7 @@ class BesideOpenBao(unittest.TestCase):
         ended = self.broker.ended(number, seconds)
         self.assertEqual(ended["status"], "executed", ended)
 
-    def test_a_patch_and_a_read(self):
+    def test_a_patch_writes_one_version_and_can_be_read_back(self):
         self.executed(self.broker.patch("app/db", "PASSWORD", "new"))
         values, version = self.bao.secret("app/db")
         self.assertEqual(values, {"USER": "shop", "PASSWORD": "new"})
@@ -78,13 +78,13 @@ class BesideOpenBao(unittest.TestCase):
         self.executed(read)
         self.assertIn("new", self.broker.sbctl("developer", "reveal", read, "--key", "PASSWORD"))
 
-    def test_names_with_signs(self):
+    def test_names_with_special_characters_work(self):
         for name in ("signs/no#1", "signs/100%", "signs/why?version=1", "signs/back\\slash"):
             self.executed(self.broker.patch(name, "K", name))
             self.assertEqual(self.bao.secret(urllib.parse.quote(name)), ({"K": name}, 1))
         self.assertEqual(self.bao.must("LIST", "kv/metadata/signs")["data"]["keys"], ["100%", "back\\slash", "no#1", "why?version=1"])
 
-    def test_a_removal_and_its_undo(self):
+    def test_a_removal_of_keys_can_be_undone(self):
         # Of a large secret, the agent sends only the changes.
         for name, rest in (("small", {}), ("large", {"LARGE": "x" * 5000})):
             before = {"PORT": 5432, "OLD": [{"a": None, "b": 1}], **rest}
@@ -95,7 +95,7 @@ class BesideOpenBao(unittest.TestCase):
             self.executed(self.broker.approved("undo", change))
             self.assertEqual(self.bao.secret(f"app/{name}"), (before, 3))
 
-    def test_an_undo_after_a_change_by_hand(self):
+    def test_an_undo_after_outside_change_requires_anyway_option(self):
         self.bao.must("POST", "kv/data/app/hand", {"data": {"K": "old"}})
         change = self.broker.patch("app/hand", "K", "new")
         self.executed(change)
@@ -105,14 +105,14 @@ class BesideOpenBao(unittest.TestCase):
         self.executed(self.broker.approved("undo", change, "--anyway"))
         self.assertEqual(self.bao.secret("app/hand"), ({"K": "old"}, 4))
 
-    def test_the_undo_of_a_new_secret(self):
+    def test_undo_of_new_secret_leaves_it_empty(self):
         change = self.broker.patch("app/made", "K", "v")
         self.executed(change)
         self.executed(self.broker.approved("undo", change))
         self.assertEqual(self.bao.secret("app/made"), ({}, 2))
         self.executed(self.broker.patch("app/made", "K", "again"))
 
-    def test_the_undo_of_a_lost_version(self):
+    def test_undo_fails_if_previous_version_is_gone(self):
         self.bao.must("POST", "kv/data/app/lost", {"data": {"K": "old"}})
         change = self.broker.patch("app/lost", "K", "new")
         self.executed(change)
@@ -132,7 +132,7 @@ class BesideOpenBao(unittest.TestCase):
         self.bao.must("POST", "kv/data/app/lost", {"data": {"K": "newer"}})
         fails("is no longer available")
 
-    def test_sealed_while_a_patch_is_approved(self):
+    def test_sealed_store_delays_patch_until_unsealed(self):
         # The server's keys are in the same store, so the request must be submitted before the store
         # is sealed.
         number = json.loads(self.broker.sbctl("developer", "request", "patch", "vault", "app/sealed", "--value-stdin", "K",
@@ -147,7 +147,7 @@ class BesideOpenBao(unittest.TestCase):
         self.assertEqual(self.bao.secret("app/sealed")[0], {"K": "v"})
         wait_for(lambda: self.probe("/readyz")[0] == 200, "the agent is ready again")
 
-    def test_a_revoked_token_and_a_new_one_in_the_file(self):
+    def test_a_revoked_token_delays_jobs_until_token_file_is_updated(self):
         with open(self.token_file, encoding="utf-8") as file:
             self.bao.must("POST", "auth/token/revoke", {"token": file.read().strip()})
         number = self.broker.patch("app/revoked", "K", "v")
@@ -158,20 +158,20 @@ class BesideOpenBao(unittest.TestCase):
         self.executed(number)
         self.assertEqual(self.bao.secret("app/revoked")[0], {"K": "v"})
 
-    def test_a_secret_of_800_keys(self):
+    def test_a_secret_with_800_keys_can_be_patched(self):
         for part in (0, 400):
             self.bao.must("POST" if part == 0 else "PATCH", "kv/data/grown", {"data": {f"K{key:04}": "x" for key in range(part, part + 400)}})
         self.executed(self.broker.patch("grown", "K0001", "changed"))
         values, version = self.bao.secret("grown")
         self.assertEqual((len(values), values["K0001"], values["K0799"], version), (800, "changed", "x", 3))
 
-    def test_more_than_the_storage_takes(self):
+    def test_exceeding_storage_size_limit_fails_patch(self):
         self.bao.must("POST", "kv/data/full", {"data": {"A": "x" * 600_000}})
         ended = self.broker.ended(self.broker.patch("full", "B", "y" * 600_000))
         self.assertEqual(ended["status"], "failed", ended)
         self.assertIn("too large for Vault", json.dumps(ended))
 
-    def test_a_folder_that_the_policy_denies(self):
+    def test_a_folder_denied_by_policy_is_skipped_in_discovery(self):
         self.bao.must("POST", "kv/data/hr/pay", {"data": {"K": "v"}})
         self.bao.must("POST", "kv/data/shop/web", {"data": {"K": "v"}})
         job = json.loads(self.broker.sbctl("admin", "job", "discover", "vault", "--cluster", "day"))["id"]
@@ -187,7 +187,7 @@ class BesideOpenBao(unittest.TestCase):
         self.assertIn("shop/web", known)
         self.assertNotIn("hr/pay", known)
 
-    def test_an_agent_that_logs_in_by_role(self):
+    def test_an_agent_with_approle_keeps_working_after_token_expiry(self):
         self.agent.terminate()
         self.agent.wait()
         process, probe = self.broker.agent("by-role", SB_VAULT_ADDR=self.bao.url, **self.role("SB_VAULT_", "agent"))

@@ -44,11 +44,11 @@ class Mistakes(unittest.TestCase):
         agent.wait()
         return text
 
-    def test_a_wrong_mount(self):
+    def test_a_wrong_mount_is_reported(self):
         self.assertIn("SB_VAULT_KV_MOUNT", self.fault_of("mount", SB_VAULT_TOKEN=self.bao.token, SB_VAULT_KV_MOUNT="kv"))
         self.assertEqual(self.start("mount", "working", SB_VAULT_TOKEN=self.bao.token)[1], "1 secret found.")
 
-    def test_a_wrong_secret_id(self):
+    def test_a_wrong_secret_id_and_locked_role_are_reported(self):
         role = self.role()
         self.assertRegex(self.fault_of("role", **role | {"SB_VAULT_APPROLE_SECRET_ID": "wrong"}), r"Retrying at \d")
         self.start("role", "working", **role)
@@ -57,7 +57,7 @@ class Mistakes(unittest.TestCase):
             self.bao.call("POST", "auth/approle/login", {"role_id": role["SB_VAULT_APPROLE_ROLE_ID"], "secret_id": "wrong"})
         self.assertIn("sys/locked-users", self.fault_of("locked", **role))
 
-    def test_a_missing_namespace(self):
+    def test_a_missing_namespace_is_reported(self):
         token = self.bao.must("POST", "team/auth/token/create", {"policies": ["reader"]})["auth"]["client_token"]
         self.assertIn("set SB_VAULT_NAMESPACE", self.fault_of("team-token", SB_VAULT_TOKEN=token))
         self.assertIn("set SB_VAULT_NAMESPACE", self.fault_of("team-role", **self.role("team/")))
@@ -69,13 +69,13 @@ class Mistakes(unittest.TestCase):
                 "SB_KMS_VAULT_NAMESPACE": space}).stdout
             self.assertRegex(output, r"FAIL +kms .*update capability on that path\." + ("\n" if space else ".*set SB_KMS_VAULT_NAMESPACE"))
 
-    def test_a_token_that_only_reads(self):
+    def test_a_token_without_write_access_reports_missing_capability(self):
         self.start("reader", "working", SB_VAULT_TOKEN=self.bao.new_token("reader"))
         for secret, capability in (("pay/db", "update"), ("pay/new", "create")):
             request = self.broker.approved("patch", "vault", secret, "--store", "reader", "--value-stdin", "K", given="new")
             self.assertIn(f"“{capability}” capability on path “secret/data/{secret}”", self.broker.ended(request)["failure_reason"])
 
-    def test_a_token_that_lists_only_one_folder(self):
+    def test_a_token_limited_to_one_folder_works_once_targets_are_set(self):
         self.bao.must("POST", "sys/mounts/shared", {"type": "kv", "options": {"version": "2"}})
         wait_for(lambda: self.bao.call("POST", "shared/data/pay/db", {"data": {"K": "old"}})[0] == 200, "the mount is ready")
         self.bao.policy("folder", {f"{mount}/metadata/pay/*": "list read" for mount in ("secret", "shared")})

@@ -53,7 +53,7 @@ class Restored(unittest.TestCase):
         self.broker.sbctl("approver", "request", "approve", request)
         self.assertEqual(self.broker.ended(request)["status"], "executed")
 
-    def test_the_newer_password_stays(self):
+    def test_database_restore_does_not_overwrite_newer_value(self):
         self.carry_out(self.ask("before the rule"))
         self.broker.sbctl("admin", "protect", "shop/prod/", "--approver", "approver@example.org", "--yes")
         # The change waits for the store at the backup, and runs afterwards.

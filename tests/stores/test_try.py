@@ -98,7 +98,7 @@ class Promises:
             trial.sbctl("ben", "approve", request)
             self.assertIn("_REFUSE_OTHER_", trial.sbctl("ada", "request", "watch", request))
 
-    def test_after_no_it_fetches_and_calls_nothing(self):
+    def test_after_declining_no_credentials_or_store_are_accessed(self):
         trial = self.start()
         trial.wait_for_output(QUESTION)
         trial.type("\n")
@@ -177,11 +177,11 @@ class VaultPromises(Promises):
         self.assertIn("must not contain a “..” segment", trial.sbctl("ada", *discover, "--scope", "../other/"))
         self.assertEqual(self.calls("other"), [])
 
-    def test_a_wrong_mount_is_named(self):
+    def test_a_wrong_mount_is_reported(self):
         self.ends_with("can't see KV mount “secret”. It can see: kv, old, team/other", "vault", "secret/shop")
         self.ends_with("“old” uses KV version 1", "vault", "old")
 
-    def test_an_empty_place_needs_a_second_yes(self):
+    def test_an_empty_folder_needs_second_confirmation(self):
         trial = self.start("vault", "/team/other/shop/")
         trial.wait_for_output(QUESTION)
         trial.type("Yes\n")
@@ -211,7 +211,7 @@ class InFakeVault(VaultPromises, unittest.TestCase):
     def stored(self, secret, _):
         return self.order("get", secret.replace("kv/", "kv/data/"))
 
-    def test_a_missing_address_or_tool_is_named(self):
+    def test_a_missing_address_or_tool_is_reported(self):
         del self.shell["VAULT_ADDR"]
         self.ends_with("Export VAULT_ADDR")
         os.remove(f"{self.directory}/bin/vault")
@@ -226,12 +226,12 @@ class InFakeVault(VaultPromises, unittest.TestCase):
             self.shell[name] = f"{name}.pem"
             self.assertIn(f"CA {name}.pem", self.start().wait_for_output("Store .*\n")[0])
 
-    def test_a_busy_port_is_named(self):
+    def test_a_busy_port_is_reported(self):
         with socket.create_server(("127.0.0.1", 0)) as other:
             port = str(other.getsockname()[1])
             self.ends_with(f"{port}.*--port", *self.arguments, "--port", port)
 
-    def test_a_killed_script_leaves_nothing(self):
+    def test_a_killed_script_leaves_no_files_or_processes(self):
         trial = self.start("--yes", *self.arguments)
         trial.await_request()
         running = trial.programs()
@@ -239,7 +239,7 @@ class InFakeVault(VaultPromises, unittest.TestCase):
         trial.process.kill()
         wait_for(lambda: not trial.files() and not any(fact_of(process, "cmdline") for process in running), "all is gone")
 
-    def test_a_script_that_is_killed_during_the_build_leaves_nothing(self):
+    def test_a_script_killed_during_build_leaves_no_files(self):
         building = Path(f"{self.directory}/building")
         self.imitate("cmake", {"*": f"trap '' HUP; touch {building}; while [ -e {building} ]; do sleep 0.1; done"})
         trial = self.start("--yes", *self.arguments)
@@ -249,7 +249,7 @@ class InFakeVault(VaultPromises, unittest.TestCase):
         trial.process.kill()
         wait_for(lambda: not trial.files(), "all is gone")
 
-    def test_a_rejection_changes_nothing(self):
+    def test_a_rejection_leaves_store_unchanged(self):
         trial = self.start("--yes", *self.arguments)
         trial.await_request()
         trial.sbctl("ben", "reject", trial.request, "--reason", "Not today")
@@ -280,14 +280,14 @@ class InOpenBao(VaultPromises, unittest.TestCase):
     def stored(self, _, see):
         return subprocess.check_output(see, shell=True, env=self.shell, text=True)
 
-    def test_an_expired_token_is_named(self):
+    def test_an_expired_token_is_reported(self):
         self.bao.must("POST", "auth/token/revoke", {"token": self.credential})
         self.ends_with("bao login")
 
-    def test_a_folder_of_another_team_is_named(self):
+    def test_a_folder_without_list_permission_is_reported(self):
         self.ends_with(r"list capability on kv/metadata/billing/", "vault", "kv/billing")
 
-    def test_a_missing_right_to_write_is_named(self):
+    def test_a_missing_write_permission_is_reported(self):
         self.shell["BAO_TOKEN"] = self.bao.new_token("reader")
         trial = self.start("--yes", *self.arguments)
         trial.await_request()
@@ -438,7 +438,7 @@ class InAwsParams(Promises, unittest.TestCase):
     def stored(self, secret, _):
         return self.aws.value(secret)
 
-    def test_a_larger_store_prints_no_cursor(self):
+    def test_a_larger_store_does_not_print_pagination_hint(self):
         for name in ("/a", "/b"):
             self.aws.put(name, "old")
         trial = self.start("--yes", *self.arguments)
@@ -447,7 +447,7 @@ class InAwsParams(Promises, unittest.TestCase):
         trial.wait_for_output(r"(?s)--key value .*Ctrl\+C")
         self.assertNotIn("--cursor", trial.output)
 
-    def test_the_other_name_points_to_this_one(self):
+    def test_the_name_aws_ssm_fails_with_hint_to_use_aws_params(self):
         trial = self.start("aws-ssm")
         self.assertEqual(trial.end(), 2)
         self.assertIn("use aws-params", trial.output)
@@ -469,7 +469,7 @@ class CloudPromises(Promises):
     def stored(self, secret, _):
         return self.clouds.order(self.cloud, "get", secret)[0]
 
-    def test_an_expired_login_is_named(self):
+    def test_an_expired_login_is_reported(self):
         self.imitate(self.tool, self.commands | {self.token_command: "echo Please log in again >&2; exit 1"})
         self.ends_with("Please log in again.*did not return a token")
 
@@ -498,7 +498,7 @@ class InAzure(CloudPromises, unittest.TestCase):
         self.shell["SB_AZURE_CA_FILE"] = self.shell.pop("REQUESTS_CA_BUNDLE")
         self.assertIn("CA ca.pem", self.start().wait_for_output("Store .*\n")[0])
 
-    def test_a_name_becomes_an_address(self):
+    def test_a_key_vault_name_is_expanded_to_url(self):
         self.start("azure", "shop").wait_for_output(r"Store +https://shop\.vault\.azure\.net,")
 
 

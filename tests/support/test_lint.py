@@ -19,19 +19,19 @@ def faults_of(**texts):
 
 
 class Compiler(unittest.TestCase):
-    def test_a_warning_is_a_fault(self):
+    def test_compiler_warning_is_reported_as_error(self):
         [fault] = faults_of(good="int one() { return 1; }", bad="struct Box {\nint size;\nBox(int size) : size(size) {} };")
         self.assertIn("bad.cpp:3:", fault)
         self.assertIn("shadow", fault)
 
-    def test_a_fault_in_a_template_names_its_user(self):
+    def test_template_error_points_to_instantiating_file(self):
         [fault] = faults_of(good="int one() { return 1; }", bad="#include <utility>\nstd::pair<int, void> both;")
         self.assertIn("bad.cpp:2:", fault)
 
-    def test_a_name_of_another_file_is_no_fault(self):
+    def test_shadowing_name_from_another_file_is_allowed(self):
         self.assertEqual(faults_of(first="int size = 1;", second="int twice(int size) { return 2 * size; }"), [])
 
-    def test_a_file_alone_needs_no_output_of_moc(self):
+    def test_checking_single_file_does_not_need_moc_output(self):
         self.assertEqual(faults_of(first="int size = 1;", second='int twice(int size) { return 2 * size; }\n#include "moc_second.cpp"'), [])
 
 

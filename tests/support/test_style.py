@@ -67,22 +67,22 @@ class Style(unittest.TestCase):
     def test_a_folder_has_at_most_50_files(self):
         self.assert_finds({f"cli/{count}/{number}.h": "" for count in (50, 51) for number in range(count)}, ["cli/51"])
 
-    def test_a_name_describes_the_content(self):
+    def test_vague_file_names_are_flagged(self):
         self.assert_finds({"cli/text_utils.h": "", "cli/common/uncommon.h": ""}, ["cli/text_utils.h"])
 
     def test_identifiers_have_no_banned_word(self):
         self.assert_finds(BANNED_NAMES, BANNED_NAMES)
         self.assert_finds(ACCEPTED_NAMES, [])
 
-    def test_a_banned_word_comes_with_its_line_and_replacement(self):
+    def test_banned_word_is_reported_with_line_and_replacement(self):
         findings = self.assert_finds({"cli/text.h": "\nQString harmlessLines();"}, ["cli/text.h"])
         self.assertEqual(findings, "cli/text.h:2: replace “harmless” in harmlessLines. Use terminalSafe\n")
 
-    def test_a_reference_needs_a_document(self):
+    def test_references_to_documents_outside_repository_are_flagged(self):
         self.assert_finds(files_of(OUTSIDE), files_of(OUTSIDE))
         self.assert_finds(files_of(ACCEPTED), [])
 
-    def test_only_old_migrations_are_excused(self):
+    def test_only_old_migrations_are_exempt_from_reference_check(self):
         later = ["sql/migrations/0013_policy_names.sql", "sql/grants.sql", "server/app/route_table.cpp"]
         self.assert_finds(dict.fromkeys(["sql/migrations/0012_identity_lists.sql", *later], files_of(OUTSIDE)["0.cpp"]), later)
 

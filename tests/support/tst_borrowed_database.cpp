@@ -39,7 +39,7 @@ private Q_SLOTS:
 
     void initTestCase() { m_dumpOfNew = dumpOf(PostgresFixture::instance().freshDatabase()); }
 
-    void theNextDatabaseEqualsANewOne_data()
+    void reusedDatabaseIsIdenticalToFreshOne_data()
     {
         QTest::addColumn<QByteArray>("sql");
         QTest::addColumn<bool>("isUsedAgain");
@@ -59,7 +59,7 @@ private Q_SLOTS:
                                  << false;
     }
 
-    void theNextDatabaseEqualsANewOne()
+    void reusedDatabaseIsIdenticalToFreshOne()
     {
         QFETCH(QByteArray, sql);
         QFETCH(bool, isUsedAgain);
@@ -76,7 +76,7 @@ private Q_SLOTS:
         QVERIFY(dumpOf(next.url()) == m_dumpOfNew);
     }
 
-    void aDatabaseInUseIsNotLent()
+    void databaseInUseIsNotReused()
     {
         auto first = std::make_unique<BorrowedDatabase>();
         const QString url = first->url();

@@ -42,11 +42,11 @@ class TestEventThread : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void nothingIsLeft();
-    void busyThreadsEnd();
+    void threadLocalsAreDestroyedWhenThreadEnds();
+    void threadsWithBusyTimersShutDown();
 };
 
-void TestEventThread::nothingIsLeft()
+void TestEventThread::threadLocalsAreDestroyedWhenThreadEnds()
 {
     {
         const test::ScriptedHttpServer server([](const test::ScriptedRequest &) {
@@ -67,7 +67,7 @@ void TestEventThread::nothingIsLeft()
 
 /// A busy loop gets its last event before Qt has woken it. Under ASan, Qt crashes if it then
 /// wakes a thread that has ended.
-void TestEventThread::busyThreadsEnd()
+void TestEventThread::threadsWithBusyTimersShutDown()
 {
     constexpr int count = 500;
     std::atomic<int> ended = 0;

@@ -32,7 +32,7 @@ class TestRunSql : public QObject
 
 private Q_SLOTS:
 
-    void theVictimOfADeadlockIsRepeated()
+    void deadlockedStatementIsRetried()
     {
         const test::BorrowedDatabase borrowed;
         const QString owner = test::PostgresFixture::ownerUrl(borrowed.url());

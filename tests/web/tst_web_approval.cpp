@@ -224,7 +224,7 @@ private Q_SLOTS:
         person.checkLayout(u"confirmation"_s);
     }
 
-    void lastUpdateIsShownIfTheTableLacksIt()
+    void lastUpdateTimeIsShownUnlessKeyTableHasIt()
     {
         const QString ref = u"shop/staging/updated"_s;
         m_fixture->addSecrets({ref});
@@ -236,7 +236,7 @@ private Q_SLOTS:
         person.see(u"Secret last updated via Secret Broker by Sven Okafor."_s);
     }
 
-    void longReasonHidesNoWarning()
+    void longReasonDoesNotPushWarningOutOfView()
     {
         change(u"shop/prod/db"_s);
         const QString id =
@@ -279,7 +279,7 @@ private Q_SLOTS:
             u"votes.map((vote) => `[${vote.seen_warnings}]`).join() === '[],[other_request_waits]'"_s);
     }
 
-    void warningFromABackgroundReloadIsNotSeenYet()
+    void warningFromBackgroundReloadStillNeedsReconfirmation()
     {
         const QString ref = u"shop/staging/reloaded"_s;
         m_fixture->addSecrets({ref});
@@ -316,7 +316,7 @@ private Q_SLOTS:
         person.expect(u"String(votes[3].seen_warnings) === 'other_request_waits'"_s);
     }
 
-    void onlyWarningsAboutTheQueueAreIgnored()
+    void onlyInfoLevelWarningsSkipReconfirmation()
     {
         const QJsonValue asksAgain = visit(u"/"_s).browser.evaluate(uR"(
             const seen = {warnings: [], approve_count: 0, approval_effect: 'tomorrow'};
@@ -340,7 +340,7 @@ private Q_SLOTS:
         person.expect(u"all('.title .tag.good').length === 1"_s);
     }
 
-    void commentTakesARequestOutOfItsBatch()
+    void commentExcludesRequestFromBatch()
     {
         const QStringList ids = submitBatch(u"commented"_s);
         test::Visitor &person = visit(u"/"_s);
@@ -360,7 +360,7 @@ private Q_SLOTS:
         QCOMPARE(votesOn(ids[0]) + votesOn(ids[1]), 0);
     }
 
-    void failedRecheckSaysThatNoVoteWasSent()
+    void failedRecheckReportsThatVoteWasNotSent()
     {
         submitBatch(u"offline"_s);
         test::Visitor &person = visit(u"/"_s);
@@ -372,7 +372,7 @@ private Q_SLOTS:
         person.expect(u"votes.length === 0"_s);
     }
 
-    void signingInSubmitsNoDecision_data()
+    void signingInAgainDoesNotAutoSubmitDecision_data()
     {
         QTest::addColumn<QString>("opener");
         QTest::addColumn<QString>("field");
@@ -383,7 +383,7 @@ private Q_SLOTS:
         QTest::newRow("batch") << u"Approve all…"_s << u"Comment"_s << u"Approve 3 requests"_s << 3;
     }
 
-    void signingInSubmitsNoDecision()
+    void signingInAgainDoesNotAutoSubmitDecision()
     {
         QFETCH(const QString, opener);
         QFETCH(const QString, field);
@@ -501,7 +501,7 @@ private Q_SLOTS:
     }
 
     /// The approver loses their role, so this test comes last.
-    void lostRoleLeavesOneMessageAndNoButton()
+    void losingRoleShowsNotFoundOnceAndRemovesActions()
     {
         test::Visitor &person = visit(u"/requests/"_s + change(u"shop/prod/db"_s));
         openDialog(u"Approve…"_s);

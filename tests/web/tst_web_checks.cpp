@@ -204,7 +204,7 @@ private Q_SLOTS:
         m_fixture.reset();
     }
 
-    void wordsAreThoseOfTheOtherPrograms()
+    void webLabelsAndWarningsMatchSharedTexts()
     {
         const QString words = test::sourceText(u"resources/web/words.js"_s);
         QString types;
@@ -258,7 +258,7 @@ private Q_SLOTS:
         person.miss(u"value problem"_s);
     }
 
-    void nobodyApprovesPastAnObjection_data()
+    void objectionMustBeShownBeforeApproval_data()
     {
         QTest::addColumn<QJsonObject>("facts");
         const QJsonDocument table = QJsonDocument::fromJson(
@@ -267,7 +267,7 @@ private Q_SLOTS:
             QTest::newRow(qUtf8Printable(each[u"name"].toString())) << each.toObject();
     }
 
-    void nobodyApprovesPastAnObjection()
+    void objectionMustBeShownBeforeApproval()
     {
         QFETCH(const QJsonObject, facts);
         const ObjectionCase scene{facts};
@@ -403,7 +403,7 @@ private Q_SLOTS:
         person.see(u"Show original request"_s);
     }
 
-    void colleagueIsAskedBeforeTheValueIsStored()
+    void suspiciousValueFromColleagueNeedsConfirmation()
     {
         const QJsonObject ask{{u"ask"_s, QJsonObject{{u"email"_s, u"carla@example.org"_s}}}};
         m_fixture->submit(u"developer"_s, m_refs[0], QJsonObject{{u"PIN"_s, ask}});
@@ -416,7 +416,7 @@ private Q_SLOTS:
         person.see(u"You entered a value for “PIN”."_s);
     }
 
-    void changeWithoutAKeyMeansThePlainValue()
+    void parameterChangeWithoutKeySetsPlainValue()
     {
         const QStringList valueKey{u"value"_s};
         test::PlayedStore store(

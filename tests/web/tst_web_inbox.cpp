@@ -93,7 +93,7 @@ private Q_SLOTS:
         m_fixture.reset();
     }
 
-    void approvalTakesTwoKeys()
+    void approvalTakesTwoKeystrokes()
     {
         const QString first = change(u"shop/prod/db"_s);
         const QString second = change(u"shop/prod/other"_s);
@@ -120,7 +120,7 @@ private Q_SLOTS:
         QCOMPARE(broker().statusOf(second), u"rejected"_s);
     }
 
-    void keysAreListedAndCanBeSwitchedOff()
+    void shortcutsAreListedAndCanBeDisabled()
     {
         const QString id = change(u"shop/prod/db"_s);
         test::Visitor &person = visit(u"approver"_s, u"/requests/"_s + id, true);
@@ -148,7 +148,7 @@ private Q_SLOTS:
         person.see(u"wants to change"_s);
     }
 
-    void tenAlikeTakeOneRowAndTwoTaps()
+    void tenSimilarRequestsShareRowAndAreApprovedInTwoTaps()
     {
         submitAlike(u"shop/staging/ten-"_s, 10);
         const QString read = m_fixture->submit(u"developer"_s, u"shop/staging/db"_s, QJsonArray());
@@ -192,7 +192,7 @@ private Q_SLOTS:
         person.expect(u"location.pathname.endsWith('%1')"_s.arg(first));
     }
 
-    void alikeTakeThreeKeys()
+    void similarRequestsAreApprovedInThreeKeystrokes()
     {
         m_fixture->submit(u"developer"_s, u"shop/prod/db"_s, QJsonArray());
         submitAlike(u"shop/staging/keyed-"_s, 3);
@@ -208,7 +208,7 @@ private Q_SLOTS:
         QCOMPARE(person.inputs, 3);
     }
 
-    void laterReportTakesARequestOutOfItsSet()
+    void lateKeyWarningExcludesRequestFromBatch()
     {
         const test::PlayedStore::Secret secret{.keys = {u"PASSWORD"_s}};
         test::PlayedStore store(broker(), u"lab"_s,
@@ -232,7 +232,7 @@ private Q_SLOTS:
         QCOMPARE(broker().statusOf(misspelt), u"pending"_s);
     }
 
-    void longJustificationHidesNoRequestOfASet()
+    void longJustificationIsHeightLimitedInBatchDialog()
     {
         const test::PlayedStore::Secret secret{.keys = {u"PASSWORD"_s}};
         test::PlayedStore store(broker(), u"mill"_s,
@@ -252,7 +252,7 @@ private Q_SLOTS:
         person.see(u"You approved 2 requests."_s);
     }
 
-    void failureInALargeSetGetsANotice()
+    void failureInLargeBatchShowsNotice()
     {
         std::map<QString, test::PlayedStore::Secret> secrets;
         for (int number = 10; number < 22; ++number)
@@ -310,7 +310,7 @@ private Q_SLOTS:
         person.checkLayout(u"details"_s);
     }
 
-    void searchGoesOnAfterAnEmptyPage()
+    void searchContinuesPastEmptyPage()
     {
         change(u"shop/prod/db"_s, u"The okapi has escaped"_s);
         const QByteArray newer = change(u"shop/prod/other"_s).toLatin1();
@@ -330,7 +330,7 @@ private Q_SLOTS:
         }
     }
 
-    void rowOfASetSpeaksForAllItsRequests()
+    void batchRowCombinesReasonsAndTagsOfAllRequests()
     {
         m_fixture->addSecrets({u"shop/staging/one"_s, u"shop/staging/two"_s});
         change(u"shop/staging/one"_s, u"First reason"_s);
@@ -342,7 +342,7 @@ private Q_SLOTS:
         person.checkLayout(u"set-with-tag"_s);
     }
 
-    void nameInTheThreadStaysText()
+    void placeholderSyntaxInUserNameIsShownLiterally()
     {
         const QString name = u"{time:2026-01-01} {{Bo"_s;
         broker().addUser(u"bo"_s, {u"developer"_s});
@@ -358,7 +358,7 @@ private Q_SLOTS:
         QCOMPARE(broker().post(u"/api/v1/requests/%1/cancel"_s.arg(id), u"bo"_s).status, 200);
     }
 
-    void formFollowsATypedEnvironment()
+    void formPreviewUpdatesWhenEnvironmentIsTyped()
     {
         test::Visitor &person = visit(u"developer"_s, u"/new?ref=shop/staging/db"_s);
         person.see(u"This request needs 1 approval"_s);
@@ -379,7 +379,7 @@ private Q_SLOTS:
         person.see(u"a pipeline in “acme/shop”"_s);
     }
 
-    void requesterCallsAndTheEmergencyIsFoundInTwoTaps()
+    void requesterAlertsOnCallWhoFindsRequestInTwoTaps()
     {
         broker().sql("INSERT INTO roles (name, permissions) VALUES ('on call', '[]');"
                      "UPDATE workflow_definitions SET emergency_role_id = "
@@ -436,7 +436,7 @@ private Q_SLOTS:
         }
     }
 
-    void formServesStoresWithAValueKey()
+    void formSupportsValueKeyForAzureGcpAndParameterStore()
     {
         for (const QString &provider : {u"azure-kv"_s, u"gcp-sm"_s, u"aws-params"_s}) {
             const QString name = provider == "aws-params"_L1 ? u"/db-password"_s : u"db-password"_s;
@@ -454,7 +454,7 @@ private Q_SLOTS:
         }
     }
 
-    void restIsTenTimesTheLoadWithinBounds()
+    void cooldownScalesWithLoadTimeWithinBounds()
     {
         test::Visitor &person = visit(u"approver"_s, u"/"_s);
         const QJsonValue rests = person.browser.evaluate(uR"(
@@ -463,7 +463,7 @@ private Q_SLOTS:
         QCOMPARE(rests.toString(), u"1000,1500,5000,10000,1000"_s);
     }
 
-    void changesWaitForTheRestButThePersonDoesNot()
+    void cooldownDelaysEventReloadsButNotUserActions()
     {
         test::Visitor &person = visit(u"approver"_s, u"/"_s);
         const QJsonValue seen = person.browser.evaluate(uR"(
@@ -483,7 +483,7 @@ private Q_SLOTS:
         QCOMPARE(seen.toString(), u"true,true"_s);
     }
 
-    void openRequestFollowsOnlyItsOwnSecret()
+    void openRequestReloadsOnlyForEventsOnItsSecret()
     {
         const QString id = change(u"shop/prod/db"_s);
         test::Visitor &person = visit(u"approver"_s, u"/requests/"_s + id, true);
@@ -501,7 +501,7 @@ private Q_SLOTS:
         person.see(u"Show the other request"_s);
     }
 
-    void pageWithoutTheListOnlyCounts()
+    void pageWithoutInboxListFetchesOnlyCount()
     {
         change(u"shop/prod/db"_s);
         test::Visitor &person = visit(u"approver"_s, u"/?view=account"_s, true);
@@ -514,7 +514,7 @@ private Q_SLOTS:
         person.expect(u"all('.row').length === 2"_s);
     }
 
-    void secondVisitLoadsOnlyThePage()
+    void secondVisitLoadsAssetsFromCache()
     {
         test::Visitor &person = visit(u"approver"_s, u"/"_s);
         person.open(u"about:blank"_s);
@@ -594,7 +594,7 @@ private Q_SLOTS:
     }
 
     /// Runs late because it leaves other people's requests behind.
-    void noPersonAndNoSecretIsCut()
+    void requesterAndSecretNamesAreNotClipped()
     {
         const QString id = test::fillInbox(*m_fixture);
         test::Visitor &person = visit(u"approver"_s, u"/requests/"_s + id);

@@ -79,7 +79,7 @@ private Q_SLOTS:
         m_fixture.reset();
     }
 
-    void approverCommentsAndRejectsOneByOne()
+    void approverCanCommentAndRejectButNotApprove()
     {
         const QString id = locked(u"shop/staging/db"_s, oneValue);
         locked(u"shop/staging/mailer"_s, oneValue);
@@ -101,7 +101,7 @@ private Q_SLOTS:
         QTRY_COMPARE(broker().statusOf(id), u"rejected"_s);
     }
 
-    void requesterOnlyWithdraws()
+    void requesterCanWithdrawButNotCorrectRevealOrUndo()
     {
         const QString id = locked(u"shop/staging/db"_s, oneValue);
         test::Visitor &person = visit(u"developer"_s, u"/requests/"_s + id);

@@ -41,34 +41,34 @@ private Q_SLOTS:
     void init();
     void cleanupTestCase();
 
-    void mailLeadsThroughTheProviderToAnApproval();
-    void valueIsHiddenAndNotLostUnasked();
-    void listIsLiveAndKeepsItsPlace();
-    void voteCountsOnceAndOnlyAsShown();
-    void alikeRequestsGetAVoteEach();
-    void failureStaysInView();
+    void emailLinkLeadsToApprovalAfterProviderSignIn();
+    void revealedValueIsHiddenAndLeavingUncopiedAsksFirst();
+    void listUpdatesLiveAndKeepsPosition();
+    void voteCountsOnceAndIsReconfirmedIfEffectChanges();
+    void batchDecisionCastsOneVotePerRequest();
+    void failureAfterApprovalStaysVisible();
     void webAddressesAreLinks();
     void filesAreLoadedUnchanged();
     void valuesAreCopiedAndSaved();
-    void openGroupIsNamedWithItsPeople();
-    void textsOfUsersStayText();
+    void outstandingApproverGroupIsShownWithItsMembers();
+    void userSuppliedMarkupIsShownAsPlainText();
     void anotherOriginCannotUseTheCookie();
     void formWritesTypedPastedAndRandomValues();
     void alphabetAndStoreAreAlwaysVisible();
-    void questionLeadsToALaterChange();
-    void accessLastsForSomeHours();
+    void requesterRepliesToCommentAndPostponesChange();
+    void timedAccessAllowsRepeatReveal();
     void removalIsUndone();
     void emergencyIsUsedAndReviewed();
-    void othersEnterValues();
-    void everyConfirmationShowsWhatIsAsked();
+    void valuesCanBeRequestedFromOtherPeople();
+    void everyConfirmationShowsRequestDetails();
     void formOutlivesTheSession();
-    void providerSignsInAndProvesInAnotherTab();
+    void providerSignInAndFreshLoginWorkInAnotherTab();
     void tabsShareSignInAndSignOut();
     void misspeltKeyIsSeenBeforeApproval();
     void formOffersKeysAndWarns();
-    void secretHasAPage();
+    void secretPageShowsDetailsAndActions();
     void developersStartAtTheirSecrets();
-    void envFilesAreReadAsInTheConsole();
+    void envFileParsingMatchesConsole();
     void newcomerSetsUpPasswordAndSecondFactor();
 
 private:
@@ -149,7 +149,7 @@ void TestWebPages::submitTwice()
         form?.requestSubmit();)"_s);
 }
 
-void TestWebPages::mailLeadsThroughTheProviderToAnApproval()
+void TestWebPages::emailLinkLeadsToApprovalAfterProviderSignIn()
 {
     test::Visitor &person = *m_person;
     broker().addUser(u"marta"_s, {u"approver"_s});
@@ -196,7 +196,7 @@ void TestWebPages::mailLeadsThroughTheProviderToAnApproval()
     person.see(storedValue);
 }
 
-void TestWebPages::valueIsHiddenAndNotLostUnasked()
+void TestWebPages::revealedValueIsHiddenAndLeavingUncopiedAsksFirst()
 {
     test::Visitor &person = *m_person;
     broker().approve(m_fixture->submit(u"developer"_s, u"shop/staging/mailer"_s, QJsonArray()));
@@ -249,7 +249,7 @@ void TestWebPages::valueIsHiddenAndNotLostUnasked()
         u"!(%1) && localStorage.length + sessionStorage.length === 0"_s.arg(asksBeforeClosing));
 }
 
-void TestWebPages::listIsLiveAndKeepsItsPlace()
+void TestWebPages::listUpdatesLiveAndKeepsPosition()
 {
     test::Visitor &person = *m_person;
     broker().sql("UPDATE workflow_definitions SET min_approvers = 2");
@@ -296,7 +296,7 @@ void TestWebPages::listIsLiveAndKeepsItsPlace()
     person.expect(u"document.querySelector('h1').innerText.includes('shop/prod/service-11')"_s);
 }
 
-void TestWebPages::voteCountsOnceAndOnlyAsShown()
+void TestWebPages::voteCountsOnceAndIsReconfirmedIfEffectChanges()
 {
     test::Visitor &person = *m_person;
     broker().sql("UPDATE workflow_definitions SET min_approvers = 2, fresh_login_seconds = 900");
@@ -335,12 +335,12 @@ void TestWebPages::voteCountsOnceAndOnlyAsShown()
     QCOMPARE(broker().count("approvals WHERE request_id = '" + id.toLatin1() + "'"), 2);
 }
 
-void TestWebPages::alikeRequestsGetAVoteEach()
+void TestWebPages::batchDecisionCastsOneVotePerRequest()
 {
     test::decideAlike(*m_person, *m_fixture, std::bind_front(&TestWebPages::visit, this));
 }
 
-void TestWebPages::failureStaysInView()
+void TestWebPages::failureAfterApprovalStaysVisible()
 {
     test::approveAndSeeFailure(*m_person, *m_fixture, std::bind_front(&TestWebPages::visit, this));
 }
@@ -360,12 +360,12 @@ void TestWebPages::valuesAreCopiedAndSaved()
     test::copyAndSaveValues(*m_person, *m_fixture, std::bind_front(&TestWebPages::visit, this));
 }
 
-void TestWebPages::openGroupIsNamedWithItsPeople()
+void TestWebPages::outstandingApproverGroupIsShownWithItsMembers()
 {
     test::waitForAGroup(*m_person, *m_fixture, std::bind_front(&TestWebPages::visit, this));
 }
 
-void TestWebPages::textsOfUsersStayText()
+void TestWebPages::userSuppliedMarkupIsShownAsPlainText()
 {
     test::Visitor &person = *m_person;
     const QString markup = u"<img src=x onerror=\"document.title='run'\">"_s;
@@ -475,7 +475,7 @@ void TestWebPages::alphabetAndStoreAreAlwaysVisible()
                                      std::bind_front(&TestWebPages::visit, this));
 }
 
-void TestWebPages::accessLastsForSomeHours()
+void TestWebPages::timedAccessAllowsRepeatReveal()
 {
     m_fixture->writeSecret(u"shop/prod/db"_s, R"({"PASSWORD":"hunter2"})");
     visit(u"developer"_s,
@@ -490,7 +490,7 @@ void TestWebPages::emergencyIsUsedAndReviewed()
     test::useAndReviewEmergency(*m_person, broker(), ask(), m_fixture->directUrl + u'/');
 }
 
-void TestWebPages::questionLeadsToALaterChange()
+void TestWebPages::requesterRepliesToCommentAndPostponesChange()
 {
     const QString id = m_fixture->submit(u"developer"_s, u"shop/prod/db"_s, oneValue);
     visit(u"developer"_s, u"/requests/"_s + id);
@@ -504,12 +504,12 @@ void TestWebPages::removalIsUndone()
     test::removeAndUndo(*m_person, broker());
 }
 
-void TestWebPages::othersEnterValues()
+void TestWebPages::valuesCanBeRequestedFromOtherPeople()
 {
     test::askOthers(*m_person, *m_fixture, std::bind_front(&TestWebPages::visit, this));
 }
 
-void TestWebPages::everyConfirmationShowsWhatIsAsked()
+void TestWebPages::everyConfirmationShowsRequestDetails()
 {
     test::readEveryConfirmation(*m_person, *m_fixture, std::bind_front(&TestWebPages::visit, this));
 }
@@ -544,7 +544,7 @@ void TestWebPages::formOutlivesTheSession()
     person.see(u"You do not have permission to create requests."_s);
 }
 
-void TestWebPages::providerSignsInAndProvesInAnotherTab()
+void TestWebPages::providerSignInAndFreshLoginWorkInAnotherTab()
 {
     test::Visitor &person = *m_person;
     broker().sql("UPDATE workflow_definitions SET fresh_login_seconds = 900");
@@ -614,7 +614,7 @@ void TestWebPages::formOffersKeysAndWarns()
     test::fillFormForASecret(*m_person, *m_fixture, std::bind_front(&TestWebPages::visit, this));
 }
 
-void TestWebPages::secretHasAPage()
+void TestWebPages::secretPageShowsDetailsAndActions()
 {
     test::workAtThePageOfASecret(*m_person, *m_fixture,
                                  std::bind_front(&TestWebPages::visit, this));
@@ -625,7 +625,7 @@ void TestWebPages::developersStartAtTheirSecrets()
     test::searchSecrets(*m_person, *m_fixture, std::bind_front(&TestWebPages::visit, this));
 }
 
-void TestWebPages::envFilesAreReadAsInTheConsole()
+void TestWebPages::envFileParsingMatchesConsole()
 {
     test::readEnvFiles(*m_person, m_fixture->directUrl);
 }

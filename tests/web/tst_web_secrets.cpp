@@ -107,7 +107,7 @@ private Q_SLOTS:
         m_fixture.reset();
     }
 
-    void theListBeginsWithWhatNeedsSomebody()
+    void listHighlightsOverdueSecretsAndOutsideChanges()
     {
         test::Visitor &person = visit(u"developer"_s, u"/"_s);
         person.see(u"7 overdue, 1 of which has a pending change. 2 changed outside."_s);
@@ -141,7 +141,7 @@ private Q_SLOTS:
         broker().sql("UPDATE secrets SET labels = '{}'");
     }
 
-    void sixOverdueSecretsTakeOneForm()
+    void sixOverdueSecretsAreChangedInOneForm()
     {
         test::Visitor &person = visit(u"developer"_s, u"/secrets"_s);
         person.press(u"Due"_s);
@@ -178,7 +178,7 @@ private Q_SLOTS:
                      u"own-%1"_s.arg(at));
     }
 
-    void aRefusalRepeatsNoOtherRequest()
+    void retryAfterPartialRefusalCreatesNoDuplicates()
     {
         test::Visitor &person =
             visit(u"developer"_s, u"/new?secret=%1&key=PASSWORD&secret=%2&key=PIN&secret=%3"_s.arg(
@@ -200,7 +200,7 @@ private Q_SLOTS:
         QCOMPARE(broker().count("access_requests WHERE justification = 'OPS-901'"), 2);
     }
 
-    void aLostResponseIsReportedAndRepeatsNoRequest()
+    void lostResponseIsReportedAndRetryCreatesNoDuplicates()
     {
         QString link = u"/new?"_s;
         for (const int number : {12, 13, 14, 15})
@@ -236,7 +236,7 @@ private Q_SLOTS:
         QCOMPARE(broker().count("access_requests WHERE justification = 'OPS-902'"), 4);
     }
 
-    void leavingTheFormStopsItsSending()
+    void leavingFormStopsRemainingSubmissions()
     {
         test::Visitor &person =
             visit(u"developer"_s, u"/new?secret=%1&key=PASSWORD&secret=%2&key=PASSWORD"_s.arg(
@@ -268,7 +268,7 @@ private Q_SLOTS:
         QCOMPARE(broker().count("access_requests WHERE justification = 'OPS-903'"), 1);
     }
 
-    void aSecretBeginsWithItsKeysAndItsAlarmEnds()
+    void secretPageListsKeysFirstAndAdminClearsOutsideChange()
     {
         const QString page = u"/secrets/"_s + m_vault->idOf(u"billing/service-11"_s);
         test::Visitor &developer = visit(u"developer"_s, page);
@@ -297,7 +297,7 @@ private Q_SLOTS:
         admin.see(u" 1 changed outside."_s);
     }
 
-    void knownValuesAreAListOfWork()
+    void knownValuesReportOffersToChangeListedSecrets()
     {
         broker().addUser(u"ada"_s, {u"developer"_s});
         for (const QString &ref : {u"shop/prod/db"_s, u"shop/staging/db"_s}) {
@@ -344,7 +344,7 @@ private Q_SLOTS:
         person.see(u"You can view all requests in the console"_s);
     }
 
-    void aSecretIsDeletedAndComesBack()
+    void secretIsDeletedAndRestored()
     {
         const QString ref = u"shop/staging/service-29"_s;
         const QString secret =

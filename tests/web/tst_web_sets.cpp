@@ -168,7 +168,7 @@ private Q_SLOTS:
         person.expect(listedSecrets + u" === 'mixed-5,mixed-6'"_s);
     }
 
-    void setAppearsWholeOnceItIsFull()
+    void setCanBeApprovedOnlyOnceAllMembersAreSubmitted()
     {
         const QStringList refs = addSecrets(u"shop/prod/late-"_s, 3);
         const QString id = m_fixture->submitSet(refs.first(2), oneValue, 3).front();
@@ -180,7 +180,7 @@ private Q_SLOTS:
         person.see(u"Approve 3…"_s);
     }
 
-    void concernsComeFirstAndSharedWarningsOnce()
+    void flaggedMembersComeFirstAndSharedWarningsAppearOnce()
     {
         const QStringList refs = addSecrets(u"shop/prod/setting-"_s, 50);
         QStringList ids = m_fixture->submitSet(refs, oneValue);
@@ -449,7 +449,7 @@ private Q_SLOTS:
         QCOMPARE(statusesOf(ids), u"cancelled cancelled cancelled"_s);
     }
 
-    void endingAccessSaysWhatRemains()
+    void endingAccessReportsRemainingAccess()
     {
         const QStringList ids =
             m_fixture->submitSet(addSecrets(u"shop/prod/timed-"_s, 2), QJsonArray());
@@ -474,7 +474,7 @@ private Q_SLOTS:
         QTRY_COMPARE(broker().count("running_accesses"), 0);
     }
 
-    void readsTakeOneCallEach()
+    void setOfReadsIsDecidedWithOneCallPerMember()
     {
         allowEmergencies();
         const QStringList refs = addSecrets(u"shop/prod/read-"_s, 2);

@@ -142,7 +142,7 @@ private Q_SLOTS:
         m_fixture.reset();
     }
 
-    void theInboxLoadsEveryFiveMinutesWhileEventsCome()
+    void inboxReloadsEveryFiveMinutesWhileEventsArrive()
     {
         test::Visitor &person = openRequest();
         beginFiveMinutes();
@@ -160,7 +160,7 @@ private Q_SLOTS:
         person.expect(u"loadsAll()"_s);
     }
 
-    void aStreamThatStandsStillKeepsTheShortInterval()
+    void stalledEventStreamKeepsShortPollInterval()
     {
         test::Visitor &person = openRequest();
         beginFiveMinutes();
@@ -170,7 +170,7 @@ private Q_SLOTS:
         person.expect(u"loadsAll()"_s);
     }
 
-    void anExpiryIsLoadedAtTheNextPoll()
+    void expiredRequestIsReloadedAtNextPoll()
     {
         test::Visitor &person = openRequest();
         beginFiveMinutes();
@@ -188,7 +188,7 @@ private Q_SLOTS:
         QCOMPARE(changes.toString(), u"true true,false true,false true,false true,false"_s);
     }
 
-    void theDetailsNameTheApproversAndServeTheNotice()
+    void approversAndOutcomeComeFromDetailsWithoutExtraCalls()
     {
         test::Visitor &person = openRequest();
         person.see(u"Needs 1 approval"_s);
@@ -204,7 +204,7 @@ private Q_SLOTS:
         person.expect(u"calls.filter(({isPlainLook}) => isPlainLook).length === 1"_s);
     }
 
-    void mineCountsACommentUntilItGetsAReply()
+    void mineTabCountsCommentUntilRequesterReplies()
     {
         broker().grant(broker().idOf(u"approver"_s), u"developer"_s,
                        R"({"secret_ref_prefix":"shop/"})");
@@ -242,7 +242,7 @@ private Q_SLOTS:
     }
 
     /// init() cannot withdraw the request of this test, so the test is the last.
-    void nobodyApprovesWhatThePageHasMissed()
+    void warningMissedByPageStopsApproval()
     {
         broker().addUser(u"dora"_s, {u"developer"_s});
         test::Visitor &person = openRequest(u"dora"_s);

@@ -26,7 +26,7 @@ class TestWebVisitor : public QObject
 
 private Q_SLOTS:
 
-    void pressesOnceAndNothingElse()
+    void pressHitsTargetOnceEvenIfItMovesOrIsReplaced()
     {
         test::Visitor person;
         for (const QString &event : {u"pointermove"_s, u"pointerdown"_s}) {

@@ -64,7 +64,7 @@ private Q_SLOTS:
         QVERIFY2(enabling.has("has the role “shop” in folder shop/"), enabling.shown());
     }
 
-    void anEndWithoutTheScopeAsksOrWarns()
+    void addingEndDateWithoutExistingScopePromptsOrWarns()
     {
         const QString line = u"grant add cem@example.org shop --until 2097-01-10"_s;
         test::Terminal declined = atTerminal(line);
@@ -87,7 +87,7 @@ private Q_SLOTS:
         QCOMPARE(grantsOf(u"cem"_s).size(), 2);
     }
 
-    void anInvitationWithAFoldersRoleAsksOrWarns()
+    void inviteWithUnscopedFolderRolePromptsOrWarns()
     {
         VERIFY_MATCH(admin(u"user invite eve@example.org --role shop"_s).ending(),
                      u"^0 .*Warning: .*but this grant applies everywhere"_s);
@@ -101,7 +101,7 @@ private Q_SLOTS:
         QCOMPARE(grants[0][u"scope"][u"secret_ref_prefix"].toString(), u"shop/"_s);
     }
 
-    void auditorsListTrustsTokensAndApprovers()
+    void auditorCanListTrustsScimTokensAndApprovers()
     {
         sql("INSERT INTO users (email, kind) VALUES ('ci@example.org', 'service')");
         for (
@@ -120,7 +120,7 @@ private Q_SLOTS:
         VERIFY_MATCH(auditor(u"policy approvers shop"_s).ending(), u"^0"_s);
     }
 
-    void aRoleFromAGroupIsShownEverywhere()
+    void roleFromGroupAppearsInGrantsReportAndDoctor()
     {
         QCOMPARE(admin(u"grant add ada@example.org approver"_s).ending(), u"0 "_s);
         sql(R"(INSERT INTO group_roles (group_name, role_id) SELECT 'leads', id FROM roles WHERE name = 'approver';

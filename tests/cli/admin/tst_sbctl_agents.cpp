@@ -41,7 +41,7 @@ private Q_SLOTS:
 
     void cleanupTestCase() { m_fixture.reset(); }
 
-    void aPersonGetsTheSettingsAndTheirTest_data()
+    void createInTerminalPrintsSettingsAndTestCommand_data()
     {
         QTest::addColumn<QString>("option");
         QTest::addColumn<QString>("login");
@@ -53,7 +53,7 @@ private Q_SLOTS:
             << u"--token-file %1/token"_s.arg(m_dir.path()) << u"\nSB_ENROLLMENT_TOKEN_FILE=/etc"_s;
     }
 
-    void aPersonGetsTheSettingsAndTheirTest()
+    void createInTerminalPrintsSettingsAndTestCommand()
     {
         QFETCH(QString, option);
         QFETCH(QString, login);
@@ -68,19 +68,19 @@ private Q_SLOTS:
         VERIFY_MATCH(text, u"sbctl job discover vault --store eu"_s);
     }
 
-    void noStoreIsGuessed()
+    void createWithoutStoreLeavesClusterNameEmpty()
     {
         VERIFY_MATCH(shown(u"agent create any"_s), u"\nSB_CLUSTER_NAME=\n"_s);
     }
 
-    void programsGetNoSettings()
+    void pipedAndJsonOutputOmitSettings()
     {
         VERIFY_MATCH(QString::fromUtf8(piped(u"agent create piped"_s).out),
                      u"\\Aid .*\nsecret .*\n\\z"_s);
         QVERIFY(!shown(u"agent create json -o json"_s).contains(u"SB_"));
     }
 
-    void anUnknownTypeDoesNotUseUpTheName()
+    void unknownStoreTypePromptsBeforeCreatingAgent()
     {
         const QString line = u"agent create bao --provider openbao"_s;
         QCOMPARE(runWithPrompt(line, "For OpenBao, use “vault”", ""), 1);

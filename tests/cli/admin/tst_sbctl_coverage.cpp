@@ -52,15 +52,15 @@ private Q_SLOTS:
 
     void cleanupTestCase() { m_fixture.reset(); }
 
-    void showsTheRowsAndTheirGaps();
-    void eachMistakeIsNoticed_data();
-    void eachMistakeIsNoticed();
-    void aTerminalAsksBeforeAWeakening();
+    void coverageListsFoldersAndFlagsUnprotectedProduction();
+    void commonPathMistakesAreReportedWithAdvice_data();
+    void commonPathMistakesAreReportedWithAdvice();
+    void terminalPromptsBeforeWeakeningRule();
     void aTerminalShowsWhatAPathCovers();
-    void aScriptIsWarned();
-    void aLossOfChangesAndReadsIsReportedOnce();
-    void aFileHasOneEffect();
-    void aWeakeningAfterTheReviewIsReported();
+    void nonInteractiveWeakeningPrintsWarning();
+    void weakeningOfChangesAndReadsIsReportedInOneWarning();
+    void diffAndApplyReportNetWeakeningOfWholeFile();
+    void weakeningThatArisesDuringPromptIsReported();
 
 private:
     SbctlRun admin(const QString &line, const QByteArray &input = {})
@@ -88,7 +88,7 @@ private:
     std::unique_ptr<test::SbctlFixture> m_fixture;
 };
 
-void TestSbctlCoverage::showsTheRowsAndTheirGaps()
+void TestSbctlCoverage::coverageListsFoldersAndFlagsUnprotectedProduction()
 {
     const SbctlRun table = admin(u"coverage"_s);
     VERIFY_MATCH(QString::fromUtf8(table.out),
@@ -113,7 +113,7 @@ void TestSbctlCoverage::showsTheRowsAndTheirGaps()
                  u"warn +rules: +eu:crm/prod/ looks like production, but isn't in a production"_s);
 }
 
-void TestSbctlCoverage::eachMistakeIsNoticed_data()
+void TestSbctlCoverage::commonPathMistakesAreReportedWithAdvice_data()
 {
     QTest::addColumn<int>("at");
     int at = 0;
@@ -122,7 +122,7 @@ void TestSbctlCoverage::eachMistakeIsNoticed_data()
     QCOMPARE(at, 10);
 }
 
-void TestSbctlCoverage::eachMistakeIsNoticed()
+void TestSbctlCoverage::commonPathMistakesAreReportedWithAdvice()
 {
     QFETCH(const int, at);
     const test::PathMistake mistake = test::pathMistakes().at(static_cast<std::size_t>(at));
@@ -164,7 +164,7 @@ void TestSbctlCoverage::eachMistakeIsNoticed()
     QVERIFY2(mistake.isRefusedAsTarget || target.error.contains(advice), target.error.constData());
 }
 
-void TestSbctlCoverage::aTerminalAsksBeforeAWeakening()
+void TestSbctlCoverage::terminalPromptsBeforeWeakeningRule()
 {
     for (const QString &line :
          {u"policy update production --match secret_ref_prefix=crm/prd/"_s,
@@ -202,7 +202,7 @@ void TestSbctlCoverage::aTerminalShowsWhatAPathCovers()
                  u"(?s)Covers 4 secrets: .*eu:crm/prod/api, .* and 1 more.*Updated the targets"_s);
 }
 
-void TestSbctlCoverage::aScriptIsWarned()
+void TestSbctlCoverage::nonInteractiveWeakeningPrintsWarning()
 {
     const SbctlRun stricter = protectCrm();
     QVERIFY2(!stricter.error.contains("crm/prod/"), stricter.error.constData());
@@ -212,7 +212,7 @@ void TestSbctlCoverage::aScriptIsWarned()
              deleted.error.constData());
 }
 
-void TestSbctlCoverage::aLossOfChangesAndReadsIsReportedOnce()
+void TestSbctlCoverage::weakeningOfChangesAndReadsIsReportedInOneWarning()
 {
     QCOMPARE(protectCrm().exitCode, 0);
     const QString wide = u"wide --min-approvers 2 --emergency-role admin --max-access 8h"_s;
@@ -222,7 +222,7 @@ void TestSbctlCoverage::aLossOfChangesAndReadsIsReportedOnce()
                  u"reads\\."_s);
 }
 
-void TestSbctlCoverage::aFileHasOneEffect()
+void TestSbctlCoverage::diffAndApplyReportNetWeakeningOfWholeFile()
 {
     QCOMPARE(protectCrm().exitCode, 0);
     const SbctlRun diff = admin(u"diff -f -"_s, mistypedFile);
@@ -251,7 +251,7 @@ void TestSbctlCoverage::aFileHasOneEffect()
     QCOMPARE(admin(u"diff -f - --fail-if-weaker"_s, mistypedFile).exitCode, 0);
 }
 
-void TestSbctlCoverage::aWeakeningAfterTheReviewIsReported()
+void TestSbctlCoverage::weakeningThatArisesDuringPromptIsReported()
 {
     QCOMPARE(protectCrm().exitCode, 0);
     QCOMPARE(admin(u"policy create spare --workflow two --match secret_ref_prefix=crm/"_s).exitCode,

@@ -32,7 +32,7 @@ private Q_SLOTS:
 
     void cleanupTestCase() { m_fixture.reset(); }
 
-    void halfARuleIsNoProtection()
+    void ruleForOnlyReadsOrOnlyChangesIsReportedAsGap()
     {
         addRule("min_approvers: 2", "crm/prod/, type: patch");
         VERIFY_MATCH(outputOf(u"coverage"_s),
@@ -66,7 +66,7 @@ private Q_SLOTS:
         QVERIFY(!outputOf(u"coverage"_s).contains(u"8 hours"));
     }
 
-    void protectSaysWhatAKeptPartNeeds()
+    void protectReportsApprovalsOfSubfolderWithOwnRule()
     {
         addRule("min_approvers: 0, justification_pattern: OPS", "crm/prod/ci/");
         const QString lax = outputOf(m_protect);
@@ -78,21 +78,21 @@ private Q_SLOTS:
         VERIFY_MATCH(outputOf(m_protect), u"still need 3 approvers.\n"_s);
     }
 
-    void aKeptPartWithoutTheFoldersApproversIsAWarning()
+    void protectWarnsIfSubfolderRuleBypassesFolderApprovers()
     {
         addRule("allow_self_approval: true, justification_pattern: OPS", "crm/prod/pay/");
         VERIFY_MATCH(outputOf(m_protect + u" -o json"_s),
                      uR"("warnings": \[[^\]]*“own” still applies to its part of the folder)"_s);
     }
 
-    void protectNamesTheEndOfAGrant()
+    void protectShowsGrantEndDate()
     {
         prepare(m_protect);
         sql("UPDATE user_roles SET ends_at = '2097-01-10Z' WHERE scope <> '{}'");
         VERIFY_MATCH(outputOf(m_protect), u"cem@example.org” now has .* until .*2097-01-"_s);
     }
 
-    void protectSaysWhomAGroupKeepsIn()
+    void protectReportsUsersWhoKeepRoleThroughGroup()
     {
         sql(R"(INSERT INTO user_identities (user_id, issuer, subject, groups)
                SELECT id, 'https://idp.example.org', 'cem', '["leads"]' FROM users WHERE email = 'cem@example.org')");
@@ -103,7 +103,7 @@ private Q_SLOTS:
         QVERIFY(!outputOf(protect + u"others"_s).contains(u"still has"));
     }
 
-    void doctorMissesTheLastApprover()
+    void doctorWarnsWhenLastApproverIsDisabled()
     {
         prepare(m_protect);
         VERIFY_MATCH(outputOf(u"doctor"_s), u"ok +approvers: "_s);
@@ -112,7 +112,7 @@ private Q_SLOTS:
                      u"warn +approvers: +Rule “eu:crm/prod”: .*no one can approve"_s);
     }
 
-    void doctorNamesTokensInUseThatEndSoon()
+    void doctorWarnsAboutActiveTokensExpiringSoon()
     {
         const QTemporaryDir folder;
         prepare(u"user add ci@example.org --service"_s);

@@ -20,9 +20,9 @@ class TestSbctlGitops : public QObject
 
 private Q_SLOTS:
     void initTestCase();
-    void endpoints();
-    void wrongThings();
-    void fromThePatchToTheVerdict();
+    void argocdServersCanBeAddedDisabledAndDeleted();
+    void invalidOrUnauthorizedCommandsFail();
+    void rolloutOfMappedApplicationIsReportedAfterPatch();
 
     void cleanupTestCase() { m_fixture.reset(); }
 
@@ -74,7 +74,7 @@ void TestSbctlGitops::initTestCase()
     m_argocd.set(u"shop"_s, {});
 }
 
-void TestSbctlGitops::endpoints()
+void TestSbctlGitops::argocdServersCanBeAddedDisabledAndDeleted()
 {
     const QString id = add(u"first"_s);
     const SbctlRun listed = admin({u"argocd"_s, u"list"_s});
@@ -103,7 +103,7 @@ void TestSbctlGitops::endpoints()
     QVERIFY(admin({u"argocd"_s, u"show"_s, id}).out.contains("deleted"));
 }
 
-void TestSbctlGitops::wrongThings()
+void TestSbctlGitops::invalidOrUnauthorizedCommandsFail()
 {
     const QString token = m_dir.filePath(u"token"_s);
     QFile file(token);
@@ -130,7 +130,7 @@ void TestSbctlGitops::wrongThings()
              1);
 }
 
-void TestSbctlGitops::fromThePatchToTheVerdict()
+void TestSbctlGitops::rolloutOfMappedApplicationIsReportedAfterPatch()
 {
     add(u"second"_s);
     const SbctlRun mapped = admin({u"mapping"_s, u"add"_s, u"second"_s, u"shop"_s, u"--provider"_s,

@@ -18,16 +18,16 @@ class TestSbctlIdentity : public QObject
 
 private Q_SLOTS:
     void initTestCase();
-    void users();
-    void passwords();
+    void adminCanAddListDisableAndUnlockUsers();
+    void passwordsCanBeSetAndChanged();
     void erasingANameAsksFirst();
-    void roles();
-    void grants();
-    void tokens();
-    void sessions();
-    void scimTokens();
-    void auditorsNameActors();
-    void wrongUsage();
+    void rolesCanBeCreatedUpdatedAndDeleted();
+    void scopedGrantsCanBeAddedListedAndRemoved();
+    void apiTokensCanBeCreatedListedAndRevoked();
+    void sessionsCanBeListedAndEnded();
+    void scimTokensCanBeCreatedListedAndRevoked();
+    void auditorCanFilterEventsByUserEmailOrId();
+    void invalidArgumentsExitWithUsageError();
 
     void cleanupTestCase() { m_fixture.reset(); }
 
@@ -49,7 +49,7 @@ void TestSbctlIdentity::initTestCase()
         m_fixture->login(role);
 }
 
-void TestSbctlIdentity::users()
+void TestSbctlIdentity::adminCanAddListDisableAndUnlockUsers()
 {
     const SbctlRun added = admin(
         {u"user"_s, u"add"_s, u"ada@example.org"_s, u"--name"_s, u"Ada"_s, u"-o"_s, u"json"_s});
@@ -86,7 +86,7 @@ void TestSbctlIdentity::users()
     QCOMPARE(m_fixture->run(u"developer"_s, {u"user"_s, u"list"_s}).exitCode, 4);
 }
 
-void TestSbctlIdentity::passwords()
+void TestSbctlIdentity::passwordsCanBeSetAndChanged()
 {
     const SbctlRun added = admin({u"user"_s, u"add"_s, u"bob@example.org"_s, u"--password-stdin"_s},
                                  "a given password\n");
@@ -146,7 +146,7 @@ void TestSbctlIdentity::erasingANameAsksFirst()
     QVERIFY(!admin({u"user"_s, u"list"_s}).out.contains("former@"));
 }
 
-void TestSbctlIdentity::roles()
+void TestSbctlIdentity::rolesCanBeCreatedUpdatedAndDeleted()
 {
     const SbctlRun made =
         admin({u"role"_s, u"create"_s, u"writers"_s, u"--description"_s, u"They write."_s,
@@ -188,7 +188,7 @@ void TestSbctlIdentity::roles()
     QVERIFY(unknown.error.contains("Unknown permission"));
 }
 
-void TestSbctlIdentity::grants()
+void TestSbctlIdentity::scopedGrantsCanBeAddedListedAndRemoved()
 {
     const SbctlRun made = admin({u"grant"_s, u"add"_s, u"developer@secret-broker.dev"_s,
                                  u"approver"_s, u"--scope"_s, u"environment=dev"_s, u"--scope"_s,
@@ -235,7 +235,7 @@ void TestSbctlIdentity::grants()
              open.error.constData());
 }
 
-void TestSbctlIdentity::tokens()
+void TestSbctlIdentity::apiTokensCanBeCreatedListedAndRevoked()
 {
     QCOMPARE(admin({u"user"_s, u"add"_s, u"ci@example.org"_s, u"--service"_s}).exitCode, 0);
     QCOMPARE(admin({u"grant"_s, u"add"_s, u"ci@example.org"_s, u"auditor"_s}).exitCode, 0);
@@ -293,7 +293,7 @@ void TestSbctlIdentity::tokens()
         !m_fixture->run(u"developer"_s, {u"token"_s, u"list"_s, u"me"_s}).out.contains("laptop"));
 }
 
-void TestSbctlIdentity::scimTokens()
+void TestSbctlIdentity::scimTokensCanBeCreatedListedAndRevoked()
 {
     QTemporaryDir dir;
     const QString path = dir.filePath(u"token"_s);
@@ -314,7 +314,7 @@ void TestSbctlIdentity::scimTokens()
     QCOMPARE(m_fixture->run(u"developer"_s, {u"scim-token"_s, u"create"_s, u"mine"_s}).exitCode, 4);
 }
 
-void TestSbctlIdentity::sessions()
+void TestSbctlIdentity::sessionsCanBeListedAndEnded()
 {
     const auto run = [&](const QStringList &words) {
         return m_fixture->run(u"developer"_s, words);
@@ -339,7 +339,7 @@ void TestSbctlIdentity::sessions()
 }
 
 /// An auditor may not list users, but sees them in the audit trail.
-void TestSbctlIdentity::auditorsNameActors()
+void TestSbctlIdentity::auditorCanFilterEventsByUserEmailOrId()
 {
     QTemporaryDir place;
     const QString token = place.filePath(u"token"_s);
@@ -370,7 +370,7 @@ void TestSbctlIdentity::auditorsNameActors()
              bySuggestion.error.constData());
 }
 
-void TestSbctlIdentity::wrongUsage()
+void TestSbctlIdentity::invalidArgumentsExitWithUsageError()
 {
     for (const QStringList &words :
          {QStringList{u"grant"_s, u"add"_s, u"me"_s, u"admin"_s, u"--scope"_s, u"dev"_s},

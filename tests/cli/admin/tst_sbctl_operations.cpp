@@ -20,15 +20,15 @@ class TestSbctlOperations : public QObject
 
 private Q_SLOTS:
     void initTestCase();
-    void doctorIsContent();
-    void doctorAsksForOneNameOfAStore();
-    void doctorMissesTheLogin();
-    void doctorAsksOnlyWhatTheUserMaySee();
-    void overview();
-    void kms();
-    void kmsLeavesWhatCannotBeOpened();
-    void rotate();
-    void doctorFindsTheServerAway();
+    void doctorPassesOnHealthyServer();
+    void doctorWarnsAboutInconsistentStoreNames();
+    void doctorSkipsChecksWhenNotLoggedIn();
+    void doctorSkipsChecksWithoutPermission();
+    void overviewShowsOneRowPerDay();
+    void kmsStatusAndRewrapSucceed();
+    void kmsRewrapReportsUndecryptableValues();
+    void agentRotateIssuesNewSecret();
+    void doctorFailsWhenServerIsDown();
 
     void cleanupTestCase() { m_fixture.reset(); }
 
@@ -42,7 +42,7 @@ void TestSbctlOperations::initTestCase()
     m_fixture->login(u"admin"_s);
 }
 
-void TestSbctlOperations::doctorIsContent()
+void TestSbctlOperations::doctorPassesOnHealthyServer()
 {
     const SbctlRun run = m_fixture->run(u"admin"_s, {u"doctor"_s});
     QVERIFY2(run.exitCode == 0, run.out.constData());
@@ -54,7 +54,7 @@ void TestSbctlOperations::doctorIsContent()
     QCOMPARE(json.json()[1][u"result"].toString(), u"ok"_s);
 }
 
-void TestSbctlOperations::doctorAsksForOneNameOfAStore()
+void TestSbctlOperations::doctorWarnsAboutInconsistentStoreNames()
 {
     const auto afterwards = [&](const QByteArray &sql) {
         test::runSql(m_fixture->programs.databaseUrl(), sql);
@@ -77,14 +77,14 @@ void TestSbctlOperations::doctorAsksForOneNameOfAStore()
                      .contains(u"SB_CLUSTER_NAME"));
 }
 
-void TestSbctlOperations::doctorMissesTheLogin()
+void TestSbctlOperations::doctorSkipsChecksWhenNotLoggedIn()
 {
     const SbctlRun run = m_fixture->run(u"nobody"_s, {u"doctor"_s});
     QCOMPARE(run.exitCode, 0);
     QVERIFY2(run.out.contains("Not checked: you are not logged in"), run.out.constData());
 }
 
-void TestSbctlOperations::doctorAsksOnlyWhatTheUserMaySee()
+void TestSbctlOperations::doctorSkipsChecksWithoutPermission()
 {
     const QTemporaryDir directory;
     const QString token = directory.filePath(u"token"_s);
@@ -105,7 +105,7 @@ void TestSbctlOperations::doctorAsksOnlyWhatTheUserMaySee()
                  qPrintable(event[u"action"].toString()));
 }
 
-void TestSbctlOperations::overview()
+void TestSbctlOperations::overviewShowsOneRowPerDay()
 {
     const SbctlRun json = m_fixture->run(u"admin"_s, {u"overview"_s, u"-o"_s, u"json"_s});
     QCOMPARE(json.exitCode, 0);
@@ -118,7 +118,7 @@ void TestSbctlOperations::overview()
     QCOMPARE(m_fixture->run(u"admin"_s, {u"overview"_s, u"--days"_s, u"99"_s}).exitCode, 1);
 }
 
-void TestSbctlOperations::kms()
+void TestSbctlOperations::kmsStatusAndRewrapSucceed()
 {
     const SbctlRun status = m_fixture->run(u"admin"_s, {u"kms"_s, u"status"_s, u"-o"_s, u"json"_s});
     QCOMPARE(status.exitCode, 0);
@@ -133,7 +133,7 @@ void TestSbctlOperations::kms()
                                                    {u"remaining"_s, 0}}));
 }
 
-void TestSbctlOperations::kmsLeavesWhatCannotBeOpened()
+void TestSbctlOperations::kmsRewrapReportsUndecryptableValues()
 {
     const SbctlRun submitted =
         m_fixture->run(u"admin"_s,
@@ -152,7 +152,7 @@ void TestSbctlOperations::kmsLeavesWhatCannotBeOpened()
     QVERIFY2(!moved.error.contains("Run the command again"), moved.error.constData());
 }
 
-void TestSbctlOperations::rotate()
+void TestSbctlOperations::agentRotateIssuesNewSecret()
 {
     const SbctlRun minted =
         m_fixture->run(u"admin"_s, {u"agent"_s, u"mint"_s, u"turning"_s, u"-o"_s, u"json"_s});
@@ -183,7 +183,7 @@ void TestSbctlOperations::rotate()
     QVERIFY(!written.out.contains(secret.toLatin1()));
 }
 
-void TestSbctlOperations::doctorFindsTheServerAway()
+void TestSbctlOperations::doctorFailsWhenServerIsDown()
 {
     m_fixture->programs.stopServer();
     const SbctlRun run = m_fixture->run(u"admin"_s, {u"doctor"_s});

@@ -105,7 +105,7 @@ private Q_SLOTS:
         QVERIFY(run(protect + u"--anyway --weaken -o json"_s).json()[u"is_saved"].toBool());
     }
 
-    void differentApproversAreNotCalledWeaker()
+    void differentApproversAreNotReportedAsWeaker()
     {
         TwoStores site;
         VERIFY_MATCH(site.protect(u"eu:shop/"_s), u"^0 "_s);
@@ -147,7 +147,7 @@ private Q_SLOTS:
         QVERIFY2(!removed.contains(u"--environment"), qUtf8Printable(removed));
     }
 
-    void aNewStoreNameInAFileIsNotAnEdit()
+    void storeRenameInConfigFileDoesNotCountAsManualEdit()
     {
         TwoStores site;
         const QString preview = u"west:shop/prod/ --environment --dry-run"_s;
@@ -178,7 +178,7 @@ private Q_SLOTS:
                      u"^6 .*environment .* manually"_s);
     }
 
-    void asksBeforeItOutranksThePolicyForProduction()
+    void promptsBeforeOverridingProductionPolicy()
     {
         SbctlFixture fixture;
         fixture.programs.startAgent();

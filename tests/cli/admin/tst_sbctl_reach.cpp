@@ -40,13 +40,13 @@ private Q_SLOTS:
 
     void cleanupTestCase() { m_fixture.reset(); }
 
-    void aRuleBelowThatForProductionNeverDecides()
+    void ruleShadowedByProductionRuleIsReported()
     {
         expect(createForCrm(u"late"_s), "Earlier rules, such as “production”");
         expect(u"policy lint"_s, "shadowed", 1);
     }
 
-    void aRuleThatCouldDecideInAnotherMountGetsANote()
+    void ruleShadowedInOnlyOneMountGetsNote()
     {
         sql("UPDATE environment_targets SET kv_mount = 'secret'");
         const QByteArray note = "The rule “late” applies to no known secrets. The rule "
@@ -61,7 +61,7 @@ private Q_SLOTS:
         expect(u"policy lint"_s, "The rule “production” applies to no known secrets.");
     }
 
-    void aRuleThatRequestersCanLeaveSaysSo()
+    void ruleThatRequestersCanBypassIsReported()
     {
         sql("DELETE FROM environment_targets");
         expect(
@@ -88,7 +88,7 @@ private Q_SLOTS:
         expect(u"grant remove cem@example.org security"_s, note);
     }
 
-    void aProjectsReportLeavesOutOtherFolders()
+    void projectAccessReportOmitsGrantsForOtherFolders()
     {
         expect(u"grant add cem@example.org developer --scope secret_ref_prefix=crm/"_s);
         const QByteArray shop = outputOf(u"report access --project shop"_s);
@@ -97,7 +97,7 @@ private Q_SLOTS:
         expect(u"report access --project crm"_s, "cem@");
     }
 
-    void aMovedFolderNamesWhoLoses()
+    void changingTargetsReportsGrantsThatLoseSecrets()
     {
         expect(u"grant add cem@example.org security --scope project=crm"_s);
         expect(
@@ -105,7 +105,7 @@ private Q_SLOTS:
             "The grant of “security” to cem@example.org (project=crm) loses 4 secrets.");
     }
 
-    void productionWithoutTheUsualTicketIsNamed()
+    void productionRuleWeakerThanDefaultRuleIsReported()
     {
         const QByteArray note =
             "The default rule requires a ticket and a recent login, but the rule for production in "

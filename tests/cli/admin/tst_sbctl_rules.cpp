@@ -30,23 +30,23 @@ private Q_SLOTS:
 
     void cleanupTestCase() { m_fixture.reset(); }
 
-    void workflows();
-    void policies();
-    void aSlashIsNoAdviceWhereNamesHaveNone_data();
-    void aSlashIsNoAdviceWhereNamesHaveNone();
-    void simulates();
-    void projectsHaveNames();
+    void workflowsCanBeCreatedUpdatedAndDeleted();
+    void policiesCanBeCreatedUpdatedAndDeleted();
+    void trailingSlashIsNotSuggestedForStoresWithoutFolders_data();
+    void trailingSlashIsNotSuggestedForStoresWithoutFolders();
+    void simulateShowsMatchingPolicyAndWarnings();
+    void projectsCanBeReferencedByName();
     void shellsCompleteNames_data();
     void shellsCompleteNames();
-    void usersSeeTheirOwnName();
+    void grantListShowsOwnEmailToNonAdmin();
     void fishCompletesNames();
-    void completionIsSilent();
-    void lints();
-    void gainsOfReachAreNotes();
-    void namesApprovers();
-    void projects();
-    void environments();
-    void wrongWords();
+    void completionPrintsNothingWhenNotLoggedIn();
+    void lintReportsPolicyThatNeverMatches();
+    void lintAddsNoteWhenPolicyNowAppliesToMoreSecrets();
+    void approversAreListedWithTheirRole();
+    void projectsCanBeCreatedArchivedAndActivated();
+    void environmentsCanBeCreatedUpdatedAndDeleted();
+    void invalidArgumentsExitWithUsageError();
 
 private:
     SbctlRun admin(const QStringList &arguments) { return m_fixture->run(u"admin"_s, arguments); }
@@ -75,7 +75,7 @@ private:
     std::unique_ptr<SbctlFixture> m_fixture;
 };
 
-void TestSbctlRules::workflows()
+void TestSbctlRules::workflowsCanBeCreatedUpdatedAndDeleted()
 {
     const QJsonObject made =
         shown({u"workflow"_s, u"create"_s, u"strict"_s, u"--min-approvers"_s, u"2"_s,
@@ -105,7 +105,7 @@ void TestSbctlRules::workflows()
     QCOMPARE(m_fixture->run(u"developer"_s, {u"workflow"_s, u"create"_s, u"x"_s}).exitCode, 4);
 }
 
-void TestSbctlRules::policies()
+void TestSbctlRules::policiesCanBeCreatedUpdatedAndDeleted()
 {
     const SbctlRun made = admin({u"policy"_s, u"create"_s, u"web"_s, u"--workflow"_s, u"standard"_s,
                                  u"--match"_s, u"secret_ref_prefix=web"_s, u"--match"_s,
@@ -134,14 +134,14 @@ void TestSbctlRules::policies()
     QCOMPARE(admin({u"policy"_s, u"delete"_s, u"shop"_s}).exitCode, 5);
 }
 
-void TestSbctlRules::aSlashIsNoAdviceWhereNamesHaveNone_data()
+void TestSbctlRules::trailingSlashIsNotSuggestedForStoresWithoutFolders_data()
 {
     QTest::addColumn<QString>("type");
     QTest::newRow("Azure") << u"azure-kv"_s;
     QTest::newRow("Google") << u"gcp-sm"_s;
 }
 
-void TestSbctlRules::aSlashIsNoAdviceWhereNamesHaveNone()
+void TestSbctlRules::trailingSlashIsNotSuggestedForStoresWithoutFolders()
 {
     QFETCH(const QString, type);
     SbctlFixture site;
@@ -183,7 +183,7 @@ void TestSbctlRules::aSlashIsNoAdviceWhereNamesHaveNone()
              u"live"_s);
 }
 
-void TestSbctlRules::simulates()
+void TestSbctlRules::simulateShowsMatchingPolicyAndWarnings()
 {
     const SbctlRun simulated =
         admin({u"policy"_s, u"simulate"_s, u"vault"_s, u"db"_s, u"--kv-mount"_s, u"kv"_s,
@@ -195,7 +195,7 @@ void TestSbctlRules::simulates()
     QCOMPARE(admin({u"policy"_s, u"simulate"_s, u"floppy"_s, u"db"_s}).exitCode, 1);
 }
 
-void TestSbctlRules::projectsHaveNames()
+void TestSbctlRules::projectsCanBeReferencedByName()
 {
     const QString id = shown({u"project"_s, u"create"_s, u"bank"_s}).value("id"_L1).toString();
     shown({u"environment"_s, u"create"_s, u"bank"_s, u"live"_s});
@@ -245,7 +245,7 @@ void TestSbctlRules::shellsCompleteNames()
 }
 
 /// Only administrators can list users.
-void TestSbctlRules::usersSeeTheirOwnName()
+void TestSbctlRules::grantListShowsOwnEmailToNonAdmin()
 {
     test::Terminal terminal(test::programPath(u"sbctl"_s), {u"grant"_s, u"list"_s},
                             m_fixture->environmentOf(u"developer"_s));
@@ -265,7 +265,7 @@ void TestSbctlRules::fishCompletesNames()
     QVERIFY2(names.startsWith("standard"), names.constData());
 }
 
-void TestSbctlRules::completionIsSilent()
+void TestSbctlRules::completionPrintsNothingWhenNotLoggedIn()
 {
     const QStringList words{u"__complete"_s, u"workflow"_s, u"show"_s, QString()};
     QVERIFY(admin(words).out.contains("standard"));
@@ -274,7 +274,7 @@ void TestSbctlRules::completionIsSilent()
     QCOMPARE(stranger.out + stranger.error, QByteArray());
 }
 
-void TestSbctlRules::lints()
+void TestSbctlRules::lintReportsPolicyThatNeverMatches()
 {
     QCOMPARE(admin({u"policy"_s, u"lint"_s}).exitCode, 0);
     QCOMPARE(admin({u"policy"_s, u"create"_s, u"dead"_s, u"--workflow"_s, u"standard"_s,
@@ -287,7 +287,7 @@ void TestSbctlRules::lints()
     QCOMPARE(admin({u"policy"_s, u"delete"_s, u"dead"_s}).exitCode, 0);
 }
 
-void TestSbctlRules::gainsOfReachAreNotes()
+void TestSbctlRules::lintAddsNoteWhenPolicyNowAppliesToMoreSecrets()
 {
     QCOMPARE(admin({u"policy"_s, u"create"_s, u"mounted"_s, u"--workflow"_s, u"standard"_s,
                     u"--match"_s, u"kv_mount=kv"_s})
@@ -309,7 +309,7 @@ void TestSbctlRules::gainsOfReachAreNotes()
     QCOMPARE(admin({u"policy"_s, u"delete"_s, u"mounted"_s}).exitCode, 0);
 }
 
-void TestSbctlRules::namesApprovers()
+void TestSbctlRules::approversAreListedWithTheirRole()
 {
     const SbctlRun listed =
         admin({u"policy"_s, u"approvers"_s, u"match-all (system default)"_s, u"-o"_s, u"json"_s});
@@ -333,7 +333,7 @@ void TestSbctlRules::namesApprovers()
     QCOMPARE(admin({u"policy"_s, u"delete"_s, u"sre"_s}).exitCode, 0);
 }
 
-void TestSbctlRules::projects()
+void TestSbctlRules::projectsCanBeCreatedArchivedAndActivated()
 {
     shown({u"project"_s, u"create"_s, u"shop"_s, u"--owner"_s, u"team-7"_s});
     const SbctlRun archived = admin({u"project"_s, u"archive"_s, u"shop"_s});
@@ -345,7 +345,7 @@ void TestSbctlRules::projects()
     QCOMPARE(admin({u"project"_s, u"create"_s, u"shop"_s}).exitCode, 6);
 }
 
-void TestSbctlRules::environments()
+void TestSbctlRules::environmentsCanBeCreatedUpdatedAndDeleted()
 {
     shown({u"environment"_s, u"create"_s, u"shop"_s, u"prod"_s, u"--type"_s, u"prod"_s});
     const SbctlRun set = admin({u"environment"_s, u"set-targets"_s, u"shop/prod"_s, u"--target"_s,
@@ -375,7 +375,7 @@ void TestSbctlRules::environments()
                      u"nvironment “shop/prod”"_s);
 }
 
-void TestSbctlRules::wrongWords()
+void TestSbctlRules::invalidArgumentsExitWithUsageError()
 {
     for (const QStringList &words :
          {QStringList{u"workflow"_s, u"create"_s, u"x"_s, u"--min-approvers"_s, u"two"_s},

@@ -15,7 +15,7 @@ class TestSbctlDocs : public QObject
 
 private Q_SLOTS:
 
-    void theReferenceIsCurrent()
+    void commandReferenceIsUpToDate()
     {
         const QStringList page = pageOf(u"sbctl-commands.md"_s).split(u'\n');
         const QStringList now = cli::commandsAsMarkdown().split(u'\n');
@@ -27,7 +27,7 @@ private Q_SLOTS:
     }
 
     /// An Invocation has these options as `--store` and `--reason`, whatever was typed.
-    void noCodeAsksForAFormerOption()
+    void formerOptionNamesAppearOnlyInCommandTable()
     {
         QStringList naming;
         QDirIterator files(qEnvironmentVariable("SB_SOURCE_DIR") + u"/cli"_s,
@@ -43,7 +43,7 @@ private Q_SLOTS:
         QCOMPARE(naming.join(u' '), u"command_table.cpp"_s);
     }
 
-    void everyExitCodeIsThere()
+    void everyExitCodeIsDocumented()
     {
         const QString page = pageOf(u"reference/sbctl.md"_s);
         const QString help = cli::fullHelpText();

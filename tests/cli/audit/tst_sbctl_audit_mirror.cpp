@@ -197,7 +197,7 @@ private Q_SLOTS:
         m_fixture->variables.clear();
     }
 
-    void anHonestTrailIsCopiedOnceAndQuietly()
+    void untamperedTrailIsCopiedOnceWithoutWarnings()
     {
         VERIFY_MATCH(mirror().ending(), u"^0 sbctl: Created .*/copy\\."_s);
         QCOMPARE(QFile::permissions(m_copy) & (QFile::ReadGroup | QFile::ReadOther), 0);
@@ -236,7 +236,7 @@ private Q_SLOTS:
         QTEST(found(), "expected");
     }
 
-    void aDeletionAndACutEndAreFound()
+    void deletedOldestAndNewestEventsAreDetected()
     {
         QCOMPARE(found(), u"0"_s);
         tamper(deletion("old") + deletion("last"));
@@ -253,7 +253,7 @@ private Q_SLOTS:
         QCOMPARE(found(), u"1, backdated recent, backdated forged"_s);
     }
 
-    void anEventOfTheFutureIsFoundAndBlamesNoOther()
+    void futureEventIsDetectedWithoutFlaggingOthers()
     {
         tamper(insertion("forged", "-70 minutes"));
         QCOMPARE(found(), u"1, future forged"_s);
@@ -261,7 +261,7 @@ private Q_SLOTS:
         QCOMPARE(found(u"--accept clock"_s), u"0, accepted future forged"_s);
     }
 
-    void aRunWithAWrongClockBlamesNoLaterEvent()
+    void runWithWrongClockDoesNotCauseLaterFalseAlarms()
     {
         QCOMPARE(found(), u"0"_s);
         write(m_copy, content() + R"({"type":"checked","since":"2001-01-01T00:00:00Z",)"
@@ -271,7 +271,7 @@ private Q_SLOTS:
         QCOMPARE(found(), u"0"_s);
     }
 
-    void otherDaysAreNoDifference()
+    void changingDaysOptionReportsNoDifferences()
     {
         QCOMPARE(found(u"--days 5"_s), u"0"_s);
         QCOMPARE(found(), u"0"_s);
@@ -279,7 +279,7 @@ private Q_SLOTS:
         QCOMPARE(copied(), u"last old middle"_s);
     }
 
-    void aNewAddressOrPositionIsNoDifference()
+    void changedEmailOrTransactionIdIsNotFlagged()
     {
         QCOMPARE(found(), u"0"_s);
         tamper(edit("old", "xid = DEFAULT") +
@@ -289,7 +289,7 @@ private Q_SLOTS:
         QCOMPARE(renamed, u"0"_s);
     }
 
-    void aRemovedJustificationIsNoDifference()
+    void redactedReasonIsNotFlagged()
     {
         const SbctlRun asked = m_fixture->runLine(
             u"admin"_s, u"request read file app/db --justification hunter2 -o json"_s);
@@ -302,7 +302,7 @@ private Q_SLOTS:
         QVERIFY(content().contains("request.submit") && !content().contains("hunter2"));
     }
 
-    void aForgedArchiveExcusesNothing()
+    void forgedArchiveEventDoesNotHideDeletion()
     {
         QCOMPARE(found(), u"0"_s);
         tamper(deletion("old") + R"(
@@ -313,7 +313,7 @@ private Q_SLOTS:
         QCOMPARE(found(), u"1, missing old"_s);
     }
 
-    void aDifferenceStaysIfItIsUndoneOrGrowsOld()
+    void differenceIsStillReportedAfterRevertOrOutsideDayRange()
     {
         QCOMPARE(found(), u"0"_s);
         tamper(deletion("old") + edit("last", "status = 'success'"));
@@ -339,7 +339,7 @@ private Q_SLOTS:
         QCOMPARE(found(), u"1, changed last"_s);
     }
 
-    void peopleSeeWhatHasChangedAsText()
+    void textOutputShowsChangedFieldsWithControlCharsEscaped()
     {
         QCOMPARE(found(), u"0"_s);
         tamper(edit("last", R"(status = 'success', metadata = '{"a":"\u202e"}')") +
@@ -354,7 +354,7 @@ $)"_s);
         VERIFY_MATCH(run.ending(), u"^1 .*: 1 changed, 1 backdated\\. .*--accept REASON"_s);
     }
 
-    void anExportThatIsHeldBackIsNotComplete()
+    void exportBlockedByOpenTransactionIsReportedIncomplete()
     {
         QCOMPARE(found(), u"0"_s);
         QProcess holder;
@@ -371,7 +371,7 @@ $)"_s);
         QCOMPARE(copied(), u"old middle last held"_s);
     }
 
-    void aBadExportIsNotCompleteAndMissesNothing_data()
+    void malformedExportIsIncompleteWithoutFlaggingMissingEvents_data()
     {
         QTest::addColumn<QByteArray>("body");
         QTest::addColumn<QString>("message");
@@ -387,7 +387,7 @@ $)"_s);
             << u"not a valid audit event"_s;
     }
 
-    void aBadExportIsNotCompleteAndMissesNothing()
+    void malformedExportIsIncompleteWithoutFlaggingMissingEvents()
     {
         QFETCH(QByteArray, body);
         QFETCH(QString, message);
@@ -402,7 +402,7 @@ $)"_s);
         QCOMPARE(found(), u"0"_s);
     }
 
-    void anIdThatComesTwiceIsFound()
+    void duplicateEventIdIsDetected()
     {
         lie({.body = lineOf(u"a"_s) + lineOf(u"a"_s) + lineOf(u"b"_s) +
                      lineOf(u"b"_s, {{u"actor"_s, u"other"_s}})});
@@ -422,7 +422,7 @@ $)"_s);
         QCOMPARE(found(), u"1, missing a"_s);
     }
 
-    void aTornLastLineIsWrittenAgain()
+    void truncatedLastLineIsRewritten()
     {
         QCOMPARE(found(), u"0"_s);
         const QByteArray whole = content();
@@ -437,7 +437,7 @@ $)"_s);
         }
     }
 
-    void aFullDiskIsNoSuccess()
+    void fullDiskFailsRunAndNextRunRecovers()
     {
         QProcess shell;
         shell.setProcessEnvironment(m_fixture->environmentOf(u"admin"_s));
@@ -473,7 +473,7 @@ $)"_s);
         QCOMPARE(copied(), u"a"_s);
     }
 
-    void anotherFileStaysAsItIs_data()
+    void unrelatedOrCorruptFileIsRejectedAndLeftUnchanged_data()
     {
         QTest::addColumn<QByteArray>("bytes");
         QTest::addColumn<QString>("ending");
@@ -493,7 +493,7 @@ $)"_s);
                                 << u"^1 .*Line 2 of .* is corrupted"_s;
     }
 
-    void anotherFileStaysAsItIs()
+    void unrelatedOrCorruptFileIsRejectedAndLeftUnchanged()
     {
         QFETCH(QByteArray, bytes);
         QFETCH(QString, ending);
@@ -502,7 +502,7 @@ $)"_s);
         QCOMPARE(content(), bytes);
     }
 
-    void wrongUseNamesItsCause()
+    void invalidUsageIsRejectedWithExplanation()
     {
         for (const QString &days : {u"0"_s, u"30d"_s, u"36501"_s})
             VERIFY_MATCH(mirror(u"--days "_s + days).ending(), u"^2 .*from 1 to 36500"_s);
@@ -521,7 +521,7 @@ $)"_s);
         VERIFY_MATCH(mirror().ending(), u"^2 .*Specify a file"_s);
     }
 
-    void aRealArchiveAndRestoreNeedAccepting()
+    void differencesFromArchiveAndRestoreMustBeAccepted()
     {
         const QString backup = m_dir->filePath(u"backup"_s);
         const auto archive = [&](int days) {

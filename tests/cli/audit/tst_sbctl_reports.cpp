@@ -70,7 +70,7 @@ private Q_SLOTS:
 
     void cleanupTestCase() { m_fixture.reset(); }
 
-    void noCellBecomesAFormula_data()
+    void csvCellsAreEscapedAgainstFormulaInjection_data()
     {
         QTest::addColumn<QString>("cell");
         QTest::addColumn<QByteArray>("written");
@@ -85,14 +85,14 @@ private Q_SLOTS:
         QTest::newRow("in quotes after a line") << u"a\n\"=1"_s << "\"a\n\"\"'=1\""_ba;
     }
 
-    void noCellBecomesAFormula()
+    void csvCellsAreEscapedAgainstFormulaInjection()
     {
         QFETCH(QString, cell);
         QFETCH(QByteArray, written);
         QCOMPARE(sb::codec::csvRow({u"x"_s, cell}), QByteArray("x," + written + "\r\n"));
     }
 
-    void aTicketGoesFromTheWorkflowToTheReport()
+    void ticketRequiredByWorkflowAppearsInReport()
     {
         QCOMPARE(
             admin(
@@ -118,7 +118,7 @@ private Q_SLOTS:
         QCOMPARE(workflow()[u"justification_hint"], u"Name the ticket"_s);
     }
 
-    void aFileSetsAndRemovesTheRule()
+    void applySetsAndRemovesTicketPattern()
     {
         const QByteArray plain = "workflows:\n  - name: standard\n    is_default: true\n";
         const QByteArray ruled =
@@ -131,7 +131,7 @@ private Q_SLOTS:
                 !workflow().contains(u"justification_hint"));
     }
 
-    void anAuditorNamesTheProject()
+    void auditorCanFilterAccessReportByProjectName()
     {
         for (const QString &project : {u"shop"_s, u"portal"_s}) {
             QCOMPARE(admin(u"project create "_s + project).exitCode, 0);
@@ -148,7 +148,7 @@ private Q_SLOTS:
         QCOMPARE(auditor(u"report access --project nowhere"_s).exitCode, 5);
     }
 
-    void aReportIsWholeOrAbsent()
+    void reportPrintsAllPagesOrNothing()
     {
         const SbctlRun json = withTwoPages(u"report access -o json"_s, 200);
         QCOMPARE(json.ending(), u"0 sbctl: Some were archived.\n"_s);
@@ -163,7 +163,7 @@ private Q_SLOTS:
         m_fixture->variables.clear();
     }
 
-    void anArchiveLeavesKnownValuesInDoubt()
+    void knownValuesReportFailsIfRequestsWereArchived()
     {
         QCOMPARE(withTwoPages(u"report known-values"_s, 200, "").ending(),
                  u"1 sbctl: Some were archived.\n"_s);
@@ -197,7 +197,7 @@ private Q_SLOTS:
     }
 
     /// The last one, because it disables the developer.
-    void knownValuesFailUntilTheyAreReplaced()
+    void knownValuesReportFailsUntilValuesAreReplaced()
     {
         m_fixture->programs.startAgent();
         const auto change = [&](const QString &who, const QString &how, const QByteArray &input) {

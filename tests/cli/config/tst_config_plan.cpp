@@ -60,7 +60,7 @@ class TestConfigPlan : public QObject
 
 private Q_SLOTS:
 
-    void plans_data()
+    void planContainsExpectedStepsInOrder_data()
     {
         QTest::addColumn<QByteArray>("current");
         QTest::addColumn<QByteArray>("wanted");
@@ -258,7 +258,7 @@ private Q_SLOTS:
             {u"!environment shop/dev"_s});
     }
 
-    void plans()
+    void planContainsExpectedStepsInOrder()
     {
         QFETCH(const QByteArray, current);
         QFETCH(const QByteArray, wanted);
@@ -267,14 +267,14 @@ private Q_SLOTS:
         QCOMPARE(stepsOf(current, wanted, {.prunes = prune, .caller = u"me@x"_s}), steps);
     }
 
-    void systemRowsStay()
+    void pruneKeepsSystemObjects()
     {
         QCOMPARE(stepsOf("roles: [{name: admin}, {name: r}]", "roles: []",
                          {.prunes = true, .kept = {u"role:admin"_s}}),
                  QStringList{u"- role r"_s});
     }
 
-    void describesWhatChanges()
+    void updateStepShowsOldAndNewValues()
     {
         const auto steps =
             plannedFrom("workflows: [{name: w}]",
@@ -286,7 +286,7 @@ private Q_SLOTS:
                               u"    min_approvers: 1 → 2"_s}));
     }
 
-    void leavesDefaultsOut()
+    void createStepOmitsDefaultValues()
     {
         QStringList lines;
         for (const ConfigStep &step :
@@ -327,7 +327,7 @@ private Q_SLOTS:
                  qPrintable(lines));
     }
 
-    void comesBack()
+    void documentRoundTripsThroughYaml()
     {
         const ConfigDocument document =
             config("{roles: [{name: r, permissions: [a]}], workflows: [{name: w, enabled: false}], "
@@ -341,7 +341,7 @@ private Q_SLOTS:
         QCOMPARE(grantSection(grantsByName(*document.grants)), *document.grants);
     }
 
-    void refusesFiles_data()
+    void invalidFileIsRejectedWithErrorLocation_data()
     {
         QTest::addColumn<QByteArray>("yaml");
         QTest::addColumn<QString>("pointer");
@@ -381,7 +381,7 @@ private Q_SLOTS:
             u"/projects/0/environments/0/targets/0/secret_ref_prefix"_s);
     }
 
-    void refusesFiles()
+    void invalidFileIsRejectedWithErrorLocation()
     {
         QFETCH(const QByteArray, yaml);
         QFETCH(const QString, pointer);

@@ -42,7 +42,7 @@ private Q_SLOTS:
     }
 
     /// The result is independent of the order in which the system lists a folder.
-    void foldersInOrder()
+    void foldersAreReadRecursivelyInSortedOrder()
     {
         QCOMPARE(namesIn({path({})}), (QStringList{u"a/b/c.yml"_s, u"a/z.JSON"_s, u"b.yaml"_s}));
         QCOMPARE(namesIn({path(u"b.yaml"_s), path(u"a"_s)}),
@@ -50,7 +50,7 @@ private Q_SLOTS:
         QCOMPARE(namesIn({path(u".hidden.yaml"_s)}), (QStringList{u".hidden.yaml"_s}));
     }
 
-    void eachFileOnce()
+    void linkedOrRepeatedFilesAreReadOnce()
     {
         QVERIFY(QFile::link(path({}), path(u"a/b/up"_s)));
         QVERIFY(QFile::link(path(u"b.yaml"_s), path(u"c.yaml"_s)));
@@ -59,7 +59,7 @@ private Q_SLOTS:
     }
 
     /// With --prune, a file that is left out would delete its objects.
-    void nothingIsLeftOutSilently()
+    void brokenLinkMissingPathOrEmptyFolderIsAnError()
     {
         QVERIFY(QFile::link(path(u"nowhere"_s), path(u"a/lost.yaml"_s)));
         const auto lost = readConfigFiles({path({})});
@@ -88,7 +88,7 @@ private Q_SLOTS:
         QCOMPARE(positionOf(u"t"_s), QString());
     }
 
-    void knowsPartsOfObjects()
+    void environmentsAndGrantsHaveOwnLineNumbers()
     {
         const auto source = ConfigSource::from({{u"f"_s, R"(projects:
   - name: shop
@@ -122,7 +122,7 @@ grants:
         QCOMPARE(errorsOf({{u"a"_s, mapping}, {u"b"_s, mapping}}).size(), 1);
     }
 
-    void aFileMayBeSavedAnywhere_data()
+    void configFileIsAcceptedInCommonEncodings_data()
     {
         QTest::addColumn<QByteArray>("text");
         QTest::newRow("YAML") << QByteArray("roles:\n  - name: zürich  # a comment\n"
@@ -135,7 +135,7 @@ grants:
                                             "  \"request_ttl_seconds\": 172800}]}\n");
     }
 
-    void aFileMayBeSavedAnywhere()
+    void configFileIsAcceptedInCommonEncodings()
     {
         QFETCH(QByteArray, text);
         for (const auto &[form, bytes] : test::savedForms(text)) {
@@ -149,7 +149,7 @@ grants:
         }
     }
 
-    void aTokenMayBeSavedAnywhere()
+    void tokenFileIsAcceptedInCommonEncodings()
     {
         for (const auto &[form, bytes] : test::savedForms("sbt_0123\n")) {
             const auto token = tokenIn(core::SecretBytes::copyOf(bytes.toStdString()));

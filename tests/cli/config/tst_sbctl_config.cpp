@@ -74,27 +74,27 @@ private Q_SLOTS:
 
     void cleanupTestCase() { m_fixture.reset(); }
 
-    void exportsWhatIsThere();
-    void appliesOnce();
-    void changesAndPrunes();
-    void typesOfEnvironments();
-    void mappings();
-    void grants();
-    void rolesOfGroups();
-    void aServiceAccountDoesIt();
-    void asksFirst();
-    void overwritesNobody();
+    void exportMatchesCurrentConfiguration();
+    void applyIsIdempotent();
+    void applyUpdatesAndPrunesObjects();
+    void environmentTypesAreAppliedAndExported();
+    void gitopsMappingsAreAppliedAndPruned();
+    void grantsAreValidatedAppliedAndPruned();
+    void groupRolesAreAppliedAndPruned();
+    void serviceAccountCanDiffAndApplyWithTokenFile();
+    void applyRequiresConfirmation();
+    void applyDoesNotOverwriteConcurrentChange();
     void savesAllOrNothing();
-    void aTooLargePlanGoesStepByStep();
-    void aMovingTargetIsNeverWeaker();
-    void namesTheRequestsThatKeepTheirRules();
-    void findsWhatTheServerWouldRefuse();
+    void planTooLargeForOneTransactionIsAppliedStepByStep();
+    void movingTargetBetweenProdEnvironmentsIsNotWeakening();
+    void applyListsOpenRequestsThatKeepOldRules();
+    void diffReportsErrorsThatServerWouldReject();
     void reportsMissingPermissions();
     void warnsAboutSuspiciousSettings();
-    void theExampleOfTheManual();
-    void severalFiles();
-    void forPrograms();
-    void refusesFiles();
+    void exampleFromManualAppliesCleanly();
+    void multipleFilesAreMergedAndDuplicatesRejected();
+    void jsonOutputListsChangesErrorsAndWarnings();
+    void invalidOrMissingFilesAreRejected();
 
 private:
     SbctlRun with(const QByteArray &file, const QStringList &arguments,
@@ -138,7 +138,7 @@ private:
     std::unique_ptr<SbctlFixture> m_fixture;
 };
 
-void TestSbctlConfig::exportsWhatIsThere()
+void TestSbctlConfig::exportMatchesCurrentConfiguration()
 {
     const QByteArray file = exported();
     for (const char *text : {"name: admin", "name: standard", "is_default: true",
@@ -164,7 +164,7 @@ void TestSbctlConfig::exportsWhatIsThere()
              refused.error.constData());
 }
 
-void TestSbctlConfig::appliesOnce()
+void TestSbctlConfig::applyIsIdempotent()
 {
     const SbctlRun planned = with(shopFile, {u"diff"_s});
     QCOMPARE(planned.exitCode, 1);
@@ -192,7 +192,7 @@ void TestSbctlConfig::appliesOnce()
     QCOMPARE(with(exported(), {u"diff"_s}).out, "nothing to do\n"_ba);
 }
 
-void TestSbctlConfig::changesAndPrunes()
+void TestSbctlConfig::applyUpdatesAndPrunesObjects()
 {
     QCOMPARE(apply(shopFile).exitCode, 0);
     QByteArray changed = shopFile;
@@ -225,7 +225,7 @@ void TestSbctlConfig::changesAndPrunes()
     QVERIFY(left.contains("standard") && left.contains("name: admin"));
 }
 
-void TestSbctlConfig::typesOfEnvironments()
+void TestSbctlConfig::environmentTypesAreAppliedAndExported()
 {
     QCOMPARE(apply("projects: [{name: shop, environments: [{name: live}]}]").exitCode, 0);
     const QByteArray production =
@@ -248,7 +248,7 @@ void TestSbctlConfig::typesOfEnvironments()
     QVERIFY(exported().contains("type: uat") && !exported().contains("live/"));
 }
 
-void TestSbctlConfig::mappings()
+void TestSbctlConfig::gitopsMappingsAreAppliedAndPruned()
 {
     const QByteArray file = R"(
 projects:
@@ -280,7 +280,7 @@ gitops_mappings:
     QVERIFY(!exported().contains("application_name"));
 }
 
-void TestSbctlConfig::grants()
+void TestSbctlConfig::grantsAreValidatedAppliedAndPruned()
 {
     const QByteArray file = R"(projects: [{name: shop}]
 roles: [{name: shop-approver, permissions: [secret.approve]}]
@@ -326,7 +326,7 @@ grants:
     QVERIFY(exported().contains("developer@secret-broker.dev"));
 }
 
-void TestSbctlConfig::rolesOfGroups()
+void TestSbctlConfig::groupRolesAreAppliedAndPruned()
 {
     const QByteArray file = "group_roles: [{role: approver, groups: [leads]}]";
     const SbctlRun applied = apply(file);
@@ -336,7 +336,7 @@ void TestSbctlConfig::rolesOfGroups()
     QCOMPARE(with(file, {u"diff"_s}).exitCode, 1);
 }
 
-void TestSbctlConfig::aServiceAccountDoesIt()
+void TestSbctlConfig::serviceAccountCanDiffAndApplyWithTokenFile()
 {
     QTemporaryDir dir;
     const QString token = dir.filePath(u"token"_s);
@@ -392,7 +392,7 @@ void TestSbctlConfig::aServiceAccountDoesIt()
              open.error.constData());
 }
 
-void TestSbctlConfig::asksFirst()
+void TestSbctlConfig::applyRequiresConfirmation()
 {
     const SbctlRun unasked = with(shopFile, {u"apply"_s});
     QCOMPARE(unasked.exitCode, 1);
@@ -402,7 +402,7 @@ void TestSbctlConfig::asksFirst()
 }
 
 /// Another user changes the workflow while the plan waits for the answer.
-void TestSbctlConfig::overwritesNobody()
+void TestSbctlConfig::applyDoesNotOverwriteConcurrentChange()
 {
     QCOMPARE(apply("workflows: [{name: strict, min_approvers: 2}]").exitCode, 0);
     QTemporaryDir folder;
@@ -467,7 +467,7 @@ void TestSbctlConfig::savesAllOrNothing()
              shown.constData());
 }
 
-void TestSbctlConfig::aTooLargePlanGoesStepByStep()
+void TestSbctlConfig::planTooLargeForOneTransactionIsAppliedStepByStep()
 {
     const QString database = test::PostgresFixture::ownerUrl(m_fixture->programs.databaseUrl());
     test::runSql(database, "CREATE FUNCTION outlast_trial() RETURNS trigger LANGUAGE plpgsql AS "
@@ -484,7 +484,7 @@ void TestSbctlConfig::aTooLargePlanGoesStepByStep()
     QCOMPARE(exported().count("name: part-"), 3);
 }
 
-void TestSbctlConfig::aMovingTargetIsNeverWeaker()
+void TestSbctlConfig::movingTargetBetweenProdEnvironmentsIsNotWeakening()
 {
     const auto fileWith = [](const QByteArray &owner, const QByteArray &other) -> QByteArray {
         return "workflows: [{name: two, min_approvers: 2}]\n"
@@ -505,7 +505,7 @@ void TestSbctlConfig::aMovingTargetIsNeverWeaker()
     QCOMPARE(with(fileWith("new", "old"), {u"diff"_s}).exitCode, 0);
 }
 
-void TestSbctlConfig::namesTheRequestsThatKeepTheirRules()
+void TestSbctlConfig::applyListsOpenRequestsThatKeepOldRules()
 {
     const QString id =
         m_fixture->runLine(u"developer"_s, u"request read file prod/db --reason x -o json"_s)
@@ -520,7 +520,7 @@ void TestSbctlConfig::namesTheRequestsThatKeepTheirRules()
 }
 
 /// Errors appear in the diff of a merge request, so that no configuration is applied partly.
-void TestSbctlConfig::findsWhatTheServerWouldRefuse()
+void TestSbctlConfig::diffReportsErrorsThatServerWouldReject()
 {
     const auto check = [&](const char *from, const QByteArray &to, const QByteArray &expected) {
         const QByteArray found = foundIn(QByteArray(shopFile).replace(from, to));
@@ -613,7 +613,7 @@ void TestSbctlConfig::warnsAboutSuspiciousSettings()
     QVERIFY2(indirect.error.contains("policy “production”"), indirect.error.constData());
 }
 
-void TestSbctlConfig::theExampleOfTheManual()
+void TestSbctlConfig::exampleFromManualAppliesCleanly()
 {
     QFile page(qEnvironmentVariable("SB_SOURCE_DIR") + u"/docs/configuration-as-code.md"_s);
     QVERIFY(page.open(QIODevice::ReadOnly));
@@ -629,7 +629,7 @@ void TestSbctlConfig::theExampleOfTheManual()
     QVERIFY2(lint.exitCode == 0, lint.out.constData());
 }
 
-void TestSbctlConfig::severalFiles()
+void TestSbctlConfig::multipleFilesAreMergedAndDuplicatesRejected()
 {
     QTemporaryDir folder;
     const auto write = [&](const QString &name, const QByteArray &content) {
@@ -653,7 +653,7 @@ void TestSbctlConfig::severalFiles()
              twice.error.constData());
 }
 
-void TestSbctlConfig::forPrograms()
+void TestSbctlConfig::jsonOutputListsChangesErrorsAndWarnings()
 {
     const SbctlRun planned = with(shopFile, {u"apply"_s, u"--dry-run"_s, u"-o"_s, u"json"_s});
     QCOMPARE(planned.exitCode, 0);
@@ -680,7 +680,7 @@ void TestSbctlConfig::forPrograms()
     QVERIFY(exported().contains("shop"));
 }
 
-void TestSbctlConfig::refusesFiles()
+void TestSbctlConfig::invalidOrMissingFilesAreRejected()
 {
     const SbctlRun broken = apply("roles: [");
     QCOMPARE(broken.exitCode, 2);

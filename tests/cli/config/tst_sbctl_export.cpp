@@ -114,7 +114,7 @@ private Q_SLOTS:
                  u"0 "_s);
     }
 
-    void shortenedUrlsMustMatchInNumber_data()
+    void shortenedUrlCountMustMatchStoredChannels_data()
     {
         QTest::addColumn<QByteArrayList>("channels");
         QTest::addColumn<QString>("error");
@@ -128,7 +128,7 @@ private Q_SLOTS:
             << QByteArrayList{"'slack:https://127.0.0.2/…'"} << u"matches no channel"_s;
     }
 
-    void shortenedUrlsMustMatchInNumber()
+    void shortenedUrlCountMustMatchStoredChannels()
     {
         QFETCH(QByteArrayList, channels);
         QFETCH(QString, error);
@@ -156,7 +156,7 @@ private Q_SLOTS:
         }
     }
 
-    void aHiddenEnvironmentsUrlsAreNoError()
+    void shortenedUrlsOfHiddenEnvironmentDoNotCauseError()
     {
         const QByteArray file = admin(u"export --shorten-urls"_s).out;
         VERIFY_MATCH(asPipeline(u"outsider"_s, {}, u"diff -f -"_s, file).ending(), u"^1 "_s);
@@ -172,7 +172,7 @@ private Q_SLOTS:
         }
     }
 
-    void aPartialViewGetsAWarning_data()
+    void exportAndDiffWarnIfUserSeesOnlyPartOfConfig_data()
     {
         QTest::addColumn<QStringList>("grants");
         QTest::addColumn<QString>("warning");
@@ -187,7 +187,7 @@ private Q_SLOTS:
                               << QString();
     }
 
-    void aPartialViewGetsAWarning()
+    void exportAndDiffWarnIfUserSeesOnlyPartOfConfig()
     {
         QFETCH(QStringList, grants);
         QFETCH(QString, warning);

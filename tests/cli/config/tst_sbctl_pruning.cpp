@@ -93,7 +93,7 @@ private Q_SLOTS:
         QCOMPARE(ranking(), u"zyxwvutsba"_s);
     }
 
-    void aRenamedRoleNamesItsHolders()
+    void renamingRoleReportsWhoLosesIt()
     {
         apply("group_roles: [{role: devs, groups: [team]}]");
         const QByteArray file = QByteArray(devsOfShop).replace("devs", "makers");
@@ -107,7 +107,7 @@ private Q_SLOTS:
         QVERIFY(saved.out.endsWith("\n+ role makers\n- role devs\n"));
     }
 
-    void aRenamedEnvironmentNamesWhatDependsOnItsName()
+    void renamingEnvironmentReportsDependentObjects()
     {
         apply(QByteArray(devsOfShop)
                   .replace("type: dev", "type: dev, watch: {max_age_seconds: 90d}") +
@@ -122,7 +122,7 @@ private Q_SLOTS:
         QCOMPARE(lossesOf("projects: [{name: shop}]").filter(u"kim@"_s).size(), 1);
     }
 
-    void anArchivedProjectNamesItsPeople()
+    void archivingProjectReportsWhoLosesRoles()
     {
         const QStringList expected{
             doraLoses + u" for new requests in the project “shop”, which is being archived."_s};
@@ -130,7 +130,7 @@ private Q_SLOTS:
         QCOMPARE(lossesOf(devsOfShop + "    status: archived\n"), expected);
     }
 
-    void singleCommandsNameThePeopleToo()
+    void archiveAndDeleteCommandsAlsoReportWhoLosesRoles()
     {
         apply("grants: [{role: devs, users: [kim@example.org], scope: {environment_type: dev}}]");
         for (const QString &command :
@@ -144,14 +144,14 @@ private Q_SLOTS:
         }
     }
 
-    void aRemovedGrantSaysWhatRemains()
+    void removingGrantReportsWhetherUserKeepsRole()
     {
         QCOMPARE(lossesOf("grants: [" + theAdmin + "]"), QStringList{doraLoses + u'.'});
         QCOMPARE(lossesOf("grants: [" + theAdmin + ", {role: devs, users: [dora@example.org]}]"),
                  QStringList{u"“dora@example.org” still holds the role “devs” everywhere."_s});
     }
 
-    void aWiderFolderIsNoLoss()
+    void wideningFolderScopeIsNotReportedAsLoss()
     {
         const QByteArray file =
             "group_roles: [{role: devs, groups: [a], scope: {secret_ref_prefix: shop/prod/}}]";
@@ -173,7 +173,7 @@ private Q_SLOTS:
                  QStringList{keeps + u", through the group “team”."_s});
     }
 
-    void grantsAddUpUnlessTheOtherIsPruned()
+    void overlappingGrantWarnsUnlessOtherGrantIsPruned()
     {
         const QByteArray wide =
             "grants: [" + theAdmin + ", {role: devs, users: [dora@example.org]}";
@@ -193,7 +193,7 @@ private Q_SLOTS:
         VERIFY_MATCH(admin(u"apply --yes -f -"_s, third).ending(), addsUp);
     }
 
-    void aRemovedPermissionNamesTheHolders()
+    void removingPermissionReportsAffectedUsers()
     {
         QCOMPARE(
             lossesOf(QByteArray(devsOfShop).replace("secret.request, ", "")),
@@ -204,14 +204,14 @@ private Q_SLOTS:
             QStringList());
     }
 
-    void aRemovedPolicyTakesNoRole()
+    void removingPolicyReportsNoAccessLoss()
     {
         apply("policies: [{name: a, workflow: standard, selector: {project: shop}}]");
         const QJsonValue plan = admin(u"diff --prune -o json -f -"_s, "policies: []").json();
         QCOMPARE(plan[u"losses"], QJsonValue(QJsonArray()));
     }
 
-    void theFormerLastAdministratorIsPruned()
+    void leftoverAdminGrantFromGroupIsPruned()
     {
         const QByteArray file = "grants: [" + theAdmin + "]\n";
         for (const QByteArray &more : {""_ba, "group_roles: [{role: devs, groups: [a]}]"_ba}) {
@@ -226,7 +226,7 @@ private Q_SLOTS:
         }
     }
 
-    void onlyJsonHasAllOfManyHolders()
+    void longHolderListIsTruncatedInTextButCompleteInJson()
     {
         sql("INSERT INTO group_roles (id, group_name, role_id, created_by) SELECT "
             "gen_random_uuid(), 'g' || n, id, 'system' "
@@ -237,7 +237,7 @@ private Q_SLOTS:
         VERIFY_MATCH(loss[u"text"].toString(), u" and 2 more lose the role"_s);
     }
 
-    void namesNobodyToThoseWhoMayNotKnow()
+    void affectedUsersAreHiddenWithoutPermission()
     {
         VERIFY_MATCH(
             m_fixture->runLine(u"developer"_s, u"diff --prune -f -"_s, "roles: []").ending(),
@@ -296,7 +296,7 @@ private Q_SLOTS:
         QCOMPARE(admin(u"diff -f -"_s, smallest).out, "nothing to do\n"_ba);
     }
 
-    void aRecreatedPolicyThatLosesItsTieGetsAWarning()
+    void warnsIfRecreatedPolicyRanksBelowItsFileOrder()
     {
         const QByteArray head =
             "workflows: [{name: one}, {name: two, min_approvers: 2}]\npolicies:\n";
@@ -334,7 +334,7 @@ private Q_SLOTS:
         VERIFY_MATCH(diff(file), u"(?s)^1 .*"_s + warning);
     }
 
-    void aDescriptionByHandIsReset()
+    void applyResetsManuallySetDescription()
     {
         QCOMPARE(admin(u"role set-description devs \"On duty\""_s).ending(), u"0 "_s);
         apply(devsOfShop);

@@ -50,7 +50,7 @@ private Q_SLOTS:
 
     void cleanupTestCase() { m_fixture.reset(); }
 
-    void aFileCreatesAWatchedEnvironment()
+    void applyCreatesMonitoredEnvironment()
     {
         const SbctlRun applied = admin(u"apply --yes -f -"_s, watched());
         QVERIFY2(applied.exitCode == 0 && !applied.error.contains("The server checked"),
@@ -65,12 +65,12 @@ private Q_SLOTS:
         QCOMPARE(admin(u"diff -f -"_s, exported).ending(), u"0 "_s);
     }
 
-    void whoeverSeesShortenedAddressesSeesNoDifference()
+    void diffIsEmptyForUserWhoSeesShortenedUrls()
     {
         QCOMPARE(m_fixture->runLine(u"developer"_s, u"diff -f -"_s, watched()).ending(), u"0 "_s);
     }
 
-    void aFileWithoutAWatchLeavesIt()
+    void fileWithoutWatchKeyLeavesMonitoringUnchanged()
     {
         const QJsonValue before = watch();
         QCOMPARE(admin(u"diff --prune -f -"_s, fileWith("type: prod")).ending(), u"0 "_s);
@@ -80,7 +80,7 @@ private Q_SLOTS:
         QCOMPARE(watch(), before);
     }
 
-    void aFileChangesAndEndsTheWatch()
+    void applyUpdatesAndDisablesMonitoring()
     {
         VERIFY_MATCH(admin(u"diff -f -"_s, fileWith("watch: {max_age_seconds: 1h}")).ending(),
                      u"^2 .*shop/prod.*1 day"_s);
@@ -98,7 +98,7 @@ private Q_SLOTS:
         QVERIFY(!admin(u"export"_s).out.contains("watch"));
     }
 
-    void theCommandChangesOnlyWhatItNames()
+    void setWatchChangesOnlySpecifiedOptions()
     {
         const QString set = u"environment set-watch shop/prod "_s;
         VERIFY_MATCH(shown(set + u"--max-age 90d --outside-changes"_s),

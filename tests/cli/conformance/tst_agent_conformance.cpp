@@ -124,12 +124,12 @@ private Q_SLOTS:
         passes(*m_reference, referenceChecks);
     }
 
-    void ourOwnPasses() { passes(*m_own, ownChecks); }
+    void bundledAgentPasses() { passes(*m_own, ownChecks); }
 
-    void anAgentOfTheTypeOtherPasses() { passes(*m_other, otherTypeChecks); }
+    void agentWithStoreTypeOtherPasses() { passes(*m_other, otherTypeChecks); }
 
     /// An agent of the first version of the protocol, which has none of the later abilities.
-    void anOlderOnePasses()
+    void olderAgentPasses()
     {
         QByteArray text = referenceAgent();
         text.replace("[\"versions\", \"generate\"]", "[]");
@@ -141,14 +141,14 @@ private Q_SLOTS:
         passes(older, olderChecks);
     }
 
-    void faultsAreFound_data()
+    void faultyAgentFailsExpectedCheck_data()
     {
         QTest::addColumn<int>("number");
         for (std::size_t number = 0; number < allFaults().size(); ++number)
             QTest::newRow(allFaults()[number].check) << static_cast<int>(number);
     }
 
-    void faultsAreFound()
+    void faultyAgentFailsExpectedCheck()
     {
         QFETCH(int, number);
         const auto at = static_cast<std::size_t>(number);
@@ -159,7 +159,7 @@ private Q_SLOTS:
         QVERIFY2(!verdict.error.contains("canary"), verdict.error.constData());
     }
 
-    void aSlowStartIsNoFault()
+    void slowStartDoesNotFailRegistrationCheck()
     {
         const Verdict verdict =
             examine(u"sh -c 'sleep 2; exec %1'"_s.arg(test::programPath(u"sb-agent"_s)),

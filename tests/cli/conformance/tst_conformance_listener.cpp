@@ -13,7 +13,7 @@ class TestConformanceListener : public QObject
 
 private Q_SLOTS:
 
-    void bodiesComeWhole_data()
+    void fragmentedRequestBodiesAreReassembled_data()
     {
         QTest::addColumn<QByteArray>("head");
         QTest::addColumn<QByteArray>("sent");
@@ -30,7 +30,7 @@ private Q_SLOTS:
                                         << "hello"_ba;
     }
 
-    void bodiesComeWhole()
+    void fragmentedRequestBodiesAreReassembled()
     {
         QFETCH(QByteArray, head);
         QFETCH(QByteArray, sent);

@@ -55,26 +55,26 @@ class TestCommandLine : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void theTableIsComplete();
+    void everyCommandHasSummaryExamplesAndConsistentOptions();
     void examplesAreValid();
     void everySettingOfAWorkflowHasAnOption();
-    void refuses_data();
-    void refuses();
-    void readsOptions();
-    void readsFormerNames();
-    void takesBothNamesOfStoreAndReason();
-    void suggestsNames();
-    void helpIsInGroups();
-    void completes_data();
-    void completes();
-    void completesWithTheArgumentsBefore();
-    void completionTextIsSafe();
-    void durations_data();
-    void durations();
-    void times();
+    void invalidCommandLineGetsHelpfulError_data();
+    void invalidCommandLineGetsHelpfulError();
+    void optionsAreParsedInAnyPositionAndForm();
+    void formerCommandAndOptionNamesStillWork();
+    void clusterAndJustificationAreAliasesForStoreAndReason();
+    void suggestsClosestNameForTypo();
+    void helpIsGroupedByCommand();
+    void completionOffersExpectedCandidates_data();
+    void completionOffersExpectedCandidates();
+    void completionQueryIncludesPrecedingArguments();
+    void completionOutputEscapesOrDropsNewlines();
+    void parsesValidDurationsAndRejectsOthers_data();
+    void parsesValidDurationsAndRejectsOthers();
+    void parsesAbsoluteAndRelativeTimes();
 };
 
-void TestCommandLine::theTableIsComplete()
+void TestCommandLine::everyCommandHasSummaryExamplesAndConsistentOptions()
 {
     std::map<QString, bool> takesValue;
     for (const cli::Command &command : cli::commandTable()) {
@@ -134,7 +134,7 @@ void TestCommandLine::examplesAreValid()
     }
 }
 
-void TestCommandLine::refuses_data()
+void TestCommandLine::invalidCommandLineGetsHelpfulError_data()
 {
     QTest::addColumn<QString>("line");
     QTest::addColumn<QString>("message");
@@ -186,13 +186,13 @@ void TestCommandLine::refuses_data()
         u"Too many arguments.\nUsage: sbctl user set-password <user> [options]"_s);
 }
 
-void TestCommandLine::refuses()
+void TestCommandLine::invalidCommandLineGetsHelpfulError()
 {
     QFETCH(QString, line);
     QTEST(errorOf(line), "message");
 }
 
-void TestCommandLine::readsOptions()
+void TestCommandLine::optionsAreParsedInAnyPositionAndForm()
 {
     for (const char *line : {"job list --limit 5 -o json", "-ojson job list --limit=5",
                              "job -o=json list --limit 5", "--limit 5 -o json -- job list"}) {
@@ -204,7 +204,7 @@ void TestCommandLine::readsOptions()
     }
 }
 
-void TestCommandLine::readsFormerNames()
+void TestCommandLine::formerCommandAndOptionNamesStillWork()
 {
     const auto parsed = [](const char *line) {
         return cli::parseArguments(QProcess::splitCommand(QString::fromLatin1(line))).value();
@@ -224,7 +224,7 @@ void TestCommandLine::readsFormerNames()
         QVERIFY(!cli::fullHelpText().contains(u"\n  "_s + former.words.join(u' ') + u' '));
 }
 
-void TestCommandLine::takesBothNamesOfStoreAndReason()
+void TestCommandLine::clusterAndJustificationAreAliasesForStoreAndReason()
 {
     for (const cli::Command &command : cli::commandTable()) {
         for (const auto &[former, now] : {std::pair(u"--cluster"_s, u"--store"_s),
@@ -242,7 +242,7 @@ void TestCommandLine::takesBothNamesOfStoreAndReason()
     QCOMPARE(parsed->invocation.value(u"--reason"_s), u"12"_s);
 }
 
-void TestCommandLine::suggestsNames()
+void TestCommandLine::suggestsClosestNameForTypo()
 {
     const QStringList names{u"shop"_s, u"shop-approver"_s, u"Production"_s};
     QCOMPARE(cli::nearestWord(u"sohp"_s, names), u"shop"_s);
@@ -252,7 +252,7 @@ void TestCommandLine::suggestsNames()
     QCOMPARE(cli::nearestWord(QString(), names), QString());
 }
 
-void TestCommandLine::helpIsInGroups()
+void TestCommandLine::helpIsGroupedByCommand()
 {
     const QString all = cli::fullHelpText();
     QVERIFY2(all.indexOf(u"\n  request ") < all.indexOf(u"\n  user "), qPrintable(all));
@@ -272,7 +272,7 @@ void TestCommandLine::helpIsInGroups()
              u"token list"_s);
 }
 
-void TestCommandLine::completes_data()
+void TestCommandLine::completionOffersExpectedCandidates_data()
 {
     QTest::addColumn<QString>("line");
     QTest::addColumn<QStringList>("values");
@@ -304,13 +304,13 @@ void TestCommandLine::completes_data()
     row("login ", {u"some email"_s});
 }
 
-void TestCommandLine::completes()
+void TestCommandLine::completionOffersExpectedCandidates()
 {
     QFETCH(QString, line);
     QTEST(completed(line), "values");
 }
 
-void TestCommandLine::completesWithTheArgumentsBefore()
+void TestCommandLine::completionQueryIncludesPrecedingArguments()
 {
     NameQuery asked;
     completed(u"token revoke --server x me lap"_s, &asked);
@@ -322,7 +322,7 @@ void TestCommandLine::completesWithTheArgumentsBefore()
     QVERIFY(cli::completionOf({u"--ca-file"_s, u""_s}, none).wantsFiles);
 }
 
-void TestCommandLine::completionTextIsSafe()
+void TestCommandLine::completionOutputEscapesOrDropsNewlines()
 {
     const QString text = cli::completionText(
         {.candidates = {{u"a"_s, u"two\nlines"_s}, {u"b\nc"_s, {}}, {u"d e"_s, {}}}});
@@ -330,7 +330,7 @@ void TestCommandLine::completionTextIsSafe()
     QCOMPARE(cli::completionText({.wantsFiles = true}), u":files\n"_s);
 }
 
-void TestCommandLine::durations_data()
+void TestCommandLine::parsesValidDurationsAndRejectsOthers_data()
 {
     QTest::addColumn<QString>("text");
     QTest::addColumn<int>("seconds");
@@ -342,14 +342,14 @@ void TestCommandLine::durations_data()
         QTest::newRow(text) << QString::fromLatin1(text) << -1;
 }
 
-void TestCommandLine::durations()
+void TestCommandLine::parsesValidDurationsAndRejectsOthers()
 {
     QFETCH(QString, text);
     const auto duration = cli::durationFromInput(text);
     QTEST(duration ? int(duration->count()) : -1, "seconds");
 }
 
-void TestCommandLine::times()
+void TestCommandLine::parsesAbsoluteAndRelativeTimes()
 {
     const core::Timestamp now = core::timestampFromText(u"2026-03-31T08:00:00Z").value();
     const auto textOf = [&](const QString &text) {

@@ -398,7 +398,7 @@ private Q_SLOTS:
 
     void cleanupTestCase() { m_fixture.reset(); }
 
-    void everyParameterIsListed()
+    void testTableCoversEveryCommandParameter()
     {
         QStringList typed;
         QStringList typedNames;
@@ -423,7 +423,7 @@ private Q_SLOTS:
         QVERIFY2(unused.isEmpty(), qPrintable(unused.join(u'\n')));
     }
 
-    void everyHabitWorksOrIsNamed_data()
+    void commonInputMistakesAreAcceptedOrExplained_data()
     {
         QTest::addColumn<int>("at");
         int at = 0;
@@ -431,7 +431,7 @@ private Q_SLOTS:
             QTest::newRow(qPrintable(use.commands + u' ' + use.words)) << at++;
     }
 
-    void everyHabitWorksOrIsNamed()
+    void commonInputMistakesAreAcceptedOrExplained()
     {
         QFETCH(const int, at);
         const Use use = allUses().at(static_cast<std::size_t>(at));
@@ -489,7 +489,7 @@ private Q_SLOTS:
                          u"^0 "_s);
     }
 
-    void aKeyWithAValueIsRefusedAlsoWithoutTheRightToList()
+    void valueInKeyOptionIsRejectedEvenWithoutListPermission()
     {
         const QString token = m_fixture->runtimeDirectory(m_developer) + u"/narrow"_s;
         QCOMPARE(
@@ -520,7 +520,7 @@ private Q_SLOTS:
                  qPrintable(allOf(made)));
     }
 
-    void aFolderHasNoWildcards()
+    void protectRejectsWildcardsInFolder()
     {
         const QString protect = u"protect --approver approver@secret-broker.dev --anyway "_s;
         VERIFY_MATCH(admin(protect + u"*/prod/"_s).ending(), u"^1 .*don't support wildcards"_s);
@@ -531,7 +531,7 @@ private Q_SLOTS:
                      u"(?s)^0 (?!.*(Covers no|Does not cover any))"_s);
     }
 
-    void eachCauseHasItsSentence()
+    void eachMistakeGetsSpecificErrorMessage()
     {
         for (const auto &[line, expected] :
              {std::pair("change crm/prd/db PASSWORD",
@@ -552,7 +552,7 @@ private Q_SLOTS:
             VERIFY_MATCH(developer(Text(line)).ending(), Text(expected));
     }
 
-    void oneWordOfAnotherToolIsSearchedIfItMatches()
+    void subcommandLikeWordIsUsedAsSearchTermIfSecretsMatch()
     {
         sql(R"(
             INSERT INTO secrets (store_id, cluster_name, provider_type, secret_ref, provider_config, form, key_names, key_count, keys_known_at)
@@ -584,7 +584,7 @@ private Q_SLOTS:
         VERIFY_MATCH(admin(QString::fromUtf8(QTest::currentDataTag())).ending(), expected);
     }
 
-    void aCapturedReadAsksOnlyForARequiredReason()
+    void readInCommandSubstitutionPromptsOnlyForRequiredReason()
     {
         const auto captured = [&](const QString &words) {
             return std::make_unique<test::Terminal>(

@@ -93,7 +93,7 @@ private Q_SLOTS:
 
     void initTestCase() { writeFile(m_dir.path(), u"token"_s, "sbt_token\n"); }
 
-    void adviceAfterAnOutageIsConsistent()
+    void outageErrorSuggestsRetryOnlyOnce()
     {
         const ScriptedHttpServer server([](const ScriptedRequest &) {
             return ScriptedResponse{
@@ -159,7 +159,7 @@ private Q_SLOTS:
         }
     }
 
-    void requestsNeedNoExplanation()
+    void requestShowWorksIfExplainEndpointReturns404()
     {
         const ScriptedHttpServer server([](const ScriptedRequest &asked) {
             return asked.target.endsWith("/explain")
@@ -241,14 +241,14 @@ private Q_SLOTS:
         QVERIFY2((ahead + 86'400) % 86'400 >= 45, revealed.error.constData());
     }
 
-    void theInboxSaysWhyAPartIsMissing_data()
+    void inboxExplainsWhySectionFailedToLoad_data()
     {
         QTest::addColumn<QByteArray>("part");
         QTest::newRow("wanted values") << "wanted-values"_ba;
         QTest::newRow("own requests") << "awaits_me"_ba;
     }
 
-    void theInboxSaysWhyAPartIsMissing()
+    void inboxExplainsWhySectionFailedToLoad()
     {
         QFETCH(const QByteArray, part);
         const ScriptedHttpServer server([&](const ScriptedRequest &asked) -> ScriptedResponse {
@@ -261,7 +261,7 @@ private Q_SLOTS:
         QVERIFY2(inbox.hasNext("Could not check") && inbox.hasNext("Not today."), inbox.shown());
     }
 
-    void theInboxNamesTheVersionThatAPartNeeds()
+    void inboxShowsServerVersionRequiredForSection()
     {
         const ScriptedHttpServer server([](const ScriptedRequest &asked) -> ScriptedResponse {
             if (asked.target.contains("awaits_me"))
@@ -277,7 +277,7 @@ private Q_SLOTS:
         QVERIFY2(inbox.hasNext("Upgrade it to version 0.8.0"), inbox.shown());
     }
 
-    void whatMayNotBeRepeatedIsNot()
+    void nonIdempotentCallIsNotRetried()
     {
         const ScriptedHttpServer server(
             [](const ScriptedRequest &) { return ScriptedResponse{.status = 503, .body = "{}"}; });
@@ -287,7 +287,7 @@ private Q_SLOTS:
         QCOMPARE(server.requests().size(), 1U);
     }
 
-    void aTokenMayBeSavedAnywhere()
+    void tokenFileMayBeUtf16ButNotMultiline()
     {
         const auto restore = qScopeGuard([this] { initTestCase(); });
         const ScriptedHttpServer server(
@@ -308,7 +308,7 @@ private Q_SLOTS:
         QCOMPARE(server.requests().size(), 1U);
     }
 
-    void aSharedBeginningIsNotGuessed()
+    void ambiguousIdPrefixIsRejected()
     {
         const ScriptedHttpServer server([](const ScriptedRequest &) {
             return ScriptedResponse{.body = R"([{"id":"d68d11b5-0000-4000-8000-000000000001",
@@ -328,7 +328,7 @@ private Q_SLOTS:
         QCOMPARE(server.requests().size(), 1U);
     }
 
-    void aServerThatNeverRespondedIsNotWatched()
+    void watchFailsIfServerIsDownFromTheStart()
     {
         ScriptedHttpServer server([](const ScriptedRequest &) { return ScriptedResponse{}; });
         server.goAway();
@@ -339,7 +339,7 @@ private Q_SLOTS:
         QCOMPARE(completed.out + completed.error, QByteArray());
     }
 
-    void theDoctorFinds_data()
+    void doctorReportsEachKindOfProblem_data()
     {
         QTest::addColumn<QByteArray>("part");
         QTest::addColumn<ScriptedResponse>("response");
@@ -374,7 +374,7 @@ private Q_SLOTS:
             "warn  agents:        No agents are online");
     }
 
-    void theDoctorFinds()
+    void doctorReportsEachKindOfProblem()
     {
         QFETCH(QByteArray, part);
         QFETCH(ScriptedResponse, response);
@@ -405,7 +405,7 @@ private Q_SLOTS:
         QVERIFY(found.out.contains("sb-server doctor"));
     }
 
-    void theDoctorReadsTheCertificate_data()
+    void doctorWarnsIfCertificateExpiresSoon_data()
     {
         QTest::addColumn<int>("days");
         QTest::addColumn<QByteArray>("expected");
@@ -413,7 +413,7 @@ private Q_SLOTS:
         QTest::newRow("near its end") << 5 << "warn  certificate:"_ba;
     }
 
-    void theDoctorReadsTheCertificate()
+    void doctorWarnsIfCertificateExpiresSoon()
     {
         QFETCH(int, days);
         QFETCH(QByteArray, expected);

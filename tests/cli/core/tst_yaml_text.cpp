@@ -14,7 +14,7 @@ class TestYamlText : public QObject
 
 private Q_SLOTS:
 
-    void comesBack()
+    void valuesRoundTripThroughYaml()
     {
         QJsonObject object{{u"empty"_s, QJsonArray{}}, {u"none"_s, QJsonObject{}}};
         int number = 0;

@@ -42,7 +42,7 @@ private Q_SLOTS:
     void cleanupTestCase() { m_fixture.reset(); }
 
     /// No agent runs yet, so a command that waits would not end.
-    void aScriptDoesNotWait()
+    void nonInteractiveRunPrintsJobIdWithoutWaiting()
     {
         const SbctlRun run = admin(discovery());
         QCOMPARE(run.exitCode, 0);
@@ -61,7 +61,7 @@ private Q_SLOTS:
         QCOMPARE(terminal.exitCode(), 0);
     }
 
-    void aScriptWaitsOnRequest()
+    void nonInteractiveRunWaitsWithWaitFlag()
     {
         QFile file(m_fixture->programs.filePath(u"one"_s));
         QVERIFY(file.open(QIODevice::WriteOnly) && file.write("{}") == 2);
@@ -73,7 +73,7 @@ private Q_SLOTS:
                  u"succeeded"_s);
     }
 
-    void aStoreNeedsNoNameAndAFailureIsReported()
+    void unnamedStoreIsDiscoveredAndFailureIsReported()
     {
         Kv2Server vault;
         vault.put("kv/data/a", R"({"K":"v"})");
@@ -98,7 +98,7 @@ private Q_SLOTS:
         VERIFY_MATCH(admin(words).ending(), u"^1 .*Discovery failed. .*403"_s);
     }
 
-    void waitingNeedsTheRightToSeeJobs()
+    void waitFlagRequiresAgentListPermission()
     {
         const QTemporaryDir directory;
         const QString token = directory.filePath(u"token"_s);

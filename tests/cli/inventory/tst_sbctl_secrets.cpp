@@ -102,7 +102,7 @@ private Q_SLOTS:
 
     void cleanupTestCase() { m_fixture.reset(); }
 
-    void aMisspeltKeyIsQuestionedBeforeItsValue()
+    void misspelledKeyNeedsConfirmationBeforeValuePrompt()
     {
         const auto refused = open(u"developer"_s, u"request patch file shop/db --key DB_PASWORD"_s);
         QVERIFY2(
@@ -123,7 +123,7 @@ private Q_SLOTS:
                      u"TOKEN +absent"_s);
     }
 
-    void anUnknownStoreGetsAdviceOnlyAboutATypedColon()
+    void unknownStoreErrorSuggestsEscapingOnlyIfNameHasColon()
     {
         const QString change = u"change --generate K --reason x "_s;
         VERIFY_MATCH(developer(change + u"shop/db --store typo"_s).ending(),
@@ -150,7 +150,7 @@ private Q_SLOTS:
         }
     }
 
-    void aScriptIsWarnedAndGoesOn()
+    void unknownKeyOnlyWarnsInNonInteractiveRun()
     {
         const SbctlRun made =
             developer(u"request patch file shop/db --generate db_user --justification x"_s);
@@ -162,7 +162,7 @@ private Q_SLOTS:
             u"^0 .*no key “NONE”"_s);
     }
 
-    void whoeverMayNotListGetsNoPreview()
+    void keysAreNotPreviewedWithoutListPermission()
     {
         const QTemporaryDir directory;
         const QString token = directory.filePath(u"token"_s);
@@ -193,14 +193,14 @@ private Q_SLOTS:
             QByteArray());
     }
 
-    void completionKnowsTheShortCommands()
+    void completionWorksForShortCommands()
     {
         for (const QString &command : {u"change"_s, u"read"_s, u"show"_s, u"run --secret"_s})
             QCOMPARE(developer(u"__complete %1 shop/tl"_s.arg(command)).out, "shop/tls\n"_ba);
         QCOMPARE(developer(u"__complete change shop/db DB_U"_s).out, "DB_URL\nDB_USER\n"_ba);
     }
 
-    void anApproverSeesTheChangeAndAfterwardsTheResult()
+    void keyChangesAreShownBeforeAndAfterApproval()
     {
         const QString id = submit(
             u"patch file shop/db --generate DB_URL --generate DB_PASWORD --remove DB_USER"_s);
@@ -246,7 +246,7 @@ private Q_SLOTS:
         QCOMPARE(json[u"history"][0][u"request_id"], access);
     }
 
-    void oneCommandSaysWhoHasReadASecret()
+    void historyAndAuditShowWhoReadSecret()
     {
         const QString id = carryOut(u"read file shop/tls --key CERT"_s);
         for (const QString &command : {u"secret history shop/tls"_s,
@@ -275,7 +275,7 @@ private Q_SLOTS:
         QVERIFY(admin(u"audit"_s).out.contains("job.claim"));
     }
 
-    void aSecretThatOnlyARequestNamesIsShownByItsId()
+    void requestedButUndiscoveredSecretCanBeShownById()
     {
         const QString id = submit(u"patch file shop/new --generate K"_s);
         const QString secretId =
@@ -285,7 +285,7 @@ private Q_SLOTS:
                      u"secret: +shop/new\n(.*\n)+"_s + id.first(8));
     }
 
-    void namesOfKeysStayText()
+    void controlCharactersInKeyNamesAreEscaped()
     {
         QVERIFY(hasKnownKeys(u"shop/odd"_s));
         // The server keeps no such names. sbctl must not rely on that.
@@ -380,7 +380,7 @@ private Q_SLOTS:
         QCOMPARE(secret(u"shop/tls"_s)[u"outside_changes"], true);
     }
 
-    void aRevealWarnsIfItsReadHasPassedAChange()
+    void revealWarnsIfReadRanAheadOfPendingChange()
     {
         for (const QString &command : {u"request watch %1"_s, u"reveal %1"_s,
                                        u"run --request %1 --key DB_PASSWORD -- true"_s}) {
@@ -396,7 +396,7 @@ private Q_SLOTS:
     }
 
     /// An earlier test has changed the file by hand.
-    void theAgeOfAFileIsALowerBound()
+    void fileSecretDatesAreShownWithOrEarlier()
     {
         QCOMPARE(admin(u"environment set-watch shop/prod --max-age 20d"_s).exitCode, 0);
         const QString page = shown(u"secret show shop/db"_s).simplified();
@@ -406,7 +406,7 @@ private Q_SLOTS:
     }
 
     /// The last one, because a second secret gets the name shop/db.
-    void anUndoneChangeNamesItsUndo()
+    void undoneChangeLinksToUndoRequest()
     {
         Kv2Server vault;
         vault.put("kv/data/shop/db", R"({"K":"old"})");

@@ -75,7 +75,7 @@ private Q_SLOTS:
                      uR"(default mount: +kv\n(.*\n)+edge +active +kv)"_s);
     }
 
-    void scriptsFindTheSwitchOfDiscoveriesUnderItsReleasedName()
+    void pipedOutputKeepsHourlyDiscoveryLabel()
     {
         VERIFY_MATCH(QString::fromUtf8(admin(u"store list"_s).out),
                      uR"(MOUNT\s+HOURLY\s+DISCOVERED)"_s);
@@ -83,7 +83,7 @@ private Q_SLOTS:
                      uR"(hourly discovery:\s+(yes|true))"_s);
     }
 
-    void aStoreIsNamedAsPeopleTypeIt()
+    void storeCanBeSelectedByTypeNameOrIdPrefix()
     {
         QCOMPARE(store(u"file"_s)[u"name"], u"here"_s);
         QCOMPARE(store(store(u"vault eu"_s)[u"id"].toString().first(8))[u"name"], u"eu"_s);
@@ -98,7 +98,7 @@ private Q_SLOTS:
         QCOMPARE(admin(u"__complete store show vault e"_s).out, "eu\n"_ba);
     }
 
-    void theDiscoveryIsSwitched()
+    void setDiscoveryTurnsAutoDiscoveryOnAndOff()
     {
         VERIFY_MATCH(shown(u"store set-discovery vault eu --off"_s),
                      u"is off for store vault “eu”"_s);
@@ -110,7 +110,7 @@ private Q_SLOTS:
         QCOMPARE(store(u"vault eu"_s)[u"auto_discover"], true);
     }
 
-    void aStoreGetsItsOwnInterval()
+    void discoveryIntervalCanBeSetPerStore()
     {
         const QString set = u"store set-discovery vault eu "_s;
         VERIFY_MATCH(shown(set + u"--interval 6h"_s),
@@ -129,7 +129,7 @@ private Q_SLOTS:
         QCOMPARE(admin(u"store list"_s).ending(), u"0 "_s);
     }
 
-    void aFileSwitchesTheDiscovery()
+    void configFileCanDisableAutoDiscovery()
     {
         const QByteArray off = "stores: [{provider_type: vault, auto_discover: false}]";
         const SbctlRun planned = admin(u"diff -f -"_s, off);
@@ -158,7 +158,7 @@ private Q_SLOTS:
                      u"^2 .*“auto_discover” is missing"_s);
     }
 
-    void aDiscoveryWithoutANameGoesToTheStoreWithoutOne()
+    void discoveryWithoutStoreNameTargetsUnnamedStore()
     {
         report(u"plain"_s, R"({"provider_type":"vault","default_mount":"kv"})");
         const auto agentOf = [&](const QString &store) {
@@ -171,7 +171,7 @@ private Q_SLOTS:
     }
 
     /// That store is the newer one, so a request without a name is refused.
-    void anEmptyNameChoosesTheStoreWithoutOne()
+    void emptyStoreOptionSelectsUnnamedStore()
     {
         const QString read = u"request read vault shop/db --justification look -o json"_s;
         VERIFY_MATCH(m_fixture->runLine(u"developer"_s, read).ending(), u"empty --store"_s);
@@ -185,7 +185,7 @@ private Q_SLOTS:
                  request[u"store_id"]);
     }
 
-    void doctorNamesAnAgentThatDoesNoJob()
+    void doctorWarnsAboutOnlineAgentWithStoreProblem()
     {
         report(u"plain"_s,
                R"({"provider_type":"vault","default_mount":"kv","trouble":"Vault is sealed."})");
@@ -202,7 +202,7 @@ private Q_SLOTS:
         VERIFY_MATCH(shown(u"agent list"_s), u"plain +online"_s);
     }
 
-    void aLockIsListedAndASecondAgentIsWarnedOf()
+    void lockIsListedAndDoctorWarnsIfOtherAgentBypassesIt()
     {
         const QByteArray unnamed = R"({"provider_type":"vault","default_mount":"kv"})";
         report(u"plain"_s, unnamed, R"(,"abilities":["versions","generate","orders"])");

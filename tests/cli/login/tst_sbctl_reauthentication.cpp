@@ -14,7 +14,7 @@ class TestSbctlReauthentication : public QObject
 
 private Q_SLOTS:
 
-    void theCallGoesOn()
+    void approvalContinuesAfterPasswordPrompt()
     {
         SbctlFixture fixture;
         for (const QString &role : {u"admin"_s, u"approver"_s, u"developer"_s})

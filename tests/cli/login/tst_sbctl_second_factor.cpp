@@ -80,7 +80,7 @@ private Q_SLOTS:
 
     void cleanupTestCase() { m_fixture.reset(); }
 
-    void wholeLife()
+    void secondFactorCanBeEnabledUsedAndDisabled()
     {
         const Enabled enabled = enable();
         QCOMPARE(enabled.recoveryCodes.size(), 10);
@@ -120,7 +120,7 @@ private Q_SLOTS:
         m_fixture->login(developer);
     }
 
-    void administratorHelps()
+    void adminCanResetSecondFactor()
     {
         (void)enable();
         const SbctlRun reset =

@@ -98,7 +98,7 @@ private Q_SLOTS:
 
     void init() { m_provider.behave({}); }
 
-    void theAdviceNamesBothWays()
+    void loginHintMentionsPasswordAndSso()
     {
         QProcess whoami;
         whoami.setProcessEnvironment(environment());
@@ -109,7 +109,7 @@ private Q_SLOTS:
                  output.constData());
     }
 
-    void browserBringsTheCode()
+    void browserRedirectCompletesLogin()
     {
         const auto sbctl = startLogin();
         const VisitedPage page = browse(openedAddress());
@@ -133,7 +133,7 @@ private Q_SLOTS:
         QVERIFY(QDateTime::currentDateTimeUtc().secsTo(end) <= 600);
     }
 
-    void refusalIsReported()
+    void identityProviderDenialIsReported()
     {
         m_provider.behave({.error = u"access_denied"_s});
         const auto sbctl = startLogin();
@@ -145,7 +145,7 @@ private Q_SLOTS:
         QVERIFY2(output.contains("The identity provider did not log you in."), output.constData());
     }
 
-    void otherPagesCannotEndTheLogin()
+    void unrelatedCallbackRequestsDoNotAbortLogin()
     {
         const auto sbctl = startLogin();
         const QByteArray address = openedAddress();
@@ -165,7 +165,7 @@ private Q_SLOTS:
         QVERIFY2(list.count("\"created_at\"") == 1, list.constData());
     }
 
-    void codeIsTyped()
+    void noBrowserLoginAcceptsTypedCode()
     {
         Terminal terminal(programPath(u"sbctl"_s), {u"login"_s, u"--sso"_s, u"--no-browser"_s},
                           environment(), 1000);
@@ -220,7 +220,7 @@ private Q_SLOTS:
         QVERIFY2(log.contains("because the user info request failed"), log.constData());
     }
 
-    void logNamesTheReasonAndNoSecret()
+    void failedLoginLogsReasonWithoutSecrets()
     {
         m_provider.behave(
             {.changeClaims = [](QJsonObject &claims) { claims.insert(u"aud"_s, u"shop"_s); }});
@@ -238,7 +238,7 @@ private Q_SLOTS:
             QVERIFY2(!log.contains(secret), secret.constData());
     }
 
-    void doctorNamesWhoReturnsWithoutAClaimForGroups()
+    void doctorWarnsAboutReactivatedScimUsersWithoutGroups()
     {
         runSql(m_programs->databaseUrl(), "INSERT INTO group_roles (group_name, role_id) SELECT "
                                           "'leads', id FROM roles WHERE name = 'approver'");

@@ -20,22 +20,22 @@ class TestSbctl : public QObject
 
 private Q_SLOTS:
     void initTestCase();
-    void whoami();
-    void theLoginIsItsOwnersAlone();
-    void patch();
+    void whoamiShowsLoggedInUser();
+    void sessionFileIsAccessibleOnlyToOwner();
+    void patchRequestIsApprovedAndExecuted();
     void theRequesterIsWarnedThatNobodyCanApprove();
-    void valuesComeFromEverywhere();
-    void readAndReveal();
+    void valuesAreReadFromFileAndStdin();
+    void approvedReadIsRevealedOnceToRequester();
     void oddKeysAreRevealed();
-    void revealIntoAFile();
-    void accessLastsForSomeHours();
-    void rejectAndCancel();
-    void lists();
-    void agents();
-    void discoveries();
+    void revealWritesValueToPrivateFile();
+    void timedAccessAllowsRepeatedRevealsUntilEnded();
+    void requestsCanBeRejectedAndCancelled();
+    void listCommandsSupportJsonPagingAndFilters();
+    void agentsCanBeCreatedListedAndRevoked();
+    void discoveredSecretsAreListed();
     void watchReportsTheOutcome();
     void scriptsOfTheFirstReleaseWork();
-    void passwdAndLogout();
+    void passwordChangeAndLogoutEndSession();
 
     void cleanupTestCase() { m_fixture.reset(); }
 
@@ -59,7 +59,7 @@ void TestSbctl::initTestCase()
     m_fixture->programs.startAgent();
 }
 
-void TestSbctl::whoami()
+void TestSbctl::whoamiShowsLoggedInUser()
 {
     const SbctlRun table = m_fixture->run(u"developer"_s, {u"whoami"_s});
     QCOMPARE(table.exitCode, 0);
@@ -68,7 +68,7 @@ void TestSbctl::whoami()
     QCOMPARE(json.json().toObject().value("email"_L1).toString(), u"developer@secret-broker.dev"_s);
 }
 
-void TestSbctl::theLoginIsItsOwnersAlone()
+void TestSbctl::sessionFileIsAccessibleOnlyToOwner()
 {
     // The location is documented in docs/sbctl.md.
     const QDir place(m_fixture->runtimeDirectory(u"developer"_s) + u"/secret-broker"_s);
@@ -90,7 +90,7 @@ void TestSbctl::theLoginIsItsOwnersAlone()
     QCOMPARE(own.permissions() & others, QFile::Permissions());
 }
 
-void TestSbctl::patch()
+void TestSbctl::patchRequestIsApprovedAndExecuted()
 {
     const SbctlRun made =
         m_fixture->run(u"developer"_s,
@@ -137,7 +137,7 @@ void TestSbctl::theRequesterIsWarnedThatNobodyCanApprove()
     QVERIFY2(shown.out.contains(warning), shown.out.constData());
 }
 
-void TestSbctl::valuesComeFromEverywhere()
+void TestSbctl::valuesAreReadFromFileAndStdin()
 {
     QTemporaryDir dir;
     QFile file(dir.filePath(u"value"_s));
@@ -157,7 +157,7 @@ void TestSbctl::valuesComeFromEverywhere()
              (QJsonObject{{u"F"_s, u"two\nlines\n"_s}, {u"S"_s, u"-----BEGIN\n-----END\n"_s}}));
 }
 
-void TestSbctl::readAndReveal()
+void TestSbctl::approvedReadIsRevealedOnceToRequester()
 {
     QFile file(m_fixture->programs.filePath(u"cli-read"_s));
     QVERIFY(file.open(QIODevice::WriteOnly));
@@ -203,7 +203,7 @@ void TestSbctl::oddKeysAreRevealed()
     QCOMPARE(rest.out, "\"a\\nb\\u001b[2J\"=odd\n"_ba);
 }
 
-void TestSbctl::accessLastsForSomeHours()
+void TestSbctl::timedAccessAllowsRepeatedRevealsUntilEnded()
 {
     const auto store = [&](const QByteArray &content) {
         QFile file(m_fixture->programs.filePath(u"cli-hours"_s));
@@ -238,7 +238,7 @@ void TestSbctl::accessLastsForSomeHours()
     QCOMPARE(run(u"admin"_s, u"workflow update standard --max-access 0"_s).exitCode, 0);
 }
 
-void TestSbctl::revealIntoAFile()
+void TestSbctl::revealWritesValueToPrivateFile()
 {
     QFile file(m_fixture->programs.filePath(u"cli-file"_s));
     QVERIFY(file.open(QIODevice::WriteOnly));
@@ -277,7 +277,7 @@ void TestSbctl::revealIntoAFile()
     QCOMPARE(QFile(out).size(), 5);
 }
 
-void TestSbctl::rejectAndCancel()
+void TestSbctl::requestsCanBeRejectedAndCancelled()
 {
     const auto submit = [&] {
         return idFrom(
@@ -298,7 +298,7 @@ void TestSbctl::rejectAndCancel()
     QCOMPARE(m_fixture->run(u"developer"_s, {u"request"_s, u"cancel"_s, cancelled}).exitCode, 6);
 }
 
-void TestSbctl::lists()
+void TestSbctl::listCommandsSupportJsonPagingAndFilters()
 {
     for (const QStringList &command :
          {QStringList{u"request"_s, u"list"_s}, QStringList{u"agent"_s, u"list"_s},
@@ -328,7 +328,7 @@ void TestSbctl::lists()
         QCOMPARE(row[u"action"].toString(), u"agent.mint"_s);
 }
 
-void TestSbctl::agents()
+void TestSbctl::agentsCanBeCreatedListedAndRevoked()
 {
     QTemporaryDir dir;
     const QString identity = dir.filePath(u"identity.json"_s);
@@ -365,7 +365,7 @@ void TestSbctl::agents()
     QVERIFY(m_fixture->run(u"admin"_s, {u"agent"_s, u"list"_s}).out.contains("revoked"));
 }
 
-void TestSbctl::discoveries()
+void TestSbctl::discoveredSecretsAreListed()
 {
     QFile file(m_fixture->programs.filePath(u"cli-found"_s));
     QDir().mkpath(QFileInfo(file.fileName()).path());
@@ -448,7 +448,7 @@ void TestSbctl::scriptsOfTheFirstReleaseWork()
     QVERIFY2(script.exitCode() == 0, script.readAll().constData());
 }
 
-void TestSbctl::passwdAndLogout()
+void TestSbctl::passwordChangeAndLogoutEndSession()
 {
     const QByteArray old = m_fixture->passwordOf(u"approver"_s).toUtf8();
     // Text after the two lines would become part of the password.

@@ -92,7 +92,7 @@ private Q_SLOTS:
 
     void cleanupTestCase() { m_fixture.reset(); }
 
-    void aColleagueWithoutTheRequestAsksBackAndDeclines()
+    void userAskedForValueCanCommentAndDecline()
     {
         const QString developer = u"developer"_s;
         const QString id = QJsonDocument::fromJson(
@@ -152,7 +152,7 @@ private Q_SLOTS:
                  scripted.error.constData());
     }
 
-    void newWarningDuringTheQuestionIsAskedAgain()
+    void newWarningDuringPromptRequiresReconfirmation()
     {
         for (const QByteArray &typedAnswer : {"n\n"_ba, "y\n"_ba}) {
             const QString patch = u"patch file raced/%1 --generate K"_s.arg(
@@ -173,7 +173,7 @@ private Q_SLOTS:
         }
     }
 
-    void newCommentDuringTheQuestionIsAskedAgain()
+    void newCommentDuringPromptRequiresReconfirmation()
     {
         piped(u"admin"_s, u"project create shop"_s);
         piped(u"admin"_s, u"environment create shop test --type staging"_s);
@@ -197,7 +197,7 @@ private Q_SLOTS:
         QVERIFY(statusOf(second) != u"pending"_s);
     }
 
-    void colleaguesCommentIsAskedAboutAtATerminal()
+    void colleagueCommentRequiresConfirmationOnlyInTerminal()
     {
         const auto objected = [&](const QString &name) {
             const QString patch = u"patch file objected/%1 --generate K"_s.arg(name);
@@ -237,7 +237,7 @@ private Q_SLOTS:
         declineAfter("on the earlier request: “Why?”", {u"approve"_s}, second);
     }
 
-    void aNarrowListHasTheTimeAndNoNeedlessTag()
+    void listShowsNotBeforeTimeAndOmitsUnneededEmergencyTag()
     {
         submit(u"patch file later --generate K --not-before 150m"_s);
         const QString list = u"request list --limit 1"_s;
@@ -246,7 +246,7 @@ private Q_SLOTS:
         QVERIFY(!seen(u"developer"_s, list, 250).toLower().contains("emergency"));
     }
 
-    void aSearchGoesOnUntilItsPageIsFull()
+    void searchContinuesUntilPageIsFull()
     {
         const QStringList found{submit(u"patch file okapi/a --generate K"_s),
                                 submit(u"patch file okapi/b --generate K"_s)};
@@ -270,7 +270,7 @@ private Q_SLOTS:
                  QStringList{found[0]});
     }
 
-    void theRequesterRemindsAndCalls()
+    void requesterCanSendRateLimitedRemindersAndEmergencyAlerts()
     {
         SbctlFixture fixture({{u"SB_SMTP_URL"_s, u"smtp://127.0.0.1:%1"_s.arg(freePort())},
                               {u"SB_SMTP_FROM"_s, u"broker@example.org"_s}});
@@ -315,7 +315,7 @@ private Q_SLOTS:
         QVERIFY2(listed.contains("2097-01-10"), listed.constData());
     }
 
-    void timesAreTakenAsOtherProgramsWriteThem()
+    void commonTimestampFormatsAreAccepted()
     {
         const QByteArray file = piped(u"admin"_s, u"export --grants"_s);
         static const QRegularExpression end(u"until: .*"_s);
@@ -334,7 +334,7 @@ private Q_SLOTS:
         }
     }
 
-    void aSmallNumberWithoutAUnitIsPointedOut()
+    void smallDurationWithoutUnitCausesWarning()
     {
         const auto error = [&](const QString &command) { return tried(u"admin"_s, command).error; };
         QVERIFY(error(u"workflow create brief --request-ttl 14"_s).contains("means 14 seconds"));
@@ -344,7 +344,7 @@ private Q_SLOTS:
     }
 
     /// The last one, because it disables users.
-    void disabledPeopleAreExplained()
+    void outputExplainsEffectOfDisabledApproverOrRequester()
     {
         const QString admin = u"admin"_s;
         piped(admin, u"workflow create two --min-approvers 2"_s);

@@ -131,7 +131,7 @@ private Q_SLOTS:
 
     void cleanupTestCase() { m_fixture.reset(); }
 
-    void allKeysAreCopiedAndNoValueIsLeftAnywhere()
+    void allKeysAreCopiedWithoutLeakingValues()
     {
         const SbctlRun run = copy(u"shop/db shop/new"_s);
         VERIFY_MATCH(run.ending(), u"(?s)^0 .*“PORT” looks like a number"_s);
@@ -172,7 +172,7 @@ private Q_SLOTS:
                  QJsonObject({{u"URL"_s, u"stays"_s}, {u"PORT"_s, 1}, {u"DB_USER"_s, u"shop"_s}}));
     }
 
-    void aCopyThatCannotWorkCostsNoApproval()
+    void invalidCopyFailsBeforeCreatingRequest()
     {
         const QString before = count("access_requests");
         for (const auto &[words, expected] :
@@ -198,7 +198,7 @@ private Q_SLOTS:
         VERIFY_MATCH(copy(u"live/db shop/test --key USER --anyway"_s).ending(), u"^0 "_s);
     }
 
-    void aFaultOfTheReadCostsNoReveal()
+    void unusableReadAbortsCopyBeforeReveal()
     {
         const QString before = reveals();
         VERIFY_MATCH(copy(u"shop/db shop/new --key NONE"_s).ending(), u"(?s)^[15] .*NONE"_s);
@@ -236,7 +236,7 @@ private Q_SLOTS:
         QCOMPARE(stored(u"shop/other"_s), QJsonObject({{u"USER"_s, u"shop"_s}}));
     }
 
-    void aReplacedValueIsNotCopied()
+    void outdatedValueIsNotCopied()
     {
         QCOMPARE(developer(u"request read file shop/other --reason x"_s).exitCode, 0);
         const QString id = newestId();
@@ -256,7 +256,7 @@ private Q_SLOTS:
             u"(?s)^6 .*may be outdated"_s);
     }
 
-    void aSecretFromAfterTheDiscoveryIsNotCalledGone()
+    void undiscoveredSecretIsNotReportedAsDeleted()
     {
         store(u"shop/fresh"_s, {{u"USER"_s, u"shop"_s}});
         VERIFY_MATCH(developer(u"delete shop/fresh --reason x"_s).ending(),
@@ -274,7 +274,7 @@ private Q_SLOTS:
         QVERIFY(QFile::remove(file));
     }
 
-    void anArnIsNoName()
+    void arnIsRejectedAsSecretName()
     {
         VERIFY_MATCH(developer(u"delete arn:aws:secretsmanager:eu-west-1:1:secret:shop/db-a1B2c3"_s)
                          .ending(),
@@ -292,7 +292,7 @@ private Q_SLOTS:
             u"Nested fields were removed because the new value replaces the whole object: “DB”."_s);
     }
 
-    void aRuleFromAfterTheReadCostsNoReveal()
+    void ruleChangeDuringReadAbortsCopyBeforeReveal()
     {
         const QString before = reveals();
         const SbctlRun run = copy(u"shop/db strict/db USER"_s, [&] {
@@ -302,7 +302,7 @@ private Q_SLOTS:
         QCOMPARE(reveals(), before);
     }
 
-    void aRotationDuringAQuestionCostsNoReveal()
+    void rotationDuringPromptAbortsCopyBeforeReveal()
     {
         const QString before = reveals();
         QCOMPARE(developer(u"request read file shop/other --reason x"_s).exitCode, 0);
@@ -370,7 +370,7 @@ private Q_SLOTS:
         QCOMPARE(newestId(), id);
     }
 
-    void aValueInPlaceOfAFileOrKeyIsNotPrinted()
+    void valueMistakenlyPassedAsFileOrKeyIsNotPrinted()
     {
         for (const QString &words : {u"--value-file K=%1"_s, u"--generate K=%1 --generate K=%1"_s,
                                      u"--remove K=%1 --ask-link K=%1"_s})
@@ -378,7 +378,7 @@ private Q_SLOTS:
                          u"(?s)^2 (?!.*canary).*“K"_s);
     }
 
-    void aScriptApprovesADeleteOnlyWithItsOption()
+    void nonInteractiveDeleteApprovalRequiresDeleteFlag()
     {
         const SbctlRun made = developer(u"delete shop/old --reason retired"_s);
         VERIFY_MATCH(made.ending() + QString::fromUtf8(made.out),
@@ -422,7 +422,7 @@ private Q_SLOTS:
                      u"(?s) restore .* delete "_s);
     }
 
-    void peopleAreAskedAboutADelete()
+    void requestingAndApprovingDeletePromptInTerminal()
     {
         const auto runWithPrompt = [&](const QString &person, const QString &line,
                                        const QByteArray &question, const QByteArray &typed) {

@@ -308,7 +308,7 @@ private Q_SLOTS:
         m_stores.reset();
     }
 
-    void aRenamedKeyWarnsOfTheKeysThatItReplaces()
+    void copyAsWholeValueWarnsThatExistingKeysAreLost()
     {
         for (const QString &type : {azure, google}) {
             const Crossing known{u"file"_s, sources.front(), type, {u"known"_s}};
@@ -352,7 +352,7 @@ private Q_SLOTS:
         }
     }
 
-    void aValueArrivesAsItWasOrIsNamed_data()
+    void copyBetweenStoresPreservesValueOrWarns_data()
     {
         QTest::addColumn<int>("at");
         int at = 0;
@@ -360,7 +360,7 @@ private Q_SLOTS:
             QTest::newRow(qPrintable(crossing.name())) << at++;
     }
 
-    void aValueArrivesAsItWasOrIsNamed()
+    void copyBetweenStoresPreservesValueOrWarns()
     {
         QFETCH(const int, at);
         const Crossing &crossing = m_crossings.at(static_cast<std::size_t>(at));

@@ -80,7 +80,7 @@ private Q_SLOTS:
 
     void cleanupTestCase() { m_fixture.reset(); }
 
-    void theFirstHelpFitsTheWindow()
+    void topLevelHelpFitsIn80By24Terminal()
     {
         const auto help = open(m_developer, u"--help"_s);
         QCOMPARE(help->exitCode(), 0);
@@ -93,7 +93,7 @@ private Q_SLOTS:
         VERIFY_MATCH(endOf(open(m_developer, u"help --all"_s)), u"\n  workflow "_s);
     }
 
-    void everyGuessWorksOrNamesTheCommand()
+    void guessedCommandsWorkOrSuggestCorrectOne()
     {
         for (const auto &[guess, expected] :
              {std::pair("secret list stripe", "mean “sbctl secrets "),
@@ -109,7 +109,7 @@ private Q_SLOTS:
                  qPrintable(found));
     }
 
-    void aValueAsAnArgumentGoesNowhere()
+    void valuePassedAsArgumentIsRejectedAndNotPrinted()
     {
         for (const QString &line :
              {u"change shop/db PASSWORD hunter2"_s, u"change shop/db PASSWORD=hunter2"_s,
@@ -123,7 +123,7 @@ private Q_SLOTS:
         QCOMPARE(requests().size(), 0);
     }
 
-    void aValueAtTheQuestionForKeysIsNoKey()
+    void unknownNameAtKeyPromptNeedsConfirmation()
     {
         const auto change = open(m_developer, u"change shop/db --reason x"_s);
         QVERIFY2(typeAtPrompt(*change, "Key to change: ", "hunter2") &&
@@ -161,7 +161,7 @@ private Q_SLOTS:
                  qPrintable(output));
     }
 
-    void aNewSecretIsQuestionedBeforeTheRequestAndTheVote()
+    void newSecretNeedsConfirmationFromRequesterAndApprover()
     {
         const qsizetype before = requests().size();
         for (const QString &start : {u"change"_s, u"request patch file"_s}) {
@@ -213,7 +213,7 @@ private Q_SLOTS:
         }
     }
 
-    void theInboxCutsNoName()
+    void inboxDoesNotTruncateSecretNames()
     {
         const QStringList names{m_longName, u"shop/db"_s};
         for (const QString &name : names)
@@ -242,7 +242,7 @@ private Q_SLOTS:
                  m_fixture->runLine(m_approver, u"request list --inbox"_s).out);
     }
 
-    void theListHasTheRowsOfTheInbox()
+    void requestListUsesInboxRowFormat()
     {
         const auto list = open(m_developer, u"request list"_s);
         const QString output = endOf(list);
@@ -272,7 +272,7 @@ private Q_SLOTS:
                  qPrintable(output));
     }
 
-    void anErrorBreaksBetweenWordsOnlyAtATerminal()
+    void errorsAreWordWrappedOnlyInTerminal()
     {
         const QString line = u"change shop/db"_s;
         const QString piped = QString::fromUtf8(m_fixture->runLine(m_developer, line).error);
@@ -292,7 +292,7 @@ private Q_SLOTS:
         QCOMPARE(narrow.rows().last().trimmed(), u"sbctl login <email>"_s);
     }
 
-    void aFailureAtTheDefaultAddressNamesTheVariable()
+    void failureAtDefaultAddressSuggestsSettingSbServer()
     {
         // The test holds the port without listening, so that sbctl reaches nobody's server.
         QTcpSocket port;
@@ -317,7 +317,7 @@ private Q_SLOTS:
                      u"Connection refused\\.?\n$"_s);
     }
 
-    void plainHttpIsNeverRemembered()
+    void insecureTransportFlagIsNotRemembered()
     {
         QProcessEnvironment environment = m_fixture->environmentOf(u"careless"_s);
         environment.remove(u"SB_SERVER"_s);
@@ -338,7 +338,7 @@ private Q_SLOTS:
                      u"(?s)developer@secret-broker.dev.*exit 0$"_s);
     }
 
-    void theLongCommandsTakeNames()
+    void requestAndSimulateCommandsAcceptSecretNames()
     {
         const QJsonValue read =
             m_fixture
@@ -369,7 +369,7 @@ private Q_SLOTS:
                 .out);
     }
 
-    void aLinkNamesARequest()
+    void requestUrlIsAcceptedInPlaceOfId()
     {
         const QJsonValue request =
             m_fixture->runLine(m_developer, u"request read file shop/db --reason x -o json"_s)

@@ -91,7 +91,7 @@ private Q_SLOTS:
         QCOMPARE(m_site->requestCount(), before);
     }
 
-    void scriptsAndYesOnlyWarn()
+    void valueProblemOnlyWarnsInScriptsOrWithYesFlag()
     {
         const QString line = u"change /shop/dev/A --reason x --wait --value-file value="_s;
         const QString warning = u"Check the value of params:/shop/dev/A: ends with a line break"_s;
@@ -112,7 +112,7 @@ private Q_SLOTS:
                      u"Note on the value of K: .*2100-01-01"_s);
     }
 
-    void aFolderGetsOneQuestionForAllValues()
+    void folderChangePromptsOnceForAllValueProblems()
     {
         const auto change = m_site->open(u"change /shop/dev/ --reason x --wait --env-file "_s +
                                          m_site->fileWith("A=changeme\nB=\"b \"\n"));
@@ -135,7 +135,7 @@ private Q_SLOTS:
         VERIFY_MATCH(m_site->sbctl.shownBy(u"developer"_s, line + u" --yes"_s), u"placeholder"_s);
     }
 
-    void aCopyOnlyWarns()
+    void valueProblemOnlyWarnsDuringCopy()
     {
         VERIFY_MATCH(m_site->sbctl.shownBy(
                          u"developer"_s, u"copy /shop/dev/padded /shop/dev/B --reason x --wait"_s),
@@ -212,7 +212,7 @@ private Q_SLOTS:
                      u"^0 .*"_s + warning);
     }
 
-    void aFolderWithoutItsSlashIsPointedOut()
+    void folderWithoutTrailingSlashCausesWarning()
     {
         const auto change =
             m_site->open(u"change params:/shop/dev --env-file "_s + m_site->fileWith("A=1\n"));
@@ -234,7 +234,7 @@ private Q_SLOTS:
         QCOMPARE(change->lines().filter(u"sbctl: "_s).size(), 1);
     }
 
-    void alsoSaysThatTheValueIsShared()
+    void alsoOptionExplainsThatSecretsGetSameValue()
     {
         const auto change = m_site->open(u"change /shop/dev/A --also /shop/dev/B --reason x"_s);
         QVERIFY2(change->hasNext("The same value will be written to both secrets.") &&
@@ -242,7 +242,7 @@ private Q_SLOTS:
                  change->shown());
     }
 
-    void aTypoIsCorrectedWithinItsFolder()
+    void typoSuggestionComesFromSameFolder()
     {
         const QDir root(m_site->files.path());
         QStringList names{u"pay/dev/DATABASE_PASSWORD"_s, u"pay/test/DATABASE_PASSWORD"_s};

@@ -124,7 +124,7 @@ private Q_SLOTS:
         QCOMPARE(stored(u"/shop/dev/A"_s).size(), 32);
     }
 
-    void azureAndGoogleUseAStar()
+    void trailingStarSelectsFolderInAzureAndGoogle()
     {
         const QString options =
             u"--reason x --wait --env-file "_s + m_site->fileWith("DB_USER=u\nAPI_KEY=k\n");
@@ -148,7 +148,7 @@ private Q_SLOTS:
         }
     }
 
-    void mistakesRequestNothing_data()
+    void invalidUsageFailsWithoutCreatingRequest_data()
     {
         QTest::addColumn<QString>("line");
         QTest::addColumn<QString>("expected");
@@ -202,7 +202,7 @@ private Q_SLOTS:
             "^125 .*different environments");
     }
 
-    void mistakesRequestNothing()
+    void invalidUsageFailsWithoutCreatingRequest()
     {
         QFETCH(QString, line);
         QFETCH(QString, expected);
@@ -246,7 +246,7 @@ private Q_SLOTS:
         QCOMPARE(m_site->requestCount(), before);
     }
 
-    void aFolderWithoutItsSlashIsSuggested()
+    void missingTrailingSlashSuggestsFolder()
     {
         const auto change = m_site->open(u"change params:/shop/dev --generate A --generate B"_s);
         QVERIFY2(change->hasNext("Did you mean the folder “params:/shop/dev/”?") &&
@@ -254,7 +254,7 @@ private Q_SLOTS:
                  change->shown());
     }
 
-    void aNewSecretIsLabeled()
+    void newSecretIsMarkedAsNewInOutput()
     {
         VERIFY_MATCH(run(u"change /shop/dev/ --generate A --generate FRESH --reason x --wait"_s),
                      u"(?s)^0 .*/shop/dev/FRESH +new\n"_s);
@@ -363,7 +363,7 @@ private Q_SLOTS:
         QCOMPARE(stored(u"/shop/prod/db-user"_s), "from a file"_ba);
     }
 
-    void aCorrectedReasonNamesTheOtherMembers()
+    void correctingReasonListsSetMembersWithOldReason()
     {
         const QString id = changeOfTwo(u"/shop/prod/"_s, u"DB_USER"_s, u"DB_PASSWORD"_s);
         const QString second = m_site->pending().last();
@@ -451,7 +451,7 @@ private Q_SLOTS:
                      u"(?s)^6 .*not written.*Nothing in this set can be undone"_s);
     }
 
-    void aCopyIsASetOfReadsAndASetOfChanges()
+    void folderCopyCreatesReadSetThenChangeSet()
     {
         const QString output =
             run(u"copy /shop/staging/ /shop/prod/ API_URL LOG_LEVEL --reason OPS-3"_s);
@@ -493,7 +493,7 @@ private Q_SLOTS:
                      u"(?s)^0 .*LOG_LEVEL.*Last discovery: .*\nhttps://staging--\n$"_s);
     }
 
-    void runOnlyLinksOtherSecretsWithTogether()
+    void runGroupsSeparateSecretsIntoSetOnlyWithTogetherFlag()
     {
         const QString line = u"--secret db --key USER --secret mail --key SMTP --secret db --key "
                              u"PORT --reason x -- printenv USER SMTP PORT"_s;
@@ -566,7 +566,7 @@ private Q_SLOTS:
         QCOMPARE(stored(u"/many/50/P50"_s), "new"_ba);
     }
 
-    void withoutThePermissionToListNamesAreExact()
+    void namesAreMatchedExactlyWithoutListPermission()
     {
         runSql(m_site->sbctl.programs.databaseUrl(),
                "UPDATE roles SET permissions = permissions - 'secret.list' "

@@ -213,7 +213,7 @@ private Q_SLOTS:
         }
     }
 
-    void scriptsAreNeitherAskedNorRefused()
+    void scriptedApprovalIgnoresCommentsAndValueProblems()
     {
         const QStringList ids{changeTo(u"changeme"_s), changeTo(u"changeme"_s)};
         for (const QString &id : ids)
@@ -224,7 +224,7 @@ private Q_SLOTS:
         QCOMPARE(m_site->states(ids), u"done done"_s);
     }
 
-    void problemValueIsShownToApproversOnly()
+    void valueProblemIsShownToApproversOnly()
     {
         const QString id = changeTo(u"s3cr3t-t0ken\n"_s);
         const QString shown = m_site->fixture.shownBy(u"approver"_s, u"show "_s + id);
@@ -241,7 +241,7 @@ private Q_SLOTS:
         withdraw({id});
     }
 
-    void informationAboutAValueNeedsNoQuestion()
+    void informationalValueNoteNeedsNoConfirmation()
     {
         const QString id = changeTo(u"first\r\nsecond\r\n"_s);
         VERIFY_MATCH(m_site->fixture.shownBy(u"approver"_s, u"show "_s + id),
@@ -249,7 +249,7 @@ private Q_SLOTS:
         QCOMPARE(m_site->open("approver", u"approve "_s + id)->exitCode(), 0);
     }
 
-    void problemValueLeavesAProposedBatchButCanBeNamed()
+    void batchSkipsRequestWithValueProblemUnlessNamed()
     {
         const QStringList ids{changeTo(u"s3cr3t-1"_s), changeTo(u"changeme"_s),
                               changeTo(u"s3cr3t-2"_s)};

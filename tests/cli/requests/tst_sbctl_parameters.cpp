@@ -100,7 +100,7 @@ private Q_SLOTS:
         m_parameters.reset();
     }
 
-    void noSpellingLeadsOutOfAGrant()
+    void alternativeNameSpellingsCannotBypassGrantScope()
     {
         const QString email = value("SELECT email FROM users WHERE email LIKE 'developer%'");
         VERIFY_MATCH(outputOf(u"grant remove %1 developer"_s.arg(email)), u"^0 "_s);
@@ -204,7 +204,7 @@ private Q_SLOTS:
         QCOMPARE(file.readAll(), expected);
     }
 
-    void terminalsRevealsAndOtherStoresKeepTheKeyName()
+    void keyNameIsPrintedInTerminalByRevealAndForOtherStores()
     {
         m_unreported->put(u"/new/plain"_s, "s3cret");
         const auto terminal = open(u"read unreported:/new/plain --reason x --yes"_s);
@@ -223,7 +223,7 @@ private Q_SLOTS:
         QCOMPARE(admin(u"read files:single --reason x"_s).out, "value=1\n"_ba);
     }
 
-    void whatAwsRejectsIsRefusedBeforeAnyApproval()
+    void unsupportedChangesAreRejectedBeforeCreatingRequest()
     {
         const QString before = value("SELECT count(*) FROM access_requests");
         const QString change = u"change params:/shop/dev/TOKEN --reason x "_s;
@@ -240,7 +240,7 @@ private Q_SLOTS:
         QTRY_COMPARE(m_parameters->content(u"/shop/dev/TOKEN"_s).size(), 30);
     }
 
-    void otherNamesOfTheTypePointToIt()
+    void ssmTypeNamesSuggestAwsParams()
     {
         for (const QString &line : {u"request read %1 /shop/dev/TOKEN --reason x"_s,
                                     u"job discover %1"_s, u"agent create for-%1 --provider %1"_s}) {
@@ -250,7 +250,7 @@ private Q_SLOTS:
         }
     }
 
-    void aStoreNameOfAnotherTypeIsPointedOut()
+    void storeNameUsedByAnotherTypeCausesWarning()
     {
         int count = 0;
         const auto create = [&](const QString &type, const QString &store) {
@@ -267,7 +267,7 @@ private Q_SLOTS:
         VERIFY_MATCH(create(u"vault"_s, u"files"_s), noWarning);
     }
 
-    void aPrefixWithoutItsSlashIsRefused()
+    void prefixWithoutLeadingSlashIsRejected()
     {
         const QString email = value("SELECT email FROM users WHERE email LIKE 'developer%'");
         VERIFY_MATCH(outputOf(u"project create hr"_s), u"^0 "_s);
@@ -284,7 +284,7 @@ private Q_SLOTS:
             VERIFY_MATCH(outputOf(line), u"(?s)^[1-9].*start with a slash.*“/hr/prod/”"_s);
     }
 
-    void aRuleThatMissesParametersIsPointedOut()
+    void rulePrefixWithoutLeadingSlashCausesWarning()
     {
         VERIFY_MATCH(outputOf(u"workflow create strict --min-approvers 1"_s), u"^0 "_s);
         const QString create = u"policy create %1 --workflow strict --match secret_ref_prefix=%2"_s;

@@ -93,7 +93,7 @@ private Q_SLOTS:
 
     void cleanupTestCase() { m_fixture.reset(); }
 
-    void approversSeeWhatMattersAndNoVersionsOfFiles()
+    void terminalViewShowsApprovalContextAndHidesFileVersions()
     {
         const QString id = submit(u"patch file db --generate PASSWORD"_s);
         const QString show = u"request show "_s + id;
@@ -120,7 +120,7 @@ private Q_SLOTS:
         QVERIFY(!seen(u"developer"_s, u"request timeline "_s + id).contains(version));
     }
 
-    void waitingValuesAreReadyToRevealForPeople()
+    void unrevealedReadShowsAsReadyToRevealOnlyInTerminal()
     {
         const QString id = submit(u"read file db"_s);
         const QString show = u"request show "_s + id;
@@ -144,7 +144,7 @@ private Q_SLOTS:
         QVERIFY(seen(u"developer"_s, show).contains("executed"));
     }
 
-    void aScriptRequestsAndDecidesSeveral()
+    void scriptCanSubmitAndRejectSeveralRequests()
     {
         const SbctlRun made = tried(
             u"developer"_s, u"request patch file test/a --also ../up --also test/b --also test/a "
@@ -174,7 +174,7 @@ private Q_SLOTS:
         QCOMPARE(statusOf(production), u"pending"_s);
     }
 
-    void onlyWhatTheQuestionListsGetsAVote()
+    void batchApprovesOnlyRequestsListedInPrompt()
     {
         const QStringList ids = column(
             tried(u"developer"_s, u"request patch file test/a --also test/b --also test/c "
@@ -207,7 +207,7 @@ private Q_SLOTS:
         piped(u"developer"_s, u"request cancel "_s + late);
     }
 
-    void commentLeavesAProposedBatchAndNewWarningIsAskedAgain()
+    void batchSkipsCommentedRequestAndPromptsOnNewWarning()
     {
         const auto patch = [&](const QString &name) {
             return submit(u"patch file test/%1 --generate K"_s.arg(name));
@@ -237,7 +237,7 @@ private Q_SLOTS:
         QVERIFY(statusOf(ids[1]) != u"pending"_s);
     }
 
-    void aQuestionLeadsToACorrectionThatIsWrittenAtItsTime()
+    void requestCorrectedAfterCommentIsWrittenAtScheduledTime()
     {
         const SbctlRun asked = m_fixture->run(
             u"developer"_s,
@@ -278,7 +278,7 @@ private Q_SLOTS:
         QVERIFY(written[u"WRONG"].isUndefined());
     }
 
-    void aKeyIsRemovedAndAFileHasNoUndo()
+    void keyRemovalWorksButCannotBeUndoneInFileStore()
     {
         const auto request = [&](const QString &words) {
             const QByteArray made =
@@ -303,7 +303,7 @@ private Q_SLOTS:
     }
 
     /// An unset variable must not stand for the caller's newest request.
-    void anEmptyIdMeansNoRequest()
+    void emptyRequestIdIsRejectedExceptByShow()
     {
         const QString id = submit(u"patch file unset --generate KEY"_s);
         for (const QString &words : {u"request correct  --justification x"_s, u"request undo "_s,
@@ -319,7 +319,7 @@ private Q_SLOTS:
         QCOMPARE(shown.exitCode, 0);
     }
 
-    void nobodyIsAskedForValuesOfAnEndedRequest()
+    void correctingCancelledRequestFailsBeforeValuePrompt()
     {
         const QString id = submit(u"patch file ended --generate KEY"_s);
         piped(u"developer"_s, u"request cancel "_s + id);
@@ -329,7 +329,7 @@ private Q_SLOTS:
                  refused.error.constData());
     }
 
-    void aStandInUsesAnEmergency()
+    void temporaryOnCallUserCanApproveInEmergency()
     {
         const QString admin = u"admin"_s;
         const QString developer = u"developer"_s;
@@ -391,7 +391,7 @@ private Q_SLOTS:
         piped(admin, u"role delete oncall"_s);
     }
 
-    void onlyProgramsReadCancelled()
+    void cancelledStatusIsShownAsWithdrawnOnlyInTerminal()
     {
         const QString id = submit(u"patch file test/regretted --generate KEY"_s);
         piped(u"developer"_s, u"request cancel "_s + id);
@@ -504,7 +504,7 @@ policies: [{name: hours, workflow: hours, selector: {secret_ref_prefix: test/hou
         QCOMPARE(piped(admin, u"export"_s), file);
     }
 
-    void othersEnterValues()
+    void valuesCanBeEnteredByColleagueOrThroughLink()
     {
         QCOMPARE(tried(u"developer"_s, u"request patch file pay --ask K="_s).exitCode, 2);
         const QString first =
@@ -548,7 +548,7 @@ policies: [{name: hours, workflow: hours, selector: {secret_ref_prefix: test/hou
         QCOMPARE(shown[u"warning_texts"].toArray().size(), codes.size());
     }
 
-    void nobodyTypesForARequestThatTheyMayNotMake()
+    void missingPermissionIsReportedBeforeAnyPrompt()
     {
         for (const QString &command : {u"change db --key A"_s, u"change db"_s, u"read db"_s,
                                        u"delete db"_s, u"request patch file db --key A"_s}) {

@@ -130,7 +130,7 @@ private Q_SLOTS:
 
     void cleanupTestCase() { m_fixture.reset(); }
 
-    void envTakesNamesThatNoShellHas()
+    void envOptionAcceptsNonShellVariableNames()
     {
         const auto process = waiting(m_new + u"--env spring.user=USER --env TF_VAR_dä-user=USER"_s,
                                      {u"printenv"_s, u"spring.user"_s, u"TF_VAR_dä-user"_s});
@@ -139,7 +139,7 @@ private Q_SLOTS:
         QVERIFY2(done.exitCode == 0 && done.out.count('\n') == 2, done.error.constData());
     }
 
-    void commandTakesThePlaceOfSbctl()
+    void commandReplacesSbctlProcess()
     {
         const auto process = waiting(
             m_new + u"--env PGPASSWORD=PASSWORD --env AGAIN=PASSWORD --key USER"_s,
@@ -171,7 +171,7 @@ private Q_SLOTS:
         QCOMPARE(approved(m_new + u"--key USER"_s, shell(u"kill -TERM $$"_s)).exitCode, -SIGTERM);
     }
 
-    void commandInheritsNothingOfSbctl()
+    void commandDoesNotInheritSbctlInternalState()
     {
         // A locale that sbctl replaces for itself, bytes that are not UTF-8, and its descriptors.
         m_fixture->variables[u"LC_ALL"_s] = u"C"_s;
@@ -270,7 +270,7 @@ private Q_SLOTS:
         }
     }
 
-    void wrongUsageWithTwoSecretsRequestsNothing()
+    void invalidUsageWithTwoSecretsCreatesNoRequest()
     {
         const QString before = newestId();
         for (const auto &[words, why] : std::vector<std::pair<QString, const char *>>{
@@ -287,7 +287,7 @@ private Q_SLOTS:
         QCOMPARE(newestId(), before);
     }
 
-    void wrongUsageRequestsNothing()
+    void invalidUsageCreatesNoRequest()
     {
         const QString before = newestId();
         const QString plain = writeFile(m_dir.path(), u"plain"_s, "no program");
@@ -318,7 +318,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->runLine(u"developer"_s, u"run --help"_s).exitCode, 0);
     }
 
-    void scriptsStartAsInAShell()
+    void scriptsRunWithOrWithoutShebang()
     {
         for (const QByteArray &first : {""_ba, "#! /bin/sh -e\n"_ba, "#!/usr/bin/env sh\n"_ba})
             QCOMPARE(
@@ -326,7 +326,7 @@ private Q_SLOTS:
                 "shop x\n");
     }
 
-    void lineEndsOfWindowsStayWhereTheyWork()
+    void crlfScriptRunsIfInterpreterAcceptsIt()
     {
         for (const QByteArray &first : {"#!/usr/bin/perl -w"_ba, "#!/usr/bin/env -S perl"_ba,
                                         "#!/usr/bin/env -S A=b /usr/bin/perl -w"_ba})
@@ -336,7 +336,7 @@ private Q_SLOTS:
                      "shop");
     }
 
-    void aCommandThatCannotStartRequestsNothing()
+    void unrunnableCommandFailsBeforeCreatingRequest()
     {
         QFile real(u"/bin/sh"_s);
         QVERIFY(real.open(QIODevice::ReadOnly));
@@ -363,7 +363,7 @@ private Q_SLOTS:
         QCOMPARE(newestId(), before);
     }
 
-    void unusableValuesStartNothing()
+    void commandIsNotStartedIfValuesAreUnavailableOrInvalid()
     {
         const auto check = [](const SbctlRun &ended, const char *why) {
             QVERIFY2(ended.exitCode == 125 && ended.out.isEmpty() && ended.error.contains(why),
@@ -381,7 +381,7 @@ private Q_SLOTS:
         check(endOf(*process), "not today");
     }
 
-    void pipelineLogsInAgainAndKeepsItsTokens()
+    void pipelineLogsInAgainAndHidesTokensFromCommand()
     {
         putIdToken();
         m_fixture->variables[u"SB_ID_TOKEN"_s] = u"unused"_s;
@@ -403,7 +403,7 @@ private Q_SLOTS:
         QVERIFY(m_fixture->shownBy(u"admin"_s, show).contains(u"pipeline in “acme/shop”"));
     }
 
-    void eventsOutlastALogin()
+    void eventStreamContinuesAfterLoginExpires()
     {
         putIdToken();
         Terminal events(programPath(u"sbctl"_s), {u"events"_s},
@@ -423,7 +423,7 @@ private Q_SLOTS:
         QVERIFY2(seesNew(u"request cancel "_s, "request.cancel"), events.shown());
     }
 
-    void refusedPipelineLearnsWhatToDo()
+    void pipelineLoginErrorsExplainTheCause()
     {
         const auto endingOf = [&](const QString &line = u"whoami"_s) {
             return m_fixture->runLine(u"pipeline"_s, line).ending();
@@ -460,7 +460,7 @@ private Q_SLOTS:
         QVERIFY(endingOf().contains(u"both set"));
     }
 
-    void githubIsAskedAgainAfterARefusal()
+    void githubIdTokenRequestIsRetriedAfter403()
     {
         std::atomic<int> refusals = 1;
         const ScriptedHttpServer github([&](const ScriptedRequest &) {
@@ -490,7 +490,7 @@ private Q_SLOTS:
             found.constData());
     }
 
-    void keysAndTokenMayComeFromPowerShell()
+    void keySetAndIdTokenFilesMayBeUtf16()
     {
         const auto saved = [&](const QString &name, const QByteArray &text) {
             QStringEncoder encode(QStringEncoder::Utf16LE, QStringEncoder::Flag::WriteBom);
@@ -540,7 +540,7 @@ private Q_SLOTS:
     }
 
     /// The last one, because the access would approve the requests of the others.
-    void runningAccessNeedsNoApproval()
+    void activeTimedAccessNeedsNoNewApproval()
     {
         const SbctlRun allowed =
             m_fixture->runLine(u"admin"_s, u"workflow update standard --max-access 8h"_s);

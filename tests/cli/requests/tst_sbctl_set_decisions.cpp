@@ -76,7 +76,7 @@ private Q_SLOTS:
             QCOMPARE(m_site->parameters.content(name), "n3w-v4lue"_ba);
     }
 
-    void setIsOneRowForPeopleOnly()
+    void setIsCollapsedToOneRowOnlyInTerminal()
     {
         const QStringList names = freshNames(5);
         const QStringList ids = m_site->changeTogether(names, {{names[3], u"changeme"_s}});
@@ -98,7 +98,7 @@ private Q_SLOTS:
         m_site->run("developer", u"request cancel "_s + ids[4]);
     }
 
-    void membersWithConcernsComeFirstAndGetTheirOwnQuestion()
+    void membersWithWarningsAreListedFirstAndConfirmedSeparately()
     {
         const QStringList names = freshNames(2) << u"/shop/prod/NEW1"_s << u"/shop/prod/NEW2"_s;
         const QStringList ids = m_site->changeTogether(names, {{names[1], u"changeme"_s}});
@@ -120,7 +120,7 @@ private Q_SLOTS:
         m_site->run("developer", u"request cancel "_s + ids[0]);
     }
 
-    void warningThatAllMembersShareTakesOneQuestion()
+    void warningSharedByAllMembersPromptsOnce()
     {
         const QStringList ids = m_site->readTogether(freshNames(3), {{u"access_seconds"_s, 3600}});
         const auto terminal = m_site->open("approver", u"approve "_s + ids[1]);
@@ -166,7 +166,7 @@ private Q_SLOTS:
         QCOMPARE(watched[u"status"], u"executed"_s);
     }
 
-    void scriptsOnlyApproveWhatTheyName()
+    void scriptApprovesOnlyNamedMemberUnlessSetFlagIsGiven()
     {
         const QStringList ids = m_site->changeTogether(freshNames(5));
         VERIFY_MATCH(m_site->tryRun("approver", u"approve "_s + ids[0]).ending(), u"^0 .*--set"_s);
@@ -245,7 +245,7 @@ private Q_SLOTS:
         QCOMPARE(m_site->states(named), u"rejected rejected"_s);
     }
 
-    void setIdStillEndsACorrectedSet()
+    void originalSetIdRejectsOrCancelsCorrectedSet()
     {
         const QStringList names = freshNames(2);
         for (const auto &[person, command, status] :
@@ -258,7 +258,7 @@ private Q_SLOTS:
         }
     }
 
-    void readsAreEndedOneByOne()
+    void rejectingOneReadLeavesRestOfSetPending()
     {
         const QStringList ids = m_site->readTogether(freshNames(4));
         m_site->run("approver", u"reject --reason no "_s + ids[1]);

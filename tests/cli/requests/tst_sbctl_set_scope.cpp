@@ -100,7 +100,7 @@ private Q_SLOTS:
         QCOMPARE(runningCount(), 0);
     }
 
-    void endingPartOfTheAccessIsNotASuccess()
+    void endAccessFailsIfAccessRemainsForOtherMembers()
     {
         const QStringList ids = timedReads(m_teams);
         reveal(ids);
@@ -130,7 +130,7 @@ private Q_SLOTS:
         m_site->run("developer", u"request end-access "_s + ids[0]);
     }
 
-    void setIdFollowsACorrection()
+    void originalSetIdResolvesToCorrectedRequest()
     {
         const QStringList names = freshNames(2);
         const QStringList ids = m_site->changeTogether(names);
@@ -169,7 +169,7 @@ private Q_SLOTS:
                      u"1 more is already approved"_s);
     }
 
-    void reviewAndRedactionNameWhatIsLeft()
+    void reviewAndRedactListRemainingSetMembers()
     {
         const QStringList names = freshNames(3);
         const QStringList ids = m_site->changeTogether(names);
@@ -196,7 +196,7 @@ private Q_SLOTS:
                      u"(?s)Needs attention: /shop/prod/NEW .*KMS"_s);
     }
 
-    void undoSaysWhatItDidOrHowToRetry()
+    void undoReportsResultOrHowToRetry()
     {
         const QStringList names = freshNames(2);
         const QStringList ids = m_site->changeTogether(names);

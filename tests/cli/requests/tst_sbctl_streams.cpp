@@ -62,7 +62,7 @@ private Q_SLOTS:
 
     void cleanupTestCase() { m_fixture.reset(); }
 
-    void eventsAreFollowedAndGoneOnWith()
+    void eventsAreStreamedAndResumeFromLastId()
     {
         Follower follower(*m_fixture, u"approver"_s, {u"--count"_s, u"2"_s, u"-o"_s, u"json"_s});
         // The command prints only events that occur after its start.
@@ -90,7 +90,7 @@ private Q_SLOTS:
         QVERIFY(!missed.isEmpty());
     }
 
-    void aRestartedServerIsFoundAgain()
+    void eventsReconnectAfterServerRestart()
     {
         const SbctlRun before = m_fixture->run(u"admin"_s, {u"audit"_s, u"export"_s});
         const QString last = linesOf(before.out).back().value("position"_L1).toString();
@@ -108,7 +108,7 @@ private Q_SLOTS:
     }
 
     /// Ends without another event, e.g. before `| grep -m1`.
-    void itEndsWithItsReader()
+    void eventsExitCleanlyWhenPipeCloses()
     {
         QProcess pipe;
         pipe.setProcessEnvironment(m_fixture->environmentOf(u"approver"_s));
@@ -121,7 +121,7 @@ private Q_SLOTS:
     }
 
     /// A reader that closes the pipe is not an error. A full disk is.
-    void outputThatIsNotTaken_data()
+    void closedPipeIsIgnoredButFullDiskOrLostSecretFails_data()
     {
         QTest::addColumn<QString>("command");
         QTest::addColumn<int>("exitCode");
@@ -138,7 +138,7 @@ private Q_SLOTS:
             << u"\"$0\" token create admin@secret-broker.dev x | true"_s << 1 << true;
     }
 
-    void outputThatIsNotTaken()
+    void closedPipeIsIgnoredButFullDiskOrLostSecretFails()
     {
         QFETCH(QString, command);
         QFETCH(int, exitCode);
@@ -154,13 +154,13 @@ private Q_SLOTS:
                  error.constData());
     }
 
-    void aBadCountIsUsage()
+    void invalidCountIsUsageError()
     {
         QCOMPARE(m_fixture->run(u"approver"_s, {u"events"_s, u"--count"_s, u"x"_s}).exitCode, 2);
         QCOMPARE(m_fixture->run(u"stranger"_s, {u"events"_s}).exitCode, 3);
     }
 
-    void theTrailIsExported()
+    void auditExportSupportsCursorLimitAndFilters()
     {
         const SbctlRun all = m_fixture->run(u"admin"_s, {u"audit"_s, u"export"_s});
         QCOMPARE(all.exitCode, 0);

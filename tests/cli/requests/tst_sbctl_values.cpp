@@ -79,7 +79,7 @@ private Q_SLOTS:
 
     void cleanupTestCase() { m_fixture.reset(); }
 
-    void valuesOfAnyKindArrive()
+    void textValuesAreStoredExactlyAndBinaryNeedsStoreSupport()
     {
         for (const auto &[key, bytes, isText] : valueTable()) {
             const QString value =
@@ -101,7 +101,7 @@ private Q_SLOTS:
         }
     }
 
-    void anEnvFileGivesItsKeys()
+    void envFileProvidesKeysAndValues()
     {
         const QString file = envFile("\xEF\xBB\xBF# shop\r\nexport A=1\r\nB=\"two\\nlines\"\r\n"
                                      "C=pass#word\r\nD=from the file\r\n");
@@ -115,7 +115,7 @@ private Q_SLOTS:
             (QJsonObject{{u"A"_s, u"1"_s}, {u"B"_s, u"two\nlines"_s}, {u"C"_s, u"pass#word"_s}}));
     }
 
-    void aDoubtfulEnvFileRequestsNothing()
+    void ambiguousOrInvalidEnvFileIsRejected()
     {
         for (const auto &[lines, why] : {std::pair("A=1\nB=canary#1\n", ".env: Line 2: The #"),
                                          std::pair("A=1\ncanary\n", "Line 2: Missing “=”"),
@@ -128,7 +128,7 @@ private Q_SLOTS:
         }
     }
 
-    void aMisspeltKeyIsNoPlainSuccess()
+    void misspelledKeySucceedsWithNeedsAttentionNote()
     {
         store(u"db"_s, {{u"PASSWORD"_s, u"old"_s}});
         const QString id = idOf(request(u"patch file db --value-stdin PASWORD"_s, "new"));
@@ -142,7 +142,7 @@ private Q_SLOTS:
                  QByteArray());
     }
 
-    void aNewSecretIsNothingToCheck()
+    void newSecretIsNotFlaggedAsNeedingAttention()
     {
         const QString id = idOf(request(u"patch file brand/new --value-stdin PASSWORD"_s, "new"));
         QCOMPARE(carryOut(id).exitCode, 0);
@@ -166,7 +166,7 @@ private Q_SLOTS:
         QVERIFY2(help.contains("To turn it off, withdraw"), help.constData());
     }
 
-    void whatNoStoreTakesIsRefusedAtOnce()
+    void changesUnsupportedByStoreAreRejectedAtSubmission()
     {
         for (const auto &[words, why] :
              {std::pair("aws-sm a --whole-value --generate K", "the key “value”"),
@@ -183,7 +183,7 @@ private Q_SLOTS:
         }
     }
 
-    void keysThatDotenvMisreadsAreNamed()
+    void envOutputWarnsAboutValuesThatDotenvMisreads()
     {
         const QString id = readable({{u"A"_s, u"it's$5"_s},
                                      {u"B"_s, uR"(a'b"c)"_s},
@@ -198,7 +198,7 @@ private Q_SLOTS:
             QCOMPARE(lines.error.contains("value of "_ba + key), key < 'E');
     }
 
-    void aTerminalShowsValuesAsTheyAre()
+    void terminalPrintsValuesVerbatimUnlessInvisibleCharacters()
     {
         const QString id = readable(
             {{u"A"_s, uR"(Tr0ub4$dor"x\1 ü)"_s}, {u"B"_s, u"a\x1b[2Jb"_s}, {u"C"_s, u"blank "_s}});

@@ -113,7 +113,7 @@ private Q_SLOTS:
 
     void initTestCase() { writeFile(m_dir.path(), u"token"_s, "sbt_token\n"); }
 
-    void anOlderServerHasAConfigurationToo()
+    void exportDiffAndApplyWorkWithOlderServer()
     {
         const ScriptedHttpServer server(oldResponse);
         const Run exported = run(server, {u"export"_s});
@@ -145,7 +145,7 @@ private Q_SLOTS:
         QCOMPARE(changes, 2);
     }
 
-    void anOlderServerGetsNoPartOfAFile_data()
+    void applySendsNoChangesIfServerLacksFeature_data()
     {
         QTest::addColumn<QByteArray>("text");
         QTest::newRow("multiple approver roles")
@@ -158,7 +158,7 @@ private Q_SLOTS:
             << "grants: [{users: [a@example.org], role: r, until: 2097-01-10T00:00:00Z}]"_ba;
     }
 
-    void anOlderServerGetsNoPartOfAFile()
+    void applySendsNoChangesIfServerLacksFeature()
     {
         QFETCH(const QByteArray, text);
         const ScriptedHttpServer server(oldResponse);
@@ -171,7 +171,7 @@ private Q_SLOTS:
             QCOMPARE(asked.method, "GET"_ba);
     }
 
-    void aMissingFeatureHasOneMessage_data()
+    void unsupportedFeaturesShareSameUpgradeMessage_data()
     {
         QTest::addColumn<QByteArray>("feature");
         const auto row = [](const char *command, const char *feature) {
@@ -202,7 +202,7 @@ private Q_SLOTS:
         row("request patch file a --ask K=ana@example.org", "asking others for a value");
     }
 
-    void aMissingFeatureHasOneMessage()
+    void unsupportedFeaturesShareSameUpgradeMessage()
     {
         QFETCH(const QByteArray, feature);
         const ScriptedHttpServer server(refusingNewer);
@@ -217,7 +217,7 @@ private Q_SLOTS:
                 }) <= 1);
     }
 
-    void anOlderServerLacksStoresAndDueDates()
+    void storeAndDueDateCommandsRequireNewerServer()
     {
         const ScriptedHttpServer server(refusingNewer);
         for (const char *command :
@@ -249,7 +249,7 @@ private Q_SLOTS:
                  (shown.out + shown.error).constData());
     }
 
-    void theVersionDecidesWhatARefusalMeans_data()
+    void serverVersionDecidesWhether404MeansTooOld_data()
     {
         QTest::addColumn<QByteArray>("description");
         QTest::addColumn<QByteArray>("command");
@@ -266,7 +266,7 @@ private Q_SLOTS:
         QTest::newRow("a proxy hides the version") << "<html>"_ba << redact << 5;
     }
 
-    void theVersionDecidesWhatARefusalMeans()
+    void serverVersionDecidesWhether404MeansTooOld()
     {
         QFETCH(const QByteArray, description);
         QFETCH(const QByteArray, command);
@@ -281,7 +281,7 @@ private Q_SLOTS:
         QCOMPARE(refused.error.contains("too old"), exitCode == 1);
     }
 
-    void anOlderServerDoesWhatItCan()
+    void basicCommandsStillWorkWithOlderServer()
     {
         const ScriptedHttpServer server(refusingNewer);
         QCOMPARE(run(server, wordsOf("request list")).exitCode, 0);
@@ -294,7 +294,7 @@ private Q_SLOTS:
         QVERIFY2(granted.exitCode == 0, granted.error.constData());
     }
 
-    void theStateIsInTheWordsOfTheServer_data()
+    void watchShowsProgressTextFromServer_data()
     {
         QTest::addColumn<QByteArray>("members");
         QTest::addColumn<QByteArray>("shown");
@@ -313,7 +313,7 @@ private Q_SLOTS:
                                                     << "\nPaused.\r\n"_ba;
     }
 
-    void theStateIsInTheWordsOfTheServer()
+    void watchShowsProgressTextFromServer()
     {
         QFETCH(const QByteArray, members);
         QFETCH(const QByteArray, shown);
@@ -331,7 +331,7 @@ private Q_SLOTS:
                  QJsonDocument::fromJson(request));
     }
 
-    void aCorrectedUndoAsksAboutLaterChanges()
+    void correctingUndoRequiresAnywayFlagAfterLaterChanges()
     {
         const ScriptedHttpServer server([](const ScriptedRequest &asked) {
             if (asked.target.endsWith("/undo"))
@@ -360,7 +360,7 @@ private Q_SLOTS:
         }));
     }
 
-    void anApprovalWaitsForTheKeys()
+    void approveWaitsForKeyListRefresh()
     {
         std::atomic<int> polls = 0;
         const ScriptedHttpServer server([&](const ScriptedRequest &asked) {
@@ -394,7 +394,7 @@ private Q_SLOTS:
         }
     }
 
-    void lintSaysWhatItCouldNotCheck()
+    void lintReportsChecksThatCouldNotRun()
     {
         const ScriptedHttpServer server([](const ScriptedRequest &asked) {
             if (asked.target.contains("/approvers"))
@@ -414,7 +414,7 @@ private Q_SLOTS:
         QCOMPARE(linted.exitCode, 0);
     }
 
-    void anEndedLoginIsReportedBeforeAnyPrompt_data()
+    void expiredLoginIsReportedBeforeAnyPrompt_data()
     {
         QTest::addColumn<QStringList>("words");
         QTest::newRow("patch") << QStringList{u"request"_s, u"patch"_s, u"vault"_s,
@@ -424,7 +424,7 @@ private Q_SLOTS:
                                                 u"https://cd.example"_s};
     }
 
-    void anEndedLoginIsReportedBeforeAnyPrompt()
+    void expiredLoginIsReportedBeforeAnyPrompt()
     {
         QFETCH(QStringList, words);
         const ScriptedHttpServer server([](const ScriptedRequest &) {
@@ -446,7 +446,7 @@ private Q_SLOTS:
             QCOMPARE(asked.header("authorization"), "Bearer sbt_piped"_ba);
     }
 
-    void namesMayHaveBlanksAround()
+    void whitespaceAroundNamesIsTrimmed()
     {
         const ScriptedHttpServer server([](const ScriptedRequest &call) {
             return ScriptedResponse{.status = call.method == "POST" ? 201 : 200,
@@ -466,7 +466,7 @@ private Q_SLOTS:
                  refused.error.constData());
     }
 
-    void quotesAroundASettingAreNamed()
+    void quotedSettingValueIsReported()
     {
         const ScriptedHttpServer server([](const ScriptedRequest &) { return ScriptedResponse(); });
         const Run refused = run(server, {u"whoami"_s}, u"SB_SERVER=\"'$SB_SERVER'\""_s);
@@ -476,7 +476,7 @@ private Q_SLOTS:
         QVERIFY(server.requests().empty());
     }
 
-    void anAgentThatExistsCanBeRotated()
+    void creatingExistingAgentSuggestsRotate()
     {
         const ScriptedHttpServer server([](const ScriptedRequest &) {
             return ScriptedResponse{.status = 409, .body = R"({"error":"conflict","detail":"x"})"};
@@ -489,7 +489,7 @@ private Q_SLOTS:
         }
     }
 
-    void formerNamesDoTheSame_data()
+    void formerCommandAndOptionNamesSendSameRequests_data()
     {
         QTest::addColumn<QString>("line");
         QTest::addColumn<QByteArray>("target");
@@ -507,7 +507,7 @@ private Q_SLOTS:
                               << tokens << R"("expires_in_seconds":172800)"_ba;
     }
 
-    void formerNamesDoTheSame()
+    void formerCommandAndOptionNamesSendSameRequests()
     {
         QFETCH(QString, line);
         QFETCH(QByteArray, target);

@@ -159,17 +159,17 @@ class TestSbctlTables : public QObject
 
 private Q_SLOTS:
     void initTestCase();
-    void pipesGetTheReleasedTables_data();
-    void pipesGetTheReleasedTables();
+    void pipedTablesKeepReleasedFormat_data();
+    void pipedTablesKeepReleasedFormat();
     void terminalsGetReadableTables_data();
     void terminalsGetReadableTables();
     void namesReplaceIds();
     void theInboxShowsTheReason();
     void eventsAreReadable();
     void theAuditTrailIsInSentences();
-    void theWindowSetsTheWidth();
-    void aReaderMayStopEarly_data();
-    void aReaderMayStopEarly();
+    void tableWidthFollowsTerminalOrColumnsVariable();
+    void closedPipeDoesNotCauseError_data();
+    void closedPipeDoesNotCauseError();
 
     void cleanupTestCase() { m_fixture.reset(); }
 
@@ -245,12 +245,12 @@ void TestSbctlTables::initTestCase()
     }
 }
 
-void TestSbctlTables::pipesGetTheReleasedTables_data()
+void TestSbctlTables::pipedTablesKeepReleasedFormat_data()
 {
     addTables();
 }
 
-void TestSbctlTables::pipesGetTheReleasedTables()
+void TestSbctlTables::pipedTablesKeepReleasedFormat()
 {
     QFETCH(int, at);
     const ReleasedTable &table = releasedTables()[std::size_t(at)];
@@ -385,7 +385,7 @@ void TestSbctlTables::theAuditTrailIsInSentences()
     QVERIFY2(all.contains(u"Address: 127.0.0.1."_s), qPrintable(all));
 }
 
-void TestSbctlTables::theWindowSetsTheWidth()
+void TestSbctlTables::tableWidthFollowsTerminalOrColumnsVariable()
 {
     const QStringList command{u"role"_s, u"list"_s};
     const auto widest = [](const QStringList &lines) {
@@ -401,7 +401,7 @@ void TestSbctlTables::theWindowSetsTheWidth()
     m_fixture->variables.clear();
 }
 
-void TestSbctlTables::aReaderMayStopEarly_data()
+void TestSbctlTables::closedPipeDoesNotCauseError_data()
 {
     // The list of them is larger than the buffer of a pipe.
     QString owner = m_fixture->programs.databaseUrl();
@@ -424,7 +424,7 @@ void TestSbctlTables::aReaderMayStopEarly_data()
     QTest::newRow("no command") << QStringList() << u"developer"_s << 2;
 }
 
-void TestSbctlTables::aReaderMayStopEarly()
+void TestSbctlTables::closedPipeDoesNotCauseError()
 {
     QFETCH(QStringList, command);
     QFETCH(QString, person);

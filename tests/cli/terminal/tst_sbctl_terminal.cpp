@@ -79,7 +79,7 @@ private Q_SLOTS:
 
     void cleanupTestCase() { m_fixture.reset(); }
 
-    void aLoginIsTyped()
+    void loginPromptsForPasswordWithoutEcho()
     {
         const QByteArray password = m_fixture->passwordOf(u"developer"_s).toUtf8();
         const auto terminal = open(u"developer"_s, {u"login"_s, u"developer@secret-broker.dev"_s});
@@ -92,7 +92,7 @@ private Q_SLOTS:
     }
 
     /// Accepts a file saved on Windows.
-    void aPasswordMayBeSavedAnywhere()
+    void passwordOnStdinMayHaveBomOrBeUtf16()
     {
         const QString password = m_fixture->passwordOf(u"developer"_s);
         const QStringList login{u"login"_s, u"developer@secret-broker.dev"_s,
@@ -107,7 +107,7 @@ private Q_SLOTS:
                  strange.error.constData());
     }
 
-    void aValueIsTyped()
+    void valueIsEnteredTwiceWithoutEcho()
     {
         const auto terminal = openPatch();
         QVERIFY2(terminal->has("Value for K: "), terminal->shown());
@@ -124,7 +124,7 @@ private Q_SLOTS:
         QCOMPARE(file.readAll(), "{\"K\":\"a typed \xc3\xa4 value\"}"_ba);
     }
 
-    void whatALineCannotCarryIsRefused_data()
+    void promptRejectsMultilineOverlongAndEmptyInput_data()
     {
         QTest::addColumn<QByteArray>("typed");
         QTest::addColumn<QByteArray>("expectedError");
@@ -139,7 +139,7 @@ private Q_SLOTS:
                                  << "--allow-empty"_ba;
     }
 
-    void whatALineCannotCarryIsRefused()
+    void promptRejectsMultilineOverlongAndEmptyInput()
     {
         QFETCH(QByteArray, typed);
         QFETCH(QByteArray, expectedError);
@@ -168,7 +168,7 @@ private Q_SLOTS:
         }
     }
 
-    void aSlipIsNoticed()
+    void mismatchedEntriesAreRejected()
     {
         const qsizetype before = requests().size();
         const auto terminal = openPatch();
@@ -202,7 +202,7 @@ private Q_SLOTS:
         QVERIFY2(terminal->exitCode() == 0, terminal->shown());
     }
 
-    void aFileIsTakenAsItIsAndSlipsAreRemarked()
+    void valueFileIsUsedVerbatimWithWarningsForLikelyMistakes()
     {
         const QTemporaryDir dir;
         QFile file(dir.filePath(u"a=value"_s));
@@ -226,7 +226,7 @@ private Q_SLOTS:
 
     /// Some parsers drop an invisible U+FEFF as a byte order mark. The value would then be written
     /// to a different key.
-    void anInvisibleSignInAKeyIsKept()
+    void invisibleCharacterInKeyIsPreserved()
     {
         const QString key = u"\ufeffK"_s;
         const SbctlRun made = patch({u"--value-stdin"_s, key, u"-o"_s, u"json"_s}, "kept");
@@ -239,7 +239,7 @@ private Q_SLOTS:
         QVERIFY(file.readAll().contains('"' + key.toUtf8() + "\":\"kept\""));
     }
 
-    void anInterruptBringsTheEchoBack()
+    void ctrlCRestoresTerminalEcho()
     {
         const auto terminal = openPatch();
         QVERIFY2(terminal->has("Value for K: "), terminal->shown());
@@ -276,7 +276,7 @@ private Q_SLOTS:
         QVERIFY2(wanted->has("A=canary", 0), wanted->shown());
     }
 
-    void aRequestShowsItsNoteAndHowLongItsValuesWait()
+    void requestShowsNoteAndRevealDeadline()
     {
         QFile file(m_fixture->programs.filePath(u"noted"_s));
         QVERIFY(file.open(QIODevice::WriteOnly));
@@ -313,7 +313,7 @@ private Q_SLOTS:
         shows(u"watch"_s, patch, note.first(30));
     }
 
-    void knownSecretsAreOffered()
+    void requestFormOffersKnownSecrets()
     {
         for (const QString &name : {u"ask-orders"_s, u"ask-payments"_s, u"ask-users"_s}) {
             QFile file(m_fixture->programs.filePath(name));
@@ -365,7 +365,7 @@ private Q_SLOTS:
         QCOMPARE(made[u"target_scope"][u"environment"], u"prod"_s);
     }
 
-    void anotherSecretCanBeNamed()
+    void requestFormAcceptsUnlistedSecret()
     {
         const auto terminal = open(u"developer"_s, {u"request"_s});
         typeAtPrompts(*terminal, {{"What do you want to do?", "\n"},
@@ -391,7 +391,7 @@ private Q_SLOTS:
         QCOMPARE(made[u"target_keys"], QJsonValue(QJsonArray{u"A"_s, u"B"_s}));
     }
 
-    void onlyRequestersAreAsked()
+    void requestFormRequiresRequestPermission()
     {
         const auto terminal = open(u"approver"_s, {u"request"_s});
         QCOMPARE(terminal->exitCode(), 4);
@@ -399,7 +399,7 @@ private Q_SLOTS:
         QVERIFY(!terminal->has("What do you want to do?", 0));
     }
 
-    void aFormCanBeLeftAnywhere_data()
+    void requestFormCanBeCancelledAtAnyPrompt_data()
     {
         QTest::addColumn<int>("completedPrompts");
         QTest::addColumn<QByteArray>("key");
@@ -411,7 +411,7 @@ private Q_SLOTS:
         }
     }
 
-    void aFormCanBeLeftAnywhere()
+    void requestFormCanBeCancelledAtAnyPrompt()
     {
         QFETCH(int, completedPrompts);
         QFETCH(QByteArray, key);

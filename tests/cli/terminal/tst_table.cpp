@@ -50,7 +50,7 @@ private Q_SLOTS:
         QCOMPARE(linesOf(rows, 36).at(1), u"1f0c9a77  …ts/database  Ada L…  the…"_s);
     }
 
-    void emptyColumnsMakeRoom()
+    void emptyColumnsAreDroppedFirstWhenNarrow()
     {
         const std::vector<TableColumn> head{
             {u"NAME"_s}, {u"NAMESPACE"_s}, {u"DETAILS"_s, Cut::Detail, true}, {u"PATH"_s}};
@@ -66,7 +66,7 @@ private Q_SLOTS:
         QCOMPARE(firstLine(27), u"NAME PATH"_s);
     }
 
-    void aNameToCopyStaysWhole()
+    void keptWholeColumnIsNeverTruncated()
     {
         const QString longName = u"us:payments/production/integrations/stripe"_s;
         const QString text =
@@ -84,7 +84,7 @@ private Q_SLOTS:
                        "3   eu:shop/db                         overdue\n"_s);
     }
 
-    void findingsAreComplete()
+    void wrappedColumnShowsFullText()
     {
         const QString text = fittedTable(
             {{u"POLICY"_s}, {.title = u"PROBLEM"_s, .cut = Cut::Detail, .isWrapped = true}},
@@ -97,7 +97,7 @@ private Q_SLOTS:
                        "lax     It matches nothing.\n"_s);
     }
 
-    void everyLineFits()
+    void linesFitWidthWithWideAndCombiningCharacters()
     {
         const std::vector<QStringList> rows{
             {u"1"_s, u"vault"_s, u"製品/データベース/パスワード"_s, u"山田 太郎"_s,

@@ -47,7 +47,7 @@ class TestValueLines : public QObject
 
 private Q_SLOTS:
 
-    void everyValueComesBack_data()
+    void valuesRoundTripThroughEscaping_data()
     {
         QTest::addColumn<QByteArray>("value");
         QTest::addColumn<QByteArray>("word");
@@ -68,7 +68,7 @@ private Q_SLOTS:
         row("like the mark", "base64:AAAA", R"("base64:AAAA")");
     }
 
-    void everyValueComesBack()
+    void valuesRoundTripThroughEscaping()
     {
         QFETCH(QByteArray, value);
         QFETCH(QByteArray, word);
@@ -77,10 +77,13 @@ private Q_SLOTS:
         QCOMPARE(valueOf(word), value);
     }
 
-    void aKeyCannotLookLikeAValue() { QCOMPARE(cli::valueLine(u"a=b"_s, "c"), "\"a=b\"=c\n"_ba); }
+    void keyContainingEqualsSignIsQuoted()
+    {
+        QCOMPARE(cli::valueLine(u"a=b"_s, "c"), "\"a=b\"=c\n"_ba);
+    }
 
     /// Whoever writes a secret must not be able to run commands where its values are read.
-    void aShellRunsNothing_data()
+    void outputIsSafeAgainstShellInjection_data()
     {
         QTest::addColumn<QString>("key");
         QTest::addColumn<QString>("value");
@@ -93,7 +96,7 @@ private Q_SLOTS:
         QTest::newRow("program as key") << u"%2"_s << u"v"_s;
     }
 
-    void aShellRunsNothing()
+    void outputIsSafeAgainstShellInjection()
     {
         QFETCH(QString, key);
         QFETCH(QString, value);
@@ -117,7 +120,7 @@ private Q_SLOTS:
         }
     }
 
-    void onlyVariablesAreForAShell()
+    void onlyValidShellVariableNamesAreAccepted()
     {
         QVERIFY(cli::isVariableName(u"DB_PASSWORD_2"_s));
         for (const QString &key : {u"tls.crt"_s, u"2ND"_s, u"a b"_s, u"A\n"_s, u"ä"_s, QString()})

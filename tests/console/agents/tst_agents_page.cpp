@@ -39,7 +39,7 @@ class TestAgentsPage : public QObject
 
 private Q_SLOTS:
 
-    void aNewAgentGetsATokenThatWorksOnce()
+    void newAgentGetsSingleUseEnrollmentToken()
     {
         ConsoleFixture fixture;
         fixture.signIn(u"admin"_s);
@@ -104,7 +104,7 @@ private Q_SLOTS:
         QVERIFY(dialog->close());
     }
 
-    void parameterStoreAndOtherStoresGetAnAgentOfTheirOwn()
+    void parameterStoreNeedsDedicatedAgentConfiguration()
     {
         ConsoleFixture fixture;
         fixture.signIn(u"admin"_s);
@@ -124,7 +124,7 @@ private Q_SLOTS:
         QVERIFY(!api::configurationOf({.providers = {u"other"_s}}).contains(u"\n="_s));
     }
 
-    void aReplacedSecretWorksAndTheOldOneEnds()
+    void replacingAgentSecretInvalidatesOldOne()
     {
         ConsoleFixture fixture;
         const auto agent = fixture.broker.mintAgent();
@@ -151,7 +151,7 @@ private Q_SLOTS:
         QVERIFY(dialog->close());
     }
 
-    void anAgentRunsWithTheConfigurationAsItIsCopied()
+    void agentStartsWithCopiedConfiguration()
     {
         ConsoleFixture fixture;
         const QTemporaryDir machine;
@@ -266,7 +266,7 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor([&] { return page->panel().shownState() == u"table"_s; }));
     }
 
-    void aTakenNameIsReported()
+    void duplicateAgentNameShowsError()
     {
         ConsoleFixture fixture;
         fixture.broker.mintAgent();
@@ -281,7 +281,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.count("agents"), 1);
     }
 
-    void revokeWantsTheName()
+    void revokingRequiresTypingAgentName()
     {
         ConsoleFixture fixture;
         fixture.broker.mintAgent();
@@ -312,7 +312,7 @@ private Q_SLOTS:
         QVERIFY(!test::offers(page, u"revoke"_s));
     }
 
-    void revokingTheOnlyAgentOfAStoreSaysSo()
+    void revokingOnlyAgentOfStoreShowsWarning()
     {
         ConsoleFixture fixture;
         const QByteArray shared = R"({"stores":[{"provider_type":"aws-sm","cluster_name":"eu"})";
@@ -334,14 +334,14 @@ private Q_SLOTS:
         QVERIFY2(effect.startsWith(u"This is the only agent for “us”."_s), qPrintable(effect));
     }
 
-    void everyTypeOfStoreHasAName()
+    void everyStoreTypeHasDisplayName()
     {
         for (const QString &type : api::providerTypeNames())
             QVERIFY2(console::storeTypeName(type) != type, qPrintable(type));
         QCOMPARE(console::storeTypeName(u"newer"), u"newer"_s);
     }
 
-    void storesInTroubleAreShown()
+    void storeProblemsAreShown()
     {
         ConsoleFixture fixture;
         const auto agent = fixture.broker.mintAgent();

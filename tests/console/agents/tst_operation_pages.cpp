@@ -24,7 +24,7 @@ class TestOperationPages : public QObject
 
 private Q_SLOTS:
 
-    void aProjectWithAnEnvironmentThatClaimsSecrets()
+    void projectAndEnvironmentCanBeCreatedAndRemoved()
     {
         ConsoleFixture fixture;
         fixture.signIn(u"admin"_s);
@@ -201,7 +201,7 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor([&] { return table.rowCount() == 0; }));
     }
 
-    void theNoticeFollowsTheDiscovery_data()
+    void noticeShowsDiscoveryResult_data()
     {
         QTest::addColumn<QByteArray>("end");
         QTest::addColumn<QString>("notice");
@@ -211,7 +211,7 @@ private Q_SLOTS:
                                 << u"Discovery failed: No cluster."_s;
     }
 
-    void theNoticeFollowsTheDiscovery()
+    void noticeShowsDiscoveryResult()
     {
         QFETCH(QByteArray, end);
         QFETCH(QString, notice);

@@ -201,7 +201,7 @@ class TestAccessibility : public QObject
 
 private Q_SLOTS:
 
-    void aButtonThatSaysTooLittleIsFound()
+    void checkerFindsButtonsWithoutNameOrUsefulDescription()
     {
         QWidget widget;
         auto *layout = new QVBoxLayout(&widget);
@@ -222,7 +222,7 @@ private Q_SLOTS:
         QVERIFY2(faults[2].startsWith(u"a description that"_s), qPrintable(faults[2]));
     }
 
-    void everyPageSaysWhatItHas()
+    void everyPageHasAccessibleLabels()
     {
         const test::ArgocdServer argocd;
         ConsoleFixture fixture(test::withGitops);
@@ -260,7 +260,7 @@ private Q_SLOTS:
         QVERIFY2(faults.isEmpty(), qPrintable(faults.join(u'\n')));
     }
 
-    void everyDialogSaysWhatItHas()
+    void everyDialogHasAccessibleLabels()
     {
         ConsoleFixture fixture;
         const test::SeededData data = test::seed(fixture.broker);
@@ -296,7 +296,7 @@ private Q_SLOTS:
         QCOMPARE(email->accessibleDescription(), hint);
     }
 
-    void theTabKeyFollowsTheScreen()
+    void tabOrderMatchesVisualOrder()
     {
         ConsoleFixture fixture;
         const test::SeededData data = test::seed(fixture.broker);
@@ -317,7 +317,7 @@ private Q_SLOTS:
         QVERIFY2(faults.isEmpty(), qPrintable(faults.join(u'\n')));
     }
 
-    void afterAFailedCallTheFocusIsWhereItWas()
+    void focusIsRestoredAfterFailedCall()
     {
         const auto fail = [](QObject *context, const client::ResponseCallback<void> &done) {
             QTimer::singleShot(0, context, [done] {
@@ -338,7 +338,7 @@ private Q_SLOTS:
         QCOMPARE(dialog.focusWidget(), send);
     }
 
-    void aChangeOfTheThemeLeavesTheFocusAlone()
+    void themeChangeDoesNotMoveFocus()
     {
         console::ConfirmDialog dialog(
             {.title = u"Do it?"_s, .action = u"Do it"_s, .isDanger = false}, {});
@@ -364,7 +364,7 @@ private Q_SLOTS:
     }
 
     /// Qt puts a list in the style of a menu into a second frame.
-    void anOpenListIsNoMenu()
+    void comboBoxDoesNotUseMenuStylePopup()
     {
         console::Theme theme;
         theme.apply(console::ThemeChoice::Light);
@@ -410,7 +410,7 @@ private Q_SLOTS:
         QVERIFY2(tried > 10, qPrintable(QString::number(tried)));
     }
 
-    void aLongJustificationIsReadByKeys()
+    void longJustificationScrollsWithKeyboard()
     {
         ConsoleFixture fixture;
         const QString why = QString(u"Because of this. "_s).repeated(200).trimmed();

@@ -51,7 +51,7 @@ private Q_SLOTS:
     /// Qt warns on a machine without a desktop, which lacks this folder.
     void initTestCase() { qputenv("XDG_RUNTIME_DIR", m_runtime.path().toUtf8()); }
 
-    void linksNameARequestAndNothingElse()
+    void onlyPlainRequestLinksAreAccepted()
     {
         const QString id = u"7d444840-9dc0-11d1-b245-5ffdce74fad2"_s;
         const auto request = console::requestOfLink(u"sbroker://request/"_s + id);
@@ -66,7 +66,7 @@ private Q_SLOTS:
             QVERIFY2(!console::requestOfLink(wrong), qPrintable(wrong));
     }
 
-    void theSecondHandsOverToTheFirst()
+    void secondInstanceForwardsLinkToFirst()
     {
         const QTemporaryDir settings;
         const QString path = settings.filePath(u"console.ini"_s);
@@ -109,7 +109,7 @@ private Q_SLOTS:
         QCOMPARE(running.exitCode(), 0);
     }
 
-    void aLinkAddsNoOptions()
+    void linkCannotInjectCommandLineOptions()
     {
         QProcess program;
         program.start(qEnvironmentVariable("SB_BINARY_DIR") + u"/sb-console"_s,
@@ -119,7 +119,7 @@ private Q_SLOTS:
         QCOMPARE(program.exitCode(), 2);
     }
 
-    void anotherAllocatorGetsBackWhatItGave()
+    void consoleExitsCleanlyWithPreloadedJemalloc()
     {
 #if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
         QSKIP("a sanitizer brings an allocator of its own");
@@ -141,7 +141,7 @@ private Q_SLOTS:
         QCOMPARE(program.exitCode(), 0);
     }
 
-    void oneThatWasKilledIsNotInTheWay()
+    void killedInstanceDoesNotBlockNextStart()
     {
         const QTemporaryDir settings;
         const QString path = settings.filePath(u"console.ini"_s);
@@ -156,7 +156,7 @@ private Q_SLOTS:
         QCOMPARE(next.begin({}), SingleInstance::Role::First);
     }
 
-    void oneThatWasKilledWhileItLockedIsNotInTheWay()
+    void emptyLockFileDoesNotBlockNextStart()
     {
         const QTemporaryDir settings;
         const QString path = settings.filePath(u"console.ini"_s);
@@ -165,7 +165,7 @@ private Q_SLOTS:
         QCOMPARE(next.begin({}), SingleInstance::Role::First);
     }
 
-    void aLinkWaitsForTheLogin()
+    void linkOpensRequestAfterLogin()
     {
         ConsoleFixture fixture;
         const QString id = fixture.broker.submitPatch();
@@ -217,7 +217,7 @@ private Q_SLOTS:
         QCOMPARE(notices->front().title, u"Your request was approved"_s);
     }
 
-    void noticesHoldNoMarkup()
+    void notificationsContainNoMarkup()
     {
         const QUuid me = QUuid::createUuid();
         api::AccessRequest request{.id = QUuid::createUuid(),
@@ -234,7 +234,7 @@ private Q_SLOTS:
         QVERIFY(!console::noticeOf(request, me));
     }
 
-    void commandsAreFoundByTheirWords()
+    void commandPaletteMatchesPartialWords()
     {
         ConsoleFixture fixture;
         fixture.signIn(u"approver"_s);
@@ -290,7 +290,7 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor([&] { return outcome->property("tone") == u"good"_s; }));
     }
 
-    void theIconHoldsTheNumber()
+    void iconBadgeShowsCappedCount()
     {
         const auto image = [](int count) {
             return console::countedIcon(count).pixmap(32, 32).toImage();

@@ -141,7 +141,7 @@ class TestDesktopInput : public QObject
 
 private Q_SLOTS:
 
-    void x11CountsInputIntoAllPrograms()
+    void x11IdleTimeResetsOnInputOutsideConsole()
     {
         DesktopInput input;
         QVERIFY(test::waitUntil([&] { return askedFrom(input) > 700ms; }));

@@ -72,7 +72,7 @@ private:
 
 private Q_SLOTS:
 
-    void withoutAServiceTheNoticeIsHandedBack()
+    void noticeIsReportedUndeliveredWithoutNotificationService()
     {
         DesktopMessages messages;
         std::vector<DesktopNotice> undelivered;
@@ -84,7 +84,7 @@ private Q_SLOTS:
         QCOMPARE(undelivered.front().requestId, one.requestId);
     }
 
-    void aClickOpensWhatWasClicked()
+    void clickingNotificationOpensItsRequest()
     {
         auto bus = QDBusConnection::connectToBus(QDBusConnection::SessionBus, u"desktop"_s);
         FakeNotifications desktop;
@@ -129,14 +129,14 @@ private Q_SLOTS:
         bus.unregisterService(u"org.freedesktop.Notifications"_s);
     }
 
-    void theConsoleSaysWhenNotificationsStop_data()
+    void consoleWarnsWhenNotificationsArePaused_data()
     {
         QTest::addColumn<QString>("label");
         QTest::newRow("locked") << u"Locked"_s;
         QTest::newRow("session ended") << u"Signed out"_s;
     }
 
-    void theConsoleSaysWhenNotificationsStop()
+    void consoleWarnsWhenNotificationsArePaused()
     {
         QFETCH(const QString, label);
         auto bus = QDBusConnection::connectToBus(QDBusConnection::SessionBus, u"desktop"_s);

@@ -77,7 +77,7 @@ class TestFirstHour : public QObject
 
 private Q_SLOTS:
 
-    void threeDialogsLeadToAnApprovedChange()
+    void freshInstallReachesApprovedChangeInThreeDialogs()
     {
         test::Kv2Server fake;
         fake.put("kv/data/shop/prod/db", R"({"PASSWORD":"old"})");

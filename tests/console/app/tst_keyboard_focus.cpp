@@ -35,7 +35,7 @@ class TestKeyboardFocus : public QObject
 
 private Q_SLOTS:
 
-    void ctrlFLeadsToTheFilterFromEverywhere()
+    void ctrlFFocusesFilterFromAnyWidget()
     {
         ConsoleFixture fixture;
         console::InboxPage *inbox = openInbox(fixture);
@@ -62,7 +62,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.window().focusWidget(), &panel.view());
     }
 
-    void aButtonThatHidesLeavesTheFocusOnThePage()
+    void focusStaysOnPageWhenFocusedButtonHides()
     {
         ConsoleFixture fixture;
         console::InboxPage *inbox = openInbox(fixture);
@@ -73,7 +73,7 @@ private Q_SLOTS:
         QVERIFY(inbox->isAncestorOf(fixture.window().focusWidget()));
     }
 
-    void typingReplacesANumber()
+    void typingReplacesSpinBoxValue()
     {
         const ConsoleFixture fixture;
         QWidget form;
@@ -96,7 +96,7 @@ private Q_SLOTS:
             QCOMPARE(number->value(), 2);
     }
 
-    void theValueFollowsTheChoiceOfEnter()
+    void typingGoesToValueFieldAfterChoosingManualEntry()
     {
         console::KeyValueEditor keys;
         keys.offerKeys({{.name = u"K"_s}});
@@ -109,7 +109,7 @@ private Q_SLOTS:
         QCOMPARE(entered.value.view(), "river");
     }
 
-    void arrowKeysPassTheChoiceOfEnter()
+    void arrowKeysMovePastManualEntryOption()
     {
         console::KeyValueEditor keys;
         keys.offerKeys({{.name = u"K"_s}});
@@ -124,7 +124,7 @@ private Q_SLOTS:
         QVERIFY(row.is(console::KeyRow::Kind::Unchanged));
     }
 
-    void aPasteFollowsTheChoiceOfEnter()
+    void pasteGoesToValueFieldAfterChoosingManualEntry()
     {
         console::KeyValueEditor keys;
         keys.offerKeys({{.name = u"K"_s}});
@@ -137,7 +137,7 @@ private Q_SLOTS:
         QCOMPARE(entered.value.view(), "river");
     }
 
-    void enterOpensTheDetailsOfANote()
+    void enterKeyExpandsBannerDetails()
     {
         console::Banner note;
         note.showMessage(console::Tone::Info, u"Effect."_s, {}, u"More."_s);

@@ -90,7 +90,7 @@ class TestNarrowWindow : public QObject
 
 private Q_SLOTS:
 
-    void theHighestRankGivesWayFirst()
+    void columnsWithHighestRankAreHiddenFirst()
     {
         using Indexes = std::set<std::size_t>;
         const ColumnNeed column{.usual = 100, .whole = 100};
@@ -109,7 +109,7 @@ private Q_SLOTS:
         QVERIFY(columnsWithoutRoom({column, column, column, fixed}, 300) == Indexes({2}));
     }
 
-    void aLongTextIsCutBeforeItsColumnGoes()
+    void longTextIsTruncatedBeforeColumnIsHidden()
     {
         const ColumnNeed column{.usual = 100, .whole = 100};
         const ColumnNeed longText{.min = 60, .usual = 400, .whole = 350};
@@ -129,7 +129,7 @@ private Q_SLOTS:
         QCOMPARE(view.shownColumns(), view.wantedColumns());
     }
 
-    void whatTheUserAskedForStays()
+    void columnsChosenByUserAreNotAutoHidden()
     {
         RowTableModel<api::AccessRequest> model(requestColumns());
         TableFilterModel filter(model);
@@ -179,7 +179,7 @@ private Q_SLOTS:
         QVERIFY(!passed.isColumnHidden(columnOf(model, u"votes"_s)));
     }
 
-    void twoTimesStandSideBySide()
+    void twoTimestampsFitOnOneRow()
     {
         FactList facts;
         facts.setFacts({{u"Created"_s, u"2026-12-22 17:53:43 UTC"_s},
@@ -191,7 +191,7 @@ private Q_SLOTS:
         QCOMPARE(values.at(1)->y(), values.at(0)->y());
     }
 
-    void aFactHasNotTheFontOfTheOneBefore()
+    void factListDoesNotReusePreviousFont()
     {
         const ConsoleFixture themed;
         FactList facts;
@@ -204,7 +204,7 @@ private Q_SLOTS:
         }
     }
 
-    void theSelectedPageStaysInTheNavigation()
+    void selectedNavigationEntryStaysInView()
     {
         const ConsoleFixture themed;
         NavigationList pages;
@@ -225,7 +225,7 @@ private Q_SLOTS:
         QTRY_VERIFY(isVisible());
     }
 
-    void listsShowWhatMatters()
+    void listsKeepImportantColumnsVisible()
     {
         ConsoleFixture fixture;
         test::seed(fixture.broker);

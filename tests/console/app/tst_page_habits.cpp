@@ -18,7 +18,7 @@ class TestPageHabits : public QObject
 
 private Q_SLOTS:
 
-    void ctrlNOpensTheFormOfThePageOrElseARequest()
+    void ctrlNOpensPageFormOrFallsBackToNewRequest()
     {
         ConsoleFixture fixture;
         fixture.broker.addUser(u"ann"_s, {u"admin"_s, u"developer"_s});
@@ -49,7 +49,7 @@ private Q_SLOTS:
         QVERIFY(list.selectionModel()->isRowSelected(0));
     }
 
-    void theNarrowestWindowCutsNoButtonOfAHeader()
+    void headerButtonsAreNotClippedAtMinimumWidth()
     {
         ConsoleFixture fixture;
         fixture.signIn(u"admin"_s);
@@ -63,7 +63,7 @@ private Q_SLOTS:
         }
     }
 
-    void aLongCardIsSearchedAndExported()
+    void longDetailSectionCanBeSearchedAndExported()
     {
         ConsoleFixture fixture;
         fixture.broker.addUser(u"zoe"_s, {u"developer"_s});

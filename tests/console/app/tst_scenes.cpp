@@ -34,7 +34,7 @@ class TestScenes : public QObject
 
 private Q_SLOTS:
 
-    void jargonIsFound()
+    void checkerDetectsJargon()
     {
         QCOMPARE(jargonIn(u"7d444840-9dc0 secret_ref_prefix Priority 200 audit.read"_s).size(), 5);
         QCOMPARE(jargonIn(u"Dora changed API_KEY of shop/prod/database."_s), QStringList());

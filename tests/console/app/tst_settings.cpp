@@ -48,7 +48,7 @@ class TestSettings : public QObject
 
 private Q_SLOTS:
 
-    void timesAreKeptAndFollowed()
+    void timeoutSettingsAreAppliedAndSurviveRestart()
     {
         ConsoleFixture fixture;
         actionOf(fixture.window(), u"Settings"_s)->trigger();
@@ -66,7 +66,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.store().clipboardTime(), 7s);
     }
 
-    void aDurationIsANumberWithItsUnit()
+    void durationFieldShowsNumberAndUnit()
     {
         console::DurationField field;
         auto *number = ConsoleFixture::child<QSpinBox>(&field, u"number"_s);
@@ -89,7 +89,7 @@ private Q_SLOTS:
         QCOMPARE(unit->findText(u"days"_s), -1);
     }
 
-    void aClosedWindowMayStayBesideTheClock()
+    void closedWindowCanKeepRunningInTray()
     {
         ConsoleFixture fixture;
         fixture.window().setHasTray(true);
@@ -114,7 +114,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.window().size(), size);
     }
 
-    void aWindowThatWasPutAwayAsksWhenItIsOpened()
+    void lockedWindowInTrayAsksForLoginOnlyWhenReopened()
     {
         ConsoleFixture fixture;
         fixture.window().setHasTray(true);
@@ -131,7 +131,7 @@ private Q_SLOTS:
         fixture.signIn(u"approver"_s);
     }
 
-    void aQuitThatWasRefusedIsForgotten()
+    void blockedQuitDoesNotAffectNextClose()
     {
         ConsoleFixture fixture;
         fixture.window().setHasTray(true);

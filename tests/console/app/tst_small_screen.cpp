@@ -79,7 +79,7 @@ class TestSmallScreen : public QObject
 
 private Q_SLOTS:
 
-    void everyDialogFitsAndNothingIsCut()
+    void everyDialogFitsScreenWithoutClipping()
     {
         QCOMPARE(QGuiApplication::primaryScreen()->size(), QSize(960, 540));
         ConsoleFixture fixture;
@@ -96,7 +96,7 @@ private Q_SLOTS:
         QVERIFY2(faults.isEmpty(), qPrintable(faults.join(u'\n')));
     }
 
-    void theEffectOfARuleStaysInView()
+    void ruleEffectBannerStaysVisible()
     {
         ConsoleFixture fixture;
         fixture.signIn(u"admin"_s);
@@ -153,7 +153,7 @@ private Q_SLOTS:
         }
     }
 
-    void listsKeepTheirRows()
+    void auditListShowsAtLeastSixRows()
     {
         ConsoleFixture fixture;
         test::seed(fixture.broker);
@@ -171,7 +171,7 @@ private Q_SLOTS:
                  qPrintable(QString::number(visibleRows(events))));
     }
 
-    void aNoticeCoversNothingAndMovesNothing()
+    void noticeDoesNotCoverOrMoveOtherWidgets()
     {
         ConsoleFixture fixture;
         fixture.signIn(u"admin"_s);
@@ -218,7 +218,7 @@ private Q_SLOTS:
         }
     }
 
-    void everyPageFits()
+    void everyPageFitsScreen()
     {
         ConsoleFixture fixture;
         const test::SeededData data = test::seed(fixture.broker);

@@ -66,7 +66,7 @@ class TestWindow : public QObject
 
 private Q_SLOTS:
 
-    void theSidebarShowsPageAndFocus()
+    void sidebarHighlightsCurrentPageAndFocus()
     {
         ConsoleFixture fixture;
         fixture.broker.submitPatch();
@@ -87,7 +87,7 @@ private Q_SLOTS:
         QCOMPARE(colourAt(*requests->panel().view().viewport(), {9, 40}), accent());
     }
 
-    void theSidebarIsShortAndTheSearchHasTheRest()
+    void pagesNotInSidebarAreReachableByTabsAndSearch()
     {
         ConsoleFixture fixture;
         fixture.signIn(u"admin"_s);
@@ -129,7 +129,7 @@ private Q_SLOTS:
         QCOMPARE(sidebarOf(fixture), u"Inbox|Secrets"_s);
     }
 
-    void anEntryShowsIfAnyOfItsFormerPagesDid()
+    void sidebarEntryAppearsWithAnyRelatedPermission()
     {
         const std::map<QString, QString> entries{
             {u"policy.edit"_s, u"Rules"_s},  {u"workflow.edit"_s, u"Rules"_s},
@@ -147,7 +147,7 @@ private Q_SLOTS:
         }
     }
 
-    void formerPagesLeadToTheirSuccessors()
+    void oldPageIdsRedirectToNewPages()
     {
         ConsoleFixture fixture;
         const test::SeededData data = test::seed(fixture.broker);
@@ -178,7 +178,7 @@ private Q_SLOTS:
             [](const test::PaintedText &each) { return each.text.contains(u"shop/payment"_s); }));
     }
 
-    void aPageIsMadeWhenItIsOpened()
+    void pageIsCreatedOnFirstOpen()
     {
         ConsoleFixture fixture;
         fixture.signIn(u"admin"_s);
@@ -192,7 +192,7 @@ private Q_SLOTS:
         QCOMPARE(rolePages(), QList{fixture.window().currentPage()});
     }
 
-    void theAccountIsBehindTheName()
+    void userNameButtonHasAccountMenu()
     {
         ConsoleFixture fixture;
         fixture.broker.sql("UPDATE users SET display_name = 'R&D' WHERE email LIKE 'developer@%'");
@@ -210,7 +210,7 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor([&] { return !fixture.session().isSignedIn(); }));
     }
 
-    void theMenuIsThereWithoutALogin()
+    void menuIsAvailableBeforeLogin()
     {
         ConsoleFixture fixture;
         fixture.window().askForLogin();
@@ -225,7 +225,7 @@ private Q_SLOTS:
         fixture.dialog<console::SettingsDialog>()->reject();
     }
 
-    void aProductionServerKeepsItsChip()
+    void productionServerShowsEnvironmentChip()
     {
         ConsoleFixture fixture;
         console::ConnectionProfile profile = fixture.store().profiles().front();
@@ -268,7 +268,7 @@ private Q_SLOTS:
         }));
     }
 
-    void theWindowReturnsFromTheTrayToItsPlace()
+    void windowPositionIsRestoredFromTray()
     {
         ConsoleFixture fixture;
         fixture.signIn(u"approver"_s);

@@ -110,7 +110,7 @@ class TestAuditPage : public QObject
 
 private Q_SLOTS:
 
-    void peopleAndActionsAreChosenByName()
+    void filterAcceptsPeopleAndActionsByName()
     {
         ConsoleFixture fixture;
         fixture.broker.submitPatch();
@@ -149,7 +149,7 @@ private Q_SLOTS:
         QCOMPARE(page->panel().view().frameWidth(), 0);
     }
 
-    void oneProtectIsOneRow()
+    void eventsOfProtectingFolderCollapseIntoOneRow()
     {
         ConsoleFixture fixture;
         test::PlayedVault vault(fixture.broker);
@@ -200,7 +200,7 @@ private Q_SLOTS:
         QTRY_COMPARE(test::factIn(page, u"Approvals needed"_s), u"1 → 2"_s);
     }
 
-    void eachFoldedEventLeadsToItsOwnSecret()
+    void eachCollapsedEventLinksToItsOwnSecret()
     {
         ConsoleFixture fixture;
         fixture.broker.sql(
@@ -221,7 +221,7 @@ private Q_SLOTS:
         QVERIFY(wanted.last().at(1).toString().endsWith(u" shop/db2"_s));
     }
 
-    void aRunOfSignInsLeadsToOnePerson()
+    void actorLinkInCollapsedSignInsFiltersByThatUser()
     {
         ConsoleFixture fixture;
         fixture.broker.sql(
@@ -236,7 +236,7 @@ private Q_SLOTS:
         QTRY_COMPARE(page->findChild<console::AuditFilterBar *>()->filter().actor, actor);
     }
 
-    void aCallStaysOneRowAcrossPages()
+    void eventsOfOneCallStayInOneRowAcrossPages()
     {
         ConsoleFixture fixture;
         addEvents(fixture, 20);
@@ -261,7 +261,7 @@ private Q_SLOTS:
         QVERIFY2(spokenRow(page).contains(u"450 events"_s), qPrintable(spokenRow(page)));
     }
 
-    void theStepsOfJobsAreHiddenAtFirst()
+    void jobStepsAreHiddenByDefault()
     {
         ConsoleFixture fixture;
         test::PlayedVault vault(fixture.broker);
@@ -272,7 +272,7 @@ private Q_SLOTS:
         QTRY_VERIFY(actionsIn(page).contains(u"job.claim"_s));
     }
 
-    void theLinkOfARequestFilters()
+    void requestLinkFiltersByCorrelationId()
     {
         ConsoleFixture fixture;
         const QString id = fixture.broker.submitPatch();
@@ -284,7 +284,7 @@ private Q_SLOTS:
         }
     }
 
-    void eachPermissionAloneGivesItsTabs()
+    void eachPermissionShowsOnlyItsOwnTabs()
     {
         ConsoleFixture fixture;
         fixture.broker.submitPatch();
@@ -303,7 +303,7 @@ private Q_SLOTS:
         QVERIFY(!fixture.window().page(u"audit"_s) && fixture.window().page(u"request-report"_s));
     }
 
-    void refusalsAndDecisionsShowTheirSubject()
+    void denialsAndApprovalsShowWhatWasRequested()
     {
         ConsoleFixture fixture;
         fixture.broker.approve(fixture.broker.submitPatch());
@@ -325,7 +325,7 @@ private Q_SLOTS:
         QVERIFY(test::factIn(page, u"Requester"_s).contains(u"developer@example.org"_s));
     }
 
-    void whoHasReadASecretIsExportedInWords()
+    void exportDescribesSecretRevealsInPlainLanguage()
     {
         ConsoleFixture fixture;
         fixture.broker.submitPatch();
@@ -345,7 +345,7 @@ private Q_SLOTS:
                  qPrintable(lines[1]));
     }
 
-    void theExportFollowsASearchForText()
+    void exportAppliesTextSearch()
     {
         ConsoleFixture fixture;
         addEvents(fixture, 30, "md5('call')::uuid");
@@ -365,7 +365,7 @@ private Q_SLOTS:
         QCOMPARE(test::chipsIn(page), QString());
     }
 
-    void fromAnEventToAllOfItsCorrelation()
+    void eventLinksToAllCorrelatedEvents()
     {
         ConsoleFixture fixture;
         const QString id = fixture.broker.submitPatch();
@@ -384,7 +384,7 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor([&] { return actionsIn(page).size() == expected; }));
     }
 
-    void aRowLeadsToMoreLikeIt()
+    void rowContextMenuFiltersBySameAction()
     {
         ConsoleFixture fixture;
         fixture.broker.submitPatch();
@@ -405,7 +405,7 @@ private Q_SLOTS:
         QCOMPARE(test::chipsIn(page), u"Create request"_s);
     }
 
-    void theChosenEventStaysWhenManyCome()
+    void selectionIsKeptWhenManyNewEventsArrive()
     {
         ConsoleFixture fixture;
         addEvents(fixture, 150);
@@ -419,14 +419,14 @@ private Q_SLOTS:
         QCOMPARE(page->panel().view().currentSourceRow(), 85);
     }
 
-    void everythingFilteredIsExported_data()
+    void exportIncludesAllMatchingEvents_data()
     {
         QTest::addColumn<QString>("ending");
         QTest::newRow("csv") << u"csv"_s;
         QTest::newRow("ndjson") << u"ndjson"_s;
     }
 
-    void everythingFilteredIsExported()
+    void exportIncludesAllMatchingEvents()
     {
         QFETCH(QString, ending);
         ConsoleFixture fixture;
@@ -453,7 +453,7 @@ private Q_SLOTS:
         QCOMPARE(different.size(), 1500);
     }
 
-    void anExportThatCannotBeWrittenSaysSo()
+    void exportToUnwritablePathReportsError()
     {
         ConsoleFixture fixture;
         console::AuditPage *page = openPage(fixture);
@@ -485,7 +485,7 @@ private Q_SLOTS:
         QVERIFY(optionOf(page, u"again"_s)->isChecked());
     }
 
-    void addressesGiveWayToTheRestOfARow()
+    void longEmailIsElidedSoActionStaysVisible()
     {
         ConsoleFixture fixture;
         fixture.broker.sql(
@@ -498,7 +498,7 @@ private Q_SLOTS:
         QVERIFY2(painted.contains(QRegularExpression(u"… ?disabled"_s)), qPrintable(painted));
     }
 
-    void aNewEventStandsBelowTheHeadingOfItsDay()
+    void newEventAppearsBelowDateHeading()
     {
         ConsoleFixture fixture;
         console::AuditPage *page = openPage(fixture);

@@ -78,7 +78,7 @@ class TestAuditRows : public QObject
 
 private Q_SLOTS:
 
-    void neighboursFold_data()
+    void adjacentRelatedEventsCollapseIntoOneRow_data()
     {
         QTest::addColumn<QString>("events");
         QTest::addColumn<QString>("rows");
@@ -126,7 +126,7 @@ private Q_SLOTS:
         QCOMPARE(tones(), std::vector(3, console::Tone::Info));
     }
 
-    void neighboursFold()
+    void adjacentRelatedEventsCollapseIntoOneRow()
     {
         QFETCH(QString, events);
         QFETCH(QString, rows);
@@ -139,7 +139,7 @@ private Q_SLOTS:
         }
     }
 
-    void signInsStayUnderTheirDay()
+    void signInsOnDifferentDaysAreNotCollapsed()
     {
         auto events = eventsOf(u"a auth.login 1, b auth.login 2, c auth.login 3"_s);
         events.back().occurredAt = noon.plusSeconds(-86'400);
@@ -157,7 +157,7 @@ private Q_SLOTS:
         QCOMPARE(console::foldEvents(events).front().id, after);
     }
 
-    void anEndlessRowDoesNotLoadTheWholeTrail()
+    void veryLongRunOfEventsIsSplitIntoSeveralRows()
     {
         const auto trail = eventsOf(u"a auth.login 0, "_s.repeated(7000));
         const auto rows = inPages(trail, 100, 1000);
@@ -168,7 +168,7 @@ private Q_SLOTS:
         QCOMPARE(events, trail.size());
     }
 
-    void anOlderServerGivesTheNameOfTheAction()
+    void eventFromOlderServerFallsBackToActionName()
     {
         const AuditRow row{.events = {{.actor = u"user:1"_s,
                                        .actorDisplay = u"ada@x.org"_s,
@@ -178,7 +178,7 @@ private Q_SLOTS:
                  u"ada@x.org · Approve request"_s);
     }
 
-    void rangesOutsideTheTextMarkNothing()
+    void invalidHighlightRangesAreIgnored()
     {
         const AuditRow row{.events = {{.text = u"Ada left."_s,
                                        .names = {{.start = -2, .length = 3},

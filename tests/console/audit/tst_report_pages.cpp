@@ -33,7 +33,7 @@ class TestReportPages : public QObject
 
 private Q_SLOTS:
 
-    void anAuditorSeesWhoCanDoWhat()
+    void accessReportShowsAuditorPermissionsAndScopes()
     {
         ConsoleFixture fixture;
         fixture.broker.grant(fixture.broker.addUser(u"nina"_s), u"developer"_s,
@@ -84,7 +84,7 @@ private Q_SLOTS:
         }
     }
 
-    void aPeriodThatReachesIntoAnArchiveSaysSo()
+    void reportWarnsWhenPeriodOverlapsArchive()
     {
         ConsoleFixture fixture;
         fixture.broker.submitRead();
@@ -137,7 +137,7 @@ private Q_SLOTS:
         QCOMPARE(test::chipsIn(page), u"app/db"_s);
     }
 
-    void aWorkflowGetsAndLosesItsPattern()
+    void justificationPatternCanBeSetAndCleared()
     {
         ConsoleFixture fixture;
         fixture.signIn(u"admin"_s);

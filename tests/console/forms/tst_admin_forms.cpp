@@ -120,7 +120,7 @@ private Q_SLOTS:
         QCOMPARE(test::detailIn(page, u"Workflow"_s), u"Environment prod"_s);
     }
 
-    void anEndForALastingGrantIsWarnedAbout()
+    void temporaryGrantWarnsIfUserHasRolePermanently()
     {
         ConsoleFixture fixture;
         const QUuid bea = fixture.broker.addUser(u"bea"_s, {u"approver"_s});
@@ -134,7 +134,7 @@ private Q_SLOTS:
         QVERIFY(waitForEffect(dialog.get(), u"already has this role permanently"_s));
     }
 
-    void aPolicyNamesARoleThatIsNewerThanItsPage()
+    void policyFormShowsRoleCreatedAfterPageLoad()
     {
         ConsoleFixture fixture;
         fixture.signIn(u"admin"_s);
@@ -152,7 +152,7 @@ private Q_SLOTS:
         QVERIFY(test::ruleIn(policy).endsWith(u"needs 1 approval from security."_s));
     }
 
-    void withAMailServerANewWorkflowNotifiesPeople()
+    void newWorkflowDefaultsToEmailWhenSmtpIsConfigured()
     {
         ConsoleFixture fixture([](config::ServerConfig &config) {
             config.notifications.mail.url = QUrl(u"smtp://localhost:1"_s);
@@ -166,7 +166,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.count("workflow_definitions"), 1);
     }
 
-    void aWorkflowNeedsNeitherScrollingNorASyntax()
+    void workflowFormNeedsNoScrollingOrChannelSyntax()
     {
         ConsoleFixture fixture;
         fixture.signIn(u"admin"_s);
@@ -219,7 +219,7 @@ private Q_SLOTS:
         QCOMPARE(channels(), QJsonArray{u"email:approvers"_s});
     }
 
-    void anErrorUnderAdvancedOpensIt()
+    void errorInCollapsedSectionExpandsSection()
     {
         class Folded final : public FormDialog
         {
@@ -242,7 +242,7 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::child<QLabel>(&dialog, u"fault-rare"_s)->isVisible());
     }
 
-    void theOnlyMatchIsTaken()
+    void partialNameCompletesToOnlyMatch()
     {
         ConsoleFixture fixture;
         fixture.broker.addUser(u"joann"_s);
@@ -281,7 +281,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.count("user_roles WHERE scope <> '{}'"), 1);
     }
 
-    void theSupplierKnowsAValueAndTheRequesterDoesNot()
+    void suppliedValueCountsAsKnownToSupplierNotRequester()
     {
         ConsoleFixture fixture;
         const QString id =
@@ -308,7 +308,7 @@ private Q_SLOTS:
         }
     }
 
-    void whoLeavesHasAListOfValuesToReplace()
+    void valuesKnownToDepartingUserAreListedForRotation()
     {
         ConsoleFixture fixture;
         const auto agent = fixture.broker.mintAgent();
@@ -360,7 +360,7 @@ private Q_SLOTS:
         QCOMPARE(typed, (QStringList{u"SEEN"_s, u"TYPED"_s}));
     }
 
-    void aNewObjectIsSelectedBeyondTheLoadedRows()
+    void newObjectIsSelectedEvenIfNotOnLoadedPage()
     {
         ConsoleFixture fixture;
         fixture.broker.sql(

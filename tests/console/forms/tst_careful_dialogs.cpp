@@ -41,7 +41,7 @@ class TestCarefulDialogs : public QObject
 
 private Q_SLOTS:
 
-    void valuesThatALockTookAreNotWrittenEmpty()
+    void submittingValuesWipedByLockNeedsConfirmation()
     {
         ConsoleFixture fixture;
         fixture.signIn(u"developer"_s);
@@ -66,7 +66,7 @@ private Q_SLOTS:
             ConsoleFixture::waitFor([&] { return fixture.broker.count("access_requests") == 1; }));
     }
 
-    void aValueOnItsWayIsWaitedFor()
+    void revealDialogStaysOpenWhileValueIsLoading()
     {
         test::ProxiedFixture fixture;
         const QString id = fixture.broker.submitRead();
@@ -97,7 +97,7 @@ private Q_SLOTS:
         QCOMPARE(dialog->problem(), QString());
     }
 
-    void aNewAgentsSecretIsWaitedFor()
+    void createAgentDialogStaysOpenUntilSecretArrives()
     {
         test::ProxiedFixture fixture;
         fixture.signIn(u"admin"_s);
@@ -116,7 +116,7 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::child<QPushButton>(dialog, u"send"_s)->isHidden());
     }
 
-    void aWithdrawalIsConfirmedAndDone()
+    void withdrawCancelsRequestAfterConfirmation()
     {
         ConsoleFixture fixture;
         const QString id = fixture.broker.submitPatch();

@@ -165,7 +165,7 @@ class TestEveryDialog : public QObject
 
 private Q_SLOTS:
 
-    void growsOnlyOnceItIsOnTheScreen()
+    void dialogGrowsOnlyAfterItIsOnScreen()
     {
         console::FormFrame dialog(u"Values"_s, nullptr);
         dialog.show();
@@ -181,7 +181,7 @@ private Q_SLOTS:
         QTRY_VERIFY(dialog.height() >= first + 300);
     }
 
-    void fitsAndWorksByKeyboardButNotByWheel()
+    void dialogsFitSupportKeyboardAndIgnoreMouseWheel()
     {
         test::ConsoleFixture fixture;
         fixture.window().resize(1280, 700);

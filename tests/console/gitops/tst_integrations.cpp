@@ -78,7 +78,7 @@ private Q_SLOTS:
         QVERIFY(!isInMenu(fixture.window(), u"Integrations"_s));
     }
 
-    void anApplicationIsFoundMappedAndForgotten()
+    void argocdServerIsAddedMappedDisabledAndDeleted()
     {
         test::ArgocdServer argocd;
         argocd.set(u"shop"_s, {});
@@ -142,7 +142,7 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor([&] { return page->panel().shownState() == u"empty"_s; }));
     }
 
-    void anArgocdThatIsAwayIsNotTheServer()
+    void unreachableArgocdDoesNotMarkServerOffline()
     {
         auto argocd = std::make_unique<test::ArgocdServer>();
         ConsoleFixture fixture(test::withGitops);
@@ -160,7 +160,7 @@ private Q_SLOTS:
         QVERIFY(!fixture.session().offlineSince());
     }
 
-    void theRequesterSeesHowFarTheirChangeIs()
+    void requesterSeesRolloutProgress()
     {
         test::ArgocdServer argocd;
         argocd.set(u"shop"_s, {});
@@ -205,7 +205,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.count("audit_events WHERE status = 'denied'"), 0);
     }
 
-    void theEndOfARolloutIsDescribed_data()
+    void timelineDescribesRolloutResult_data()
     {
         QTest::addColumn<QString>("state");
         QTest::addColumn<QString>("title");
@@ -215,7 +215,7 @@ private Q_SLOTS:
                                   << u"Could not confirm whether shop is using the new values"_s;
     }
 
-    void theEndOfARolloutIsDescribed()
+    void timelineDescribesRolloutResult()
     {
         QFETCH(const QString, state);
         QFETCH(const QString, title);

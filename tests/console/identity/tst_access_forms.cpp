@@ -91,7 +91,7 @@ private Q_SLOTS:
 
     void cleanupTestCase() { m_fixture.reset(); }
 
-    void aPersonJoinsAFolderForTwoWeeks()
+    void folderRoleCanBeGrantedForTwoWeeks()
     {
         auto *form = open(u"roles"_s, m_role, u"grantRole"_s);
         QVERIFY(!test::boundIn(form, u"environment"_s)->isVisible());
@@ -117,7 +117,7 @@ private Q_SLOTS:
         QVERIFY(m_fixture->window().currentPage()->notice().contains(u"now has"));
     }
 
-    void aGroupGetsTheSameScope()
+    void groupGrantDefaultsToScopeOfExistingGrants()
     {
         m_fixture->broker.sql(R"(INSERT INTO user_identities (user_id, issuer, subject, groups)
             SELECT id, 'i', email, '["CRM Leads"]' FROM users LIMIT 2)");
@@ -138,7 +138,7 @@ private Q_SLOTS:
                  granted("ben", "scope"));
     }
 
-    void theScopeFollowsTheRoleUntilItIsChanged()
+    void scopeDefaultsFromRoleUntilUserEditsIt()
     {
         auto *form = open(u"users"_s, u"emil@"_s, u"grantRole"_s);
         QComboBox *path = test::boundIn(form, u"secret_ref_prefix"_s);
@@ -158,7 +158,7 @@ private Q_SLOTS:
         QCOMPARE(pathFor(u"auditor"_s), u"crm/"_s);
     }
 
-    void noWarningOfMoreAccessIsFolded()
+    void warningsAboutWiderAccessAreNeverCollapsed()
     {
         auto *form = open(u"users"_s, u"ben@"_s, u"grantRole"_s);
         listOf(form, u"role_id"_s)->setEditText(m_role);
@@ -170,14 +170,14 @@ private Q_SLOTS:
         QVERIFY(!test::effectIn(form).contains(u"broader"));
     }
 
-    void aScopeBeyondAllHoldersWarns_data()
+    void scopeBroaderThanExistingGrantsShowsWarning_data()
     {
         QTest::addColumn<QString>("holder");
         QTest::newRow("another person") << u"ben"_s;
         QTest::newRow("the same person") << u"emil"_s;
     }
 
-    void aScopeBeyondAllHoldersWarns()
+    void scopeBroaderThanExistingGrantsShowsWarning()
     {
         QFETCH(const QString, holder);
         const QString role = u"readers like "_s + holder;
@@ -196,7 +196,7 @@ private Q_SLOTS:
         QVERIFY(test::effectIn(form).contains(u"broader"));
     }
 
-    void aNewUserGetsAFoldersRoleOnlyThere()
+    void folderRoleForNewUserIsScopedToFolder()
     {
         clickOn(m_fixture->page<console::ObjectPage>(u"users"_s), u"newUser"_s);
         auto *account = m_fixture->dialog<console::OnceDialog>();
@@ -213,7 +213,7 @@ private Q_SLOTS:
         QCOMPARE(granted("nina", "scope"), granted("ben", "scope"));
     }
 
-    void aHastyPressGrantsNothingEverywhere()
+    void submittingBeforeScopeLoadsCreatesNoGlobalGrant()
     {
         auto *form = open(u"users"_s, u"emil@"_s, u"grantRole"_s);
         listOf(form, u"role_id"_s)->setEditText(m_role);
@@ -224,7 +224,7 @@ private Q_SLOTS:
         QCOMPARE(granted("emil", "scope"), granted("ben", "scope"));
     }
 
-    void aMistypedPersonBecomesNoGroup()
+    void mistypedUserNameIsNotTreatedAsGroup()
     {
         auto *form = protect(u"analytics/prod/"_s);
         const auto *field = form->findChild<console::ChipField *>();
@@ -255,7 +255,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->broker.count("group_roles WHERE group_name = 'Data, Berlin'"), 1);
     }
 
-    void thousandsOfPeopleAreFoundOrPasted()
+    void approverSearchAndPasteWorkWithThousandsOfUsers()
     {
         m_fixture->broker.sql("INSERT INTO users (email, display_name) SELECT 'staff' || n || "
                               "'@example.org', 'Person ' || n FROM generate_series(1, 2100) n");

@@ -97,7 +97,7 @@ private Q_SLOTS:
         QVERIFY(fixture.session().isSignedIn());
     }
 
-    void administratorsEndThoseOfAUser()
+    void adminCanEndAnotherUsersSessions()
     {
         ConsoleFixture fixture;
         (void)fixture.broker.login(u"developer"_s);
@@ -113,7 +113,7 @@ private Q_SLOTS:
         QVERIFY(fixture.session().isSignedIn());
     }
 
-    void aGroupGetsARoleAndLosesIt()
+    void groupRoleIsGrantedAndRevoked()
     {
         test::ProxiedFixture fixture;
         fixture.signIn(u"admin"_s);

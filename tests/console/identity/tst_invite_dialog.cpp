@@ -39,7 +39,7 @@ class TestInviteDialog : public QObject
 
 private Q_SLOTS:
 
-    void listsAreReadAsPeoplePasteThem_data()
+    void parsesCommonAddressListFormats_data()
     {
         QTest::addColumn<QString>("text");
         QTest::addColumn<QString>("read");
@@ -69,7 +69,7 @@ private Q_SLOTS:
                                  << "refused";
     }
 
-    void listsAreReadAsPeoplePasteThem()
+    void parsesCommonAddressListFormats()
     {
         QFETCH(const QString, text);
         const auto people = console::readAddressList(text);
@@ -83,12 +83,12 @@ private Q_SLOTS:
         QTEST(people ? found.join(u'|') : u"refused"_s, "read");
     }
 
-    void aNameIsSentOnlyIfThereIsOne()
+    void emptyDisplayNameIsOmittedFromBody()
     {
         QCOMPARE(api::creationBody(api::Invitee{.email = u"b@x"_s}), R"({"email":"b@x"})"_ba);
     }
 
-    void eachPersonHasANameAndALink()
+    void eachInviteeGetsDisplayNameAndOwnLink()
     {
         ConsoleFixture fixture(withInvitationLinks);
         fixture.signIn(u"admin"_s);
@@ -124,7 +124,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.count(named), 2);
     }
 
-    void aRefusedPersonDoesNotCostTheOtherLinks()
+    void rejectedInviteeDoesNotBlockOtherInvitations()
     {
         ConsoleFixture fixture(withInvitationLinks);
         fixture.signIn(u"admin"_s);
@@ -145,7 +145,7 @@ private Q_SLOTS:
             QVERIFY(row->lines().value().isEmpty());
     }
 
-    void aMistypedListInvitesNobody()
+    void invalidAddressRejectsWholeList()
     {
         ConsoleFixture fixture(withInvitationLinks);
         fixture.signIn(u"admin"_s);

@@ -150,7 +150,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.count("roles WHERE description = 'Reads the trail.'"), 1);
     }
 
-    void aRoleIsGrantedWithinBoundsAndRevoked()
+    void scopedRoleIsGrantedAndRevoked()
     {
         ConsoleFixture fixture;
         const QUuid nora = fixture.broker.addUser(u"nora"_s);
@@ -236,7 +236,7 @@ private Q_SLOTS:
         }
     }
 
-    void anAccountIsMadeWithAPasswordShownOnceAndSwitchedOff()
+    void userIsCreatedWithPasswordShownOnceThenDisabled()
     {
         ConsoleFixture fixture;
         fixture.signIn(u"admin"_s);
@@ -298,7 +298,7 @@ private Q_SLOTS:
         chooseRow(page, fixture.broker.value("SELECT email FROM users WHERE NOT enabled"));
     }
 
-    void nameAndAddressChange()
+    void userNameAndEmailCanBeEdited()
     {
         ConsoleFixture fixture;
         fixture.signIn(u"admin"_s);
@@ -323,7 +323,7 @@ private Q_SLOTS:
         chooseRow(page, u"ada.king@example.org"_s);
     }
 
-    void aNewUserGetsARoleNext()
+    void grantDialogOpensAfterCreatingUser()
     {
         ConsoleFixture fixture;
         fixture.signIn(u"admin"_s);
@@ -351,7 +351,7 @@ private Q_SLOTS:
                         .contains(u"Requests changes and reads everywhere"_s));
     }
 
-    void aUserWhoCannotGrantRolesSeesWhoCan()
+    void creatorWithoutGrantPermissionIsReferredToAdmin()
     {
         ConsoleFixture fixture;
         fixture.addRole(u"helpdesk"_s, R"(["user.edit"])");
@@ -362,7 +362,7 @@ private Q_SLOTS:
                  qPrintable(notice));
     }
 
-    void aNewUserGetsARoleBeforeAllUsersAreListed()
+    void grantDialogWorksWithoutUserList()
     {
         ConsoleFixture fixture;
         fixture.addRole(u"granter"_s, R"(["user_role.edit"])");
@@ -451,7 +451,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.count("user_trusts"), 0);
     }
 
-    void whoMayNotIsNotOfferedThePages()
+    void pagesAreHiddenWithoutPermission()
     {
         ConsoleFixture fixture;
         fixture.signIn(u"developer"_s);

@@ -93,7 +93,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.count("audit_events WHERE action = 'report.known_values'"), 0);
     }
 
-    void anEmergencyRoleSaysWhatItCanDo()
+    void emergencyRoleDescriptionMentionsApprovingAlone()
     {
         ConsoleFixture fixture;
         const test::SampleCompany company(fixture.broker);
@@ -113,7 +113,7 @@ private Q_SLOTS:
         VERIFY_HAS(effect->text(), ability);
     }
 
-    void aGrantIsASentence_data()
+    void grantIsSummarizedAsSentence_data()
     {
         QTest::addColumn<QStringList>("keys");
         QTest::addColumn<bool>("isScoped");
@@ -130,7 +130,7 @@ private Q_SLOTS:
                               << u"Manages users, edits roles and does 2 other things in X"_s;
     }
 
-    void aGrantIsASentence()
+    void grantIsSummarizedAsSentence()
     {
         QFETCH(const QStringList, keys);
         QFETCH(const bool, isScoped);
@@ -139,7 +139,7 @@ private Q_SLOTS:
               "sentence");
     }
 
-    void eachPermissionAloneShowsItsPart()
+    void eachPermissionShowsOnlyItsOwnPagesAndActions()
     {
         ConsoleFixture fixture;
         addLeads(fixture);
@@ -182,7 +182,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.count("audit_events WHERE status = 'denied'"), 0);
     }
 
-    void whoMayOnlyGrantSetsAnEndAndRevokes()
+    void grantPermissionAloneAllowsSettingEndDateAndRevoking()
     {
         ConsoleFixture fixture;
         fixture.addRole(u"granter"_s, R"(["user_role.edit"])");
@@ -231,7 +231,7 @@ private Q_SLOTS:
         QTRY_VERIFY(!test::offers(page, u"revokeGrant"_s));
     }
 
-    void aGrantWithoutItsGroupCanBeRevoked()
+    void grantKeptFromFormerGroupCanBeRevoked()
     {
         ConsoleFixture fixture;
         addLeads(fixture);
@@ -267,7 +267,7 @@ private Q_SLOTS:
         form->reject();
     }
 
-    void thousandsOfHoldersLoadOnePage()
+    void roleWithThousandsOfMembersLoadsOnlyOnePage()
     {
         test::ProxiedFixture fixture;
         addLeads(fixture);
@@ -291,7 +291,7 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor([&] { return list.filter().rowCount() == 2101; }));
     }
 
-    void anOlderServerStillShowsHolders()
+    void roleMembersAreListedWithOlderServer()
     {
         test::ProxiedFixture fixture;
         addLeads(fixture);
@@ -308,7 +308,7 @@ private Q_SLOTS:
         QCOMPARE(sectionIn(page, u"holders"_s).count(u"@example.org"), 1);
     }
 
-    void aFailedListIsNotAnEmptyOne()
+    void failedLoadShowsErrorInsteadOfEmptyList()
     {
         test::ProxiedFixture fixture;
         addLeads(fixture);
@@ -343,7 +343,7 @@ private Q_SLOTS:
                  uR"(Leads the shop.["secret.approve", "secret.list"])"_s);
     }
 
-    void thePickerKeepsWhatItDoesNotKnow()
+    void pickerPreservesUnknownPermissions()
     {
         console::PermissionPicker picker({u"audit.read"_s});
         const QStringList given{u"secret.eat"_s, u"audit.read"_s, u"secret.list"_s};
@@ -353,7 +353,7 @@ private Q_SLOTS:
         QVERIFY(!picker.boxOf(u"secret.list"_s)->isEnabled());
     }
 
-    void sessionsAndTokensEndInTheDetail()
+    void sessionsAndTokensCanBeRevokedFromUserDetails()
     {
         ConsoleFixture fixture;
         (void)fixture.broker.login(u"developer"_s);
@@ -373,7 +373,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.count("api_tokens WHERE revoked_at IS NULL"), before - 1);
     }
 
-    void anInvitationHasTheRoleThatItCanGive_data()
+    void invitationPreselectsRoleOnlyIfItCanBeGranted_data()
     {
         QTest::addColumn<QString>("inviter");
         QTest::addColumn<bool>("hasProvider");
@@ -383,7 +383,7 @@ private Q_SLOTS:
         QTest::newRow("identity provider") << u"admin"_s << true << u"No role"_s;
     }
 
-    void anInvitationHasTheRoleThatItCanGive()
+    void invitationPreselectsRoleOnlyIfItCanBeGranted()
     {
         QFETCH(const QString, inviter);
         QFETCH(const bool, hasProvider);

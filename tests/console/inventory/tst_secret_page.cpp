@@ -97,7 +97,7 @@ class TestSecretPage : public QObject
 
 private Q_SLOTS:
 
-    void aDeveloperStartsAtTheSecretsAndFindsOneByItsKey()
+    void developerStartsOnSecretsPageAndSearchesByKey()
     {
         ConsoleFixture fixture;
         test::PlayedVault vault = shopIn(fixture);
@@ -145,7 +145,7 @@ private Q_SLOTS:
         QCOMPARE(test::selectedRowIn(page), u"shop/staging, db"_s);
     }
 
-    void threeSiblingsAreCompared()
+    void keysAreComparedWithAtMostThreeOtherEnvironments()
     {
         ConsoleFixture fixture;
         test::PlayedVault vault = environmentsIn(fixture);
@@ -159,7 +159,7 @@ private Q_SLOTS:
                         u"There are 4 secrets with this name in other environments."_s);
     }
 
-    void aDifferenceStandsAboveTheFold()
+    void keysThatDifferBetweenEnvironmentsAreListedFirst()
     {
         ConsoleFixture fixture;
         test::PlayedVault vault = environmentsIn(fixture);
@@ -177,7 +177,7 @@ private Q_SLOTS:
             u"Show all 10"_s);
     }
 
-    void aLinkLeadsFarDownAndLoadsOnePage()
+    void linkToSecretDeepInListLoadsOnlyOnePage()
     {
         test::ProxiedFixture fixture;
         fixture.broker.sql(
@@ -209,7 +209,7 @@ private Q_SLOTS:
         QCOMPARE(page->panel().filter().rowCount(), 100);
     }
 
-    void eachPermissionAloneOffersItsOwnButtons()
+    void eachPermissionShowsOnlyItsOwnButtons()
     {
         namespace may = model::permissions;
         ConsoleFixture fixture;
@@ -235,7 +235,7 @@ private Q_SLOTS:
         }
     }
 
-    void markupStaysText()
+    void markupIsShownAsPlainText()
     {
         ConsoleFixture fixture;
         test::PlayedVault vault = environmentsIn(fixture);
@@ -262,7 +262,7 @@ private Q_SLOTS:
                         u"The value is at least 400 days old."_s);
     }
 
-    void whoReadItIsTwoStepsAway()
+    void readHistoryIsReachableFromSearch()
     {
         ConsoleFixture fixture;
         test::PlayedVault vault = shopIn(fixture);
@@ -295,7 +295,7 @@ private Q_SLOTS:
             read);
     }
 
-    void anotherSecretShowsNothingOfTheFirst()
+    void switchingSecretsClearsPreviousDetails()
     {
         ConsoleFixture fixture;
         test::PlayedVault vault = shopIn(fixture);
@@ -322,7 +322,7 @@ private Q_SLOTS:
         QVERIFY(!detailTextIn(page).contains(u"TOKEN"_s) && !test::offers(page, u"change"_s));
     }
 
-    void chosenKeysAreRotatedAndThatIsUndone()
+    void selectedKeysCanBeRotatedAndRotationUndone()
     {
         ConsoleFixture fixture;
         test::PlayedVault vault = shopIn(fixture);
@@ -383,7 +383,7 @@ private Q_SLOTS:
                  QString());
     }
 
-    void aDueDateAndAChangeOutsideAreSetShownAndFiltered()
+    void dueDatesAndOutsideChangesAreShownAndFilterable()
     {
         ConsoleFixture fixture;
         test::PlayedVault vault = shopIn(fixture);
@@ -434,7 +434,7 @@ private Q_SLOTS:
         QVERIFY(!detailTextIn(page).contains(u"due"_s, Qt::CaseInsensitive));
     }
 
-    void jobsAndAuditEventsLeadToTheirSecret()
+    void jobsAndAuditEventsLinkToTheirSecret()
     {
         ConsoleFixture fixture;
         test::PlayedVault vault = shopIn(fixture);

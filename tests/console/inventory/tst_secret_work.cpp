@@ -57,7 +57,7 @@ class TestSecretWork : public QObject
 
 private Q_SLOTS:
 
-    void sixOverdueSecretsTakeOneForm()
+    void sixOverdueSecretsAreChangedInOneForm()
     {
         ConsoleFixture fixture;
         test::PlayedVault vault = overdueShopIn(fixture);
@@ -130,7 +130,7 @@ private Q_SLOTS:
         QVERIFY(file.readAll().contains("mail/relay,vault,eu-1,kv,,,missing,"));
     }
 
-    void selectedRowsTakeOneFormToo()
+    void selectedSecretsOpenInOneChangeForm()
     {
         ConsoleFixture fixture;
         overdueShopIn(fixture);
@@ -190,7 +190,7 @@ private Q_SLOTS:
             test::sectionIn(page, u"history"_s).contains(u"You can only see your own requests."_s));
     }
 
-    void tickedKeysPresetChangeAndRead()
+    void checkedKeysPrefillChangeAndReadForms()
     {
         ConsoleFixture fixture;
         test::PlayedVault vault(fixture.broker);
@@ -215,7 +215,7 @@ private Q_SLOTS:
         QCOMPARE(ConsoleFixture::child<QPushButton>(form, u"send"_s)->text(), u"Re&quest read"_s);
     }
 
-    void aChangeOutsideWasInOrder()
+    void outsideChangeCanBeAcknowledged()
     {
         ConsoleFixture fixture;
         test::PlayedVault vault(fixture.broker);

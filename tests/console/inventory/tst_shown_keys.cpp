@@ -111,7 +111,7 @@ private Q_SLOTS:
         }
     }
 
-    void theOtherDialogsFollowTheKeysToo()
+    void emergencyAndBatchDialogsUpdateAfterKeyCheck()
     {
         ConsoleFixture fixture;
         fixture.broker.sql(R"(INSERT INTO projects (name) VALUES ('shop');
@@ -139,7 +139,7 @@ private Q_SLOTS:
             [&] { return test::cardIn(&emergency) == QString(misspelt).replace(u':', u','); }));
     }
 
-    void anUndoWithoutApproversOverwritesWhatItsDialogHasWarnedOf()
+    void autoApprovedUndoOverwritesNewerChangeAfterWarning()
     {
         ConsoleFixture fixture;
         test::PlayedVault vault = shopIn(fixture);
@@ -158,7 +158,7 @@ private Q_SLOTS:
         QTRY_COMPARE(fixture.broker.count("access_requests WHERE overwrite_newer"), 1);
     }
 
-    void aChangeShowsWhatWasDoneAndLeadsToItsUndo()
+    void executedChangeShowsKeyResultsAndLinksToUndo()
     {
         ConsoleFixture fixture;
         test::PlayedVault vault = shopIn(fixture);
@@ -193,7 +193,7 @@ private Q_SLOTS:
         QCOMPARE(core::toText(page->detail().shownId()), undo);
     }
 
-    void theNameOfTheSecretLeadsToItsPage()
+    void secretNameLinksToSecretPage()
     {
         ConsoleFixture fixture;
         test::PlayedVault vault = shopIn(fixture);
@@ -277,7 +277,7 @@ private Q_SLOTS:
                  u"[\"DB_URL\"]"_s);
     }
 
-    void knownKeysAreRowsAndAKeptOneIsNeverSent()
+    void formListsKnownKeysAndOmitsUnchangedOnesFromRequest()
     {
         test::ProxiedFixture fixture;
         fixture.broker.sql(R"(INSERT INTO projects (name) VALUES ('shop');
@@ -317,7 +317,7 @@ private Q_SLOTS:
         QVERIFY(!sent.contains("DB_USER") && !sent.contains("canary"));
     }
 
-    void aLockWipesTheValueBehindKeepAndANameKeepsItsSpaces()
+    void lockWipesHiddenValueAndKeyNameIsNotTrimmed()
     {
         using Kind = console::KeyRow::Kind;
         console::KeyValueEditor keys;
@@ -331,7 +331,7 @@ private Q_SLOTS:
         QCOMPARE(keys.keysWithoutValue(), QStringList{u"A "_s});
     }
 
-    void aRequestWithADueDateWaitsForNoPreview()
+    void requestWithDueDateIsSubmittedEvenIfPreviewFails()
     {
         test::ProxiedFixture fixture;
         shopIn(fixture);
@@ -356,7 +356,7 @@ private Q_SLOTS:
         QTRY_VERIFY(factIn(page, u"Next due"_s).contains(u"2039-02-28 00:00"_s));
     }
 
-    void whoMayNotListGetsNoKeysAndNoLink()
+    void keysAndSecretLinkAreHiddenWithoutListPermission()
     {
         test::ProxiedFixture fixture;
         test::PlayedVault vault = shopIn(fixture);

@@ -78,7 +78,7 @@ private Q_SLOTS:
         QTRY_VERIFY(test::sectionIn(page, u"jobs"_s).endsWith(u"No jobs."_s));
     }
 
-    void aStoreIsSwitchedConfirmedAndForgotten()
+    void canToggleDiscoveryConfirmMountAndForgetStore()
     {
         ConsoleFixture fixture;
         test::PlayedVault vault(fixture.broker);
@@ -114,7 +114,7 @@ private Q_SLOTS:
         QVERIFY(test::selectedRowIn(page).startsWith(u"Revoked agents"_s));
     }
 
-    void aStoreThatHasNeverWorkedIsGreenNowhere()
+    void storeThatNeverWorkedIsShownAsFailingOnAllPages()
     {
         ConsoleFixture fixture;
         test::PlayedVault vault(fixture.broker);
@@ -140,7 +140,7 @@ private Q_SLOTS:
         QTRY_VERIFY(test::selectedRowIn(page).startsWith(u"eu-1, online"_s));
     }
 
-    void aStoreIsRenamedButNotMerged()
+    void storeCanBeRenamedButNotToExistingName()
     {
         ConsoleFixture fixture;
         const test::PlayedVault vault(fixture.broker);
@@ -159,7 +159,7 @@ private Q_SLOTS:
         QTRY_COMPARE(detailIn(page, u"Previous names"_s), u"eu-1"_s);
     }
 
-    void anAddedAgentWaitsAndThenStandsInItsStore()
+    void agentIsListedAsNotConnectedOrUnderItsStore()
     {
         ConsoleFixture fixture;
         const test::PlayedVault vault(fixture.broker);
@@ -194,7 +194,7 @@ private Q_SLOTS:
         QVERIFY(!offers(page, u"discoverNow"_s) && !offers(page, u"disableDiscovery"_s));
     }
 
-    void aWatchIsSetKeptAndCleared()
+    void environmentMonitoringIsSetPreservedAndCleared()
     {
         ConsoleFixture fixture;
         fixture.broker.sql("INSERT INTO projects (name) VALUES ('shop');"

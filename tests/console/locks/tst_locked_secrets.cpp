@@ -118,7 +118,7 @@ private Q_SLOTS:
 
     void cleanupTestCase() { m_fixture.reset(); }
 
-    void keyIsMadeOnceAndLossesAreAskedFor()
+    void keyIsReusedAndReplacingOrRemovingLockAsksFirst()
     {
         QDialog *locks = fixture().openLocks();
         QGuiApplication::clipboard()->clear();
@@ -149,7 +149,7 @@ private Q_SLOTS:
         checkLayout(locks, u"locks-empty"_s);
     }
 
-    void aDoubtfulValueIsQuestionedBeforeItIsSealed()
+    void placeholderValueNeedsConfirmationBeforeSealing()
     {
         auto *form = fixture().openForm(newRef());
         LockedFixture::enterValue(form, "changeme");
@@ -197,7 +197,7 @@ private Q_SLOTS:
         checkLayout(&fixture().window(), u"secret"_s);
     }
 
-    void readIsOpenedAndItsKeyGoesAfterTheLastValue()
+    void readIsDecryptedAndKeyIsDeletedAfterLastReveal()
     {
         const QString id = fixture().readOf(newRef());
         auto *dialog = openBy<RevealDialog>(id, u"reveal"_s);
@@ -211,7 +211,7 @@ private Q_SLOTS:
         QVERIFY(!fixture().hasReachedServer("old-canary-4711"));
     }
 
-    void approverSignsWhatTheOrderSays()
+    void approverSeesAndSignsOrderContents()
     {
         const QString ref = newRef();
         const QString id = fixture().submitAsCarl(ref);
@@ -267,7 +267,7 @@ private Q_SLOTS:
         QCOMPARE(fixture().valueInVault(ref), u"second"_s);
     }
 
-    void oneValueDoesNotGoToALockedAndAnOpenSecret()
+    void sameValueForLockedAndUnlockedSecretsIsRejected()
     {
         const QString ref = newRef();
         SubmitRequestDialog *form = fixture().openForm(ref);
@@ -284,7 +284,7 @@ private Q_SLOTS:
         QVERIFY(!fixture().hasReachedServer("both-canary"));
     }
 
-    void ownLockFileCountsIfTheServerSaysNotLocked()
+    void localLockFileAppliesEvenIfServerReportsUnlocked()
     {
         fixture().broker.sql("CREATE TABLE true_locks AS SELECT * FROM agent_locks");
         fixture().broker.sql("DELETE FROM agent_locks");
@@ -301,7 +301,7 @@ private Q_SLOTS:
         QCOMPARE(fixture().calls(signedCall), 1U);
     }
 
-    void noValueIsSentIfOnlyTheServerSaysLocked()
+    void valueIsNotSentForLockedSecretWithoutLockFile()
     {
         QVERIFY(lock::removeOwnLock(lock::readOwnLocks().value().at(0)));
         SubmitRequestDialog *form = fixture().openForm(newRef());
@@ -315,7 +315,7 @@ private Q_SLOTS:
         QVERIFY(!fixture().hasReachedServer("no-file-canary"));
     }
 
-    void nothingIsSentAfterAnErrorOfTheLockFiles_data()
+    void damagedLockFileOrLookalikePathBlocksSubmission_data()
     {
         QTest::addColumn<QString>("ref");
         QTest::addColumn<QString>("problem");
@@ -323,7 +323,7 @@ private Q_SLOTS:
         QTest::newRow("misspelt") << u"Prod/db"_s << u"similar to the locked location"_s;
     }
 
-    void nothingIsSentAfterAnErrorOfTheLockFiles()
+    void damagedLockFileOrLookalikePathBlocksSubmission()
     {
         QFETCH(QString, ref);
         QFETCH(QString, problem);
@@ -338,7 +338,7 @@ private Q_SLOTS:
         SB_TRY_CONTAINS(form->problem(), problem);
     }
 
-    void serversClockDoesNotLengthenAnOrder()
+    void orderTimesIgnoreServerClock()
     {
         SubmitRequestDialog *form = fixture().openForm(newRef());
         LockedFixture::enterValue(form, "value");
@@ -372,7 +372,7 @@ private Q_SLOTS:
         QCOMPARE(fixture().calls("POST /api/v1/requests/"), 0U);
     }
 
-    void falseRequestIsNotSigned_data()
+    void tamperedRequestIsNotSigned_data()
     {
         QTest::addColumn<QByteArray>("lie");
         QTest::addColumn<QString>("refusal");
@@ -382,7 +382,7 @@ private Q_SLOTS:
             << "order_text = replace(order_text, 'OPS-7', 'OPS-8')"_ba << u"signature"_s;
     }
 
-    void falseRequestIsNotSigned()
+    void tamperedRequestIsNotSigned()
     {
         QFETCH(QByteArray, lie);
         QFETCH(QString, refusal);
@@ -406,7 +406,7 @@ private Q_SLOTS:
                         u"Requesters cannot approve their own orders"_s);
     }
 
-    void undoOfAnotherOrderIsNotSigned()
+    void undoOfTamperedOrderIsNotSigned()
     {
         const QString ref = newRef();
         const QString change = changeByCarl(ref);
@@ -431,7 +431,7 @@ private Q_SLOTS:
         QCOMPARE(fixture().statusOf(undo.id.toString(QUuid::WithoutBraces)), u"pending"_s);
     }
 
-    void falseChangeIsNotUndone()
+    void tamperedChangeCannotBeUndone()
     {
         const QString change = changeByCarl(newRef());
         fixture().falsify(change, R"(target_keys = '["NOTE"]')");
@@ -440,7 +440,7 @@ private Q_SLOTS:
         QVERIFY(!buttonOf(undo).isVisible());
     }
 
-    void undoGoesByTheKeptOrder()
+    void undoUsesLocallyStoredOrder()
     {
         const QString ref = newRef();
         const QString id = fixture().requestChange(ref);
@@ -450,7 +450,7 @@ private Q_SLOTS:
         SB_TRY_CONTAINS(orderIn(undo, u"undoneOrder"_s), ref + u" for dora"_s);
     }
 
-    void changeOfAFormerKeyIsUndoneAndItsOrderKept()
+    void undoOfChangeSignedWithOldKeyIsSentAndStored()
     {
         const QString ref = newRef();
         const QString change = changeByCarl(ref);
@@ -472,7 +472,7 @@ private Q_SLOTS:
         QVERIFY(LockedFixture::waitFor([&] { return lock::keptRequestIds().size() == kept + 1; }));
     }
 
-    void correctionGoesByTheKeptOrder()
+    void correctionUsesLocallyStoredOrder()
     {
         const QString ref = newRef();
         const QString id = fixture().requestChange(ref);
@@ -489,7 +489,7 @@ private Q_SLOTS:
         QVERIFY(!fixture().hasReachedServer("corrected-canary"));
     }
 
-    void changeWithoutItsReceiptIsNotGreen_data()
+    void changeWithoutValidReceiptIsShownAsUnconfirmed_data()
     {
         QTest::addColumn<QByteArray>("lie");
         QTest::newRow("none") << "receipt = ''"_ba;
@@ -498,7 +498,7 @@ private Q_SLOTS:
         QTest::newRow("below another change") << R"(target_keys = '["NOTE"]')"_ba;
     }
 
-    void changeWithoutItsReceiptIsNotGreen()
+    void changeWithoutValidReceiptIsShownAsUnconfirmed()
     {
         QFETCH(QByteArray, lie);
         const QString ref = newRef();
@@ -523,7 +523,7 @@ private Q_SLOTS:
         SB_TRY_CONTAINS(console::noticeOfSubmissions({request}), u"not been confirmed"_s);
     }
 
-    void earlierRequestDoesNotPassForANewOne()
+    void replayedEarlierRequestIsNotAcceptedAsNewOne()
     {
         const QString ref = newRef();
         const QString earlier = fixture().requestChange(ref);
@@ -549,7 +549,7 @@ private Q_SLOTS:
             console::exactText(lock::findKeptOrder(QUuid(earlier)).value().value().order.made));
     }
 
-    void serversWordsDoNotPassForTheConfirmation()
+    void serverProgressTextCannotSpoofConfirmation()
     {
         api::AccessRequest unverified = fixture().request(fixture().requestChange(newRef()));
         unverified.status = api::RequestStatus::Approved;
@@ -558,7 +558,7 @@ private Q_SLOTS:
                         u"Reported by the server: "_s + unverified.progressText);
     }
 
-    void changeWithoutAnOrderIsNotGreen()
+    void lockedChangeWithoutOrderIsFlagged()
     {
         api::AccessRequest invented{.id = QUuid::createUuid(),
                                     .status = api::RequestStatus::Executed,
@@ -571,14 +571,14 @@ private Q_SLOTS:
         QCOMPARE(console::checkExecution(invented).value().text, lock::withoutOrderText);
     }
 
-    void falseValueIsNotShown_data()
+    void forgedValueIsNotRevealed_data()
     {
         QTest::addColumn<bool>("isPlain");
         QTest::newRow("plain, and without an order") << true;
         QTest::newRow("that of another key") << false;
     }
 
-    void falseValueIsNotShown()
+    void forgedValueIsNotRevealed()
     {
         QFETCH(bool, isPlain);
         const QString id = fixture().readOf(newRef());
@@ -597,7 +597,7 @@ private Q_SLOTS:
         QCOMPARE(revealedIn(dialog, u"PASSWORD"_s), QByteArray());
     }
 
-    void readWithoutAKeptOrderIsNotRevealed_data()
+    void readWithoutLocallyStoredOrderIsNotRevealed_data()
     {
         QTest::addColumn<QByteArray>("lie");
         QTest::newRow("an order") << "effective_ref = 'dev/db'"_ba;
@@ -605,7 +605,7 @@ private Q_SLOTS:
         QTest::newRow("a locked target") << QByteArray(noOrder + ", effective_ref = 'dev/db'");
     }
 
-    void readWithoutAKeptOrderIsNotRevealed()
+    void readWithoutLocallyStoredOrderIsNotRevealed()
     {
         QFETCH(QByteArray, lie);
         const QString id = fixture().readOf(newRef());
@@ -634,7 +634,7 @@ private Q_SLOTS:
                         u"Revealing values again is not supported"_s);
     }
 
-    void askedValueIsNotEntered()
+    void supplyingValueIsRefusedForLockedSecret()
     {
         console::EnterValueDialog dialog(fixture().session(), {{.keyName = u"PASSWORD"_s,
                                                                 .requestId = QUuid::createUuid(),

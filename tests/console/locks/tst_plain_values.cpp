@@ -146,7 +146,7 @@ private Q_SLOTS:
 
     void cleanupTestCase() { m_fixture.reset(); }
 
-    void correctionThatTheServerLeadsElsewhereAsksFirst()
+    void correctionRedirectedToUnlockedSecretAsksFirst()
     {
         const QString id = fixture().requestChange(u"prod/db"_s);
         // Under another ID, this machine finds no order for the request.
@@ -168,7 +168,7 @@ private Q_SLOTS:
         QTRY_COMPARE(fixture().calls(plainCall), 1U);
     }
 
-    void nameOfTheServerIsNotTypedByChangingItsEnd()
+    void editedServerSuppliedNameStillNeedsConfirmation()
     {
         SubmitRequestDialog *form = fixture().openForm(lookalike);
         auto *field = LockedFixture::child<QLineEdit>(form, u"secret"_s);
@@ -182,7 +182,7 @@ private Q_SLOTS:
         checkLayout(form, u"form-lookalike"_s);
     }
 
-    void formForSeveralSealsOrAsksForEach()
+    void multiSecretFormSealsLockedAndConfirmsUnlockedValues()
     {
         console::FormDialog *form = formForSeveral("sealed-canary", "plain-canary");
         LockedFixture::pressSend(form);
@@ -232,7 +232,7 @@ private Q_SLOTS:
         QVERIFY(!fixture().hasReachedServer("hurried-canary"));
     }
 
-    void valueThatChangesWhileTheFormAsksForLocksIsNotSent()
+    void valueEditedDuringLockCheckIsNotSent()
     {
         removeLockFile();
         fixture().proxy.spoil(previewCall, {.status = 500});
@@ -248,7 +248,7 @@ private Q_SLOTS:
         QVERIFY(fixture().hasReachedServer("half-typed"));
     }
 
-    void typedNameNeedsNoQuestion()
+    void typedSecretNameNeedsNoConfirmation()
     {
         SubmitRequestDialog *form = formWithTyped(u"dev/typed"_s);
         QCOMPARE(bannerIn(form, u"lock"_s), QString());
@@ -256,7 +256,7 @@ private Q_SLOTS:
         QTRY_COMPARE(fixture().calls(plainCall), 1U);
     }
 
-    void typedNameThatTheServerPutsInAnotherStoreAsksFirst()
+    void typedNameResolvedToAnotherStoreNeedsConfirmation()
     {
         const test::Reply reported = fixture().broker.asAgent(
             fixture().broker.mintAgent(), "POST", u"/secrets/bulk"_s,
@@ -271,14 +271,14 @@ private Q_SLOTS:
                         u"vault eu2 kv/prod/namesake"_s);
     }
 
-    void printedNameOfALockedSecretIsSealed()
+    void valueIsSealedWhenLockedNameHasStorePrefix()
     {
         enterAndSend(formWithTyped(u"eu:prod/db"_s), "named-canary");
         QTRY_COMPARE(fixture().calls("POST /api/v1/requests/signed\n"), 1U);
         QVERIFY(!fixture().hasReachedServer("named-canary"));
     }
 
-    void lateResponseLeavesATypedPrefix()
+    void lateSearchResponseDoesNotOverwriteTypedPrefix()
     {
         SubmitRequestDialog *form = formWithLateSearch();
         addText(form, u"secret"_s, u"db"_s);
@@ -288,7 +288,7 @@ private Q_SLOTS:
         expectSealed(form, "late-canary");
     }
 
-    void earlierResponseLeavesATypedPrefixWhenThePathChanges()
+    void typedPrefixSurvivesPathEditAfterSearchResponse()
     {
         SubmitRequestDialog *form = formWithLateSearch();
         addText(form, u"secret"_s, u"db"_s);
@@ -299,7 +299,7 @@ private Q_SLOTS:
         expectSealed(form, "earlier-canary");
     }
 
-    void choiceThatRemovesAPrefixAsksFirst()
+    void suggestionThatRemovesPrefixNeedsConfirmation()
     {
         SubmitRequestDialog *form = formWithLateSearch();
         form->activateWindow();
@@ -315,7 +315,7 @@ private Q_SLOTS:
                         u"Not locked: vault eu kv/db."_s);
     }
 
-    void eachListedSecretIsTypedOrConfirmed()
+    void onlySecretsNotTypedByUserNeedConfirmation()
     {
         SubmitRequestDialog *form = formWithTyped(u"dev/own"_s);
         test::clickOn(form, u"anotherSecret"_s);
@@ -331,7 +331,7 @@ private Q_SLOTS:
         QTRY_COMPARE(fixture().calls(plainCall), 2U);
     }
 
-    void askedValueAsksFirst()
+    void supplyingPlaintextValueNeedsConfirmation()
     {
         console::EnterValueDialog dialog(fixture().session(), {{.keyName = u"PASSWORD"_s,
                                                                 .requestId = QUuid::createUuid(),
@@ -348,7 +348,7 @@ private Q_SLOTS:
         QTRY_VERIFY(fixture().hasReachedServer("asked-canary"));
     }
 
-    void linkIsRefusedOrAsksFirst()
+    void valueLinkIsRefusedIfLockedAndConfirmedOtherwise()
     {
         api::AccessRequest request{.requesterId = fixture().session().user().id,
                                    .status = api::RequestStatus::Pending,
@@ -366,7 +366,7 @@ private Q_SLOTS:
         QVERIFY(banner.findChild<console::ValueLinkDialog *>());
     }
 
-    void plainRequestDoesNotGetTheIdOfAnOrder()
+    void responseReusingIdOfSignedOrderIsRejected()
     {
         const api::AccessRequest earlier = fixture().request(fixture().requestChange(u"prod/a"_s));
         const QPointer form = formWithTyped(u"dev/again"_s);

@@ -61,7 +61,7 @@ private Q_SLOTS:
         qputenv("DBUS_SESSION_BUS_ADDRESS", "unix:path=/nonexistent");
     }
 
-    void theNewPasswordLeadsOn()
+    void requiredPasswordChangeCompletesSignIn()
     {
         ConsoleFixture fixture;
         const QPointer<ChangePasswordDialog> dialog = dialogAfterLogin(fixture);
@@ -77,7 +77,7 @@ private Q_SLOTS:
         QVERIFY(!fixture.window().loginDialog());
     }
 
-    void whoIsSignedInCanChangeIt()
+    void signedInUserCanChangePassword()
     {
         ConsoleFixture fixture;
         fixture.signIn(u"approver"_s);
@@ -95,7 +95,7 @@ private Q_SLOTS:
                  1);
     }
 
-    void whoCancelsKeepsTheStoredSession()
+    void cancellingKeepsStoredSession()
     {
         ConsoleFixture fixture;
         console::ConnectionProfile profile = fixture.store().profiles().front();
@@ -162,7 +162,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.count("users WHERE needs_new_password"), 1);
     }
 
-    void aDemandInTheMiddleIsMetToo()
+    void passwordChangeRequiredMidSessionReturnsToSamePage()
     {
         ConsoleFixture fixture;
         fixture.signIn(u"approver"_s);

@@ -23,7 +23,7 @@ class TestLogin : public QObject
 
 private Q_SLOTS:
 
-    void aWrongPasswordIsReportedAndNothingIsShown()
+    void wrongPasswordShowsErrorAndOpensNoPage()
     {
         ConsoleFixture fixture;
         fixture.window().begin();
@@ -138,7 +138,7 @@ private Q_SLOTS:
             ConsoleFixture::waitFor([&] { return login->height() == login->sizeHint().height(); }));
     }
 
-    void anUntrustedCertificateIsAskedAboutInPlace()
+    void untrustedCertificateIsConfirmedInLoginForm()
     {
         const test::TlsIdentity identity = test::makeTlsIdentity(u"127.0.0.1"_s);
         test::ScriptedBroker broker(identity.configuration);
@@ -162,7 +162,7 @@ private Q_SLOTS:
                  client::fingerprintOf(identity.configuration.localCertificate()));
     }
 
-    void aServerIsRemovedAfterAQuestion()
+    void removingServerNeedsConfirmation()
     {
         ConsoleFixture fixture;
         fixture.window().begin();
@@ -181,7 +181,7 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::child<QLineEdit>(login, u"server"_s)->isVisible());
     }
 
-    void whatIsTypedWhenTheSessionEndsIsNoPassword()
+    void typingAsSessionEndsDoesNotReachPasswordField()
     {
         ConsoleFixture fixture;
         fixture.signIn(u"developer"_s);
@@ -208,7 +208,7 @@ private Q_SLOTS:
         QVERIFY(!ConsoleFixture::child<QCheckBox>(login, u"remember"_s)->isEnabled());
     }
 
-    void whoMayApproveFindsTheInbox()
+    void approverSeesPendingRequestInInbox()
     {
         ConsoleFixture fixture;
         fixture.broker.submitPatch();
@@ -219,7 +219,7 @@ private Q_SLOTS:
         QVERIFY(fixture.window().windowTitle().startsWith(u"(1)"_s));
     }
 
-    void whoMayNotApproveIsOfferedNothingToDecide()
+    void nonApproverSeesOnlyAllRequestsTab()
     {
         ConsoleFixture fixture;
         fixture.signIn(u"auditor"_s);

@@ -104,7 +104,7 @@ private Q_SLOTS:
         QCOMPARE(login->problem(), QString());
     }
 
-    void theConsoleDoesNotWaitForever()
+    void browserSignInTimesOutAfterTenMinutes()
     {
         auto *login = m_fixture->dialog<console::LoginDialog>();
         auto *begin = ConsoleFixture::child<QPushButton>(login, u"withProvider"_s);
@@ -134,7 +134,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->session().user().email, u"approver@example.org"_s);
     }
 
-    void browserSignsIn()
+    void signInThroughBrowserSucceeds()
     {
         m_provider.behave({});
         if (m_fixture->session().isSignedIn())
@@ -146,7 +146,7 @@ private Q_SLOTS:
     }
 
     /// People would type the password of their company's account there.
-    void noPasswordIsAskedWhereNoneCounts()
+    void passwordFieldIsHiddenWhenPasswordLoginIsRestricted()
     {
         m_fixture = std::make_unique<ConsoleFixture>([this](config::ServerConfig &config) {
             configure(config);
@@ -170,7 +170,7 @@ private Q_SLOTS:
     }
 
     /// Meanwhile the browser is the active window.
-    void keysReachTheListAfterwards()
+    void pageHasKeyboardFocusAfterBrowserSignIn()
     {
         QTRY_VERIFY(!m_fixture->window().loginDialog());
         QWidget browser;

@@ -99,7 +99,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.count("approvals WHERE comment = 'checked'"), 1);
     }
 
-    void itAsksForTheCodeToo()
+    void reauthenticationAsksForSecondFactorCode()
     {
         ConsoleFixture fixture;
         requireFreshVotes(fixture);
@@ -132,7 +132,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.statusOf(id), u"approved"_s);
     }
 
-    void theSecurityKeyGivesTheCode()
+    void reauthenticationAcceptsSecurityKeyCode()
     {
         const QUrl site(u"https://broker.example.org"_s);
         ConsoleFixture fixture(
@@ -165,7 +165,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.statusOf(id), u"approved"_s);
     }
 
-    void cancelKeepsTheSessionAndTheText()
+    void cancelKeepsSessionAndVoteComment()
     {
         ConsoleFixture fixture;
         requireFreshVotes(fixture);
@@ -187,7 +187,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.statusOf(id), u"approved"_s);
     }
 
-    void aLockedConsoleDropsTheQuestion()
+    void lockingConsoleClosesReauthenticationDialog()
     {
         ConsoleFixture fixture;
         requireFreshVotes(fixture);
@@ -207,7 +207,7 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor([&] { return vote.isNull(); }));
     }
 
-    void theIdentityProviderProves()
+    void reauthenticationWorksThroughIdentityProvider()
     {
         QDesktopServices::setUrlHandler(u"http"_s, this, "visit");
         test::ScriptedProvider provider;

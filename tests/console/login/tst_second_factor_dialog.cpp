@@ -125,7 +125,7 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor([&] { return fixture.session().isSignedIn(); }));
     }
 
-    void theSecurityKeyGivesTheCode()
+    void signInAcceptsSecurityKeyCode()
     {
         QDesktopServices::setUrlHandler(u"https"_s, this, "visit");
         const QUrl site(u"https://broker.example.org"_s);
@@ -149,7 +149,7 @@ private Q_SLOTS:
         QDesktopServices::unsetUrlHandler(u"https"_s);
     }
 
-    void theSecurityKeyAloneDisablesIt()
+    void secondFactorCanBeDisabledWithSecurityKey()
     {
         const QUrl site(u"https://broker.example.org"_s);
         ConsoleFixture fixture(
@@ -176,7 +176,7 @@ private Q_SLOTS:
         QCOMPARE(dialog->problem(), QString());
     }
 
-    void whoGoesBackTypesThePasswordAgain()
+    void goingBackFromCodePromptClearsPassword()
     {
         ConsoleFixture fixture;
         (void)test::enableSecondFactor(fixture.broker, u"developer"_s);
@@ -209,7 +209,7 @@ private Q_SLOTS:
         QVERIFY(fixture.session().isSignedIn());
     }
 
-    void itIsEnabledAndDisabled()
+    void secondFactorCanBeEnabledAndDisabled()
     {
         ConsoleFixture fixture;
         fixture.signIn(u"developer"_s);
@@ -249,7 +249,7 @@ private Q_SLOTS:
         QVERIFY(fixture.session().isSignedIn());
     }
 
-    void itOffersToRevokeApiTokens()
+    void setupOffersToRevokeApiTokens()
     {
         ConsoleFixture fixture;
         fixture.broker.makeToken(u"developer"_s);
@@ -269,7 +269,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.count("api_tokens WHERE revoked_at IS NULL"), 0);
     }
 
-    void aRequiredOneComesFirst()
+    void requiredSecondFactorIsSetUpBeforeSignInCompletes()
     {
         ConsoleFixture fixture(
             [](config::ServerConfig &config) { config.requiresSecondFactor = true; });
@@ -290,7 +290,7 @@ private Q_SLOTS:
         QVERIFY(fixture.window().page(u"secrets"_s)->isVisible());
     }
 
-    void whoDoesNotSetItUpIsSignedOut()
+    void decliningRequiredSetupSignsOut()
     {
         ConsoleFixture fixture(
             [](config::ServerConfig &config) { config.requiresSecondFactor = true; });
@@ -305,7 +305,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.count("users WHERE second_factor"), 0);
     }
 
-    void aLockedConsoleForgetsTheKey()
+    void lockingConsoleWipesSetupKey()
     {
         ConsoleFixture fixture;
         fixture.signIn(u"developer"_s);
@@ -323,7 +323,7 @@ private Q_SLOTS:
         QVERIFY(!key->isVisible());
     }
 
-    void administratorsRemoveItAfterALoss()
+    void adminCanResetSecondFactor()
     {
         ConsoleFixture fixture;
         (void)test::enableSecondFactor(fixture.broker, u"developer"_s);

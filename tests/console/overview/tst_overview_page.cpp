@@ -53,7 +53,7 @@ class TestOverviewPage : public QObject
 
 private Q_SLOTS:
 
-    void linesHaveTheirOrderAndManyOfAKindHideNoOther()
+    void attentionItemsAreOrderedAndSummarizedByKind()
     {
         const auto now = core::Timestamp::fromSeconds(1'780'000'000);
         console::OverviewFacts facts;
@@ -90,7 +90,7 @@ private Q_SLOTS:
     }
 
     /// The demo has such a rule, because it runs without a mail server.
-    void aRuleWithoutChannelsIsNoAlarm()
+    void ruleWithoutChannelsIsShownAsInfoOnly()
     {
         const api::Workflow workflow{.id = QUuid::createUuid(), .notificationChannels = {}};
         const api::Policy policy{.selector = {{u"environment_type"_s, u"prod"_s}},
@@ -103,7 +103,7 @@ private Q_SLOTS:
         QCOMPARE(lines.front().tone, console::Tone::Info);
     }
 
-    void aCompanySeesItsProblems()
+    void overviewListsProblemsOfSampleCompany()
     {
         ConsoleFixture fixture;
         const test::SampleCompany company(fixture.broker);
@@ -147,14 +147,14 @@ private Q_SLOTS:
                  QString());
     }
 
-    void aNameInAToolTipStaysText()
+    void markupInToolTipIsEscaped()
     {
         console::ActionButton button(nullptr);
         button.setAction({.what = u"<b>x</b>"_s}, {});
         QCOMPARE(button.toolTip(), u"<p>&lt;b&gt;x&lt;/b&gt;</p>"_s);
     }
 
-    void aNewServerHasThreeSteps()
+    void newServerShowsThreeSetupSteps()
     {
         ConsoleFixture fixture;
         fixture.broker.sql("DELETE FROM users WHERE email <> 'admin@example.org'");
@@ -168,7 +168,7 @@ private Q_SLOTS:
         QTRY_COMPARE(verdictOf(page), u"2 items need attention"_s);
     }
 
-    void aButtonIsNotFilteredByWhatWasChosenBefore()
+    void overviewButtonClearsPreviousListFilter()
     {
         ConsoleFixture fixture;
         const QString pending = fixture.broker.submitPatch();
@@ -187,7 +187,7 @@ private Q_SLOTS:
         }
     }
 
-    void allIsWellOnlyIfEveryCallHasSucceeded()
+    void allClearIsShownOnlyIfEveryCallSucceeds()
     {
         test::ProxiedFixture fixture;
         console::Page *page = overviewOf(fixture, u"auditor"_s);
@@ -213,7 +213,7 @@ private Q_SLOTS:
                  sectionIn(page, u"coverage"_s).contains(u"Loading…"_s));
     }
 
-    void eachPermissionAloneCausesNoRefusal()
+    void overviewMakesNoDeniedCallsForAnySinglePermission()
     {
         ConsoleFixture fixture;
         const test::SampleCompany company(fixture.broker);
@@ -261,7 +261,7 @@ private Q_SLOTS:
         QTRY_VERIFY(checks() >= afterChanges + 2);
     }
 
-    void theDaysStayATable()
+    void tableViewOfDailyStatsSurvivesRestart()
     {
         ConsoleFixture fixture;
         fixture.broker.submitPatch();

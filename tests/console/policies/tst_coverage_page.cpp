@@ -91,7 +91,7 @@ class TestCoveragePage : public QObject
 
 private Q_SLOTS:
 
-    void anAuditorReadsAndExportsIt()
+    void auditorCanViewAndExportCoverage()
     {
         CoveredShop shop;
         shop.make(u"/api/v1/policies"_s,
@@ -118,7 +118,7 @@ private Q_SLOTS:
         QCOMPARE(file.readAll(), shop.broker.get(u"/api/v1/coverage?csv=true"_s, u"ida"_s).body);
     }
 
-    void halfARuleIsNoRuleOfItsOwn()
+    void partlyDefaultCoverageIsLabeledDefaultRule()
     {
         const api::Requirement own{.workflowId = QUuid::createUuid(), .policy = u"own"_s};
         const api::Requirement usual{.workflowId = QUuid::createUuid(), .policy = u"all"_s};
@@ -134,7 +134,7 @@ private Q_SLOTS:
         QCOMPARE(cover({}, {}), u"Refused"_s);
     }
 
-    void tenMistakesAreNoticedEvenInAHurry()
+    void mistypedPathsAreCaughtEvenIfSavedBeforePreview()
     {
         CoveredShop shop;
         shop.signIn(u"admin"_s);
@@ -160,7 +160,7 @@ private Q_SLOTS:
         }
     }
 
-    void aDeadPathIsRefusedUntilItIsCorrected()
+    void pathThatCanNeverMatchIsRefusedUntilCorrected()
     {
         CoveredShop shop;
         shop.make(u"/api/v1/environments"_s,
@@ -186,7 +186,7 @@ private Q_SLOTS:
         test::waitUntilClosed(form.data());
     }
 
-    void aGrantIsOfferedTheNearPath()
+    void grantFormSuggestsFixForMistypedPath()
     {
         CoveredShop shop;
         shop.signIn(u"admin"_s);
@@ -204,7 +204,7 @@ private Q_SLOTS:
                     .contains(u"Covers 2 secrets"_s));
     }
 
-    void eachWeakeningIsShownFirst()
+    void weakeningIsPreviewedBeforeSaving()
     {
         CoveredShop shop;
         shop.signIn(u"admin"_s);
@@ -226,7 +226,7 @@ private Q_SLOTS:
         QCOMPARE(shop.broker.count("policy_rules WHERE name = 'shop' AND enabled"), 1);
     }
 
-    void anUnknownEffectNeedsASecondStepAndIsShownAfterwards_data()
+    void failedDryRunNeedsConfirmationAndShowsEffectAfterSave_data()
     {
         QTest::addColumn<QString>("page");
         QTest::addColumn<QString>("button");
@@ -235,7 +235,7 @@ private Q_SLOTS:
         QTest::newRow("form") << u"policies"_s << u"editPolicy"_s;
     }
 
-    void anUnknownEffectNeedsASecondStepAndIsShownAfterwards()
+    void failedDryRunNeedsConfirmationAndShowsEffectAfterSave()
     {
         QFETCH(QString, page);
         QFETCH(QString, button);
@@ -266,7 +266,7 @@ private Q_SLOTS:
         QVERIFY2(message.contains(u"2 secrets get WEAKER"_s), qPrintable(message));
     }
 
-    void aDryRunWaitsForTheOneBefore()
+    void onlyOneDryRunIsInFlightAtATime()
     {
         CoveredShop shop;
         shop.signIn(u"admin"_s);
@@ -289,7 +289,7 @@ private Q_SLOTS:
         QCOMPARE(preview.text(), u"last"_s);
     }
 
-    void theEffectComesBeforeAFreshLogin()
+    void effectIsShownBeforeFreshLoginPrompt()
     {
         CoveredShop shop([](config::ServerConfig &config) {
             config.adminFreshLogin = std::chrono::minutes(15);
@@ -310,7 +310,7 @@ private Q_SLOTS:
         QCOMPARE(shop.broker.count("policy_rules WHERE name = 'shop' AND enabled"), 0);
     }
 
-    void aStoresNameAndMountShowTheirWeakening()
+    void storeRenameAndMountChangePreviewWeakening()
     {
         CoveredShop shop;
         const QString lax =
@@ -330,7 +330,7 @@ private Q_SLOTS:
         QCOMPARE(shop.broker.count("stores WHERE name = 'eu-1' AND default_mount = 'kv'"), 1);
     }
 
-    void anEnvironmentsTypeShowsItsWeakening()
+    void environmentTypeChangePreviewsWeakening()
     {
         CoveredShop shop;
         const QString id =
@@ -354,7 +354,7 @@ private Q_SLOTS:
         QVERIFY2(previewText.contains(u"2 secrets get WEAKER"_s), qPrintable(previewText));
     }
 
-    void aGroupsGrantIsOfferedTheNearPath()
+    void groupGrantFormSuggestsFixForMistypedPath()
     {
         CoveredShop shop;
         shop.signIn(u"admin"_s);
@@ -374,7 +374,7 @@ private Q_SLOTS:
                     .contains(u"Covers 2 secrets"_s));
     }
 
-    void everythingInTheListIsTheWholeStore()
+    void everythingOptionProtectsWholeStore()
     {
         CoveredShop shop;
         shop.signIn(u"admin"_s);
@@ -392,7 +392,7 @@ private Q_SLOTS:
         QVERIFY(form->findChild<console::ChangePreview *>()->details().contains(u"to every mount"));
     }
 
-    void aFolderJoinsTheRuleForProduction()
+    void folderProtectedWithoutApproversUsesProductionRule()
     {
         CoveredShop shop;
         shop.addPolicy("production", shop.workflow, R"({"environment_type":"prod"})");
@@ -445,7 +445,7 @@ private Q_SLOTS:
         QCOMPARE(shop.broker.count("roles WHERE name ~ '^crm'"), 0);
     }
 
-    void anEmptyFolderIsShownWithTheNoteOnTheMount()
+    void previewOfEmptyFolderWarnsAboutChangedMount()
     {
         CoveredShop shop;
         shop.broker.sql("UPDATE stores SET default_mount = 'wrong'");
@@ -457,7 +457,7 @@ private Q_SLOTS:
                         .contains(u"Check store “eu-1” first. Its agents now report"));
     }
 
-    void theListOfChangesOutsideSaysWhatIsNotWatched()
+    void secretsPageNotesWhenOutsideChangesAreNotDetected()
     {
         CoveredShop shop;
         shop.signIn(u"admin"_s);
@@ -469,7 +469,7 @@ private Q_SLOTS:
                         .contains(u"are not detected"));
     }
 
-    void approversAreChosenAndProductionIsPreset()
+    void protectFormPresetsProductionAndAcceptsApprovers()
     {
         CoveredShop shop;
         shop.signIn(u"admin"_s);
@@ -494,7 +494,7 @@ private Q_SLOTS:
         QVERIFY(!production->isChecked());
     }
 
-    void anObjectionIsAcceptedOnlyOnceItIsSeen()
+    void previewWarningMustBeShownBeforeSaving()
     {
         CoveredShop shop;
         shop.signIn(u"admin"_s);

@@ -46,7 +46,7 @@ class TestPolicyOrder : public QObject
 
 private Q_SLOTS:
 
-    void whereThereIsRoomOnlyOneChanges()
+    void moveIntoPriorityGapChangesOnlyMovedPolicy()
     {
         const std::vector<Policy> policies{aPolicy(1, 300), aPolicy(2, 200), aPolicy(3, 100)};
         const auto changes = console::movedPolicy(policies, 2, 1);
@@ -57,7 +57,7 @@ private Q_SLOTS:
         QVERIFY(console::movedPolicy(policies, 1, 2).empty());
     }
 
-    void nobodyElseIsPassed()
+    void moveNeverReordersOtherPolicies()
     {
         auto &random = *QRandomGenerator::global();
         for (int round = 0; round < 2000; ++round) {

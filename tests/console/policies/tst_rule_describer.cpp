@@ -79,7 +79,7 @@ private Q_SLOTS:
         QCOMPARE(test::detailIn(page, u"Priority"_s), u"200"_s);
     }
 
-    void aSegmentOfTheBarOpensItsFolders()
+    void coverageBarSegmentOpensItsFolders()
     {
         console::ObjectPage *page = rulesFor(u"admin"_s);
         QVERIFY(test::offers(page, u"protectBare"_s));
@@ -91,7 +91,7 @@ private Q_SLOTS:
         QCOMPARE(folders->panel().filter().rowCount(), 1);
     }
 
-    void lintAndCoverageWaitForAChangeOfRules()
+    void lintAndCoverageReloadOnlyOnRuleChangeOrRefresh()
     {
         console::ObjectPage *page = rulesFor(u"admin"_s);
         const auto calls = [this] {
@@ -109,7 +109,7 @@ private Q_SLOTS:
         QTRY_COMPARE(calls(), before + 4);
     }
 
-    void eachPermissionAloneKeepsItsPart()
+    void policyAndWorkflowPermissionsShowOnlyOwnActions()
     {
         for (const QString &permission : {u"policy.edit"_s, u"workflow.edit"_s}) {
             m_fixture->addRole(permission, "[\"" + permission.toUtf8() + "\"]");
@@ -131,7 +131,7 @@ private Q_SLOTS:
         }
     }
 
-    void aPartialCoverageSaysSo()
+    void partialCoverageIsLabeled()
     {
         m_fixture->addRole(u"rulers"_s, R"(["policy.edit"])");
         m_fixture->broker.grant(m_fixture->broker.addUser(u"pia"_s, {u"rulers"_s}), u"developer"_s,
@@ -139,7 +139,7 @@ private Q_SLOTS:
         QVERIFY(rulesFor(u"pia"_s)->findChild<QLabel *>(u"partial"_s)->isVisible());
     }
 
-    void anOlderServerHasNoWordsAndNoCoverage()
+    void rulesFromOlderServerAreDescribedWithoutCoverage()
     {
         const QByteArray workflow =
             m_fixture->broker.value("SELECT id FROM workflow_definitions WHERE name = 'production'")
@@ -164,7 +164,7 @@ private Q_SLOTS:
                  QString());
     }
 
-    void sharedDisabledAndUnusedOnesAreMarked()
+    void disabledRulesAndSharedOrUnusedWorkflowsAreMarked()
     {
         m_fixture->broker.sql(R"(INSERT INTO workflow_definitions (name) VALUES ('<b>x</b>');
             INSERT INTO policy_rules (name, priority, selector, enabled, workflow_id)
@@ -187,7 +187,7 @@ private Q_SLOTS:
                  QString());
     }
 
-    void theRemedyOfAFindingMovesTheRule()
+    void suggestedFixForLintFindingMovesRule()
     {
         console::ObjectPage *page = rulesFor(u"admin"_s);
         chooseRow(page, u"Every production"_s);
@@ -200,7 +200,7 @@ private Q_SLOTS:
         QTRY_VERIFY(!test::offers(page, u"moveAsAdvised"_s));
     }
 
-    void aServerWithoutMailsOffersNone()
+    void addingEmailChannelWarnsIfServerCannotSendEmail()
     {
         console::ObjectPage *page = rulesFor(u"admin"_s);
         chooseRow(page, u"Default rule"_s);

@@ -44,7 +44,7 @@ private Q_SLOTS:
         m_fixture.reset();
     }
 
-    void theEffectHasItsOwnColumn()
+    void effectPreviewUpdatesWithoutResizingForm()
     {
         open(u"editPolicy"_s);
         const QSize size = m_form->size();
@@ -94,7 +94,7 @@ private Q_SLOTS:
         QVERIFY(test::cardIn(m_form).contains(u"In an emergency, on-call → nobody"_s));
     }
 
-    void aNewRuleIsForEverythingOnlyOnPurpose()
+    void catchAllRuleRequiresRemovingConditionExplicitly()
     {
         open(u"newPolicy"_s);
         QCOMPARE(m_form->focusWidget()->objectName(), u"secret_ref_prefix"_s);
@@ -111,7 +111,7 @@ private Q_SLOTS:
             u"Needs 2 approvers instead of 1 approver for reads., stricter"_s));
     }
 
-    void aRuleBelowAnOlderOnePromisesNothing()
+    void shadowedNewRuleShowsWarningInsteadOfEffect()
     {
         open(u"newPolicy"_s);
         test::setCondition(m_form, u"secret_ref_prefix"_s, u"shop/prod/"_s);
@@ -134,7 +134,7 @@ private Q_SLOTS:
         QVERIFY(test::sectionIn(m_form, u"decided"_s).endsWith(u"applies to 2 secrets."));
     }
 
-    void aNoteFoldsNothingThatWeakensOrWidens()
+    void previewNeverCollapsesWeakeningOrWiderAccess()
     {
         const console::PreviewResult result =
             console::previewResultOf({.rows = {{{}, {}, {}, true, false, {}, u"weaker"_s},
@@ -156,7 +156,7 @@ private Q_SLOTS:
                  qPrintable(json));
     }
 
-    void theListOfFoldersCutsNoRequirement()
+    void folderListDoesNotTruncateRequirements()
     {
         auto *page = m_fixture->page<console::TablePage>(u"coverage"_s);
         test::chooseRow(page, u"1 approval from team-leads and 1 approval from security"_s);
@@ -167,7 +167,7 @@ private Q_SLOTS:
             QVERIFY(table.widthOfTexts(column) <= table.columnWidth(column));
     }
 
-    void protectingWithATradeOffIsNoAlarm()
+    void protectingWithMixedEffectIsShownAsInfoOnly()
     {
         const std::unique_ptr<QDialog> form(
             console::protectFolder(m_fixture->session(), u"analytics/prod/"_s));
@@ -188,7 +188,7 @@ private Q_SLOTS:
             1);
     }
 
-    void aRuleMovedAboveIsSavedAtOnceAndCanBecomeAnException()
+    void promotedRuleIsSavedDirectlyAndAcceptsSuggestedCondition()
     {
         open(u"newPolicy"_s);
         test::setCondition(m_form, u"secret_ref_prefix"_s, u"shop/prod/"_s);

@@ -151,7 +151,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.get(path, u"admin"_s).status, 404);
     }
 
-    void aWorkflowGetsAndLosesAGroup()
+    void approverGroupCanBeAddedAndRemoved()
     {
         ConsoleFixture fixture;
         fixture.broker.sql("INSERT INTO roles (name, permissions) VALUES ('security', '[]')");
@@ -187,7 +187,7 @@ private Q_SLOTS:
         }
     }
 
-    void aNewPolicyLetsNothingThroughByItself()
+    void newPolicyDoesNotPreselectNoApprovalWorkflow()
     {
         ConsoleFixture fixture;
         workflowOf(fixture.broker, "at once", 0);
@@ -281,7 +281,7 @@ private Q_SLOTS:
         QCOMPARE(objectAt(fixture, path).value("name"_L1).toString(), u"all of production"_s);
     }
 
-    void aSharedWorkflowChangesOnlyAsTheUserSays()
+    void sharedWorkflowIsCopiedUnlessUserChoosesChangeAll()
     {
         ConsoleFixture fixture;
         const QString shared = workflowOf(fixture.broker, "one", 1);
@@ -312,7 +312,7 @@ private Q_SLOTS:
         QCOMPARE(needs(), u"one:one 2:2,three:one:0,two:one:0"_s);
     }
 
-    void aNewNameLeavesAWorkflowWithGroupsAlone()
+    void renamingRuleDoesNotModifyWorkflowWithGroups()
     {
         test::ProxiedFixture fixture;
         const QString role = fixture.broker.value("SELECT id FROM roles WHERE name = 'approver'");
@@ -357,7 +357,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.count("policy_rules WHERE name = 'billing' AND priority = 151"), 1);
     }
 
-    void aLaxPolicyBeforeAStrictOneIsDoubted()
+    void laxPolicyOverridingStrictOneNeedsConfirmation()
     {
         ConsoleFixture fixture;
         fixture.broker.sql("INSERT INTO projects (name) VALUES ('shop'); INSERT INTO environments "
@@ -386,7 +386,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.count("policy_rules WHERE name = 'billing'"), 1);
     }
 
-    void policiesStandInTheirOrderAndAreMoved()
+    void policiesAreListedByPriorityAndCanBeMoved()
     {
         ConsoleFixture fixture;
         const QString workflow = workflowOf(fixture.broker, "w", 1);
@@ -477,7 +477,7 @@ private Q_SLOTS:
         QCOMPARE(simulator.verdict() + test::cardIn(&simulator), QString());
     }
 
-    void aKnownSecretFillsTheSimulator()
+    void simulatorFillsInStoreOfKnownSecret()
     {
         ConsoleFixture fixture;
         const auto agent = fixture.broker.mintAgent();

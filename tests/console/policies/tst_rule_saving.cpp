@@ -103,14 +103,14 @@ class TestRuleSaving : public QObject
 
 private Q_SLOTS:
 
-    void theEditOfAColleagueIsAConflict_data()
+    void concurrentEditIsReportedAsConflict_data()
     {
         QTest::addColumn<bool>("isShared");
         QTest::newRow("a copy of a shared workflow") << true;
         QTest::newRow("place and approvers at once") << false;
     }
 
-    void theEditOfAColleagueIsAConflict()
+    void concurrentEditIsReportedAsConflict()
     {
         QFETCH(bool, isShared);
         RuledCrm crm;
@@ -164,7 +164,7 @@ private Q_SLOTS:
         QCOMPARE(crm.rules(), u"kv/crm/ careful 3"_s);
     }
 
-    void theInputFollowsARuleThatHasGotItsOwnWorkflow()
+    void editAppliesToRulesNewWorkflowAfterConflict()
     {
         RuledCrm crm;
         crm.addRule("shop", 90);
@@ -184,7 +184,7 @@ private Q_SLOTS:
         QCOMPARE(crm.rules(), u"crm/ own 4, shop/ careful 2"_s);
     }
 
-    void aConflictSavesNoHalf()
+    void conflictSavesNeitherPolicyNorWorkflow()
     {
         RuledCrm crm;
         const auto form = crm.open(u"editPolicy"_s);
@@ -220,7 +220,7 @@ private Q_SLOTS:
         QCOMPARE(crm.rules(), u"crm/ careful 2, shop/ Folder shop/ 1"_s);
     }
 
-    void aMoveIsSavedWholeOrNotAtAll()
+    void moveIsSavedAtomically()
     {
         RuledCrm crm;
         crm.addRule("first", 201);
@@ -242,7 +242,7 @@ private Q_SLOTS:
         QVERIFY(crm.rules().startsWith(u"crm/"_s));
     }
 
-    void aRuleThatHasChangedIsAConflictForItsApproversToo()
+    void concurrentPolicyChangeConflictsWithApproversOnlyEdit()
     {
         RuledCrm crm;
         const auto form = crm.open(u"editPolicy"_s);
@@ -257,7 +257,7 @@ private Q_SLOTS:
         QVERIFY(crm.proxy.requests("POST /api/v1/apply").empty());
     }
 
-    void aRuleThatSharesTheWorkflowMeanwhileIsAskedAbout()
+    void formAsksWhenWorkflowBecomesSharedDuringEdit()
     {
         RuledCrm crm;
         const auto form = crm.open(u"editPolicy"_s);
@@ -274,7 +274,7 @@ private Q_SLOTS:
         QCOMPARE(crm.rules(), u"crm/prod/ careful 1, shop/ careful 1"_s);
     }
 
-    void aNewRuleIsMadeOnceAfterAMistakeAndALostResponse()
+    void newRuleIsCreatedOnceAfterInvalidNameAndLostResponse()
     {
         RuledCrm crm;
         const auto form = crm.open(u"newPolicy"_s);
@@ -297,7 +297,7 @@ private Q_SLOTS:
         QTRY_VERIFY(test::selectedRowIn(page).contains(u"Folder shop/"_s));
     }
 
-    void anOlderServerIsTooOldForTwoObjects()
+    void savingPolicyWithWorkflowReportsServerTooOld()
     {
         RuledCrm crm;
         crm.proxy.spoil("GET /api/v1/openapi.json", {.body = R"({"info":{"version":"0.5.0"}})"});

@@ -56,7 +56,7 @@ class TestBeforeAVote : public QObject
 
 private Q_SLOTS:
 
-    void theVoteOfAColleagueSelectsNoOtherRequest()
+    void colleaguesVoteDoesNotSelectAnotherRequest()
     {
         ConsoleFixture fixture;
         for (int number = 0; number < 3; ++number)
@@ -85,7 +85,7 @@ private Q_SLOTS:
         QVERIFY(QApplication::activeModalWidget());
     }
 
-    void aMenuActsOnlyOnItsOwnRequest()
+    void contextMenuActsOnlyOnRequestItWasOpenedFor()
     {
         ConsoleFixture fixture;
         for (int number = 0; number < 2; ++number)
@@ -105,7 +105,7 @@ private Q_SLOTS:
         QVERIFY(QApplication::activeModalWidget());
     }
 
-    void aLongPathKeepsItsLastTwoParts()
+    void elidedPathKeepsLastTwoSegments()
     {
         ConsoleFixture fixture;
         QVERIFY(!fixture.broker.submitPatch().isEmpty());
@@ -120,7 +120,7 @@ private Q_SLOTS:
                  qPrintable(texts.join(u'|')));
     }
 
-    void onlyTheSecretOfADeleteIsALink()
+    void deleteHeadlineLinksOnlySecretName()
     {
         api::AccessRequest request;
         request.deletesSecret = true;
@@ -137,7 +137,7 @@ private Q_SLOTS:
         QCOMPARE(linked, QList<int>({21, 22, 23, 24}));
     }
 
-    void aLateWarningComesIntoView_data()
+    void lateWarningIsVisibleAndBrieflyDisablesSubmit_data()
     {
         QTest::addColumn<QString>("button");
         QTest::addColumn<int>("count");
@@ -151,7 +151,7 @@ private Q_SLOTS:
         QTest::newRow("long set") << u"approve"_s << 2 << true;
     }
 
-    void aLateWarningComesIntoView()
+    void lateWarningIsVisibleAndBrieflyDisablesSubmit()
     {
         QFETCH(const QString, button);
         QFETCH(const int, count);

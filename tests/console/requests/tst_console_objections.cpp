@@ -154,7 +154,7 @@ private Q_SLOTS:
         m_fixture.reset();
     }
 
-    void followsTheSharedTable_data()
+    void objectionHandlingMatchesSharedContractCases_data()
     {
         QTest::addColumn<QJsonObject>("given");
         QFile table(test::sourceRoot() + u"/tests/contract/objection_cases.json"_s);
@@ -165,7 +165,7 @@ private Q_SLOTS:
             QTest::newRow(qPrintable(each[u"name"].toString())) << each.toObject();
     }
 
-    void followsTheSharedTable()
+    void objectionHandlingMatchesSharedContractCases()
     {
         QFETCH(const QJsonObject, given);
         m_case = given;

@@ -201,7 +201,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.count("sync_jobs WHERE job_type = 'patch'"), 3);
     }
 
-    void aCommentOnOneMemberCountsAsSeenForAll()
+    void seenCommentOnOneMemberDoesNotBlockApprovingSet()
     {
         ConsoleFixture fixture;
         SampleShop shop(fixture.broker);
@@ -235,7 +235,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.statusOf(ids[0]), u"approved"_s);
     }
 
-    void oneCallEndsTheSet_data()
+    void rejectWithdrawAndEmergencyApplyToWholeSetInOneCall_data()
     {
         QTest::addColumn<QString>("user");
         QTest::addColumn<QString>("offer");
@@ -249,7 +249,7 @@ private Q_SLOTS:
             << u"approver"_s << u"emergency"_s << u"&Approve without votes"_s << "approved"_ba;
     }
 
-    void oneCallEndsTheSet()
+    void rejectWithdrawAndEmergencyApplyToWholeSetInOneCall()
     {
         QFETCH(const QString, user);
         QFETCH(const QString, offer);
@@ -301,7 +301,7 @@ private Q_SLOTS:
         QCOMPARE(toneOfOutcome(inbox), u"good"_s);
     }
 
-    void aSetCountsOnce()
+    void setCountsAsOneInPendingBadge()
     {
         ConsoleFixture fixture;
         SampleShop shop(fixture.broker);
@@ -317,7 +317,7 @@ private Q_SLOTS:
         }
     }
 
-    void anApprovedMemberDoesNotTagItsWholeSet()
+    void setRowOmitsWaitingTagOfApprovedMember()
     {
         ConsoleFixture fixture;
         SampleShop shop(fixture.broker);
@@ -327,7 +327,7 @@ private Q_SLOTS:
         QVERIFY2(!rows.front().contains(u"waiting for"_s), qPrintable(rows.front()));
     }
 
-    void aColleaguesVoteStopsTheSeriesWithoutAnError()
+    void colleaguesVotePausesSetApprovalForReconfirmation()
     {
         test::ProxiedFixture fixture;
         SampleShop shop(fixture.broker);
@@ -352,7 +352,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.count("access_requests WHERE status = 'approved'"), 2);
     }
 
-    void theButtonPausesWhenAVoteBecomesTheLast()
+    void buttonIsBrieflyDisabledWhenVoteBecomesFinal()
     {
         DisablingSpy spy;
         ConsoleFixture fixture;
@@ -421,7 +421,7 @@ private Q_SLOTS:
         awaitOffer(inbox, u"again"_s, u"Re&quest only this secret…"_s);
     }
 
-    void onlyTheUserTurnsASetIntoSeparateRequests()
+    void invalidSetIsNotSilentlySplitIntoSeparateRequests()
     {
         ConsoleFixture fixture;
         SampleShop shop(fixture.broker);
@@ -436,7 +436,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.count("access_requests"), 0);
     }
 
-    void aDraftRemembersDecideTogether()
+    void draftRemembersDecideTogetherOption()
     {
         ConsoleFixture fixture;
         SampleShop shop(fixture.broker);
@@ -456,7 +456,7 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::child<QCheckBox>(dialog, u"together"_s)->isChecked());
     }
 
-    void endingAccessCoversTheSetAndSaysWhatRemains()
+    void endingAccessAppliesToSetAndReportsRemainingAccess()
     {
         test::ProxiedFixture fixture;
         SampleShop shop(fixture.broker);
@@ -534,7 +534,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.count("access_requests WHERE status = 'approved'"), 2);
     }
 
-    void aSetThatCannotBeSubmittedLeavesNothingOpen()
+    void failedSetSubmissionLeavesNoOpenRequests()
     {
         ConsoleFixture fixture;
         SampleShop shop(fixture.broker);

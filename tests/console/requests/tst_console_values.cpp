@@ -163,7 +163,7 @@ private Q_SLOTS:
         QCOMPARE(lines.filter(u"GOOD_CERT"_s).filter(u"certificate expires on"_s).size(), 1);
     }
 
-    void aLockWhileTheQuestionIsOpenSubmitsNothing()
+    void lockDuringValueConfirmationCancelsSubmission()
     {
         ConsoleFixture fixture;
         fixture.signIn(u"developer"_s);
@@ -176,7 +176,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.count("access_requests"), 0);
     }
 
-    void theFormForSeveralSecretsNamesTheSecret()
+    void valueWarningInMultiSecretFormNamesAffectedSecret()
     {
         ConsoleFixture fixture;
         fixture.signIn(u"developer"_s);
@@ -197,7 +197,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.count("access_requests"), 2);
     }
 
-    void aColleagueIsAskedAboutTheValueTheyEnter()
+    void suspiciousValueFromColleagueNeedsConfirmation()
     {
         ConsoleFixture fixture;
         const QString id =
@@ -239,7 +239,7 @@ private Q_SLOTS:
         QVERIFY(keysOf("/shop/other").contains(u"PASSWORD"_s));
     }
 
-    void aParameterThatHoldsJsonNeedsAKey()
+    void jsonParameterRequiresKeyName()
     {
         ConsoleFixture fixture;
         addParameterStore(fixture.broker);
@@ -257,7 +257,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.count("access_requests WHERE type = 'patch'"), 0);
     }
 
-    void severalParametersGetTheSameValueOnlyAfterAQuestion()
+    void sameValueForSeveralParametersNeedsConfirmation()
     {
         ConsoleFixture fixture;
         addParameterStore(fixture.broker);
@@ -270,7 +270,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.count("access_requests WHERE type = 'patch'"), 0);
     }
 
-    void aRedTagIsHiddenOnlyAfterAllOthers()
+    void redTagsAreHiddenLastWhenRowNarrows()
     {
         using console::Tone;
         const console::ListRow row{.kind = console::RowKind::ThreeLines,
@@ -297,7 +297,7 @@ private Q_SLOTS:
         QCOMPARE(shownCounts.size(), 3);
     }
 
-    void colourFollowsRisk()
+    void warningColourMatchesSeverity()
     {
         ConsoleFixture fixture;
         SampleShop shop(fixture.broker);

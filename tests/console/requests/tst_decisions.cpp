@@ -67,7 +67,7 @@ class TestDecisions : public QObject
 
 private Q_SLOTS:
 
-    void aFilterHidesTheDetailsToo()
+    void filteringOutRequestHidesItsDetails()
     {
         ConsoleFixture fixture;
         (void)fixture.broker.submitPatch();
@@ -79,7 +79,7 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor([&] { return approve->isVisible(); }));
     }
 
-    void anOpenGroupIsNamedWithItsPeople()
+    void outstandingApproverGroupIsShownWithItsMembers()
     {
         ConsoleFixture fixture;
         fixture.broker.sql(
@@ -105,7 +105,7 @@ private Q_SLOTS:
                  u"Your role has enough approvals. 1 more approval is needed from “security”."_s);
     }
 
-    void anUnknownOutcomeNeedsAPerson()
+    void unknownOutcomeShowsAffectedKeysAndPriorVersion()
     {
         ConsoleFixture fixture;
         const QUuid id(fixture.broker.submitPatch());
@@ -124,7 +124,7 @@ private Q_SLOTS:
         }));
     }
 
-    void approveCountsOnceHoweverOftenClicked()
+    void doubleClickOnApproveCastsOneVote()
     {
         ConsoleFixture fixture;
         const QString id = fixture.broker.submitPatch();
@@ -145,7 +145,7 @@ private Q_SLOTS:
     }
 
     /// Some identity providers let people choose their name, also that of a colleague.
-    void theAddressIdentifiesTheRequester()
+    void requesterIsShownWithEmailAddress()
     {
         ConsoleFixture fixture;
         QVERIFY(!fixture.broker.submitPatch().isEmpty());
@@ -200,7 +200,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.count("approvals WHERE comment = 'ok'"), 1);
     }
 
-    void twoKeysApproveAndTheNextRequestFollows()
+    void twoKeystrokesApproveAndSelectNextRequest()
     {
         ConsoleFixture fixture;
         for (int number = 0; number < 3; ++number)
@@ -234,7 +234,7 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor([&] { return inbox->panel().shownState() == u"empty"_s; }));
     }
 
-    void theTabKeyLeadsFromTheListToItsButtons()
+    void tabMovesFocusFromListToActionButtons()
     {
         ConsoleFixture fixture;
         QVERIFY(!fixture.broker.submitPatch().isEmpty());
@@ -252,7 +252,7 @@ private Q_SLOTS:
         }
     }
 
-    void theEffectFollowsOtherVotes()
+    void effectTextUpdatesWhenOthersVote()
     {
         ConsoleFixture fixture;
         fixture.broker.addUser(u"zoe"_s, {u"approver"_s});
@@ -299,7 +299,7 @@ private Q_SLOTS:
             ConsoleFixture::waitFor([&] { return fixture.broker.statusOf(id) == u"rejected"_s; }));
     }
 
-    void somebodyElseIsFasterWhileTheDialogIsOpen()
+    void openDialogReportsConcurrentRejection()
     {
         ConsoleFixture fixture;
         fixture.broker.addUser(u"zoe"_s, {u"approver"_s});
@@ -323,7 +323,7 @@ private Q_SLOTS:
         QVERIFY(!ConsoleFixture::child<QPushButton>(inbox, u"reject"_s)->isVisible());
     }
 
-    void aDialogAndTheDetailStayWithTheirRequest()
+    void dialogAndDetailKeepRequestDecidedElsewhere()
     {
         ConsoleFixture fixture;
         fixture.broker.addUser(u"zoe"_s, {u"approver"_s});
@@ -360,7 +360,7 @@ private Q_SLOTS:
         QCOMPARE(inbox->detail().shownId(), next);
     }
 
-    void whatWasApprovedCanBeStopped()
+    void approvedRequestCanBeStopped()
     {
         ConsoleFixture fixture;
         const QString id = fixture.broker.submitPatch();
@@ -393,7 +393,7 @@ private Q_SLOTS:
             ConsoleFixture::waitFor([&] { return fixture.broker.statusOf(id) == u"rejected"_s; }));
     }
 
-    void allOfTheRequestCanBeReadBeforeItIsApproved()
+    void approvalDialogShowsAllKeysAndFullReason()
     {
         ConsoleFixture fixture;
         QJsonObject values;
@@ -423,7 +423,7 @@ private Q_SLOTS:
         QVERIFY2(dialog->height() < 700, qPrintable(QString::number(dialog->height())));
     }
 
-    void whatSomebodyElseDecidedLeavesByItself()
+    void requestDecidedElsewhereDisappearsFromInbox()
     {
         ConsoleFixture fixture;
         fixture.broker.addUser(u"zoe"_s, {u"approver"_s});

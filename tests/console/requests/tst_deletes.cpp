@@ -121,7 +121,7 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor([&] { return secret.exists(); }));
     }
 
-    void noDeleteIsSentBeforeThePreviewOrAgainstIt()
+    void deleteIsNotSentBeforePreviewOrIfPreviewRefuses()
     {
         ConsoleFixture fixture;
         fixture.broker.sql(test::listedSecret("eu", "kubernetes", "shop/db"));

@@ -125,7 +125,7 @@ class TestInbox : public QObject
 
 private Q_SLOTS:
 
-    void longNamesCoverNothingAndAreWholeInTheDetail()
+    void longNamesDoNotOverlapAndAppearInFullInDetail()
     {
         ConsoleFixture fixture;
         const QString name = u"feature-flags-and-experiments-of-the-customer-portal"_s;
@@ -170,14 +170,14 @@ private Q_SLOTS:
         }
     }
 
-    void threeKeysApproveTenAlikeAndNothingElseMoves_data()
+    void threeKeystrokesApproveBatchOfTenWithoutLayoutShift_data()
     {
         QTest::addColumn<bool>("holdsShift");
         QTest::newRow("A") << false;
         QTest::newRow("Shift+A") << true;
     }
 
-    void threeKeysApproveTenAlikeAndNothingElseMoves()
+    void threeKeystrokesApproveBatchOfTenWithoutLayoutShift()
     {
         QFETCH(bool, holdsShift);
         ConsoleFixture fixture;
@@ -226,7 +226,7 @@ private Q_SLOTS:
         QCOMPARE(inbox->notices().shown().stay, console::Notice::Stay::UntilReplaced);
     }
 
-    void aLateWarningTakesARequestOutOfTheDecision()
+    void lateWarningExcludesRequestFromBatchApproval()
     {
         ConsoleFixture fixture;
         test::PlayedVault vault = shopOf(fixture);
@@ -249,7 +249,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.statusOf(misspelt), u"pending"_s);
     }
 
-    void aSetOfRotationsShowsNoIdOfItsProject()
+    void batchRowOfRotationsDoesNotShowProjectId()
     {
         api::AccessRequest request;
         request.projectId = QUuid::createUuid();
@@ -268,7 +268,7 @@ private Q_SLOTS:
         QCOMPARE(model.rowAt(0).title, u"…/staging"_s);
     }
 
-    void eachOfASetCanBeSeenAlone()
+    void batchRowExpandsIntoIndividualRequests()
     {
         ConsoleFixture fixture;
         test::PlayedVault vault = shopOf(fixture);
@@ -298,7 +298,7 @@ private Q_SLOTS:
         QCOMPARE(approve->text(), u"&Approve…"_s);
     }
 
-    void oneClickShowsWhatIDecidedOrCouldApproveInAnEmergency()
+    void decidedAndEmergencyTabsListMatchingRequests()
     {
         ConsoleFixture fixture;
         test::PlayedVault vault = shopOf(fixture);
@@ -336,7 +336,7 @@ private Q_SLOTS:
         QCOMPARE(inbox->heading().tabs().tabText(1), u"M&ine"_s);
     }
 
-    void whoIsOnCallNeedNotBeAnApprover()
+    void onCallUserGetsEmergencyActionWithoutApproverRole()
     {
         ConsoleFixture fixture;
         putOnCall(fixture, u"developer"_s);
@@ -360,7 +360,7 @@ private Q_SLOTS:
         QCOMPARE(model.rowAt(0).chips.back().tone, console::Tone::Neutral);
     }
 
-    void aRequestIsASentenceAndOneThread()
+    void detailShowsSummarySentenceAndSingleTimeline()
     {
         ConsoleFixture fixture;
         test::PlayedVault vault = shopOf(fixture);
@@ -396,7 +396,7 @@ private Q_SLOTS:
         QCOMPARE(factIn(inbox, u"ID"_s), id);
     }
 
-    void theRequesterRemindsAndCalls()
+    void requesterCanRemindApproversAndAlertOnCall()
     {
         const test::SmtpServer mails;
         ConsoleFixture fixture([&mails](config::ServerConfig &config) {
@@ -462,14 +462,14 @@ private Q_SLOTS:
         QCOMPARE(list->currentItem()->text(), u"best"_s);
     }
 
-    void aWeekIsSevenDays()
+    void justUnderOneWeekIsRoundedToSevenDays()
     {
         const core::Timestamp now = console::currentTime();
         QCOMPARE(console::relativeText(now.plusSeconds(7 * 86'400 - 60), now), u"in 7 days"_s);
         QCOMPARE(console::remainingText(std::chrono::seconds(7 * 86'400 - 60)), u"7 days"_s);
     }
 
-    void anOlderServerGivesRowsAndComments()
+    void rowsAndCommentsAreShownWithOlderServer()
     {
         test::ScriptedBroker broker;
         const QByteArray path = "GET /api/v1/requests";
@@ -506,7 +506,7 @@ private Q_SLOTS:
         QCOMPARE(broker.count(tooNew), 1);
     }
 
-    void theFormSaysWhatTheWorkflowAsksFor()
+    void formShowsWorkflowRequirements()
     {
         ConsoleFixture fixture;
         shopOf(fixture);
@@ -535,7 +535,7 @@ private Q_SLOTS:
         QTRY_COMPARE(access->seconds().value_or(0), 604'800);
     }
 
-    void theFormFollowsATypedEnvironment()
+    void formPreviewUpdatesWhenEnvironmentIsTyped()
     {
         ConsoleFixture fixture;
         fixture.broker.sql(R"(INSERT INTO projects (name) VALUES ('shop');

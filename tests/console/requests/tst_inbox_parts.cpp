@@ -86,7 +86,7 @@ public Q_SLOTS:
 
 private Q_SLOTS:
 
-    void f6GoesRoundAndEveryFocusShows()
+    void f6CyclesPanesAndFocusIsAlwaysVisible()
     {
         ConsoleFixture fixture;
         submitChange(fixture, u"app/db"_s, u"see https://one.example.org"_s);
@@ -114,7 +114,7 @@ private Q_SLOTS:
         QVERIFY(stops > 10 && stops < 30);
     }
 
-    void linksTakeTheFocusOneByOne()
+    void tabFocusesEachLinkInTurn()
     {
         ConsoleFixture fixture;
         test::PlayedVault vault(fixture.broker);
@@ -135,7 +135,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.window().currentPage()->info().id, u"secrets"_s);
     }
 
-    void aNarrowWindowShowsOneAtATime()
+    void narrowWindowShowsEitherListOrDetail()
     {
         ConsoleFixture fixture;
         const QString id = fixture.broker.submitPatch();
@@ -162,7 +162,7 @@ private Q_SLOTS:
         QTRY_VERIFY(inbox->panel().isVisible() && inbox->detail().isVisible());
     }
 
-    void aNoticeMovesNoButton()
+    void noticeDoesNotMoveButtons()
     {
         ConsoleFixture fixture;
         const QString id = fixture.broker.submitPatch();
@@ -186,7 +186,7 @@ private Q_SLOTS:
         }
     }
 
-    void aRowIsSpokenWithTheChipsThatHaveNoRoom()
+    void accessibleRowTextIncludesHiddenTags()
     {
         api::AccessRequest request{.requesterName = u"Dora"_s,
                                    .requesterEmail = u"dora@example.org"_s,
@@ -216,7 +216,7 @@ private Q_SLOTS:
             QVERIFY2(spoken.contains(part), qPrintable(spoken));
     }
 
-    void aCardFoldsAfterEightKeys()
+    void keyListCollapsesAfterEightKeys()
     {
         ConsoleFixture fixture;
         submitChange(fixture, u"app/db"_s, u"x"_s, u"A B C D E F G H I J"_s.split(u' '));
@@ -228,7 +228,7 @@ private Q_SLOTS:
         QCOMPARE(test::cardIn(inbox).split(u'\n').size(), 10);
     }
 
-    void allLoadsOnePageAndExportsColumns()
+    void allRequestsViewLoadsOnePageAndExportsCsv()
     {
         ConsoleFixture fixture;
         fixture.broker.submitPatch();
@@ -248,7 +248,7 @@ private Q_SLOTS:
         QVERIFY(file.readLine().startsWith("pending,app/db,patch,K,"));
     }
 
-    void aHeldKeyLoadsOneDetailAtATime()
+    void holdingArrowKeyLoadsOneDetailAtATime()
     {
         test::ProxiedFixture fixture;
         fixture.broker.submitPatch();
@@ -271,14 +271,14 @@ private Q_SLOTS:
         QVERIFY2(loads() - before <= 2, qPrintable(QString::number(loads() - before)));
     }
 
-    void aLiveUpdateKeepsSelectionAndPlace_data()
+    void liveUpdateKeepsSelectionAndScrollPosition_data()
     {
         QTest::addColumn<int>("added");
         QTest::newRow("some rows") << 3;
         QTest::newRow("so many that the list is replaced") << 80;
     }
 
-    void aLiveUpdateKeepsSelectionAndPlace()
+    void liveUpdateKeepsSelectionAndScrollPosition()
     {
         QFETCH(int, added);
         ConsoleFixture fixture;
@@ -300,14 +300,14 @@ private Q_SLOTS:
         QCOMPARE(view.visualRect(view.currentIndex()), place);
     }
 
-    void noKeyDecidesARowThatHasJustChanged_data()
+    void approveShortcutIsIgnoredRightAfterRowChanges_data()
     {
         QTest::addColumn<bool>("grows");
         QTest::newRow("the next row has moved up") << false;
         QTest::newRow("the row stands for one more request") << true;
     }
 
-    void noKeyDecidesARowThatHasJustChanged()
+    void approveShortcutIsIgnoredRightAfterRowChanges()
     {
         QFETCH(bool, grows);
         ConsoleFixture fixture;
@@ -345,7 +345,7 @@ private Q_SLOTS:
         fixture.dialog<QDialog>(u"decideSeveralDialog"_s)->reject();
     }
 
-    void markupIsTextInEveryPart()
+    void markupIsShownAsPlainTextEverywhere()
     {
         ConsoleFixture fixture;
         const QString odd = u"<b>x</b>"_s;
@@ -384,7 +384,7 @@ private Q_SLOTS:
         QCOMPARE(factIn(&note, u"Note"_s), odd);
     }
 
-    void aNarrowNoteHasItsLinkBelow()
+    void narrowBannerPutsLinkBelowText()
     {
         Banner note;
         note.showMessage(Tone::Warning, u"No secret is there."_s, u"Use the folder above"_s);
@@ -396,7 +396,7 @@ private Q_SLOTS:
         QTRY_VERIFY(link->x() > text->geometry().right());
     }
 
-    void aRequestThatCannotBeLoadedSaysSo()
+    void requestThatFailsToLoadShowsError()
     {
         ConsoleFixture fixture;
         fixture.signIn(u"approver"_s);

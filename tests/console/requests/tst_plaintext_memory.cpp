@@ -162,7 +162,7 @@ class TestPlaintextMemory : public QObject
 
 private Q_SLOTS:
 
-    void nothingStaysOfARevealedValue()
+    void revealedValueIsWipedFromMemory()
     {
 #if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
         QSKIP("a sanitizer maps terabytes of shadow, which nobody can search");

@@ -129,7 +129,7 @@ class TestRequestBatches : public QObject
 
 private Q_SLOTS:
 
-    void twoKeysApproveTenAndNoOther()
+    void twoKeystrokesApproveOnlyTheTenBatchedRequests()
     {
         ConsoleFixture fixture;
         Shop shop(fixture.broker);
@@ -199,7 +199,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.statusOf(late), u"rejected"_s);
     }
 
-    void noKindOfRequestHidesBelowTheEdge()
+    void totalsByRequestKindAreVisibleWithoutScrolling()
     {
         ConsoleFixture fixture;
         Shop shop(fixture.broker);
@@ -219,7 +219,7 @@ private Q_SLOTS:
         expectInView(dialog, {u"Total: 12 changes, 1 removal."_s});
     }
 
-    void aLongJustificationHidesNoRequest_data()
+    void longJustificationDoesNotPushRequestsOutOfView_data()
     {
         QTest::addColumn<QString>("first");
         QTest::addColumn<QString>("second");
@@ -228,7 +228,7 @@ private Q_SLOTS:
         QTest::newRow("different") << lines << QString(lines + u'.');
     }
 
-    void aLongJustificationHidesNoRequest()
+    void longJustificationDoesNotPushRequestsOutOfView()
     {
         QFETCH(QString, first);
         QFETCH(QString, second);
@@ -249,7 +249,7 @@ private Q_SLOTS:
             [&](const console::TextBlock *text) { return text->toPlainText().endsWith(second); }));
     }
 
-    void theNoticeFollowsSeveralToTheirEnd()
+    void noticeTracksBatchUntilAllRequestsComplete()
     {
         ConsoleFixture fixture;
         Shop shop(fixture.broker);
@@ -270,7 +270,7 @@ private Q_SLOTS:
         QTRY_COMPARE(inbox->notice(), u"Approved 2 requests. 2 completed."_s);
     }
 
-    void everyConfirmationShowsWhatIsAsked()
+    void everyConfirmationShowsRequestDetails()
     {
         ConsoleFixture fixture(
             [](config::ServerConfig &config) { config.pagesUrl = u"https://sb.example.org"_s; });
@@ -320,7 +320,7 @@ private Q_SLOTS:
         expectInView(dialog, {u"Another open request also changes the same key."_s});
     }
 
-    void aVoteThatFailsHidesNoOther()
+    void partlyFailedBatchReportsEachVoteAndCanBeRetried()
     {
         // The console gets no events through the proxy.
         test::ProxiedFixture fixture;
@@ -428,7 +428,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.count("access_requests WHERE effective_ref = 'shop/d'"), 1);
     }
 
-    void aDraftKeepsTheListForItself()
+    void draftKeepsListedSecretsWithTheirOwnStores()
     {
         test::ProxiedFixture fixture;
         fixture.signIn(u"developer"_s);

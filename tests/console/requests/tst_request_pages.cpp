@@ -143,7 +143,7 @@ public Q_SLOTS:
 
 private Q_SLOTS:
 
-    void productionAndTheUnusualAreMarked()
+    void productionAndUnusualRequestsAreMarked()
     {
         ConsoleFixture fixture;
         fixture.broker.sql(shop);
@@ -180,7 +180,7 @@ private Q_SLOTS:
         QTRY_VERIFY(test::factIn(page, u"About"_s).contains(u"First request in this project"_s));
     }
 
-    void anOlderServerLeavesTheNameOfTheEnvironment()
+    void rowFromOlderServerFallsBackToEnvironmentName()
     {
         RowTableModel<api::AccessRequest> model(requestColumns());
         model.setRows({{.effectiveRef = u"shop/prod/db"_s, .environment = u"prod"_s}});
@@ -190,12 +190,12 @@ private Q_SLOTS:
         QCOMPARE(linkTo(model.at(0)), u"sbroker://request/"_s + model.rowId(0));
     }
 
-    void aRequestWithoutItsValueSaysSo()
+    void requestAwaitingValueHasNeedsValueStatus()
     {
         QCOMPARE(statusOf({.askedValues = {{.keyName = u"A"_s}}}).text, u"needs a value"_s);
     }
 
-    void theButtonsStay()
+    void approveButtonPositionIsSameForShortAndLongRequests()
     {
         ConsoleFixture fixture;
         askToRead(fixture, u"kundenportal/prod-eu-central-1/database"_s, u"short"_s);
@@ -216,14 +216,14 @@ private Q_SLOTS:
         QCOMPARE(places.at(1), places.at(0));
     }
 
-    void theApproverLearnsWhatBecameOfARequest_data()
+    void approverIsNotifiedOfRequestOutcome_data()
     {
         QTest::addColumn<bool>("hasEvents");
         QTest::newRow("with events") << true;
         QTest::newRow("without") << false;
     }
 
-    void theApproverLearnsWhatBecameOfARequest()
+    void approverIsNotifiedOfRequestOutcome()
     {
         QFETCH(const bool, hasEvents);
         std::optional<ConsoleFixture> direct;
@@ -289,7 +289,7 @@ private Q_SLOTS:
         QCOMPARE(selectedId(page), old);
     }
 
-    void anEmergencyIsUsedAndAnotherReviewed()
+    void emergencyApprovalCanBeGivenAndReviewed()
     {
         ConsoleFixture fixture;
         fixture.broker.sql(
@@ -343,7 +343,7 @@ private Q_SLOTS:
             QDate(2097, 1, 11).startOfDay().toSecsSinceEpoch());
     }
 
-    void aFileIsAValueOnlyIfAllOfItIsRead()
+    void unreadableOrEndlessValueFileIsRejected()
     {
         // This file opens, but its first byte cannot be read.
         QVERIFY(!readValueFile(u"/proc/self/mem"_s));
@@ -351,7 +351,7 @@ private Q_SLOTS:
         QVERIFY(readValueFile(u"/proc/version"_s).value().view().starts_with("Linux"));
     }
 
-    void aCommentHidesNoLaterNotice()
+    void commentDoesNotSuppressLaterNotification()
     {
         ConsoleFixture fixture;
         const QString path =
@@ -472,7 +472,7 @@ private Q_SLOTS:
         QCOMPARE(shown().justification, u"xx"_s);
     }
 
-    void tagsAndAccessStayInACorrectionAndInADraft()
+    void correctionAndDraftKeepTagFilterAndAccessDuration()
     {
         ConsoleFixture fixture;
         fixture.broker.sql("UPDATE workflow_definitions SET max_access_seconds = 3600");
@@ -503,7 +503,7 @@ private Q_SLOTS:
         expectTheSame(fixture.dialog<SubmitRequestDialog>());
     }
 
-    void aValueIsAskedOfALinkAndOfAColleague()
+    void valueCanBeRequestedByLinkOrFromColleague()
     {
         ConsoleFixture fixture(
             [](config::ServerConfig &config) { config.pagesUrl = u"https://sb.example.org"_s; });
@@ -551,7 +551,7 @@ private Q_SLOTS:
         }));
     }
 
-    void aColleagueIsWarnedAndDeclines()
+    void valueSupplierIsWarnedOfTimedAccessAndCanDecline()
     {
         ConsoleFixture fixture;
         const QString read = fixture.broker.submitRead();
@@ -575,7 +575,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.statusOf(id), u"rejected"_s);
     }
 
-    void aValueInTheJustificationKeepsItsNotice()
+    void warningAboutValueInJustificationSurvivesApproval()
     {
         ConsoleFixture fixture;
         fixture.signIn(u"developer"_s);
@@ -591,7 +591,7 @@ private Q_SLOTS:
                  qPrintable(page->notice()));
     }
 
-    void valuesThatWaitAreOnTop()
+    void requestsReadyToRevealAreListedFirst()
     {
         ConsoleFixture fixture;
         const QString id = fixture.broker.submitRead();

@@ -192,7 +192,7 @@ private Q_SLOTS:
                  qPrintable(painted.join(u'|')));
     }
 
-    void detailsAppearOnlyWhereTheyAddSomething()
+    void keyCheckOmitsRedundantDetails()
     {
         ConsoleFixture fixture;
         test::SampleCompany company(fixture.broker);
@@ -342,14 +342,14 @@ private Q_SLOTS:
         QVERIFY(tick->isEnabled() && !tick->isChecked());
     }
 
-    void aCommentTakesARequestOutOfItsBatch_data()
+    void commentExcludesRequestFromBatch_data()
     {
         QTest::addColumn<bool>("isLive");
         QTest::newRow("live updates") << true;
         QTest::newRow("polling") << false;
     }
 
-    void aCommentTakesARequestOutOfItsBatch()
+    void commentExcludesRequestFromBatch()
     {
         QFETCH(const bool, isLive);
         std::optional<ConsoleFixture> direct;
@@ -390,9 +390,9 @@ private Q_SLOTS:
         QCOMPARE(statusOf(fixture, early), u"pending"_s);
     }
 
-    void aLateCommentHoldsBackTheConfirmation_data() { anUnseenWarningStopsTheApproval_data(); }
+    void lateCommentBrieflyDisablesConfirmButton_data() { anUnseenWarningStopsTheApproval_data(); }
 
-    void aLateCommentHoldsBackTheConfirmation()
+    void lateCommentBrieflyDisablesConfirmButton()
     {
         QFETCH(const QString, user);
         QFETCH(const QString, action);

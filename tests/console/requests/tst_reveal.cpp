@@ -86,7 +86,7 @@ class TestReveal : public QObject
 
 private Q_SLOTS:
 
-    void aReadThatHasPassedAChangeSaysSo()
+    void readWarnsThatValuesMayBeOutdatedByChange()
     {
         ConsoleFixture fixture;
         api::AccessRequest request;
@@ -134,7 +134,7 @@ private Q_SLOTS:
         }));
     }
 
-    void copyingAndSavingShowNothing()
+    void copyAndSaveDoNotDisplayValue()
     {
         ConsoleFixture fixture;
         const QString longKey = u"REPLICA_PASSWORD"_s;
@@ -178,7 +178,7 @@ private Q_SLOTS:
         QVERIFY(!secretIn(dialog, u"B"_s).lines().isShown());
     }
 
-    void aValueIsWipedWhenItsTimeIsOver()
+    void valueIsWipedWhenItExpires()
     {
         ConsoleFixture fixture;
         RevealDialog *dialog = openDialog(fixture, readableRequest(fixture, {{u"A"_s, "a"}}));
@@ -193,7 +193,7 @@ private Q_SLOTS:
         console::setServerTime(now);
     }
 
-    void runningAccessRevealsAgainUntilItIsEnded()
+    void timedAccessAllowsRepeatRevealsUntilEnded()
     {
         ConsoleFixture fixture;
         fixture.broker.sql("UPDATE workflow_definitions SET max_access_seconds = 14400");
@@ -271,7 +271,7 @@ private Q_SLOTS:
         savePicture(*page->window(), u"console-database-user"_s);
     }
 
-    void anAdministratorFindsAUserAndConfirmsItsRemoval()
+    void adminFindsDatabaseUserAndConfirmsRemoval()
     {
         ConsoleFixture fixture;
         fixture.broker.sql("UPDATE workflow_definitions SET max_access_seconds = 14400");
@@ -330,7 +330,7 @@ private Q_SLOTS:
                      u"No results. To search older requests, use sbctl request list --search."_s);
     }
 
-    void theRequestSaysHowLongItsValuesWait()
+    void requestShowsRevealDeadline()
     {
         ConsoleFixture fixture;
         const QString id = readableRequest(fixture, {{u"A"_s, "a"}});
@@ -369,7 +369,7 @@ private Q_SLOTS:
         QVERIFY(!all->isVisible());
     }
 
-    void escapeLosesNothing()
+    void escapeHidesValueButKeepsDialogOpenUntilCopied()
     {
         ConsoleFixture fixture;
         RevealDialog *dialog = openDialog(fixture, readableRequest(fixture, {{u"A"_s, "a"}}));
@@ -391,7 +391,7 @@ private Q_SLOTS:
         QVERIFY(!dialog->isVisible());
     }
 
-    void anOldListDoesNotOfferAValueAgain()
+    void staleUpdateDoesNotMakeConsumedValueAvailable()
     {
         ConsoleFixture fixture;
         api::WrapInfo wrap{.id = QUuid::createUuid(),
@@ -404,7 +404,7 @@ private Q_SLOTS:
         QVERIFY(!value.isAvailable());
     }
 
-    void aByteOrderMarkIsCopiedAndTakenBack()
+    void valueWithByteOrderMarkIsCopiedAndCleared()
     {
         console::SecretClipboard clipboard(std::chrono::milliseconds(50));
         const QByteArray value = "\xef\xbb\xbfs3cret";
@@ -432,7 +432,7 @@ private Q_SLOTS:
         QVERIFY(valueIn(dialog).isEmpty());
     }
 
-    void theValueHidesWhenTheWindowIsLeft()
+    void valueIsHiddenWhenWindowLosesFocus()
     {
         ConsoleFixture fixture;
         RevealDialog *dialog = openDialog(fixture, readableRequest(fixture, {{u"A"_s, "a"}}));
@@ -446,7 +446,7 @@ private Q_SLOTS:
         QCOMPARE(valueIn(dialog), "a"_ba);
     }
 
-    void lockingWipesIt()
+    void lockingConsoleWipesRevealedValue()
     {
         ConsoleFixture fixture;
         QPointer<RevealDialog> dialog =
@@ -462,7 +462,7 @@ private Q_SLOTS:
         QVERIFY2(dialog->problem().contains(u"locked"_s), qPrintable(dialog->problem()));
     }
 
-    void aValueThatNobodySawIsNotLostByAccident()
+    void closingWithUnsavedBinaryValueNeedsConfirmation()
     {
         ConsoleFixture fixture;
         // Binary data cannot be shown, only saved.
@@ -491,7 +491,7 @@ private Q_SLOTS:
         QVERIFY(QGuiApplication::clipboard()->text().isEmpty());
     }
 
-    void aFileIsNotReplacedByNothing()
+    void savingWipedValueDoesNotOverwriteFile()
     {
         const QTemporaryDir folder;
         const QString path = folder.filePath(u"kept"_s);
@@ -513,7 +513,7 @@ private Q_SLOTS:
         QCOMPARE(file.readAll(), "before"_ba);
     }
 
-    void wideCharactersHaveRoom()
+    void lineWrappingAccountsForWideCharacters()
     {
         console::SecretReveal widget({.name = u"K"_s});
         widget.resize(400, 200);
@@ -531,7 +531,7 @@ private Q_SLOTS:
         QVERIFY(linesOf(QString(4000, QChar(0x6f22))) >= 2 * narrow - 1);
     }
 
-    void byKeyboardAlone()
+    void revealWorksWithKeyboardOnly()
     {
         ConsoleFixture fixture;
         QVERIFY(!readableRequest(fixture, {{u"A"_s, "a"}, {u"B"_s, "b"}}).isEmpty());
@@ -595,7 +595,7 @@ private Q_SLOTS:
         QVERIFY(clipboard.text().isEmpty());
     }
 
-    void valuesOfAnyKind_data()
+    void onlyNonEmptyTextValuesCanBeShownAndCopied_data()
     {
         QTest::addColumn<QByteArray>("value");
         QTest::addColumn<bool>("canBeShown");
@@ -605,7 +605,7 @@ private Q_SLOTS:
         QTest::newRow("lines") << QByteArray("a\nb\n\xd7\xa9") << true;
     }
 
-    void valuesOfAnyKind()
+    void onlyNonEmptyTextValuesCanBeShownAndCopied()
     {
         QFETCH(QByteArray, value);
         QFETCH(bool, canBeShown);

@@ -98,7 +98,7 @@ class TestSubmit : public QObject
 
 private Q_SLOTS:
 
-    void aPatchWithAPastedFile()
+    void pastedEnvFileIsSubmittedAsChange()
     {
         ConsoleFixture fixture;
         SubmitRequestDialog *dialog = openDialog(fixture);
@@ -117,7 +117,7 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor([&] { return page->panel().shownState() == u"table"_s; }));
     }
 
-    void aChosenSecretStaysInItsStoreWithoutAName()
+    void secretInUnnamedStoreIsSubmittedToThatStore()
     {
         ConsoleFixture fixture;
         fixture.broker.sql(test::listedSecret("prod", "file", "shop/db"));
@@ -137,7 +137,7 @@ private Q_SLOTS:
                  1);
     }
 
-    void aPrintedNameLeadsToItsSecret()
+    void displayedSecretNameResolvesToSameSecret()
     {
         ConsoleFixture fixture;
         fixture.broker.sql(test::listedSecret("eu", "vault", "shop/db", "team") +
@@ -193,7 +193,7 @@ private Q_SLOTS:
         QCOMPARE(dialog->problem(), QString());
     }
 
-    void theAgentMakesARandomValue()
+    void formRequestsRandomValueWithLengthAndAlphabet()
     {
         ConsoleFixture fixture;
         SubmitRequestDialog *dialog = openDialog(fixture);
@@ -230,7 +230,7 @@ private Q_SLOTS:
         }
     }
 
-    void aReadOfSomeKeys()
+    void readOfListedKeysIsSubmitted()
     {
         ConsoleFixture fixture;
         SubmitRequestDialog *dialog = openDialog(fixture);
@@ -242,7 +242,7 @@ private Q_SLOTS:
                  u"read[\"A\", \"B\"]"_s);
     }
 
-    void byKeyboardAlone()
+    void requestCanBeSubmittedWithKeyboardOnly()
     {
         ConsoleFixture fixture;
         fixture.signIn(u"developer"_s);
@@ -266,7 +266,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.value("SELECT justification FROM access_requests"), u"by hand"_s);
     }
 
-    void aKnownSecretFillsInItsPlace()
+    void choosingKnownSecretFillsInItsLocation()
     {
         ConsoleFixture fixture;
         seedSecrets(fixture);
@@ -311,7 +311,7 @@ private Q_SLOTS:
         }));
     }
 
-    void theListOfAgentsLeavesATypedProvider()
+    void loadingAgentsKeepsProviderUserHasEdited()
     {
         ConsoleFixture fixture;
         fixture.broker.mintAgent(R"({"provider_type":"file"})");
@@ -324,7 +324,7 @@ private Q_SLOTS:
         QCOMPARE(provider->currentText(), u"Vault"_s);
     }
 
-    void whoMayNotListSecretsTypesThePath()
+    void formAsksForFullPathWithoutListPermission()
     {
         ConsoleFixture fixture;
         fixture.addRole(u"requester"_s, R"(["secret.request"])");
@@ -339,7 +339,7 @@ private Q_SLOTS:
         QVERIFY2(place.startsWith(u"Type the full path."_s), qPrintable(place));
     }
 
-    void theFieldThatTheServerMissesIsShown()
+    void hiddenFieldAppearsWhenServerRequiresIt()
     {
         ConsoleFixture fixture;
         seedSecrets(fixture);
@@ -432,7 +432,7 @@ private Q_SLOTS:
         QVERIFY(!ConsoleFixture::child<console::Banner>(dialog, u"clipboard"_s)->isVisible());
     }
 
-    void aFileBecomesAValue()
+    void fileContentsCanBeLoadedAsValue()
     {
         console::KeyValueEditor keys;
         keys.show();
@@ -446,7 +446,7 @@ private Q_SLOTS:
         QCOMPARE(kind->currentText(), u"Enter"_s);
     }
 
-    void aFieldNeverAdvisesQuotes()
+    void hintForAmbiguousEnvLineDoesNotSuggestQuotes()
     {
         for (const QString &line : {u"API_SECRET=x7#kq2"_s, u"API_SECRET=`x`"_s}) {
             console::KeyValueEditor keys;
@@ -458,7 +458,7 @@ private Q_SLOTS:
         }
     }
 
-    void aLineWithoutAClearValueStopsTheForm()
+    void ambiguousEnvLineBlocksSubmission()
     {
         ConsoleFixture fixture;
         SubmitRequestDialog *dialog = openDialog(fixture);
@@ -482,7 +482,7 @@ private Q_SLOTS:
             ConsoleFixture::waitFor([&] { return fixture.broker.count("access_requests") == 1; }));
     }
 
-    void noClickLosesAValue()
+    void accidentalInputOrRowRemovalDoesNotLoseValue()
     {
         // Its style keeps the wheel from the list.
         const ConsoleFixture fixture;
@@ -523,7 +523,7 @@ private Q_SLOTS:
         QVERIFY(!restore->isVisible() && value->text().isEmpty());
     }
 
-    void anotherPathDoesNotKeepTheOldPlace()
+    void editingPathClearsPreviousStoreAndEnvironment()
     {
         ConsoleFixture fixture;
         fixture.signIn(u"developer"_s);
@@ -547,14 +547,14 @@ private Q_SLOTS:
         }
     }
 
-    void valuesOfAnyKind_data()
+    void arbitraryValuesAreSubmittedAtFullLength_data()
     {
         QTest::addColumn<QByteArray>("value");
         for (const test::TableValue &each : test::valueTable())
             QTest::newRow(qPrintable(each.key)) << each.bytes;
     }
 
-    void valuesOfAnyKind()
+    void arbitraryValuesAreSubmittedAtFullLength()
     {
         QFETCH(QByteArray, value);
         ConsoleFixture fixture;
@@ -575,7 +575,7 @@ private Q_SLOTS:
                  QString::number(value.size()));
     }
 
-    void aLongValueIsTakenWholeOrNotAtAll()
+    void longPastedValueIsNeverTruncated()
     {
         ConsoleFixture fixture;
         SubmitRequestDialog *dialog = openDialog(fixture);
@@ -599,7 +599,7 @@ private Q_SLOTS:
         QGuiApplication::clipboard()->clear();
     }
 
-    void aTakenPasswordDoesNotComeBack()
+    void undoCannotRestoreConsumedPassword()
     {
         console::PasswordField field;
         field.show();
@@ -610,7 +610,7 @@ private Q_SLOTS:
         QCOMPARE(field.text(), QString());
     }
 
-    void aRefusalNamesTheFieldAndLosesNothing()
+    void serverErrorMarksFieldAndKeepsInput()
     {
         ConsoleFixture fixture;
         SubmitRequestDialog *dialog = openDialog(fixture);

@@ -61,7 +61,7 @@ class TestChangeFollower : public QObject
 
 private Q_SLOTS:
 
-    void restIsTenTimesTheLoadWithinBounds()
+    void cooldownScalesWithLoadTimeWithinBounds()
     {
         QCOMPARE(console::restAfter(0ms, 0ms).count(), 1000);
         // With the load before it and the load after it, that is less than two seconds.
@@ -71,7 +71,7 @@ private Q_SLOTS:
         QCOMPARE(console::restAfter(30s, 40ms).count(), 1000);
     }
 
-    void changesDuringALoadGetOneLoadAfterTheRest()
+    void changesDuringLoadCauseOneReloadAfterCooldown()
     {
         const SignedInConsole signedIn;
         FollowingView view(signedIn.session());
@@ -95,7 +95,7 @@ private Q_SLOTS:
         QCOMPARE(view.loads, 2);
     }
 
-    void ownActionEndsTheRestAndLosesNoChange()
+    void userActionEndsCooldownWithoutLosingChanges()
     {
         const SignedInConsole signedIn;
         FollowingView view(signedIn.session());
@@ -108,7 +108,7 @@ private Q_SLOTS:
         QCOMPARE(view.loads, 2);
     }
 
-    void lockedConsoleLoadsNothingAndKeepsNoRest()
+    void lockCancelsCooldownAndDefersLoadsUntilSignIn()
     {
         const SignedInConsole signedIn;
         FollowingView view(signedIn.session());
@@ -124,7 +124,7 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor([&] { return view.loads == 2; }));
     }
 
-    void inboxRestsAmidManyChanges()
+    void inboxThrottlesReloadsDuringManyChanges()
     {
         SignedInConsole signedIn;
         console::MainWindow &window = signedIn.program->app.window();

@@ -55,7 +55,7 @@ class TestConnection : public QObject
 
 private Q_SLOTS:
 
-    void nothingGoesInTheClearToAnotherMachine()
+    void plainHttpToRemoteHostIsRefusedUnlessAllowed()
     {
         Session session;
         QSignalSpy failed(&session, &Session::signInFailed);
@@ -72,7 +72,7 @@ private Q_SLOTS:
         session.cancelSignIn();
     }
 
-    void aLoginIsRememberedForWhoseItIs()
+    void rememberedLoginIsClearedWhenEmailChanges()
     {
         const QTemporaryDir settings;
         console::ConsoleApplication console({.settingsPath = settings.filePath(u"c.ini"_s)});
@@ -106,7 +106,7 @@ private Q_SLOTS:
         QCOMPARE(finished.front().at(1).toString(), QString());
     }
 
-    void aTokenIsNotSentWithoutTheRootsOfItsProfile()
+    void tokenIsNotSentIfProfileCaFileIsMissing()
     {
         const test::TlsIdentity identity = test::makeTlsIdentity(u"127.0.0.1"_s);
         ScriptedBroker broker(identity.configuration);
@@ -121,7 +121,7 @@ private Q_SLOTS:
         QCOMPARE(broker.server.requests().size(), std::size_t{0});
     }
 
-    void anotherCertificateInTheMiddleIsAskedAbout()
+    void certificateChangeMidSessionPromptsForTrust()
     {
         const test::TlsIdentity first = test::makeTlsIdentity(u"127.0.0.1"_s);
         const test::TlsIdentity second = test::makeTlsIdentity(u"127.0.0.1"_s);
@@ -158,7 +158,7 @@ private Q_SLOTS:
                  fingerprintOf(second));
     }
 
-    void aCertificateIsOfNoMatterOnceTheRightOneIsBack()
+    void trustPromptIsDroppedOncePinnedCertificateReturns()
     {
         const test::TlsIdentity right = test::makeTlsIdentity(u"127.0.0.1"_s);
         const test::TlsIdentity foreign = test::makeTlsIdentity(u"127.0.0.1"_s);
@@ -189,7 +189,7 @@ private Q_SLOTS:
     }
 
     /// Version 0.5.0 ignores `Prefer: approvers`.
-    void anOlderServerNamesTheApproversInItsExplanation()
+    void approversComeFromExplainEndpointOnOlderServer()
     {
         const QByteArray one = lists + '/' + test::requestId(0);
         QByteArray pending = test::requestOf(0, "pending");
@@ -235,7 +235,7 @@ private Q_SLOTS:
         QVERIFY(shows(inbox, u"empty"_s));
     }
 
-    void whatHappensWhileAListIsFetchedIsFetchedToo()
+    void refreshesDuringFetchTriggerOneMoreFetch()
     {
         ScriptedBroker broker;
         broker.setResponse("GET /api/v1/events", {.silent = true});
@@ -294,7 +294,7 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor([&] { return !banner->isVisible(); }));
     }
 
-    void aServerInTroubleOfItsOwnSaysSoInItsOwnWords()
+    void persistent503ShowsOfflineBannerWithoutProbeFlood()
     {
         ScriptedBroker broker;
         broker.setResponse("GET /api/v1/events", {.status = 404});
@@ -313,7 +313,7 @@ private Q_SLOTS:
         QVERIFY(broker.count("GET /api/v1/users/me") < 5);
     }
 
-    void aServerThatWasAwayIsFoundByItself()
+    void consoleReconnectsAutomaticallyAfterOutage()
     {
         ScriptedBroker broker;
         ScriptedConsole console(broker.server.url());
@@ -328,7 +328,7 @@ private Q_SLOTS:
         QVERIFY(test::waitUntil([&] { return !banner->isVisible(); }));
     }
 
-    void theBannerGoesWithTheSession()
+    void signOutHidesOfflineBanner()
     {
         ScriptedBroker broker;
         ScriptedConsole console(broker.server.url());
@@ -342,7 +342,7 @@ private Q_SLOTS:
         QVERIFY(!console.app.session().offlineSince());
     }
 
-    void aRecurringFaultIsReportedAgain()
+    void repeatedErrorIsReportedAgainOnlyAfterRecovery()
     {
         ScriptedBroker broker;
         broker.setResponse("GET /api/v1/events", {.silent = true});
@@ -371,7 +371,7 @@ private Q_SLOTS:
         QCOMPARE(notices.count(), 2);
     }
 
-    void theServersClockCounts()
+    void currentTimeFollowsServerClock()
     {
         ScriptedBroker broker;
         const QDateTime yesterday = QDateTime::currentDateTimeUtc().addDays(-1);

@@ -158,7 +158,7 @@ class TestEventEffects : public QObject
 
 private Q_SLOTS:
 
-    void anEventChangesOnlySomeViews_data()
+    void eventInvalidatesOnlyAffectedViews_data()
     {
         QTest::addColumn<QString>("type");
         QTest::addColumn<QByteArray>("members");
@@ -190,7 +190,7 @@ private Q_SLOTS:
         row("later version", "request.new", other, "list queue");
     }
 
-    void anEventChangesOnlySomeViews()
+    void eventInvalidatesOnlyAffectedViews()
     {
         QFETCH(const QString, type);
         QFETCH(const QByteArray, members);
@@ -214,7 +214,7 @@ private Q_SLOTS:
         QCOMPARE(changed.join(u' '), views);
     }
 
-    void theActionThatBeginsAFollowingIsKnown()
+    void ownSubmitAndApproveEventsAreRecognized()
     {
         const QUuid user(QString::fromLatin1(test::requestId(1)));
         const QString me = core::toText(user);
@@ -231,7 +231,7 @@ private Q_SLOTS:
         QVERIFY(!isKnown(u"request.reject"_s, me, u"other"_s));
     }
 
-    void someRequestsChangeWithoutAnEvent()
+    void requestsThatCanChangeWithoutEventAreDetected()
     {
         using Status = api::RequestStatus;
         const core::Timestamp past{1};
@@ -264,7 +264,7 @@ private Q_SLOTS:
         QVERIFY(!console::changesUnheard(overdue, now));
     }
 
-    void theInboxLoadsEveryFiveMinutesWhileEventsCome()
+    void inboxReloadsEveryFiveMinutesWhileEventsArrive()
     {
         WatchedInbox watched;
         for (int minute = 1; minute <= 10; ++minute)
@@ -274,7 +274,7 @@ private Q_SLOTS:
         QVERIFY(watched.loadsAfterAMinute());
     }
 
-    void whatChangesWithoutAnEventIsLoadedEveryMinute()
+    void viewsThatChangeWithoutEventsReloadEveryMinute()
     {
         WatchedInbox watched;
         ConsoleFixture &fixture = watched.fixture;
@@ -295,7 +295,7 @@ private Q_SLOTS:
         QVERIFY(watched.loadsAfterAnEvent());
     }
 
-    void aVoteThatEndsNothingIsNotFetchedForANotification()
+    void nonFinalVoteDoesNotFetchRequestForNotification()
     {
         WatchedInbox watched;
         test::BrokerFixture &broker = watched.fixture.broker;
@@ -419,7 +419,7 @@ private Q_SLOTS:
         QVERIFY(reloadsAll());
     }
 
-    void theCountOnAnotherTabReloadsOneSecret()
+    void waitingCountOnOtherTabReloadsOnlyAffectedSecret()
     {
         WatchedInbox watched;
         watched.inbox->showView(console::InboxPage::View::Decided);
@@ -431,14 +431,14 @@ private Q_SLOTS:
         QTRY_VERIFY(!counts.isEmpty() && counts.last().first() == 2);
     }
 
-    void whatTheDetailsContainIsNotFetchedAgain_data()
+    void approversComeFromDetailsWithoutExplainCall_data()
     {
         QTest::addColumn<bool>("hasGroups");
         QTest::newRow("one group") << false;
         QTest::newRow("two groups") << true;
     }
 
-    void whatTheDetailsContainIsNotFetchedAgain()
+    void approversComeFromDetailsWithoutExplainCall()
     {
         QFETCH(const bool, hasGroups);
         ConsoleFixture fixture;
@@ -461,7 +461,7 @@ private Q_SLOTS:
         QVERIFY(!recorder.calls().filter(id).isEmpty());
     }
 
-    void aNewAskIsShownAtOnce()
+    void requestForValueShowsBannerImmediately()
     {
         ConsoleFixture fixture;
         fixture.signIn(u"approver"_s);

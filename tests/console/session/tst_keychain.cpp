@@ -126,7 +126,7 @@ class TestKeychain : public QObject
 
 private Q_SLOTS:
 
-    void inASessionOfItsOwn_data()
+    void keychainScenariosPassInIsolatedSession_data()
     {
         QTest::addColumn<QString>("task");
         QTest::newRow("keeps and forgets") << u"--use-keychain"_s;
@@ -134,7 +134,7 @@ private Q_SLOTS:
         QTest::newRow("before the network") << u"--resume-later"_s;
     }
 
-    void inASessionOfItsOwn()
+    void keychainScenariosPassInIsolatedSession()
     {
         QFETCH(QString, task);
         QCOMPARE(test::runInOwnSession({task}, true, test::deadlineMs), 0);

@@ -77,7 +77,7 @@ private Q_SLOTS:
         QCOMPARE(dialog->keys().keys(), QStringList{u"PASSWORD"_s});
     }
 
-    void somebodyElseFindsNoDialogOfTheFirst()
+    void previousUsersDialogsCloseWhenAnotherUserSignsIn()
     {
         ConsoleFixture fixture;
         QCOMPARE(fixture.broker
@@ -102,7 +102,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.count("roles WHERE name = 'gone'"), 1);
     }
 
-    void anEndedSessionLosesNothing()
+    void formInputSurvivesSessionExpiry()
     {
         ConsoleFixture fixture;
         fixture.signIn(u"developer"_s);
@@ -134,7 +134,7 @@ private Q_SLOTS:
             ConsoleFixture::waitFor([&] { return fixture.broker.count("access_requests") == 1; }));
     }
 
-    void anEndedSessionIsLockedWhenNobodyIsThere()
+    void idleLockStillAppliesAfterSessionExpires()
     {
         ConsoleFixture fixture;
         fixture.signIn(u"developer"_s);
@@ -149,7 +149,7 @@ private Q_SLOTS:
         QVERIFY(!fixture.window().currentPage()->isVisible());
     }
 
-    void aSecretShownOnceGoesWithTheLock()
+    void lockWipesOneTimeSecret()
     {
         ConsoleFixture fixture;
         fixture.signIn(u"admin"_s);
@@ -169,7 +169,7 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor([&] { return dialog.isNull(); }));
     }
 
-    void whoMayDoLessSeesLess()
+    void tabsReflectLostPermissionsAfterUnlock()
     {
         ConsoleFixture fixture;
         fixture.broker.submitPatch();
@@ -187,7 +187,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.window().currentPage()->info().id, u"inbox"_s);
     }
 
-    void aNewRoleShowsByItself()
+    void roleChangeUpdatesPagesWithoutNewSignIn()
     {
         ConsoleFixture fixture;
         fixture.signIn(u"admin"_s);

@@ -153,9 +153,9 @@ class TestLostResponses : public QObject
 
 private Q_SLOTS:
 
-    void askingAgainIsTheSameRequest_data() { addFaults(); }
+    void retryDoesNotCreateDuplicateRequest_data() { addFaults(); }
 
-    void askingAgainIsTheSameRequest()
+    void retryDoesNotCreateDuplicateRequest()
     {
         QFETCH(int, status);
         Fixture fixture;
@@ -218,7 +218,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.count("approvals"), 1);
     }
 
-    void aVoteWithAnotherEffectIsNotCast()
+    void voteIsNotCastIfItsEffectChanged()
     {
         Fixture fixture;
         fixture.broker.addUser(u"zoe"_s, {u"approver"_s});
@@ -244,7 +244,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.statusOf(id), u"approved"_s);
     }
 
-    void nobodyApprovesARequestThatWasNotLoaded()
+    void approvalIsDisabledUntilRequestLoads()
     {
         Fixture fixture;
         const QString id = fixture.broker.submitPatch();
@@ -286,7 +286,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.count("agents"), 1);
     }
 
-    void aVoteWithoutASessionIsCastAfterTheLogin()
+    void voteCanBeResentAfterSessionExpiryAndLogin()
     {
         Fixture fixture;
         fixture.broker.submitPatch();
@@ -309,7 +309,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.count("approvals"), 1);
     }
 
-    void aValueIsThereAfterTheLogin()
+    void valueCanBeRevealedAfterSessionExpiryAndLogin()
     {
         Fixture fixture;
         fixture.signIn(u"developer"_s);
@@ -329,7 +329,7 @@ private Q_SLOTS:
         QVERIFY(waitForValue(dialog, u"A"_s, "a"));
     }
 
-    void aLostValueComesWithTheSecondResponse()
+    void revealRetriesAfterLostResponse()
     {
         Fixture fixture;
         fixture.signIn(u"developer"_s);
@@ -370,7 +370,7 @@ private Q_SLOTS:
         QVERIFY(valueIn(dialog, u"B"_s).isEmpty());
     }
 
-    void aPasswordWhoseResponseIsLostMayBeTheNewOne()
+    void lostPasswordChangeResponseSuggestsTryingNewPassword()
     {
         Fixture fixture;
         fixture.signIn(u"approver"_s);
@@ -406,7 +406,7 @@ private Q_SLOTS:
                  qPrintable(reasonIn(fixture)));
     }
 
-    void anothersPasswordIsNotChangedUnnoticed()
+    void setPasswordDialogCannotBeCancelledWhileSaving()
     {
         Fixture fixture;
         fixture.signIn(u"admin"_s);
@@ -424,7 +424,7 @@ private Q_SLOTS:
         test::waitUntilClosed(dialog.data());
     }
 
-    void aSecretThatComesAfterTheLockIsForgotten_data()
+    void oneTimeSecretArrivingAfterLockIsDiscarded_data()
     {
         QTest::addColumn<QString>("page");
         QTest::addColumn<QString>("button");
@@ -438,7 +438,7 @@ private Q_SLOTS:
                                << "POST /api/v1/users"_ba;
     }
 
-    void aSecretThatComesAfterTheLockIsForgotten()
+    void oneTimeSecretArrivingAfterLockIsDiscarded()
     {
         QFETCH(const QString, page);
         QFETCH(const QString, button);
@@ -463,7 +463,7 @@ private Q_SLOTS:
         QVERIFY(dialog->findChild<console::SecretReveal *>()->lines().value().isEmpty());
     }
 
-    void aValueThatComesAfterTheLockIsForgotten()
+    void revealedValueArrivingAfterLockIsDiscarded()
     {
         Fixture fixture;
         fixture.signIn(u"developer"_s);
@@ -477,7 +477,7 @@ private Q_SLOTS:
         QVERIFY(valueIn(dialog, u"A"_s).isEmpty());
     }
 
-    void aLateValueStaysOffTheClipboard()
+    void lateValueIsNotCopiedAfterNewerCopyOrLock()
     {
         Fixture fixture;
         fixture.signIn(u"developer"_s);
@@ -502,7 +502,7 @@ private Q_SLOTS:
         QCOMPARE(QGuiApplication::clipboard()->text(), QString());
     }
 
-    void aLateResponseIsWaitedFor()
+    void slowSubmitKeepsUiResponsiveAndSendsOnce()
     {
         Fixture fixture;
         fixture.signIn(u"developer"_s);

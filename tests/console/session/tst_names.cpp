@@ -71,7 +71,7 @@ class TestNames : public QObject
 
 private Q_SLOTS:
 
-    void everyNameIsShownWholeAndCopiedAsItCame()
+    void everyNameIsShownInFullAndCopiedVerbatim()
     {
         ConsoleFixture fixture;
         for (const QString &name : names)
@@ -105,7 +105,7 @@ private Q_SLOTS:
         }
     }
 
-    void partOfATextIsCopiedAsItCame()
+    void partialSelectionIsCopiedVerbatim()
     {
         console::TextBlock block(u"Reason"_s);
         block.setSentence(u"one\r\ntwo \u202Ethree\nfour"_s);
@@ -117,7 +117,7 @@ private Q_SLOTS:
         QCOMPARE(QGuiApplication::clipboard()->text(), u"two \u202Ethree\nfour"_s);
     }
 
-    void aHeadingThatIsCutEndsWithDots()
+    void truncatedHeadingEndsWithEllipsis()
     {
         const auto pictureOf = [](const QString &text) {
             console::LineLabel label;
@@ -133,7 +133,7 @@ private Q_SLOTS:
         QVERIFY(pictureOf(name) != pictureOf(name.left(cut.size())));
     }
 
-    void noNameLooksLikeAnother()
+    void confusableNamesRenderDifferently()
     {
         const QStringList alike{u"shop/db"_s,
                                 u"shop/\u202Ebd"_s,
@@ -169,7 +169,7 @@ private Q_SLOTS:
         }
     }
 
-    void nothingHidesInATimeLine()
+    void timelineMakesBidiControlsVisible()
     {
         console::Timeline timeline;
         timeline.setEntries({{.icon = u"info"_s, .title = u"a\u202Eb"_s, .detail = u"c\u202Ed"_s}});
@@ -180,7 +180,7 @@ private Q_SLOTS:
                  qPrintable(texts.join(u'|')));
     }
 
-    void whatChangesAWordOrAPictureIsNotHidden()
+    void meaningfulJoinersInWordsAndEmojiArePreserved()
     {
         for (const QString &text :
              {u"\u0645\u06cc\u200C\u062e\u0648\u0627\u0647\u0645"_s, u"\u0915\u094d\u200D\u0937"_s,

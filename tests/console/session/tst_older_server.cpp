@@ -75,7 +75,7 @@ private Q_SLOTS:
 
     void cleanupTestCase() { m_fixture.reset(); }
 
-    void aGrantGetsNoEndAndNoStage()
+    void grantExpiryAndEnvironmentTypeScopeReportServerTooOld()
     {
         EditDialogBase *form = open(u"roles"_s, u"decides requests"_s, u"setGrantEnd"_s);
         const QByteArray call = "POST /api/v1/user-roles";
@@ -90,7 +90,7 @@ private Q_SLOTS:
                  tooOldFor(u"rules based on environment type"_s));
     }
 
-    void theFirstVersionHasOtherWords()
+    void errorWordingOfFirstReleaseIsRecognizedAsTooOld()
     {
         EditDialogBase *form = open(u"policies"_s, u"spare"_s, u"editWorkflow"_s);
         const auto isTooOld = [&](const QString &text, const QString &pointer,
@@ -106,7 +106,7 @@ private Q_SLOTS:
         QVERIFY(!isTooOld(u"is not a known key"_s, u"/scope/typo"_s, u"invalid_value"_s));
     }
 
-    void aStageStays()
+    void changingEnvironmentTypeReportsServerTooOld()
     {
         EditDialogBase *form = open(u"projects"_s, u"shop"_s, u"editStage"_s);
         QCOMPARE(problemAfter(form, "PUT /api/v1/environments",
@@ -114,7 +114,7 @@ private Q_SLOTS:
                  tooOldFor(u"changing an environment's type"_s));
     }
 
-    void aWorkflowNamesWhatIsTooNew()
+    void workflowFormNamesUnsupportedFeature()
     {
         EditDialogBase *form = open(u"policies"_s, u"spare"_s, u"editWorkflow"_s);
         for (const auto &[member, words] :
@@ -126,7 +126,7 @@ private Q_SLOTS:
                      tooOldFor(words));
     }
 
-    void aWorkflowHasOnlyTheNewMembersThatAreUsed()
+    void workflowBodyOmitsUnusedNewerFields()
     {
         EditDialogBase *form = open(u"policies"_s, u"spare"_s, u"newWorkflow"_s);
         test::typeInto(form, u"name"_s, u"plain"_s);
@@ -149,7 +149,7 @@ private Q_SLOTS:
         }
     }
 
-    void aRequestNamesWhatIsTooNew()
+    void requestFormNamesUnsupportedFeature()
     {
         console::SubmitRequestDialog form(m_fixture->session(), m_fixture->store());
         form.startWith(api::AccessRequest{.type = api::RequestType::Read,
@@ -168,7 +168,7 @@ private Q_SLOTS:
         }
     }
 
-    void anUndoIsNamed()
+    void undoReportsServerTooOld()
     {
         const api::AccessRequest change{.id = QUuid::createUuid()};
         console::UndoDialog form(m_fixture->session(), change,
@@ -178,7 +178,7 @@ private Q_SLOTS:
         QCOMPARE(form.problem(), tooOldFor(u"undoing a change"_s));
     }
 
-    void runningAccessIsNoFilter()
+    void timedAccessFilterReportsServerTooOld()
     {
         m_fixture->proxy.spoil(
             "GET /api/v1/requests?",
@@ -191,10 +191,10 @@ private Q_SLOTS:
         }));
     }
 
-    void theVersionWasFetchedOnce()
+    void serverVersionIsFetchedOnlyOnce()
     {
-        runningAccessIsNoFilter();
-        anUndoIsNamed();
+        timedAccessFilterReportsServerTooOld();
+        undoReportsServerTooOld();
         QCOMPARE(m_fixture->proxy.requests("GET /api/v1/openapi.json").size(), 1);
     }
 

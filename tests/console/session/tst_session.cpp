@@ -44,7 +44,7 @@ class TestSession : public QObject
 
 private Q_SLOTS:
 
-    void aRevokedSessionLeadsToALoginOverTheSameView()
+    void revokedSessionPromptsLoginAndKeepsView()
     {
         ConsoleFixture fixture;
         fixture.broker.submitPatch();
@@ -69,7 +69,7 @@ private Q_SLOTS:
         QCOMPARE(page->detail().shownId(), shown);
     }
 
-    void aLockedWindowHidesAllAndKeepsThePlace()
+    void lockHidesPageAndUnlockRestoresIt()
     {
         ConsoleFixture fixture;
         fixture.broker.submitPatch();
@@ -90,7 +90,7 @@ private Q_SLOTS:
         QVERIFY(page->isVisible());
     }
 
-    void changesComeByTheStreamAndByAskingWithoutIt()
+    void eventStreamUpdatesInboxWithoutPolling()
     {
         ConsoleFixture fixture;
         fixture.signIn(u"approver"_s);
@@ -103,7 +103,7 @@ private Q_SLOTS:
         QVERIFY(fixture.window().windowTitle().startsWith(u"(1)"_s));
     }
 
-    void aServerWithoutAStreamIsAsked()
+    void serverWithoutEventStreamIsPolled()
     {
         ScriptedBroker broker;
         broker.setResponse("GET /api/v1/events", {.status = 404});
@@ -118,7 +118,7 @@ private Q_SLOTS:
         QVERIFY(!console.app.session().isLive());
     }
 
-    void aStreamThatIsRefusedForTheTokenEndsTheSession()
+    void unauthorizedEventStreamExpiresSession()
     {
         ScriptedBroker broker;
         broker.setResponse("GET /api/v1/events",
@@ -129,7 +129,7 @@ private Q_SLOTS:
     }
 
     /// A password change ends all sessions before its response arrives.
-    void aCallThatEndsTheSessionIsAwaited()
+    void expiryIsDeferredWhileSessionEndingCallIsPending()
     {
         ScriptedBroker broker;
         broker.setResponse("GET /api/v1/events", {.silent = true});
@@ -153,7 +153,7 @@ private Q_SLOTS:
     }
 
     /// Forms rebuild their lists with new names, and the user may be choosing from one.
-    void unchangedNamesSignalNoChange()
+    void unchangedNamesDoNotEmitChangedSignal()
     {
         using console::NameDirectory;
         const QByteArray roles = "GET /api/v1/roles";
@@ -187,7 +187,7 @@ private Q_SLOTS:
         QCOMPARE(changes, 2);
     }
 
-    void idlenessLocks()
+    void idleLockFiresAfterTimeout()
     {
         std::chrono::milliseconds now = std::chrono::hours(1);
         console::IdleLock idle(nullptr, [&] { return now; });
@@ -230,7 +230,7 @@ private Q_SLOTS:
         QCOMPARE(field.text(), u"a"_s);
     }
 
-    void inputInOtherProgramsCounts()
+    void inputInOtherProgramsResetsIdleTimer()
     {
         std::chrono::milliseconds now = std::chrono::hours(1);
         console::IdleLock idle(nullptr, [&] { return now; });
@@ -249,7 +249,7 @@ private Q_SLOTS:
         QVERIFY(!idle.isWatching());
     }
 
-    void somebodyElseStartsAnew()
+    void differentUserStartsWithFreshPages()
     {
         ConsoleFixture fixture;
         fixture.broker.submitPatch();
@@ -264,7 +264,7 @@ private Q_SLOTS:
         QVERIFY(fixture.window().page(u"audit"_s));
     }
 
-    void anUnreachableServerIsReportedAndComesBack()
+    void offlineBannerIsShownUntilServerIsReachable()
     {
         ScriptedBroker broker;
         ScriptedConsole console(broker.server.url());
@@ -307,7 +307,7 @@ private Q_SLOTS:
         QVERIFY(!isCalled);
     }
 
-    void everyFaultIsReported_data()
+    void everyErrorResponseShowsMessage_data()
     {
         QTest::addColumn<int>("status");
         QTest::addColumn<QByteArray>("body");
@@ -331,7 +331,7 @@ private Q_SLOTS:
         QTest::newRow("broken element") << 200 << "[{\"id\":3}]"_ba << u"[0].id"_s;
     }
 
-    void everyFaultIsReported()
+    void everyErrorResponseShowsMessage()
     {
         QFETCH(int, status);
         QFETCH(QByteArray, body);

@@ -52,14 +52,14 @@ class TestColours : public QObject
 
 private Q_SLOTS:
 
-    void everyTextIsReadable_data()
+    void everyTextColourMeetsMinimumContrast_data()
     {
         QTest::addColumn<bool>("isDark");
         QTest::newRow("light") << false;
         QTest::newRow("dark") << true;
     }
 
-    void everyTextIsReadable()
+    void everyTextColourMeetsMinimumContrast()
     {
         QFETCH(bool, isDark);
         const Colours &colours = isDark ? console::darkColours() : console::lightColours();
@@ -94,7 +94,7 @@ private Q_SLOTS:
         QVERIFY2(faults.isEmpty(), qPrintable(faults.join(u'\n')));
     }
 
-    void everyToneIsReadable()
+    void everyToneMeetsMinimumContrast()
     {
         using console::Tone;
         for (const QColor window : {Qt::white, Qt::black}) {

@@ -56,7 +56,7 @@ private Q_SLOTS:
         QVERIFY(!panel.filter().table().hasMore());
     }
 
-    void aLongListStaysFresh()
+    void refreshUpdatesAllLoadedPages()
     {
         ConsoleFixture fixture;
         seedSecrets(fixture, 2500);
@@ -88,7 +88,7 @@ private Q_SLOTS:
         QCOMPARE(panel.filter().rowCount(), 4);
     }
 
-    void theInboxCountsAllAndDoesNotJump()
+    void inboxCountsAllRequestsAndKeepsScrollPosition()
     {
         ConsoleFixture fixture;
         for (int number = 0; number < 120; ++number)
@@ -112,7 +112,7 @@ private Q_SLOTS:
         QVERIFY(view.verticalScrollBar()->value() >= place);
     }
 
-    void whoReadsFarDownStaysThere()
+    void refreshKeepsSelectionDeepInList()
     {
         ConsoleFixture fixture;
         seedSecrets(fixture, 2500);
@@ -147,7 +147,7 @@ private Q_SLOTS:
         verifyStaysAt(1050);
     }
 
-    void furtherRowsDoNotFetchAllNamesAgain()
+    void loadingMoreRowsDoesNotRefetchRoleNames()
     {
         test::ProxiedFixture fixture;
         fixture.broker.sql("INSERT INTO users (email) SELECT 'staff' || n || '@example.org' FROM "
@@ -173,7 +173,7 @@ private Q_SLOTS:
         }));
     }
 
-    void whatIsChosenIsFreshBeforeItsLongListIs()
+    void selectedRequestRefreshesWithoutWaitingForList()
     {
         ScriptedBroker broker;
         broker.setResponse("GET /api/v1/events", {.status = 404});
@@ -196,7 +196,7 @@ private Q_SLOTS:
         QVERIFY(isShownAs(u"executed"_s));
     }
 
-    void whoSearchesLongIsAskedWhetherToGoOn()
+    void longSearchPausesAndOffersSearchMore()
     {
         ConsoleFixture fixture;
         seedSecrets(fixture, 7000);
@@ -215,7 +215,7 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor([&] { return panel.filter().rowCount() == 3; }));
     }
 
-    void anExportSaysThatItIsNotAll()
+    void partialExportWarnsThatMoreRowsExist()
     {
         ConsoleFixture fixture;
         seedSecrets(fixture, 300);

@@ -122,7 +122,7 @@ private Q_SLOTS:
         QTRY_VERIFY(test::detailTextIn(&page).startsWith(u"thing 42\n"_s));
     }
 
-    void aHeldKeyLoadsOneDetailAtATime()
+    void holdingArrowKeyLoadsOneDetailAtATime()
     {
         ThingsPage page(*m_fixture, 30);
         QCOMPARE(test::sectionIn(&page, u"more"_s), u"Loading…"_s);
@@ -142,14 +142,14 @@ private Q_SLOTS:
         QCOMPARE(test::sectionIn(&page, u"more"_s), u"More of thing 20"_s);
     }
 
-    void anUpdateKeepsSelectionAndPlace_data()
+    void updateKeepsSelectionAndScrollPosition_data()
     {
         QTest::addColumn<int>("added");
         QTest::newRow("few") << 3;
         QTest::newRow("so many that the model is reset") << 70;
     }
 
-    void anUpdateKeepsSelectionAndPlace()
+    void updateKeepsSelectionAndScrollPosition()
     {
         QFETCH(const int, added);
         ThingsPage page(*m_fixture, 100);
@@ -180,7 +180,7 @@ private Q_SLOTS:
         QCOMPARE(page.done, QStringList{u"thing 2"_s});
     }
 
-    void aBrokenLinkSelectsNothing()
+    void linkToUnknownObjectShowsNoticeAndClearsDetail()
     {
         ThingsPage page(*m_fixture, 150);
         page.open(core::toText(thing(u"thing 140"_s).id));
@@ -190,7 +190,7 @@ private Q_SLOTS:
         QTRY_COMPARE(test::detailTextIn(&page), QString());
     }
 
-    void linksWithoutRoomAreInTheMenu()
+    void actionsThatDoNotFitMoveToOverflowMenu()
     {
         ThingsPage page(*m_fixture, 1);
         QVERIFY(ConsoleFixture::child<QPushButton>(&page, u"do0"_s)->isVisible());
@@ -203,7 +203,7 @@ private Q_SLOTS:
         QCOMPARE(page.width(), 1158);
     }
 
-    void namesStayTextAndIdsStandBehindDetails()
+    void namesArePlainTextAndIdsAreUnderDetails()
     {
         const QString name = u"<b>x</b>"_s;
         ThingsPage page(*m_fixture, 1);

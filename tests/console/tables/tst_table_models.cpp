@@ -227,7 +227,7 @@ class TestTableModels : public QObject
 
 private Q_SLOTS:
 
-    void everyModelKeepsQtsRules()
+    void everyModelFollowsQtModelContract()
     {
         liveOfRequests();
         liveOfAdministrators();
@@ -268,7 +268,7 @@ private Q_SLOTS:
         QCOMPARE(model.at(1).status.text(), u"approved"_s);
     }
 
-    void wordsOfAFilterMayStandAnywhere()
+    void filterWordsMatchInAnyColumnAndOrder()
     {
         RowTableModel<api::AccessRequest> model(requestColumns());
         model.setRows({aRequest(u"shop/db"_s), aRequest(u"shop/mail"_s), aRequest(u"web"_s)});
@@ -282,7 +282,7 @@ private Q_SLOTS:
         QCOMPARE(filter.rowCount(), 1);
     }
 
-    void spareWidthGoesToCutTexts()
+    void spareWidthGoesToTruncatedColumns()
     {
         const std::vector<ColumnNeed> needs{{.usual = 100, .whole = 300, .isName = true},
                                             {.min = 60, .usual = 100, .whole = 400},
@@ -301,7 +301,7 @@ private Q_SLOTS:
         QCOMPARE(sharedWidths(fixed, 500), (std::vector<int>{80, 420}));
     }
 
-    void aWidthThatTheUserSetStays()
+    void userSetColumnWidthIsPreserved()
     {
         RowTableModel<api::Agent> model(columnsOfAgents());
         TableFilterModel filter(model);
@@ -357,7 +357,7 @@ private Q_SLOTS:
         QVERIFY(view.isColumnHidden(all.back()));
     }
 
-    void aListBeginsInItsFirstOrder()
+    void listUsesDefaultSortUnlessLayoutHasOne()
     {
         std::vector<Column<api::AccessRequest>> columns = requestColumns();
         for (Column<api::AccessRequest> &column : columns)
@@ -388,7 +388,7 @@ private Q_SLOTS:
         QCOMPARE(keptFilter.index(0, 1).data().toString(), u"late"_s);
     }
 
-    void aMappingWithoutNamespaceMeansThatOfArgocd()
+    void mappingWithoutNamespaceDefaultsToArgocdNamespace()
     {
         const api::ArgocdApplication own{.name = u"shop"_s, .applicationNamespace = u"argocd"_s};
         const api::ArgocdApplication other{.name = u"shop"_s, .applicationNamespace = u"team-b"_s};
@@ -399,7 +399,7 @@ private Q_SLOTS:
         QVERIFY(isMapped(other, mapping, {other}));
     }
 
-    void aPathKeepsItsDistinctiveEnd()
+    void leftElisionKeepsEndOfPathVisible()
     {
         const QString start = u"a/very/long/beginning/"_s.repeated(4);
         for (const Qt::TextElideMode cut : {Qt::ElideLeft, Qt::ElideRight}) {
@@ -423,7 +423,7 @@ private Q_SLOTS:
         }
     }
 
-    void csvQuotesAndDisarms()
+    void csvQuotesFieldsAndNeutralizesFormulas()
     {
         RowTableModel<api::Agent> model(columnsOfAgents());
         model.setRows({anAgent(u"=HYPERLINK(\"x\")"_s), anAgent(u"a,\nb"_s), anAgent(u"＝1"_s)});
@@ -448,7 +448,7 @@ private Q_SLOTS:
         QCOMPARE(rowAsText(filter, 0, {2, 7}), u"patch\tdora"_s);
     }
 
-    void aLongListIsPreparedForFiltersWhileNobodyTypes()
+    void filterTextIsPrecomputedInIdleTime()
     {
         constexpr int count = 3000;
         int read = 0;
@@ -468,7 +468,7 @@ private Q_SLOTS:
         QCOMPARE(read, count);
     }
 
-    void namesOfAnyKindFitACell()
+    void cellTextIsSanitizedAndTruncated()
     {
         RowTableModel<api::AccessRequest> model(requestColumns());
         api::AccessRequest odd = aRequest(QString(4000, u'x'));
@@ -481,7 +481,7 @@ private Q_SLOTS:
         QVERIFY(model.index(0, 1).data(TableModel::ExactRole).toString().size() == 4000);
     }
 
-    void aLayoutComesBack()
+    void savedLayoutIsRestoredOnlyForSameColumns()
     {
         RowTableModel<api::Agent> model(columnsOfAgents());
         TableFilterModel filter(model);

@@ -34,7 +34,7 @@ class TestRuleEffect : public QObject
 
 private Q_SLOTS:
 
-    void aRuleThatMissesParametersShowsTheServersAdvice()
+    void coverageTextIncludesServerAdviceForParameterPaths()
     {
         const api::PathCheck path{.state = api::PathState::Covers,
                                   .place = {{u"secret_ref_prefix"_s, u"shop/"_s}},
@@ -45,7 +45,7 @@ private Q_SLOTS:
         QCOMPARE(api::examplePrefix(u"aws-params"_s), u"/shop/"_s);
     }
 
-    void aPolicySaysWhichRequestsItAppliesTo_data()
+    void policyTextDescribesMatchingRequests_data()
     {
         QTest::addColumn<api::Selector>("selector");
         QTest::addColumn<QString>("text");
@@ -81,7 +81,7 @@ private Q_SLOTS:
                u"to 127 characters: unaccented letters, digits and “-”."_s;
     }
 
-    void aPolicySaysWhichRequestsItAppliesTo()
+    void policyTextDescribesMatchingRequests()
     {
         QFETCH(api::Selector, selector);
         QFETCH(QString, text);
@@ -89,7 +89,7 @@ private Q_SLOTS:
         QCOMPARE(effect.text, text + u" No one can approve their own request."_s);
     }
 
-    void aPolicySaysWhoMustApprove_data()
+    void policyTextDescribesRequiredApprovers_data()
     {
         QTest::addColumn<api::Selector>("selector");
         QTest::addColumn<api::Workflow>("workflow");
@@ -134,7 +134,7 @@ private Q_SLOTS:
             u"The workflow is disabled, so the next matching rule applies."_s, true);
     }
 
-    void aPolicySaysWhoMustApprove()
+    void policyTextDescribesRequiredApprovers()
     {
         QFETCH(api::Selector, selector);
         QFETCH(api::Workflow, workflow);
@@ -153,14 +153,14 @@ private Q_SLOTS:
         QCOMPARE(effect.tone, Tone::Info);
     }
 
-    void aWorkflowSaysWhenRequestsExpire()
+    void workflowTextStatesWhenRequestsExpire()
     {
         QCOMPARE(allTermsOf(workflow(1), {}, nameOf),
                  u"No one can approve their own request. Pending requests expire after 14 days, or "
                  u"after 7 days if they change values."_s);
     }
 
-    void aWorkflowSaysThatItNeedsARecentSignIn()
+    void workflowTextMentionsRecentSignInRequirement()
     {
         api::Workflow careful = workflow(1);
         careful.freshLoginSeconds = 900;
@@ -176,7 +176,7 @@ private Q_SLOTS:
         QVERIFY(!policyEffect(writes, careful, nameOf).text.contains(u"sign-in"_s));
     }
 
-    void aGrantSaysWhatItsRoleAllowsAndWhere_data()
+    void grantTextDescribesPermissionsAndScope_data()
     {
         QTest::addColumn<QStringList>("permissions");
         QTest::addColumn<api::Scope>("scope");
@@ -211,7 +211,7 @@ private Q_SLOTS:
             << QStringList{u"x.y"_s} << api::Scope() << u"Nina can use “x.y”, everywhere."_s;
     }
 
-    void aGrantSaysWhatItsRoleAllowsAndWhere()
+    void grantTextDescribesPermissionsAndScope()
     {
         QFETCH(QStringList, permissions);
         QFETCH(api::Scope, scope);
@@ -220,7 +220,7 @@ private Q_SLOTS:
         QCOMPARE(grantEffect(u"Nina"_s, role, scope, nameOf).text, text);
     }
 
-    void anEmergencyRoleIsAWarningThatSaysWhatItCanDo()
+    void emergencyRoleGrantIsDescribedAsWarning()
     {
         api::Role role{.name = u"on-call"_s, .workflowText = u"Alone."_s, .isEmergencyRole = true};
         QCOMPARE(grantEffect(u"Nina"_s, role, {}, nameOf),

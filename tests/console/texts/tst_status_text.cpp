@@ -25,7 +25,7 @@ class TestStatusText : public QObject
 
 private Q_SLOTS:
 
-    void theOutcomeHasTheSentencesOfTheServer()
+    void outcomeUsesServerProvidedText()
     {
         api::AccessRequest request{.status = api::RequestStatus::Failed,
                                    .whatToCheck = u"Look at the secret."_s,
@@ -40,7 +40,7 @@ private Q_SLOTS:
         QCOMPARE(outcomeText(request), u"Expired.\nLook at the secret."_s);
     }
 
-    void anOlderServerSendsNoSentences()
+    void fallbackTextsAreUsedWithOlderServer()
     {
         api::AccessRequest request{.requiredApprovals = 2, .warnings = {u"no_live_agent"_s}};
         QCOMPARE(submissionNotice(request), u"Request created. Status: pending."_s);
@@ -51,7 +51,7 @@ private Q_SLOTS:
         QCOMPARE(approvalEffect(request), u"Yours is the last approval needed."_s);
     }
 
-    void versionsAroundAChange()
+    void versionTextShowsVersionsBeforeAndAfterChange()
     {
         api::AccessRequest request;
         QCOMPARE(versionText(request), QString());
@@ -106,7 +106,7 @@ private Q_SLOTS:
                  u"A%2 (32 letters and digits), PIN (8 characters from %123)"_s);
     }
 
-    void theTimelineShowsCommentsAndFewFacts()
+    void timelineEntriesShowActorCommentAndBriefDetail()
     {
         const QUuid abe = QUuid::createUuid();
         const api::AccessRequest request{
@@ -132,7 +132,7 @@ private Q_SLOTS:
         QCOMPARE(entered.detail, u"PASSWORD"_s);
     }
 
-    void theTimelineHasWordsForEveryAction()
+    void timelineHasReadableTitleForEveryAction()
     {
         QCOMPARE(timelineEntry({.type = u"job.write"_s, .actorDisplay = u"eu-1"_s}, {}).title.text,
                  u"eu-1 started writing"_s);
@@ -143,14 +143,14 @@ private Q_SLOTS:
         }
     }
 
-    void aNoticeHasTheNoteOfTheAgent()
+    void progressTextIncludesAgentNote()
     {
         const ProgressText progress = progressText(
             {.status = api::RequestStatus::Executed, .note = u"Added DB_PASWORD."_s}, true);
         QVERIFY2(progress.text.endsWith(u". Added DB_PASWORD."_s), qPrintable(progress.text));
     }
 
-    void readValuesWaitForALimitedTime()
+    void unrevealedCountAndExpiryAreDerivedFromTimeline()
     {
         const auto at = core::Timestamp::fromSeconds(1'780'000'000);
         const auto event = [at](const QString &type, const QString &key,
@@ -170,7 +170,7 @@ private Q_SLOTS:
         QVERIFY(!readValuesIn({}));
     }
 
-    void anOfflineAgentShowsSinceWhen()
+    void agentStatusTextShowsStateAndOfflineDuration()
     {
         api::Agent agent{.status = api::AgentStatus::Active};
         QCOMPARE(agentStatusText(agent), u"never connected"_s);
@@ -188,7 +188,7 @@ private Q_SLOTS:
         QCOMPARE(agentStatusText(agent), u"revoked"_s);
     }
 
-    void whatAnAgentServesIsDescribed()
+    void agentScopeTextListsProvidersAndStores()
     {
         api::Agent agent;
         QCOMPARE(agentScopeText(agent), u"all providers"_s);

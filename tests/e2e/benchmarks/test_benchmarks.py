@@ -25,11 +25,11 @@ class Runs(unittest.TestCase):
         self.assertRegex(done.stdout.splitlines()[-1], last_line, done.stdout)
         return done.stdout
 
-    def test_growth_gets_the_responses_that_it_expects(self):
+    def test_growth_benchmark_gets_expected_responses(self):
         output = self.run_to(r"^(All \d{3} kept|Missed: \d+ of \d{3})", "growth.py", "--rounds", "1", *self.keep)
         self.assertEqual(re.findall(r".*\*\*(?:empty|not empty|unequal answers)\*\*", output), [])
 
-    def test_a_comparison_names_each_case_below_its_floor(self):
+    def test_a_comparison_lists_cases_below_their_threshold(self):
         cases = ["set", "summaries", "large-nobody", "large-read", "large-groups", "large-inbox", "large-gaps", "large-grant",
                  "large-discovery", "large-project", "large-apply"]
         output = self.run_to(r"^Missed: |^Nothing was missed", "measure.py", "--baseline", BIN,
@@ -41,24 +41,24 @@ class Runs(unittest.TestCase):
         self.assertIn("p99 of a submission", output)
         self.assertIn("of 100** policies", output)
 
-    def test_a_day_comes_to_its_end(self):
+    def test_a_day_benchmark_runs_to_completion(self):
         output = self.run_to(r"\S", "day.py", "--seconds", "3", *self.keep)
         self.assertRegex(output, "Nothing failed|Failed at 1 ")
         self.assertNotIn("/explain", output)
 
-    def test_a_day_without_requests_reports_its_cores(self):
+    def test_a_day_benchmark_without_requests_reports_cpu_usage(self):
         output = self.run_to(r"\S", "day.py", "--rate", "0", "--seconds", "1", *self.keep)
         self.assertRegex(output, r"Requests: 0 of 0 executed.*\nCPU in cores: server \d\.\d+, PostgreSQL \d\.\d+")
         self.assertRegex(output, "Nothing failed|Failed at 0 ")
         self.assertNotIn("last approval", output)
 
-    def test_no_list_is_refused(self):
+    def test_list_benchmark_has_no_refused_calls(self):
         self.assertNotIn("refused", self.run_to(r"^All \d+ were answered", "lists.py", "--calls", "2", *self.keep))
 
     def test_reports_have_all_rows(self):
         self.run_to(r"^\| `access -o csv`|^An aim was missed", "reports.py", *self.keep)
 
-    def test_the_company_is_migrated(self):
+    def test_upgrade_benchmark_runs_to_completion(self):
         self.run_to(r"^\| all \||missed the aim", "upgrade.py")
 
 

@@ -58,7 +58,7 @@ class DamagedTokens(WatchedServerTest):
     def damaged(parts):
         return [".".join([*parts[:at], DAMAGED, *parts[at + 1:]]) for at in range(3)]
 
-    def test_logout_of_the_identity_provider(self):
+    def test_damaged_oidc_logout_token_is_rejected(self):
         issuer = http.server.HTTPServer(("127.0.0.1", 0), Issuer)
         url = f"http://127.0.0.1:{issuer.server_port}"
         issuer.document = dict.fromkeys(("issuer", "jwks_uri", "authorization_endpoint", "token_endpoint"), url)
@@ -81,7 +81,7 @@ class DamagedTokens(WatchedServerTest):
         log_out(".".join(parts))
         self.stop_server()
 
-    def test_trust_and_its_login(self):
+    def test_damaged_trust_keys_and_login_tokens_are_rejected(self):
         self.install(NEW, ["admin"])
         self.serve()
         self.log_in("admin")
@@ -115,7 +115,7 @@ class DamagedSecurityKeys(WatchedServerTest):
             members |= {"key_id": 16 * b"i", "signature": self.key.sign(data + hashlib.sha256(client).digest(), ec.ECDSA(hashes.SHA256()))}
         return {name: base64.b64encode(value).decode() for name, value in members.items()}
 
-    def test_announced_items_take_no_memory(self):
+    def test_huge_declared_cbor_lengths_are_not_allocated(self):
         self.install(NEW, ["developer"])
         self.serve()
         self.log_in("developer")

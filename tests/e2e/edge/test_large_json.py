@@ -45,16 +45,16 @@ class LargeJson(WatchedServerTest):
             times.append(time.clock_gettime(clock) - before)
         return min(times)
 
-    def test_long_name_in_a_token(self):
+    def test_long_member_name_in_token_uses_little_memory(self):
         token = f"{base64url({'alg': 'RS256'})}.{base64url(LONG_NAME_ABOVE_LONG_LIST)}.AAAA"
         self.assert_little_memory(401, None, "POST /auth/trust-login", {"email": "admin@example.org", "token": token})
 
-    def test_long_name_in_a_request(self):
+    def test_long_member_name_in_request_uses_little_memory(self):
         self.assert_little_memory(422, "developer", "POST /requests/read", {
             "target_provider_type": "file", "target_secret_ref": "db", "justification": "test",
             "target_provider_config": LONG_NAME_ABOVE_LONG_LIST})
 
-    def test_long_name_in_a_dry_run(self):
+    def test_long_member_name_in_dry_run_uses_little_memory(self):
         self.assert_little_memory(200, "developer", "POST /dry-run", dry_run(LONG_NAME_ABOVE_LONG_LIST))
 
     def test_wide_object_in_a_dry_run_costs_about_as_much_as_a_list(self):
@@ -63,7 +63,7 @@ class LargeJson(WatchedServerTest):
                               for value in (dict.fromkeys(names, "text"), names * 2))
         self.assertLess(as_object, MAX_CPU_RATIO * as_list)
 
-    def test_order_of_members_does_not_matter(self):
+    def test_reversed_member_order_takes_similar_cpu_time(self):
         agent = self.create_agent("file")
         names = [f"label{number:06}" for number in range(100_000)]
 

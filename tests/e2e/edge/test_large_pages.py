@@ -76,7 +76,7 @@ class LargePages(WatchedServerTest):
         self.pad(self.add_requests(3)[1:2], MAX_BYTES)
         self.assertEqual(self.pages("requests"), [(1, "99"), (1, "99"), (1, None)])
 
-    def test_sbctl_continues_up_to_its_limit(self):
+    def test_sbctl_fetches_more_pages_until_limit_is_reached(self):
         requests = self.add_requests(6)
         self.pad(requests[:5], ROW_BYTES)
         rows, notes = self.sbctl("approver", "inbox --limit 5")
@@ -95,7 +95,7 @@ class LargePages(WatchedServerTest):
         if not os.environ.get("ASAN_OPTIONS"):
             self.assertLess(self.peak_mib(), MAX_MEMORY_MIB)
 
-    def test_secrets_keep_their_total(self):
+    def test_secret_list_total_is_correct_across_shortened_pages(self):
         agent = self.create_agent("file")
         self.ask(200, "file", f"POST /agents/{agent['id']}/secrets/bulk",
                  {"cluster_name": "eu", "provider_type": "file", "items": [{"secret_ref": name} for name in "abcd"]})

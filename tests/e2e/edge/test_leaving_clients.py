@@ -160,7 +160,7 @@ class LeavingClients(WatchedServerTest):
         self.close_all()
         self.assert_exits_cleanly()
 
-    def test_each_departure(self):
+    def test_server_survives_each_kind_of_disconnect(self):
         for has_tls, way in (*itertools.product([False], PLAIN_WAYS), *itertools.product([True], TLS_WAYS)):
             with self.subTest(has_tls=has_tls, way=way):
                 self.serve_with(has_tls)
@@ -178,7 +178,7 @@ class LeavingClients(WatchedServerTest):
                 time.sleep(choices.choice((0, 0.001, 0.01, 0.1)) * choices.random())
                 client.leave(choices.choice(ways))
 
-    def test_random_departures(self):
+    def test_server_survives_random_disconnects(self):
         """Gives TSan calls that end while a worker has them."""
         count = 150 if "TSAN_OPTIONS" in os.environ else 10
         for has_tls, ways in ((False, PLAIN_WAYS), (True, TLS_WAYS)):

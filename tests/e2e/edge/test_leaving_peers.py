@@ -32,7 +32,7 @@ class LeavingPeers(WatchedServerTest):
     def run_program(self, program, *words, **settings):
         return run([f"{NEW}/{program}", *words], {"HOME": self.folder, **settings}, code=None)
 
-    def test_sbctl(self):
+    def test_sbctl_reports_error_when_server_disconnects(self):
         with open(f"{self.folder}/token", "w", encoding="ascii") as token:
             token.write("token")
         os.chmod(token.name, 0o600)
@@ -44,7 +44,7 @@ class LeavingPeers(WatchedServerTest):
                 self.assertRegex(done.stderr, r"^sbctl: \w")
         self.check_each(check)
 
-    def test_agent_with_its_server_and_its_store(self):
+    def test_agent_survives_server_and_store_disconnects(self):
         def check(peer):
             name = f"agent-{id(peer)}"
             agent = self.start_process([f"{NEW}/sb-agent"], name, {
@@ -59,7 +59,7 @@ class LeavingPeers(WatchedServerTest):
             self.assertEqual(agent.wait(DEADLINE_SECONDS), 0, self.log_of(name))
         self.check_each(check)
 
-    def test_server_with_its_identity_provider_mail_server_and_key_service(self):
+    def test_doctor_reports_oidc_mail_and_kms_disconnects(self):
         """`doctor` makes these calls with the server's own clients, and prints each result."""
         self.migrate(NEW)
         mail_peers = start_peers(self.certificate, self.key, "smtp", is_for_qt=False)

@@ -24,26 +24,26 @@ class Scripts(DatabaseTest):
         self.assertIn("SB_TEST_POSTGRES=", printed)
         self.assertEqual([name for name in FOREIGN if f"{name}=" in printed], [])
 
-    def test_each_documented_setting_is_removed(self):
+    def test_script_lists_every_documented_setting_for_removal(self):
         with open(f"{SOURCE}/docs/configuration.md", encoding="utf-8") as page:
             names = set(re.findall(r"(?m)^\| `([A-Z0-9_]+)` \|", page.read()))
         self.assertIn("DATABASE_URL", names)
         printed = subprocess.check_output([f"{SOURCE}/scripts/shell-settings"], env=dict.fromkeys(names, "x"), text=True)
         self.assertEqual(set(printed.split()), names)
 
-    def test_with_postgres(self):
+    def test_with_postgres_script_clears_inherited_settings(self):
         self.assert_clean(run_in_foreign_shell(f"{SOURCE}/tests/support/with_postgres", "env").stdout)
 
-    def test_ctest(self):
+    def test_ctest_clears_inherited_settings(self):
         with open(f"{self.folder}/CTestTestfile.cmake", "w", encoding="utf-8") as tests:
             tests.write(f'subdirs("{BUILD}")\nadd_test(print_environment {shutil.which("env")})\n')
         self.assert_clean(run_in_foreign_shell("ctest", "--test-dir", self.folder, "--verbose", "-R", "print_environment").stdout)
 
-    def test_a_test_program_by_itself(self):
+    def test_standalone_test_program_ignores_inherited_settings(self):
         done = run_in_foreign_shell(f"{BUILD}/tests/tst_run_sql")
         self.assertEqual(done.returncode, 0, done.stdout)
 
-    def test_benchmarks(self):
+    def test_benchmarks_clear_inherited_settings(self):
         """This server prints its own environment and the benchmark's. It does not start, so the benchmark shows that output."""
         with open(f"{self.folder}/sb-server", "w", encoding="utf-8") as server:
             server.write("#!/bin/sh\nenv >&2\nxargs --null --max-args=1 </proc/$PPID/environ >&2\n")
@@ -78,7 +78,7 @@ class Dev(DatabaseTest):
         self.assertIn(f"“{self.database.name}”", shown.decode())
         return dev, terminal
 
-    def test_a_script_is_informed_and_warned_once(self):
+    def test_dev_without_terminal_warns_once_about_foreign_database(self):
         self.sql("CREATE TABLE orders ()")
         for is_foreign in (True, False):
             stderr = self.run_until_ready(self.start_dev(subprocess.PIPE, DATABASE_URL=self.database.url("sb_owner:hunter2")))
@@ -86,7 +86,7 @@ class Dev(DatabaseTest):
             self.assertEqual("another application's tables" in stderr, is_foreign)
             self.assertNotIn("hunter2", stderr)
 
-    def test_a_person_is_asked(self):
+    def test_dev_at_terminal_asks_before_using_foreign_database(self):
         # Rails has a table with the name of one of ours.
         self.sql("CREATE TABLE schema_migrations (version text)")
         dev, terminal = self.wait_for_question()
@@ -102,7 +102,7 @@ class Dev(DatabaseTest):
         os.write(terminal, b" Y\n")
         self.run_until_ready(dev)
 
-    def test_with_a_private_database_it_ignores_the_variables_of_libpq_and_can_invite(self):
+    def test_dev_with_own_database_ignores_libpq_variables_and_can_invite(self):
         self.port = free_port()
         dev = self.start_dev(subprocess.PIPE, self.port, PGSERVICE="foreign", PGPORT="1", SB_DEV_SEED_PASSWORD=PASSWORD)
         self.assertIn("listens on", dev.stdout.readline())

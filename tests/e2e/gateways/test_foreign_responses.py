@@ -11,7 +11,7 @@ from gateway import BLOCKED, CONSUME, FOREIGN, JSON, LINES, LOST, NOTICE, OUTAGE
 
 
 class ForeignResponses(GatewayTest):
-    def test_sbctl_names_the_gateway(self):
+    def test_sbctl_attributes_foreign_response_to_gateway(self):
         moved = Fault(302, headers={"Location": "https://login.example.org/start?state=canary"})
         for fault in (PAGE, moved, Fault(401, headers=JSON, body=b'{"error":"unauthenticated"}'), BLOCKED, Fault(404), Fault(413)):
             self.gateway.spoil(lambda _, fault=fault: fault)
@@ -36,7 +36,7 @@ class ForeignResponses(GatewayTest):
             with self.subTest("a wrong path is named", line=line):
                 self.check(self.attempt(f"{line} --server {self.url}/api", "a password"), 5, f"{self.url}/api/api/v1/auth/")
 
-    def test_outages(self):
+    def test_gateway_outages_are_retried_or_reported(self):
         with self.subTest("a command that waits outlasts 404"):
             self.gateway.spoil(lambda call: Fault(404) if call.name == "GET /requests/ID" and call.number <= 5 else None)
             run = self.attempt("run --secret files:db --key A --reason test -- printenv A")
@@ -51,12 +51,12 @@ class ForeignResponses(GatewayTest):
                 self.gateway.spoil(lambda call: call.name.startswith("POST") and (LOST if call.number == 1 else BLOCKED))
                 self.check(self.attempt(line), 7, "The operation may have succeeded")
 
-    def test_exit_codes_of_the_manual(self):
+    def test_gateway_statuses_map_to_documented_exit_codes(self):
         for status, code in {400: 1, 405: 1, 413: 1, 501: 1, 403: 7, 429: 7, 500: 7, 502: 7}.items():
             self.gateway.spoil(lambda _, status=status: Fault(status))
             self.check(self.attempt("audit export"), code, FOREIGN)
 
-    def test_a_cut_export_fails(self):
+    def test_truncated_export_fails(self):
         lines = ("audit export", f"audit mirror {self.folder}/mirror")
         self.assertRegex(self.sbctl("admin", "audit", "export"), r"\A(\{.*\}\n)+\Z")
         self.assertEqual(self.sbctl("admin", "audit", "export", "--action", "no.such"), "")
@@ -75,7 +75,7 @@ class ForeignResponses(GatewayTest):
         self.check(self.attempt("request patch file other --generate A --reason test"), 0)
         self.assertEqual(self.end_of(self.requests[-1])["status"], "executed")
 
-    def test_foreign_json_is_neither_a_list_nor_consent(self):
+    def test_gateway_json_is_not_accepted_as_list_or_write_permission(self):
         for fault in (NOTICE, NOTICE._replace(body=b'{"back":"soon"}')):
             for name, line in (("GET /requests", "show abcd1234"), ("GET /group-roles", "export --grants")):
                 self.gateway.spoil(lambda call, name=name, fault=fault: call.name == name and fault)
@@ -85,7 +85,7 @@ class ForeignResponses(GatewayTest):
             self.change_other()
             self.assertIn(write._replace(number=2), self.agents_gateway.calls)
 
-    def test_the_agent_outlasts_404(self):
+    def test_agent_completes_job_despite_temporary_404(self):
         began, seconds = {}, {"write": 5, "complete": 22}
 
         def rule(call):
@@ -95,7 +95,7 @@ class ForeignResponses(GatewayTest):
         self.change_other()
         self.assertNotRegex(Path(f"{self.folder}/sb-agent.log").read_text(encoding="utf-8"), r"\blost\b")
 
-    def test_a_failed_write_saves_the_values(self):
+    def test_revealed_values_are_kept_if_output_file_cannot_be_written(self):
         for more in ("", "--key A"):
             request = self.ready_read()
             self.gateway.spoil(lambda call: call == Call(CONSUME, 1) and os.mkdir(self.file))
@@ -104,7 +104,7 @@ class ForeignResponses(GatewayTest):
             self.check(self.attempt(f"reveal {request} --out {self.folder}/another"), 0)
             self.assertEqual((Path(f"{self.folder}/another").read_text(encoding="utf-8"), self.parts_of("*")), (LINES, {}))
 
-    def test_a_part_is_found_from_another_folder(self):
+    def test_partial_reveal_resumes_with_output_in_another_folder(self):
         request, elsewhere = self.ready_read(), Path(f"{self.folder}/admin/.env")
         self.file = os.path.relpath(self.file)
         self.check(self.fail_second_value(request), 7, f"--out {self.folder}/.env", f"are in {self.folder}/.env.")
@@ -120,7 +120,7 @@ class ForeignResponses(GatewayTest):
     def parts_of(self, request):
         return {path: json.loads(path.read_bytes()) for path in Path(self.folder).glob(f".env.{request}.*.part")}
 
-    def test_one_key_and_later_the_rest(self):
+    def test_second_reveal_returns_remaining_keys(self):
         request = self.ready_read()
         self.check(self.attempt(f"reveal {request} --key B --out {self.file}"), 0)
         self.check(self.attempt(f"reveal {request} --out {self.file}"), 0, "already revealed: B.")
@@ -132,7 +132,7 @@ class ForeignResponses(GatewayTest):
         self.check(second, 0, "already revealed: A.")
         self.assertEqual(first.stdout + second.stdout, LINES)
 
-    def test_a_running_access_reads_all_values_anew(self):
+    def test_retried_timed_access_reveals_all_values_again(self):
         for workflow in self.sbctl_json("admin", "workflow", "list"):
             self.sbctl("admin", "workflow", "update", workflow["id"], "--max-access", "1h")
         request = self.ready_read("--for", "1h")
@@ -141,7 +141,7 @@ class ForeignResponses(GatewayTest):
             self.check(self.attempt(f"{same or advised} --out {self.file}"), 0)
             self.assertEqual((Path(self.file).read_text(encoding="utf-8"), self.parts_of("*")), (LINES, {}))
 
-    def test_parts_are_kept_until_the_file_is_whole(self):
+    def test_partial_files_are_kept_until_output_is_complete(self):
         request = self.ready_read()
         run = self.fail_second_value(request)
         self.assertFalse(os.path.exists(self.file))

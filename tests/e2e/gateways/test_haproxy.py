@@ -46,7 +46,7 @@ class BehindHaproxy(programs.ProgramTest):
     def reveals(self, status):
         return len(re.findall(rf"/-?\d+ {status} .*/consume ", self.log.read_text(encoding="utf-8")))
 
-    def test_the_server_restarts_during_a_reveal(self):
+    def test_reveal_survives_server_restart(self):
         request, file = self.request("read"), Path(self.folder, ".env")
         self.sbctl("approver", "request", "approve", request)
         self.sbctl("admin", "request", "watch", request)
@@ -65,7 +65,7 @@ class BehindHaproxy(programs.ProgramTest):
         self.assertEqual(reveal.wait(DEADLINE_SECONDS), 0)
         self.assertEqual(dict(line.split("=") for line in file.read_text(encoding="utf-8").splitlines()), self.values)
 
-    def test_our_redirect_has_the_words_by_which_clients_know_it(self):
+    def test_server_redirect_has_text_that_clients_recognize(self):
         status, text = get(self.port, "//healthz")
         self.assertEqual(status, 308)
         self.assertRegex(text, "^Behind a proxy, a path must not")

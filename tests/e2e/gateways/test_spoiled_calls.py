@@ -74,13 +74,13 @@ class Sweep(GatewayTest):
                 self.assertEqual((again.returncode, file.read_text(encoding="utf-8")), (0, LINES) if way == "blocked" else (6, OLD), again)
         self.sweep(prepare, judge)
 
-    def test_reveal(self):
+    def test_reveal_handles_each_gateway_failure(self):
         self.sweep_file(lambda: f"reveal {self.ready_read()}", 0)
 
-    def test_read(self):
+    def test_read_handles_each_gateway_failure(self):
         self.sweep_file(lambda: "read files:db --reason test", 1)
 
-    def test_run(self):
+    def test_run_handles_each_gateway_failure(self):
         self.sweep(lambda: "run --secret files:db --key A --key B --reason test -- printenv A B",
                    lambda run, way, _: self.assertEqual(run.stdout, "one\ntwo\n" if self.has_worked(run, way, 1) else ""))
 
@@ -96,13 +96,13 @@ class Sweep(GatewayTest):
                 self.assertEqual(self.secret("other"), {"A": "old"})
         self.sweep(prepare, judge)
 
-    def test_copy(self):
+    def test_copy_handles_each_gateway_failure(self):
         self.sweep_change("copy files:db files:other --reason test --yes", 2, lambda now: now == VALUES)
 
-    def test_change(self):
+    def test_change_handles_each_gateway_failure(self):
         self.sweep_change("change files:other --generate A --reason test", 1, lambda now: now["A"] != "old")
 
-    def test_user_invite(self):
+    def test_user_invite_handles_each_gateway_failure(self):
         numbers = itertools.count()
 
         def judge(run, way, _):
@@ -115,7 +115,7 @@ class Sweep(GatewayTest):
                 self.assertIn("http", run.stdout)
         self.sweep(lambda: f"user invite new-{next(numbers)}@example.org", judge)
 
-    def test_audit_export(self):
+    def test_audit_export_handles_each_gateway_failure(self):
         def judge(run, way, _):
             if way not in (None, "lost") or run.returncode:
                 self.assertEqual((run.returncode, run.stdout), (7, ""))
@@ -123,7 +123,7 @@ class Sweep(GatewayTest):
                 self.assertEqual(len([json.loads(line) for line in run.stdout.splitlines()]), 3)
         self.sweep(lambda: "audit export --limit 3", judge, lambda call: True)
 
-    def test_doctor(self):
+    def test_doctor_handles_each_gateway_failure(self):
         def findings(run):
             """The clock and the tasks go on, and a proxy should hide /metrics."""
             return [(each["check"], each["result"]) for each in json.loads(run.stdout) if each["check"] not in ("clock", "sweepers")]
@@ -150,10 +150,10 @@ class Sweep(GatewayTest):
                 work()
                 self.assertIn(call._replace(number=1 if fault.arrives else 2), self.agents_gateway.calls)
 
-    def test_the_agents_read(self):
+    def test_agent_completes_read_despite_gateway_failures(self):
         self.sweep_agent(lambda: self.assertEqual(self.sbctl("admin", "reveal", self.ready_read()), LINES))
 
-    def test_the_agents_change(self):
+    def test_agent_completes_change_despite_gateway_failures(self):
         def work():
             value = f"value-{len(self.requests)}"
             self.check(self.attempt("request patch file other --value-stdin A --reason test", value), 0)

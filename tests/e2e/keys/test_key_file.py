@@ -73,7 +73,7 @@ class KeyFileTest(DatabaseTest):
 
 
 class KeyFile(KeyFileTest):
-    def test_a_rotation_on_two_servers_loses_nothing(self):
+    def test_key_rotation_on_two_servers_preserves_all_data(self):
         first = self.port
         self.carry_out(self.change("done"))
         read = self.submit("done", target_keys=["K"])
@@ -103,7 +103,7 @@ class KeyFile(KeyFileTest):
         revealed = self.ask(200, "developer", f"POST /requests/{read}/wraps/{wrap['id']}/consume", {})
         self.assertEqual(base64.b64decode(revealed["value"]), b"value of done")
 
-    def test_an_older_backup_needs_its_key_as_the_previous_one(self):
+    def test_restoring_older_backup_requires_previous_key(self):
         self.add_second_factor("approver")
         self.command(0, f"backup --file {self.folder}/dump", self.old)
         self.serve(self.new, self.old, self.port)
@@ -117,7 +117,7 @@ class KeyFile(KeyFileTest):
         self.serve(self.new, port=self.port)
         self.log_in_with_codes()
 
-    def test_a_missing_or_wrong_key_stops_the_start_and_destroys_nothing(self):
+    def test_missing_or_wrong_key_prevents_start_and_keeps_data(self):
         self.add_second_factor("approver")
         request = self.change("waiting")
         self.stop(self.port)
@@ -142,7 +142,7 @@ class KeyFile(KeyFileTest):
         self.log_in_with_codes()
         self.carry_out(request)
 
-    def test_half_a_rotation_needs_both_keys(self):
+    def test_unfinished_rotation_needs_both_keys(self):
         for use_new_key in (lambda: self.change("waiting"), lambda: self.add_second_factor("approver")):
             self.serve(self.new, self.old, self.port)
             self.log_in("approver")
@@ -156,7 +156,7 @@ class KeyFile(KeyFileTest):
             self.assertNotIn("cannot decrypt this database", output)
             self.serve(self.old)
 
-    def test_a_leaked_key_is_given_up_with_a_fresh_key_alone(self):
+    def test_recovery_from_leaked_key_requires_fresh_key(self):
         self.serve(self.new, self.old, self.port)
         self.rewrap()
         self.stop(self.port)
@@ -165,7 +165,7 @@ class KeyFile(KeyFileTest):
         self.assertRegex(self.command(0, "recover --new-key --yes", fresh), f"cannot decrypt this database.*{PREVIOUS}")
         self.serve(fresh)
 
-    def test_doctor_says_what_production_would_refuse(self):
+    def test_doctor_warns_about_settings_refused_in_production(self):
         as_server = {"DATABASE_URL": self.database.url("upgraded_app")}
         self.assertNotRegex(self.command(0, "doctor", self.old, **as_server), "warn +production")
         output = self.command(0, "doctor", self.old, SB_ENV="dev", SB_ALLOW_USER_ID_PARAM="true", **as_server)

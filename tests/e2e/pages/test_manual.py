@@ -105,7 +105,7 @@ class Manual(TrialTest):
         self.assertRegex(output, r"Warning: This is not the newest backup. /var/backups/secret-broker/\d{4}-\S+ was created at")
         self.assertNotIn("sb-server", self.services)
 
-    def test_a_restore_replaces_the_database_of_the_settings(self):
+    def test_restore_replaces_configured_database(self):
         """The manual of 0.3.0 has restored into `restored`, and left the earlier database."""
         self.systemctl("stop", "sb-server")
         self.sql("CREATE DATABASE restored TEMPLATE secret_broker OWNER sb_owner")
@@ -122,7 +122,7 @@ class Manual(TrialTest):
     def databases(self):
         return self.sql("SELECT datname FROM pg_database WHERE datname !~ '^(postgres|template.)$' ORDER BY 1").split()
 
-    def test_a_restore_that_fails_changes_nothing(self):
+    def test_failed_restore_leaves_database_unchanged(self):
         request = self.ask("app/db")
         # Through a pipe, the dump ends with data. In a file, pg_dump 17 appends a copy of its contents list, which nothing reads.
         self.type("(cd /; runuser -u postgres -- pg_dump --format custom secret_broker) | head --bytes -100 >cut.dump")
@@ -140,7 +140,7 @@ class Manual(TrialTest):
         self.systemctl("start", "sb-server")
         self.carry_out(request)
 
-    def test_a_killed_restore_and_the_way_back(self):
+    def test_killed_restore_can_be_repeated_and_undone(self):
         self.type(blocks_of("backup", "Back up")[0] + "sbctl project create kept")
         restore, start = blocks_of("backup", "Restore")
         # The script starts pg_restore with `setpriv`. This one kills the command when the load begins.
@@ -157,7 +157,7 @@ class Manual(TrialTest):
         self.assertEqual(self.databases(), ["secret_broker"])
         self.assertEqual([project["name"] for project in json.loads(self.type("sbctl project list -o json"))], ["kept"])
 
-    def test_a_restore_with_postgresql_on_another_machine(self):
+    def test_restore_works_with_remote_postgresql(self):
         """As on Azure, a role of the administrator owns the schema of a new database."""
         self.type(*blocks_of("backup", "Back up"))
         self.sql("CREATE ROLE cloud_admin; CREATE ROLE installer LOGIN CREATEDB PASSWORD 'its-password' IN ROLE sb_owner, cloud_admin; "
@@ -171,7 +171,7 @@ class Manual(TrialTest):
         self.log_in()
         self.carry_out(self.ask("app/db"))
 
-    def test_tls_for_a_trial(self):
+    def test_tls_instructions_work_for_trial(self):
         self.make_certificate()
         port = free_port()
         self.replaced = {"broker.example.org:8443": f"localhost:{port}", "API_ADDR=:8443": f"API_ADDR=127.0.0.1:{port}"}
@@ -194,7 +194,7 @@ class Manual(TrialTest):
         self.type("echo SB_OUTBOUND_CA_FILE=/root/company-ca.crt >>/etc/secret-broker/server.env")
         return server.recipients
 
-    def test_mail_with_a_wrong_password_and_then_the_right_one(self):
+    def test_email_is_delivered_after_smtp_password_is_corrected(self):
         recipients = self.start_mail_server()
         step = "5. Identity provider and email"
         # test_tutorial.py has an identity provider.
@@ -214,7 +214,7 @@ class Manual(TrialTest):
         wait_for(lambda: "ada@example.org" in recipients, "Ada gets a mail")
         self.assertRegex(self.type("sb-server doctor"), "ok +messages")
 
-    def test_invitations_by_mail(self):
+    def test_invitations_are_sent_by_email(self):
         recipients = self.start_mail_server()
         commands = re.sub(r"(?m)^SB_OIDC_.*\n", "", blocks_of("tutorial", "5. Identity provider and email")[0])
         self.type(f"touch oidc-secret; echo {MAIL_PASSWORD} >smtp-password\n{commands}")
@@ -223,7 +223,7 @@ class Manual(TrialTest):
         assert_shows(blocks_of("sign-in", "Invite people", "text")[0].replace("ben@", "bea@").splitlines(), output)
         self.assertEqual(sorted(recipients), ["bea@example.org", "carl@example.org"])
 
-    def test_doctor_names_a_mail_to_an_unknown_mailbox(self):
+    def test_doctor_reports_email_to_unknown_mailbox(self):
         self.start_mail_server()
         commands = re.sub(r"(?m)^SB_OIDC_.*\n", "", blocks_of("tutorial", "5. Identity provider and email")[0])
         self.type(f"touch oidc-secret; echo {MAIL_PASSWORD} >smtp-password\n{commands}")
@@ -235,7 +235,7 @@ class Manual(TrialTest):
         self.sql("UPDATE notification_outbox SET finished_at = finished_at - interval '1 day'", "secret_broker")
         self.assertRegex(self.type("sb-server doctor"), "ok +messages")
 
-    def test_no_approval_for_development(self):
+    def test_example_rules_skip_approval_only_for_development(self):
         commands = "".join(block for heading in ("Roles", "Projects and environments", "Scopes", "Policies and workflows",
                                                  "No approval for development")
                            for block in blocks_of("access", heading))
@@ -246,7 +246,7 @@ class Manual(TrialTest):
         self.type(re.search(".*set-targets billing/dev.*", commands).group().replace("vault,kv_mount=kv", "file"))
         self.is_executed(self.ask("dev/db"))
 
-    def test_only_a_ticket_counts_as_one(self):
+    def test_ticket_pattern_matches_only_ticket_numbers(self):
         self.type(blocks_of("access", "Ticket numbers")[0].replace("crm/prod", "standard"))
         for text in ("switch to SHA-256", "DEVOPS-1"):
             self.assertIn("Name the ticket", self.type(f"! sbctl request patch file app/db --generate A --justification '{text}'"))

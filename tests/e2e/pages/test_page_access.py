@@ -34,7 +34,7 @@ class Access(PageTest):
     def cannot_approve(self, request, person):
         self.type(f"! sbctl approve {request}", person)
 
-    def test_the_page(self):
+    def test_documented_commands_work(self):
         self.open_site(ana="", ben="", dora="developer", eva="")
         self.log_in("approver")
         paths = ("crm/prod/a", "crm/prod/b", "crm/prod/c", "crm/prod/d", "prod/db", "dev/db", "other/db", "shop/prod/db", "hr/prod/db")

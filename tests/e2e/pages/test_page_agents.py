@@ -84,7 +84,7 @@ class Agents(PageTest):
         self.assertEqual(self.stored("app/db", "moved"), {"PASSWORD": "moved"})
         self.assertEqual(sorted(store["name"] for store in self.sbctl_json("ada", "store", "list")), ["prod-eu", "prod-us"])
 
-    def test_the_page(self):
+    def test_documented_commands_work(self):
         self.open_site(ben="approver")
         self.agent_with_a_token()
         self.first_request()

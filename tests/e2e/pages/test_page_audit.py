@@ -11,7 +11,7 @@ from manual_pages import recipes_of, section_of
 
 
 class Audit(DailyUse):
-    def test_the_page(self):
+    def test_documented_commands_work(self):
         self.open_site(dora="developer", ben="approver", ana="auditor")
         self.add_store({"shop/db": {"PASSWORD": "old"}, "shop/prod/db": {"USER": "shop", "PASSWORD": "old"}}, "vault", "eu")
         self.protect_production()

@@ -92,7 +92,7 @@ class Pipelines(Site):
         self.type(f"export SB_SERVICE_ACCOUNT=ci@example.org SB_ID_TOKEN={token}\n{job}", heading.split()[0], self.approve())
         self.assertNotEqual(self.stored("shop/db")["PASSWORD"], before)
 
-    def test_the_page(self):
+    def test_documented_pipeline_commands_work(self):
         self.key = rsa.generate_private_key(65537, 2048)
         modulus = base64url(self.key.public_key().public_numbers().n.to_bytes(256, "big"))
         keys = json.dumps({"keys": [{"kty": "RSA", "kid": "1", "n": modulus, "e": "AQAB"}]})
@@ -163,7 +163,7 @@ class OtherPages(Site):
         self.addCleanup(server.shutdown)
         self.replaced["argocd.example.org"] = f"127.0.0.1:{server.server_address[1]}"
 
-    def test_the_pages(self):
+    def test_documented_api_settings_and_gitops_commands_work(self):
         self.replaced = {"https://broker.example.org": self.url}
         self.follow_section("errors", "Error codes")
         self.follow(*recipes_of("configuration", "Settings"), exit_code=2)

@@ -10,7 +10,7 @@ from trial_machine import TrialTest
 
 @unittest.skipUnless(os.geteuid() == 0, "needs root, whom PostgreSQL lets in as its administrator")
 class KeyFile(TrialTest):
-    def test_init_takes_the_key_file(self):
+    def test_init_uses_configured_key_file(self):
         self.end_trial()
         self.replaced["chown secret-broker:"] = "chown root:"
         (recipe,) = blocks_of("install", "A key file")

@@ -7,7 +7,7 @@ from manual_pages import PageTest, recipes_of
 
 
 class Model(PageTest):
-    def test_the_request_takes_the_way_of_the_picture(self):
+    def test_example_request_follows_documented_steps(self):
         self.open_site(ben="", carl="", dora="developer")
         self.add_store({"shop/prod/db": {"USER": "shop", "PASSWORD": "old"}}, provider="vault", name="eu")
         self.follow_section("model", "How Secret Broker works")

@@ -53,7 +53,7 @@ class Notifications(PageTest):
     def assert_has_members(self, body, example):
         self.assertLessEqual(set(json.loads(example.commands)["data"]), set(json.loads(body)["data"]))
 
-    def test_the_page(self):
+    def test_documented_commands_work(self):
         receiver = self.start_receiver()
         self.open_site()
         self.add_store({"shop/prod/db": {"A": "1"}})

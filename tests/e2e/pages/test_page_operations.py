@@ -32,7 +32,7 @@ class Operations(TrialTest):
         self.type(f"sbctl request approve {request}", "ben")
         self.type(f"timeout 60 sbctl request watch {request}; grep '{value}' $MACHINE/agent/secrets/app/db.json")
 
-    def test_a_new_machine(self):
+    def test_backup_restores_on_new_machine(self):
         request = self.ask("open at the backup")
         backup, _, settings = recipes_of("backup", "Back up")
         self.type("touch /etc/ssl/broker.crt /etc/ssl/broker.key")
@@ -55,7 +55,7 @@ class Operations(TrialTest):
         self.assertIn('"expired"', self.type(f"ls /etc/ssl/broker.key; sbctl request show {request} -o json"))
         self.carry_out(self.ask("after the loss"), "after the loss")
 
-    def test_a_database_that_is_gone(self):
+    def test_restore_recreates_dropped_database(self):
         self.type("sb-server backup --file backup.dump; systemctl stop sb-server")
         self.sql("DROP DATABASE secret_broker")
         _, (commands, shown), _ = steps_of("Restore on a new machine")
@@ -64,7 +64,7 @@ class Operations(TrialTest):
         self.type("systemctl start sb-server")
         self.log_in()
 
-    def test_checks_and_rotations(self):
+    def test_documented_checks_and_credential_rotations_work(self):
         self.carry_out(self.ask("first"), "first")
         self.follow(*recipes_of("troubleshooting", "Diagnose a problem")[0])
         self.follow(*recipes_of("operations", "Migrate the database")[0])
@@ -101,7 +101,7 @@ class Operations(TrialTest):
         self.assertNotRegex(self.type("sbctl user list -o json; sbctl report requests -o json"), "ben@|Benno")
         self.assertIn("ben@example.org", self.type("sbctl audit export"))
 
-    def test_the_log_names_a_proxy_that_adds_no_address(self):
+    def test_log_warns_when_proxy_omits_forwarded_header(self):
         def warnings_after_a_login(**headers):
             body = json.dumps({"email": "ada@example.org", "password": PASSWORD}).encode()
             login = urllib.request.Request(f"http://{self.address}/api/v1/auth/login", body, {"Content-Type": "application/json", **headers})

@@ -7,7 +7,7 @@ from daily_use import DailyUse
 
 
 class Protections(DailyUse):
-    def test_the_page(self):
+    def test_documented_commands_work(self):
         self.open_site(ana="approver", ben="", dora="developer")
         self.add_store({f"{team}/prod/db": {"K": "1"} for team in ("shop", "crm", "hr")}, "vault", "eu")
         for part in (self.watch, self.take_back, self.join, self.ends):

@@ -7,7 +7,7 @@ from manual_pages import QUESTION, PageTest, recipes_of
 
 
 class Readme(PageTest):
-    def test_the_session_changes_the_password(self):
+    def test_readme_example_changes_secret_value(self):
         self.open_site(ben="", carl="", dora="developer")
         self.add_store({"shop/prod/db": {"USER": "shop", "PASSWORD": "old"}}, provider="vault", name="eu")
         self.type("sbctl protect shop/prod/ --approver ben@example.org --approver carl@example.org --production", typed_answers=[(QUESTION, "y")])

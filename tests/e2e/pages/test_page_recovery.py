@@ -76,7 +76,7 @@ class Recovery(TrialTest):
         (value,) = self.call(f"GET /requests/{request}/wraps")
         return self.attempt(f"POST /requests/{request}/wraps/{value['id']}/consume", {})[0]
 
-    def test_nothing_that_was_open_survives_a_restore(self):
+    def test_restore_closes_all_open_items(self):
         for workflow in self.call("GET /workflows"):
             self.call(f"PUT /workflows/{workflow['id']}", workflow | {"max_access_seconds": 3600})
         self.change("first")
@@ -115,7 +115,7 @@ class Recovery(TrialTest):
         self.assertEqual(self.stored(), "first")
         self.change("second")
 
-    def test_a_restore_names_what_it_has_lost(self):
+    def test_restore_lists_events_lost_since_backup(self):
         self.change("first")
         self.type("sbctl user add leaver@example.org; sbctl grant add leaver@example.org approver")
         early, token = (self.call("POST /scim-tokens", {"name": name})["id"] for name in ("revoked-before", "provisioning"))
@@ -138,7 +138,7 @@ class Recovery(TrialTest):
         self.assertNotIn("archive_note", self.call("GET /reports/requests?until=2020-01-01T00:00:00Z"))
         self.type("sbctl user add newcomer@example.org; sbctl report known-values newcomer@example.org")
 
-    def test_a_restore_names_a_lost_end_address_and_name(self):
+    def test_restore_lists_lost_grant_expiry_email_change_and_rename(self):
         grant = "sbctl grant add ben@example.org developer --scope secret_ref_prefix=app/"
         self.change("first")
         (store,) = self.call("GET /stores")
@@ -153,7 +153,7 @@ class Recovery(TrialTest):
                          ['user_role.grant  developer benno@example.org {"secret_ref_prefix": "app/"} until 2097-01-10T12:00:00Z',
                           "user.update  benno@example.org (was ben@example.org)", "store.rename  prod-eu (was eu)"], output)
 
-    def test_a_restore_leaves_out_only_what_it_cannot_create(self):
+    def test_restore_skips_only_objects_it_cannot_create(self):
         self.sql("""CREATE EXTENSION pg_stat_statements; CREATE EXTENSION citext; CREATE SCHEMA watch;
                     CREATE FUNCTION watch.statements() RETURNS SETOF pg_stat_statements LANGUAGE sql AS 'TABLE pg_stat_statements';
                     CREATE VIEW slow AS SELECT query FROM pg_stat_statements;
@@ -181,7 +181,7 @@ class Recovery(TrialTest):
         self.start_and_log_in()
         self.change("again")
 
-    def test_a_move_keeps_what_is_open(self):
+    def test_restore_with_keep_open_preserves_pending_requests(self):
         pending = self.ask(key_values={"PASSWORD": "moved"})
         self.type(f"systemctl stop sb-server; sb-server backup --file backup.dump; {RESTORE} --keep-open; systemctl start sb-server")
         self.executed(pending)
@@ -189,7 +189,7 @@ class Recovery(TrialTest):
         self.assertTrue(self.call("GET /audit-events?action=database.restore")[0]["metadata"]["kept_open"])
         self.type("sbctl report known-values ben@example.org")
 
-    def test_recover_after_a_snapshot(self):
+    def test_recover_after_snapshot_does_not_replay_old_change(self):
         approved = self.ask(key_values={"PASSWORD": "old"})
         self.type("systemctl stop sb-agent")
         self.approved(approved)
@@ -213,7 +213,7 @@ class Recovery(TrialTest):
         self.executed(self.ask(key_values={"OTHER": "key"}))
         self.assertEqual(self.stored(), "new")
 
-    def test_a_lost_key(self):
+    def test_server_can_be_recovered_after_losing_its_key(self):
         # This port refuses all connections.
         closed = socket.socket()
         self.addCleanup(closed.close)
@@ -296,7 +296,7 @@ class Recovery(TrialTest):
         wait_for(a_commit_waits, "a commit waits")
         self.assertRegex(self.type("sb-server doctor", exit_code=1), "FAIL +replication *: Database commits are waiting for a standby")
 
-    def test_a_backup_with_an_older_client(self):
+    def test_backup_refuses_pg_dump_older_than_database(self):
         self.append("/root/pg_dump", '#!/bin/sh\n[ "$1" = --version ] && echo "pg_dump (PostgreSQL) 14.9 (Debian 14.9-1)"\n')
         output = self.type("chmod +x pg_dump; PATH=$PWD:$PATH sb-server backup --file backup.dump", exit_code=1)
         self.assertRegex(output, r"No backup was written. pg_dump 14 is older than the database. Install postgresql-client-\d\d from")

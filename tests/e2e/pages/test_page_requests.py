@@ -9,7 +9,7 @@ from manual_pages import recipes_of
 
 
 class Requests(DailyUse):
-    def test_the_page(self):
+    def test_documented_commands_work(self):
         self.open_site(dora="developer", ben="approver", ana="")
         self.add_store({"shop/db": {"USER": "shop", "PASSWORD": "old", "OLD_PASSWORD": "older"}, "shop/pay": {"API_KEY": "test"},
                         "shop/old": {"A": "1"}, "dev/a": {"A": "1"}, "dev/b": {"A": "1"}}, "vault", "eu")

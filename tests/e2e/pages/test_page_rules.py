@@ -24,7 +24,7 @@ class Rules(PageTest):
         path.parent.mkdir(exist_ok=True)
         path.write_text(text, encoding="utf-8")
 
-    def test_coverage(self):
+    def test_documented_coverage_commands_work(self):
         self.open_site()
         folders = {"shop/prod": 14, "crm/prod": 4, "dev": 9}
         self.add_store({f"{folder}/{at}": {"A": "1"} for folder, count in folders.items() for at in range(count)}, provider="vault")
@@ -39,7 +39,7 @@ class Rules(PageTest):
         # None of these commands has changed a rule.
         self.follow_section("coverage", "View coverage")
 
-    def test_configuration_as_code(self):
+    def test_configuration_as_code_examples_work(self):
         self.open_site(anna="", ben="")
         self.add_store({"prod/db": {"A": "1"}}, provider="vault", name="eu-1")
         self.files()

@@ -8,7 +8,7 @@ from manual_pages import PASSWORD, recipes_of
 
 
 class Sbctl(DailyUse):
-    def test_the_page(self):
+    def test_documented_commands_work(self):
         self.open_site(dora="developer", ben="approver")
         self.add_store({path: {"PASSWORD": "old"} for path in ("shop/db", "shop/stripe", "shop/prod/db", "app/db")}, "vault", "eu")
         self.protect_production()

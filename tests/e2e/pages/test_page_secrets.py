@@ -8,7 +8,7 @@ from manual_pages import recipes_of
 
 
 class Secrets(DailyUse):
-    def test_the_page(self):
+    def test_documented_commands_work(self):
         self.open_shop()
         self.follow(recipes_of("secrets", "Discovery")[0])
         self.follow_section("secrets", "Find a secret", "dora")

@@ -65,7 +65,7 @@ class SignIn(PageTest):
         change("admin2", ("--generate", "PASSWORD"))
         self.type(report, "admin2")
 
-    def test_the_page(self):
+    def test_documented_commands_work(self):
         self.open_site(ben="approver", dora="developer")
         self.forgotten_password()
         self.locked_out()

@@ -12,7 +12,7 @@ OLD = {"PASSWORD": "old"}
 
 
 class Stores(DailyUse):
-    def test_the_page(self):
+    def test_documented_commands_work(self):
         self.open_shop()
         self.sbctl("ada", "job", "discover", "vault", "--store", "eu", "--wait")
         self.follow_section("stores", "Stores", "dora")
@@ -30,7 +30,7 @@ class Stores(DailyUse):
     def wait_for_secret(self, name):
         wait_for(lambda: name in self.type("sbctl secret list"), f"{name} is discovered")
 
-    def test_several_mounts(self):
+    def test_documented_commands_for_several_mounts_work(self):
         self.open_two_mounts()
         discover, protect, change = recipes_of("stores", "Several mounts")
         self.follow(discover)
@@ -46,7 +46,7 @@ class Stores(DailyUse):
         self.assertIn("team//billing/db", self.type("sbctl change billing/db --kv-mount team --generate PASSWORD --reason new --yes"))
         self.assertIn("1 approval from any approver", self.type("sbctl show billing/db"))
 
-    def test_a_mount_that_no_target_names(self):
+    def test_discover_targets_setting_finds_secrets_in_other_mount(self):
         (targets,) = blocks_of("stores", "Several mounts", "json")
         self.server_settings = {**self.server_settings, "SB_DISCOVER_TARGETS_JSON": targets, "SB_WORKER_DISCOVER_INTERVAL": "1s"}
         self.open_two_mounts()

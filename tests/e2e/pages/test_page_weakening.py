@@ -44,7 +44,7 @@ class Weakening(PageTest):
         request = self.sbctl_json("dora", "request", "read", "vault", secret, "--key", "K", "--reason", "x")["id"]
         self.type(f"sbctl request emergency {request} --reason x --yes", "dora", exit_code=exit_code)
 
-    def test_moving_a_folder_under_an_emergency_grant_is_weaker(self):
+    def test_moving_folder_under_emergency_grant_counts_as_weakening(self):
         self.open_teams()
         known = self.weakenings()
         self.approve_alone("shop/prod/pay/db", exit_code=4)
@@ -65,7 +65,7 @@ class Weakening(PageTest):
         self.assertIn("Warning: This lets more people approve alone in an emergency.", self.script("sbctl protect crm/prod/ --production"))
         self.assertEqual(self.weakenings(), known + 1)
 
-    def test_rules_for_a_store_that_connects_later_are_compared(self):
+    def test_weakening_is_detected_for_stores_not_yet_connected(self):
         self.open_site(dora="developer")
 
         def rules(selector):
@@ -85,7 +85,7 @@ class Weakening(PageTest):
         self.assertEqual(self.weakenings(), 1)
         self.assertNotIn("us:", self.script("sbctl workflow update free --min-approvers 3"))
 
-    def test_leaving_production_warns_but_is_not_weaker(self):
+    def test_taking_folder_out_of_production_only_warns(self):
         self.open_site(ben="")
         self.add_store({"shop/prod/db": {"K": "1"}, "pay/db": {"K": "1"}}, "vault", "eu")
         self.script("sbctl protect shop/prod/ --approver ben@example.org --production")

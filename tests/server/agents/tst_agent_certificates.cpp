@@ -23,14 +23,14 @@ class TestAgentCertificates : public QObject
 
 private Q_SLOTS:
     void init();
-    void certificates_data();
-    void certificates();
-    void revokedAgentIsOut();
-    void anotherAgentsCertificateDoesNotDo();
-    void refusalsAreCounted();
-    void peopleNeedNone();
-    void changedIssuersCount();
-    void renewedOnesAreShown();
+    void clientCertificateIsCheckedAccordingToMtlsMode_data();
+    void clientCertificateIsCheckedAccordingToMtlsMode();
+    void revokedAgentIsRejectedDespiteValidCertificate();
+    void anotherAgentsCertificateIsRejected();
+    void rejectedCertificateIsAudited();
+    void clientCertificatesDoNotApplyToUsers();
+    void tlsReloadAppliesChangedIssuers();
+    void agentUsesRenewedCertificateWithoutRestart();
 
     void cleanupTestCase() { m_shared.clear(); }
 
@@ -106,7 +106,7 @@ Reply TestAgentCertificates::beat(BrokerFixture &fixture, const BrokerFixture::B
          .headers = {{"X-Agent-Secret"_ba, agent.secret}}});
 }
 
-void TestAgentCertificates::certificates_data()
+void TestAgentCertificates::clientCertificateIsCheckedAccordingToMtlsMode_data()
 {
     QTest::addColumn<AgentMtls>("mode");
     QTest::addColumn<QString>("shown");
@@ -136,7 +136,7 @@ void TestAgentCertificates::certificates_data()
     }
 }
 
-void TestAgentCertificates::certificates()
+void TestAgentCertificates::clientCertificateIsCheckedAccordingToMtlsMode()
 {
     QFETCH(AgentMtls, mode);
     QFETCH(QString, shown);
@@ -166,7 +166,7 @@ void TestAgentCertificates::certificates()
     QCOMPARE(reply.error(), error);
 }
 
-void TestAgentCertificates::revokedAgentIsOut()
+void TestAgentCertificates::revokedAgentIsRejectedDespiteValidCertificate()
 {
     const auto server = fixture(AgentMtls::Required);
     const auto agent = server->mintAgent();
@@ -179,7 +179,7 @@ void TestAgentCertificates::revokedAgentIsOut()
 }
 
 /// A stolen secret does not work together with another agent's certificate.
-void TestAgentCertificates::anotherAgentsCertificateDoesNotDo()
+void TestAgentCertificates::anotherAgentsCertificateIsRejected()
 {
     const auto server = fixture(AgentMtls::Required);
     const auto victim = server->mintAgent();
@@ -189,7 +189,7 @@ void TestAgentCertificates::anotherAgentsCertificateDoesNotDo()
     QCOMPARE(beat(*server, victim, thiefs).status, 401);
 }
 
-void TestAgentCertificates::refusalsAreCounted()
+void TestAgentCertificates::rejectedCertificateIsAudited()
 {
     const auto server = fixture(AgentMtls::Required);
     const auto agent = server->mintAgent();
@@ -200,7 +200,7 @@ void TestAgentCertificates::refusalsAreCounted()
              1);
 }
 
-void TestAgentCertificates::peopleNeedNone()
+void TestAgentCertificates::clientCertificatesDoNotApplyToUsers()
 {
     const auto server = fixture(AgentMtls::Required);
     QCOMPARE(server->get(u"/api/v1/users/me"_s, u"developer"_s).status, 200);
@@ -211,7 +211,7 @@ void TestAgentCertificates::peopleNeedNone()
     QCOMPARE(caller.send({.path = u"/healthz"_s}).status, 200);
 }
 
-void TestAgentCertificates::changedIssuersCount()
+void TestAgentCertificates::tlsReloadAppliesChangedIssuers()
 {
     const auto server = fixture(AgentMtls::Required);
     const auto agent = server->mintAgent();
@@ -225,7 +225,7 @@ void TestAgentCertificates::changedIssuersCount()
 }
 
 /// A running agent sends its renewed certificate, although it keeps its connection open.
-void TestAgentCertificates::renewedOnesAreShown()
+void TestAgentCertificates::agentUsesRenewedCertificateWithoutRestart()
 {
     const auto server = fixture(AgentMtls::Required);
     const auto agent = server->mintAgent();

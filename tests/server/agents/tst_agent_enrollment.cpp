@@ -62,7 +62,7 @@ private Q_SLOTS:
                 0);
     }
 
-    void anExpiredOneFreesTheName()
+    void expiredTokenFreesAgentName()
     {
         BrokerFixture fixture;
         const QString token = invite(fixture).object().value("token"_L1).toString();
@@ -79,7 +79,7 @@ private Q_SLOTS:
         QCOMPARE(invite(fixture, "{\"name\":\"b\",\"valid_seconds\":59}").status, 422);
     }
 
-    void aRotatedSecretEndsTheToken()
+    void secretRotationInvalidatesEnrollmentToken()
     {
         BrokerFixture fixture;
         const QJsonObject invited = invite(fixture).object();
@@ -108,7 +108,7 @@ private Q_SLOTS:
     }
 
     /// An operator replaces a stolen secret. Until it ends, it must not get the thief another one.
-    void aReplacedSecretIsNotRenewed()
+    void replacedSecretCannotBeUsedForRenewal()
     {
         BrokerFixture fixture;
         const auto agent = fixture.mintAgent();

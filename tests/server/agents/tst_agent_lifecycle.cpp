@@ -22,16 +22,16 @@ class TestAgentLifecycle : public QObject
 
 private Q_SLOTS:
     void mintStoresOnlyAHash();
-    void mintRefuses_data();
-    void mintRefuses();
+    void mintRejectsInvalidInput_data();
+    void mintRejectsInvalidInput();
     void listsPageByPage();
     void setsThePublicKey();
-    void heartbeatWakesTheStale();
+    void heartbeatReactivatesStaleAgent();
     void staleAgentsMayStillClaim();
     void revokeFreesJobs();
     void revokeIsFinalAndIdempotent();
-    void revokedAgentsHoldNothing();
-    void revokeRacesClaims();
+    void revokedAgentCannotClaimOrContinueJobs();
+    void revokeDuringConcurrentClaimsLeavesNoJobClaimed();
 };
 
 void TestAgentLifecycle::mintStoresOnlyAHash()
@@ -54,7 +54,7 @@ void TestAgentLifecycle::mintStoresOnlyAHash()
     QVERIFY(!other->secret.equals(minted->secret));
 }
 
-void TestAgentLifecycle::mintRefuses_data()
+void TestAgentLifecycle::mintRejectsInvalidInput_data()
 {
     QTest::addColumn<QString>("name");
     QTest::addColumn<QJsonObject>("scope");
@@ -71,7 +71,7 @@ void TestAgentLifecycle::mintRefuses_data()
     QTest::newRow("good") << u"new"_s << QJsonObject{{u"cluster"_s, u"eu"_s}} << 32 << u"none"_s;
 }
 
-void TestAgentLifecycle::mintRefuses()
+void TestAgentLifecycle::mintRejectsInvalidInput()
 {
     QFETCH(QString, name);
     QFETCH(QJsonObject, scope);
@@ -138,7 +138,7 @@ void TestAgentLifecycle::setsThePublicKey()
     QCOMPARE(fixture.count("audit_events WHERE metadata->>'public_key_sha' = '" + sha + "'"), 1);
 }
 
-void TestAgentLifecycle::heartbeatWakesTheStale()
+void TestAgentLifecycle::heartbeatReactivatesStaleAgent()
 {
     JobFixture fixture;
     const QUuid agent = fixture.mint();
@@ -215,7 +215,7 @@ void TestAgentLifecycle::revokeIsFinalAndIdempotent()
     QCOMPARE(fixture.value("SELECT status FROM agents"), u"revoked"_s);
 }
 
-void TestAgentLifecycle::revokedAgentsHoldNothing()
+void TestAgentLifecycle::revokedAgentCannotClaimOrContinueJobs()
 {
     JobFixture fixture;
     const QUuid agent = fixture.mint();
@@ -234,7 +234,7 @@ void TestAgentLifecycle::revokedAgentsHoldNothing()
     QCOMPARE(fixture.statusOf(request), u"approved"_s);
 }
 
-void TestAgentLifecycle::revokeRacesClaims()
+void TestAgentLifecycle::revokeDuringConcurrentClaimsLeavesNoJobClaimed()
 {
     constexpr int rounds = 60;
     constexpr int claimers = 4;

@@ -14,13 +14,13 @@ class TestAgentRotation : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void bothAreGoodForAWhile();
-    void withoutGraceTheOldEndsAtOnce();
-    void onlyTheLastTwo();
-    void theOldOneChangesNoKeyOfTheNew();
-    void refusals();
-    void secretIsNotKept();
-    void lostResponseIsNotRepeated();
+    void oldAndNewSecretsWorkDuringGracePeriod();
+    void oldSecretExpiresImmediatelyWithoutGracePeriod();
+    void onlyLastTwoSecretsAreValid();
+    void oldSecretCannotReplacePublicKeyOnceNewSecretIsUsed();
+    void invalidOrUnauthorizedRotationIsRejected();
+    void secretIsNotStoredInPlaintext();
+    void idempotentRetryDoesNotReturnSecretAgain();
 
 private:
     [[nodiscard]] static Reply rotate(BrokerFixture &fixture, const QString &id,
@@ -43,7 +43,7 @@ private:
     }
 };
 
-void TestAgentRotation::bothAreGoodForAWhile()
+void TestAgentRotation::oldAndNewSecretsWorkDuringGracePeriod()
 {
     BrokerFixture fixture;
     const auto agent = fixture.mintAgent();
@@ -64,7 +64,7 @@ void TestAgentRotation::bothAreGoodForAWhile()
              1);
 }
 
-void TestAgentRotation::withoutGraceTheOldEndsAtOnce()
+void TestAgentRotation::oldSecretExpiresImmediatelyWithoutGracePeriod()
 {
     BrokerFixture fixture;
     const auto agent = fixture.mintAgent();
@@ -75,7 +75,7 @@ void TestAgentRotation::withoutGraceTheOldEndsAtOnce()
     QCOMPARE(beats(fixture, agent, secretOf(reply)), 204);
 }
 
-void TestAgentRotation::onlyTheLastTwo()
+void TestAgentRotation::onlyLastTwoSecretsAreValid()
 {
     BrokerFixture fixture;
     const auto agent = fixture.mintAgent();
@@ -87,7 +87,7 @@ void TestAgentRotation::onlyTheLastTwo()
 }
 
 /// Values are encrypted to the agent's key, so with another one the agent could not read them.
-void TestAgentRotation::theOldOneChangesNoKeyOfTheNew()
+void TestAgentRotation::oldSecretCannotReplacePublicKeyOnceNewSecretIsUsed()
 {
     BrokerFixture fixture;
     auto agent = fixture.mintAgent();
@@ -116,7 +116,7 @@ void TestAgentRotation::theOldOneChangesNoKeyOfTheNew()
     QCOMPARE(setKey(next, 'e'), 204);
 }
 
-void TestAgentRotation::refusals()
+void TestAgentRotation::invalidOrUnauthorizedRotationIsRejected()
 {
     BrokerFixture fixture;
     const auto agent = fixture.mintAgent();
@@ -137,7 +137,7 @@ void TestAgentRotation::refusals()
     QCOMPARE(beats(fixture, agent, agent.secret), 401);
 }
 
-void TestAgentRotation::secretIsNotKept()
+void TestAgentRotation::secretIsNotStoredInPlaintext()
 {
     BrokerFixture fixture;
     const auto agent = fixture.mintAgent();
@@ -146,7 +146,7 @@ void TestAgentRotation::secretIsNotKept()
     QCOMPARE(fixture.count("audit_events WHERE audit_events::text LIKE '%" + secret + "%'"), 0);
 }
 
-void TestAgentRotation::lostResponseIsNotRepeated()
+void TestAgentRotation::idempotentRetryDoesNotReturnSecretAgain()
 {
     BrokerFixture fixture;
     const auto agent = fixture.mintAgent();

@@ -67,7 +67,7 @@ private Q_SLOTS:
 
     void cleanup() { m_fixture.reset(); }
 
-    void everythingFollowsTheSetting_data()
+    void onlineStatusFollowsStaleTimeoutEverywhere_data()
     {
         QTest::addColumn<int>("staleAfterMinutes");
         QTest::addColumn<int>("silentMinutes");
@@ -76,7 +76,7 @@ private Q_SLOTS:
         QTest::newRow("a long time") << 60 << 30 << true;
     }
 
-    void everythingFollowsTheSetting()
+    void onlineStatusFollowsStaleTimeoutEverywhere()
     {
         QFETCH(const int, staleAfterMinutes);
         QFETCH(const int, silentMinutes);
@@ -93,7 +93,7 @@ private Q_SLOTS:
         QCOMPARE(verdicts(read).keys(false).join(u' '), QString());
     }
 
-    void aRequestSaysThatNoAgentIsAtWork()
+    void progressTextReportsWhenNoAgentIsWorking()
     {
         const QUuid request = m_fixture->approvedPatch();
         const QString atWork = u"1 value is being written."_s;

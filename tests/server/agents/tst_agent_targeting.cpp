@@ -116,7 +116,7 @@ private Q_SLOTS:
         QTEST(show(agentScopeFromStored(scope).clusters), "clusters");
     }
 
-    void comparesScopes_data()
+    void matchesAgentScopeAgainstJobTarget_data()
     {
         QTest::addColumn<QJsonObject>("scope");
         QTest::addColumn<QJsonObject>("wanted");
@@ -148,7 +148,7 @@ private Q_SLOTS:
             false);
     }
 
-    void comparesScopes()
+    void matchesAgentScopeAgainstJobTarget()
     {
         QFETCH(QJsonObject, scope);
         QFETCH(QJsonObject, wanted);

@@ -36,7 +36,7 @@ class TestJobState : public QObject
 
 private Q_SLOTS:
 
-    void countsClaims_data()
+    void lapsedClaimsFailJobAtAttemptOrIdleLimit_data()
     {
         QTest::addColumn<int>("attempts");
         QTest::addColumn<int>("idle");
@@ -55,7 +55,7 @@ private Q_SLOTS:
         QTest::newRow("both at their end") << 3 << 9 << false << 10 << true;
     }
 
-    void countsClaims()
+    void lapsedClaimsFailJobAtAttemptOrIdleLimit()
     {
         QFETCH(int, attempts);
         QFETCH(int, idle);
@@ -72,7 +72,7 @@ private Q_SLOTS:
             QVERIFY(!verdict.failureReason->isEmpty());
     }
 
-    void troubleOfAStoreCountsForNothing()
+    void storeTroubleDoesNotCountAsAttempt()
     {
         api::Job troubled = job();
         troubled.attempts = 3;
@@ -82,7 +82,7 @@ private Q_SLOTS:
         QCOMPARE(afterStoreTrouble(troubled), (LapseVerdict{.attempts = 2, .idleClaims = 9}));
     }
 
-    void pausesGrowWithTheTroubles()
+    void backoffGrowsWithRepeatedStoreTrouble()
     {
         QList<int> pauses;
         for (const int troubles : {1, 2, 3, 4, 7, 8, 9, 1'000'000})
@@ -90,7 +90,7 @@ private Q_SLOTS:
         QCOMPARE(pauses, (QList<int>{0, 1, 2, 4, 32, 60, 60, 60}));
     }
 
-    void honoursOtherLimits()
+    void honorsCustomAttemptLimit()
     {
         api::Job lapsed = job();
         lapsed.attempts = 1;
@@ -99,7 +99,7 @@ private Q_SLOTS:
         QVERIFY(!afterLapse(lapsed, {.maxAttempts = 2}).failureReason);
     }
 
-    void completesForTheLastClaimer_data()
+    void onlyLastClaimerMayCompleteJob_data()
     {
         QTest::addColumn<int>("status");
         QTest::addColumn<QUuid>("agent");
@@ -130,7 +130,7 @@ private Q_SLOTS:
             << int(api::JobStatus::Queued) << holder << QUuid() << succeeded << lost;
     }
 
-    void completesForTheLastClaimer()
+    void onlyLastClaimerMayCompleteJob()
     {
         QFETCH(int, status);
         QFETCH(QUuid, agent);
@@ -147,7 +147,7 @@ private Q_SLOTS:
             QCOMPARE(completion.error().code, core::ErrorCode::ClaimLost);
     }
 
-    void completesAfterALapseWhileNobodyReclaimed()
+    void lapsedClaimMayCompleteJobIfNotReclaimed()
     {
         api::Job requeued = job(api::JobStatus::Queued);
         requeued.claimedBy = holder;
@@ -157,7 +157,7 @@ private Q_SLOTS:
         QVERIFY(!checkMayComplete(requeued, other, std::nullopt, api::JobStatus::Succeeded));
     }
 
-    void knowsLiveStates()
+    void onlyQueuedAndClaimedJobsAreLive()
     {
         QVERIFY(isLive(api::JobStatus::Queued));
         QVERIFY(isLive(api::JobStatus::Claimed));

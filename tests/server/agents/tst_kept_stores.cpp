@@ -188,7 +188,7 @@ private Q_SLOTS:
                  qPrintable(actualNote));
     }
 
-    void ofTwoReplicasOnlyTheRightOneGetsJobs_data()
+    void onlyReplicaWithCorrectStoreNameGetsJobs_data()
     {
         QTest::addColumn<QString>("scope");
         QTest::addColumn<QString>("wrong");
@@ -197,7 +197,7 @@ private Q_SLOTS:
         QTest::newRow("no scope") << QString() << u"prod"_s;
     }
 
-    void ofTwoReplicasOnlyTheRightOneGetsJobs()
+    void onlyReplicaWithCorrectStoreNameGetsJobs()
     {
         QFETCH(const QString, scope);
         QFETCH(const QString, wrong);
@@ -212,7 +212,7 @@ private Q_SLOTS:
         QCOMPARE(storeNames(), u"dev"_s);
     }
 
-    void aRefusedAgentWithoutANameDoesNotInheritTheStore()
+    void refusedUnnamedAgentDoesNotInheritRevokedAgentsStore()
     {
         const QUuid named = started(u"dev@dev"_s);
         const QUuid nameless = started(u"-@dev"_s);
@@ -220,7 +220,7 @@ private Q_SLOTS:
         QCOMPARE(storesWithJobsFor(nameless, u"-"_s), QString());
     }
 
-    void theNameInARefusedAgentsScopeMeansNoOtherStore()
+    void storeNameInRefusedAgentsScopeDoesNotMatchOtherStores()
     {
         const QUuid unnamed = started(u"-"_s);
         const QUuid refused = started(u"deb@dev"_s);
@@ -230,7 +230,7 @@ private Q_SLOTS:
         QCOMPARE(claim(refused, u"dev"_s).value().requestId, read);
     }
 
-    void aFurtherNameOfAScopeMeansTheAgentsStore()
+    void extraStoreNameInScopeResolvesToAgentsStore()
     {
         const QUuid agent = started(u"eu@eu+eu-old"_s);
         const QUuid read = approvedReadIn(u"eu-old"_s);

@@ -84,15 +84,15 @@ class TestPublicAgent : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void bootAndIdle_data();
-    void bootAndIdle();
-    void patchOfTheNewest();
-    void patchOfTheOldest();
-    void readOfTheNewest();
-    void readOfTheOldest();
-    void payloadsAreWhatItTakes();
-    void discoverOfTheNewest();
-    void wrongSecretEverywhere();
+    void agentRegistersKeySendsHeartbeatsAndPolls_data();
+    void agentRegistersKeySendsHeartbeatsAndPolls();
+    void newestAgentVersionCompletesPatchJob();
+    void oldestAgentVersionFetchesValueAndReportsPatchFailure();
+    void newestAgentVersionCompletesReadJob();
+    void oldestAgentVersionCompletesReadJob();
+    void jobPayloadsHaveFormatThatAgentExpects();
+    void newestAgentVersionReportsDiscoveredSecrets();
+    void wrongSecretIsRejectedOnAgentRoutes();
 
 private:
     static PublicAgent agentFor(BrokerFixture &fixture, const BrokerFixture::BenchAgent &minted,
@@ -102,14 +102,14 @@ private:
     }
 };
 
-void TestPublicAgent::bootAndIdle_data()
+void TestPublicAgent::agentRegistersKeySendsHeartbeatsAndPolls_data()
 {
     QTest::addColumn<QString>("tail");
     QTest::newRow("plain base") << QString();
     QTest::newRow("base with a slash") << u"/"_s;
 }
 
-void TestPublicAgent::bootAndIdle()
+void TestPublicAgent::agentRegistersKeySendsHeartbeatsAndPolls()
 {
     QFETCH(QString, tail);
     BrokerFixture fixture;
@@ -140,7 +140,7 @@ void TestPublicAgent::bootAndIdle()
     QCOMPARE(fixture.count("audit_events WHERE action = 'agent.public_key.set'"), 1);
 }
 
-void TestPublicAgent::patchOfTheNewest()
+void TestPublicAgent::newestAgentVersionCompletesPatchJob()
 {
     BrokerFixture fixture;
     PublicAgent agent = agentFor(fixture, fixture.mintAgent());
@@ -183,7 +183,7 @@ void TestPublicAgent::patchOfTheNewest()
     QCOMPARE(agent.connections(), 1);
 }
 
-void TestPublicAgent::patchOfTheOldest()
+void TestPublicAgent::oldestAgentVersionFetchesValueAndReportsPatchFailure()
 {
     BrokerFixture fixture;
     PublicAgent agent = agentFor(fixture, fixture.mintAgent());
@@ -204,7 +204,7 @@ void TestPublicAgent::patchOfTheOldest()
     QCOMPARE(fixture.statusOf(id), u"failed"_s);
 }
 
-void TestPublicAgent::readOfTheNewest()
+void TestPublicAgent::newestAgentVersionCompletesReadJob()
 {
     BrokerFixture fixture;
     PublicAgent agent = agentFor(fixture, fixture.mintAgent());
@@ -235,7 +235,7 @@ void TestPublicAgent::readOfTheNewest()
     QCOMPARE(fixture.get(path, u"developer"_s).status, 410);
 }
 
-void TestPublicAgent::readOfTheOldest()
+void TestPublicAgent::oldestAgentVersionCompletesReadJob()
 {
     BrokerFixture fixture;
     PublicAgent agent = agentFor(fixture, fixture.mintAgent());
@@ -260,7 +260,7 @@ void TestPublicAgent::readOfTheOldest()
              "one"_ba);
 }
 
-void TestPublicAgent::payloadsAreWhatItTakes()
+void TestPublicAgent::jobPayloadsHaveFormatThatAgentExpects()
 {
     BrokerFixture fixture;
     PublicAgent agent = agentFor(fixture, fixture.mintAgent());
@@ -300,7 +300,7 @@ void TestPublicAgent::payloadsAreWhatItTakes()
     QCOMPARE(discover.value("payload"_L1).toObject().value("scope"_L1), QJsonValue(u"team"_s));
 }
 
-void TestPublicAgent::discoverOfTheNewest()
+void TestPublicAgent::newestAgentVersionReportsDiscoveredSecrets()
 {
     BrokerFixture fixture;
     PublicAgent agent = agentFor(fixture, fixture.mintAgent(R"({"cluster":"prod-eu"})"));
@@ -345,7 +345,7 @@ void TestPublicAgent::discoverOfTheNewest()
     QCOMPARE(agent.connections(), 1);
 }
 
-void TestPublicAgent::wrongSecretEverywhere()
+void TestPublicAgent::wrongSecretIsRejectedOnAgentRoutes()
 {
     BrokerFixture fixture;
     const auto minted = fixture.mintAgent();

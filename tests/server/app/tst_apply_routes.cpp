@@ -62,7 +62,7 @@ class TestApplyRoutes : public QObject
 
 private Q_SLOTS:
 
-    void savesAllCallsOnceForEachKey()
+    void savesAllCallsOncePerIdempotencyKey()
     {
         Site site;
         const QUuid ada = site.addUser(u"ada"_s, {u"admin"_s});
@@ -86,7 +86,7 @@ private Q_SLOTS:
         QCOMPARE(site.apply(calls, {}, u"ada"_s, "key").status, 403);
     }
 
-    void aFailedCallSavesNothing()
+    void failedCallRollsBackAllCalls()
     {
         Site site;
         const QString workflow =
@@ -114,7 +114,7 @@ private Q_SLOTS:
                  200);
     }
 
-    void eachCallHasItsOwnChecks()
+    void eachCallIsAuthorizedSeparately()
     {
         Site site([](config::ServerConfig &config) {
             config.adminFreshLogin = std::chrono::minutes(15);
@@ -139,7 +139,7 @@ private Q_SLOTS:
         QCOMPARE(site.count("projects"), 0);
     }
 
-    void theCallerMayGiveUpARole()
+    void callerMayRevokeOwnRoleInLastCall()
     {
         Site site;
         const QUuid ada = site.addUser(u"ada"_s, {u"admin"_s});
@@ -150,7 +150,7 @@ private Q_SLOTS:
         QCOMPARE(site.apply({addShop, resign}, {}, u"ada"_s).status, 200);
     }
 
-    void theLastAdministratorStaysAndATokenGrantsNothing()
+    void refusesRemovingLastAdminAndGrantingByApiToken()
     {
         Site site;
         const QString role = site.value("SELECT id FROM roles WHERE name = 'admin'");
@@ -171,7 +171,7 @@ private Q_SLOTS:
         QCOMPARE(site.count("projects"), 0);
     }
 
-    void onlyTheWholeCountsAsWeaker()
+    void weakeningIsJudgedOnCombinedEffectOfCalls()
     {
         Site site;
         test::PlayedAgent agent(site, test::servedVault(u"eu"_s, u"kv"_s));
@@ -211,7 +211,7 @@ private Q_SLOTS:
         QVERIFY(!saved.object().contains(u"new_ids"));
     }
 
-    void aWeakeningNamesItsRuleIfItIsTheOnlyChange()
+    void weakeningEventNamesRuleOnlyWhenNothingElseChanged()
     {
         Site site;
         site.sql("INSERT INTO stores (provider_type, name) VALUES ('file', 'eu')");
@@ -233,7 +233,7 @@ private Q_SLOTS:
             u"alone"_s);
     }
 
-    void aTimeoutSavesNothing()
+    void timeoutRollsBackAllCalls()
     {
         test::RequestFixture fixture;
         const auto ada = fixture.as(fixture.addUser(u"Ada"_s, {u"admin"_s}));

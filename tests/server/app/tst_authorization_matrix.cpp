@@ -87,19 +87,19 @@ class TestAuthorizationMatrix : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void everyRouteIsKnown();
-    void withoutGitopsItsRoutesAreNotThere();
-    void strangersAreRefused();
-    void rolesOpenTheirGates();
-    void agentsAreOnlyThemselves();
-    void scimTokensOpenOnlyTheirRoutes();
-    void ownAndForeignRequests();
+    void matrixCoversEveryRoute();
+    void gitopsRoutesReturn404WhenDisabled();
+    void unauthenticatedCallersAreRefused();
+    void eachRoleReachesOnlyPermittedRoutes();
+    void agentRoutesRequireAgentsOwnSecret();
+    void scimTokensWorkOnlyOnScimRoutes();
+    void requestAccessDependsOnOwnershipAndRole();
     void onlyTheRequesterReveals();
-    void scopedApproversSeeTheirs();
-    void refusedVotesLeaveARow();
+    void scopedApproverSeesOnlyRequestsInScope();
+    void refusedVotesAreAudited();
 };
 
-void TestAuthorizationMatrix::everyRouteIsKnown()
+void TestAuthorizationMatrix::matrixCoversEveryRoute()
 {
     BrokerFixture fixture(gitopsOn);
     std::set<QByteArray> served;
@@ -115,7 +115,7 @@ void TestAuthorizationMatrix::everyRouteIsKnown()
         QVERIFY2(served.contains(title), title.constData());
 }
 
-void TestAuthorizationMatrix::withoutGitopsItsRoutesAreNotThere()
+void TestAuthorizationMatrix::gitopsRoutesReturn404WhenDisabled()
 {
     std::map<QByteArray, test::Call> calls;
     {
@@ -141,7 +141,7 @@ void TestAuthorizationMatrix::withoutGitopsItsRoutesAreNotThere()
 
 /// Covers missing, invalid, expired and revoked credentials, disabled users, and an agent's secret
 /// on user routes.
-void TestAuthorizationMatrix::strangersAreRefused()
+void TestAuthorizationMatrix::unauthenticatedCallersAreRefused()
 {
     BrokerFixture fixture(gitopsOn);
     const auto agent = fixture.mintAgent();
@@ -189,7 +189,7 @@ void TestAuthorizationMatrix::strangersAreRefused()
     QVERIFY(refused > 150);
 }
 
-void TestAuthorizationMatrix::rolesOpenTheirGates()
+void TestAuthorizationMatrix::eachRoleReachesOnlyPermittedRoutes()
 {
     BrokerFixture fixture(gitopsOn);
     const auto agent = fixture.mintAgent();
@@ -233,7 +233,7 @@ void TestAuthorizationMatrix::rolesOpenTheirGates()
         closed);
 }
 
-void TestAuthorizationMatrix::agentsAreOnlyThemselves()
+void TestAuthorizationMatrix::agentRoutesRequireAgentsOwnSecret()
 {
     BrokerFixture fixture;
     const auto agent = fixture.mintAgent();
@@ -269,7 +269,7 @@ void TestAuthorizationMatrix::agentsAreOnlyThemselves()
 }
 
 /// The most powerful credentials of people do not open the routes of identity providers either.
-void TestAuthorizationMatrix::scimTokensOpenOnlyTheirRoutes()
+void TestAuthorizationMatrix::scimTokensWorkOnlyOnScimRoutes()
 {
     BrokerFixture fixture(gitopsOn);
     const auto agent = fixture.mintAgent();
@@ -304,7 +304,7 @@ void TestAuthorizationMatrix::scimTokensOpenOnlyTheirRoutes()
              401);
 }
 
-void TestAuthorizationMatrix::ownAndForeignRequests()
+void TestAuthorizationMatrix::requestAccessDependsOnOwnershipAndRole()
 {
     BrokerFixture fixture(gitopsOn);
     fixture.addUser(u"neighbour"_s, {u"developer"_s});
@@ -390,7 +390,7 @@ void TestAuthorizationMatrix::onlyTheRequesterReveals()
     }
 }
 
-void TestAuthorizationMatrix::scopedApproversSeeTheirs()
+void TestAuthorizationMatrix::scopedApproverSeesOnlyRequestsInScope()
 {
     BrokerFixture fixture;
     const QUuid inScope = fixture.addUser(u"inside"_s);
@@ -404,7 +404,7 @@ void TestAuthorizationMatrix::scopedApproversSeeTheirs()
     QCOMPARE(fixture.post(path + u"/approve"_s, u"inside"_s).status, 200);
 }
 
-void TestAuthorizationMatrix::refusedVotesLeaveARow()
+void TestAuthorizationMatrix::refusedVotesAreAudited()
 {
     BrokerFixture fixture;
     const QString id = fixture.submitPatch();

@@ -90,7 +90,7 @@ private Q_SLOTS:
 
     void cleanupTestCase() { m_fixture.reset(); }
 
-    void everyPageIsOneGuardedDocument()
+    void everyPageIsServedWithSecurityHeaders()
     {
         for (const QString &path : {u"/"_s, u"/login"_s, u"/new?ref=a&utm_source=mail"_s, linked,
                                     u"/secrets"_s, secretPage}) {
@@ -108,7 +108,7 @@ private Q_SLOTS:
         }
     }
 
-    void filesAreFoundBelowThePathOfThePublicUrl()
+    void assetLinksResolveUnderPublicUrlPath()
     {
         static const QRegularExpression reference(uR"re((?:href|src)="([^"]+)")re"_s);
         for (const QString &path : {u"/"_s, u"/new"_s, linked, u"/secrets"_s, secretPage}) {
@@ -129,7 +129,7 @@ private Q_SLOTS:
             QCOMPARE(page(path).status, 404);
     }
 
-    void filesAreKeptByVersionAndCompressed()
+    void assetsAreCachedByVersionAndCompressed()
     {
         const QString path = u'/' + QRegularExpression(uR"(web/\w+/main\.js)"_s)
                                         .match(QString::fromUtf8(page(u"/"_s).body))
@@ -165,7 +165,7 @@ private Q_SLOTS:
             QCOMPARE(page(path, browser).error(), u"not_found"_s);
     }
 
-    void cookieHoldsASessionLikeAnyOther()
+    void cookieLoginCreatesRegularSession()
     {
         const Reply login = logIn("developer");
         QCOMPARE(login.status, 204);
@@ -185,7 +185,7 @@ private Q_SLOTS:
         QCOMPARE(get(mePath, headers).error(), u"unauthenticated"_s);
     }
 
-    void cookieCountsOnlyFromOwnPages_data()
+    void cookieIsAcceptedOnlyFromSameOrigin_data()
     {
         QTest::addColumn<QByteArray>("name");
         QTest::addColumn<QByteArray>("value");
@@ -204,7 +204,7 @@ private Q_SLOTS:
         row("Origin", "null", false);
     }
 
-    void cookieCountsOnlyFromOwnPages()
+    void cookieIsAcceptedOnlyFromSameOrigin()
     {
         QFETCH(QByteArray, name);
         QFETCH(QByteArray, value);
@@ -218,7 +218,7 @@ private Q_SLOTS:
         QCOMPARE(login.header("set-cookie").isEmpty(), !counts);
     }
 
-    void cookieNeedsTheHeader()
+    void cookieRequiresCsrfHeader()
     {
         const Reply reply = get(mePath, {withCookieOf(logIn("approver")).front()});
         QCOMPARE(reply.error(), u"unauthenticated"_s);
@@ -230,7 +230,7 @@ private Q_SLOTS:
         QCOMPARE(asked.header("access-control-allow-origin"), QByteArray());
     }
 
-    void bothCredentialsAreRefused()
+    void cookieTogetherWithBearerTokenIsRefused()
     {
         const Reply reply =
             broker().call("GET", mePath, u"admin"_s, {}, withCookieOf(logIn("admin")));
@@ -248,7 +248,7 @@ private Q_SLOTS:
     }
 
     /// The server checks the credential before it reads such a body.
-    void largeBodyTakesTheCookie()
+    void requestWithLargeBodyAcceptsCookieAuth()
     {
         const HttpHeaders headers = withCookieOf(logIn("developer"));
         const QString path = u"/api/v1/requests"_s;
@@ -257,7 +257,7 @@ private Q_SLOTS:
         QCOMPARE(broker().post(path, {}, body, {headers.front()}).error(), u"unauthenticated"_s);
     }
 
-    void dryRunTakesTheCookie()
+    void dryRunAcceptsCookieAuth()
     {
         const Reply reply = broker().post(
             u"/api/v1/dry-run"_s, {},
@@ -290,7 +290,7 @@ private Q_SLOTS:
         QVERIFY(challenge() != challenge());
     }
 
-    void providerReturnsToThePage()
+    void oidcLoginRedirectsBackToOriginalPage()
     {
         for (const QString &page : {u"/"_s, u"/login"_s, u"/new?ref=shop%2Fdb&key=A+B"_s, linked,
                                     u"/secrets?search=db"_s, secretPage}) {
@@ -306,7 +306,7 @@ private Q_SLOTS:
         }
     }
 
-    void providerReturnsNowhereElse()
+    void oidcLoginRejectsUnknownReturnAddress()
     {
         const QString start = u"/api/v1/auth/oidc/start?challenge="_s + QString(43, u'a');
         for (const QString &page :
@@ -318,7 +318,7 @@ private Q_SLOTS:
         QCOMPARE(get(start + u"&port=1"_s + returningTo(u"/"_s), {}).error(), u"invalid_query"_s);
     }
 
-    void anotherBrowserGetsThePageButNoCode()
+    void oidcCallbackInAnotherBrowserGetsNoLoginCode()
     {
         const QString callback = m_fixture->passProvider(m_fixture->begin(returningTo(linked)));
         const QByteArray end = get(callback, {}).header("location");
@@ -327,7 +327,7 @@ private Q_SLOTS:
         QCOMPARE(outcomeIn(end, u"code"_s), QString());
     }
 
-    void usedLoginLeadsToTheStartPage()
+    void reusedOidcCallbackLinksToStartPage()
     {
         const QString callback = m_fixture->passProvider(m_fixture->begin(returningTo(linked)));
         QCOMPARE(m_fixture->comeBack(callback).status, 303);
@@ -337,7 +337,7 @@ private Q_SLOTS:
                  body.constData());
     }
 
-    void passwordsCannotBeGuessed()
+    void passwordGuessingIsLockedOutAndRateLimited()
     {
         broker().addUser(u"guessed"_s);
         broker().sql("DELETE FROM login_counters");
@@ -372,7 +372,7 @@ private Q_SLOTS:
         QVERIFY(elsewhere.header("set-cookie").startsWith("__Host-sb="));
     }
 
-    void withoutPagesThereIsNoCookie()
+    void disablingWebPagesDisablesCookieLogin()
     {
         restartWith([](config::ServerConfig &) {});
         const HttpHeaders headers = withCookieOf(logIn("admin"));

@@ -29,7 +29,7 @@ class TestDryRunLimits : public QObject
 private Q_SLOTS:
 
     /// Edits by others wait for a dry run, so a long list of calls ends early.
-    void endsInTime()
+    void dryRunStopsAtTimeout()
     {
         RequestFixture fixture;
         const services::DryRun dryRun(fixture.db.database, fixture.auditLog);
@@ -57,7 +57,7 @@ private Q_SLOTS:
     }
 
     /// A dry run that can change nothing waits for no other, and no other waits for it.
-    void refusedCallsTakeNoPlace()
+    void refusedCallsDoNotNeedDryRunSlot()
     {
         RequestFixture fixture;
         const services::DryRun dryRun(fixture.db.database, fixture.auditLog);
@@ -77,7 +77,7 @@ private Q_SLOTS:
         QCOMPARE(response, R"({"answers":[{"status":403}]})"_ba);
     }
 
-    void oneForEachCaller()
+    void callerMayRunOnlyOneDryRunAtATime()
     {
         RequestFixture fixture;
         const services::DryRun dryRun(fixture.db.database, fixture.auditLog);

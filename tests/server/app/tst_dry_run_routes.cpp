@@ -62,9 +62,9 @@ private Q_SLOTS:
     void laterCallsSeeEarlierOnes();
     void rejectsWhatTheRouteWouldReject();
     void showsTheLintAfterTheCalls();
-    void callersKeepTheirLimits();
-    void otherRoutesAreOutOfReach_data();
-    void otherRoutesAreOutOfReach();
+    void callersPermissionsStillApply();
+    void unsupportedRoutesAreRejected_data();
+    void unsupportedRoutesAreRejected();
 
 private:
     Reply run(const QJsonArray &calls, const QString &asName = u"admin"_s)
@@ -133,7 +133,7 @@ void TestDryRunRoutes::showsTheLintAfterTheCalls()
     QVERIFY(!run({}, u"developer"_s).object().contains(u"findings"_s));
 }
 
-void TestDryRunRoutes::callersKeepTheirLimits()
+void TestDryRunRoutes::callersPermissionsStillApply()
 {
     const Reply developer = run({post(u"roles"_s, {{u"name"_s, u"x"_s}})}, u"developer"_s);
     QCOMPARE(errorOf(developer, 0), u"missing_permission"_s);
@@ -158,7 +158,7 @@ void TestDryRunRoutes::callersKeepTheirLimits()
     QCOMPARE(statusesOf(run(calls)), (QList<int>{201, 201}));
 }
 
-void TestDryRunRoutes::otherRoutesAreOutOfReach_data()
+void TestDryRunRoutes::unsupportedRoutesAreRejected_data()
 {
     QTest::addColumn<QString>("method");
     QTest::addColumn<QString>("path");
@@ -170,7 +170,7 @@ void TestDryRunRoutes::otherRoutesAreOutOfReach_data()
     QTest::newRow("a read") << u"GET"_s << u"/api/v1/roles"_s;
 }
 
-void TestDryRunRoutes::otherRoutesAreOutOfReach()
+void TestDryRunRoutes::unsupportedRoutesAreRejected()
 {
     QFETCH(const QString, method);
     QFETCH(const QString, path);

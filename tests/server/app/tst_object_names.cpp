@@ -29,15 +29,15 @@ class TestObjectNames : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void lookAlikesAreTaken_data();
-    void lookAlikesAreTaken();
+    void lookAlikeNamesAreRejected_data();
+    void lookAlikeNamesAreRejected();
     void peopleMayShareAName();
-    void oldNamesStay_data();
-    void oldNamesStay();
-    void newPlacesAreSeen();
+    void objectsWithLegacyNamesRemainEditable_data();
+    void objectsWithLegacyNamesRemainEditable();
+    void invisibleCharactersInNewPathsAreRejected();
 };
 
-void TestObjectNames::lookAlikesAreTaken_data()
+void TestObjectNames::lookAlikeNamesAreRejected_data()
 {
     QTest::addColumn<QString>("path");
     QTest::addColumn<QJsonObject>("more");
@@ -52,7 +52,7 @@ void TestObjectNames::lookAlikesAreTaken_data()
     QTest::newRow("agents") << u"/api/v1/agents"_s << QJsonObject();
 }
 
-void TestObjectNames::lookAlikesAreTaken()
+void TestObjectNames::lookAlikeNamesAreRejected()
 {
     QFETCH(QString, path);
     QFETCH(QJsonObject, more);
@@ -86,7 +86,7 @@ void TestObjectNames::peopleMayShareAName()
     }
 }
 
-void TestObjectNames::oldNamesStay_data()
+void TestObjectNames::objectsWithLegacyNamesRemainEditable_data()
 {
     QTest::addColumn<QString>("path");
     QTest::addColumn<QByteArray>("written");
@@ -104,7 +104,7 @@ void TestObjectNames::oldNamesStay_data()
         << u"priority"_s << QJsonValue(7);
 }
 
-void TestObjectNames::oldNamesStay()
+void TestObjectNames::objectsWithLegacyNamesRemainEditable()
 {
     QFETCH(QString, path);
     QFETCH(QByteArray, written);
@@ -132,7 +132,7 @@ void TestObjectNames::oldNamesStay()
 
 /// Policies match a location by its text. A text with invisible characters is therefore rejected,
 /// not rewritten.
-void TestObjectNames::newPlacesAreSeen()
+void TestObjectNames::invisibleCharactersInNewPathsAreRejected()
 {
     BrokerFixture fixture;
     const auto submit = [&](const QString &ref) {

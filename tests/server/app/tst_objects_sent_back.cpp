@@ -15,7 +15,7 @@ class TestObjectsSentBack : public QObject
 
 private Q_SLOTS:
 
-    void theSmallestObjectOfEachTypeIsAccepted()
+    void minimalObjectOfEachTypeRoundTripsThroughPut()
     {
         test::SecretFixture fixture;
         const auto make = [&](const QString &list, QJsonObject members = {}) {
@@ -45,7 +45,7 @@ private Q_SLOTS:
         }
     }
 
-    void aRoleKeepsADescriptionThatIsNotSent()
+    void roleUpdateKeepsOmittedDescription()
     {
         test::SecretFixture fixture;
         const QJsonObject role =

@@ -18,7 +18,7 @@ class TestReleasedTexts : public QObject
 private Q_SLOTS:
 
     /// Console and browser offer the key if they find the address.
-    void aLoginNamesThePageForTheSecurityKey()
+    void loginErrorIncludesSecurityKeyPageUrl()
     {
         test::SecretFixture fixture([](config::ServerConfig &config) {
             config.publicUrl = u"https://broker.example.org"_s;
@@ -50,7 +50,7 @@ private Q_SLOTS:
     }
 
     /// Agents begin their error with these words.
-    void theServerKnowsWhyAnUndoHasFailed()
+    void undoFailureTextMatchesDatabaseFunction()
     {
         const QString words = u"The undo would overwrite newer values"_s;
         QCOMPARE(api::undoFoundNewerValues.toString(), words);
@@ -61,7 +61,7 @@ private Q_SLOTS:
 
     /// Consoles take the store's name from the label. That of 0.7.0 cuts the sentences of an effect
     /// at the colon and after the folder.
-    void foldersAndEffectsKeepTheirForm()
+    void folderAndEffectTextsKeepTheirFormat()
     {
         test::SecretFixture fixture;
         test::PlayedAgent agent(fixture, test::servedVault(u"eu"_s, u"kv"_s));
@@ -93,7 +93,7 @@ private Q_SLOTS:
     }
 
     /// Clients add the address that they called.
-    void anUnknownPathKeepsItsFirstSentence()
+    void unknownPathErrorKeepsItsFirstSentence()
     {
         test::BrokerFixture fixture;
         const test::Reply reply = fixture.get(u"/api/v1/nothing"_s, u"admin"_s);
@@ -101,7 +101,7 @@ private Q_SLOTS:
     }
 
     /// Released servers have stored notes with this prefix, which marks a store as failing.
-    void aFailedDiscoveryKeepsItsPrefix()
+    void failedDiscoveryNoteKeepsItsPrefix()
     {
         QCOMPARE(domain::failedDiscoveryNote({}), u"The last discovery has failed: "_s);
     }

@@ -122,11 +122,11 @@ class TestRoundTrips : public QObject
 
 private Q_SLOTS:
     void initTestCase();
-    void reads_data();
-    void reads();
-    void oneRequestInEachState();
-    void everyReadIsCounted();
-    void writes();
+    void readsMakeExpectedNumberOfRoundTrips_data();
+    void readsMakeExpectedNumberOfRoundTrips();
+    void requestFetchMakesExpectedRoundTripsInEachState();
+    void everyGetRouteHasRoundTripCount();
+    void writesMakeExpectedNumberOfRoundTrips();
     void aRepeatedApproverIsLookedUpOnce();
 
     void cleanupTestCase() { m_fixture.reset(); }
@@ -194,7 +194,7 @@ void TestRoundTrips::initTestCase()
         QCOMPARE(fixture.get(u"/api/v1/users/me"_s, who).status, 200);
 }
 
-void TestRoundTrips::reads_data()
+void TestRoundTrips::readsMakeExpectedNumberOfRoundTrips_data()
 {
     QTest::addColumn<QByteArray>("id");
     QTest::addColumn<int>("trips");
@@ -202,7 +202,7 @@ void TestRoundTrips::reads_data()
         QTest::newRow(read.path) << QByteArray(read.id) << read.trips;
 }
 
-void TestRoundTrips::reads()
+void TestRoundTrips::readsMakeExpectedNumberOfRoundTrips()
 {
     QFETCH(QByteArray, id);
     QFETCH(int, trips);
@@ -219,7 +219,7 @@ void TestRoundTrips::reads()
     QCOMPARE(waited, trips);
 }
 
-void TestRoundTrips::oneRequestInEachState()
+void TestRoundTrips::requestFetchMakesExpectedRoundTripsInEachState()
 {
     const Reply submitted = m_fixture->post(
         u"/api/v1/requests/read"_s, u"developer"_s,
@@ -244,7 +244,7 @@ void TestRoundTrips::oneRequestInEachState()
     expect(m_ids["executed"], u"admin"_s, 2);
 }
 
-void TestRoundTrips::everyReadIsCounted()
+void TestRoundTrips::everyGetRouteHasRoundTripCount()
 {
     // These need no database, call another service, do not end, or reveal a value.
     std::set<QByteArray> known{"/healthz",
@@ -273,7 +273,7 @@ void TestRoundTrips::everyReadIsCounted()
     }
 }
 
-void TestRoundTrips::writes()
+void TestRoundTrips::writesMakeExpectedNumberOfRoundTrips()
 {
     BrokerFixture &fixture = *m_fixture;
     const auto agent = fixture.mintAgent();

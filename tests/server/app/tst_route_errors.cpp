@@ -43,18 +43,18 @@ class TestRouteErrors : public QObject
 
 private Q_SLOTS:
     void initTestCase();
-    void everyBodyIsKnown();
-    void malformedJson();
-    void wrongTypes();
-    void missingMembers();
-    void unknownMembers();
-    void badPathIds();
-    void unknownQueryParameters();
-    void malformedQueryValues();
-    void otherMethodsAndPaths();
+    void bodyTableCoversEveryWriteRoute();
+    void malformedJsonReturns400();
+    void wrongMemberTypeReturns400();
+    void missingRequiredMemberReturns400();
+    void unknownMemberReturns400();
+    void malformedPathIdReturns400();
+    void unknownQueryParameterReturns400();
+    void malformedQueryValueReturns400();
+    void wrongMethodReturns405AndUnknownPath404();
     void requestIdIsEchoed();
-    void shortMemoryMayPass();
-    void aSlowStatementIsNoOutage();
+    void outOfMemoryIsReportedAsRetryable();
+    void statementTimeoutIsReportedAsSlownessNotOutage();
     void cleanupTestCase();
 
 private:
@@ -144,7 +144,7 @@ void TestRouteErrors::checkProblem(const Reply &reply, int status, const QByteAr
     QCOMPARE(reply.header("x-request-id"), id.toLatin1());
 }
 
-void TestRouteErrors::everyBodyIsKnown()
+void TestRouteErrors::bodyTableCoversEveryWriteRoute()
 {
     std::size_t known = 0;
     for (const http::Route &route : m_fixture->application->routes()) {
@@ -157,7 +157,7 @@ void TestRouteErrors::everyBodyIsKnown()
     QCOMPARE(known, bodies().size() + bodiless().size());
 }
 
-void TestRouteErrors::malformedJson()
+void TestRouteErrors::malformedJsonReturns400()
 {
     const std::vector<std::pair<const char *, QByteArray>> broken{
         {"half an object", "{"},
@@ -204,7 +204,7 @@ void TestRouteErrors::malformedJson()
     }
 }
 
-void TestRouteErrors::wrongTypes()
+void TestRouteErrors::wrongMemberTypeReturns400()
 {
     int rows = 0;
     for (const http::Route &route : m_fixture->application->routes()) {
@@ -228,7 +228,7 @@ void TestRouteErrors::wrongTypes()
     QVERIFY(rows > 200);
 }
 
-void TestRouteErrors::missingMembers()
+void TestRouteErrors::missingRequiredMemberReturns400()
 {
     for (const http::Route &route : m_fixture->application->routes()) {
         const auto body = bodies().find(titleOf(route));
@@ -249,7 +249,7 @@ void TestRouteErrors::missingMembers()
     }
 }
 
-void TestRouteErrors::unknownMembers()
+void TestRouteErrors::unknownMemberReturns400()
 {
     for (const http::Route &route : m_fixture->application->routes()) {
         const auto body = bodies().find(titleOf(route));
@@ -264,7 +264,7 @@ void TestRouteErrors::unknownMembers()
     }
 }
 
-void TestRouteErrors::badPathIds()
+void TestRouteErrors::malformedPathIdReturns400()
 {
     int rows = 0;
     for (const http::Route &route : m_fixture->application->routes()) {
@@ -288,7 +288,7 @@ void TestRouteErrors::badPathIds()
     QVERIFY(rows > 60);
 }
 
-void TestRouteErrors::unknownQueryParameters()
+void TestRouteErrors::unknownQueryParameterReturns400()
 {
     for (const http::Route &route : m_fixture->application->routes()) {
         // Identity providers add parameters of their own.
@@ -305,7 +305,7 @@ void TestRouteErrors::unknownQueryParameters()
     }
 }
 
-void TestRouteErrors::malformedQueryValues()
+void TestRouteErrors::malformedQueryValueReturns400()
 {
     // Parameters that are not listed here accept any text.
     const std::map<QString, QString> malformed{
@@ -332,7 +332,7 @@ void TestRouteErrors::malformedQueryValues()
     QVERIFY(rows > 40);
 }
 
-void TestRouteErrors::otherMethodsAndPaths()
+void TestRouteErrors::wrongMethodReturns405AndUnknownPath404()
 {
     for (const http::Route &route : m_fixture->application->routes()) {
         http::Route other = route;
@@ -382,7 +382,7 @@ void TestRouteErrors::requestIdIsEchoed()
 }
 
 /// Clients retry a call after a 503, but not after a 500.
-void TestRouteErrors::shortMemoryMayPass()
+void TestRouteErrors::outOfMemoryIsReportedAsRetryable()
 {
     const core::Error error = app::faultResponse(std::bad_alloc(), {});
     QCOMPARE(error.code, core::ErrorCode::Unavailable);
@@ -390,7 +390,7 @@ void TestRouteErrors::shortMemoryMayPass()
     QCOMPARE(app::faultResponse(std::runtime_error("x"), {}).code, core::ErrorCode::Internal);
 }
 
-void TestRouteErrors::aSlowStatementIsNoOutage()
+void TestRouteErrors::statementTimeoutIsReportedAsSlownessNotOutage()
 {
     const test::TestDatabase db;
     const storage::Database database({.url = db.url});

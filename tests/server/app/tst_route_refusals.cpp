@@ -138,24 +138,24 @@ class TestRouteRefusals : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void tooLargeBodies();
-    void promisedBodiesKeepOutNobodyElse();
-    void slowCallsKeepOutNobodyElse_data();
-    void slowCallsKeepOutNobodyElse();
+    void oversizedBodyReturns413();
+    void stalledUploadsDoNotBlockOtherUsers();
+    void slowCallsDoNotBlockOtherUsers_data();
+    void slowCallsDoNotBlockOtherUsers();
     void validationStopsAfterTwentyErrors();
-    void tooManyCalls();
-    void anotherBodyUnderAUsedKey();
-    void theSameCallStillRunning();
-    void malformedHeaders();
-    void withoutADatabase();
-    void withABrokenDatabase();
+    void exceedingRateLimitReturns429();
+    void reusedIdempotencyKeyWithDifferentBodyReturns422();
+    void idempotencyKeyOfRunningCallReturns409();
+    void malformedHeaderReturns400();
+    void databaseOutageReturns503();
+    void brokenSchemaReturnsGeneric500();
 
 private:
     static void gitopsOn(config::ServerConfig &config) { config.gitops.enabled = true; }
 };
 
 /// The server rejects the body by its Content-Length, before the client sends any of it.
-void TestRouteRefusals::tooLargeBodies()
+void TestRouteRefusals::oversizedBodyReturns413()
 {
     BrokerFixture fixture(gitopsOn);
     for (const http::Route &route : fixture.application->routes()) {
@@ -169,7 +169,7 @@ void TestRouteRefusals::tooLargeBodies()
 
 /// One user announces large bodies on several connections, with a token for each, and sends none of
 /// them.
-void TestRouteRefusals::promisedBodiesKeepOutNobodyElse()
+void TestRouteRefusals::stalledUploadsDoNotBlockOtherUsers()
 {
     BrokerFixture fixture;
     fixture.addUser(u"greedy"_s, {u"developer"_s});
@@ -195,7 +195,7 @@ void TestRouteRefusals::promisedBodiesKeepOutNobodyElse()
     QVERIFY(fixture.get(u"/metrics"_s, {}).body.contains("in_flight 4194304\n"));
 }
 
-void TestRouteRefusals::slowCallsKeepOutNobodyElse_data()
+void TestRouteRefusals::slowCallsDoNotBlockOtherUsers_data()
 {
     QTest::addColumn<QString>("sender");
     for (const char *sender : {"session", "token", "agent", "login"})
@@ -203,7 +203,7 @@ void TestRouteRefusals::slowCallsKeepOutNobodyElse_data()
 }
 
 /// One sender's calls hang on a database lock, and outnumber the workers.
-void TestRouteRefusals::slowCallsKeepOutNobodyElse()
+void TestRouteRefusals::slowCallsDoNotBlockOtherUsers()
 {
     QFETCH(QString, sender);
     BrokerFixture fixture([](config::ServerConfig &config) {
@@ -279,7 +279,7 @@ void TestRouteRefusals::validationStopsAfterTwentyErrors()
     }
 }
 
-void TestRouteRefusals::tooManyCalls()
+void TestRouteRefusals::exceedingRateLimitReturns429()
 {
     BrokerFixture fixture([](config::ServerConfig &config) {
         gitopsOn(config);
@@ -301,7 +301,7 @@ void TestRouteRefusals::tooManyCalls()
     QVERIFY(refused > 50);
 }
 
-void TestRouteRefusals::anotherBodyUnderAUsedKey()
+void TestRouteRefusals::reusedIdempotencyKeyWithDifferentBodyReturns422()
 {
     BrokerFixture fixture(gitopsOn);
     const client::HttpHeaders key{{"Idempotency-Key"_ba, "used"_ba}};
@@ -329,7 +329,7 @@ void TestRouteRefusals::anotherBodyUnderAUsedKey()
 }
 
 /// Each call waits for the first one until a timeout, so all are sent at the same time.
-void TestRouteRefusals::theSameCallStillRunning()
+void TestRouteRefusals::idempotencyKeyOfRunningCallReturns409()
 {
     BrokerFixture fixture([](config::ServerConfig &config) {
         gitopsOn(config);
@@ -368,7 +368,7 @@ void TestRouteRefusals::theSameCallStillRunning()
     }
 }
 
-void TestRouteRefusals::malformedHeaders()
+void TestRouteRefusals::malformedHeaderReturns400()
 {
     BrokerFixture fixture(gitopsOn);
     const auto agent = fixture.mintAgent();
@@ -397,7 +397,7 @@ void TestRouteRefusals::malformedHeaders()
     QVERIFY(refused > 30);
 }
 
-void TestRouteRefusals::withoutADatabase()
+void TestRouteRefusals::databaseOutageReturns503()
 {
     test::useOwnCluster();
     BrokerFixture fixture(gitopsOn);
@@ -430,7 +430,7 @@ void TestRouteRefusals::withoutADatabase()
 }
 
 /// The response to an internal error has no details.
-void TestRouteRefusals::withABrokenDatabase()
+void TestRouteRefusals::brokenSchemaReturnsGeneric500()
 {
     BrokerFixture fixture(gitopsOn);
     const auto agent = fixture.mintAgent();

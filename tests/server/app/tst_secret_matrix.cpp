@@ -21,11 +21,11 @@ private Q_SLOTS:
 
     void cleanup() { m_fixture.reset(); }
 
-    void scopesOpenTheirSecrets();
-    void onlyListersFindAKey();
-    void aRequestShowsKeysByVisibility();
-    void aSecretLeadsOnlyToVisibleRequests();
-    void anUndoIsNamedToThoseWhoMaySeeIt();
+    void secretAccessDependsOnScopeAndPermission();
+    void keySearchRequiresListPermissionOnSecret();
+    void requestHidesExistingKeysUnlessUserMaySeeSecret();
+    void secretHistoryListsOnlyVisibleRequests();
+    void undoIdAndRequesterAreShownOnlyToAuthorizedUsers();
 
 private:
     std::unique_ptr<BrokerFixture> m_fixture;
@@ -54,7 +54,7 @@ void TestSecretMatrix::init()
     fixture.addUser(u"voter"_s, {u"voter"_s});
 }
 
-void TestSecretMatrix::scopesOpenTheirSecrets()
+void TestSecretMatrix::secretAccessDependsOnScopeAndPermission()
 {
     struct Row
     {
@@ -101,7 +101,7 @@ void TestSecretMatrix::scopesOpenTheirSecrets()
     }
 }
 
-void TestSecretMatrix::onlyListersFindAKey()
+void TestSecretMatrix::keySearchRequiresListPermissionOnSecret()
 {
     const auto foundBy = [&](const QString &who) {
         return m_fixture->get(u"/api/v1/secrets?search=hidd&with_keys=true"_s, who).json();
@@ -112,7 +112,7 @@ void TestSecretMatrix::onlyListersFindAKey()
         QCOMPARE(foundBy(who)[u"total"], QJsonValue(0));
 }
 
-void TestSecretMatrix::aRequestShowsKeysByVisibility()
+void TestSecretMatrix::requestHidesExistingKeysUnlessUserMaySeeSecret()
 {
     const Reply made = m_fixture->post(
         u"/api/v1/requests"_s, u"namer"_s,
@@ -152,7 +152,7 @@ void TestSecretMatrix::aRequestShowsKeysByVisibility()
     }
 }
 
-void TestSecretMatrix::aSecretLeadsOnlyToVisibleRequests()
+void TestSecretMatrix::secretHistoryListsOnlyVisibleRequests()
 {
     BrokerFixture &fixture = *m_fixture;
     fixture.addUser(u"neighbour"_s, {u"developer"_s});
@@ -178,7 +178,7 @@ void TestSecretMatrix::aSecretLeadsOnlyToVisibleRequests()
     }
 }
 
-void TestSecretMatrix::anUndoIsNamedToThoseWhoMaySeeIt()
+void TestSecretMatrix::undoIdAndRequesterAreShownOnlyToAuthorizedUsers()
 {
     BrokerFixture &fixture = *m_fixture;
     const QString change = fixture.submitPatch();

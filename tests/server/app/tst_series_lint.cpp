@@ -93,7 +93,7 @@ class TestSeriesLint : public QObject
 
 private Q_SLOTS:
 
-    void lintOnceKeepsFindingsAndEffect()
+    void lintOnceOptionGivesSameFindingsAndEffect()
     {
         Series series;
         const QJsonObject once = series.tryPolicies(3, "return=representation, lint-once");
@@ -111,7 +111,7 @@ private Q_SLOTS:
         QCOMPARE(effectOf(once), effectOf(each));
     }
 
-    void noFindingsKeepsWarningsAndEffect()
+    void noFindingsOptionKeepsWarningsAndEffect()
     {
         Series series;
         const QJsonObject result = series.tryPolicies(1, "no-findings");

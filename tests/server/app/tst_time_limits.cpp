@@ -71,7 +71,7 @@ private Q_SLOTS:
     /// Events wait for open transactions of the whole cluster.
     void initTestCase() { useOwnCluster(); }
 
-    void whoComesBackAtOnceWaits()
+    void rapidlyPollingIdleAgentIsThrottled()
     {
         BrokerFixture fixture;
         const auto agent = fixture.mintAgent();
@@ -115,7 +115,7 @@ private Q_SLOTS:
         QCOMPARE_LT(delay, muchSoonerThanAPoll);
     }
 
-    void silenceIsBrokenInTime()
+    void idleStreamSendsHeartbeatAndDropsRevokedListener()
     {
         BrokerFixture fixture;
         EventReader listener(fixture.application->url(), fixture.tokenOf(u"developer"_s));
@@ -133,7 +133,7 @@ private Q_SLOTS:
         QCOMPARE_LT(timer.elapsed(), 15'500);
     }
 
-    void manyForOneWhoIsAwayHoldUpNobody()
+    void backlogForUnresponsiveWebhookDoesNotDelayOthers()
     {
         ScriptedHttpServer silent(neverResponds(), receiverIdentity().configuration);
         ScriptedHttpServer receiver(always(200), receiverIdentity().configuration);
@@ -152,7 +152,7 @@ private Q_SLOTS:
         QCOMPARE_LT(timer.elapsed(), 10'000);
     }
 
-    void aSilentArgocdIsLeftAfterTheChosenTime()
+    void unresponsiveArgocdTimesOutAsConfigured()
     {
         GitopsFixture fixture(
             [](config::ServerConfig &config) { config.gitops.httpTimeout = 300ms; });
@@ -166,7 +166,7 @@ private Q_SLOTS:
         QCOMPARE_LT(timer.elapsed(), 8'000);
     }
 
-    void aSilentKeyServiceIsLeftAfterTheChosenTime()
+    void unresponsiveKeyServiceTimesOutAsConfigured()
     {
         FakeVault vault;
         config::VaultTransitSettings settings{.address = vault.url(), .key = u"broker"_s};
@@ -183,7 +183,7 @@ private Q_SLOTS:
         QCOMPARE_LT(timer.elapsed(), 5'000);
     }
 
-    void aLockThatIsHeldDoesNotHoldUpAStop()
+    void heldFileLockDoesNotDelayStop()
     {
         const QTemporaryDir root;
         QFile lock(root.filePath(u".lock"_s));
@@ -204,7 +204,7 @@ private Q_SLOTS:
         QVERIFY(!QFile::exists(root.filePath(u"app.json"_s)));
     }
 
-    void aSilentVaultDoesNotHoldUpAStop()
+    void unresponsiveVaultDoesNotDelayStop()
     {
         Kv2Server vault;
         vault.intercept([](const ScriptedRequest &) {
@@ -224,7 +224,7 @@ private Q_SLOTS:
         QCOMPARE_LT(timer.elapsed(), 10'000);
     }
 
-    void severalSecretsAreAskedForAtOnce()
+    void vaultListFetchesMetadataConcurrently()
     {
         Kv2Server vault;
         for (char letter = 'a'; letter <= 'f'; ++letter)

@@ -18,13 +18,13 @@ class TestTlsReload : public QObject
 
 private Q_SLOTS:
     void init();
-    void byRequest();
-    void byTheFilesThemselves();
-    void badFilesChangeNothing_data();
-    void badFilesChangeNothing();
-    void openConnectionsGoOn();
-    void metricsBeyondTheMachineAreEncrypted();
-    void badFilesAtStart();
+    void explicitReloadServesNewCertificate();
+    void changedFilesAreReloadedAutomatically();
+    void invalidFilesKeepOldCertificate_data();
+    void invalidFilesKeepOldCertificate();
+    void openConnectionsSurviveReload();
+    void metricsUseTlsUnlessOnLoopback();
+    void expiredCertificatePreventsStartup();
     void cleanup();
 
 private:
@@ -88,7 +88,7 @@ QByteArray TestTlsReload::metric(const QByteArray &name) const
     return {};
 }
 
-void TestTlsReload::byRequest()
+void TestTlsReload::explicitReloadServesNewCertificate()
 {
     QCOMPARE(metric("sb_tls_reload_failing"), "0"_ba);
     QCOMPARE(metric("sb_tls_certificate_expiry_timestamp_seconds").toDouble(),
@@ -103,7 +103,7 @@ void TestTlsReload::byRequest()
              double(second.expiryDate().toSecsSinceEpoch()));
 }
 
-void TestTlsReload::byTheFilesThemselves()
+void TestTlsReload::changedFilesAreReloadedAutomatically()
 {
     const Issued next = m_authority.issueLocal();
     put(next);
@@ -117,7 +117,7 @@ void TestTlsReload::byTheFilesThemselves()
     QVERIFY(!shown().isNull());
 }
 
-void TestTlsReload::badFilesChangeNothing_data()
+void TestTlsReload::invalidFilesKeepOldCertificate_data()
 {
     QTest::addColumn<QString>("what");
     for (const char *what :
@@ -125,7 +125,7 @@ void TestTlsReload::badFilesChangeNothing_data()
         QTest::newRow(what) << QString::fromLatin1(what);
 }
 
-void TestTlsReload::badFilesChangeNothing()
+void TestTlsReload::invalidFilesKeepOldCertificate()
 {
     QFETCH(QString, what);
     const Issued good = m_authority.issueLocal();
@@ -153,7 +153,7 @@ void TestTlsReload::badFilesChangeNothing()
     QCOMPARE(metric("sb_tls_reload_failing"), "0"_ba);
 }
 
-void TestTlsReload::openConnectionsGoOn()
+void TestTlsReload::openConnectionsSurviveReload()
 {
     const QUrl url(m_fixture->application->url());
     QSslSocket socket;
@@ -172,7 +172,7 @@ void TestTlsReload::openConnectionsGoOn()
     }
 }
 
-void TestTlsReload::metricsBeyondTheMachineAreEncrypted()
+void TestTlsReload::metricsUseTlsUnlessOnLoopback()
 {
     for (const bool isPublic : {true, false}) {
         m_fixture.reset();
@@ -199,7 +199,7 @@ void TestTlsReload::metricsBeyondTheMachineAreEncrypted()
     }
 }
 
-void TestTlsReload::badFilesAtStart()
+void TestTlsReload::expiredCertificatePreventsStartup()
 {
     put(m_authority.issue({.isLocal = true, .validFrom = -100, .validUntil = -10}));
     const TestDatabase db;

@@ -91,7 +91,7 @@ private Q_SLOTS:
     /// Exports wait for open transactions of the whole cluster.
     void initTestCase() { test::useOwnCluster(); }
 
-    void everythingComesOnceOldestFirst()
+    void exportsEachEventOnceOldestFirst()
     {
         BrokerFixture fixture;
         addRows(fixture, 1234);
@@ -112,7 +112,7 @@ private Q_SLOTS:
         QCOMPARE(int(linesOf(exported(fixture)).size()), all);
     }
 
-    void filtersAreThoseOfTheList()
+    void exportFiltersMatchListFilters()
     {
         BrokerFixture fixture;
         const QString id = fixture.submitPatch();
@@ -131,7 +131,7 @@ private Q_SLOTS:
         }
     }
 
-    void limitAndCursorGoOn()
+    void cursorResumesExportAfterLimit()
     {
         BrokerFixture fixture;
         addRows(fixture, 1000);
@@ -150,7 +150,7 @@ private Q_SLOTS:
 
     /// Rows are not stored in the order of their times: a transaction that starts first can end
     /// last.
-    void aTimeIsWholeWhereverItsRowsStand()
+    void timeRangeIncludesRowsInsertedOutOfOrder()
     {
         BrokerFixture fixture;
         // More rows than one search step examines (5,000), so that the export looks up the position
@@ -182,7 +182,7 @@ private Q_SLOTS:
             (std::vector<int>{59, 60}));
     }
 
-    void aShortTimeCostsLittle()
+    void shortTimeRangeAvoidsFullScan()
     {
         BrokerFixture fixture;
         // Without its bounds, the export would read the rows before the range, or those after it.
@@ -200,7 +200,7 @@ private Q_SLOTS:
     }
 
     /// Without statistics, the index of the filter looks like the shortest way to each page.
-    void aPageDoesNotReadAllRowsOfItsAction()
+    void actionFilterDoesNotScanAllMatchingRows()
     {
         BrokerFixture fixture;
         addRows(fixture, 12'000);
@@ -214,7 +214,7 @@ private Q_SLOTS:
         QCOMPARE(read, u"0"_s);
     }
 
-    void badParametersAreNamed()
+    void invalidQueryOrMissingPermissionIsRejected()
     {
         BrokerFixture fixture;
         for (const QString &query : {u"?limit=0"_s, u"?limit=-1"_s, u"?limit=x"_s, u"?cursor=x"_s,
@@ -230,7 +230,7 @@ private Q_SLOTS:
     }
 
     /// After a restore, a cursor may name an event that is lost. Other events take its place.
-    void aCursorOfAnotherHistoryIsRefused()
+    void cursorFromBeforeRestoreOrMoveIsRejected()
     {
         BrokerFixture fixture;
         addRows(fixture, 2);
@@ -246,7 +246,7 @@ private Q_SLOTS:
     }
 
     /// The database moves under a running server, twice.
-    void eventsOfAnotherClusterStopTheExport()
+    void eventsFromAnotherClusterBlockExportUntilMigrate()
     {
         BrokerFixture fixture;
         const storage::Database owner({.url = test::PostgresFixture::ownerUrl(fixture.db.url)});
@@ -285,7 +285,7 @@ private Q_SLOTS:
         fixture.db.database.closeThreadConnection();
     }
 
-    void anExportThatWouldLackCommittedEventsFails()
+    void exportFailsIfOpenTransactionHoldsBackEvents()
     {
         BrokerFixture fixture;
         addOldRows(fixture, 3);
@@ -307,7 +307,7 @@ private Q_SLOTS:
         QCOMPARE(numbersOf(linesOf(exported(fixture, u"?action=test.row"_s))), upTo(1, 2));
     }
 
-    void aLimitBeforeHeldEventsIsReached()
+    void exportSucceedsIfLimitEndsBeforeHeldBackEvents()
     {
         BrokerFixture fixture;
         addRows(fixture, 3);
@@ -335,7 +335,7 @@ private Q_SLOTS:
         QCOMPARE(numbersOf(linesOf(exported(fixture, u"?action=test.row"_s))), upTo(1, 2));
     }
 
-    void aLostPermissionCutsTheExport()
+    void losingPermissionAbortsRunningExport()
     {
         constexpr int rows = 4'000;
         BrokerFixture fixture;

@@ -67,14 +67,14 @@ private Q_SLOTS:
     void cleanupTestCase() { m_fixture.reset(); }
 
     void rowHasExactlyThePublishedMembers();
-    void filters_data();
-    void filters();
-    void badQueries_data();
-    void badQueries();
-    void pagesMeetEachOther();
-    void namesOfActors();
+    void filtersSelectMatchingEvents_data();
+    void filtersSelectMatchingEvents();
+    void invalidQueryReturns400_data();
+    void invalidQueryReturns400();
+    void pagingHasNoGapsOrDuplicates();
+    void eventsIncludeDisplayNameOfKnownActors();
     void everyActorIsListedOnce();
-    void onlyWithThePermission();
+    void listingRequiresUnscopedAuditPermission();
 };
 
 void TestAuditRoutes::rowHasExactlyThePublishedMembers()
@@ -100,7 +100,7 @@ void TestAuditRoutes::rowHasExactlyThePublishedMembers()
     QCOMPARE(second.value(u"status"_s).toString(), u"denied"_s);
 }
 
-void TestAuditRoutes::filters_data()
+void TestAuditRoutes::filtersSelectMatchingEvents_data()
 {
     QTest::addColumn<QString>("query");
     QTest::addColumn<QStringList>("rows");
@@ -133,7 +133,7 @@ void TestAuditRoutes::filters_data()
     row("until=2020-01-01T12:00:00.000001%2B02:00", {u"system a.one"_s});
 }
 
-void TestAuditRoutes::filters()
+void TestAuditRoutes::filtersSelectMatchingEvents()
 {
     QFETCH(QString, query);
     QFETCH(QStringList, rows);
@@ -146,7 +146,7 @@ void TestAuditRoutes::filters()
     QCOMPARE(seen(reply), rows);
 }
 
-void TestAuditRoutes::badQueries_data()
+void TestAuditRoutes::invalidQueryReturns400_data()
 {
     QTest::addColumn<QString>("query");
     for (const char *query :
@@ -157,7 +157,7 @@ void TestAuditRoutes::badQueries_data()
         QTest::newRow(query) << QString::fromLatin1(query);
 }
 
-void TestAuditRoutes::badQueries()
+void TestAuditRoutes::invalidQueryReturns400()
 {
     QFETCH(QString, query);
     BrokerFixture &fixture = *m_fixture;
@@ -168,7 +168,7 @@ void TestAuditRoutes::badQueries()
              query.left(query.indexOf(u'=')));
 }
 
-void TestAuditRoutes::pagesMeetEachOther()
+void TestAuditRoutes::pagingHasNoGapsOrDuplicates()
 {
     BrokerFixture fixture;
     seedEvents(fixture);
@@ -200,7 +200,7 @@ void TestAuditRoutes::pagesMeetEachOther()
     QCOMPARE(fixture.get(nextOf(first), u"auditor"_s).body, second.body);
 }
 
-void TestAuditRoutes::namesOfActors()
+void TestAuditRoutes::eventsIncludeDisplayNameOfKnownActors()
 {
     BrokerFixture fixture;
     const auto agent = fixture.mintAgent();
@@ -261,7 +261,7 @@ void TestAuditRoutes::everyActorIsListedOnce()
     QCOMPARE(fixture.get(actors + u"?cursor=x"_s, u"auditor"_s).status, 400);
 }
 
-void TestAuditRoutes::onlyWithThePermission()
+void TestAuditRoutes::listingRequiresUnscopedAuditPermission()
 {
     BrokerFixture fixture;
     QCOMPARE(fixture.get(events, {}).status, 401);

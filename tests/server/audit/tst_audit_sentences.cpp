@@ -212,7 +212,7 @@ private Q_SLOTS:
         QCOMPARE(worded(head, metadata).text, text);
     }
 
-    void namesAreRangesAndStayText()
+    void namesAreMarkedAsRangesAndInsertedLiterally()
     {
         const auto event =
             worded(u"user:ADA user_role.grant user_role:GONE"_s,
@@ -227,13 +227,13 @@ private Q_SLOTS:
                  u"ada@x.org signed in."_s);
     }
 
-    void aPersonNeedsNoQuotes()
+    void personsNameIsNotQuoted()
     {
         QCOMPARE(worded(u"user:ADA auth.login user:ADA"_s, {}, u"Ada King"_s).text,
                  u"Ada King (ada@x.org) signed in."_s);
     }
 
-    void onlyOurIdsBecomeNames()
+    void onlyInternalIdsAreResolvedToNames()
     {
         const auto event = worded(u"system of.tomorrow x:1"_s, uR"({"external_id":"ADA",
             "kms_key_id":"GONE","role_id":"ROLE","subject":"ADA"})"_s);
@@ -242,7 +242,7 @@ private Q_SLOTS:
                               u"Role: ops"_s, withIds(u"Subject: ADA"_s)}));
     }
 
-    void theRestOfTheMetadataIsInWords()
+    void remainingMetadataIsRenderedAsNotesAndFacts()
     {
         const auto edit = worded(u"user:ADA workflow.update workflow:GONE"_s, uR"({"name":"two",
             "before":{"min_approvers":1,"request_ttl_seconds":3600,"description":"{time:x}"},
@@ -263,7 +263,7 @@ private Q_SLOTS:
         QCOMPARE(factsIn(refusal), QStringList{u"Address: ::1"_s});
     }
 
-    void aReaderGetsOnlyNamesThatTheReaderMayFetch()
+    void sentencesOmitNamesThatReaderMayNotSee()
     {
         BrokerFixture fixture;
         test::PlayedAgent vault(fixture, test::servedVault(u"eu"_s, u"kv"_s));
@@ -335,7 +335,7 @@ private Q_SLOTS:
                  (QStringList{u"Store"_s, u"Environment type"_s, u"KV mount"_s, u"Provider"_s}));
     }
 
-    void theServerMakesTheIdOfACall()
+    void serverAssignsCallIdEvenIfClientReusesRequestId()
     {
         BrokerFixture fixture;
         test::PlayedAgent vault(fixture, test::servedVault(u"eu"_s, u"kv"_s));

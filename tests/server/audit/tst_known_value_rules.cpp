@@ -439,7 +439,7 @@ class TestKnownValueRules : public QObject
 
 private Q_SLOTS:
 
-    void rowsFollowFromThePast_data()
+    void knownValuesAreDerivedFromSecretHistory_data()
     {
         QTest::addColumn<SecretPast>("secret");
         QTest::addColumn<QString>("rows");
@@ -452,14 +452,14 @@ private Q_SLOTS:
         addRowsOfOpenChanges();
     }
 
-    void rowsFollowFromThePast()
+    void knownValuesAreDerivedFromSecretHistory()
     {
         QFETCH(SecretPast, secret);
         QFETCH(QString, rows);
         QCOMPARE(rowsOfAda(secret), rows);
     }
 
-    void onlyUnclearRowsCanBeWrong()
+    void currentAndReplacedStatesAreCorrectForRandomHistories()
     {
         std::set<QString> states;
         for (unsigned seed = 0; seed < 2000; ++seed) {
@@ -493,7 +493,7 @@ private Q_SLOTS:
         QCOMPARE(summary.unclear, 0);
     }
 
-    void theSentenceHasBothCounts()
+    void summaryIncludesCurrentAndUnclearCounts()
     {
         const auto sentence = [](int current, int unclear) {
             return domain::knownValuesSentence({.current = current, .unclear = unclear}, u"a@b"_s,

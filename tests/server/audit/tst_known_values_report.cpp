@@ -145,7 +145,7 @@ class TestKnownValuesReport : public QObject
 
 private Q_SLOTS:
 
-    void aRowHasWhatAChangeNeeds()
+    void rowHasFieldsNeededToReplaceValue()
     {
         Firm firm;
         const QString read = firm.reveal(developer, {keyA});
@@ -178,7 +178,7 @@ private Q_SLOTS:
         QCOMPARE(firm.rows(ofDeveloper, {u"key"_s, u"open_change_id"_s}), keyA);
     }
 
-    void rowsFollowTheValues()
+    void rowStateTracksChangesUndosAndOutsideChanges()
     {
         Firm firm;
         firm.reveal(developer, {keyA, keyB});
@@ -203,7 +203,7 @@ private Q_SLOTS:
         QVERIFY(firm.rows().endsWith(u"unclear secret is missing"_s));
     }
 
-    void aChangeWithoutAResultIsUnclear()
+    void changeWithUnknownOutcomeIsReportedAsUnclear()
     {
         Firm firm;
         const QJsonObject refused = firm.begin(firm.submitChange(developer, typedA));
@@ -214,7 +214,7 @@ private Q_SLOTS:
         QCOMPARE(firm.rows(), u"A typed unclear outcome unknown"_s);
     }
 
-    void theSupplierKnowsAValueAndTheRequesterDoesNot()
+    void suppliedValueIsAttributedToSupplierNotRequester()
     {
         Firm firm;
         const QJsonObject ask{{u"ask"_s, QJsonObject{{u"email"_s, u"developer@example.org"_s}}}};
@@ -229,7 +229,7 @@ private Q_SLOTS:
         QCOMPARE(firm.rows(reportPath + u"?email=colleague@example.org"_s), QString());
     }
 
-    void aChangeInAnotherStoreReplacesNothing()
+    void changeInAnotherStoreDoesNotMarkValueReplaced()
     {
         Firm firm;
         PlayedAgent us(firm, test::servedVault(u"us"_s, u"kv"_s));
@@ -243,7 +243,7 @@ private Q_SLOTS:
         QCOMPARE(rows, (QStringList{u"eu:shop/db current"_s, u"us:shop/db replaced"_s}));
     }
 
-    void withoutAUserItCoversTheDisabledOnesInPages()
+    void reportDefaultsToDisabledUsersAndIsPaged()
     {
         Firm firm;
         for (const QString &path : {u"b"_s, u"a"_s}) {
@@ -265,7 +265,7 @@ private Q_SLOTS:
         QCOMPARE(firm.count("audit_events WHERE action = 'report.known_values'"), 7);
     }
 
-    void moreSecretsThanOneStatementReadsAreAllCounted()
+    void countsAllSecretsAcrossQueryBatches()
     {
         Firm firm;
         firm.execute(firm.submitChange(developer, typedA));
@@ -282,7 +282,7 @@ private Q_SLOTS:
         QCOMPARE(names.size(), 251);
     }
 
-    void anUnknownUserIsNoEmptyReport()
+    void unknownUserReturns404InsteadOfEmptyReport()
     {
         Firm firm;
         const auto statusOf = [&](const QString &query) {
@@ -303,7 +303,7 @@ private Q_SLOTS:
                  2);
     }
 
-    void itNeedsBothPermissions()
+    void requiresAuditReadAndRequestReadAll()
     {
         Firm firm;
         for (const auto &[permissions, status] :
@@ -316,7 +316,7 @@ private Q_SLOTS:
         QCOMPARE(firm.count("audit_events WHERE status = 'denied'"), 2);
     }
 
-    void anArchiveMakesItIncompleteForEarlierUsers()
+    void reportWarnsIfUserPredatesArchive()
     {
         Firm firm;
         firm.sql(
@@ -331,7 +331,7 @@ private Q_SLOTS:
     }
 
     /// Messages, webhooks and the event stream are made from the other tables.
-    void unchangedKeysReachOnlyTheReport()
+    void unchangedKeysAreNotExposedOutsideReport()
     {
         Firm firm;
         firm.sql("UPDATE workflow_definitions SET notification_channels = "

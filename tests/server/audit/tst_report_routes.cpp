@@ -69,7 +69,7 @@ class TestReportRoutes : public QObject
 
 private Q_SLOTS:
 
-    void aGrantHasItsUserAndTheirLastActs()
+    void grantRowIncludesUserAndLastActivity()
     {
         BrokerFixture fixture;
         addProjects(fixture);
@@ -118,7 +118,7 @@ private Q_SLOTS:
         QCOMPARE(rowsOf(fixture, accessPath + u"?limit=1"_s), rows);
     }
 
-    void aProjectKeepsEveryGrantThatCanCoverIt()
+    void projectFilterKeepsEveryGrantThatCanApply()
     {
         BrokerFixture fixture;
         addProjects(fixture);
@@ -140,7 +140,7 @@ private Q_SLOTS:
                  (QStringList{u"everywhere"_s, u"project=shop"_s, u"secret_ref_prefix=a/"_s}));
     }
 
-    void aGrantNamesTheGroupsThatGiveIt()
+    void grantRowListsSourceGroups()
     {
         BrokerFixture fixture;
         fixture.addUser(u"ada"_s, {u"approver"_s});
@@ -158,7 +158,7 @@ private Q_SLOTS:
         QCOMPARE(ada().value(u"from_groups"), QJsonArray{u"leads"_s});
     }
 
-    void theKeyValueIsAllKeysOnlyInSomeStores()
+    void keyNamedValueMeansAllKeysOnlyInSomeStoreTypes()
     {
         BrokerFixture fixture;
         fixture.submitRead();
@@ -170,7 +170,7 @@ private Q_SLOTS:
         }
     }
 
-    void aRequestHasItsVotesAndWhatIsUnusual()
+    void requestRowIncludesVotesAndAnomalies()
     {
         BrokerFixture fixture;
         const QString usual = fixture.submitRead();
@@ -217,7 +217,7 @@ private Q_SLOTS:
         QCOMPARE(read[u"revealed_at"], u"2030-01-02T03:04:05Z"_s);
     }
 
-    void filtersAndPagesLoseNoRequest()
+    void filteringAndPagingReturnAllMatchingRequests()
     {
         BrokerFixture fixture;
         addProjects(fixture);
@@ -244,7 +244,7 @@ private Q_SLOTS:
             QCOMPARE(fixture.get(path, u"auditor"_s).error(), u"invalid_query"_s);
     }
 
-    void eachExportIsOneEventWhereverItBegins()
+    void eachExportIsAuditedOnceRegardlessOfStartPage()
     {
         BrokerFixture fixture;
         fixture.submitRead();
@@ -270,7 +270,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.count("audit_events WHERE action = 'report.access'"), 1);
     }
 
-    void aGrantWithAScopeOpensNoReport()
+    void scopedGrantCannotReadReports()
     {
         BrokerFixture fixture;
         fixture.grant(fixture.addUser(u"local"_s), u"auditor"_s, R"({"environment":"dev"})");

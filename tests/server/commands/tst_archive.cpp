@@ -44,18 +44,18 @@ class TestArchive : public QObject
 
 private Q_SLOTS:
     void initTestCase();
-    void refusalDeletesNothing_data();
-    void refusalDeletesNothing();
+    void invalidArgumentsFailWithoutDeletingRows_data();
+    void invalidArgumentsFailWithoutDeletingRows();
     void onlyTheOwnerDeletesAndOnlyOldRows();
-    void nothingOldMakesNoFile();
-    void fullDiskDeletesNothing();
-    void killLeavesTheFileAndItsEvent();
-    void otherFilesDeleteNothing();
-    void sameCommandGoesOn();
-    void fileHasWhatIsGoneAndNoSecret();
-    void whatCanStillChangeStaysWhole();
-    void readersGoOn();
-    void laterArchiveTakesTheRestButNoArchiveEvent();
+    void noFileIsWrittenWithoutOldRecords();
+    void fullDiskFailsWithoutDeletingRows();
+    void killedRunLeavesArchiveFileAndAuditEvent();
+    void corruptOrMismatchedArchiveFailsWithoutDeletingRows();
+    void rerunResumesInterruptedArchive();
+    void fileContainsDeletedRecordsButNoSecrets();
+    void requestsThatCanStillChangeAreNotArchived();
+    void listsReportsAndEventStreamWorkAfterArchive();
+    void laterArchiveDeletesRemainingRowsButKeepsArchiveEvents();
 
 private:
     void submit(const QString &name, const QString &path, const QByteArray &members);
@@ -174,7 +174,7 @@ QByteArray TestArchive::exported(const QString &query)
         .body;
 }
 
-void TestArchive::refusalDeletesNothing_data()
+void TestArchive::invalidArgumentsFailWithoutDeletingRows_data()
 {
     QTest::addColumn<QString>("file");
     QTest::addColumn<QString>("before");
@@ -192,7 +192,7 @@ void TestArchive::refusalDeletesNothing_data()
                                   << "No such file or directory"_ba;
 }
 
-void TestArchive::refusalDeletesNothing()
+void TestArchive::invalidArgumentsFailWithoutDeletingRows()
 {
     QFETCH(QString, file);
     QFETCH(QString, before);
@@ -234,7 +234,7 @@ void TestArchive::onlyTheOwnerDeletesAndOnlyOldRows()
                 .contains(u"append-only"));
 }
 
-void TestArchive::nothingOldMakesNoFile()
+void TestArchive::noFileIsWrittenWithoutOldRecords()
 {
     const Ended ended = archive(u"a"_s, u"2001-01-01"_s);
     QVERIFY2(ended.exitCode == 0 && ended.out.contains("No file was written"),
@@ -242,7 +242,7 @@ void TestArchive::nothingOldMakesNoFile()
     QCOMPARE(QDir(m_dir.path()).entryList(QDir::Files), QStringList{u"notes"_s});
 }
 
-void TestArchive::fullDiskDeletesNothing()
+void TestArchive::fullDiskFailsWithoutDeletingRows()
 {
     // A limit for the size of files fails the same calls as a full disk, and needs no root.
     QProcess process;
@@ -258,7 +258,7 @@ void TestArchive::fullDiskDeletesNothing()
     QCOMPARE(QDir(m_dir.path()).entryList(QDir::Files), QStringList{u"notes"_s});
 }
 
-void TestArchive::killLeavesTheFileAndItsEvent()
+void TestArchive::killedRunLeavesArchiveFileAndAuditEvent()
 {
     writeFile(m_dir.path(), u"old.ndjson.partial"_s, "from a run that was killed while it wrote");
     const QByteArray ofArchive =
@@ -291,7 +291,7 @@ void TestArchive::killLeavesTheFileAndItsEvent()
              sum.toHex());
 }
 
-void TestArchive::otherFilesDeleteNothing()
+void TestArchive::corruptOrMismatchedArchiveFailsWithoutDeletingRows()
 {
     const QSet<QString> before = ids();
     const QByteArray whole = bytesOfFile(m_dir.filePath(u"old.ndjson"_s));
@@ -309,7 +309,7 @@ void TestArchive::otherFilesDeleteNothing()
     QVERIFY(ids().contains(before));
 }
 
-void TestArchive::sameCommandGoesOn()
+void TestArchive::rerunResumesInterruptedArchive()
 {
     runSql(m_owner, "SET session_replication_role = replica; UPDATE audit_events SET actor = "
                     "'changed' WHERE resource = 'test:1200'");
@@ -325,7 +325,7 @@ void TestArchive::sameCommandGoesOn()
     }
 }
 
-void TestArchive::fileHasWhatIsGoneAndNoSecret()
+void TestArchive::fileContainsDeletedRecordsButNoSecrets()
 {
     const QString path = m_dir.filePath(u"old.ndjson"_s);
     QCOMPARE(QFile::permissions(path) & (QFile::ReadGroup | QFile::ReadOther),
@@ -364,7 +364,7 @@ void TestArchive::fileHasWhatIsGoneAndNoSecret()
              m_fixture.loginOf(u"approver"_s).first);
 }
 
-void TestArchive::whatCanStillChangeStaysWhole()
+void TestArchive::requestsThatCanStillChangeAreNotArchived()
 {
     const QByteArray content = bytesOfFile(m_dir.filePath(u"old.ndjson"_s));
     for (const auto &[name, id] : m_requests) {
@@ -384,7 +384,7 @@ void TestArchive::whatCanStillChangeStaysWhole()
              u"queued"_s);
 }
 
-void TestArchive::readersGoOn()
+void TestArchive::listsReportsAndEventStreamWorkAfterArchive()
 {
     for (const QString &list : {u"requests"_s, u"jobs"_s, u"audit-events"_s})
         QCOMPARE(m_fixture.call("GET", u"/api/v1/"_s + list, u"admin"_s).status, 200);
@@ -415,7 +415,7 @@ void TestArchive::readersGoOn()
     }
 }
 
-void TestArchive::laterArchiveTakesTheRestButNoArchiveEvent()
+void TestArchive::laterArchiveDeletesRemainingRowsButKeepsArchiveEvents()
 {
     runSql(m_owner, "SET session_replication_role = replica; "
                     "UPDATE audit_events SET occurred_at = now() - interval '380 days' WHERE "

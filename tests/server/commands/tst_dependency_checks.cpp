@@ -39,27 +39,27 @@ class TestDependencyChecks : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void databaseFaultsNameTheSetting_data();
-    void databaseFaultsNameTheSetting();
+    void databaseErrorsNameTheSetting_data();
+    void databaseErrorsNameTheSetting();
     void noCommandPrintsAPartOfThePassword();
     void anotherProgramsDatabaseIsLeftAlone();
-    void aRoleWithoutAccessIsNamed();
-    void oldStringsAreRefused();
-    void migrateNeedsTheSchemaPublic();
-    void migrateNeedsTheOwner();
-    void doctorComparesSettingsAndRules();
-    void checkConfigTriesWhatServeNeeds();
-    void checkConfigTakesTheServicesSettings();
+    void databaseRoleWithoutAccessIsReportedWithFix();
+    void standardConformingStringsOffIsRefused();
+    void migrateRequiresPublicSchema();
+    void migrateRequiresDatabaseOwner();
+    void doctorWarnsOfMissingNotificationsAndFreshLogin();
+    void checkConfigTestsDatabaseSchemaKmsAndListener();
+    void checkConfigReadsServiceEnvFile();
     void onlyDoctorRefusesARootToken();
     void aFailingKeyServiceIsExplained();
-    void aTakenPortHasAName();
+    void portInUseErrorNamesOwningProcess();
     void portsBelow1024AreExplained();
     void aLowFileLimitIsReportedImmediately();
-    void systemdsWordsAreRead_data();
-    void systemdsWordsAreRead();
+    void parsesSystemdServiceState_data();
+    void parsesSystemdServiceState();
 };
 
-void TestDependencyChecks::databaseFaultsNameTheSetting_data()
+void TestDependencyChecks::databaseErrorsNameTheSetting_data()
 {
     QTest::addColumn<QString>("url");
     QTest::addColumn<QByteArray>("expectedText");
@@ -70,7 +70,7 @@ void TestDependencyChecks::databaseFaultsNameTheSetting_data()
     QTest::newRow("pairs") << u"host=127.0.0.1 port=1 password='my@pass'"_s << "refused"_ba;
 }
 
-void TestDependencyChecks::databaseFaultsNameTheSetting()
+void TestDependencyChecks::databaseErrorsNameTheSetting()
 {
     QFETCH(QString, url);
     QFETCH(QByteArray, expectedText);
@@ -125,7 +125,7 @@ void TestDependencyChecks::anotherProgramsDatabaseIsLeftAlone()
 }
 
 /// The usual mistake after `migrate` without --app-role.
-void TestDependencyChecks::aRoleWithoutAccessIsNamed()
+void TestDependencyChecks::databaseRoleWithoutAccessIsReportedWithFix()
 {
     const QString url = PostgresFixture::ownerUrl(PostgresFixture::instance().freshDatabase());
     runSql(url, "DROP ROLE IF EXISTS sb_new; CREATE ROLE sb_new LOGIN");
@@ -138,7 +138,7 @@ void TestDependencyChecks::aRoleWithoutAccessIsNamed()
     }
 }
 
-void TestDependencyChecks::oldStringsAreRefused()
+void TestDependencyChecks::standardConformingStringsOffIsRefused()
 {
     Settings settings = complete(PostgresFixture::instance().freshDatabase());
     settings[u"PGOPTIONS"_s] = u"-c standard_conforming_strings=off"_s;
@@ -150,7 +150,7 @@ void TestDependencyChecks::oldStringsAreRefused()
     }
 }
 
-void TestDependencyChecks::migrateNeedsTheSchemaPublic()
+void TestDependencyChecks::migrateRequiresPublicSchema()
 {
     const QString url = PostgresFixture::ownerUrl(PostgresFixture::instance().freshDatabase());
     runSql(url, "SET client_min_messages = warning; DROP SCHEMA public CASCADE; "
@@ -163,7 +163,7 @@ void TestDependencyChecks::migrateNeedsTheSchemaPublic()
     QCOMPARE(sqlValue(url, "SELECT count(*) FROM pg_tables WHERE schemaname = 'broker'"), u"0"_s);
 }
 
-void TestDependencyChecks::migrateNeedsTheOwner()
+void TestDependencyChecks::migrateRequiresDatabaseOwner()
 {
     const QString url = PostgresFixture::ownerUrl(PostgresFixture::instance().freshDatabase());
     runSql(url, "SET client_min_messages = warning; DROP SCHEMA public CASCADE; "
@@ -174,7 +174,7 @@ void TestDependencyChecks::migrateNeedsTheOwner()
     QVERIFY2(ended.error.contains("a role that owns the database"), ended.error.constData());
 }
 
-void TestDependencyChecks::doctorComparesSettingsAndRules()
+void TestDependencyChecks::doctorWarnsOfMissingNotificationsAndFreshLogin()
 {
     const QString url = PostgresFixture::instance().freshDatabase();
     Settings settings = complete(url);
@@ -204,7 +204,7 @@ void TestDependencyChecks::doctorComparesSettingsAndRules()
              qPrintable(after));
 }
 
-void TestDependencyChecks::checkConfigTriesWhatServeNeeds()
+void TestDependencyChecks::checkConfigTestsDatabaseSchemaKmsAndListener()
 {
     const Ended good =
         runServer({u"check-config"_s}, complete(PostgresFixture::instance().freshDatabase()));
@@ -251,7 +251,7 @@ void TestDependencyChecks::aFailingKeyServiceIsExplained()
 }
 
 /// Like doctor, check-config reads the service's settings if the environment names no database.
-void TestDependencyChecks::checkConfigTakesTheServicesSettings()
+void TestDependencyChecks::checkConfigReadsServiceEnvFile()
 {
     const QTemporaryDir folder;
     QByteArray content = "export LOG_LEVEL=debug\n";
@@ -272,7 +272,7 @@ void TestDependencyChecks::checkConfigTakesTheServicesSettings()
     QVERIFY2(marked.out.contains("starts with a byte order mark"), marked.out.constData());
 }
 
-void TestDependencyChecks::aTakenPortHasAName()
+void TestDependencyChecks::portInUseErrorNamesOwningProcess()
 {
     QTcpServer other;
     QVERIFY(other.listen(QHostAddress::LocalHost));
@@ -316,7 +316,7 @@ void TestDependencyChecks::aLowFileLimitIsReportedImmediately()
     QVERIFY(process.readAllStandardError().contains("ulimit -n"));
 }
 
-void TestDependencyChecks::systemdsWordsAreRead_data()
+void TestDependencyChecks::parsesSystemdServiceState_data()
 {
     QTest::addColumn<QByteArray>("shown");
     QTest::addColumn<ServiceState::Kind>("kind");
@@ -342,7 +342,7 @@ void TestDependencyChecks::systemdsWordsAreRead_data()
         u"activating"_s);
 }
 
-void TestDependencyChecks::systemdsWordsAreRead()
+void TestDependencyChecks::parsesSystemdServiceState()
 {
     QFETCH(QByteArray, shown);
     QFETCH(ServiceState::Kind, kind);

@@ -29,23 +29,23 @@ class TestInit : public QObject
 private Q_SLOTS:
     void initTestCase();
     void missingInputsAreReported();
-    void firstRun();
+    void firstRunCreatesDatabaseAdminAndSettings();
     void secondRunIsRefused();
-    void otherServersKeepTheirPassword();
+    void existingRolePasswordChangesOnlyWithTakeOver();
     void noPasswordIsPrintedIfSavingFails();
-    void settingsOfTheFileCount();
+    void existingEnvFileSettingsAreUsedAndKept();
     void givenSettingsAreKept_data();
     void givenSettingsAreKept();
-    void asksAtTheTerminal();
+    void promptsForAdminEmailInTerminal();
     void serverStarts();
     void serveReadsNoFileByDefault();
     void serveRejectsAnUnusableFile();
-    void doctorFindsFaults_data();
-    void doctorFindsFaults();
+    void doctorReportsMisconfiguration_data();
+    void doctorReportsMisconfiguration();
     void doctorChecksWhoCanReadTheSettings();
-    void doctorMissesAgents();
-    void doctorMissesTheSweepers();
-    void doctorNamesEventsThatAreHeldBack();
+    void doctorWarnsAboutMissingAgents();
+    void doctorFailsWhenSweepersAreOverdue();
+    void doctorWarnsAboutHeldBackAuditEvents();
     void doctorChecksEveryDisk();
 
 private:
@@ -114,7 +114,7 @@ void TestInit::missingInputsAreReported()
              u"0"_s);
 }
 
-void TestInit::firstRun()
+void TestInit::firstRunCreatesDatabaseAdminAndSettings()
 {
     // The packages install such a file.
     writeFile(m_dir.path(), u"server.env"_s, "# Settings of sb-server\n#API_ADDR=:8080", 0640);
@@ -160,7 +160,7 @@ void TestInit::secondRunIsRefused()
 }
 
 /// A second machine with the same database has no settings file, but the server's role exists.
-void TestInit::otherServersKeepTheirPassword()
+void TestInit::existingRolePasswordChangesOnlyWithTakeOver()
 {
     const QString url = settingsFrom(m_envFile).at(u"DATABASE_URL"_s);
     QFile::rename(m_envFile, m_envFile + u".old"_s);
@@ -208,7 +208,7 @@ void TestInit::noPasswordIsPrintedIfSavingFails()
 }
 
 /// Settings that an administrator wrote to the file before init, with systemd's quoting rules.
-void TestInit::settingsOfTheFileCount()
+void TestInit::existingEnvFileSettingsAreUsedAndKept()
 {
     QByteArray content = "# Settings of sb-server\nSB_WEBHOOK_SECRET='with $ and \" in it, long "
                          "enough'\nSB_KMS_VAULT_KEY = other\n";
@@ -263,7 +263,7 @@ void TestInit::givenSettingsAreKept()
     QVERIFY2(checked.exitCode == 0, checked.error.constData());
 }
 
-void TestInit::asksAtTheTerminal()
+void TestInit::promptsForAdminEmailInTerminal()
 {
     const QString file = m_dir.filePath(u"typed.env"_s);
     Terminal terminal(programPath(u"sb-server"_s),
@@ -321,7 +321,7 @@ void TestInit::serveRejectsAnUnusableFile()
         rejects(writeFile(m_dir.path(), u"malformed.env"_s, content), 2, "invalid variable name");
 }
 
-void TestInit::doctorFindsFaults_data()
+void TestInit::doctorReportsMisconfiguration_data()
 {
     QTest::addColumn<Settings>("changed");
     QTest::addColumn<QByteArray>("found");
@@ -369,7 +369,7 @@ void TestInit::doctorFindsFaults_data()
     row("clock", with(u"-c search_path=ahead,pg_catalog,public"_s), "FAIL  clock");
 }
 
-void TestInit::doctorFindsFaults()
+void TestInit::doctorReportsMisconfiguration()
 {
     QFETCH(Settings, changed);
     QFETCH(QByteArray, found);
@@ -396,7 +396,7 @@ void TestInit::doctorChecksWhoCanReadTheSettings()
     QVERIFY2(open.out.contains("FAIL  settings"), open.out.constData());
 }
 
-void TestInit::doctorMissesAgents()
+void TestInit::doctorWarnsAboutMissingAgents()
 {
     const Settings settings = settingsFrom(m_envFile);
     const QString database =
@@ -456,7 +456,7 @@ void TestInit::doctorMissesAgents()
     runSql(database, "DELETE FROM policy_rules WHERE name = 'gone'");
 }
 
-void TestInit::doctorMissesTheSweepers()
+void TestInit::doctorFailsWhenSweepersAreOverdue()
 {
     const Settings settings = settingsFrom(m_envFile);
     const QString database =
@@ -477,7 +477,7 @@ void TestInit::doctorMissesTheSweepers()
     QCOMPARE(runServer({u"doctor"_s}, settings).exitCode, 0);
 }
 
-void TestInit::doctorNamesEventsThatAreHeldBack()
+void TestInit::doctorWarnsAboutHeldBackAuditEvents()
 {
     const Settings settings = settingsFrom(m_envFile);
     const auto addEvent = [&](const QByteArray &age) {

@@ -58,18 +58,18 @@ class TestPrivateCluster : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void makesAClusterOnce();
-    void listensOnItsSocketAlone();
-    void keepsOthersOut();
+    void createsClusterOnceAndReusesIt();
+    void listensOnlyOnUnixSocket();
+    void restrictsFilePermissionsToOwner();
     void keepsSecretsOutOfItsLog();
-    void startsAgain();
+    void restartsWithoutLeakingDescriptors();
     void recoversFromAKill();
-    void recoversFromAKillOfItsOwner();
-    void comesBackWhenItHasEnded();
+    void recoversAfterParentProcessIsKilled();
+    void keepRunningRestartsPostgresAfterCrash();
     void aLowFileLimitIsReportedImmediately();
-    void stalePidFileIsNoHindrance();
-    void emptyLockFilesAreNoHindrance();
-    void killedInitdbIsNoCluster();
+    void startsDespiteStalePidFile();
+    void startsDespiteEmptyLockFiles();
+    void leftoversOfKilledInitdbAreDiscarded();
     void longPathsGetAShortSocket();
     void missingParentIsReported();
 
@@ -79,7 +79,7 @@ private:
     QString m_directory = m_parent.filePath(u"cluster"_s);
 };
 
-void TestPrivateCluster::makesAClusterOnce()
+void TestPrivateCluster::createsClusterOnceAndReusesIt()
 {
     {
         PrivateCluster cluster(m_directory);
@@ -97,7 +97,7 @@ void TestPrivateCluster::makesAClusterOnce()
     QCOMPARE(valueIn(again, "SELECT word FROM kept"), u"before"_s);
 }
 
-void TestPrivateCluster::listensOnItsSocketAlone()
+void TestPrivateCluster::listensOnlyOnUnixSocket()
 {
     PrivateCluster cluster(m_directory);
     cluster.start();
@@ -108,7 +108,7 @@ void TestPrivateCluster::listensOnItsSocketAlone()
     QVERIFY2(sockets.contains(u".s.PGSQL.5432"_s), qPrintable(sockets.join(u' ')));
 }
 
-void TestPrivateCluster::keepsOthersOut()
+void TestPrivateCluster::restrictsFilePermissionsToOwner()
 {
     // Wrong permissions, for example after a manual chmod.
     QVERIFY(::chmod(QFile::encodeName(m_directory).constData(), 0755) == 0);
@@ -137,7 +137,7 @@ void TestPrivateCluster::keepsSecretsOutOfItsLog()
     QVERIFY2(!text.contains("canary-7f3a"), text.constData());
 }
 
-void TestPrivateCluster::startsAgain()
+void TestPrivateCluster::restartsWithoutLeakingDescriptors()
 {
     PrivateCluster cluster(m_directory);
     cluster.start();
@@ -166,7 +166,7 @@ void TestPrivateCluster::recoversFromAKill()
 }
 
 /// After a kill -9 of `sb-server dev`, its cluster still runs when the next one starts.
-void TestPrivateCluster::recoversFromAKillOfItsOwner()
+void TestPrivateCluster::recoversAfterParentProcessIsKilled()
 {
     const pid_t owner = ::fork();
     if (owner == 0) {
@@ -188,7 +188,7 @@ void TestPrivateCluster::recoversFromAKillOfItsOwner()
 }
 
 /// PostgreSQL can end after a full disk or a kill by the kernel.
-void TestPrivateCluster::comesBackWhenItHasEnded()
+void TestPrivateCluster::keepRunningRestartsPostgresAfterCrash()
 {
     PrivateCluster cluster(m_directory);
     cluster.start();
@@ -223,7 +223,7 @@ void TestPrivateCluster::aLowFileLimitIsReportedImmediately()
     QVERIFY2(message.contains(u"open files"_s), qPrintable(message));
 }
 
-void TestPrivateCluster::stalePidFileIsNoHindrance()
+void TestPrivateCluster::startsDespiteStalePidFile()
 {
     // Process 1 is alive but is not PostgreSQL.
     QFile stale(m_directory + u"/data/postmaster.pid"_s);
@@ -236,7 +236,7 @@ void TestPrivateCluster::stalePidFileIsNoHindrance()
 }
 
 /// They remain if PostgreSQL is killed between creating and writing them.
-void TestPrivateCluster::emptyLockFilesAreNoHindrance()
+void TestPrivateCluster::startsDespiteEmptyLockFiles()
 {
     for (const QString &name : {u"/data/postmaster.pid"_s, u"/socket/.s.PGSQL.5432.lock"_s})
         QVERIFY(QFile(m_directory + name).open(QIODevice::WriteOnly));
@@ -245,7 +245,7 @@ void TestPrivateCluster::emptyLockFilesAreNoHindrance()
     QCOMPARE(valueIn(cluster, "SELECT 1"), u"1"_s);
 }
 
-void TestPrivateCluster::killedInitdbIsNoCluster()
+void TestPrivateCluster::leftoversOfKilledInitdbAreDiscarded()
 {
     const QString directory = m_parent.filePath(u"half"_s);
     QVERIFY(QDir().mkpath(directory + u"/data.new/base"_s));

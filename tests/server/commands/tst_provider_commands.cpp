@@ -39,7 +39,7 @@ private:
 
 private Q_SLOTS:
 
-    void doctorTriesTheClient_data()
+    void doctorChecksOidcClientSettings_data()
     {
         QTest::addColumn<Settings>("changed");
         QTest::addColumn<QString>("error");
@@ -56,7 +56,7 @@ private Q_SLOTS:
             << Settings() << u"login_required"_s << "can only be verified by logging in"_ba;
     }
 
-    void doctorTriesTheClient()
+    void doctorChecksOidcClientSettings()
     {
         QFETCH(Settings, changed);
         QFETCH(QString, error);
@@ -66,7 +66,7 @@ private Q_SLOTS:
         QVERIFY2(doctor.out.contains(line), (doctor.out + doctor.error).constData());
     }
 
-    void linksMoveToTheNewAddress()
+    void moveIdentitiesRelinksAccountsToNewIssuer()
     {
         const QString old = u"http://id.example.org/realms/main"_s;
         runSqlOn(

@@ -22,11 +22,11 @@ class TestRefusedSettings : public QObject
 
 private Q_SLOTS:
     void initTestCase();
-    void anotherStartIsWorthIt_data();
-    void anotherStartIsWorthIt();
-    void anUnwellHsmMayRecover();
-    void theUnitKnowsTheExitCode();
-    void aHungHsmLetsTheServerEnd();
+    void exitCodeShowsWhetherRestartCanHelp_data();
+    void exitCodeShowsWhetherRestartCanHelp();
+    void failingHsmGivesRestartableExitCode();
+    void systemdUnitDoesNotRestartOnConfigErrors();
+    void hungHsmDoesNotBlockShutdown();
 
 private:
     [[nodiscard]] Settings with(const Settings &more) const;
@@ -56,7 +56,7 @@ void TestRefusedSettings::initTestCase()
     QCOMPARE(server.exitCode(), 0);
 }
 
-void TestRefusedSettings::anotherStartIsWorthIt_data()
+void TestRefusedSettings::exitCodeShowsWhetherRestartCanHelp_data()
 {
     QTest::addColumn<Settings>("changed");
     QTest::addColumn<int>("exitCode");
@@ -93,7 +93,7 @@ void TestRefusedSettings::anotherStartIsWorthIt_data()
     row("database away", {{u"DATABASE_URL"_s, u"postgresql:///x?host=/nowhere"_s}}, 1, "/nowhere");
 }
 
-void TestRefusedSettings::anotherStartIsWorthIt()
+void TestRefusedSettings::exitCodeShowsWhetherRestartCanHelp()
 {
     QFETCH(Settings, changed);
     QFETCH(int, exitCode);
@@ -105,7 +105,7 @@ void TestRefusedSettings::anotherStartIsWorthIt()
 }
 
 /// The HSM reports that it cannot decrypt any key.
-void TestRefusedSettings::anUnwellHsmMayRecover()
+void TestRefusedSettings::failingHsmGivesRestartableExitCode()
 {
     m_hsm.become(SoftHsm::Mood::Amnesia);
     const Ended ended = runServer({u"serve"_s}, with({}));
@@ -114,7 +114,7 @@ void TestRefusedSettings::anUnwellHsmMayRecover()
     QVERIFY2(ended.error.contains("key service"), ended.error.constData());
 }
 
-void TestRefusedSettings::theUnitKnowsTheExitCode()
+void TestRefusedSettings::systemdUnitDoesNotRestartOnConfigErrors()
 {
     QFile unit(qEnvironmentVariable("SB_SOURCE_DIR") + u"/packaging/systemd/sb-server.service"_s);
     QVERIFY(unit.open(QIODevice::ReadOnly));
@@ -127,7 +127,7 @@ void TestRefusedSettings::theUnitKnowsTheExitCode()
     QCOMPARE(text.count(u"ExecStartPre="_s), text.count(u"ExecStartPre=-"_s));
 }
 
-void TestRefusedSettings::aHungHsmLetsTheServerEnd()
+void TestRefusedSettings::hungHsmDoesNotBlockShutdown()
 {
     Settings settings = m_hsm.environment();
     settings[u"SB_KMS_TIMEOUT"_s] = u"500ms"_s;

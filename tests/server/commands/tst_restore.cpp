@@ -97,18 +97,18 @@ class TestRestore : public QObject
 
 private Q_SLOTS:
     void initTestCase();
-    void aBackupIsWholeAndPrivate();
-    void whatIsNoBackupIsRefused();
-    void aDamagedBackupRestoresNothing();
-    void clientsMayBeNewerThanTheServer();
-    void passwordsAreNoArguments_data();
-    void passwordsAreNoArguments();
+    void backupIsPrivateAndNeverPartialOrOverwritten();
+    void invalidBackupOrNonEmptyDatabaseIsRefused();
+    void damagedBackupLeavesDatabaseEmpty();
+    void restoreWorksWithNewerPostgresClient();
+    void passwordIsMovedFromUrlToEnvironment_data();
+    void passwordIsMovedFromUrlToEnvironment();
     void noServerStartsBeforeTheRestoreIsFinished();
-    void aServerThatStillRunsGetsNoBackup();
-    void theLifeCycleGoesOn();
-    void aMovedDatabaseLosesNoEvent_data();
-    void aMovedDatabaseLosesNoEvent();
-    void backupsOfTheFirstVersionRestore();
+    void restoreIsRefusedWhileServerIsRunning();
+    void serverWorksNormallyAfterRestore();
+    void movedDatabaseExportsEveryAuditEvent_data();
+    void movedDatabaseExportsEveryAuditEvent();
+    void restoresBackupFromFirstVersion();
     void cleanupTestCase();
 
 private:
@@ -216,7 +216,7 @@ QByteArray TestRestore::reveal(People &people, const QString &request)
     return QByteArray::fromBase64(value.object().value("value"_L1).toString().toLatin1());
 }
 
-void TestRestore::aBackupIsWholeAndPrivate()
+void TestRestore::backupIsPrivateAndNeverPartialOrOverwritten()
 {
     QCOMPARE(QFile::permissions(m_file) & (QFile::ReadGroup | QFile::ReadOther),
              QFile::Permissions());
@@ -233,7 +233,7 @@ void TestRestore::aBackupIsWholeAndPrivate()
     QCOMPARE(QDir(m_dir.path()).entryList({u"other*"_s}), QStringList());
 }
 
-void TestRestore::whatIsNoBackupIsRefused()
+void TestRestore::invalidBackupOrNonEmptyDatabaseIsRefused()
 {
     const QString text = m_dir.filePath(u"text"_s);
     QFile file(text);
@@ -253,7 +253,7 @@ void TestRestore::whatIsNoBackupIsRefused()
 }
 
 /// The table of contents is intact, but the data is damaged.
-void TestRestore::aDamagedBackupRestoresNothing()
+void TestRestore::damagedBackupLeavesDatabaseEmpty()
 {
     QFile whole(m_file);
     QVERIFY(whole.open(QIODevice::ReadOnly));
@@ -277,7 +277,7 @@ void TestRestore::aDamagedBackupRestoresNothing()
 }
 
 /// From version 17 on, pg_restore sets a parameter that older servers do not know.
-void TestRestore::clientsMayBeNewerThanTheServer()
+void TestRestore::restoreWorksWithNewerPostgresClient()
 {
     const QString folder = m_dir.filePath(u"newer"_s);
     QVERIFY(QDir().mkdir(folder));
@@ -295,7 +295,7 @@ void TestRestore::clientsMayBeNewerThanTheServer()
     QVERIFY2(restored.exitCode == 0, restored.output.constData());
 }
 
-void TestRestore::passwordsAreNoArguments_data()
+void TestRestore::passwordIsMovedFromUrlToEnvironment_data()
 {
     QTest::addColumn<QString>("given");
     QTest::addColumn<QByteArray>("expected");
@@ -313,7 +313,7 @@ void TestRestore::passwordsAreNoArguments_data()
 }
 
 /// All users of a machine can see the arguments of programs.
-void TestRestore::passwordsAreNoArguments()
+void TestRestore::passwordIsMovedFromUrlToEnvironment()
 {
     QFETCH(QString, given);
     QFETCH(QByteArray, expected);
@@ -350,7 +350,7 @@ void TestRestore::noServerStartsBeforeTheRestoreIsFinished()
 }
 
 /// A server looks for an unfinished restore only at its start. As the owner, it needs no grant.
-void TestRestore::aServerThatStillRunsGetsNoBackup()
+void TestRestore::restoreIsRefusedWhileServerIsRunning()
 {
     const QString owner = emptyDatabase();
     ServeProcess server(owner, test::freePort());
@@ -364,7 +364,7 @@ void TestRestore::aServerThatStillRunsGetsNoBackup()
              u"0"_s);
 }
 
-void TestRestore::theLifeCycleGoesOn()
+void TestRestore::serverWorksNormallyAfterRestore()
 {
     const QString owner = emptyDatabase();
     const Ended restored = script(u"restore"_s, m_file, owner);
@@ -432,7 +432,7 @@ void TestRestore::theLifeCycleGoesOn()
             u"false"_s);
 }
 
-void TestRestore::aMovedDatabaseLosesNoEvent_data()
+void TestRestore::movedDatabaseExportsEveryAuditEvent_data()
 {
     QTest::addColumn<bool>("isLower");
     QTest::addColumn<int>("rowsBeforeMigration");
@@ -442,7 +442,7 @@ void TestRestore::aMovedDatabaseLosesNoEvent_data()
     QTest::newRow("to higher transaction IDs") << false << 3;
 }
 
-void TestRestore::aMovedDatabaseLosesNoEvent()
+void TestRestore::movedDatabaseExportsEveryAuditEvent()
 {
     QFETCH(bool, isLower);
     QFETCH(int, rowsBeforeMigration);
@@ -510,7 +510,7 @@ void TestRestore::aMovedDatabaseLosesNoEvent()
         test::waitUntil([&] { return exportedIds(people, u"?cursor="_s + cursor) == newIds(); }));
 }
 
-void TestRestore::backupsOfTheFirstVersionRestore()
+void TestRestore::restoresBackupFromFirstVersion()
 {
     const QString old = emptyDatabase();
     const QString file = m_dir.filePath(u"first.dump"_s);

@@ -25,12 +25,12 @@ class TestServerCommands : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void doctorHasWhatTheServiceHas();
+    void doctorUsesServiceSettingsNotShellVariables();
     void settingsAreReadAsSystemdReadsThem_data();
     void settingsAreReadAsSystemdReadsThem();
-    void rootSeesWhatTheServiceSees();
-    void signalsEndThem_data();
-    void signalsEndThem();
+    void rootReadsSecretFilesAsServiceUser();
+    void signalTerminatesBlockedCommand_data();
+    void signalTerminatesBlockedCommand();
 
 private:
     [[nodiscard]] static Ended secretFrom(const QString &file, const Settings &settings = {},
@@ -47,7 +47,7 @@ Ended TestServerCommands::secretFrom(const QString &file, const Settings &settin
                      settings);
 }
 
-void TestServerCommands::doctorHasWhatTheServiceHas()
+void TestServerCommands::doctorUsesServiceSettingsNotShellVariables()
 {
     const QString database = PostgresFixture::instance().freshDatabase();
     const QString file =
@@ -117,7 +117,7 @@ void TestServerCommands::settingsAreReadAsSystemdReadsThem()
     QCOMPARE(ended.out, secretFrom(u"/nowhere"_s, {{u"SB_WEBHOOK_SECRET"_s, expected}}).out);
 }
 
-void TestServerCommands::rootSeesWhatTheServiceSees()
+void TestServerCommands::rootReadsSecretFilesAsServiceUser()
 {
     const passwd *nobody = ::getpwnam("nobody");
     if (::geteuid() != 0 || !nobody)
@@ -135,14 +135,14 @@ void TestServerCommands::rootSeesWhatTheServiceSees()
     QVERIFY2(ended.exitCode == 0, ended.error.constData());
 }
 
-void TestServerCommands::signalsEndThem_data()
+void TestServerCommands::signalTerminatesBlockedCommand_data()
 {
     QTest::addColumn<int>("signal");
     QTest::newRow("Ctrl+C") << SIGINT;
     QTest::newRow("SIGTERM") << SIGTERM;
 }
 
-void TestServerCommands::signalsEndThem()
+void TestServerCommands::signalTerminatesBlockedCommand()
 {
     QFETCH(int, signal);
     // A database server that accepts connections and never answers.

@@ -50,12 +50,12 @@ class TestStockPostgres : public QObject
 private Q_SLOTS:
     void initTestCase();
     void aRoleThatCannotConnectIsReported();
-    void nothingHasToBePrepared();
-    void theManualsBackupFollowsItsRestore();
-    void aPasswordMayChangeInItsFile();
+    void initWorksWithoutPreparingPostgres();
+    void documentedBackupAndRestoreCommandsWork();
+    void changedPassfileIsUsedOnReconnect();
     void aManagedPostgresNeedsNoSuperuser();
-    void anUpgradeNeedsNoWords();
-    void hisKeysAreNotTheServices();
+    void rootCanMigrateWithoutOwnerCredentials();
+    void initRequiresAwsKeysToBeReadableByServiceUser();
 
 private:
     [[nodiscard]] QStringList arguments() const;
@@ -137,7 +137,7 @@ void TestStockPostgres::aRoleThatCannotConnectIsReported()
     QVERIFY(!QFile::exists(m_envFile));
 }
 
-void TestStockPostgres::nothingHasToBePrepared()
+void TestStockPostgres::initWorksWithoutPreparingPostgres()
 {
     m_cluster->start();
     // The failed test before has left its role behind.
@@ -158,7 +158,7 @@ void TestStockPostgres::nothingHasToBePrepared()
     QCOMPARE(facts.st_uid, ::geteuid());
 }
 
-void TestStockPostgres::theManualsBackupFollowsItsRestore()
+void TestStockPostgres::documentedBackupAndRestoreCommandsWork()
 {
     if (::geteuid() != 0)
         QSKIP("only root is let in as PostgreSQL's administrator");
@@ -207,7 +207,7 @@ void TestStockPostgres::theManualsBackupFollowsItsRestore()
 }
 
 /// As a token of a cloud does. It may have any character.
-void TestStockPostgres::aPasswordMayChangeInItsFile()
+void TestStockPostgres::changedPassfileIsUsedOnReconnect()
 {
     runAsAdministrator(u"postgres"_s, "CREATE ROLE changing LOGIN PASSWORD 'a;b'");
     const QString url =
@@ -272,7 +272,7 @@ void TestStockPostgres::aManagedPostgresNeedsNoSuperuser()
 
 /// The server's role cannot create tables. Root on the database machine can run `migrate` without a
 /// database URL for the owner.
-void TestStockPostgres::anUpgradeNeedsNoWords()
+void TestStockPostgres::rootCanMigrateWithoutOwnerCredentials()
 {
     if (::geteuid() != 0)
         QSKIP("only root is let in as PostgreSQL's administrator");
@@ -301,7 +301,7 @@ void TestStockPostgres::anUpgradeNeedsNoWords()
 }
 
 /// The server cannot read AWS credentials in root's home directory.
-void TestStockPostgres::hisKeysAreNotTheServices()
+void TestStockPostgres::initRequiresAwsKeysToBeReadableByServiceUser()
 {
     if (::geteuid() != 0)
         QSKIP("only root can look as somebody else");

@@ -55,9 +55,9 @@ class TestTrial : public QObject
 
 private Q_SLOTS:
     void initTestCase();
-    void refusalChangesNothing_data();
-    void refusalChangesNothing();
-    void asksForAPasswordAndSetsUp();
+    void invalidInputFailsWithoutCreatingFilesOrRoles_data();
+    void invalidInputFailsWithoutCreatingFilesOrRoles();
+    void promptsForPasswordAndSetsUpTrial();
     void printedCommandsLeadToAnApprovedRequest();
     void existingDataIsLeftAlone();
     void agentWithItsOwnSettingsIsLeftAlone();
@@ -117,7 +117,7 @@ QByteArray TestTrial::sbctl(const QString &command, const QByteArray &input) con
     return ended.out;
 }
 
-void TestTrial::refusalChangesNothing_data()
+void TestTrial::invalidInputFailsWithoutCreatingFilesOrRoles_data()
 {
     QTest::addColumn<QStringList>("command");
     QTest::addColumn<Settings>("settings");
@@ -144,7 +144,7 @@ void TestTrial::refusalChangesNothing_data()
         1, "is not available");
 }
 
-void TestTrial::refusalChangesNothing()
+void TestTrial::invalidInputFailsWithoutCreatingFilesOrRoles()
 {
     QFETCH(QStringList, command);
     QFETCH(Settings, settings);
@@ -159,7 +159,7 @@ void TestTrial::refusalChangesNothing()
              u"0"_s);
 }
 
-void TestTrial::asksForAPasswordAndSetsUp()
+void TestTrial::promptsForPasswordAndSetsUpTrial()
 {
     const QStringList command = arguments(u"ada's"_s);
     // As the agent's package installs it.

@@ -22,9 +22,9 @@ class TestUpgrade : public QObject
 
 private Q_SLOTS:
     void initTestCase();
-    void aRoleThatIsNotThereChangesNothing();
-    void newTablesAreOpenToTheServer();
-    void afterARestoreTheRoleIsAskedFor();
+    void unknownAppRoleFailsWithoutMigrating();
+    void migrateGrantsAppRoleAccessToNewTables();
+    void migrateSuggestsAppRoleOptionAfterRestore();
 
 private:
     [[nodiscard]] storage::SchemaFit fitOfOlderVersion() const;
@@ -74,7 +74,7 @@ storage::SchemaFit TestUpgrade::fitOfOlderVersion() const
     return storage::Migrator(database, m_older).state().fit;
 }
 
-void TestUpgrade::aRoleThatIsNotThereChangesNothing()
+void TestUpgrade::unknownAppRoleFailsWithoutMigrating()
 {
     const Ended ended = runServer({u"migrate"_s, u"--app-role"_s, u"secret-broker"_s},
                                   {{u"DATABASE_URL"_s, m_owner}});
@@ -84,7 +84,7 @@ void TestUpgrade::aRoleThatIsNotThereChangesNothing()
     QCOMPARE(fitOfOlderVersion(), storage::SchemaFit::Current);
 }
 
-void TestUpgrade::newTablesAreOpenToTheServer()
+void TestUpgrade::migrateGrantsAppRoleAccessToNewTables()
 {
     const Ended ended = runServer({u"migrate"_s}, {{u"DATABASE_URL"_s, m_owner}});
     QVERIFY2(ended.exitCode == 0, ended.error.constData());
@@ -96,7 +96,7 @@ void TestUpgrade::newTablesAreOpenToTheServer()
 }
 
 /// A backup contains no roles and no grants.
-void TestUpgrade::afterARestoreTheRoleIsAskedFor()
+void TestUpgrade::migrateSuggestsAppRoleOptionAfterRestore()
 {
     runSql(m_owner, "REVOKE ALL ON ALL TABLES IN SCHEMA public FROM \"made app\"");
     const Ended ended = runServer({u"migrate"_s}, {{u"DATABASE_URL"_s, m_owner}});

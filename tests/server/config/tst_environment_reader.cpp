@@ -34,7 +34,7 @@ class TestEnvironmentReader : public QObject
 
 private Q_SLOTS:
 
-    void identityProvider_data()
+    void validatesOidcSettings_data()
     {
         QTest::addColumn<QString>("name");
         QTest::addColumn<QString>("value");
@@ -62,7 +62,7 @@ private Q_SLOTS:
         row("session too short", u"SB_OIDC_SESSION_MAX"_s, u"1s"_s, u"SB_OIDC_SESSION_MAX"_s);
     }
 
-    void identityProvider()
+    void validatesOidcSettings()
     {
         QFETCH(QString, name);
         QFETCH(QString, value);
@@ -87,7 +87,7 @@ private Q_SLOTS:
         QCOMPARE(reading.config.providerLogin.scopes, u"openid email profile"_s);
     }
 
-    void nothingSetGivesTheDefaults()
+    void emptyEnvironmentGivesDefaults()
     {
         const EnvironmentReading reading = readEnvironment({});
         QCOMPARE(reading.problems, QStringList());
@@ -104,7 +104,7 @@ private Q_SLOTS:
         QCOMPARE(reading.config.requestsPerMinute, 6000);
     }
 
-    void everySettingArrives()
+    void everySettingIsReadIntoConfig()
     {
         QProcessEnvironment e;
         e.insert(u"API_ADDR"_s, u"127.0.0.1:81"_s);
@@ -213,7 +213,7 @@ private Q_SLOTS:
         QCOMPARE(config.notifications.caPem, "-----BEGIN CERTIFICATE-----\n"_ba);
     }
 
-    void aMalformedValueIsAProblemThatNamesTheVariable_data()
+    void malformedValueErrorNamesVariable_data()
     {
         QTest::addColumn<QString>("name");
         QTest::addColumn<QString>("value");
@@ -272,7 +272,7 @@ private Q_SLOTS:
         bad("SB_DISCOVER_TARGETS_JSON", R"([{"name":"eu"}])");
     }
 
-    void aMalformedValueIsAProblemThatNamesTheVariable()
+    void malformedValueErrorNamesVariable()
     {
         QFETCH(QString, name);
         QFETCH(QString, value);
@@ -283,7 +283,7 @@ private Q_SLOTS:
     }
 
     /// Mail servers would reject every message, long after the start.
-    void theSenderIsOneAddress()
+    void smtpSenderMustBeSingleBareAddress()
     {
         const auto readSender = [](const QString &sender) {
             QProcessEnvironment environment;
@@ -333,7 +333,7 @@ private Q_SLOTS:
                 std::string_view(bytes.data(), size_t(bytes.size())));
     }
 
-    void aSecretComesFromAFile()
+    void secretCanBeReadFromFile()
     {
         const QTemporaryDir dir;
         const QString path = writeFile(dir, QByteArray(40, 's') + "\n");
@@ -352,7 +352,7 @@ private Q_SLOTS:
         QCOMPARE(viewOf(reading.config.wrapMasterKey), key);
     }
 
-    void anInvalidKeyFileNamesItsSetting()
+    void invalidKeyFileErrorNamesSetting()
     {
         const QTemporaryDir dir;
         const QString name = u"SB_WRAP_MASTER_KEY_PREVIOUS_FILE"_s;
@@ -387,13 +387,13 @@ private Q_SLOTS:
         QCOMPARE(viewOf(logins.config.jwtSecretPrevious), QByteArray(40, '!'));
     }
 
-    void letterCaseOfAWordDoesNotMatter()
+    void keywordValuesAreCaseInsensitive()
     {
         QCOMPARE(readOne(u"LOG_LEVEL"_s, u"WARN"_s).config.logLevel, LogLevel::Warning);
         QVERIFY(readOne(u"SB_SECOND_FACTOR"_s, u"Required"_s).config.requiresSecondFactor);
     }
 
-    void withoutPagesThereAreNoLinks()
+    void disablingWebPagesClearsPagesUrl()
     {
         QProcessEnvironment e;
         e.insert(u"SB_PUBLIC_URL"_s, u"https://example.org/broker/"_s);
@@ -405,7 +405,7 @@ private Q_SLOTS:
     }
 
     /// `docker --env-file` keeps the quotes.
-    void quotesAroundAValueAreNamed()
+    void quotesAroundValueAreReported()
     {
         const QString quotes = u"%1 has quotes around its value, "_s;
         for (const QString &name : {u"SB_DRAIN_DELAY"_s, u"SB_PUBLIC_URL"_s, u"DATABASE_URL"_s}) {
@@ -424,14 +424,14 @@ private Q_SLOTS:
         QVERIFY(odd.warnings.first().startsWith(quotes.arg(u"SB_JWT_SECRET"_s)));
     }
 
-    void aFileThatIsEmptyOrHugeIsAProblem()
+    void emptyOrHugeFileIsRejected()
     {
         const QTemporaryDir dir;
         for (const QByteArray &content : {QByteArray(), QByteArray("\n"), QByteArray(70'000, 'x')})
             QCOMPARE(readOne(u"DATABASE_URL_FILE"_s, writeFile(dir, content)).problems.size(), 1);
     }
 
-    void aFileThatOthersMayReadIsAProblem()
+    void fileAccessibleToOthersIsRejected()
     {
         const QTemporaryDir dir;
         const QString path = writeFile(dir, QByteArray(40, 's'));
@@ -445,7 +445,7 @@ private Q_SLOTS:
         }
     }
 
-    void aSecretIsNotTakenFromTwoPlaces()
+    void settingBothVariableAndFileIsRejected()
     {
         const QTemporaryDir dir;
         QProcessEnvironment environment;
@@ -454,7 +454,7 @@ private Q_SLOTS:
         QCOMPARE(readEnvironment(environment).problems.size(), 1);
     }
 
-    void noProblemQuotesASecret()
+    void errorsNeverContainSecretValues()
     {
         const QString canary = u"canary-in-a-coal-mine"_s;
         for (const QString &name : secretVariables()) {
@@ -463,7 +463,7 @@ private Q_SLOTS:
         }
     }
 
-    void unknownNamesAndRedisAreWarnedOf()
+    void warnsAboutUnknownVariablesAndRedisUrl()
     {
         QProcessEnvironment environment;
         environment.insert(u"SB_JOB_LEESE"_s, u"2s"_s);
@@ -477,7 +477,7 @@ private Q_SLOTS:
     }
 
     /// An administrator has them in the shell that also runs `sb-server migrate`.
-    void settingsOfSbctlAreNoMistake()
+    void sbctlVariablesCauseNoWarning()
     {
         for (const QString &name :
              {u"SB_SERVER"_s, u"SB_CA_FILE"_s, u"SB_TOKEN_FILE"_s, u"SB_SIGNING_KEY"_s})
@@ -485,7 +485,7 @@ private Q_SLOTS:
     }
 
     /// Valid values that are probably mistakes.
-    void slipsAreWarnedOf()
+    void warnsAboutLikelyTypos()
     {
         QProcessEnvironment environment;
         environment.insert(u"DATABASE_MAX_CONN"_s, u"20"_s);
@@ -501,7 +501,7 @@ private Q_SLOTS:
     }
 
     /// Everybody behind the proxy would count as one client.
-    void proxyWithoutAnAddressIsWarnedOf()
+    void warnsAboutTlsTerminationWithoutTrustedProxies()
     {
         QProcessEnvironment environment;
         environment.insert(u"SB_TLS_TERMINATED"_s, u"true"_s);

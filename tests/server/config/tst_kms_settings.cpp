@@ -51,14 +51,14 @@ class TestKmsSettings : public QObject
 
 private Q_SLOTS:
 
-    void completeIsTaken_data()
+    void completeSettingsAreAccepted_data()
     {
         QTest::addColumn<QString>("backend");
         for (const auto &[backend, variables] : complete())
             QTest::newRow(qPrintable(backend)) << backend;
     }
 
-    void completeIsTaken()
+    void completeSettingsAreAccepted()
     {
         QFETCH(QString, backend);
         const EnvironmentReading reading = readWith(backend, complete().at(backend));
@@ -68,7 +68,7 @@ private Q_SLOTS:
         QCOMPARE(reading.config.kms.vault.mount, u"transit"_s);
     }
 
-    void eachLackIsAProblem_data()
+    void eachMissingSettingIsReported_data()
     {
         QTest::addColumn<QString>("backend");
         QTest::addColumn<QString>("missing");
@@ -78,7 +78,7 @@ private Q_SLOTS:
         }
     }
 
-    void eachLackIsAProblem()
+    void eachMissingSettingIsReported()
     {
         QFETCH(QString, backend);
         QFETCH(QString, missing);
@@ -91,7 +91,7 @@ private Q_SLOTS:
     }
 
     /// In Kubernetes this token file is readable by more than its owner.
-    void theContainersTokenIsReadWhenItIsNeeded()
+    void containerTokenFileIsNotReadAtStartup()
     {
         const QTemporaryDir dir;
         QFile file(dir.filePath(u"token"_s));
@@ -104,7 +104,7 @@ private Q_SLOTS:
         QCOMPARE(reading.config.kms.aws.credentials.containerTokenFile, file.fileName());
     }
 
-    void wrongValues_data()
+    void invalidValueErrorNamesSetting_data()
     {
         QTest::addColumn<QString>("backend");
         QTest::addColumn<QString>("name");
@@ -134,7 +134,7 @@ private Q_SLOTS:
         row("vault-transit", "SB_KMS_CHECK_INTERVAL", "0s");
     }
 
-    void wrongValues()
+    void invalidValueErrorNamesSetting()
     {
         QFETCH(QString, backend);
         QFETCH(QString, name);
@@ -148,7 +148,7 @@ private Q_SLOTS:
         QVERIFY(!reading.problems.join(u' ').contains(u"canary"_s));
     }
 
-    void timesAreTaken()
+    void readsTimeoutAndCheckInterval()
     {
         Variables variables = complete().at(u"aws-kms"_s);
         QCOMPARE(readWith(u"aws-kms"_s, variables).config.kms.timeout, 5s);
@@ -160,7 +160,7 @@ private Q_SLOTS:
         QCOMPARE(reading.config.kms.checkInterval, 1min);
     }
 
-    void vaultTokenFromAFile()
+    void readsVaultTokenFromFile()
     {
         const QTemporaryDir dir;
         Variables variables = complete().at(u"vault-transit"_s);
@@ -173,7 +173,7 @@ private Q_SLOTS:
         QCOMPARE(reading.config.kms.vault.login.tokenFile, path);
     }
 
-    void oneWayToLogIntoVault()
+    void vaultLoginMethodsAreMutuallyExclusive()
     {
         Variables variables = complete().at(u"vault-transit"_s);
         variables[u"SB_KMS_VAULT_APPROLE_ROLE_ID"_s] = u"the-role"_s;
@@ -190,7 +190,7 @@ private Q_SLOTS:
         QVERIFY(reading.config.kms.vault.login.appRoleSecretId.view() == "its-proof");
     }
 
-    void productionWantsEncryption_data()
+    void productionRequiresHttpsExceptOnLoopback_data()
     {
         QTest::addColumn<QString>("backend");
         QTest::addColumn<QString>("name");
@@ -207,7 +207,7 @@ private Q_SLOTS:
         }
     }
 
-    void productionWantsEncryption()
+    void productionRequiresHttpsExceptOnLoopback()
     {
         QFETCH(QString, backend);
         QFETCH(QString, name);

@@ -46,7 +46,7 @@ private Q_SLOTS:
 
     void servesInDevelopment() { QCOMPARE(refusals(developmentEnvironment()), QStringList()); }
 
-    void refusesWhatIsMissing_data()
+    void refusesMissingOrTooShortSettings_data()
     {
         QTest::addColumn<QString>("name");
         QTest::addColumn<QString>("value");
@@ -58,7 +58,7 @@ private Q_SLOTS:
         QTest::newRow("short previous key") << u"SB_WRAP_MASTER_KEY_PREVIOUS"_s << u"AAAA"_s;
     }
 
-    void refusesWhatIsMissing()
+    void refusesMissingOrTooShortSettings()
     {
         QFETCH(QString, name);
         QFETCH(QString, value);
@@ -69,7 +69,7 @@ private Q_SLOTS:
         QVERIFY2(names(found, name), qPrintable(found.first()));
     }
 
-    void productionRefuses_data()
+    void productionRefusesInsecureSettings_data()
     {
         QTest::addColumn<QString>("name");
         QTest::addColumn<QString>("bad");
@@ -88,7 +88,7 @@ private Q_SLOTS:
             << u"SB_OIDC_ISSUER must be an https URL"_s;
     }
 
-    void productionRefuses()
+    void productionRefusesInsecureSettings()
     {
         QFETCH(QString, name);
         QFETCH(QString, bad);
@@ -110,7 +110,7 @@ private Q_SLOTS:
         QVERIFY(!names(refusals(environment), message));
     }
 
-    void productionTakesTheLocalKmsOnlyByChoiceAndFromAFile()
+    void localKmsInProductionRequiresOptInAndKeyFile()
     {
         QProcessEnvironment environment = developmentEnvironment();
         environment.insert(u"API_ADDR"_s, u"127.0.0.1:8080"_s);
@@ -142,7 +142,7 @@ private Q_SLOTS:
         QVERIFY(!names(refusals(environment), u"SB_METRICS_ADDR "_s));
     }
 
-    void tlsSettingsBelongTogether_data()
+    void incompleteTlsSettingsAreRefused_data()
     {
         QTest::addColumn<QStringList>("set");
         QTest::addColumn<QString>("problem");
@@ -163,7 +163,7 @@ private Q_SLOTS:
         QTest::newRow("all of it") << QStringList{certificate, key, required, issuers} << QString();
     }
 
-    void tlsSettingsBelongTogether()
+    void incompleteTlsSettingsAreRefused()
     {
         QFETCH(QStringList, set);
         QFETCH(QString, problem);
@@ -175,7 +175,7 @@ private Q_SLOTS:
         QVERIFY(problem.isEmpty() || names(found, problem));
     }
 
-    void tlsInFrontAllowsAPublicAddress()
+    void tlsTerminatingProxyAllowsPublicAddress()
     {
         QProcessEnvironment environment = developmentEnvironment();
         environment.insert(u"SB_ENV"_s, u"production"_s);

@@ -15,19 +15,19 @@ class TestTlsConfiguration : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void takesBothKinds_data();
-    void takesBothKinds();
-    void takesAChain();
-    void asksForCertificatesOnlyWithIssuers();
-    void refusals_data();
-    void refusals();
+    void loadsEcAndRsaKeys_data();
+    void loadsEcAndRsaKeys();
+    void loadsCertificateChain();
+    void agentCaFileEnablesClientCertificateRequests();
+    void invalidCertificateOrKeyIsRejected_data();
+    void invalidCertificateOrKeyIsRejected();
 
 private:
     TestAuthority m_authority;
     QTemporaryDir m_dir;
 };
 
-void TestTlsConfiguration::takesBothKinds_data()
+void TestTlsConfiguration::loadsEcAndRsaKeys_data()
 {
     QTest::addColumn<KeyKind>("kind");
     QTest::addColumn<QSsl::KeyAlgorithm>("algorithm");
@@ -35,7 +35,7 @@ void TestTlsConfiguration::takesBothKinds_data()
     QTest::newRow("RSA") << KeyKind::Rsa << QSsl::Rsa;
 }
 
-void TestTlsConfiguration::takesBothKinds()
+void TestTlsConfiguration::loadsEcAndRsaKeys()
 {
     QFETCH(KeyKind, kind);
     QFETCH(QSsl::KeyAlgorithm, algorithm);
@@ -51,7 +51,7 @@ void TestTlsConfiguration::takesBothKinds()
     QVERIFY(left > 7100 && left <= 7200);
 }
 
-void TestTlsConfiguration::takesAChain()
+void TestTlsConfiguration::loadsCertificateChain()
 {
     const Issued issued = m_authority.issueLocal();
     const QByteArray chain = issued.certificate + m_authority.certificate();
@@ -62,7 +62,7 @@ void TestTlsConfiguration::takesAChain()
     QCOMPARE(loaded->configuration.localCertificateChain().size(), 2);
 }
 
-void TestTlsConfiguration::asksForCertificatesOnlyWithIssuers()
+void TestTlsConfiguration::agentCaFileEnablesClientCertificateRequests()
 {
     const Issued issued = m_authority.issueLocal();
     const auto loaded = config::loadTls(
@@ -75,7 +75,7 @@ void TestTlsConfiguration::asksForCertificatesOnlyWithIssuers()
     QCOMPARE(loaded->configuration.caCertificates(), m_authority.certificates());
 }
 
-void TestTlsConfiguration::refusals_data()
+void TestTlsConfiguration::invalidCertificateOrKeyIsRejected_data()
 {
     QTest::addColumn<QByteArray>("certificate");
     QTest::addColumn<QByteArray>("key");
@@ -106,7 +106,7 @@ void TestTlsConfiguration::refusals_data()
     row("with a passphrase", {good.certificate, encrypted}, u"without a passphrase"_s);
 }
 
-void TestTlsConfiguration::refusals()
+void TestTlsConfiguration::invalidCertificateOrKeyIsRejected()
 {
     QFETCH(QByteArray, certificate);
     QFETCH(QByteArray, key);

@@ -41,7 +41,7 @@ private Q_SLOTS:
         QVERIFY(files.rlim_cur > static_cast<rlim_t>(2 * listeners + 200));
     }
 
-    void manyListenersHoldNoThread()
+    void manyListenersNeedNoExtraThreads()
     {
         // All listeners are the same user here, so only the limit per user must be raised.
         BrokerFixture fixture(

@@ -19,7 +19,7 @@ private Q_SLOTS:
     /// Events wait for open transactions of the whole cluster.
     void initTestCase() { test::useOwnCluster(); }
 
-    void inventoryEventsReachThoseWhoMayListIt()
+    void inventoryEventsRequireListPermission()
     {
         BrokerFixture fixture;
         const auto agent = fixture.mintAgent();
@@ -40,7 +40,7 @@ private Q_SLOTS:
     }
 
     /// Rows can come from a restore, an administrator or a later version.
-    void whoeverActedTheTrailCanBeRead()
+    void malformedActorsDoNotBreakStreamExportOrTimeline()
     {
         BrokerFixture fixture;
         const QString id = fixture.submitPatch();
@@ -68,7 +68,7 @@ private Q_SLOTS:
         QCOMPARE(timeline.body.count("test.odd"), actors.size());
     }
 
-    void scimTokensHaveTheirName()
+    void scimTokenActorIsShownByName()
     {
         BrokerFixture fixture;
         const QByteArray id = fixture.submitPatch().toLatin1();

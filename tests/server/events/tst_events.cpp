@@ -89,19 +89,19 @@ private Q_SLOTS:
     void secretIdRequiresAccessToTheRequest();
     void refusalsProduceNoEvents();
     void objectEventsAreFilteredByPermission();
-    void theMissedIsDeliveredOnce();
-    void nothingOvertakesALongTransaction();
+    void missedEventsAreDeliveredOnceAfterReconnect();
+    void laterEventsWaitForEarlierOpenTransaction();
     void aLostSessionEndsTheStream();
-    void aLostGrantEndsTheHearing();
-    void otherTeamsCostNoRoundTrips();
-    void aNewGrantCountsAtOnce();
+    void revokedGrantStopsEventDelivery();
+    void otherTeamsListenersAddNoRoundTrips();
+    void newGrantAppliesToOpenStreamImmediately();
     void aLogoutEndsAnIdleStream();
-    void tokensMayListen();
-    void whatCannotBeContinuedIsReset();
-    void strangersAreRefused();
+    void apiTokenReceivesPermittedEventsUntilRevoked();
+    void unusableLastEventIdCausesResetEvent();
+    void invalidTokenOrQueryIsRefused();
     void drainEndsTheStream();
-    void nobodyHoldsAllPlaces();
-    void othersKeepTheirConnections();
+    void listenersPerUserAreLimited();
+    void streamsCannotUseUpAllConnections();
 };
 
 void TestEvents::requestEventsReachTheRequester()
@@ -227,7 +227,7 @@ void TestEvents::objectEventsAreFilteredByPermission()
     QVERIFY(!nobody.next(quietTime));
 }
 
-void TestEvents::theMissedIsDeliveredOnce()
+void TestEvents::missedEventsAreDeliveredOnceAfterReconnect()
 {
     BrokerFixture fixture;
     QByteArray lastId;
@@ -266,7 +266,7 @@ void TestEvents::theMissedIsDeliveredOnce()
     }
 }
 
-void TestEvents::nothingOvertakesALongTransaction()
+void TestEvents::laterEventsWaitForEarlierOpenTransaction()
 {
     BrokerFixture fixture;
     EventReader reader = listen(fixture, u"admin"_s);
@@ -309,7 +309,7 @@ void TestEvents::aLostSessionEndsTheStream()
     QVERIFY(!disabled.next(0));
 }
 
-void TestEvents::aLostGrantEndsTheHearing()
+void TestEvents::revokedGrantStopsEventDelivery()
 {
     BrokerFixture fixture;
     EventReader reader = listen(fixture, u"approver"_s);
@@ -327,7 +327,7 @@ void TestEvents::aLostGrantEndsTheHearing()
     QCOMPARE(event->data.value("request_id"_L1).toString(), id);
 }
 
-void TestEvents::otherTeamsCostNoRoundTrips()
+void TestEvents::otherTeamsListenersAddNoRoundTrips()
 {
     constexpr int bystanders = 15;
     TwoTeamsFixture fixture;
@@ -356,7 +356,7 @@ void TestEvents::otherTeamsCostNoRoundTrips()
              qPrintable(u"%1 instead of %2"_s.arg(amongOthers).arg(alone)));
 }
 
-void TestEvents::aNewGrantCountsAtOnce()
+void TestEvents::newGrantAppliesToOpenStreamImmediately()
 {
     TwoTeamsFixture fixture;
     EventReader reader = listen(fixture, u"outside"_s);
@@ -381,7 +381,7 @@ void TestEvents::aLogoutEndsAnIdleStream()
     QVERIFY(!reader.next(0));
 }
 
-void TestEvents::tokensMayListen()
+void TestEvents::apiTokenReceivesPermittedEventsUntilRevoked()
 {
     BrokerFixture fixture;
     fixture.sql(
@@ -406,7 +406,7 @@ void TestEvents::tokensMayListen()
     QVERIFY(!reader.next(0));
 }
 
-void TestEvents::whatCannotBeContinuedIsReset()
+void TestEvents::unusableLastEventIdCausesResetEvent()
 {
     BrokerFixture fixture;
     EventReader fresh = listen(fixture, u"admin"_s);
@@ -440,7 +440,7 @@ void TestEvents::whatCannotBeContinuedIsReset()
     }
 }
 
-void TestEvents::strangersAreRefused()
+void TestEvents::invalidTokenOrQueryIsRefused()
 {
     BrokerFixture fixture;
     EventReader reader(fixture.application->url(), "garbage");
@@ -460,7 +460,7 @@ void TestEvents::drainEndsTheStream()
     QTRY_COMPARE(stopped.count(), 1);
 }
 
-void TestEvents::nobodyHoldsAllPlaces()
+void TestEvents::listenersPerUserAreLimited()
 {
     BrokerFixture fixture([](config::ServerConfig &config) { config.listenersPerUser = 2; });
     const auto opens = [&](const QByteArray &token) {
@@ -498,7 +498,7 @@ void TestEvents::nobodyHoldsAllPlaces()
     QVERIFY(one.isOpen() || opensSoon(fixture.tokenOf(u"developer"_s)));
 }
 
-void TestEvents::othersKeepTheirConnections()
+void TestEvents::streamsCannotUseUpAllConnections()
 {
     BrokerFixture fixture([](config::ServerConfig &config) { config.maxConnections = 12; });
     std::vector<EventReader> readers;

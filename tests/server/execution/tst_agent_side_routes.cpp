@@ -51,22 +51,22 @@ class TestAgentSideRoutes : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void releasing();
-    void storesInTrouble();
-    void completing();
-    void renewing();
-    void recordingAWrite();
-    void handingInValues();
-    void dataKeysServeOnce();
-    void fetchingAfterTheJob();
-    void fetchingWhatIsGone();
-    void mintingAndRevoking();
-    void revealingTooEarly();
-    void decidingWithUnfitTexts();
-    void longTextsAboutAnAgentAreNotStored();
+    void releaseRequiresCurrentClaimAndRequeuesJob();
+    void releaseShowsStoreErrorAndClaimCanExcludeProviders();
+    void completeRequiresCurrentClaimAndValidStatus();
+    void renewingUnknownJobReturns404();
+    void recordingWriteRequiresClaimAndRejectsDeletedSecret();
+    void postingValuesRequiresCurrentClaim();
+    void dataKeyCannotBeReused();
+    void fetchFailsAfterJobCompletes();
+    void fetchFailsForWrongClaimOrExpiredWrap();
+    void invalidAgentCreationOrRevocationIsRejected();
+    void revealBeforeJobCompletesReturnsNotReady();
+    void voteWithOverlongTextOrBlankReasonIsRejected();
+    void overlongAgentTextsAreReplacedOrTruncated();
 };
 
-void TestAgentSideRoutes::releasing()
+void TestAgentSideRoutes::releaseRequiresCurrentClaimAndRequeuesJob()
 {
     BrokerFixture fixture;
     const auto agent = fixture.mintAgent();
@@ -90,7 +90,7 @@ void TestAgentSideRoutes::releasing()
     QCOMPARE(claimed(fixture, other).path, held.path);
 }
 
-void TestAgentSideRoutes::storesInTrouble()
+void TestAgentSideRoutes::releaseShowsStoreErrorAndClaimCanExcludeProviders()
 {
     BrokerFixture fixture;
     const auto agent = fixture.mintAgent();
@@ -116,7 +116,7 @@ void TestAgentSideRoutes::storesInTrouble()
              200);
 }
 
-void TestAgentSideRoutes::completing()
+void TestAgentSideRoutes::completeRequiresCurrentClaimAndValidStatus()
 {
     BrokerFixture fixture;
     const auto agent = fixture.mintAgent();
@@ -142,7 +142,7 @@ void TestAgentSideRoutes::completing()
     QCOMPARE(fixture.statusOf(request), u"executed"_s);
 }
 
-void TestAgentSideRoutes::renewing()
+void TestAgentSideRoutes::renewingUnknownJobReturns404()
 {
     BrokerFixture fixture;
     const auto agent = fixture.mintAgent();
@@ -151,7 +151,7 @@ void TestAgentSideRoutes::renewing()
              u"404 not_found"_s);
 }
 
-void TestAgentSideRoutes::recordingAWrite()
+void TestAgentSideRoutes::recordingWriteRequiresClaimAndRejectsDeletedSecret()
 {
     BrokerFixture fixture;
     const auto agent = fixture.mintAgent();
@@ -172,7 +172,7 @@ void TestAgentSideRoutes::recordingAWrite()
              u"409 wrong_state"_s);
 }
 
-void TestAgentSideRoutes::handingInValues()
+void TestAgentSideRoutes::postingValuesRequiresCurrentClaim()
 {
     BrokerFixture fixture;
     const auto agent = fixture.mintAgent();
@@ -194,7 +194,7 @@ void TestAgentSideRoutes::handingInValues()
     QCOMPARE(fixture.count("secret_wraps"), 0);
 }
 
-void TestAgentSideRoutes::dataKeysServeOnce()
+void TestAgentSideRoutes::dataKeyCannotBeReused()
 {
     BrokerFixture fixture;
     const auto agent = fixture.mintAgent();
@@ -216,7 +216,7 @@ void TestAgentSideRoutes::dataKeysServeOnce()
     QCOMPARE(statusAndCode(fixture.asAgent(agent, "POST", u"/wraps"_s, value)), u"409 dek_spent"_s);
 }
 
-void TestAgentSideRoutes::fetchingAfterTheJob()
+void TestAgentSideRoutes::fetchFailsAfterJobCompletes()
 {
     BrokerFixture fixture;
     const auto agent = fixture.mintAgent();
@@ -229,7 +229,7 @@ void TestAgentSideRoutes::fetchingAfterTheJob()
              u"409 wrong_state"_s);
 }
 
-void TestAgentSideRoutes::fetchingWhatIsGone()
+void TestAgentSideRoutes::fetchFailsForWrongClaimOrExpiredWrap()
 {
     BrokerFixture fixture;
     const auto agent = fixture.mintAgent();
@@ -244,7 +244,7 @@ void TestAgentSideRoutes::fetchingWhatIsGone()
              u"410 wrap_expired"_s);
 }
 
-void TestAgentSideRoutes::mintingAndRevoking()
+void TestAgentSideRoutes::invalidAgentCreationOrRevocationIsRejected()
 {
     BrokerFixture fixture;
     const QString agents = u"/api/v1/agents"_s;
@@ -261,7 +261,7 @@ void TestAgentSideRoutes::mintingAndRevoking()
              u"404 not_found"_s);
 }
 
-void TestAgentSideRoutes::revealingTooEarly()
+void TestAgentSideRoutes::revealBeforeJobCompletesReturnsNotReady()
 {
     BrokerFixture fixture;
     const auto agent = fixture.mintAgent();
@@ -276,7 +276,7 @@ void TestAgentSideRoutes::revealingTooEarly()
     QCOMPARE(fixture.count("secret_wraps WHERE consumed_at IS NOT NULL"), 0);
 }
 
-void TestAgentSideRoutes::decidingWithUnfitTexts()
+void TestAgentSideRoutes::voteWithOverlongTextOrBlankReasonIsRejected()
 {
     BrokerFixture fixture;
     const QString request = u"/api/v1/requests/"_s + fixture.submitPatch();
@@ -292,7 +292,7 @@ void TestAgentSideRoutes::decidingWithUnfitTexts()
     QCOMPARE(fixture.count("approvals"), 0);
 }
 
-void TestAgentSideRoutes::longTextsAboutAnAgentAreNotStored()
+void TestAgentSideRoutes::overlongAgentTextsAreReplacedOrTruncated()
 {
     BrokerFixture fixture;
     const auto agent = fixture.mintAgent();

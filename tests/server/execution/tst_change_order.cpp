@@ -113,7 +113,7 @@ private Q_SLOTS:
 
     void cleanup() { m_fixture.reset(); }
 
-    void aClaimDoesNotPassAnOlderChangeThatAnotherAgentIsClaiming()
+    void claimDoesNotSkipOlderChangeLockedByAnotherAgent()
     {
         QVERIFY(next().isNull());
         const QUuid older = approved(vaultPatch());
@@ -128,7 +128,7 @@ private Q_SLOTS:
         QCOMPARE(next(), older);
     }
 
-    void changesForOneTimeGoByTheirApproval()
+    void changesScheduledForSameTimeRunInApprovalOrder()
     {
         const core::Timestamp time = inHours(1);
         QList<QUuid> ids;
@@ -144,7 +144,7 @@ private Q_SLOTS:
         }
     }
 
-    void aChangeWhoseTimeHasNotComeHoldsUpNoOther()
+    void scheduledChangeDoesNotBlockOthersUntilDue()
     {
         const QUuid later = approved(patchAt(inHours(1)));
         const QUuid now = approved(vaultPatch());
@@ -157,7 +157,7 @@ private Q_SLOTS:
         QCOMPARE(next(), later);
     }
 
-    void spellingsOfOneSecretShareAQueue_data()
+    void equivalentNamesOfSecretShareOneQueue_data()
     {
         QTest::addColumn<QStringList>("stores");
         QTest::addColumn<QString>("older");
@@ -177,7 +177,7 @@ private Q_SLOTS:
         row("a store without a name beside a named one", {QString(), u"eu"_s}, ":", "eu:", false);
     }
 
-    void spellingsOfOneSecretShareAQueue()
+    void equivalentNamesOfSecretShareOneQueue()
     {
         QFETCH(QStringList, stores);
         QFETCH(QString, older);
@@ -195,7 +195,7 @@ private Q_SLOTS:
     }
 
     /// Otherwise it could overwrite the newer value later.
-    void aChangeThatFitsSeveralNewStoresFails()
+    void changeMatchingSeveralNewStoresFails()
     {
         const QUuid older = approved(vaultPatch());
         const QUuid newer = approved(vaultPatch(u"eu"_s));
@@ -203,7 +203,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->statusOf(older), u"failed"_s);
     }
 
-    void aChangeThatIsHeldUpSaysWhy()
+    void blockedChangeWarnsAboutEarlierChange()
     {
         const QUuid older = approved(vaultPatch());
         const QUuid newer = approved(vaultPatch());
@@ -217,7 +217,7 @@ private Q_SLOTS:
         QVERIFY(!isHeld(older));
     }
 
-    void aReadWaitsForTheChangesBeforeIt()
+    void readWaitsForEarlierChanges()
     {
         QVERIFY(next().isNull());
         const QList<QUuid> changes{approved(vaultPatch({}, u"kv"_s)),
@@ -246,7 +246,7 @@ private Q_SLOTS:
         QCOMPARE(executed.warnings, QStringList());
     }
 
-    void aReadWaitsForNoChangeThatBecomesDueLater()
+    void readDoesNotWaitForChangeScheduledLater()
     {
         QVERIFY(next().isNull());
         const QUuid scheduled = approved(patchAt(inHours(1)));
@@ -258,7 +258,7 @@ private Q_SLOTS:
         QVERIFY(next().isNull());
     }
 
-    void aReadPassesOnlyAChangeThatNoAgentCanTake_data()
+    void readOvertakesChangeOnlyIfNoAgentCanClaimChange_data()
     {
         QTest::addColumn<QByteArray>("change");
         QTest::addColumn<QByteArray>("claim");
@@ -297,7 +297,7 @@ private Q_SLOTS:
         row("no agent can write", other(trouble), true, readOnly);
     }
 
-    void aReadPassesOnlyAChangeThatNoAgentCanTake()
+    void readOvertakesChangeOnlyIfNoAgentCanClaimChange()
     {
         QFETCH(const QByteArray, change);
         QFETCH(const QByteArray, claim);
@@ -324,7 +324,7 @@ private Q_SLOTS:
 
     /// The statistics do not know of the burst yet. Counts rows, because times depend on the
     /// machine.
-    void aClaimInABurstReadsFewJobs()
+    void claimReadsBoundedRowsWithLargeBacklog()
     {
         QVERIFY(next().isNull());
         const QUuid first = approved(vaultPatch());
@@ -348,7 +348,7 @@ private Q_SLOTS:
         QVERIFY2(read > 0 && read < 5000, qPrintable(QString::number(read)));
     }
 
-    void withoutApproversAChangeCannotOutlastTheGrant()
+    void autoApprovedChangeCannotBeScheduledPastGrantExpiry()
     {
         const QUuid guest = m_fixture->addUser(u"Gil"_s);
         m_fixture->sql(

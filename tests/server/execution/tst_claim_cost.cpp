@@ -36,14 +36,14 @@ class TestClaimCost : public QObject
 
 private Q_SLOTS:
 
-    void jobsOfOtherStoresCostNothing_data()
+    void claimDoesNotScanJobsOfOtherStores_data()
     {
         QTest::addColumn<int>("count");
         QTest::newRow("few enough for PostgreSQL to prefer a scan") << 2'000;
         QTest::newRow("many") << 40'000;
     }
 
-    void jobsOfOtherStoresCostNothing()
+    void claimDoesNotScanJobsOfOtherStores()
     {
         QFETCH(const int, count);
         test::TestDatabase db;

@@ -34,7 +34,7 @@ class TestDatabaseUsers : public QObject
 
 private Q_SLOTS:
 
-    void refusesWhatCannotWorkBeforeAnybodyApproves()
+    void invalidRequestsAreRejectedAtSubmission()
     {
         Shop shop;
         const QString role = u"shop-read"_s;
@@ -65,7 +65,7 @@ private Q_SLOTS:
                  201);
     }
 
-    void onlyAnAgentWithTheAbilityGetsTheJobs()
+    void jobsRequireAgentWithDatabaseUserSupport()
     {
         Shop shop;
         PlayedAgent older(shop, shopStore, {u"versions"_s});
@@ -80,7 +80,7 @@ private Q_SLOTS:
         QVERIFY(older.claim().isEmpty());
     }
 
-    void valuesNeedARecordedUser()
+    void userMustBeRecordedBeforeValuesAreSent()
     {
         Shop shop;
         const QString id = shop.submitApproved(readOfRole());
@@ -99,7 +99,7 @@ private Q_SLOTS:
         QCOMPARE(shop.states(id), notRemoved);
     }
 
-    void aUserCannotOutliveItsAccess()
+    void userCannotOutliveTimedAccess()
     {
         Shop shop;
         const QString id = shop.submitApproved(readOfRole());
@@ -118,7 +118,7 @@ private Q_SLOTS:
         QCOMPARE(shop.record(job, u"again"_s, 301).status, 422);
     }
 
-    void aRerunAtTheVeryEndOfTheAccessIsANewRequest()
+    void resubmittingJustBeforeAccessEndsNeedsNewApproval()
     {
         Shop shop;
         (void)shop.withRunningAccess();
@@ -146,7 +146,7 @@ private Q_SLOTS:
         QCOMPARE(shop.states(id), removed + active);
     }
 
-    void endingTheAccessCatchesARunningJob()
+    void endingAccessCancelsRunningJobsAndQueuesRemovals()
     {
         Shop shop;
         const QString id = shop.withRunningAccess();
@@ -168,7 +168,7 @@ private Q_SLOTS:
         QCOMPARE(shop.states(id), removed + removed);
     }
 
-    void repeatsTakeBothKeysAndStopAtAHundredUsers()
+    void repeatRevealsRequireBothKeysAndAreLimitedTo100Users()
     {
         Shop shop;
         const QString id = shop.withRunningAccess();
@@ -197,7 +197,7 @@ private Q_SLOTS:
                  qPrintable(thread));
     }
 
-    void theTimelineNamesEveryFailureAndConfirmation()
+    void timelineListsEveryFailedAndConfirmedRemoval()
     {
         Shop shop;
         const QString id = shop.withRunningAccess();
@@ -211,14 +211,14 @@ private Q_SLOTS:
         QCOMPARE(thread.count(u"confirmed the removal of database user"), 12);
     }
 
-    void aUserThatNobodyRevealedIsRemoved_data()
+    void unrevealedUserIsRemovedWhenRequestEnds_data()
     {
         QTest::addColumn<QString>("ending");
         for (const char *ending : {"reject", "cancel", "expiry", "disabled"})
             QTest::newRow(ending) << QString::fromLatin1(ending);
     }
 
-    void aUserThatNobodyRevealedIsRemoved()
+    void unrevealedUserIsRemovedWhenRequestEnds()
     {
         QFETCH(const QString, ending);
         Shop shop;
@@ -256,14 +256,14 @@ private Q_SLOTS:
         QCOMPARE(shop.states(id), removed);
     }
 
-    void aLeaseThatExpiredBeforeItsLookupIsUnconfirmedWithoutAnAlert_data()
+    void leaseExpiredBeforeLookupStaysUnconfirmedWithoutAlert_data()
     {
         QTest::addColumn<bool>("isRevealed");
         QTest::newRow("revealed") << true;
         QTest::newRow("not revealed") << false;
     }
 
-    void aLeaseThatExpiredBeforeItsLookupIsUnconfirmedWithoutAnAlert()
+    void leaseExpiredBeforeLookupStaysUnconfirmedWithoutAlert()
     {
         QFETCH(const bool, isRevealed);
         Shop shop;
@@ -372,7 +372,7 @@ private Q_SLOTS:
         QCOMPARE(shop.sweep(), 0);
     }
 
-    void aConfirmationNeedsAnAttemptAndDoesNotStopTheRevocation()
+    void confirmingRemovalRequiresPriorAttemptAndRetriesContinue()
     {
         Shop shop;
         const QString id = shop.withRunningAccess();
@@ -403,7 +403,7 @@ private Q_SLOTS:
         QVERIFY2(!shop.thread(id).contains(u"could not create"), qPrintable(shop.thread(id)));
     }
 
-    void aConfirmedUserIsKeptUntilItsLeaseIsLookedUp()
+    void confirmedRemovalBlocksArchivingUntilLeaseIsChecked()
     {
         Shop shop;
         const QString id = shop.withRunningAccess();
@@ -424,7 +424,7 @@ private Q_SLOTS:
         QCOMPARE(shop.archivable().size(), 1U);
     }
 
-    void aStoreManagerMustBeAbleToSeeTheRequest()
+    void confirmingRemovalRequiresPermissionToViewRequest()
     {
         Shop shop;
         const QString id = shop.withRunningAccess();
@@ -459,7 +459,7 @@ private Q_SLOTS:
         QVERIFY2(!shop.thread(id).contains(u"2 values"), qPrintable(shop.thread(id)));
     }
 
-    void aSearchFindsTheRequestOfAUser()
+    void searchFindsRequestByDatabaseUsername()
     {
         Shop shop;
         const QString id = shop.withRunningAccess();
@@ -488,7 +488,7 @@ private Q_SLOTS:
         QCOMPARE(shop.count("database_users WHERE removed_at IS NOT NULL"), 2);
     }
 
-    void aRestoreThatKeepsOpenWorkEndsNoUser()
+    void restoreKeepingOpenRequestsLeavesUsersActive()
     {
         Shop shop;
         const QString id = shop.withRunningAccess();
@@ -543,7 +543,7 @@ private Q_SLOTS:
         QVERIFY(!shop.archivable().front().record.contains("confirmed"));
     }
 
-    void forgettingAStoreNamesItsUsers()
+    void deletingStoreReportsUnremovedUsers()
     {
         Shop shop;
         const QString id = shop.withRunningAccess();
@@ -565,7 +565,7 @@ private Q_SLOTS:
         QCOMPARE(shop.archivable().size(), 1U);
     }
 
-    void protectCoverageAndLintNameTheMissingTimedAccess()
+    void protectCoverageAndLintWarnIfTimedAccessIsOff()
     {
         Shop shop;
         shop.sql("UPDATE workflow_definitions SET max_access_seconds = 0");

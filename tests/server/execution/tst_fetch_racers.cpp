@@ -20,10 +20,10 @@ class TestFetchRacers : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void oneFetchWins();
+    void exactlyOneConcurrentFetchSucceeds();
 };
 
-void TestFetchRacers::oneFetchWins()
+void TestFetchRacers::exactlyOneConcurrentFetchSucceeds()
 {
     JobFixture fixture;
     const QUuid agent = fixture.mint();

@@ -14,7 +14,7 @@ class TestIdleAgents : public QObject
 
 private Q_SLOTS:
 
-    void manyTakeTurns()
+    void pollDelayGrowsWithNumberOfIdleAgents()
     {
         using std::chrono::milliseconds;
         services::IdleAgents idle;
@@ -31,7 +31,7 @@ private Q_SLOTS:
     }
 
     /// The server needs 2 ms for each call, so each agent's next call is handled after 2 s.
-    void aLongQueueIsPacedToo()
+    void pollDelayAlsoAppliesWhenCallsAreHandledSlowly()
     {
         using std::chrono::milliseconds;
         services::IdleAgents idle;

@@ -19,24 +19,24 @@ class TestJobClaim : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void nothingToClaim();
-    void scopesDecideWhoGetsAJob_data();
-    void scopesDecideWhoGetsAJob();
-    void storesDecideWhoGetsAJob_data();
-    void storesDecideWhoGetsAJob();
-    void pausedChangesWait();
-    void requestMustBeApprovedAndInTime_data();
-    void requestMustBeApprovedAndInTime();
-    void racersNeverShareAJob();
-    void lockedJobsArePassedBy();
-    void anOlderChangeThatPausesComesFirst();
-    void anOlderChangeForOtherAgentsComesFirst_data();
-    void anOlderChangeForOtherAgentsComesFirst();
-    void lanesNeedNoMd5();
+    void emptyQueueOrUnknownAgentGetsNoJob();
+    void agentClaimsOnlyJobsWithinItsScope_data();
+    void agentClaimsOnlyJobsWithinItsScope();
+    void agentClaimsOnlyJobsForStoresItServes_data();
+    void agentClaimsOnlyJobsForStoresItServes();
+    void changesAreNotClaimedWhileStoreIsPaused();
+    void claimRequiresApprovedUnexpiredRequest_data();
+    void claimRequiresApprovedUnexpiredRequest();
+    void concurrentClaimsNeverGetSameJob();
+    void claimSkipsLockedJobs();
+    void delayedOlderChangeBlocksNewerChangeToSameSecret();
+    void olderChangeNeedingMoreCapableAgentBlocksNewerChange_data();
+    void olderChangeNeedingMoreCapableAgentBlocksNewerChange();
+    void claimWorksWithoutMd5();
     void claimIsAudited();
 };
 
-void TestJobClaim::nothingToClaim()
+void TestJobClaim::emptyQueueOrUnknownAgentGetsNoJob()
 {
     JobFixture fixture;
     const int before = fixture.count("audit_events");
@@ -48,7 +48,7 @@ void TestJobClaim::nothingToClaim()
     QCOMPARE(fixture.count("audit_events"), before + 2);
 }
 
-void TestJobClaim::scopesDecideWhoGetsAJob_data()
+void TestJobClaim::agentClaimsOnlyJobsWithinItsScope_data()
 {
     QTest::addColumn<QJsonObject>("agent");
     QTest::addColumn<QJsonObject>("job");
@@ -79,7 +79,7 @@ void TestJobClaim::scopesDecideWhoGetsAJob_data()
     row("hostile text", {{u"provider"_s, u"' OR true --"_s}}, {{u"provider"_s, u"vault"_s}}, false);
 }
 
-void TestJobClaim::scopesDecideWhoGetsAJob()
+void TestJobClaim::agentClaimsOnlyJobsWithinItsScope()
 {
     QFETCH(QJsonObject, agent);
     QFETCH(QJsonObject, job);
@@ -98,7 +98,7 @@ void TestJobClaim::scopesDecideWhoGetsAJob()
     QTEST(fixture.claim(mine).id == pinnedId, "gets");
 }
 
-void TestJobClaim::storesDecideWhoGetsAJob_data()
+void TestJobClaim::agentClaimsOnlyJobsForStoresItServes_data()
 {
     QTest::addColumn<QJsonObject>("scope");
     QTest::addColumn<QJsonArray>("stores");
@@ -146,7 +146,7 @@ void TestJobClaim::storesDecideWhoGetsAJob_data()
         {store(u"file"_s, eu, {{u"paused"_s, u"patches"_s}})}, eu, true);
 }
 
-void TestJobClaim::storesDecideWhoGetsAJob()
+void TestJobClaim::agentClaimsOnlyJobsForStoresItServes()
 {
     QFETCH(QJsonObject, scope);
     QFETCH(QJsonArray, stores);
@@ -163,7 +163,7 @@ void TestJobClaim::storesDecideWhoGetsAJob()
     QCOMPARE(claimed->has_value(), gets);
 }
 
-void TestJobClaim::pausedChangesWait()
+void TestJobClaim::changesAreNotClaimedWhileStoreIsPaused()
 {
     JobFixture fixture;
     const QUuid agent = fixture.mint();
@@ -177,7 +177,7 @@ void TestJobClaim::pausedChangesWait()
     QVERIFY(gets({{u"provider_type"_s, u"file"_s}}));
 }
 
-void TestJobClaim::requestMustBeApprovedAndInTime_data()
+void TestJobClaim::claimRequiresApprovedUnexpiredRequest_data()
 {
     QTest::addColumn<QByteArray>("change");
     QTest::addColumn<bool>("claimable");
@@ -188,7 +188,7 @@ void TestJobClaim::requestMustBeApprovedAndInTime_data()
     QTest::newRow("overdue") << QByteArray("expires_at = now() - interval '1 second'") << false;
 }
 
-void TestJobClaim::requestMustBeApprovedAndInTime()
+void TestJobClaim::claimRequiresApprovedUnexpiredRequest()
 {
     QFETCH(QByteArray, change);
     JobFixture fixture;
@@ -198,7 +198,7 @@ void TestJobClaim::requestMustBeApprovedAndInTime()
     QTEST(!fixture.claim(agent).id.isNull(), "claimable");
 }
 
-void TestJobClaim::racersNeverShareAJob()
+void TestJobClaim::concurrentClaimsNeverGetSameJob()
 {
     constexpr int racers = 16;
     constexpr int jobs = 150;
@@ -246,7 +246,7 @@ void TestJobClaim::racersNeverShareAJob()
     QCOMPARE(fixture.count("audit_events WHERE action = 'job.claim'"), jobs + 1);
 }
 
-void TestJobClaim::lockedJobsArePassedBy()
+void TestJobClaim::claimSkipsLockedJobs()
 {
     JobFixture fixture;
     const QUuid agent = fixture.mint();
@@ -264,7 +264,7 @@ void TestJobClaim::lockedJobsArePassedBy()
 
 /// The older patch waits because its store was unavailable. If it ran after the newer one, it would
 /// restore the old value.
-void TestJobClaim::anOlderChangeThatPausesComesFirst()
+void TestJobClaim::delayedOlderChangeBlocksNewerChangeToSameSecret()
 {
     JobFixture fixture;
     const QUuid agent = fixture.mint();
@@ -285,7 +285,7 @@ void TestJobClaim::anOlderChangeThatPausesComesFirst()
     QCOMPARE(fixture.claimed(agent).requestId.value(), newer);
 }
 
-void TestJobClaim::anOlderChangeForOtherAgentsComesFirst_data()
+void TestJobClaim::olderChangeNeedingMoreCapableAgentBlocksNewerChange_data()
 {
     QTest::addColumn<QByteArray>("change");
     QTest::newRow("its write is recorded") << QByteArray("write_version = '7', handed_out = true");
@@ -293,7 +293,7 @@ void TestJobClaim::anOlderChangeForOtherAgentsComesFirst_data()
 }
 
 /// Older agents cannot run the older patch. If they ran the newer one, its value would be lost.
-void TestJobClaim::anOlderChangeForOtherAgentsComesFirst()
+void TestJobClaim::olderChangeNeedingMoreCapableAgentBlocksNewerChange()
 {
     QFETCH(QByteArray, change);
     JobFixture fixture;
@@ -311,7 +311,7 @@ void TestJobClaim::anOlderChangeForOtherAgentsComesFirst()
 }
 
 /// In FIPS mode, md5() is an error. Here the server's role may not call it.
-void TestJobClaim::lanesNeedNoMd5()
+void TestJobClaim::claimWorksWithoutMd5()
 {
     JobFixture fixture;
     const QUuid agent = fixture.mint();

@@ -34,17 +34,17 @@ class TestJobCompletion : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void lateCompleteCounts();
-    void lateCompleteAfterReclaimIsLost();
-    void completeTwice();
-    void othersCannotComplete();
-    void failedIsFinal();
-    void revokeFreesJobs();
-    void revokeAndClaimExcludeEachOther();
-    void claimDuringRevokeGetsNothing();
+    void lateCompletionIsAcceptedIfJobWasNotReclaimed();
+    void lateCompletionIsRejectedAfterReclaim();
+    void repeatedCompletionIsIdempotent();
+    void onlyClaimingAgentCanCompleteJob();
+    void failedJobIsNotRetried();
+    void revokingAgentRequeuesItsJobs();
+    void revocationDuringClaimLeavesNoJobClaimed();
+    void claimDuringRevocationReturnsNoJob();
 };
 
-void TestJobCompletion::lateCompleteCounts()
+void TestJobCompletion::lateCompletionIsAcceptedIfJobWasNotReclaimed()
 {
     JobFixture fixture;
     const QUuid agent = fixture.mint();
@@ -59,7 +59,7 @@ void TestJobCompletion::lateCompleteCounts()
     QCOMPARE(fixture.statusOf(request), u"executed"_s);
 }
 
-void TestJobCompletion::lateCompleteAfterReclaimIsLost()
+void TestJobCompletion::lateCompletionIsRejectedAfterReclaim()
 {
     JobFixture fixture;
     const QUuid agent = fixture.mint();
@@ -80,7 +80,7 @@ void TestJobCompletion::lateCompleteAfterReclaimIsLost()
     QCOMPARE(fixture.statusOf(request), u"executed"_s);
 }
 
-void TestJobCompletion::completeTwice()
+void TestJobCompletion::repeatedCompletionIsIdempotent()
 {
     JobFixture fixture;
     const QUuid agent = fixture.mint();
@@ -98,7 +98,7 @@ void TestJobCompletion::completeTwice()
     QCOMPARE(fixture.count("audit_events WHERE action = 'job.complete' AND status = 'success'"), 1);
 }
 
-void TestJobCompletion::othersCannotComplete()
+void TestJobCompletion::onlyClaimingAgentCanCompleteJob()
 {
     JobFixture fixture;
     const QUuid agent = fixture.mint();
@@ -126,7 +126,7 @@ void TestJobCompletion::othersCannotComplete()
     QCOMPARE(fixture.statusOf(request), u"executed"_s);
 }
 
-void TestJobCompletion::failedIsFinal()
+void TestJobCompletion::failedJobIsNotRetried()
 {
     JobFixture fixture;
     const QUuid agent = fixture.mint();
@@ -142,7 +142,7 @@ void TestJobCompletion::failedIsFinal()
     QVERIFY(none && !*none);
 }
 
-void TestJobCompletion::revokeFreesJobs()
+void TestJobCompletion::revokingAgentRequeuesItsJobs()
 {
     JobFixture fixture;
     const QUuid agent = fixture.mint();
@@ -164,7 +164,7 @@ void TestJobCompletion::revokeFreesJobs()
 }
 
 /// A claim that started before the revocation and commits later must not survive it.
-void TestJobCompletion::revokeAndClaimExcludeEachOther()
+void TestJobCompletion::revocationDuringClaimLeavesNoJobClaimed()
 {
     JobFixture fixture;
     const QUuid agent = fixture.mint();
@@ -192,7 +192,7 @@ void TestJobCompletion::revokeAndClaimExcludeEachOther()
 }
 
 /// The reverse order: the claim starts during the revocation.
-void TestJobCompletion::claimDuringRevokeGetsNothing()
+void TestJobCompletion::claimDuringRevocationReturnsNoJob()
 {
     JobFixture fixture;
     const QUuid agent = fixture.mint();

@@ -33,23 +33,23 @@ class TestJobQueue : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void oldestFirst();
-    void scopeDecides_data();
-    void scopeDecides();
-    void onePatchPerLocation();
+    void oldestJobIsClaimedFirst();
+    void claimRespectsAgentScope_data();
+    void claimRespectsAgentScope();
+    void onlyOnePatchPerSecretIsClaimedAtATime();
     void expiredRequestsAreNotClaimed();
-    void aClaimOnlyLengthensTheLifeOfItsValues();
-    void claimLiftsTheWraps();
-    void renewIsBounded();
-    void renewNeedsTheLiveClaim();
-    void releasesAreLimited();
-    void aReleaseIsNoAttempt();
-    void lapsedIsClaimedAgain();
-    void usedAttemptsAreLimited();
-    void unusedClaimsAreLimited();
+    void claimExtendsOnlyItsOwnSoonExpiringValues();
+    void claimExtendsButNeverShortensWrapLifetime();
+    void renewalIsCappedAtMaximumLease();
+    void renewalRequiresCurrentUnexpiredClaim();
+    void requestFailsAfterTooManyReleases();
+    void releaseDoesNotCountAsAttempt();
+    void jobWithExpiredClaimCanBeReclaimed();
+    void requestFailsAfterMaxAttempts();
+    void requestFailsAfterTooManyUnusedClaims();
 };
 
-void TestJobQueue::oldestFirst()
+void TestJobQueue::oldestJobIsClaimedFirst()
 {
     JobFixture fixture;
     const QUuid agent = fixture.mint();
@@ -66,7 +66,7 @@ void TestJobQueue::oldestFirst()
     QVERIFY(none && !*none);
 }
 
-void TestJobQueue::scopeDecides_data()
+void TestJobQueue::claimRespectsAgentScope_data()
 {
     QTest::addColumn<QJsonObject>("scope");
     QTest::addColumn<QByteArray>("job");
@@ -98,7 +98,7 @@ void TestJobQueue::scopeDecides_data()
                                  << true;
 }
 
-void TestJobQueue::scopeDecides()
+void TestJobQueue::claimRespectsAgentScope()
 {
     QFETCH(QJsonObject, scope);
     QFETCH(QByteArray, job);
@@ -123,7 +123,7 @@ void TestJobQueue::scopeDecides()
     QCOMPARE(claimed->has_value(), gets);
 }
 
-void TestJobQueue::onePatchPerLocation()
+void TestJobQueue::onlyOnePatchPerSecretIsClaimedAtATime()
 {
     JobFixture fixture;
     const QUuid agent = fixture.mint();
@@ -140,7 +140,7 @@ void TestJobQueue::onePatchPerLocation()
     QCOMPARE(fixture.claimed(agent).requestId, second);
 }
 
-void TestJobQueue::aClaimOnlyLengthensTheLifeOfItsValues()
+void TestJobQueue::claimExtendsOnlyItsOwnSoonExpiringValues()
 {
     JobFixture fixture;
     fixture.setWorkflow("wrap_ttl_approved_seconds = 3600, wrap_ttl_claimed_seconds = 600");
@@ -166,7 +166,7 @@ void TestJobQueue::expiredRequestsAreNotClaimed()
     QCOMPARE(jobState(fixture, request), u"queued 0 0"_s);
 }
 
-void TestJobQueue::claimLiftsTheWraps()
+void TestJobQueue::claimExtendsButNeverShortensWrapLifetime()
 {
     JobFixture fixture;
     const QUuid agent = fixture.mint();
@@ -184,7 +184,7 @@ void TestJobQueue::claimLiftsTheWraps()
     QCOMPARE(fixture.count("secret_wraps WHERE expires_at > now() + interval '23 hours'"), 1);
 }
 
-void TestJobQueue::renewIsBounded()
+void TestJobQueue::renewalIsCappedAtMaximumLease()
 {
     JobFixture fixture({.leaseSeconds = 60, .maxLeaseSeconds = 100});
     const QUuid agent = fixture.mint();
@@ -210,7 +210,7 @@ void TestJobQueue::renewIsBounded()
     QCOMPARE(fixture.count("audit_events WHERE action = 'job.renew'"), 0);
 }
 
-void TestJobQueue::renewNeedsTheLiveClaim()
+void TestJobQueue::renewalRequiresCurrentUnexpiredClaim()
 {
     JobFixture fixture;
     const QUuid agent = fixture.mint();
@@ -231,7 +231,7 @@ void TestJobQueue::renewNeedsTheLiveClaim()
 }
 
 /// An agent that restarts three times must not make a request fail.
-void TestJobQueue::aReleaseIsNoAttempt()
+void TestJobQueue::releaseDoesNotCountAsAttempt()
 {
     JobFixture fixture({.maxAttempts = 2});
     const QUuid agent = fixture.mint();
@@ -245,7 +245,7 @@ void TestJobQueue::aReleaseIsNoAttempt()
     }
 }
 
-void TestJobQueue::releasesAreLimited()
+void TestJobQueue::requestFailsAfterTooManyReleases()
 {
     JobFixture fixture({.maxIdleClaims = 2});
     const QUuid agent = fixture.mint();
@@ -261,7 +261,7 @@ void TestJobQueue::releasesAreLimited()
     QCOMPARE(fixture.statusOf(request), u"failed"_s);
 }
 
-void TestJobQueue::lapsedIsClaimedAgain()
+void TestJobQueue::jobWithExpiredClaimCanBeReclaimed()
 {
     JobFixture fixture;
     const QUuid agent = fixture.mint();
@@ -277,7 +277,7 @@ void TestJobQueue::lapsedIsClaimedAgain()
     QCOMPARE(jobState(fixture, request), u"claimed 0 1"_s);
 }
 
-void TestJobQueue::usedAttemptsAreLimited()
+void TestJobQueue::requestFailsAfterMaxAttempts()
 {
     JobFixture fixture({.maxAttempts = 2});
     const QUuid agent = fixture.mint();
@@ -299,7 +299,7 @@ void TestJobQueue::usedAttemptsAreLimited()
     QCOMPARE(fixture.queue.recoverLapsed(JobFixture::asSystem()), 0);
 }
 
-void TestJobQueue::unusedClaimsAreLimited()
+void TestJobQueue::requestFailsAfterTooManyUnusedClaims()
 {
     JobFixture fixture;
     const QUuid agent = fixture.mint();

@@ -37,12 +37,12 @@ private Q_SLOTS:
     void cleanup() { m_fixture.reset(); }
 
     void queuesADiscovery();
-    void refusals_data();
-    void refusals();
-    void showsJobDetailsToThoseWhoMaySeeTheRequest();
-    void filters();
-    void unknownFilters_data();
-    void unknownFilters();
+    void invalidJobIsRejectedWithFieldPointer_data();
+    void invalidJobIsRejectedWithFieldPointer();
+    void jobDetailsRequirePermissionToViewRequest();
+    void listReturnsJobsMatchingAllFilters();
+    void invalidFiltersReturn400_data();
+    void invalidFiltersReturn400();
 
 private:
     [[nodiscard]] Reply post(const QJsonObject &body)
@@ -81,7 +81,7 @@ void TestJobRoutes::queuesADiscovery()
     QCOMPARE(m_fixture->get(all + u"/x"_s, u"admin"_s).status, 400);
 }
 
-void TestJobRoutes::showsJobDetailsToThoseWhoMaySeeTheRequest()
+void TestJobRoutes::jobDetailsRequirePermissionToViewRequest()
 {
     m_fixture->addUser(u"dana"_s, {u"developer"_s});
     m_fixture->approve(m_fixture->submitPatch());
@@ -99,7 +99,7 @@ void TestJobRoutes::showsJobDetailsToThoseWhoMaySeeTheRequest()
     QCOMPARE(fieldsSeenBy(u"dana"_s), (QStringList{QString(), QString(), u"same"_s}));
 }
 
-void TestJobRoutes::refusals_data()
+void TestJobRoutes::invalidJobIsRejectedWithFieldPointer_data()
 {
     QTest::addColumn<QString>("member");
     QTest::addColumn<QJsonValue>("value");
@@ -122,7 +122,7 @@ void TestJobRoutes::refusals_data()
     row("unknown member", u"claimed_by"_s, u"x"_s, 400, u"invalid_field"_s);
 }
 
-void TestJobRoutes::refusals()
+void TestJobRoutes::invalidJobIsRejectedWithFieldPointer()
 {
     QFETCH(QString, member);
     QFETCH(QJsonValue, value);
@@ -144,7 +144,7 @@ void TestJobRoutes::refusals()
     QCOMPARE(m_fixture->count("sync_jobs"), 0);
 }
 
-void TestJobRoutes::filters()
+void TestJobRoutes::listReturnsJobsMatchingAllFilters()
 {
     const auto agent = m_fixture->mintAgent();
     const QString request = m_fixture->submitPatch();
@@ -170,7 +170,7 @@ void TestJobRoutes::filters()
     QCOMPARE(found(u"?status=queued&request_id="_s + request), QStringList());
 }
 
-void TestJobRoutes::unknownFilters_data()
+void TestJobRoutes::invalidFiltersReturn400_data()
 {
     QTest::addColumn<QString>("query");
     for (const char *query : {"status=done", "status=", "job_type=all", "agent_id=x",
@@ -178,7 +178,7 @@ void TestJobRoutes::unknownFilters_data()
         QTest::newRow(query) << QString::fromLatin1(query);
 }
 
-void TestJobRoutes::unknownFilters()
+void TestJobRoutes::invalidFiltersReturn400()
 {
     QFETCH(QString, query);
     const Reply reply = m_fixture->get(all + u'?' + query, u"admin"_s);

@@ -37,7 +37,7 @@ private:
 
 private Q_SLOTS:
 
-    void laterClaimsGetTheRecord()
+    void laterClaimsReceiveRecordedVersion()
     {
         JobFixture fixture;
         const QUuid agent = fixture.mint();
@@ -65,7 +65,7 @@ private Q_SLOTS:
     }
 
     /// The version of a secret that does not exist is an empty text.
-    void aNewSecretHasARecordToo()
+    void writeToNewSecretIsRecordedWithEmptyVersion()
     {
         JobFixture fixture;
         const QUuid agent = fixture.mint();
@@ -77,7 +77,7 @@ private Q_SLOTS:
     }
 
     /// It would have the new keys alone.
-    void aDeletedSecretIsNotCreated()
+    void retryDoesNotRecreateDeletedSecret()
     {
         JobFixture fixture({.maxAttempts = 9});
         const QUuid agent = fixture.mint();
@@ -100,7 +100,7 @@ private Q_SLOTS:
     }
 
     /// Agents of version 0.2.0 send versions of deleted secrets, and do not say so.
-    void versionsOfVaultProveNoSecret()
+    void vaultVersionAloneDoesNotImplySecretExists()
     {
         JobFixture fixture({.maxAttempts = 9});
         const QUuid agent = fixture.mint();
@@ -120,7 +120,7 @@ private Q_SLOTS:
         }
     }
 
-    void outcomes_data()
+    void outcomeShowsWhetherWriteMayHaveHappened_data()
     {
         QTest::addColumn<QStringList>("steps");
         QTest::addColumn<QString>("status");
@@ -161,7 +161,7 @@ private Q_SLOTS:
             {u"new"_s, u"fetch"_s, u"release, wrote nothing"_s, u"expire"_s}, u"expired"_s, {});
     }
 
-    void outcomes()
+    void outcomeShowsWhetherWriteMayHaveHappened()
     {
         QFETCH(QStringList, steps);
         QFETCH(QString, status);

@@ -133,7 +133,7 @@ private Q_SLOTS:
 
     void cleanup() { m_fixture.reset(); }
 
-    void aJobGoesOnlyToItsStore_data()
+    void jobIsRoutedOnlyToAgentsOfItsStore_data()
     {
         QTest::addColumn<QString>("named");
         QTest::addColumn<QString>("agents");
@@ -158,7 +158,7 @@ private Q_SLOTS:
         row("no name, and stores that only scopes name", "", "-@eu -@us", "");
     }
 
-    void aJobGoesOnlyToItsStore()
+    void jobIsRoutedOnlyToAgentsOfItsStore()
     {
         QFETCH(QString, named);
         QFETCH(QString, agents);
@@ -176,7 +176,7 @@ private Q_SLOTS:
         QTEST(takers.join(u' '), "takers");
     }
 
-    void aNameOutlivesItsAgents()
+    void jobsWaitForTheirStoreAfterItsAgentIsRevoked()
     {
         const QUuid other = started(u"-"_s);
         const QUuid dev = started(u"dev"_s);
@@ -188,7 +188,7 @@ private Q_SLOTS:
         QVERIFY(gets(started(u"dev"_s), u"dev"_s));
     }
 
-    void aJobHasTheAgentsNameForItsStore()
+    void payloadUsesStoreNameKnownToAgent()
     {
         const QUuid agent = started(u"local"_s);
         m_fixture->sql("UPDATE stores SET name = 'eu'; INSERT INTO store_aliases SELECT 'file', "
@@ -197,7 +197,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->claimed(agent).payload.value("cluster_name"_L1), u"local"_s);
     }
 
-    void aNewStoreWithAFormerNameGetsNoJobsOfTheOldOne()
+    void newStoreReusingFormerNameDoesNotGetOldStoresJobs()
     {
         const QUuid agent = started(u"-"_s);
         for (const QString &stores : {u"prod"_s, u"-+prod"_s})
@@ -209,7 +209,7 @@ private Q_SLOTS:
                     .contains(u"drop-alias"));
     }
 
-    void votersSeeNoNameThatMeansAnotherStoreNow()
+    void requestHidesStoreNameNowUsedByAnotherStore()
     {
         started(u"-"_s);
         const QUuid change = approved(inStore(JobFixture::aPatch(), u"dev"_s));
@@ -225,7 +225,7 @@ private Q_SLOTS:
         QCOMPARE(submit(undo).value().clusterName, std::nullopt);
     }
 
-    void anyNameMeansTheOnlyStoreUntilARuleNamesOne()
+    void unnamedStoreAcceptsAnyNameUntilRuleNamesAStore()
     {
         const QUuid agent = started(u"-"_s);
         const QUuid before = approved(inStore(JobFixture::aRead(), u"prdo"_s));
@@ -237,7 +237,7 @@ private Q_SLOTS:
         QVERIFY(core::textOf(submit(JobFixture::aRead()).error()).contains(u"sbctl store rename"));
     }
 
-    void aRuleThatIsRemovedOpensNoOtherStore_data()
+    void removingStoreRuleFailsRequestInsteadOfRerouting_data()
     {
         QTest::addColumn<QByteArray>("scope");
         QTest::addColumn<QByteArray>("rule");
@@ -261,7 +261,7 @@ private Q_SLOTS:
     }
 
     /// Without the last rule that names a store, every name means the store without one.
-    void aRuleThatIsRemovedOpensNoOtherStore()
+    void removingStoreRuleFailsRequestInsteadOfRerouting()
     {
         QFETCH(const QByteArray, scope);
         QFETCH(const QByteArray, rule);
@@ -281,7 +281,7 @@ private Q_SLOTS:
     }
 
     /// sb-agent sends such claims after a proxy or an old server has refused its list.
-    void aClaimWithoutStoresHasThoseOfTheHeartbeat()
+    void claimDefaultsToStoresFromHeartbeat()
     {
         const QUuid us = started(u"us"_s);
         approved(inStore(JobFixture::aRead(), u"eu"_s));
@@ -289,7 +289,7 @@ private Q_SLOTS:
     }
 
     /// Its report names the store that the agent has listed.
-    void aDiscoveryNeedsNoName()
+    void discoveryDoesNotRequireStoreName()
     {
         const QUuid eu = started(u"eu"_s);
         started(u"us"_s);
@@ -299,7 +299,7 @@ private Q_SLOTS:
         QVERIFY(gets(eu, u"eu"_s));
     }
 
-    void aRequestWithoutAStoreGetsOne_data()
+    void omittedStoreIsInferredUnlessAmbiguous_data()
     {
         QTest::addColumn<QString>("agents");
         QTest::addColumn<QByteArray>("foundIn");
@@ -324,7 +324,7 @@ private Q_SLOTS:
         row("one store for a whole scope", "eu@eu+us", "", "eu");
     }
 
-    void aRequestWithoutAStoreGetsOne()
+    void omittedStoreIsInferredUnlessAmbiguous()
     {
         QFETCH(QString, agents);
         QFETCH(QByteArray, foundIn);
@@ -341,7 +341,7 @@ private Q_SLOTS:
             QCOMPARE(made->warnings.contains(u"no_live_agent"_s), agents.isEmpty());
     }
 
-    void theRefusalNamesTheStores()
+    void ambiguousStoreErrorListsPermittedStores()
     {
         started(u"us"_s);
         started(u"eu"_s);
@@ -360,7 +360,7 @@ private Q_SLOTS:
         QCOMPARE(test::codeOf(asLimited()), u"missing_permission"_s);
     }
 
-    void aStoreIsLeftOutOnlyAfterACompleteListing()
+    void inferenceRulesOutStoreOnlyAfterCompleteDiscovery()
     {
         started(u"eu+us"_s);
         found("us");
@@ -372,7 +372,7 @@ private Q_SLOTS:
         QCOMPARE(test::codeOf(submit(JobFixture::aRead())), u"cluster_ambiguous"_s);
     }
 
-    void aRefusalRevealsNothingAboutAnotherStore()
+    void errorDoesNotLeakContentsOfOtherStores()
     {
         started(u"prod+staging"_s);
         const QUuid limited = m_fixture->addUser(u"Lim"_s);
@@ -390,7 +390,7 @@ private Q_SLOTS:
             u"staging"_s);
     }
 
-    void anEnvironmentRevealsNoStoreOutsideItsTargets_data()
+    void errorDoesNotLeakStoresOutsideEnvironment_data()
     {
         QTest::addColumn<QString>("other");
         QTest::addColumn<QByteArray>("claimed");
@@ -398,7 +398,7 @@ private Q_SLOTS:
         QTest::newRow("the target names no known store") << u"-"_s << QByteArray("dev");
     }
 
-    void anEnvironmentRevealsNoStoreOutsideItsTargets()
+    void errorDoesNotLeakStoresOutsideEnvironment()
     {
         QFETCH(const QString, other);
         QFETCH(const QByteArray, claimed);
@@ -421,7 +421,7 @@ private Q_SLOTS:
         QCOMPARE(errorText(), without);
     }
 
-    void leavingOutTheNameAvoidsNoPolicy()
+    void omittingStoreNameDoesNotBypassPolicy()
     {
         const QUuid agent = started(u"prod"_s);
         addStrictPolicy();
@@ -430,14 +430,14 @@ private Q_SLOTS:
         QCOMPARE(submit(JobFixture::aRead())->requiredApprovals, 2);
     }
 
-    void aRequestFromBeforeItsStoreFailsIfThatHasOtherRules_data()
+    void requestPredatingItsStoreFailsIfWorkflowDiffers_data()
     {
         QTest::addColumn<QString>("agent");
         QTest::newRow("with stores") << u"prod"_s;
         QTest::newRow("without stores") << u"old@prod"_s;
     }
 
-    void aRequestFromBeforeItsStoreFailsIfThatHasOtherRules()
+    void requestPredatingItsStoreFailsIfWorkflowDiffers()
     {
         QFETCH(const QString, agent);
         addStrictPolicy();
@@ -448,7 +448,7 @@ private Q_SLOTS:
         QVERIFY(failed.failureReason.contains(u"a different workflow"));
     }
 
-    void aRequestThatNoAgentMayTakeSaysSo()
+    void requestWarnsIfNoAgentServesItsStore()
     {
         const QString code = u"no_agent_for_store"_s;
         QVERIFY(!warningsOf(approved(JobFixture::aRead())).contains(code));
@@ -459,7 +459,7 @@ private Q_SLOTS:
         QVERIFY(warningsOf(misspelt.id).contains(code));
     }
 
-    void aPendingRequestHasItsStoreBeforeANewerChangeRuns()
+    void pendingRequestIsAssignedStoreBeforeNewerChangeRuns()
     {
         const QUuid older = submit(JobFixture::aPatch()).value().id;
         approved(JobFixture::aPatch());
@@ -468,7 +468,7 @@ private Q_SLOTS:
         QCOMPARE(place(), 0);
     }
 
-    void aRequestFromBeforeTheStoresFailsIfSeveralFit()
+    void requestPredatingStoresFailsIfSeveralMatch()
     {
         const auto unnamed = submit(JobFixture::aRead()).value();
         started(u"eu+us"_s);
@@ -478,7 +478,7 @@ private Q_SLOTS:
                  qPrintable(failed->progressText));
     }
 
-    void aRequestFromBeforeTheStoresFailsIfItMissesItsRule()
+    void requestPredatingStoresFailsIfItCouldBypassStoreRule()
     {
         addStrictPolicy();
         const QUuid id = approved(JobFixture::aRead());
@@ -505,7 +505,7 @@ private Q_SLOTS:
         QCOMPARE(submit(entering).value().warnings, QStringList());
     }
 
-    void aCorrectionKeepsTheStoreOfItsValues()
+    void correctionKeepsStoreOfOriginalRequest()
     {
         const auto before = submit(JobFixture::aPatch()).value();
         const auto unchanged = corrected(before.id);
@@ -520,7 +520,7 @@ private Q_SLOTS:
         QCOMPARE(corrected(after.id).clusterName, u"eu"_s);
     }
 
-    void anUndoAndAnAccessOutlastTheNamingOfTheirStore()
+    void undoAndTimedAccessStillWorkAfterStoreIsNamed()
     {
         const QUuid agent = started(u"-"_s);
         const Submission undo = undoOfAChange();
@@ -537,7 +537,7 @@ private Q_SLOTS:
         QCOMPARE(submit(undo).value().clusterName, u"eu"_s);
     }
 
-    void anUndoStaysWithTheStoreWithoutAName()
+    void undoForUnnamedStoreIsNotRoutedToAnotherStore()
     {
         const QUuid agent = started(u"-"_s);
         const Submission undo = undoOfAChange();
@@ -548,7 +548,7 @@ private Q_SLOTS:
         QVERIFY(!gets(other, u"eu"_s));
     }
 
-    void whatHasReachedAnUnknownStoreIsNotRepeated()
+    void changeWrittenToUnknownStoreCannotBeUndone()
     {
         const Submission undo = undoOfAChange();
         started(u"eu"_s);

@@ -30,7 +30,7 @@ class TestStoreTroubles : public QObject
 
 private Q_SLOTS:
 
-    void nothingCountsAgainstTheJob()
+    void storeErrorsDoNotCountTowardRetryLimits()
     {
         JobFixture fixture({.maxAttempts = 2, .maxIdleClaims = 2});
         const QUuid agent = fixture.mint();
@@ -62,7 +62,7 @@ private Q_SLOTS:
 
     /// Otherwise two agents without access to the store would pass the job back and forth without a
     /// pause.
-    void theJobWaitsEverLonger()
+    void jobBacksOffAfterRepeatedStoreErrors()
     {
         JobFixture fixture;
         const QUuid first = fixture.mint();
@@ -82,7 +82,7 @@ private Q_SLOTS:
         QVERIFY(fixture.claim(second).id.isNull());
     }
 
-    void providersAreLeftOut_data()
+    void claimSkipsExcludedProviders_data()
     {
         QTest::addColumn<QStringList>("exceptProviders");
         QTest::addColumn<QStringList>("exceptPatchesOf");
@@ -98,7 +98,7 @@ private Q_SLOTS:
         QTest::newRow("all") << QStringList{u"file"_s, u"vault"_s} << none << 0;
     }
 
-    void providersAreLeftOut()
+    void claimSkipsExcludedProviders()
     {
         QFETCH(QStringList, exceptProviders);
         QFETCH(QStringList, exceptPatchesOf);
@@ -118,7 +118,7 @@ private Q_SLOTS:
         QCOMPARE(claimed, jobs);
     }
 
-    void aNoteExplainsWhatWasLeftOut()
+    void completionNoteIsStoredAndAudited()
     {
         JobFixture fixture;
         const QUuid agent = fixture.mint();

@@ -107,7 +107,7 @@ class TestUpgradedJobs : public QObject
 
 private Q_SLOTS:
 
-    void waitingChangesGoToAbleAgentsOnly_data()
+    void upgradeMarksWaitingChangesWithRequiredAgentAbilities_data()
     {
         QTest::addColumn<int>("known");
         QTest::addColumn<bool>("isQueued");
@@ -118,7 +118,7 @@ private Q_SLOTS:
         }
     }
 
-    void waitingChangesGoToAbleAgentsOnly()
+    void upgradeMarksWaitingChangesWithRequiredAgentAbilities()
     {
         QFETCH(const int, known);
         QFETCH(const bool, isQueued);
@@ -156,7 +156,7 @@ private Q_SLOTS:
             uR"(later waits, mixed ["K"] generates, plain, removal ["K"], undo {"version_after": "4", "version_before": "3"})"_s);
     }
 
-    void databaseUsersKeepTheirStateAndALostLeaseAlertsAgain()
+    void upgradeKeepsDatabaseUserStateAndAlertsOnLostLease()
     {
         const QString url = PostgresFixture::ownerUrl(PostgresFixture::instance().freshDatabase());
         test::runSql(url, "SET client_min_messages = warning; DROP SCHEMA public CASCADE; "

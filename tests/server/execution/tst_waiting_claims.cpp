@@ -116,7 +116,7 @@ public:
 
 private Q_SLOTS:
 
-    void jobsOfOthersCostNoRoundTrips()
+    void roundTripsDoNotGrowPerUnrelatedWaitingAgent()
     {
         constexpr int bystanders = 10;
         WaitingFixture fixture;
@@ -147,7 +147,7 @@ private Q_SLOTS:
                  qPrintable(u"%1 instead of %2"_s.arg(amongOthers).arg(alone)));
     }
 
-    void jobOfItsStoreWakesAnAgent()
+    void agentWakesForJobInItsStore()
     {
         WaitingFixture fixture;
         WaitingAgent waiter = fixture.started(fileStore);
@@ -200,7 +200,7 @@ private Q_SLOTS:
         QVERIFY(second.gets(later));
     }
 
-    void timeAloneBringsWork_data()
+    void agentWakesWhenJobBecomesDueOrClaimExpires_data()
     {
         QTest::addColumn<bool>("hasStore");
         QTest::addColumn<QByteArray>("change");
@@ -215,7 +215,7 @@ private Q_SLOTS:
         }
     }
 
-    void timeAloneBringsWork()
+    void agentWakesWhenJobBecomesDueOrClaimExpires()
     {
         QFETCH(bool, hasStore);
         QFETCH(QByteArray, change);

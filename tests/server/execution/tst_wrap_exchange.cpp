@@ -44,24 +44,24 @@ class TestWrapExchange : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void fetchOnce();
-    void fetchAgainByTheSameClaim();
-    void fetchAfterALapse();
-    void strangersLearnNothing();
-    void swappedRowsAreNotOpened_data();
-    void swappedRowsAreNotOpened();
-    void kmsAwayConsumesNothing();
-    void expiredIsGone();
-    void onlyNamedKeysArePosted();
-    void laterPostTakesThePlace();
-    void dekIsGoodForOneWrapOfOneAgent();
+    void wrapCanBeFetchedOnlyOnceWithoutClaimId();
+    void sameClaimCanFetchWrapAgain();
+    void onlyNewClaimCanFetchAfterClaimExpires();
+    void agentWithoutClaimGetsNotFound();
+    void tamperedWrapsAreNotDecrypted_data();
+    void tamperedWrapsAreNotDecrypted();
+    void kmsOutageDoesNotConsumeWrap();
+    void expiredWrapCannotBeFetched();
+    void onlyRequestedKeysCanBePosted();
+    void laterPostReplacesEarlierValue();
+    void dataKeyIsSingleUseAndBoundToAgent();
     void agentCannotChooseTheKmsKey();
     void damagedEnvelopesAreRefused();
-    void kmsThatLostItsKeyCostsNothing();
-    void postNeedsTheClaim();
+    void kmsDecryptionFailureDoesNotConsumeDataKey();
+    void postRequiresCurrentClaim();
 };
 
-void TestWrapExchange::fetchOnce()
+void TestWrapExchange::wrapCanBeFetchedOnlyOnceWithoutClaimId()
 {
     JobFixture fixture;
     const QUuid agent = fixture.mint();
@@ -81,7 +81,7 @@ void TestWrapExchange::fetchOnce()
     QCOMPARE(fixture.value("SELECT attempts FROM sync_jobs"), u"1"_s);
 }
 
-void TestWrapExchange::fetchAgainByTheSameClaim()
+void TestWrapExchange::sameClaimCanFetchWrapAgain()
 {
     JobFixture fixture;
     const QUuid agent = fixture.mint();
@@ -96,7 +96,7 @@ void TestWrapExchange::fetchAgainByTheSameClaim()
     QCOMPARE(fixture.count("audit_events WHERE action = 'wrap.refetch'"), 1);
 }
 
-void TestWrapExchange::fetchAfterALapse()
+void TestWrapExchange::onlyNewClaimCanFetchAfterClaimExpires()
 {
     JobFixture fixture;
     const QUuid agent = fixture.mint();
@@ -116,7 +116,7 @@ void TestWrapExchange::fetchAfterALapse()
     QVERIFY(!fixture.exchange.fetch(JobFixture::asAgent(agent), wrap, first.claimId));
 }
 
-void TestWrapExchange::strangersLearnNothing()
+void TestWrapExchange::agentWithoutClaimGetsNotFound()
 {
     JobFixture fixture;
     const QUuid agent = fixture.mint();
@@ -144,7 +144,7 @@ void TestWrapExchange::strangersLearnNothing()
     QCOMPARE(fixture.count("secret_wraps WHERE consumed_at IS NOT NULL"), 0);
 }
 
-void TestWrapExchange::swappedRowsAreNotOpened_data()
+void TestWrapExchange::tamperedWrapsAreNotDecrypted_data()
 {
     QTest::addColumn<QByteArray>("tampering");
     const QByteArray from = " FROM secret_wraps o WHERE w.key_name = 'K' AND o.key_name = 'O'";
@@ -162,7 +162,7 @@ void TestWrapExchange::swappedRowsAreNotOpened_data()
     QTest::newRow("another KMS key") << "UPDATE secret_wraps SET kms_key_id = 'fake:2'"_ba;
 }
 
-void TestWrapExchange::swappedRowsAreNotOpened()
+void TestWrapExchange::tamperedWrapsAreNotDecrypted()
 {
     QFETCH(QByteArray, tampering);
     JobFixture fixture;
@@ -177,7 +177,7 @@ void TestWrapExchange::swappedRowsAreNotOpened()
     QCOMPARE(fixture.count("secret_wraps WHERE consumed_at IS NOT NULL"), 0);
 }
 
-void TestWrapExchange::kmsAwayConsumesNothing()
+void TestWrapExchange::kmsOutageDoesNotConsumeWrap()
 {
     JobFixture fixture;
     const QUuid agent = fixture.mint();
@@ -192,7 +192,7 @@ void TestWrapExchange::kmsAwayConsumesNothing()
     QCOMPARE(fixture.count("issued_deks"), 0);
 }
 
-void TestWrapExchange::expiredIsGone()
+void TestWrapExchange::expiredWrapCannotBeFetched()
 {
     JobFixture fixture;
     const QUuid agent = fixture.mint();
@@ -203,7 +203,7 @@ void TestWrapExchange::expiredIsGone()
              ErrorCode::WrapExpired);
 }
 
-void TestWrapExchange::onlyNamedKeysArePosted()
+void TestWrapExchange::onlyRequestedKeysCanBePosted()
 {
     JobFixture fixture;
     const QUuid agent = fixture.mint();
@@ -224,7 +224,7 @@ void TestWrapExchange::onlyNamedKeysArePosted()
              2);
 }
 
-void TestWrapExchange::laterPostTakesThePlace()
+void TestWrapExchange::laterPostReplacesEarlierValue()
 {
     JobFixture fixture;
     const QUuid agent = fixture.mint();
@@ -243,7 +243,7 @@ void TestWrapExchange::laterPostTakesThePlace()
     QVERIFY(!fixture.reveal.reveal(fixture.as(fixture.dora), request, first->wrapId));
 }
 
-void TestWrapExchange::dekIsGoodForOneWrapOfOneAgent()
+void TestWrapExchange::dataKeyIsSingleUseAndBoundToAgent()
 {
     JobFixture fixture;
     const QUuid agent = fixture.mint();
@@ -307,7 +307,7 @@ void TestWrapExchange::damagedEnvelopesAreRefused()
 
 /// An agent fails its job for good if the server blames the envelope. An error of the KMS must be
 /// reported as temporary.
-void TestWrapExchange::kmsThatLostItsKeyCostsNothing()
+void TestWrapExchange::kmsDecryptionFailureDoesNotConsumeDataKey()
 {
     JobFixture fixture;
     const QUuid agent = fixture.mint();
@@ -324,7 +324,7 @@ void TestWrapExchange::kmsThatLostItsKeyCostsNothing()
     QVERIFY(fixture.exchange.post(call, underDek(request, *dek, "v")));
 }
 
-void TestWrapExchange::postNeedsTheClaim()
+void TestWrapExchange::postRequiresCurrentClaim()
 {
     JobFixture fixture;
     const QUuid agent = fixture.mint();

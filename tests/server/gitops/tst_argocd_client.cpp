@@ -36,29 +36,29 @@ class TestArgocdClient : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void anApplication();
-    void namespacesAndOddNamesAreSent();
+    void fetchesAndParsesApplication();
+    void sendsNamespaceAndEncodesApplicationName();
     void onlyGetIsSent();
-    void lists();
-    void faults_data();
-    void faults();
-    void silenceEndsWithTheTime();
-    void certificates();
-    void addressesAreJudged();
-    void observes();
-    void aDryRunIsNoOperation();
-    void oddResponses();
+    void listsApplicationsWithOptionalProjectFilter();
+    void serverFailuresMapToErrorCodes_data();
+    void serverFailuresMapToErrorCodes();
+    void unresponsiveServerTimesOut();
+    void verifiesServerCertificateAndName();
+    void outboundNetworkRulesAreEnforced();
+    void observeRolloutCollectsResourcesAndChecksProject();
+    void dryRunSyncIsNotCountedAsOperation();
+    void malformedResponsesAreRejectedOrSanitized();
     void theProjectIsSent();
-    void severalSourcesHaveOneRevision();
+    void multipleSourceRevisionsAreCombined();
     void longTextsAreCutBetweenCharacters();
-    void largeTreesAndLists();
+    void parsesLargeTreesAndLists();
 
 private:
     const outbound::HttpsClient m_https = clientForThisMachine();
     const gitops::ReadOnlyTransport m_transport{m_https, 5s};
 };
 
-void TestArgocdClient::anApplication()
+void TestArgocdClient::fetchesAndParsesApplication()
 {
     ArgocdServer server;
     server.set(u"shop"_s, {.health = u"Progressing"_s,
@@ -81,7 +81,7 @@ void TestArgocdClient::anApplication()
     QCOMPARE(app->state.operationFinishedAt->seconds(), qint64{1780135872});
 }
 
-void TestArgocdClient::namespacesAndOddNamesAreSent()
+void TestArgocdClient::sendsNamespaceAndEncodesApplicationName()
 {
     ArgocdServer server;
     server.set(u"shop"_s, {.appNamespace = u"team-a"_s});
@@ -114,7 +114,7 @@ void TestArgocdClient::theProjectIsSent()
     QCOMPARE(server.requests().at(0).target, "/api/v1/applications/shop?project=payments"_ba);
 }
 
-void TestArgocdClient::severalSourcesHaveOneRevision()
+void TestArgocdClient::multipleSourceRevisionsAreCombined()
 {
     const auto revisionOf = [](const QJsonArray &revisions) {
         const QJsonObject sync{{u"status"_s, u"Synced"_s}, {u"revisions"_s, revisions}};
@@ -160,7 +160,7 @@ void TestArgocdClient::onlyGetIsSent()
     }
 }
 
-void TestArgocdClient::lists()
+void TestArgocdClient::listsApplicationsWithOptionalProjectFilter()
 {
     ArgocdServer server;
     const gitops::ArgocdAccess access = accessTo(server);
@@ -176,7 +176,7 @@ void TestArgocdClient::lists()
     QVERIFY(server.requests().back().target.contains("fields=items.metadata.name,"));
 }
 
-void TestArgocdClient::faults_data()
+void TestArgocdClient::serverFailuresMapToErrorCodes_data()
 {
     QTest::addColumn<int>("mood");
     QTest::addColumn<int>("code");
@@ -192,7 +192,7 @@ void TestArgocdClient::faults_data()
     row("garbage", ArgocdMood::Garbage, ErrorCode::InvalidJson, u"invalid response"_s);
 }
 
-void TestArgocdClient::faults()
+void TestArgocdClient::serverFailuresMapToErrorCodes()
 {
     QFETCH(int, mood);
     QFETCH(QString, expectedError);
@@ -214,7 +214,7 @@ void TestArgocdClient::faults()
         u"Argo CD rejected the token (401). Add the Argo CD server again with a valid token."_s);
 }
 
-void TestArgocdClient::silenceEndsWithTheTime()
+void TestArgocdClient::unresponsiveServerTimesOut()
 {
     ArgocdServer server;
     server.setMood(ArgocdMood::Silent);
@@ -224,7 +224,7 @@ void TestArgocdClient::silenceEndsWithTheTime()
     QCOMPARE(apps.error().code, ErrorCode::Unavailable);
 }
 
-void TestArgocdClient::certificates()
+void TestArgocdClient::verifiesServerCertificateAndName()
 {
     ArgocdServer server;
     gitops::ArgocdAccess access = accessTo(server);
@@ -247,7 +247,7 @@ void TestArgocdClient::certificates()
     QVERIFY(client.applications({}));
 }
 
-void TestArgocdClient::addressesAreJudged()
+void TestArgocdClient::outboundNetworkRulesAreEnforced()
 {
     ArgocdServer server;
     const gitops::ArgocdAccess access = accessTo(server);
@@ -260,7 +260,7 @@ void TestArgocdClient::addressesAreJudged()
     QVERIFY(server.requests().empty());
 }
 
-void TestArgocdClient::observes()
+void TestArgocdClient::observeRolloutCollectsResourcesAndChecksProject()
 {
     ArgocdServer server;
     test::ArgocdApp app;
@@ -290,7 +290,7 @@ void TestArgocdClient::observes()
              ErrorCode::Forbidden);
 }
 
-void TestArgocdClient::aDryRunIsNoOperation()
+void TestArgocdClient::dryRunSyncIsNotCountedAsOperation()
 {
     const auto phaseWith = [](const QByteArray &dryRun) {
         const QByteArray json =
@@ -302,7 +302,7 @@ void TestArgocdClient::aDryRunIsNoOperation()
     QCOMPARE(phaseWith("false"), u"Succeeded"_s);
 }
 
-void TestArgocdClient::oddResponses()
+void TestArgocdClient::malformedResponsesAreRejectedOrSanitized()
 {
     for (const char *json : {"", "[]", "null", "{", "{\"metadata\":{}}", "{\"metadata\":[]}",
                              "{\"metadata\":{\"name\":7}}", "{\"a\":1,\"a\":2}"})
@@ -320,7 +320,7 @@ void TestArgocdClient::oddResponses()
 }
 
 /// The answers have the size and the many unused members of real ones.
-void TestArgocdClient::largeTreesAndLists()
+void TestArgocdClient::parsesLargeTreesAndLists()
 {
     constexpr int many = 3000;
     QJsonArray nodes;

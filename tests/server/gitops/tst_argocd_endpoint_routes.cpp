@@ -36,20 +36,20 @@ private Q_SLOTS:
 
     void cleanup() { m_fixture.reset(); }
 
-    void anEndpointIsMadeAndShown();
+    void createdEndpointIsReturnedWithoutToken();
     void badEndpointsAreRefused_data();
     void badEndpointsAreRefused();
-    void environments();
-    void namesAreUniqueAmongTheLiving();
-    void switching();
-    void ifMatch();
-    void deleting();
-    void endpointPages();
-    void discovery();
-    void discoveryFails();
-    void twoMayWaitForArgocd();
-    void waitingEndsWithTheServer();
-    void postsAreRepeatable();
+    void environmentLinkIsStoredAndClearedOnDelete();
+    void namesAreUniqueAmongNonDeletedEndpoints();
+    void endpointCanBeDisabledAndEnabled();
+    void updateAndDeleteHonorIfMatch();
+    void deleteErasesTokenAndMappings();
+    void endpointListIsPagedByName();
+    void discoveryListsApplicationsAndRecordsHealth();
+    void failedDiscoveryReturns503WithCause();
+    void atMostTwoCallsWaitForArgocd();
+    void shutdownCancelsPendingArgocdCall();
+    void createHonorsIdempotencyKey();
 
 private:
     [[nodiscard]] QByteArray audited(const QByteArray &action) const
@@ -64,7 +64,7 @@ private:
     std::unique_ptr<GitopsFixture> m_fixture;
 };
 
-void TestArgocdEndpointRoutes::anEndpointIsMadeAndShown()
+void TestArgocdEndpointRoutes::createdEndpointIsReturnedWithoutToken()
 {
     const Reply made = m_fixture->post(
         endpointsPath, u"admin"_s,
@@ -138,7 +138,7 @@ void TestArgocdEndpointRoutes::badEndpointsAreRefused()
     QCOMPARE(m_fixture->count("argocd_endpoints"), 0);
 }
 
-void TestArgocdEndpointRoutes::environments()
+void TestArgocdEndpointRoutes::environmentLinkIsStoredAndClearedOnDelete()
 {
     const QString environment = m_fixture->value(
         "WITH p AS (INSERT INTO projects (name) VALUES ('shop') RETURNING id) "
@@ -157,7 +157,7 @@ void TestArgocdEndpointRoutes::environments()
                  .contains("environment_id"_L1));
 }
 
-void TestArgocdEndpointRoutes::namesAreUniqueAmongTheLiving()
+void TestArgocdEndpointRoutes::namesAreUniqueAmongNonDeletedEndpoints()
 {
     const QString id = m_fixture->addEndpoint();
     const Reply again = m_fixture->post(endpointsPath, u"admin"_s, m_fixture->endpointBody());
@@ -167,7 +167,7 @@ void TestArgocdEndpointRoutes::namesAreUniqueAmongTheLiving()
     m_fixture->addEndpoint();
 }
 
-void TestArgocdEndpointRoutes::switching()
+void TestArgocdEndpointRoutes::endpointCanBeDisabledAndEnabled()
 {
     const QString id = m_fixture->addEndpoint();
     const QString path = endpointsPath + u'/' + id + u"/enabled"_s;
@@ -192,7 +192,7 @@ void TestArgocdEndpointRoutes::switching()
              404);
 }
 
-void TestArgocdEndpointRoutes::ifMatch()
+void TestArgocdEndpointRoutes::updateAndDeleteHonorIfMatch()
 {
     const QString id = m_fixture->addEndpoint();
     const QString path = endpointsPath + u'/' + id;
@@ -209,7 +209,7 @@ void TestArgocdEndpointRoutes::ifMatch()
     QCOMPARE(m_fixture->call("DELETE", path, u"admin"_s, {}, {{"If-Match", "\"2\""}}).status, 204);
 }
 
-void TestArgocdEndpointRoutes::deleting()
+void TestArgocdEndpointRoutes::deleteErasesTokenAndMappings()
 {
     const QString id = m_fixture->addEndpoint();
     const QString mapping = m_fixture->addMapping(id);
@@ -234,7 +234,7 @@ void TestArgocdEndpointRoutes::deleting()
     QVERIFY(m_fixture->argocd.requests().empty());
 }
 
-void TestArgocdEndpointRoutes::endpointPages()
+void TestArgocdEndpointRoutes::endpointListIsPagedByName()
 {
     for (const char *name : {"c", "a", "d", "b"})
         m_fixture->addEndpoint(name);
@@ -255,7 +255,7 @@ void TestArgocdEndpointRoutes::endpointPages()
     QCOMPARE(m_fixture->get(endpointsPath + u"?name=a"_s, u"nobody"_s).status, 400);
 }
 
-void TestArgocdEndpointRoutes::discovery()
+void TestArgocdEndpointRoutes::discoveryListsApplicationsAndRecordsHealth()
 {
     m_fixture->argocd.set(u"shop"_s, {});
     m_fixture->argocd.set(u"bank"_s, {.health = u"Degraded"_s, .project = u"other"_s});
@@ -287,7 +287,7 @@ void TestArgocdEndpointRoutes::discovery()
     QCOMPARE(m_fixture->get(endpointsPath + u'/' + id, u"admin"_s).header("etag"), "\"1\""_ba);
 }
 
-void TestArgocdEndpointRoutes::discoveryFails()
+void TestArgocdEndpointRoutes::failedDiscoveryReturns503WithCause()
 {
     const QString id = m_fixture->addEndpoint();
     const QString path = endpointsPath + u'/' + id + u"/discovered-apps"_s;
@@ -342,7 +342,7 @@ void TestArgocdEndpointRoutes::discoveryFails()
     QCOMPARE(m_fixture->argocd.requests().size(), calls);
 }
 
-void TestArgocdEndpointRoutes::twoMayWaitForArgocd()
+void TestArgocdEndpointRoutes::atMostTwoCallsWaitForArgocd()
 {
     const QString path = endpointsPath + u'/' + m_fixture->addEndpoint() + u"/discovered-apps"_s;
     m_fixture->argocd.setMood(ArgocdMood::Silent);
@@ -361,7 +361,7 @@ void TestArgocdEndpointRoutes::twoMayWaitForArgocd()
     QCOMPARE(m_fixture->get(path, u"admin"_s).status, 200);
 }
 
-void TestArgocdEndpointRoutes::waitingEndsWithTheServer()
+void TestArgocdEndpointRoutes::shutdownCancelsPendingArgocdCall()
 {
     m_fixture = std::make_unique<GitopsFixture>([](config::ServerConfig &config) {
         config.gitops.httpTimeout = config.shutdownGrace = std::chrono::hours(1);
@@ -383,7 +383,7 @@ void TestArgocdEndpointRoutes::waitingEndsWithTheServer()
     QCOMPARE(m_fixture->count("argocd_endpoints WHERE last_health_error <> ''"), 0);
 }
 
-void TestArgocdEndpointRoutes::postsAreRepeatable()
+void TestArgocdEndpointRoutes::createHonorsIdempotencyKey()
 {
     const client::HttpHeaders key{{"Idempotency-Key", "once"}};
     const Reply first = m_fixture->post(endpointsPath, u"admin"_s, m_fixture->endpointBody(), key);

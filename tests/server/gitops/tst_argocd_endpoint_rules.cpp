@@ -12,7 +12,7 @@ class TestArgocdEndpointRules : public QObject
 
 private Q_SLOTS:
 
-    void baseUrl_data()
+    void validatesAndNormalizesBaseUrl_data()
     {
         QTest::addColumn<QString>("url");
         // Empty if the URL is rejected.
@@ -42,7 +42,7 @@ private Q_SLOTS:
         row("https://argocd.example.org:99999", "");
     }
 
-    void baseUrl()
+    void validatesAndNormalizesBaseUrl()
     {
         QFETCH(QString, url);
         QFETCH(QString, kept);
@@ -58,7 +58,7 @@ private Q_SLOTS:
         QVERIFY(!checkBaseUrl(url, u"/base_url"_s));
     }
 
-    void tlsServerName()
+    void validatesTlsServerName()
     {
         for (const QString &name : {u""_s, u"argocd"_s, u"argocd.example.org"_s, u"a-1.b"_s})
             QVERIFY2(checkTlsServerName(name, u"/x"_s), qPrintable(name));
@@ -67,7 +67,7 @@ private Q_SLOTS:
             QVERIFY2(!checkTlsServerName(name, u"/x"_s), qPrintable(name));
     }
 
-    void bearerToken()
+    void validatesBearerToken()
     {
         for (const std::string &token :
              {std::string("a"), std::string("eyJ.x-y_z=="), std::string(4096, 't')})

@@ -43,7 +43,7 @@ class TestGitopsAppMapping : public QObject
 
 private Q_SLOTS:
 
-    void matches_data()
+    void mappingMatchesOnlyIfAllCriteriaMatch_data()
     {
         QTest::addColumn<api::GitopsAppMapping>("rules");
         QTest::addColumn<bool>("matches");
@@ -74,7 +74,7 @@ private Q_SLOTS:
         row("empty rule", {.secretRefPrefix = QString(u""_s)}, false);
     }
 
-    void matches()
+    void mappingMatchesOnlyIfAllCriteriaMatch()
     {
         QFETCH(api::GitopsAppMapping, rules);
         QTEST(mappingMatches(mappingOf(anApplication(), rules), aPlace()), "matches");
@@ -90,14 +90,14 @@ private Q_SLOTS:
         QVERIFY(!mappingMatches({.environment = u"prod"_s}, bare));
     }
 
-    void switchedOffOrOpaqueMatchesNothing()
+    void disabledOrOpaqueIdOnlyMappingNeverMatches()
     {
         QVERIFY(!mappingMatches({.providerType = u"vault"_s, .enabled = false}, aPlace()));
         QVERIFY(!mappingMatches({.secretMappingId = project, .providerConnectionId = project},
                                 aPlace()));
     }
 
-    void checks_data()
+    void validationReportsInvalidFields_data()
     {
         QTest::addColumn<ApplicationRef>("application");
         QTest::addColumn<api::GitopsAppMapping>("rules");
@@ -145,7 +145,7 @@ private Q_SLOTS:
         ruled("project alone", {.projectId = project}, {});
     }
 
-    void checks()
+    void validationReportsInvalidFields()
     {
         QFETCH(ApplicationRef, application);
         QFETCH(api::GitopsAppMapping, rules);

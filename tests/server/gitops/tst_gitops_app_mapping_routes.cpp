@@ -28,11 +28,11 @@ private Q_SLOTS:
 
     void cleanup() { m_fixture.reset(); }
 
-    void mappings();
+    void mappingCanBeCreatedListedAndDeleted();
     void badMappingsAreRefused_data();
     void badMappingsAreRefused();
-    void sameMappingTwice();
-    void mappingPages();
+    void duplicateMappingReturns409();
+    void mappingListIsPagedByApplicationName();
 
 private:
     [[nodiscard]] QByteArray audited(const QByteArray &action) const
@@ -47,7 +47,7 @@ private:
     std::unique_ptr<GitopsFixture> m_fixture;
 };
 
-void TestGitopsAppMappingRoutes::mappings()
+void TestGitopsAppMappingRoutes::mappingCanBeCreatedListedAndDeleted()
 {
     const QString endpoint = m_fixture->addEndpoint();
     const QString project =
@@ -120,7 +120,7 @@ void TestGitopsAppMappingRoutes::badMappingsAreRefused()
     QCOMPARE(m_fixture->count("gitops_app_mappings"), 0);
 }
 
-void TestGitopsAppMappingRoutes::sameMappingTwice()
+void TestGitopsAppMappingRoutes::duplicateMappingReturns409()
 {
     const QString endpoint = m_fixture->addEndpoint();
     const QString first = m_fixture->addMapping(endpoint);
@@ -134,7 +134,7 @@ void TestGitopsAppMappingRoutes::sameMappingTwice()
     QCOMPARE(m_fixture->post(mappingsPath, u"admin"_s, body).status, 201);
 }
 
-void TestGitopsAppMappingRoutes::mappingPages()
+void TestGitopsAppMappingRoutes::mappingListIsPagedByApplicationName()
 {
     const QString endpoint = m_fixture->addEndpoint();
     for (const char *name : {"c", "a", "b"})

@@ -98,21 +98,21 @@ class TestGitopsPolling : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void batchesLeastRecentlyFirst();
+    void batchTakesLeastRecentlyPolledFirst();
     void twoServersShareTheWork();
-    void whatAKilledServerLeavesIsTakenUp();
-    void aLostClaimStoresNothing();
-    void everyEndpointHasItsShare();
-    void aSlowServerIsLeftInTime();
-    void aServerThatIsAwayIsAskedNoMore();
-    void aMalformedResponseIsTheServersFault();
-    void oneBrokenApplicationIsAloneWithIt();
-    void brokenApplicationsHoldUpNoOther();
-    void stoppingReleases();
-    void overdueOnes();
+    void expiredClaimOfKilledServerIsTakenOver();
+    void resultIsNotStoredAfterClaimIsLost();
+    void batchIsSharedFairlyBetweenEndpoints();
+    void slowArgocdEndsRoundAndReleasesClaims();
+    void failingArgocdIsSkippedForRestOfRound();
+    void malformedResponseMarksEndpointUnhealthy();
+    void brokenApplicationDoesNotMarkEndpointUnhealthy();
+    void brokenApplicationsDoNotBlockOthers();
+    void stopReleasesClaims();
+    void overdueObservationsEndAsUnverified();
 };
 
-void TestGitopsPolling::batchesLeastRecentlyFirst()
+void TestGitopsPolling::batchTakesLeastRecentlyPolledFirst()
 {
     PollFixture fixture;
     fixture.watched(4);
@@ -146,7 +146,7 @@ void TestGitopsPolling::twoServersShareTheWork()
     QCOMPARE(fixture.count("gitops_observations WHERE polls_count = 1 AND claim_id IS NULL"), 12);
 }
 
-void TestGitopsPolling::whatAKilledServerLeavesIsTakenUp()
+void TestGitopsPolling::expiredClaimOfKilledServerIsTakenOver()
 {
     PollFixture fixture;
     fixture.watched(1);
@@ -159,7 +159,7 @@ void TestGitopsPolling::whatAKilledServerLeavesIsTakenUp()
     QCOMPARE(fixture.polls("app0"), 1);
 }
 
-void TestGitopsPolling::aLostClaimStoresNothing()
+void TestGitopsPolling::resultIsNotStoredAfterClaimIsLost()
 {
     PollFixture fixture;
     const QUuid request = fixture.watched(1);
@@ -187,7 +187,7 @@ void TestGitopsPolling::aLostClaimStoresNothing()
 }
 
 /// An endpoint with many applications or slow answers delays only its own polls.
-void TestGitopsPolling::everyEndpointHasItsShare()
+void TestGitopsPolling::batchIsSharedFairlyBetweenEndpoints()
 {
     PollFixture fixture;
     fixture.map(u"small"_s, {u"lonely"_s});
@@ -199,7 +199,7 @@ void TestGitopsPolling::everyEndpointHasItsShare()
     QCOMPARE(fixture.count("gitops_observations WHERE polls_count = 1"), 3);
 }
 
-void TestGitopsPolling::aSlowServerIsLeftInTime()
+void TestGitopsPolling::slowArgocdEndsRoundAndReleasesClaims()
 {
     PollFixture fixture;
     fixture.watched(4);
@@ -216,7 +216,7 @@ void TestGitopsPolling::aSlowServerIsLeftInTime()
     QCOMPARE(fixture.count("gitops_observations WHERE last_error <> ''"), 4);
 }
 
-void TestGitopsPolling::aMalformedResponseIsTheServersFault()
+void TestGitopsPolling::malformedResponseMarksEndpointUnhealthy()
 {
     PollFixture fixture;
     fixture.watched(4);
@@ -228,7 +228,7 @@ void TestGitopsPolling::aMalformedResponseIsTheServersFault()
 }
 
 /// The broken applications are polled first. Together they look like a server that is down.
-void TestGitopsPolling::brokenApplicationsHoldUpNoOther()
+void TestGitopsPolling::brokenApplicationsDoNotBlockOthers()
 {
     PollFixture fixture;
     fixture.watched(6);
@@ -243,7 +243,7 @@ void TestGitopsPolling::brokenApplicationsHoldUpNoOther()
     QCOMPARE(fixture.count("gitops_observations WHERE polling_state = 'applied'"), 3);
 }
 
-void TestGitopsPolling::oneBrokenApplicationIsAloneWithIt()
+void TestGitopsPolling::brokenApplicationDoesNotMarkEndpointUnhealthy()
 {
     PollFixture fixture;
     fixture.watched(4);
@@ -257,7 +257,7 @@ void TestGitopsPolling::oneBrokenApplicationIsAloneWithIt()
     QCOMPARE(fixture.value("SELECT last_health_error FROM argocd_endpoints"), QString());
 }
 
-void TestGitopsPolling::aServerThatIsAwayIsAskedNoMore()
+void TestGitopsPolling::failingArgocdIsSkippedForRestOfRound()
 {
     PollFixture fixture;
     fixture.watched(4);
@@ -273,7 +273,7 @@ void TestGitopsPolling::aServerThatIsAwayIsAskedNoMore()
     QCOMPARE(fixture.count("audit_events WHERE action LIKE 'request.gitops%'"), 1);
 }
 
-void TestGitopsPolling::stoppingReleases()
+void TestGitopsPolling::stopReleasesClaims()
 {
     PollFixture fixture;
     fixture.watched(2);
@@ -289,7 +289,7 @@ void TestGitopsPolling::stoppingReleases()
     QVERIFY(fixture.value("SELECT last_health_error FROM argocd_endpoints").isEmpty());
 }
 
-void TestGitopsPolling::overdueOnes()
+void TestGitopsPolling::overdueObservationsEndAsUnverified()
 {
     PollFixture fixture;
     fixture.watched(3);

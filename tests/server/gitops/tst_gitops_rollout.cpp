@@ -37,20 +37,20 @@ private Q_SLOTS:
 
     void cleanup() { m_fixture.reset(); }
 
-    void appliedByAnOperation();
-    void aCommitAloneProvesNothing();
-    void appliedByAWorkload();
-    void settledAllAlongTakesAMinuteAndThree();
-    void failed();
-    void driftedBack();
-    void unverified();
-    void troubleIsNoVerdict();
-    void disabledWaits();
-    void deletedEnds();
-    void namespacesAndProjects();
-    void fanOut();
-    void onlyExecutedPatchesStart();
-    void theTokenIsNowhere();
+    void successfulSyncMarksRolloutApplied();
+    void newRevisionAloneDoesNotMarkRolloutApplied();
+    void newHealthyWorkloadMarksRolloutApplied();
+    void stableAppIsAppliedAfterOneMinuteAndThreePolls();
+    void syncErrorAfterChangeMarksRolloutFailed();
+    void driftBackToOldRevisionKeepsRolloutActive();
+    void timeoutMarksRolloutUnverified();
+    void argocdErrorsKeepRolloutActive();
+    void disabledEndpointPausesObservation();
+    void deletedEndpointEndsObservation();
+    void observationUsesMappedNamespaceAndProject();
+    void eachMatchingApplicationIsObservedOnce();
+    void onlyExecutedPatchesStartObservation();
+    void tokenIsNeverStoredInPlaintext();
 
 private:
     QString watched()
@@ -81,7 +81,7 @@ private:
     std::unique_ptr<GitopsFixture> m_fixture;
 };
 
-void TestGitopsRollout::appliedByAnOperation()
+void TestGitopsRollout::successfulSyncMarksRolloutApplied()
 {
     const QString id = watched();
     QJsonObject seen = m_fixture->polled(id);
@@ -110,7 +110,7 @@ void TestGitopsRollout::appliedByAnOperation()
     QCOMPARE(m_fixture->argocd.requests().size(), calls);
 }
 
-void TestGitopsRollout::aCommitAloneProvesNothing()
+void TestGitopsRollout::newRevisionAloneDoesNotMarkRolloutApplied()
 {
     const QString id = watched();
     QVERIFY(!m_fixture->polled(id).isEmpty());
@@ -124,7 +124,7 @@ void TestGitopsRollout::aCommitAloneProvesNothing()
              u"new_revision"_s);
 }
 
-void TestGitopsRollout::appliedByAWorkload()
+void TestGitopsRollout::newHealthyWorkloadMarksRolloutApplied()
 {
     const QString id = watched();
     QVERIFY(!m_fixture->polled(id).isEmpty());
@@ -137,7 +137,7 @@ void TestGitopsRollout::appliedByAWorkload()
     QCOMPARE(seen.value("observed_state"_L1).toObject().value("resource_count"_L1).toInt(), 1);
 }
 
-void TestGitopsRollout::settledAllAlongTakesAMinuteAndThree()
+void TestGitopsRollout::stableAppIsAppliedAfterOneMinuteAndThreePolls()
 {
     const QString id = watched();
     QCOMPARE(m_fixture->polled(id, 5).value("polling_state"_L1).toString(), u"active"_s);
@@ -148,7 +148,7 @@ void TestGitopsRollout::settledAllAlongTakesAMinuteAndThree()
     QCOMPARE(timeline(id, "text"_L1).last(), u"Argo CD rolled out “shop”."_s);
 }
 
-void TestGitopsRollout::failed()
+void TestGitopsRollout::syncErrorAfterChangeMarksRolloutFailed()
 {
     const QString id = watched();
     // A failure from before the patch is no evidence against it.
@@ -179,7 +179,7 @@ void TestGitopsRollout::failed()
     QCOMPARE(m_fixture->statusOf(id), u"executed"_s);
 }
 
-void TestGitopsRollout::driftedBack()
+void TestGitopsRollout::driftBackToOldRevisionKeepsRolloutActive()
 {
     const QString id = watched();
     QVERIFY(!m_fixture->polled(id, 2).isEmpty());
@@ -194,7 +194,7 @@ void TestGitopsRollout::driftedBack()
              u"operation_finished"_s);
 }
 
-void TestGitopsRollout::unverified()
+void TestGitopsRollout::timeoutMarksRolloutUnverified()
 {
     const QString id = watched();
     m_fixture->argocd.set(u"shop"_s, {.health = u"Degraded"_s});
@@ -210,7 +210,7 @@ void TestGitopsRollout::unverified()
     QCOMPARE(timeline(id, "text"_L1).last(), u"The rollout of “shop” could not be confirmed."_s);
 }
 
-void TestGitopsRollout::troubleIsNoVerdict()
+void TestGitopsRollout::argocdErrorsKeepRolloutActive()
 {
     const QString id = watched();
     m_fixture->shiftExecution(id, 3600);
@@ -234,7 +234,7 @@ void TestGitopsRollout::troubleIsNoVerdict()
     QVERIFY(!seen.contains("last_error"_L1));
 }
 
-void TestGitopsRollout::disabledWaits()
+void TestGitopsRollout::disabledEndpointPausesObservation()
 {
     const QString endpoint = m_fixture->addEndpoint();
     m_fixture->addMapping(endpoint);
@@ -251,7 +251,7 @@ void TestGitopsRollout::disabledWaits()
              u"applied"_s);
 }
 
-void TestGitopsRollout::deletedEnds()
+void TestGitopsRollout::deletedEndpointEndsObservation()
 {
     const QString endpoint = m_fixture->addEndpoint();
     m_fixture->addMapping(endpoint);
@@ -267,7 +267,7 @@ void TestGitopsRollout::deletedEnds()
     QVERIFY(timeline(m_fixture->executedPatch()).contains(u"request.gitops_observation_skipped"_s));
 }
 
-void TestGitopsRollout::namespacesAndProjects()
+void TestGitopsRollout::observationUsesMappedNamespaceAndProject()
 {
     const QString endpoint = m_fixture->addEndpoint();
     m_fixture->argocd.set(u"shop"_s, {.appNamespace = u"team-a"_s});
@@ -288,7 +288,7 @@ void TestGitopsRollout::namespacesAndProjects()
     QCOMPARE(seen.value("polling_state"_L1).toString(), u"applied"_s);
 }
 
-void TestGitopsRollout::fanOut()
+void TestGitopsRollout::eachMatchingApplicationIsObservedOnce()
 {
     const QString first = m_fixture->addEndpoint("first");
     const QString second = m_fixture->addEndpoint("second");
@@ -317,7 +317,7 @@ void TestGitopsRollout::fanOut()
     QTRY_COMPARE(m_fixture->count("gitops_observations WHERE polls_count > 1"), 3);
 }
 
-void TestGitopsRollout::onlyExecutedPatchesStart()
+void TestGitopsRollout::onlyExecutedPatchesStartObservation()
 {
     m_fixture->addMapping(m_fixture->addEndpoint());
     const auto agent = m_fixture->mintAgent();
@@ -339,7 +339,7 @@ void TestGitopsRollout::onlyExecutedPatchesStart()
     QCOMPARE(m_fixture->statusOf(id), u"executed"_s);
 }
 
-void TestGitopsRollout::theTokenIsNowhere()
+void TestGitopsRollout::tokenIsNeverStoredInPlaintext()
 {
     const QString endpoint = m_fixture->addEndpoint();
     m_fixture->addMapping(endpoint);

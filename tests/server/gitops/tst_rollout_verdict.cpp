@@ -69,14 +69,14 @@ class TestRolloutVerdict : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void judges_data();
-    void judges();
-    void withoutASoakStayingSettledProvesNothing();
+    void pollSequenceGivesExpectedVerdict_data();
+    void pollSequenceGivesExpectedVerdict();
+    void stablePollsAreNotEnoughWithoutSoakTime();
     void aNewWorkloadMustBeHealthy();
     void enumNamesRoundTrip();
 };
 
-void TestRolloutVerdict::judges_data()
+void TestRolloutVerdict::pollSequenceGivesExpectedVerdict_data()
 {
     QTest::addColumn<std::vector<Poll>>("polls");
     QTest::addColumn<int>("verdict");
@@ -165,7 +165,7 @@ void TestRolloutVerdict::judges_data()
         Waiting);
 }
 
-void TestRolloutVerdict::judges()
+void TestRolloutVerdict::pollSequenceGivesExpectedVerdict()
 {
     QFETCH(std::vector<Poll>, polls);
     QFETCH(QString, evidence);
@@ -184,7 +184,7 @@ void TestRolloutVerdict::judges()
 }
 
 /// An operator that copies secrets into the cluster usually checks them only once an hour.
-void TestRolloutVerdict::withoutASoakStayingSettledProvesNothing()
+void TestRolloutVerdict::stablePollsAreNotEnoughWithoutSoakTime()
 {
     RolloutJudgement judgement;
     for (int second = 15; second < 1800; second += 15)

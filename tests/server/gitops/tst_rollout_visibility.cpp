@@ -40,11 +40,11 @@ private Q_SLOTS:
     /// Events wait for open transactions of the whole cluster.
     void initTestCase() { test::useOwnCluster(); }
 
-    void whoMayViewARollout();
-    void nobodyElseSeesItsEvents();
+    void onlyRequesterMayViewRollout();
+    void onlyRequesterSeesRolloutEvents();
 };
 
-void TestRolloutVisibility::whoMayViewARollout()
+void TestRolloutVisibility::onlyRequesterMayViewRollout()
 {
     GitopsFixture fixture;
     const QString id = watched(fixture);
@@ -80,7 +80,7 @@ void TestRolloutVisibility::whoMayViewARollout()
 
 /// The timeline and the event stream follow the same rule. Other users see only the remaining
 /// events.
-void TestRolloutVisibility::nobodyElseSeesItsEvents()
+void TestRolloutVisibility::onlyRequesterSeesRolloutEvents()
 {
     GitopsFixture fixture;
     fixture.grant(fixture.idOf(u"developer"_s), u"approver"_s, "{}");

@@ -58,29 +58,29 @@ private Q_SLOTS:
 
     void cleanupTestCase() { m_fixture.reset(); }
 
-    void idsComeInTheOrderOfTheItems();
-    void whatIsSeenAgainIsRenewed();
-    void whatIsNotListedIsExcused();
-    void eachListedFolderStoresOnlyNearbyGaps();
+    void idsAreReturnedInItemOrder();
+    void rediscoveredSecretIsUpdatedInPlace();
+    void secretsInUnlistedFoldersAreExemptFromMissingCheck();
+    void listedFolderStoresOnlyAdjacentUnlistedPrefixes();
     void nestedFoldersAreStoredOnce();
-    void aJobHasOneLimitForAllItsPosts();
-    void oversizedLabelsAreLeftOut();
+    void folderLimitAppliesAcrossAllPostsOfJob();
+    void oversizedLabelsAreDropped();
     void longVersionsAreStoredAsHashes();
-    void oneRefTwiceInOnePost();
-    void nothingFound_data();
-    void nothingFound();
-    void badReports_data();
-    void badReports();
-    void allOrNothing();
-    void onlyInsideTheScope_data();
-    void onlyInsideTheScope();
-    void credentialsDoNotStay();
-    void twoMountsMayHoldOneName();
-    void fiftyThousandInOnePost();
-    void bodiesOverTheLimit();
+    void duplicateRefsInOnePostAreMerged();
+    void emptyReportIsRecordedAsDiscovery_data();
+    void emptyReportIsRecordedAsDiscovery();
+    void malformedReportsReturn400_data();
+    void malformedReportsReturn400();
+    void reportIsStoredAtomically();
+    void reportOutsideAgentScopeReturns403_data();
+    void reportOutsideAgentScopeReturns403();
+    void credentialsAreStrippedFromProviderConfig();
+    void sameNameInDifferentMountsIsStoredSeparately();
+    void acceptsFiftyThousandItemsInOnePost();
+    void bodyOver32MibReturns413();
 };
 
-void TestBulkRoutes::idsComeInTheOrderOfTheItems()
+void TestBulkRoutes::idsAreReturnedInItemOrder()
 {
     BrokerFixture fixture;
     const auto agent = fixture.mintAgent();
@@ -116,7 +116,7 @@ void TestBulkRoutes::idsComeInTheOrderOfTheItems()
             uR"( cluster:eu success {"count": 3, "provider_type": "vault"})"_s);
 }
 
-void TestBulkRoutes::whatIsSeenAgainIsRenewed()
+void TestBulkRoutes::rediscoveredSecretIsUpdatedInPlace()
 {
     BrokerFixture fixture;
     const auto agent = fixture.mintAgent();
@@ -148,7 +148,7 @@ void TestBulkRoutes::whatIsSeenAgainIsRenewed()
     QCOMPARE(fixture.count("secrets"), 2);
 }
 
-void TestBulkRoutes::whatIsNotListedIsExcused()
+void TestBulkRoutes::secretsInUnlistedFoldersAreExemptFromMissingCheck()
 {
     BrokerFixture fixture;
     const auto agent = fixture.mintAgent();
@@ -175,7 +175,7 @@ void TestBulkRoutes::whatIsNotListedIsExcused()
     QCOMPARE(post(R"("hr/")").status, 400);
 }
 
-void TestBulkRoutes::eachListedFolderStoresOnlyNearbyGaps()
+void TestBulkRoutes::listedFolderStoresOnlyAdjacentUnlistedPrefixes()
 {
     BrokerFixture fixture;
     const Reply reply = fixture.asAgent(
@@ -205,7 +205,7 @@ void TestBulkRoutes::nestedFoldersAreStoredOnce()
         uR"(a["aaaa", "b/", "b/c/"] b/c/1/["aaaa", "b/", "b/c/"] b/c/2/["b/"] b/c/3/["b/"])"_s);
 }
 
-void TestBulkRoutes::aJobHasOneLimitForAllItsPosts()
+void TestBulkRoutes::folderLimitAppliesAcrossAllPostsOfJob()
 {
     BrokerFixture fixture;
     const auto agent = fixture.mintAgent();
@@ -248,7 +248,7 @@ void TestBulkRoutes::longVersionsAreStoredAsHashes()
              fixture.value("SELECT 'sha256:' || encode(sha256(repeat('x', 2000)::bytea), 'hex')"));
 }
 
-void TestBulkRoutes::oversizedLabelsAreLeftOut()
+void TestBulkRoutes::oversizedLabelsAreDropped()
 {
     BrokerFixture fixture;
     const auto item = [](const QByteArray &ref, qsizetype size) {
@@ -262,7 +262,7 @@ void TestBulkRoutes::oversizedLabelsAreLeftOut()
     QCOMPARE(fixture.count("audit_events WHERE metadata ->> 'oversized_labels' = '1'"), 1);
 }
 
-void TestBulkRoutes::oneRefTwiceInOnePost()
+void TestBulkRoutes::duplicateRefsInOnePostAreMerged()
 {
     BrokerFixture fixture;
     const Reply reply = fixture.asAgent(
@@ -281,7 +281,7 @@ void TestBulkRoutes::oneRefTwiceInOnePost()
         u"2 2026-01-01"_s);
 }
 
-void TestBulkRoutes::nothingFound_data()
+void TestBulkRoutes::emptyReportIsRecordedAsDiscovery_data()
 {
     QTest::addColumn<QByteArray>("body");
     QTest::newRow("empty") << postOf("[]");
@@ -289,7 +289,7 @@ void TestBulkRoutes::nothingFound_data()
     QTest::newRow("absent") << R"({"cluster_name":"eu","provider_type":"vault"})"_ba;
 }
 
-void TestBulkRoutes::nothingFound()
+void TestBulkRoutes::emptyReportIsRecordedAsDiscovery()
 {
     QFETCH(QByteArray, body);
     BrokerFixture fixture;
@@ -302,7 +302,7 @@ void TestBulkRoutes::nothingFound()
     QCOMPARE(fixture.count("secrets"), 0);
 }
 
-void TestBulkRoutes::badReports_data()
+void TestBulkRoutes::malformedReportsReturn400_data()
 {
     QTest::addColumn<QByteArray>("body");
     QTest::addColumn<QString>("pointer");
@@ -352,7 +352,7 @@ void TestBulkRoutes::badReports_data()
         u"/items/0/created_at_source"_s);
 }
 
-void TestBulkRoutes::badReports()
+void TestBulkRoutes::malformedReportsReturn400()
 {
     QFETCH(QByteArray, body);
     QFETCH(QString, pointer);
@@ -364,7 +364,7 @@ void TestBulkRoutes::badReports()
     QCOMPARE(fixture.count("secrets"), 0);
 }
 
-void TestBulkRoutes::allOrNothing()
+void TestBulkRoutes::reportIsStoredAtomically()
 {
     BrokerFixture fixture;
     const Reply reply = fixture.asAgent(fixture.mintAgent(), "POST", bulk,
@@ -379,7 +379,7 @@ void TestBulkRoutes::allOrNothing()
     QCOMPARE(fixture.count("audit_events WHERE action = 'discovery.upsert'"), 0);
 }
 
-void TestBulkRoutes::onlyInsideTheScope_data()
+void TestBulkRoutes::reportOutsideAgentScopeReturns403_data()
 {
     QTest::addColumn<QByteArray>("scope");
     QTest::addColumn<int>("status");
@@ -392,7 +392,7 @@ void TestBulkRoutes::onlyInsideTheScope_data()
     QTest::newRow("one of the two") << R"({"cluster":"eu","provider":"file"})"_ba << 403;
 }
 
-void TestBulkRoutes::onlyInsideTheScope()
+void TestBulkRoutes::reportOutsideAgentScopeReturns403()
 {
     QFETCH(QByteArray, scope);
     QFETCH(int, status);
@@ -411,7 +411,7 @@ void TestBulkRoutes::onlyInsideTheScope()
 
 /// Every user with secret.list can read the provider configuration, so the server drops credentials
 /// from it.
-void TestBulkRoutes::credentialsDoNotStay()
+void TestBulkRoutes::credentialsAreStrippedFromProviderConfig()
 {
     BrokerFixture fixture;
     QCOMPARE(
@@ -425,7 +425,7 @@ void TestBulkRoutes::credentialsDoNotStay()
     QCOMPARE(fixture.value("SELECT provider_config FROM secrets"), uR"({"kvPrefix": "p"})"_s);
 }
 
-void TestBulkRoutes::twoMountsMayHoldOneName()
+void TestBulkRoutes::sameNameInDifferentMountsIsStoredSeparately()
 {
     BrokerFixture fixture;
     const auto agent = fixture.mintAgent();
@@ -444,7 +444,7 @@ void TestBulkRoutes::twoMountsMayHoldOneName()
     QCOMPARE(fixture.count("secrets"), 3);
 }
 
-void TestBulkRoutes::fiftyThousandInOnePost()
+void TestBulkRoutes::acceptsFiftyThousandItemsInOnePost()
 {
     BrokerFixture fixture;
     const auto agent = fixture.mintAgent();
@@ -460,7 +460,7 @@ void TestBulkRoutes::fiftyThousandInOnePost()
     QCOMPARE(fixture.count("audit_events WHERE action = 'discovery.upsert'"), 2);
 }
 
-void TestBulkRoutes::bodiesOverTheLimit()
+void TestBulkRoutes::bodyOver32MibReturns413()
 {
     BrokerFixture fixture;
     const auto agent = fixture.mintAgent();

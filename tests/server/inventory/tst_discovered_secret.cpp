@@ -21,7 +21,7 @@ private Q_SLOTS:
         QVERIFY(!api::fromName<SecretStatus>(u"Present"));
     }
 
-    void placeIsTheLocationAndWhoClaimsIt()
+    void placeOfReturnsLocationAndOwningEnvironment()
     {
         const QUuid project = QUuid::createUuid();
         const api::DiscoveredSecret secret{.clusterName = u"eu"_s,
@@ -57,7 +57,7 @@ private Q_SLOTS:
                                                                    .effectiveRef = u"web"_s}}));
     }
 
-    void foldingKeepsTheLastOfARefAndTheTimesThatOnlyAnEarlierOneKnew()
+    void mergingDuplicatesKeepsLastEntryAndFillsMissingTimes()
     {
         const sb::core::Timestamp one{1};
         const sb::core::Timestamp two{2};
@@ -78,7 +78,7 @@ private Q_SLOTS:
         QVERIFY(foldedByRef({}).empty());
     }
 
-    void onlyKnownMembersOfAProviderConfiguration()
+    void providerConfigKeepsOnlyKnownFields()
     {
         const QJsonObject config{{u"kvMount"_s, u"kv"_s},
                                  {u"kvPrefix"_s, 1},

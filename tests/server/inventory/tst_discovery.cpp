@@ -23,7 +23,7 @@ class TestDiscovery : public QObject
 
 private Q_SLOTS:
 
-    void theIntervalGrowsWithTheStoreUnlessItIsSet()
+    void defaultIntervalGrowsWithStoreSize()
     {
         using namespace std::chrono_literals;
         for (const auto &[found, interval] :
@@ -35,7 +35,7 @@ private Q_SLOTS:
         QVERIFY(discoveryInterval(600, 1h, 5000) == 10min);
     }
 
-    void payloads_data()
+    void payloadIsValidated_data()
     {
         QTest::addColumn<QByteArray>("payload");
         QTest::addColumn<QString>("pointer");
@@ -83,7 +83,7 @@ private Q_SLOTS:
             << u"/payload/target_provider_config/tagFilter"_s;
     }
 
-    void payloads()
+    void payloadIsValidated()
     {
         QFETCH(QByteArray, payload);
         QFETCH(QString, pointer);
@@ -123,7 +123,7 @@ private Q_SLOTS:
                                     .array()));
     }
 
-    void malformedTargets_data()
+    void malformedTargetsAreRejected_data()
     {
         QTest::addColumn<QByteArray>("targets");
         QTest::addColumn<QString>("words");
@@ -147,7 +147,7 @@ private Q_SLOTS:
             u"More than one target is named “a”."_s);
     }
 
-    void malformedTargets()
+    void malformedTargetsAreRejected()
     {
         QFETCH(QByteArray, targets);
         QFETCH(QString, words);

@@ -39,16 +39,16 @@ class TestDiscoverySweepers : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void secretsGoMissing();
-    void whatDiscoveryCannotSeeIsNotMissing();
-    void targetsAreQueuedOnceWhileOneWaits();
-    void anotherServersJobWillDo();
-    void twoServersAtOnce();
-    void agentsGetWhatTheyServe();
-    void differentSigningSecretsAreNoticed();
+    void staleSecretsAreMarkedMissingAfterDiscovery();
+    void secretsInUnlistedFoldersAreNotMarkedMissing();
+    void targetIsNotRequeuedWhileItsJobIsUnfinished();
+    void recentJobFromAnotherServerPreventsDuplicate();
+    void concurrentServersQueueOnlyOneJob();
+    void scheduledJobIsClaimedOnlyByAgentInScope();
+    void signingSecretMismatchBetweenServersIsDetected();
 };
 
-void TestDiscoverySweepers::secretsGoMissing()
+void TestDiscoverySweepers::staleSecretsAreMarkedMissingAfterDiscovery()
 {
     JobFixture fixture;
     fixture.sql(R"(INSERT INTO secrets (cluster_name, provider_type, secret_ref, last_seen_at)
@@ -74,7 +74,7 @@ void TestDiscoverySweepers::secretsGoMissing()
     QVERIFY(!all.list.front()->sweep().more);
 }
 
-void TestDiscoverySweepers::whatDiscoveryCannotSeeIsNotMissing()
+void TestDiscoverySweepers::secretsInUnlistedFoldersAreNotMarkedMissing()
 {
     JobFixture fixture;
     fixture.sql(
@@ -105,7 +105,7 @@ void TestDiscoverySweepers::whatDiscoveryCannotSeeIsNotMissing()
     QCOMPARE(all.list.front()->sweep().changed, 3);
 }
 
-void TestDiscoverySweepers::targetsAreQueuedOnceWhileOneWaits()
+void TestDiscoverySweepers::targetIsNotRequeuedWhileItsJobIsUnfinished()
 {
     JobFixture fixture;
     sweepers::Sweepers all;
@@ -133,7 +133,7 @@ void TestDiscoverySweepers::targetsAreQueuedOnceWhileOneWaits()
     QCOMPARE(all.list.front()->sweep().changed, 2);
 }
 
-void TestDiscoverySweepers::anotherServersJobWillDo()
+void TestDiscoverySweepers::recentJobFromAnotherServerPreventsDuplicate()
 {
     JobFixture fixture;
     sweepers::Sweepers all;
@@ -146,7 +146,7 @@ void TestDiscoverySweepers::anotherServersJobWillDo()
     QCOMPARE(all.list.front()->sweep().changed, 1);
 }
 
-void TestDiscoverySweepers::twoServersAtOnce()
+void TestDiscoverySweepers::concurrentServersQueueOnlyOneJob()
 {
     JobFixture fixture;
     for (int round = 0; round < 20; ++round) {
@@ -168,7 +168,7 @@ void TestDiscoverySweepers::twoServersAtOnce()
     QCOMPARE(fixture.count("audit_events WHERE action = 'job.enqueue'"), 20);
 }
 
-void TestDiscoverySweepers::agentsGetWhatTheyServe()
+void TestDiscoverySweepers::scheduledJobIsClaimedOnlyByAgentInScope()
 {
     JobFixture fixture;
     sweepers::Sweepers all;
@@ -182,7 +182,7 @@ void TestDiscoverySweepers::agentsGetWhatTheyServe()
 }
 
 /// Two servers share one database. A stopped third one no longer counts.
-void TestDiscoverySweepers::differentSigningSecretsAreNoticed()
+void TestDiscoverySweepers::signingSecretMismatchBetweenServersIsDetected()
 {
     JobFixture fixture;
     const storage::SigningSecrets mine{.current = "a", .previous = "none"};

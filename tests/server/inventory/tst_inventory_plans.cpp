@@ -96,7 +96,7 @@ private Q_SLOTS:
                     .maxRowsRead = maxRowsRead});
     }
 
-    void listsOfATeam()
+    void scopedSecretListsReadFewRows()
     {
         const SecretViewer project = viewerOf(u"project_id"_s, idOf("team7"));
         const SecretViewer folder = viewerOf(u"secret_ref_prefix"_s, u"team007/"_s);
@@ -128,7 +128,7 @@ private Q_SLOTS:
         });
     }
 
-    void oneSecret()
+    void singleSecretQueriesReadFewRows()
     {
         const SecretViewer project = viewerOf(u"project_id"_s, idOf("team7"));
         const QUuid id(idOf("team007/prod/1"));
@@ -144,7 +144,7 @@ private Q_SLOTS:
         });
     }
 
-    void aChangeOutside()
+    void recordingOutsideChangeReadsFewRows()
     {
         const QUuid id(idOf("team008/prod/2"));
         const std::int64_t before = rowsReadSoFar();
@@ -161,7 +161,7 @@ private Q_SLOTS:
         QVERIFY2(read > 0 && read <= maxRowsRead, qPrintable(QString::number(read)));
     }
 
-    void storesAndProjects()
+    void storeAndProjectQueriesReadFewRows()
     {
         const QUuid store(idOf("store7"));
         checkFew("a store", 105, [&](Transaction &tx) {
@@ -177,7 +177,7 @@ private Q_SLOTS:
     }
 
     /// Only the total needs all secrets.
-    void allSecretsByProject()
+    void sortingByProjectScansOnceAndPagesCorrectly()
     {
         const std::int64_t before = rowsReadSoFar();
         const auto first = listed({.all = true}, {}, {.limit = 4, .order = SecretOrder::Project});
@@ -198,7 +198,7 @@ private Q_SLOTS:
     }
 
     /// So many secrets get their environments in another way than those of a team.
-    void manySecretsHaveTheSameEnvironments()
+    void environmentAndDueFiltersCountCorrectlyAtScale()
     {
         const core::Timestamp now = core::SystemClock().now();
         QCOMPARE(listed({.all = true}, {.dueBefore = now}, {}).total, 7001);

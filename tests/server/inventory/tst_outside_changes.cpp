@@ -23,19 +23,19 @@ private Q_SLOTS:
         m_fixture.reset();
     }
 
-    void aDiscoveryNoticesChangedNewAndGoneSecrets();
-    void theNextRequestIsWarned();
-    void aPatchNoticesAnUnknownVersion();
-    void changesThroughTheBrokerAreNone();
-    void aListingBesideAWriteProvesNothing();
-    void aLateListingProvesNothing();
-    void aListingAfterAnUnknownOutcomeProvesNothing();
-    void aSecretCanBeSilenced();
-    void aListingOfAnotherDefaultMountProvesNothing();
-    void overlappingListingsWithoutAClaimAreNotNew();
-    void recreatingADeletedSecretIsNone();
-    void aListingOfGoogleMayLagForHours();
-    void anotherTimeIsAnotherVersion();
+    void discoveryDetectsChangedNewAndDeletedSecrets();
+    void nextRequestWarnsAboutOutsideChange();
+    void patchDetectsUnexpectedVersion();
+    void changesMadeThroughBrokerAreNotFlagged();
+    void listingConcurrentWithWriteIsNotFlagged();
+    void outdatedListingIsIgnored();
+    void newVersionAfterUnknownWriteOutcomeIsNotFlagged();
+    void detectionCanBeDisabledPerSecret();
+    void listingOfDifferentDefaultMountIsNotFlagged();
+    void staleListingWithoutClaimIdIsNotFlagged();
+    void recreatingDeletedSecretThroughBrokerIsNotFlagged();
+    void googleListingMayLagForHours();
+    void differentCreationTimeCountsAsNewVersion();
 
 private:
     /// Returns such as "changed shop/db, gone shop/web".
@@ -62,7 +62,7 @@ void TestOutsideChanges::init()
     QCOMPARE(noticed(), QString());
 }
 
-void TestOutsideChanges::aDiscoveryNoticesChangedNewAndGoneSecrets()
+void TestOutsideChanges::discoveryDetectsChangedNewAndDeletedSecrets()
 {
     m_agent->discover({{u"shop/db"_s, 2}, {u"shop/web"_s, 1}, {u"unwatched/db"_s, 1}});
     QCOMPARE(noticed(), u"changed shop/db, appeared shop/web"_s);
@@ -78,7 +78,7 @@ void TestOutsideChanges::aDiscoveryNoticesChangedNewAndGoneSecrets()
     QCOMPARE(m_fixture->count("outside_changes"), 3);
 }
 
-void TestOutsideChanges::theNextRequestIsWarned()
+void TestOutsideChanges::nextRequestWarnsAboutOutsideChange()
 {
     const auto warnsOf = [&](const QJsonObject &request) {
         return test::textsOf(request["warnings"_L1]).contains(u"changed_outside"_s);
@@ -89,14 +89,14 @@ void TestOutsideChanges::theNextRequestIsWarned()
     QVERIFY(!warnsOf(m_fixture->submit(patch())));
 }
 
-void TestOutsideChanges::aPatchNoticesAnUnknownVersion()
+void TestOutsideChanges::patchDetectsUnexpectedVersion()
 {
     m_fixture->change(*m_agent, patch(), secretWith(2, {u"K"_s}), secretWith(3, {u"K"_s}));
     m_agent->discover({{u"shop/db"_s, 3}});
     QCOMPARE(noticed(), u"changed shop/db"_s);
 }
 
-void TestOutsideChanges::changesThroughTheBrokerAreNone()
+void TestOutsideChanges::changesMadeThroughBrokerAreNotFlagged()
 {
     m_fixture->change(*m_agent, patch(), secretWith(1, {u"K"_s}), secretWith(2, {u"K"_s}));
     m_fixture->change(*m_agent, SecretFixture::patchOf(u"shop/new"_s, {u"K"_s}), test::noSecret(),
@@ -111,7 +111,7 @@ void TestOutsideChanges::changesThroughTheBrokerAreNone()
     QCOMPARE(noticed(), u"changed shop/db"_s);
 }
 
-void TestOutsideChanges::aListingBesideAWriteProvesNothing()
+void TestOutsideChanges::listingConcurrentWithWriteIsNotFlagged()
 {
     m_fixture->submitApproved(patch());
     const QJsonObject write = m_agent->claim(u"patch"_s);
@@ -127,7 +127,7 @@ void TestOutsideChanges::aListingBesideAWriteProvesNothing()
     QCOMPARE(noticed(), QString());
 }
 
-void TestOutsideChanges::aLateListingProvesNothing()
+void TestOutsideChanges::outdatedListingIsIgnored()
 {
     PlayedAgent slow(*m_fixture, test::servedVault(u"eu"_s, u"secret"_s));
     const QJsonObject older = slow.beginDiscovery();
@@ -138,7 +138,7 @@ void TestOutsideChanges::aLateListingProvesNothing()
     QCOMPARE(noticed(), u"changed shop/db, appeared shop/web"_s);
 }
 
-void TestOutsideChanges::aListingAfterAnUnknownOutcomeProvesNothing()
+void TestOutsideChanges::newVersionAfterUnknownWriteOutcomeIsNotFlagged()
 {
     const QString id = m_fixture->submitApproved(patch());
     const QJsonObject job = m_agent->claim(u"patch"_s);
@@ -151,7 +151,7 @@ void TestOutsideChanges::aListingAfterAnUnknownOutcomeProvesNothing()
     QCOMPARE(noticed(), u"changed shop/db"_s);
 }
 
-void TestOutsideChanges::aSecretCanBeSilenced()
+void TestOutsideChanges::detectionCanBeDisabledPerSecret()
 {
     const QString path = u"/secrets/%1/watch"_s.arg(m_fixture->secretId(u"shop/db"_s));
     QCOMPARE(m_fixture->send("PUT", path, {{u"outside_changes"_s, false}}).status, 200);
@@ -163,7 +163,7 @@ void TestOutsideChanges::aSecretCanBeSilenced()
     QCOMPARE(noticed(), u"changed shop/db"_s);
 }
 
-void TestOutsideChanges::aListingOfAnotherDefaultMountProvesNothing()
+void TestOutsideChanges::listingOfDifferentDefaultMountIsNotFlagged()
 {
     m_agent->serve(test::servedVault(u"eu"_s, u"hr"_s));
     m_agent->discover({{u"shop/pay"_s, 1}}, {{u"provider_config"_s, QJsonObject()}});
@@ -173,7 +173,7 @@ void TestOutsideChanges::aListingOfAnotherDefaultMountProvesNothing()
              u"hr"_s);
 }
 
-void TestOutsideChanges::overlappingListingsWithoutAClaimAreNotNew()
+void TestOutsideChanges::staleListingWithoutClaimIdIsNotFlagged()
 {
     const QJsonObject first = m_agent->beginDiscovery();
     const QJsonObject second = m_agent->beginDiscovery();
@@ -185,7 +185,7 @@ void TestOutsideChanges::overlappingListingsWithoutAClaimAreNotNew()
     QCOMPARE(noticed(), QString());
 }
 
-void TestOutsideChanges::recreatingADeletedSecretIsNone()
+void TestOutsideChanges::recreatingDeletedSecretThroughBrokerIsNotFlagged()
 {
     m_agent->discover({});
     m_fixture->submitApproved(patch());
@@ -195,7 +195,7 @@ void TestOutsideChanges::recreatingADeletedSecretIsNone()
     QCOMPARE(noticed(), u"gone shop/db"_s);
 }
 
-void TestOutsideChanges::aListingOfGoogleMayLagForHours()
+void TestOutsideChanges::googleListingMayLagForHours()
 {
     PlayedAgent google(*m_fixture,
                        {{u"provider_type"_s, u"gcp-sm"_s}, {u"cluster_name"_s, u"us"_s}});
@@ -211,7 +211,7 @@ void TestOutsideChanges::aListingOfGoogleMayLagForHours()
     QCOMPARE(knownAfter("4 hours"), u"present 1, missing 1"_s);
 }
 
-void TestOutsideChanges::anotherTimeIsAnotherVersion()
+void TestOutsideChanges::differentCreationTimeCountsAsNewVersion()
 {
     const auto list = [&](const QString &version, const QJsonValue &time) {
         const QJsonObject item{{u"secret_ref"_s, u"shop/db"_s},

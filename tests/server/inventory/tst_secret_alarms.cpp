@@ -116,7 +116,7 @@ private Q_SLOTS:
         m_fixture.reset();
     }
 
-    void tagsShowHowLateASecretIs()
+    void tagsShowDaysOverdueOrUntilDue()
     {
         const auto now = core::Timestamp::fromSeconds(1'800'000'000);
         const auto tags = [&](std::int64_t hours, bool mayBeEarlier = false) {
@@ -161,7 +161,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->get(u"/api/v1/secrets?sort=age"_s, u"admin"_s).status, 400);
     }
 
-    void theSummaryCountsWhatTheCallerMayList()
+    void summaryCountsOnlySecretsVisibleToCaller()
     {
         m_fixture->grant(m_fixture->addUser(u"team"_s), u"developer"_s,
                          R"({"secret_ref_prefix":"ads/"})");
@@ -188,7 +188,7 @@ private Q_SLOTS:
         QCOMPARE(summary(), u"2 overdue. 1 changed outside."_s);
     }
 
-    void aSearchSaysWhoseKeysItCannotKnow()
+    void keySearchReportsCountOfSecretsWithUnknownKeys()
     {
         m_fixture->grant(m_fixture->addUser(u"team"_s), u"developer"_s,
                          R"({"secret_ref_prefix":"shop/db"})");
@@ -203,7 +203,7 @@ private Q_SLOTS:
         QCOMPARE(note({}), QString());
     }
 
-    void onlyTheChangeThatWasSeenIsAcknowledged()
+    void acknowledgingRequiresLatestOutsideChangeAndPermission()
     {
         m_fixture->sql(
             R"(INSERT INTO roles (name, permissions) VALUES ('team', '["project.edit"]'))");
@@ -233,7 +233,7 @@ private Q_SLOTS:
         QVERIFY(mark().isString());
     }
 
-    void aChangeOfEveryKeyEndsTheMarkUntilItIsUndone()
+    void changingAllKeysClearsOutsideChangeFlagUntilUndone()
     {
         changeOutside();
         const QJsonValue noticed = mark();
@@ -252,14 +252,14 @@ private Q_SLOTS:
         QCOMPARE(mark(), noticed);
     }
 
-    void aChangeDoesNotEndTheMarkThatItSets()
+    void patchDetectingOutsideChangeLeavesItFlagged()
     {
         ++m_version;
         change(bothKeys);
         QVERIFY(mark().isString());
     }
 
-    void theHistorySaysWhoHasSeenAValue()
+    void historyShowsWhoRevealedWhichKeys()
     {
         const QString id = read({});
         QCOMPARE(newestEntry()[u"text"], u"developer can still reveal “A” and “B”."_s);
@@ -284,7 +284,7 @@ private Q_SLOTS:
                  u"developer did not see any values. The secret did not contain “X”."_s);
     }
 
-    void theHistorySaysWhatAChangeHasDone()
+    void historyListsChangedAddedAndRemovedKeys()
     {
         const QString id = change({}, SecretFixture::removing(u"X"_s));
         QCOMPARE(newestEntry()[u"text"],
@@ -294,7 +294,7 @@ private Q_SLOTS:
         QCOMPARE(newestEntry()[u"text"], u"developer changed “A”, added “C”, and removed “B”."_s);
     }
 
-    void theHistorySaysWhatItLacks()
+    void historyNoteMentionsHiddenAndArchivedRequests()
     {
         m_fixture->grant(m_fixture->addUser(u"lead"_s, {u"developer"_s}), u"approver"_s,
                          R"({"secret_ref_prefix":"shop/"})");
@@ -311,7 +311,7 @@ private Q_SLOTS:
         QCOMPARE(note(u"auditor"_s), u"Requests from before 2020-01-01 (UTC) were archived."_s);
     }
 
-    void theAuditTrailCanLeaveOutTheStepsOfJobs()
+    void auditLogCanOmitJobSteps()
     {
         const QString id = read({u"A"_s});
         const QString wrap = m_fixture->value("SELECT id FROM secret_wraps");

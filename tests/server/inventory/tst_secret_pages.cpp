@@ -44,27 +44,27 @@ private Q_SLOTS:
         m_fixture.reset();
     }
 
-    void detailsShowPlaceKeysAndApprovers();
-    void theHistoryHasChangeReadAndUndo();
-    void theHistoryHasOnlyRequestsThatTheCallerMaySee();
+    void detailsShowLocationKeysAndApprovers();
+    void historyListsChangesReadsAndUndos();
+    void historyListsOnlyRequestsVisibleToCaller();
     void requestsAndAuditEventsAreFilteredBySecret();
-    void anAgentThatFindsTheKnownVersionNeedsNoKeys();
+    void knownKeysAreKeptIfVersionIsUnchanged();
     void theSearchFindsKeys();
     void searchesIgnoreTheCaseOfAllLetters();
-    void aNameWithSignsWaitsForAnAgentThatCanTakeIt();
-    void onlyAnAgentThatCanTakeTheNameInspectsIt();
-    void aSecretOfAServiceOfAwsCanOnlyBeRead();
-    void aSearchWithVeryManyLettersHasASmallTable();
-    void aSearchAlsoTakesItsWordsLiterally();
-    void detailsShowThatNoRequestCanHaveTheName();
-    void theOwnDateComesBeforeTheStoresAndTheAge();
-    void anExpiryInGoogleMakesASecretDueOnlyEarlier();
-    void onlyNewValuesRenewASecret();
-    void anUndoRestoresTheOwnDate();
-    void anUndoOverwritesOnlyTheChangeByHandOfWhichItHasWarned();
-    void aMinimumAgeIsMarkedAsSuch();
-    void theDateOfAPatchCountsOnceItIsExecuted();
-    void aTeamSetsOnlyItsOwnDates();
+    void nameWithSpecialCharactersWaitsForCapableAgent();
+    void onlyCapableAgentInspectsNameWithSpecialCharacters();
+    void awsManagedSecretIsReadOnly();
+    void caseFoldingTableStaysSmallForManyDistinctLetters();
+    void searchMatchesPercentEscapesAndDoubleSlashesLiterally();
+    void detailsExplainWhyNameCannotBeRequested();
+    void ownDueDateOverridesStoreExpiryAndMaxAge();
+    void googleExpiryCanOnlyMoveDueDateEarlier();
+    void onlyNewValuesResetDueDate();
+    void undoRestoresPreviousDueDate();
+    void undoOverwritesOnlyOutsideChangeItWarnedAbout();
+    void inexactAgeIsShownAsLowerBound();
+    void dueDateOfPatchAppliesOnlyAfterExecution();
+    void dueDateAndMonitoringAreEditableOnlyWithinScope();
 
 private:
     QString change(const QStringList &keys, const QJsonObject &more = {})
@@ -126,7 +126,7 @@ void TestSecretPages::init()
     m_path = u"/secrets/"_s + m_secret;
 }
 
-void TestSecretPages::detailsShowPlaceKeysAndApprovers()
+void TestSecretPages::detailsShowLocationKeysAndApprovers()
 {
     change({u"A"_s});
     const QJsonValue strict =
@@ -147,7 +147,7 @@ void TestSecretPages::detailsShowPlaceKeysAndApprovers()
     QVERIFY(details["may_request"_L1].toBool() && !details["may_edit"_L1].toBool());
 }
 
-void TestSecretPages::theHistoryHasChangeReadAndUndo()
+void TestSecretPages::historyListsChangesReadsAndUndos()
 {
     const QString changed = change({u"A"_s, u"B"_s});
     readA();
@@ -177,7 +177,7 @@ void TestSecretPages::theHistoryHasChangeReadAndUndo()
              QStringList{changed});
 }
 
-void TestSecretPages::theHistoryHasOnlyRequestsThatTheCallerMaySee()
+void TestSecretPages::historyListsOnlyRequestsVisibleToCaller()
 {
     change({u"A"_s});
     m_fixture->addUser(u"colleague"_s, {u"developer"_s});
@@ -211,7 +211,7 @@ void TestSecretPages::requestsAndAuditEventsAreFilteredBySecret()
     QVERIFY(!events.contains(other.toLatin1()));
 }
 
-void TestSecretPages::anAgentThatFindsTheKnownVersionNeedsNoKeys()
+void TestSecretPages::knownKeysAreKeptIfVersionIsUnchanged()
 {
     m_fixture->inspect(*m_agent, m_secret, secretWith(1, {u"URL"_s}));
     const auto keysAfter = [&](const QString &version) {
@@ -270,7 +270,7 @@ void TestSecretPages::searchesIgnoreTheCaseOfAllLetters()
              QStringList());
 }
 
-void TestSecretPages::aNameWithSignsWaitsForAnAgentThatCanTakeIt()
+void TestSecretPages::nameWithSpecialCharactersWaitsForCapableAgent()
 {
     const QString name = u"shop/no#1?100%\\x"_s;
     const QString id =
@@ -289,7 +289,7 @@ void TestSecretPages::aNameWithSignsWaitsForAnAgentThatCanTakeIt()
     QCOMPARE(job["payload"_L1]["target_secret_ref"_L1].toString(), name);
 }
 
-void TestSecretPages::onlyAnAgentThatCanTakeTheNameInspectsIt()
+void TestSecretPages::onlyCapableAgentInspectsNameWithSpecialCharacters()
 {
     m_agent->discover({{u"odd/no#1"_s, 1}});
     const QString id = m_fixture->read(u"/secrets?search=odd"_s)["items"_L1][0]["id"_L1].toString();
@@ -306,7 +306,7 @@ void TestSecretPages::onlyAnAgentThatCanTakeTheNameInspectsIt()
     QCOMPARE(job["payload"_L1]["secret_ref"_L1].toString(), u"odd/no#1"_s);
 }
 
-void TestSecretPages::aSecretOfAServiceOfAwsCanOnlyBeRead()
+void TestSecretPages::awsManagedSecretIsReadOnly()
 {
     const auto inAws = [](QJsonObject body) {
         body.insert(u"target_provider_type"_s, u"aws-sm"_s);
@@ -322,7 +322,7 @@ void TestSecretPages::aSecretOfAServiceOfAwsCanOnlyBeRead()
     QCOMPARE(m_fixture->trySubmit(SecretFixture::patchOf(u"rds!db-1"_s, {u"A"_s})).status, 201);
 }
 
-void TestSecretPages::aSearchWithVeryManyLettersHasASmallTable()
+void TestSecretPages::caseFoldingTableStaysSmallForManyDistinctLetters()
 {
     QString name;
     for (char16_t letter = u'Ѐ'; letter < u'Ӏ'; ++letter) {
@@ -338,7 +338,7 @@ void TestSecretPages::aSearchWithVeryManyLettersHasASmallTable()
                  QStringList{name});
 }
 
-void TestSecretPages::aSearchAlsoTakesItsWordsLiterally()
+void TestSecretPages::searchMatchesPercentEscapesAndDoubleSlashesLiterally()
 {
     const QString escaped = u"literal/x%41"_s;
     const QString doubled = u"literal//y"_s;
@@ -351,7 +351,7 @@ void TestSecretPages::aSearchAlsoTakesItsWordsLiterally()
     QCOMPARE(found("literal//y"), QStringList{doubled});
 }
 
-void TestSecretPages::detailsShowThatNoRequestCanHaveTheName()
+void TestSecretPages::detailsExplainWhyNameCannotBeRequested()
 {
     const std::map<QString, QString> rules{{u"shop/a%2Fb"_s, u"percent-encoded characters"_s},
                                            {u"shop/..\\hr"_s, u"backslashes"_s},
@@ -374,7 +374,7 @@ void TestSecretPages::detailsShowThatNoRequestCanHaveTheName()
     }
 }
 
-void TestSecretPages::theOwnDateComesBeforeTheStoresAndTheAge()
+void TestSecretPages::ownDueDateOverridesStoreExpiryAndMaxAge()
 {
     // Details decide in C++, and lists in SQL.
     const auto isDueIn = [&](int days) {
@@ -405,7 +405,7 @@ void TestSecretPages::theOwnDateComesBeforeTheStoresAndTheAge()
     QVERIFY(isDueIn(90));
 }
 
-void TestSecretPages::anExpiryInGoogleMakesASecretDueOnlyEarlier()
+void TestSecretPages::googleExpiryCanOnlyMoveDueDateEarlier()
 {
     m_agent = std::make_unique<PlayedAgent>(
         *m_fixture, QJsonObject{{u"provider_type"_s, u"gcp-sm"_s}, {u"cluster_name"_s, u"us"_s}});
@@ -424,7 +424,7 @@ void TestSecretPages::anExpiryInGoogleMakesASecretDueOnlyEarlier()
     }
 }
 
-void TestSecretPages::onlyNewValuesRenewASecret()
+void TestSecretPages::onlyNewValuesResetDueDate()
 {
     list({{u"updated_at_source"_s, inDays(-1)}});
     QCOMPARE(dueInDays(), 10);
@@ -440,7 +440,7 @@ void TestSecretPages::onlyNewValuesRenewASecret()
     QCOMPARE(dueInDays(), 88);
 }
 
-void TestSecretPages::anUndoRestoresTheOwnDate()
+void TestSecretPages::undoRestoresPreviousDueDate()
 {
     QCOMPARE(m_fixture->send("PUT", m_path + u"/due"_s, {{u"due_at"_s, inDays(5)}}).status, 200);
     const QString renewal = change({u"A"_s}, {{u"due_at"_s, inDays(365)}});
@@ -450,7 +450,7 @@ void TestSecretPages::anUndoRestoresTheOwnDate()
     QCOMPARE(daysUntil(m_fixture->details(m_secret).value("changed_at"_L1)), -80);
 }
 
-void TestSecretPages::anUndoOverwritesOnlyTheChangeByHandOfWhichItHasWarned()
+void TestSecretPages::undoOverwritesOnlyOutsideChangeItWarnedAbout()
 {
     const QString changed = change({u"A"_s});
     ++m_version;
@@ -476,7 +476,7 @@ void TestSecretPages::anUndoOverwritesOnlyTheChangeByHandOfWhichItHasWarned()
     }
 }
 
-void TestSecretPages::aMinimumAgeIsMarkedAsSuch()
+void TestSecretPages::inexactAgeIsShownAsLowerBound()
 {
     const auto doubts = [&] {
         int count = 0;
@@ -498,7 +498,7 @@ void TestSecretPages::aMinimumAgeIsMarkedAsSuch()
     QVERIFY(!m_fixture->details(m_secret).contains("changed_text"_L1));
 }
 
-void TestSecretPages::theDateOfAPatchCountsOnceItIsExecuted()
+void TestSecretPages::dueDateOfPatchAppliesOnlyAfterExecution()
 {
     m_fixture->submit(SecretFixture::patchOf(u"shop/db"_s, {u"B"_s}, {{u"due_at"_s, inDays(500)}}));
     QCOMPARE(dueInDays(), 10);
@@ -517,7 +517,7 @@ void TestSecretPages::theDateOfAPatchCountsOnceItIsExecuted()
     QCOMPARE(dueInDays(), 90);
 }
 
-void TestSecretPages::aTeamSetsOnlyItsOwnDates()
+void TestSecretPages::dueDateAndMonitoringAreEditableOnlyWithinScope()
 {
     m_fixture->sql(R"(INSERT INTO roles (name, permissions) VALUES ('team', '["project.edit"]'))");
     m_fixture->grant(m_fixture->addUser(u"ours"_s, {u"developer"_s}), u"team"_s,

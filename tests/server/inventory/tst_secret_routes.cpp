@@ -68,22 +68,22 @@ private Q_SLOTS:
 
     void cleanupTestCase() { m_fixture.reset(); }
 
-    void itemHasExactlyThePublishedMembers();
-    void filters_data();
-    void filters();
-    void badQueries_data();
-    void badQueries();
-    void pagesMeetEachOther();
-    void aSearchHasAllMatchesWhereverTheyStand();
+    void itemHasExactlyTheDocumentedFields();
+    void listReturnsSecretsMatchingFilters_data();
+    void listReturnsSecretsMatchingFilters();
+    void invalidQueriesReturn400_data();
+    void invalidQueriesReturn400();
+    void paginationHasNoGapsOrDuplicates();
+    void searchPagesThroughWidelySpacedMatches();
     void offsetsStillWork();
-    void scopedGrantsSeeTheirs_data();
-    void scopedGrantsSeeTheirs();
-    void environmentsDecideWhoseASecretIs();
-    void unknownOnes();
-    void withoutThePermission();
+    void scopedGrantShowsOnlySecretsInScope_data();
+    void scopedGrantShowsOnlySecretsInScope();
+    void environmentTargetsDetermineSecretOwnership();
+    void unknownIdReturns404AndMalformedIdReturns400();
+    void listAndGetRequireLoginAndPermission();
 };
 
-void TestSecretRoutes::itemHasExactlyThePublishedMembers()
+void TestSecretRoutes::itemHasExactlyTheDocumentedFields()
 {
     BrokerFixture &fixture = *m_fixture;
     const Reply list = fixture.get(secrets + u"?label=tier:gold"_s, u"developer"_s);
@@ -118,7 +118,7 @@ void TestSecretRoutes::itemHasExactlyThePublishedMembers()
     QCOMPARE(odd.object().value(u"items").toArray().first()[u"labels"], QJsonValue(QJsonObject()));
 }
 
-void TestSecretRoutes::filters_data()
+void TestSecretRoutes::listReturnsSecretsMatchingFilters_data()
 {
     QTest::addColumn<QString>("query");
     QTest::addColumn<QStringList>("refs");
@@ -156,7 +156,7 @@ void TestSecretRoutes::filters_data()
     row("label=team:pay%22%7D", {});
 }
 
-void TestSecretRoutes::filters()
+void TestSecretRoutes::listReturnsSecretsMatchingFilters()
 {
     QFETCH(QString, query);
     QFETCH(QStringList, refs);
@@ -171,7 +171,7 @@ void TestSecretRoutes::filters()
     QCOMPARE(reply.object().value(u"total").toInt(), refs.size());
 }
 
-void TestSecretRoutes::badQueries_data()
+void TestSecretRoutes::invalidQueriesReturn400_data()
 {
     QTest::addColumn<QString>("query");
     for (const char *query :
@@ -180,7 +180,7 @@ void TestSecretRoutes::badQueries_data()
         QTest::newRow(query) << QString::fromLatin1(query);
 }
 
-void TestSecretRoutes::badQueries()
+void TestSecretRoutes::invalidQueriesReturn400()
 {
     QFETCH(QString, query);
     BrokerFixture &fixture = *m_fixture;
@@ -191,7 +191,7 @@ void TestSecretRoutes::badQueries()
              query.left(query.indexOf(u'=')));
 }
 
-void TestSecretRoutes::pagesMeetEachOther()
+void TestSecretRoutes::paginationHasNoGapsOrDuplicates()
 {
     BrokerFixture fixture;
     seedSecrets(fixture);
@@ -226,7 +226,7 @@ void TestSecretRoutes::pagesMeetEachOther()
 }
 
 /// Dense matches and sparse ones take different statements.
-void TestSecretRoutes::aSearchHasAllMatchesWhereverTheyStand()
+void TestSecretRoutes::searchPagesThroughWidelySpacedMatches()
 {
     BrokerFixture fixture;
     fixture.sql(R"(INSERT INTO secrets (cluster_name, provider_type, secret_ref)
@@ -257,7 +257,7 @@ void TestSecretRoutes::offsetsStillWork()
     QCOMPARE(refsOf(fixture.get(secrets + u"?offset=7"_s, u"developer"_s)), QStringList());
 }
 
-void TestSecretRoutes::scopedGrantsSeeTheirs_data()
+void TestSecretRoutes::scopedGrantShowsOnlySecretsInScope_data()
 {
     QTest::addColumn<QByteArray>("scope");
     QTest::addColumn<QStringList>("refs");
@@ -278,7 +278,7 @@ void TestSecretRoutes::scopedGrantsSeeTheirs_data()
     row(R"({"cluster_name":7})", {});
 }
 
-void TestSecretRoutes::scopedGrantsSeeTheirs()
+void TestSecretRoutes::scopedGrantShowsOnlySecretsInScope()
 {
     QFETCH(QByteArray, scope);
     QFETCH(QStringList, refs);
@@ -304,7 +304,7 @@ void TestSecretRoutes::scopedGrantsSeeTheirs()
 
 /// A secret belongs to the environment with the longest matching prefix. Without a match it belongs
 /// to no environment.
-void TestSecretRoutes::environmentsDecideWhoseASecretIs()
+void TestSecretRoutes::environmentTargetsDetermineSecretOwnership()
 {
     BrokerFixture fixture;
     seedSecrets(fixture);
@@ -340,7 +340,7 @@ void TestSecretRoutes::environmentsDecideWhoseASecretIs()
              first);
 }
 
-void TestSecretRoutes::unknownOnes()
+void TestSecretRoutes::unknownIdReturns404AndMalformedIdReturns400()
 {
     BrokerFixture fixture;
     QCOMPARE(
@@ -353,7 +353,7 @@ void TestSecretRoutes::unknownOnes()
     QCOMPARE(empty.body, R"({"items":[],"total":0})"_ba);
 }
 
-void TestSecretRoutes::withoutThePermission()
+void TestSecretRoutes::listAndGetRequireLoginAndPermission()
 {
     BrokerFixture fixture;
     fixture.addUser(u"stranger"_s);

@@ -192,14 +192,14 @@ class TestSecretRulesSql : public QObject
 
 private Q_SLOTS:
 
-    void environmentsAndDueDatesAgree_data()
+    void sqlAndCppAgreeOnEnvironmentsAndDueDates_data()
     {
         QTest::addColumn<QString>("source");
         QTest::newRow("all secrets") << u"placed_secrets"_s;
         QTest::newRow("some secrets") << u"sb_placed_secrets(ARRAY(SELECT id FROM secrets))"_s;
     }
 
-    void environmentsAndDueDatesAgree()
+    void sqlAndCppAgreeOnEnvironmentsAndDueDates()
     {
         QFETCH(QString, source);
         QRandomGenerator random = test::seededGenerator();
@@ -224,7 +224,7 @@ private Q_SLOTS:
         QVERIFY(sources == everySource);
     }
 
-    void aGapBelongsToTheEnvironmentOfItsSecret()
+    void monitoringGapIsAttributedToSecretsEnvironment()
     {
         QRandomGenerator random = test::seededGenerator();
         const test::TestDatabase db;
@@ -249,7 +249,7 @@ private Q_SLOTS:
         QVERIFY(gaps > 0 && gaps < rows.size());
     }
 
-    void placesOfLocksAgree()
+    void sqlAndCppAgreeOnLockedLocations()
     {
         QRandomGenerator random = test::seededGenerator();
         const test::TestDatabase db;

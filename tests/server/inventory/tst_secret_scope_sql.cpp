@@ -157,7 +157,7 @@ class TestSecretScopeSql : public QObject
 
 private Q_SLOTS:
 
-    void listAndRuleAgree()
+    void sqlListMatchesCppScopeCheck()
     {
         const unsigned given = qEnvironmentVariable("SB_TEST_SEED").toUInt();
         const unsigned seed = given ? given : std::random_device()();
@@ -199,7 +199,7 @@ private Q_SLOTS:
         QVERIFY2(listed > 300 && hidden > 300, qPrintable(u"%1 %2"_s.arg(listed).arg(hidden)));
     }
 
-    void narrowedTokensSeeNothing()
+    void tokenWithoutListPermissionCannotSeeSecrets()
     {
         domain::Caller identity = lister({{}});
         QVERIFY(services::secretViewerOf(identity).all);

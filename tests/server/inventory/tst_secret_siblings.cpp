@@ -69,7 +69,7 @@ private Q_SLOTS:
 
     void cleanup() { m_fixture.reset(); }
 
-    void siblingsStayInTheirProjectAndTheStoresOfItsTargets()
+    void siblingsAreLimitedToSameProjectAndTargetedStores()
     {
         QCOMPARE(siblingsOf("eu:shop/prod/db"),
                  u"eu:shop/dev/db us:shop/dev/db us:shop/staging/db"_s);
@@ -84,13 +84,13 @@ private Q_SLOTS:
         QCOMPARE(siblingsOf("us:shop/staging/mail"), QString());
     }
 
-    void aSecretThatOnlyARequestHasNamedIsNoSibling()
+    void secretKnownOnlyFromRequestIsNotSibling()
     {
         m_fixture->sql("UPDATE secrets SET status = 'unknown' WHERE secret_ref = 'shop/dev/db'");
         QCOMPARE(siblingsOf("eu:shop/prod/db"), u"us:shop/staging/db"_s);
     }
 
-    void onlyTheRightToListShowsASibling()
+    void viewingSiblingsRequiresListPermission()
     {
         const QString &list = model::permissions::secretList;
         for (const QString &permission : model::allPermissions())
@@ -106,7 +106,7 @@ private Q_SLOTS:
         }
     }
 
-    void aScopeCoversASiblingAsItCoversTheSecret_data()
+    void siblingsAreFilteredByGrantScope_data()
     {
         QTest::addColumn<QByteArray>("scope");
         QTest::addColumn<QString>("siblings");
@@ -118,7 +118,7 @@ private Q_SLOTS:
         QTest::newRow("other mount") << R"({"kv_mount":"old"})"_ba << QString();
     }
 
-    void aScopeCoversASiblingAsItCoversTheSecret()
+    void siblingsAreFilteredByGrantScope()
     {
         QFETCH(QByteArray, scope);
         QFETCH(QString, siblings);

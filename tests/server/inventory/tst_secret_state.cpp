@@ -320,7 +320,7 @@ private Q_SLOTS:
         QCOMPARE(prefixOf(u"gcp-sm"_s, u"shop"_s), u"shop"_s);
     }
 
-    void theStateFollowsTheValue_data()
+    void reportsUpdateKnownVersionAndAge_data()
     {
         QTest::addColumn<ReportSteps>("steps");
         QTest::addColumn<QString>("last");
@@ -331,7 +331,7 @@ private Q_SLOTS:
         addUndoCases();
     }
 
-    void theStateFollowsTheValue()
+    void reportsUpdateKnownVersionAndAge()
     {
         QFETCH(ReportSteps, steps);
         KnownState state;
@@ -358,7 +358,7 @@ private Q_SLOTS:
         QTEST(text, "last");
     }
 
-    void responsesMayDifferInTheTimeOfAVersion()
+    void versionTimestampToleranceDependsOnStoreType()
     {
         const auto isChange = [](const QString &type, std::int64_t laterMicros) {
             const KnownState known{.status = api::SecretState::Present,
@@ -378,7 +378,7 @@ private Q_SLOTS:
         QVERIFY(!isChange(u"aws-sm"_s, 60'000'000));
     }
 
-    void aForgottenStoreLeavesNoAge()
+    void ageIsResetAfterStoreWasForgotten()
     {
         const KnownState forgotten{.version = {.name = u"1"_s, .hasOlderValue = true},
                                    .dates = {.age = {.changedAt = onDay(-400), .isExact = true}}};

@@ -14,12 +14,12 @@ class TestStoreHealth : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void theRule();
-    void aWrongMountIsNamedAndItsCorrectionIsDiscovered();
-    void aNewAgentIsNotOnline();
+    void healthIsDerivedFromAgentsAndDiscovery();
+    void wrongMountIsReportedAndFixingItTriggersDiscovery();
+    void newAgentIsNotOnlineUntilFirstHeartbeat();
 };
 
-void TestStoreHealth::theRule()
+void TestStoreHealth::healthIsDerivedFromAgentsAndDiscovery()
 {
     struct Row
     {
@@ -86,7 +86,7 @@ void TestStoreHealth::theRule()
     }
 }
 
-void TestStoreHealth::aWrongMountIsNamedAndItsCorrectionIsDiscovered()
+void TestStoreHealth::wrongMountIsReportedAndFixingItTriggersDiscovery()
 {
     // The time between two discoveries is an hour.
     BrokerFixture fixture(test::withPeriodicWork);
@@ -116,7 +116,7 @@ void TestStoreHealth::aWrongMountIsNamedAndItsCorrectionIsDiscovered()
     QVERIFY(health().startsWith(u"offline"));
 }
 
-void TestStoreHealth::aNewAgentIsNotOnline()
+void TestStoreHealth::newAgentIsNotOnlineUntilFirstHeartbeat()
 {
     BrokerFixture fixture;
     const auto agent = fixture.mintAgent();

@@ -90,7 +90,7 @@ private Q_SLOTS:
         QTest::newRow("the older store has the agent") << true;
     }
 
-    void theHistoryOfTheOlderStoreIsLeftAlone()
+    void mergeDoesNotRewriteOlderStoresHistory()
     {
         for (const bool keepsServedName : {true, false}) {
             SplitStore split;
@@ -122,7 +122,7 @@ private Q_SLOTS:
         }
     }
 
-    void aClaimedChangeEndsInTheMergedStore()
+    void claimedChangeCompletesInMergedStore()
     {
         SplitStore split;
         split.former->discover({{u"shop/db"_s, 1}});
@@ -140,7 +140,7 @@ private Q_SLOTS:
         QCOMPARE(QJsonValue(split.current->claim(u"patch"_s))[u"payload"][u"request_id"], waiting);
     }
 
-    void aClaimedDiscoveryEndsInTheMergedStore()
+    void claimedDiscoveryCompletesInMergedStore()
     {
         SplitStore split;
         split.former->discover({{u"shop/db"_s, 1}, {u"shop/gone"_s, 1}});
@@ -178,7 +178,7 @@ private Q_SLOTS:
         QCOMPARE(split.schedule(), 0);
     }
 
-    void noJobIsScheduledForTheStoreThatIsGone()
+    void jobIsNotScheduledForStoreRemovedByMerge()
     {
         SplitStore split;
         const QUuid newer(split.value("SELECT id FROM stores ORDER BY created_at DESC LIMIT 1"));
@@ -214,7 +214,7 @@ private Q_SLOTS:
         QCOMPARE(nextMount(), u"kv"_s);
     }
 
-    void theSettingsAreThoseOfTheServedStore()
+    void mergeKeepsSettingsOfStoreWithActiveAgent()
     {
         for (const bool isForgotten : {false, true}) {
             SplitStore split;
@@ -236,7 +236,7 @@ private Q_SLOTS:
         }
     }
 
-    void formerAgentsStayFormer()
+    void mergeDoesNotReactivateFormerAgents()
     {
         SplitStore split;
         const QJsonObject idle = servedVault(u"idle"_s, u"kv"_s);

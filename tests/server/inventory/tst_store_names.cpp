@@ -142,7 +142,7 @@ private Q_SLOTS:
         QVERIFY(m_fixture->read(pathOf("eu"))["name_note"_L1].toString().contains(u"store rename"));
     }
 
-    void aNameThatARuleUsesNeedsTheRightsForRules()
+    void renamingToNameUsedByRuleRequiresRulePermissions()
     {
         const PlayedAgent agent(*m_fixture, vaultCalled("dev"));
         needTwoApprovals(u"cluster_name"_s, u"prod"_s);
@@ -152,7 +152,7 @@ private Q_SLOTS:
         QCOMPARE(rename("dev", u"test"_s, false, u"otto"_s).status, 200);
     }
 
-    void anAliasGoesToNoOtherAgentUntilItIsDropped()
+    void otherAgentsCannotUseAliasUntilItIsDropped()
     {
         PlayedAgent own(*m_fixture, vaultCalled("prod"));
         QCOMPARE(rename("prod", u"eu"_s).status, 200);
@@ -177,7 +177,7 @@ private Q_SLOTS:
         own.claim(u"patch"_s);
     }
 
-    void theOnlyStoreGetsTheNameThatAllItsAgentsReport()
+    void unnamedStoreAdoptsNameOnceAllAgentsReportIt()
     {
         PlayedAgent one(*m_fixture, vaultCalled(""));
         PlayedAgent two(*m_fixture, vaultCalled(""));
@@ -191,7 +191,7 @@ private Q_SLOTS:
         QCOMPARE(historyIn("prod"), 1);
     }
 
-    void agentsThatDisagreeNameNoStore()
+    void storeStaysUnnamedWhileAgentsDisagree()
     {
         PlayedAgent one(*m_fixture, vaultCalled(""));
         PlayedAgent two(*m_fixture, vaultCalled(""));
@@ -205,7 +205,7 @@ private Q_SLOTS:
         QCOMPARE(names(), QStringList{u"prod"_s});
     }
 
-    void twoStoresBecomeOneOnlyOnAnAdministratorsWord()
+    void storesMergeOnlyOnExplicitAdminRequest()
     {
         PlayedAgent former(*m_fixture, vaultCalled(""));
         m_fixture->change(former, changeIn(""), test::noSecret(), secretWith(1, {u"K"_s}));
@@ -226,7 +226,7 @@ private Q_SLOTS:
         QCOMPARE(QJsonValue(next.claim(u"patch"_s))["payload"_L1]["request_id"_L1], waiting);
     }
 
-    void aMergeLetsNoRequestPassTheRulesOfTheOtherStore()
+    void mergeDoesNotLetRequestBypassOtherStoresRules()
     {
         const PlayedAgent former(*m_fixture, vaultCalled("old"));
         PlayedAgent next(*m_fixture, vaultCalled("prod"));
@@ -239,7 +239,7 @@ private Q_SLOTS:
         QVERIFY(m_fixture->request(waiting)[u"failure_reason"].toString().endsWith(u"request."));
     }
 
-    void aMergeLetsNoRequestPassATargetOfTheOtherStore()
+    void mergeDoesNotLetRequestBypassOtherStoresEnvironment()
     {
         const PlayedAgent former(*m_fixture, vaultCalled("prod"));
         PlayedAgent next(*m_fixture, vaultCalled("prod-eu"));
@@ -253,7 +253,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->statusOf(unowned), u"failed"_s);
     }
 
-    void aMergeEndsNoAlarm()
+    void mergeKeepsOutsideChangeFlag()
     {
         PlayedAgent former(*m_fixture, vaultCalled("prod"));
         PlayedAgent next(*m_fixture, vaultCalled("prod-eu"));
@@ -273,7 +273,7 @@ private Q_SLOTS:
             u"marked this as expected on "_s));
     }
 
-    void theStoreWithoutANameIsChosenForCertain()
+    void unnamedStoreCanBeSelectedExplicitly()
     {
         PlayedAgent prod(*m_fixture, vaultCalled("prod"));
         prod.discover({{u"shop/db"_s, 1}});
@@ -298,7 +298,7 @@ private Q_SLOTS:
         QVERIFY(m_fixture->trySubmit(changeIn("")).body.contains("no unnamed store"));
     }
 
-    void noneOfSeveralNamedStoresStandsInForTheUnnamedOne()
+    void requestForUnnamedStoreFailsIfSeveralStoresAreAllNamed()
     {
         PlayedAgent prod(*m_fixture, vaultCalled("prod"));
         PlayedAgent dev(*m_fixture, vaultCalled("dev"));
@@ -330,7 +330,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->submit(changeIn("")).value("cluster_name"_L1), u"prod"_s);
     }
 
-    void anAgentThatTakesAnyNameIsWarnedOfOnceARuleNamesAStore()
+    void agentWithoutStoresShowsWarningOnceRuleNamesAStore()
     {
         const PlayedAgent prod(*m_fixture, vaultCalled("prod"));
         const auto silent = m_fixture->mintAgent("{}");
@@ -370,7 +370,7 @@ private Q_SLOTS:
         QCOMPARE(historyIn(""), 1);
     }
 
-    void aTargetKeepsTheAliasOfAForgottenStore()
+    void targetStillMatchesAliasOfForgottenStore()
     {
         const PlayedAgent agent(*m_fixture, vaultCalled("prod"));
         revoke(agent);
@@ -383,7 +383,7 @@ private Q_SLOTS:
         QCOMPARE(request["target_scope"_L1]["environment"_L1].toString(), u"prod"_s);
     }
 
-    void aChangeInOneStoreExplainsNoneInAnother()
+    void changeInOneStoreDoesNotMaskOutsideChangeInAnother()
     {
         PlayedAgent prod(*m_fixture, vaultCalled("prod"));
         PlayedAgent staging(*m_fixture, vaultCalled("staging"));

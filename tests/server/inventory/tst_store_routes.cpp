@@ -124,17 +124,17 @@ class TestStoreRoutes : public QObject
 
 private Q_SLOTS:
     void aStoreShowsItsAgentsAndSecrets();
-    void noMountIsFilledInUntilAgentsAgree();
-    void aChangedMountCountsOnceItIsConfirmed();
-    void onlyAnUnusedMountIsCorrectedWithoutAPerson();
+    void defaultMountIsNotAppliedUntilAgentsAgree();
+    void newDefaultMountAppliesOnlyAfterConfirmation();
+    void defaultMountIsUpdatedAutomaticallyOnlyIfUnused();
     void aStoreWithoutAgentsCanBeForgotten();
-    void aNewStoreIsDiscoveredUntilThatIsSwitchedOff();
+    void newStoreIsDiscoveredAutomaticallyUntilDisabled();
     void aLargeStoreIsDiscoveredLessOften();
-    void aStoresOwnIntervalComesBeforeTheSetting();
-    void aDiscoveryThatTheStoreHasStoppedWaitsForTheInterval();
-    void aStoreWithoutANameNeedsTheAbility();
+    void perStoreDiscoveryIntervalOverridesServerSetting();
+    void throttledDiscoveryWaitsForNextInterval();
+    void discoveringUnnamedStoreRequiresNewerAgent();
     void onlyAFinishedDiscoveryMakesSecretsMissing();
-    void whatAnAgentMayNotListIsANote();
+    void unlistableFoldersAreReportedAndNotMarkedMissing();
     void anAgentListsOneStoreAtATime();
     void mountsNamedByTargetsAreDiscovered();
     void mountsFailIndependently();
@@ -172,7 +172,7 @@ void TestStoreRoutes::aStoreShowsItsAgentsAndSecrets()
     QCOMPARE(fixture.count("audit_events WHERE action = 'store.create'"), 1);
 }
 
-void TestStoreRoutes::noMountIsFilledInUntilAgentsAgree()
+void TestStoreRoutes::defaultMountIsNotAppliedUntilAgentsAgree()
 {
     SecretFixture fixture;
     PlayedAgent older(fixture, servedVault(u"eu"_s, {}));
@@ -200,7 +200,7 @@ void TestStoreRoutes::noMountIsFilledInUntilAgentsAgree()
     QCOMPARE(mountOfNewRequest(fixture), u"secret"_s);
 }
 
-void TestStoreRoutes::aChangedMountCountsOnceItIsConfirmed()
+void TestStoreRoutes::newDefaultMountAppliesOnlyAfterConfirmation()
 {
     SecretFixture fixture;
     PlayedAgent agent(fixture, servedVault(u"eu"_s, u"secret"_s));
@@ -224,7 +224,7 @@ void TestStoreRoutes::aChangedMountCountsOnceItIsConfirmed()
     QCOMPARE(fixture.count("audit_events WHERE metadata ->> 'previous_mount' = 'secret'"), 1);
 }
 
-void TestStoreRoutes::onlyAnUnusedMountIsCorrectedWithoutAPerson()
+void TestStoreRoutes::defaultMountIsUpdatedAutomaticallyOnlyIfUnused()
 {
     SecretFixture fixture;
     PlayedAgent agent(fixture, servedVault(u"eu"_s, u"kv"_s));
@@ -288,7 +288,7 @@ void TestStoreRoutes::aStoreWithoutAgentsCanBeForgotten()
         404);
 }
 
-void TestStoreRoutes::aNewStoreIsDiscoveredUntilThatIsSwitchedOff()
+void TestStoreRoutes::newStoreIsDiscoveredAutomaticallyUntilDisabled()
 {
     SecretFixture fixture(withQuickDiscoveries);
     PlayedAgent agent(fixture, servedVault(u"eu"_s, u"secret"_s));
@@ -335,7 +335,7 @@ void TestStoreRoutes::aLargeStoreIsDiscoveredLessOften()
     QCOMPARE(waiting(), 1);
 }
 
-void TestStoreRoutes::aStoresOwnIntervalComesBeforeTheSetting()
+void TestStoreRoutes::perStoreDiscoveryIntervalOverridesServerSetting()
 {
     SecretFixture fixture(withQuickDiscoveries);
     PlayedAgent agent(fixture, servedVault(u"eu"_s, u"secret"_s));
@@ -363,7 +363,7 @@ void TestStoreRoutes::aStoresOwnIntervalComesBeforeTheSetting()
     QTRY_COMPARE(jobs(), 2);
 }
 
-void TestStoreRoutes::aDiscoveryThatTheStoreHasStoppedWaitsForTheInterval()
+void TestStoreRoutes::throttledDiscoveryWaitsForNextInterval()
 {
     SecretFixture fixture([](config::ServerConfig &config) { config.hasPeriodicWork = true; });
     PlayedAgent throttled(fixture, servedVault(u"eu"_s, u"secret"_s));
@@ -381,7 +381,7 @@ void TestStoreRoutes::aDiscoveryThatTheStoreHasStoppedWaitsForTheInterval()
     QCOMPARE(fixture.count("sync_jobs WHERE scope_cluster = 'eu' AND status <> 'expired'"), 0);
 }
 
-void TestStoreRoutes::aStoreWithoutANameNeedsTheAbility()
+void TestStoreRoutes::discoveringUnnamedStoreRequiresNewerAgent()
 {
     SecretFixture fixture(withQuickDiscoveries);
     PlayedAgent older(fixture, servedVault({}, u"secret"_s), {u"versions"_s});
@@ -431,7 +431,7 @@ void TestStoreRoutes::onlyAFinishedDiscoveryMakesSecretsMissing()
     QVERIFY(!firstStore(fixture).contains("discovery_note"_L1));
 }
 
-void TestStoreRoutes::whatAnAgentMayNotListIsANote()
+void TestStoreRoutes::unlistableFoldersAreReportedAndNotMarkedMissing()
 {
     SecretFixture fixture;
     PlayedAgent agent(fixture, servedVault(u"eu"_s, u"secret"_s));

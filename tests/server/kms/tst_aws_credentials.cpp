@@ -18,18 +18,18 @@ class TestAwsCredentials : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void ofASession();
-    void ofTheSharedFile();
-    void aFileWithoutTheProfileEndsNoSearch();
-    void ofAWebIdentity();
-    void ofTheContainer();
-    void ofTheMachine();
+    void sendsSessionToken();
+    void readsSharedFileOnlyIfPrivate();
+    void missingProfileFallsThroughUnlessExplicitlyNamed();
+    void getsCredentialsFromWebIdentityToken();
+    void getsCredentialsFromContainerEndpoint();
+    void getsCredentialsFromInstanceMetadata();
     void aRefusalIncludesItsReason_data();
     void aRefusalIncludesItsReason();
-    void none();
-    void keptOnesServeToTheirEnd();
-    void refusedOnesAreReadAgain();
-    void theyComeInTimeOrNotAtAll();
+    void failsWithoutCallingKmsIfCredentialsAreMissing();
+    void cachedCredentialsAreUsedWhileRefreshFails();
+    void rejectedCredentialsAreReloaded();
+    void slowCredentialSourceTimesOut();
 };
 
 namespace {
@@ -74,7 +74,7 @@ const QByteArray serviceResponse =
 
 } // namespace
 
-void TestAwsCredentials::ofASession()
+void TestAwsCredentials::sendsSessionToken()
 {
     const Seen seen = seenWith(
         [](aws::CredentialSettings &from) { from.sessionToken = secretBytesOf("session"); },
@@ -83,7 +83,7 @@ void TestAwsCredentials::ofASession()
     QCOMPARE(seen.session, "session"_ba);
 }
 
-void TestAwsCredentials::ofTheSharedFile()
+void TestAwsCredentials::readsSharedFileOnlyIfPrivate()
 {
     const QTemporaryDir dir;
     QFile file(dir.filePath(u"credentials"_s));
@@ -103,7 +103,7 @@ void TestAwsCredentials::ofTheSharedFile()
 }
 
 /// Common on a machine with an instance role and an old credentials file.
-void TestAwsCredentials::aFileWithoutTheProfileEndsNoSearch()
+void TestAwsCredentials::missingProfileFallsThroughUnlessExplicitlyNamed()
 {
     const QTemporaryDir dir;
     QFile file(dir.filePath(u"credentials"_s));
@@ -128,7 +128,7 @@ void TestAwsCredentials::aFileWithoutTheProfileEndsNoSearch()
     QVERIFY(!seenWith(insist, "session", quick).isSigned);
 }
 
-void TestAwsCredentials::ofAWebIdentity()
+void TestAwsCredentials::getsCredentialsFromWebIdentityToken()
 {
     const QTemporaryDir dir;
     QFile token(dir.filePath(u"token"_s));
@@ -159,7 +159,7 @@ void TestAwsCredentials::ofAWebIdentity()
     QCOMPARE(sts.requests().size(), 1U);
 }
 
-void TestAwsCredentials::ofTheContainer()
+void TestAwsCredentials::getsCredentialsFromContainerEndpoint()
 {
     ScriptedHttpServer container([](const ScriptedRequest &request) -> ScriptedResponse {
         if (request.target != "/v2/credentials/1" || request.header("authorization") != "proof")
@@ -177,7 +177,7 @@ void TestAwsCredentials::ofTheContainer()
     QCOMPARE(container.requests().size(), 1U);
 }
 
-void TestAwsCredentials::ofTheMachine()
+void TestAwsCredentials::getsCredentialsFromInstanceMetadata()
 {
     ScriptedHttpServer machine([](const ScriptedRequest &request) -> ScriptedResponse {
         if (request.method == "PUT" && request.target == "/latest/api/token" &&
@@ -256,7 +256,7 @@ void TestAwsCredentials::aRefusalIncludesItsReason()
     QVERIFY2(found.error().message.endsWith(expectedError), qPrintable(found.error().message));
 }
 
-void TestAwsCredentials::none()
+void TestAwsCredentials::failsWithoutCallingKmsIfCredentialsAreMissing()
 {
     ScriptedHttpServer aws([](const ScriptedRequest &) { return json("{}"); });
     config::AwsKmsSettings settings = settingsFor(aws);
@@ -294,7 +294,7 @@ config::AwsKmsSettings settingsFor(const ScriptedHttpServer &aws,
 
 /// Cached credentials stay in use until they expire if the source returns no new ones. Other
 /// callers do not wait while one call queries the source.
-void TestAwsCredentials::keptOnesServeToTheirEnd()
+void TestAwsCredentials::cachedCredentialsAreUsedWhileRefreshFails()
 {
     std::atomic<int> asked = 0;
     ScriptedHttpServer container([&](const ScriptedRequest &) -> ScriptedResponse {
@@ -321,7 +321,7 @@ void TestAwsCredentials::keptOnesServeToTheirEnd()
     QCOMPARE(asked.load(), 2);
 }
 
-void TestAwsCredentials::refusedOnesAreReadAgain()
+void TestAwsCredentials::rejectedCredentialsAreReloaded()
 {
     const QTemporaryDir dir;
     const QString path = dir.filePath(u"credentials"_s);
@@ -354,7 +354,7 @@ void TestAwsCredentials::refusedOnesAreReadAgain()
 }
 
 /// The deadline of a call includes the time to fetch credentials.
-void TestAwsCredentials::theyComeInTimeOrNotAtAll()
+void TestAwsCredentials::slowCredentialSourceTimesOut()
 {
     ScriptedHttpServer container([](const ScriptedRequest &) -> ScriptedResponse {
         return {.body = serviceResponse, .delay = 1500ms};

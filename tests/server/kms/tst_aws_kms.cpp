@@ -13,11 +13,11 @@ class TestAwsKms : public QObject
 
 private Q_SLOTS:
     void wrapsAndUnwraps();
-    void rowsNameTheirKey_data();
-    void rowsNameTheirKey();
-    void errorResponses_data();
-    void errorResponses();
-    void throttlingIsOutlasted();
+    void malformedOrForeignKeyIdIsRejected_data();
+    void malformedOrForeignKeyIdIsRejected();
+    void awsErrorsMapToErrorCodes_data();
+    void awsErrorsMapToErrorCodes();
+    void throttledCallIsRetried();
 };
 
 void TestAwsKms::wrapsAndUnwraps()
@@ -53,7 +53,7 @@ void TestAwsKms::wrapsAndUnwraps()
              R"({"CiphertextBlob":")" + wrapped.toBase64() + R"(","KeyId":")" + arn + "\"}");
 }
 
-void TestAwsKms::rowsNameTheirKey_data()
+void TestAwsKms::malformedOrForeignKeyIdIsRejected_data()
 {
     QTest::addColumn<QString>("keyId");
     for (const char *id : {"", "fake:1", "aws-kms:", "aws-kms:eu-central-1",
@@ -62,7 +62,7 @@ void TestAwsKms::rowsNameTheirKey_data()
         QTest::addRow("%s", id) << QString::fromLatin1(id);
 }
 
-void TestAwsKms::rowsNameTheirKey()
+void TestAwsKms::malformedOrForeignKeyIdIsRejected()
 {
     QFETCH(QString, keyId);
     ScriptedHttpServer aws([](const ScriptedRequest &) { return json("{}"); });
@@ -71,7 +71,7 @@ void TestAwsKms::rowsNameTheirKey()
     QVERIFY(aws.requests().empty());
 }
 
-void TestAwsKms::errorResponses_data()
+void TestAwsKms::awsErrorsMapToErrorCodes_data()
 {
     QTest::addColumn<int>("status");
     QTest::addColumn<QByteArray>("body");
@@ -90,7 +90,7 @@ void TestAwsKms::errorResponses_data()
     QTest::newRow("moved") << 307 << ""_ba << false;
 }
 
-void TestAwsKms::errorResponses()
+void TestAwsKms::awsErrorsMapToErrorCodes()
 {
     QFETCH(int, status);
     QFETCH(QByteArray, body);
@@ -103,7 +103,7 @@ void TestAwsKms::errorResponses()
              isForeign ? ErrorCode::InvalidValue : ErrorCode::Unavailable);
 }
 
-void TestAwsKms::throttlingIsOutlasted()
+void TestAwsKms::throttledCallIsRetried()
 {
     std::atomic<int> calls = 0;
     ScriptedHttpServer aws([&](const ScriptedRequest &) {

@@ -72,8 +72,8 @@ class TestKmsFaults : public QObject
 
 private Q_SLOTS:
     void cleanup();
-    void nothingIsLost_data();
-    void nothingIsLost();
+    void valuesSurviveKeyServiceFailure_data();
+    void valuesSurviveKeyServiceFailure();
     void startIsRefusedWithoutTheKey_data();
     void startIsRefusedWithoutTheKey();
 
@@ -106,7 +106,7 @@ void TestKmsFaults::cleanup()
     m_services.have(Fault::None);
 }
 
-void TestKmsFaults::nothingIsLost_data()
+void TestKmsFaults::valuesSurviveKeyServiceFailure_data()
 {
     QTest::addColumn<KmsBackend>("backend");
     QTest::addColumn<Fault>("fault");
@@ -127,7 +127,7 @@ void TestKmsFaults::nothingIsLost_data()
     }
 }
 
-void TestKmsFaults::nothingIsLost()
+void TestKmsFaults::valuesSurviveKeyServiceFailure()
 {
     QFETCH(KmsBackend, backend);
     QFETCH(Fault, fault);

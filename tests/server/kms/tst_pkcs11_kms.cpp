@@ -36,25 +36,25 @@ private Q_SLOTS:
     void initTestCase();
     void init();
     void wrapsAndUnwraps();
-    void wrapsDifferByTheirIv();
-    void aCloudHsmHasItsOwnRules();
-    void aWriteProtectedTokenIsEnough();
-    void changedBytesAreRefused();
-    void keysAreNamedByTheRow();
-    void anotherTokensRowsAreRefused();
-    void whatIsMissing_data();
-    void whatIsMissing();
-    void manyThreads();
-    void awayAndBack();
-    void aModuleThatWasEndedIsStartedAgain();
+    void eachWrapUsesUniqueIv();
+    void worksWithCloudHsmRestrictions();
+    void worksWithWriteProtectedToken();
+    void tamperedWrappedKeyIsRejected();
+    void decryptUsesStoredKeyIdAfterRotation();
+    void keyIdOfAnotherTokenIsRejected();
+    void wrongModuleTokenPinOrKeyReportsUnavailable_data();
+    void wrongModuleTokenPinOrKeyReportsUnavailable();
+    void concurrentCallsSucceed();
+    void recoversAfterTokenIsRemovedAndRestored();
+    void finalizedModuleIsReinitialized();
     void aWrongPinIsTriedOnce();
-    void onlyAWrongPinIsAWrongPin();
-    void aSlowFirstLogInIsWaitedFor_data();
-    void aSlowFirstLogInIsWaitedFor();
+    void checkPinFailsForWrongPinButNotMissingToken();
+    void checkPinWaitsForSlowFirstLogin_data();
+    void checkPinWaitsForSlowFirstLogin();
     void recoversFromAMalformedResponse();
-    void aHangingModuleIsGivenUp();
-    void callsThatAreLostKeepNobodyOut();
-    void aHangingModuleKeepsNobodyFromEnding();
+    void callsToHangingModuleTimeOut();
+    void hungCallsDoNotBlockLaterCalls();
+    void hangingModuleDoesNotBlockDestructor();
 
 private:
     [[nodiscard]] config::Pkcs11Settings settings() const;
@@ -101,7 +101,7 @@ void TestPkcs11Kms::wrapsAndUnwraps()
     QVERIFY(second.decryptDataKey(made->wrapped, made->keyId));
 }
 
-void TestPkcs11Kms::wrapsDifferByTheirIv()
+void TestPkcs11Kms::eachWrapUsesUniqueIv()
 {
     kms::Pkcs11Kms kms(settings(), m_random, patient);
     QSet<QByteArray> ivs;
@@ -112,7 +112,7 @@ void TestPkcs11Kms::wrapsDifferByTheirIv()
 
 /// AWS CloudHSM has no read-only sessions, and accepts only IVs that it creates. Any HSM with the
 /// key can decrypt the result.
-void TestPkcs11Kms::aCloudHsmHasItsOwnRules()
+void TestPkcs11Kms::worksWithCloudHsmRestrictions()
 {
     m_hsm.become(SoftHsm::Mood::Cloud);
     kms::Pkcs11Kms kms(m_hsm.settings(), m_random, patient);
@@ -129,7 +129,7 @@ void TestPkcs11Kms::aCloudHsmHasItsOwnRules()
     m_hsm.become(SoftHsm::Mood::Well);
 }
 
-void TestPkcs11Kms::aWriteProtectedTokenIsEnough()
+void TestPkcs11Kms::worksWithWriteProtectedToken()
 {
     m_hsm.become(SoftHsm::Mood::WriteProtected);
     kms::Pkcs11Kms kms(m_hsm.settings(), m_random, patient);
@@ -138,7 +138,7 @@ void TestPkcs11Kms::aWriteProtectedTokenIsEnough()
     QVERIFY2(made, qPrintable(made ? QString() : made.error().internal));
 }
 
-void TestPkcs11Kms::changedBytesAreRefused()
+void TestPkcs11Kms::tamperedWrappedKeyIsRejected()
 {
     kms::Pkcs11Kms kms(settings(), m_random, patient);
     const auto made = kms.generateDataKey();
@@ -154,7 +154,7 @@ void TestPkcs11Kms::changedBytesAreRefused()
     QVERIFY(kms.decryptDataKey(made->wrapped, made->keyId));
 }
 
-void TestPkcs11Kms::keysAreNamedByTheRow()
+void TestPkcs11Kms::decryptUsesStoredKeyIdAfterRotation()
 {
     kms::Pkcs11Kms before(settings(), m_random, patient);
     const auto made = before.generateDataKey();
@@ -166,7 +166,7 @@ void TestPkcs11Kms::keysAreNamedByTheRow()
              ErrorCode::InvalidValue);
 }
 
-void TestPkcs11Kms::anotherTokensRowsAreRefused()
+void TestPkcs11Kms::keyIdOfAnotherTokenIsRejected()
 {
     kms::Pkcs11Kms kms(settings(), m_random, patient);
     const auto made = kms.generateDataKey();
@@ -176,7 +176,7 @@ void TestPkcs11Kms::anotherTokensRowsAreRefused()
              ErrorCode::Unavailable);
 }
 
-void TestPkcs11Kms::whatIsMissing_data()
+void TestPkcs11Kms::wrongModuleTokenPinOrKeyReportsUnavailable_data()
 {
     QTest::addColumn<QString>("module");
     QTest::addColumn<QString>("token");
@@ -191,7 +191,7 @@ void TestPkcs11Kms::whatIsMissing_data()
     QTest::newRow("short key") << SoftHsm::goodModule() << u"broker"_s << "1234"_ba << u"short"_s;
 }
 
-void TestPkcs11Kms::whatIsMissing()
+void TestPkcs11Kms::wrongModuleTokenPinOrKeyReportsUnavailable()
 {
     QFETCH(QString, module);
     QFETCH(QString, token);
@@ -208,7 +208,7 @@ void TestPkcs11Kms::whatIsMissing()
     QVERIFY(!made.error().internal.contains(QString::fromLatin1(pin)));
 }
 
-void TestPkcs11Kms::manyThreads()
+void TestPkcs11Kms::concurrentCallsSucceed()
 {
     kms::Pkcs11Kms kms(settings(), m_random, patient);
     std::atomic<int> good = 0;
@@ -228,7 +228,7 @@ void TestPkcs11Kms::manyThreads()
 }
 
 /// Simulates an HSM without power by moving its files away for a while.
-void TestPkcs11Kms::awayAndBack()
+void TestPkcs11Kms::recoversAfterTokenIsRemovedAndRestored()
 {
     kms::Pkcs11Kms kms(settings(), m_random, patient);
     const auto made = kms.generateDataKey();
@@ -252,7 +252,7 @@ void TestPkcs11Kms::awayAndBack()
 }
 
 /// Some modules need a new C_Initialize after they lose their HSM.
-void TestPkcs11Kms::aModuleThatWasEndedIsStartedAgain()
+void TestPkcs11Kms::finalizedModuleIsReinitialized()
 {
     kms::Pkcs11Kms kms(settings(), m_random, patient);
     const auto made = kms.generateDataKey();
@@ -282,7 +282,7 @@ void TestPkcs11Kms::aWrongPinIsTriedOnce()
 }
 
 /// At its start the server treats only a wrong PIN as final. Other errors may go away.
-void TestPkcs11Kms::onlyAWrongPinIsAWrongPin()
+void TestPkcs11Kms::checkPinFailsForWrongPinButNotMissingToken()
 {
     config::Pkcs11Settings wrong = settings();
     wrong.pin = core::SecretBytes::copyOf("4321");
@@ -295,7 +295,7 @@ void TestPkcs11Kms::onlyAWrongPinIsAWrongPin()
     QVERIFY(kms::Pkcs11Kms(std::move(elsewhere), m_random).checkPin());
 }
 
-void TestPkcs11Kms::aSlowFirstLogInIsWaitedFor_data()
+void TestPkcs11Kms::checkPinWaitsForSlowFirstLogin_data()
 {
     QTest::addColumn<QByteArray>("pin");
     QTest::addColumn<bool>("isRight");
@@ -304,7 +304,7 @@ void TestPkcs11Kms::aSlowFirstLogInIsWaitedFor_data()
 }
 
 /// The first login after an HSM is switched on can take longer than the deadline of a call.
-void TestPkcs11Kms::aSlowFirstLogInIsWaitedFor()
+void TestPkcs11Kms::checkPinWaitsForSlowFirstLogin()
 {
     QFETCH(QByteArray, pin);
     QFETCH(bool, isRight);
@@ -340,7 +340,7 @@ void TestPkcs11Kms::recoversFromAMalformedResponse()
 
 /// Every caller gets an answer in time. After the first timeout, calls fail fast until the module
 /// answers again.
-void TestPkcs11Kms::aHangingModuleIsGivenUp()
+void TestPkcs11Kms::callsToHangingModuleTimeOut()
 {
     // A call that comes back late ends the rest.
     kms::Pkcs11Kms kms(m_hsm.settings(), m_random, {.deadline = 1s, .rest = 1h});
@@ -370,7 +370,7 @@ void TestPkcs11Kms::aHangingModuleIsGivenUp()
 }
 
 /// Calls that hang in the module must not block new calls, whatever their number.
-void TestPkcs11Kms::callsThatAreLostKeepNobodyOut()
+void TestPkcs11Kms::hungCallsDoNotBlockLaterCalls()
 {
     kms::Pkcs11Kms kms(m_hsm.settings(), m_random, {.deadline = 1s, .rest = 1ms});
     m_hsm.become(SoftHsm::Mood::Hangs);
@@ -395,7 +395,7 @@ void TestPkcs11Kms::callsThatAreLostKeepNobodyOut()
     }
 }
 
-void TestPkcs11Kms::aHangingModuleKeepsNobodyFromEnding()
+void TestPkcs11Kms::hangingModuleDoesNotBlockDestructor()
 {
     {
         kms::Pkcs11Kms kms(m_hsm.settings(), m_random, {.deadline = 1s, .rest = 100ms});

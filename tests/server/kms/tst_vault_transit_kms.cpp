@@ -43,23 +43,23 @@ class TestVaultTransitKms : public QObject
 
 private Q_SLOTS:
     void wrapsAndUnwraps();
-    void oldVersionsAreOpened();
-    void rowsNameTheirKey_data();
-    void rowsNameTheirKey();
-    void whatIsNoWrappedKey();
-    void faults_data();
-    void faults();
-    void aHiccupIsOutlasted();
-    void aDeadVaultIsLeftAlone();
-    void aShortLastAttemptHidesNoCause();
+    void decryptsWithOlderKeyVersions();
+    void malformedOrForeignKeyIdIsRejected_data();
+    void malformedOrForeignKeyIdIsRejected();
+    void malformedWrappedKeyIsRejected();
+    void vaultFailuresReportUnavailableUntilRecovery_data();
+    void vaultFailuresReportUnavailableUntilRecovery();
+    void transientFailuresAreRetried();
+    void repeatedFailuresOpenCircuitBreaker();
+    void finalTimeoutDoesNotHideOriginalError();
     void tokenIsRenewed();
-    void tokenWithoutAnEndIsNot();
-    void newTokenFromTheFile();
-    void newTokenIsRenewedInItsTime();
-    void tokenThatCannotBeRenewedIsFollowedByAnother();
-    void aLoginIsRepeated();
-    void causesAreNamed();
-    void overTls();
+    void nonExpiringTokenIsNotRenewed();
+    void reloadsTokenFromPrivateFile();
+    void newTokenIsRenewedAccordingToItsOwnTtl();
+    void nonRenewableTokenIsReloadedBeforeExpiry();
+    void logsInAgainAfterTokenExpires();
+    void internalErrorsExplainCause();
+    void verifiesVaultCertificate();
 };
 
 void TestVaultTransitKms::wrapsAndUnwraps()
@@ -79,7 +79,7 @@ void TestVaultTransitKms::wrapsAndUnwraps()
     QCOMPARE(vault.faults(), QStringList());
 }
 
-void TestVaultTransitKms::oldVersionsAreOpened()
+void TestVaultTransitKms::decryptsWithOlderKeyVersions()
 {
     FakeVault vault;
     kms::VaultTransitKms kms(settingsFor(vault));
@@ -91,7 +91,7 @@ void TestVaultTransitKms::oldVersionsAreOpened()
     QVERIFY(kms.decryptDataKey(old->wrapped, old->keyId));
 }
 
-void TestVaultTransitKms::rowsNameTheirKey_data()
+void TestVaultTransitKms::malformedOrForeignKeyIdIsRejected_data()
 {
     QTest::addColumn<QString>("keyId");
     for (const char *id :
@@ -104,7 +104,7 @@ void TestVaultTransitKms::rowsNameTheirKey_data()
 
 /// Agents send key ids and the database stores them. An invalid id must not reach another path of
 /// Vault.
-void TestVaultTransitKms::rowsNameTheirKey()
+void TestVaultTransitKms::malformedOrForeignKeyIdIsRejected()
 {
     QFETCH(QString, keyId);
     FakeVault vault;
@@ -117,7 +117,7 @@ void TestVaultTransitKms::rowsNameTheirKey()
     QCOMPARE(vault.faults(), QStringList());
 }
 
-void TestVaultTransitKms::whatIsNoWrappedKey()
+void TestVaultTransitKms::malformedWrappedKeyIsRejected()
 {
     FakeVault vault;
     kms::VaultTransitKms kms(settingsFor(vault));
@@ -127,7 +127,7 @@ void TestVaultTransitKms::whatIsNoWrappedKey()
                  ErrorCode::InvalidValue);
 }
 
-void TestVaultTransitKms::faults_data()
+void TestVaultTransitKms::vaultFailuresReportUnavailableUntilRecovery_data()
 {
     QTest::addColumn<Mood>("mood");
     QTest::newRow("away") << Mood::Away;
@@ -139,7 +139,7 @@ void TestVaultTransitKms::faults_data()
     QTest::newRow("redirects") << Mood::Redirects;
 }
 
-void TestVaultTransitKms::faults()
+void TestVaultTransitKms::vaultFailuresReportUnavailableUntilRecovery()
 {
     QFETCH(Mood, mood);
     FakeVault vault;
@@ -158,7 +158,7 @@ void TestVaultTransitKms::faults()
     QVERIFY(waitUntil([&] { return kms.decryptDataKey(made->wrapped, made->keyId).has_value(); }));
 }
 
-void TestVaultTransitKms::aHiccupIsOutlasted()
+void TestVaultTransitKms::transientFailuresAreRetried()
 {
     FakeVault vault;
     kms::VaultTransitKms kms(settingsFor(vault), {.firstPause = 10ms});
@@ -169,7 +169,7 @@ void TestVaultTransitKms::aHiccupIsOutlasted()
 }
 
 /// After several failures in a row, calls fail immediately for a short time.
-void TestVaultTransitKms::aDeadVaultIsLeftAlone()
+void TestVaultTransitKms::repeatedFailuresOpenCircuitBreaker()
 {
     FakeVault vault;
     vault.mood = Mood::Mute;
@@ -194,7 +194,7 @@ void TestVaultTransitKms::tokenIsRenewed()
     QCOMPARE(vault.faults(), QStringList());
 }
 
-void TestVaultTransitKms::tokenWithoutAnEndIsNot()
+void TestVaultTransitKms::nonExpiringTokenIsNotRenewed()
 {
     FakeVault vault;
     kms::VaultTransitKms kms(settingsFor(vault));
@@ -204,7 +204,7 @@ void TestVaultTransitKms::tokenWithoutAnEndIsNot()
 }
 
 /// An external program such as Vault Agent updates the token file.
-void TestVaultTransitKms::newTokenFromTheFile()
+void TestVaultTransitKms::reloadsTokenFromPrivateFile()
 {
     FakeVault vault;
     const QTemporaryDir dir;
@@ -221,7 +221,7 @@ void TestVaultTransitKms::newTokenFromTheFile()
 }
 
 /// The renewal follows the lifetime of the new token, not that of the old one.
-void TestVaultTransitKms::newTokenIsRenewedInItsTime()
+void TestVaultTransitKms::newTokenIsRenewedAccordingToItsOwnTtl()
 {
     FakeVault vault;
     const QTemporaryDir dir;
@@ -238,7 +238,7 @@ void TestVaultTransitKms::newTokenIsRenewedInItsTime()
     QTRY_VERIFY_WITH_TIMEOUT(vault.calls("/v1/auth/token/renew-self") >= 3, beforeThePollMs);
 }
 
-void TestVaultTransitKms::tokenThatCannotBeRenewedIsFollowedByAnother()
+void TestVaultTransitKms::nonRenewableTokenIsReloadedBeforeExpiry()
 {
     FakeVault vault;
     const QTemporaryDir dir;
@@ -258,7 +258,7 @@ void TestVaultTransitKms::tokenThatCannotBeRenewedIsFollowedByAnother()
     QCOMPARE(vault.calls("/v1/transit/datakey/plaintext/broker"), 1);
 }
 
-void TestVaultTransitKms::aLoginIsRepeated()
+void TestVaultTransitKms::logsInAgainAfterTokenExpires()
 {
     FakeVault vault;
     vault.setToken("s.none");
@@ -277,7 +277,7 @@ void TestVaultTransitKms::aLoginIsRepeated()
 }
 
 /// The log and the startup error name the cause. API clients see no internal details.
-void TestVaultTransitKms::causesAreNamed()
+void TestVaultTransitKms::internalErrorsExplainCause()
 {
     FakeVault vault;
     const QTemporaryDir dir;
@@ -299,7 +299,7 @@ void TestVaultTransitKms::causesAreNamed()
     QVERIFY(!refused.error().message.contains("Vault"_L1));
 }
 
-void TestVaultTransitKms::aShortLastAttemptHidesNoCause()
+void TestVaultTransitKms::finalTimeoutDoesNotHideOriginalError()
 {
     kms::KmsChannel channel({.oneTry = 1s, .deadline = 1s, .firstPause = 10ms},
                             [](const outbound::HttpsResponse &) { return u"a response"_s; });
@@ -312,7 +312,7 @@ void TestVaultTransitKms::aShortLastAttemptHidesNoCause()
     QCOMPARE(result.error().internal, u"the cause"_s);
 }
 
-void TestVaultTransitKms::overTls()
+void TestVaultTransitKms::verifiesVaultCertificate()
 {
     // One try with time to spare, so that the certificate decides and never a timeout.
     constexpr kms::CallTimes once{.oneTry = 60s, .deadline = 60s, .firstPause = 120s};

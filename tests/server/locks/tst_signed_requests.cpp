@@ -53,7 +53,7 @@ class TestSignedRequests : public QObject
 
 private Q_SLOTS:
 
-    void aNameWithSignsWaitsUntilTheAgentCanTakeIt()
+    void pathWithSpecialCharactersWaitsForCapableAgent()
     {
         LockedBroker broker;
         lock::Order order = test::orderBy(carl);
@@ -66,7 +66,7 @@ private Q_SLOTS:
         QCOMPARE(claim(QByteArray(abilities).replace("orders", R"(orders","any_names)")), 200);
     }
 
-    void theJobGoesToOneAgentAndNamesNoSecret()
+    void jobIsPinnedToOneAgentAndTargetIsOnlyInSignedOrder()
     {
         LockedBroker broker;
         const auto other = broker.mintAgent();
@@ -109,7 +109,7 @@ private Q_SLOTS:
             lock::idOf(order));
     }
 
-    void nothingUnsignedIsTakenWhileTheAgentHasItsLock()
+    void unsignedRequestsForLockedSecretAreRejected()
     {
         LockedBroker broker;
         const QByteArray patch = '{' + plainTarget + R"(,"key_values":{"K":"v"}})";
@@ -142,7 +142,7 @@ private Q_SLOTS:
         QCOMPARE(broker.post(u"/api/v1/requests"_s, carl, patch).status, 201);
     }
 
-    void aLockCountsOnlyForTheStoresOfItsAgent_data()
+    void lockAppliesOnlyToStoresOfItsAgent_data()
     {
         QTest::addColumn<QByteArray>("scope");
         QTest::addColumn<QByteArray>("heartbeat");
@@ -152,7 +152,7 @@ private Q_SLOTS:
             << "{}"_ba << QByteArray('{' + withOrders + R"(,"stores":[{"provider_type":"file"}]})");
     }
 
-    void aLockCountsOnlyForTheStoresOfItsAgent()
+    void lockAppliesOnlyToStoresOfItsAgent()
     {
         QFETCH(const QByteArray, scope);
         QFETCH(const QByteArray, heartbeat);
@@ -170,7 +170,7 @@ private Q_SLOTS:
         QCOMPARE(broker.vault()[u"lock_text"].toString().count(u"locks"), 1);
     }
 
-    void aLockHoldsWhileItsAgentCannotWork()
+    void lockStillAppliesWhileAgentIsPausedOrStale()
     {
         LockedBroker broker;
         const QByteArray sealed =
@@ -194,7 +194,7 @@ private Q_SLOTS:
         QVERIFY(refused.body.contains("This secret is locked"));
     }
 
-    void aLockHasTheSizeLimitOfItsFile()
+    void oversizedLockFileIsRejected()
     {
         LockedBroker broker;
         const auto withPlaces = [](int count) {
@@ -208,7 +208,7 @@ private Q_SLOTS:
         QCOMPARE(broker.report(withPlaces(600)).status, 413);
     }
 
-    void whatEveryAgentWouldRefuseIsNotAccepted()
+    void requestIsRejectedIfNoAgentsLockAllowsIt()
     {
         LockedBroker broker;
         QCOMPARE(
@@ -232,7 +232,7 @@ private Q_SLOTS:
         QCOMPARE(broker.ask(u"prod/db"_s).error(), u"signature_required"_s);
     }
 
-    void previewAndSimulationKnowThatRefusal()
+    void previewAndSimulationWarnIfLockForbidsRequest()
     {
         LockedBroker broker;
         QCOMPARE(
@@ -263,7 +263,7 @@ private Q_SLOTS:
         QCOMPARE(broker.post(u"/api/v1/requests/check"_s, carl, patch).error(), u"not_in_lock"_s);
     }
 
-    void aSecondLockFileCanOpenALockedPlace()
+    void warnsIfSecondLockFileAllowsUnsignedAccess()
     {
         LockedBroker broker;
         broker.start("{}", abilities, withUnsigned({}, u"dev/"_s, u"read"_s));
@@ -274,7 +274,7 @@ private Q_SLOTS:
         QVERIFY(broker.vault()[u"lock_note"].toString().contains(u"revoke that agent"));
     }
 
-    void onlyThoseWhoCanSignAreAskedToApprove()
+    void onlyUsersWithSigningKeyAreAskedToApprove()
     {
         LockedBroker broker;
         QCOMPARE(
@@ -307,7 +307,7 @@ private Q_SLOTS:
         QCOMPARE(broker.count("approvals WHERE counted"), 1);
     }
 
-    void aLeaverNoLongerCounts()
+    void approverRemovedFromLockNoLongerCounts()
     {
         LockedBroker broker;
         broker.sql("UPDATE workflow_definitions SET min_approvers = 2, allow_self_approval = true");
@@ -394,7 +394,7 @@ private Q_SLOTS:
         QCOMPARE(approve(u"olli"_s), u"pending"_s);
     }
 
-    void anAccessFromBeforeTheLockEnds()
+    void timedAccessEndsWhenSecretBecomesLocked()
     {
         LockedBroker broker;
         broker.sql("UPDATE agents SET abilities = '[]'; UPDATE workflow_definitions SET "
@@ -424,7 +424,7 @@ private Q_SLOTS:
         QCOMPARE(broker.step(id, u"reveal-again"_s, carl).error(), u"not_in_lock"_s);
     }
 
-    void aChangeIsNotUndoneAfterItsPlaceHasLeftTheFile()
+    void undoIsRejectedAfterLocationIsRemovedFromLock()
     {
         LockedBroker broker;
         const QJsonObject file = test::lockFor({carl, ana});
@@ -443,7 +443,7 @@ private Q_SLOTS:
                  u"not_in_lock"_s);
     }
 
-    void aChangedFileIsAuditedOnce()
+    void lockFileChangeIsAuditedOnce()
     {
         LockedBroker broker;
         QCOMPARE(broker.report(test::lockFor({carl, ana})).status, 204);
@@ -457,7 +457,7 @@ private Q_SLOTS:
             1);
     }
 
-    void aVoteNeedsASignatureThatTheAgentCounts()
+    void voteRequiresSignatureAcceptedByLock()
     {
         LockedBroker broker;
         broker.addUser(u"zoe"_s, {u"approver"_s});
@@ -497,7 +497,7 @@ private Q_SLOTS:
                  1);
     }
 
-    void onlyAClientThatCanOpenAValueUsesItUp()
+    void sealedValueIsConsumedOnlyWithSealedParameter()
     {
         LockedBroker broker;
         lock::Order order = test::orderBy(carl);
@@ -516,7 +516,7 @@ private Q_SLOTS:
         QVERIFY(broker.post(path + u"/consume?sealed=true"_s, carl).object()[u"value"] == sealed);
     }
 
-    void anUndoNamesTheOrderOfItsRequest()
+    void undoMustReferenceOriginalSignedOrder()
     {
         LockedBroker broker;
         const lock::Order first = test::orderBy(carl);
@@ -537,7 +537,7 @@ private Q_SLOTS:
         QCOMPARE(broker.submit(undo, undoes).error(), u"invalid_value"_s);
     }
 
-    void removingTheJustificationRemovesTheOrder()
+    void redactingJustificationRemovesSignedOrder()
     {
         LockedBroker broker;
         const QString approved = requestIn(broker.claim(test::orderBy(carl)));
@@ -557,7 +557,7 @@ private Q_SLOTS:
                  u"wrong_state"_s);
     }
 
-    void aSubmissionIsRefusedWithItsCause()
+    void invalidSubmissionReturnsSpecificError()
     {
         LockedBroker broker;
         const lock::Order order = test::orderBy(carl);

@@ -71,23 +71,23 @@ class TestKmsRoutes : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void movesToTheNewVersion();
-    void inBatches();
-    void holdsNothingWhileTheKeyServiceThinks();
-    void leavesWhatOthersChanged();
-    void reportsWhatRemains();
-    void sbctlGoesOnUntilNothingRemains();
-    void movesTokensOfEndpoints();
-    void olderKeyCanBeTakenAway();
-    void wrongFingerprintKeyIsNotKept();
-    void aReplacedKeyIsNotCurrent();
-    void waitsForDataKeysWithAgents();
-    void whatCannotBeOpenedStays();
-    void awayChangesNothing();
-    void refusals();
+    void rewrapMovesValuesToNewKeyVersion();
+    void rewrapRunsInBatches();
+    void rewrapHoldsNoRowLocksDuringKmsCalls();
+    void rewrapSkipsConcurrentlyShreddedValue();
+    void rewrapReportsRemainingCount();
+    void sbctlRewrapRetriesLockedRows();
+    void rewrapIncludesArgocdTokens();
+    void oldKeyVersionCanBeRetiredAfterRewrap();
+    void incorrectlyRewrappedFingerprintKeyIsNotSaved();
+    void replacedKmsKeyReturns409();
+    void issuedDataKeysCountAsRemainingUntilExpiry();
+    void undecryptableValuesAreKeptAndCountedAsFailed();
+    void kmsOutageLeavesValuesUnchanged();
+    void invalidBodyOrMissingPermissionIsRejected();
 };
 
-void TestKmsRoutes::movesToTheNewVersion()
+void TestKmsRoutes::rewrapMovesValuesToNewKeyVersion()
 {
     FakeVault vault;
     const auto fixture = benchWith(vault);
@@ -129,7 +129,7 @@ void TestKmsRoutes::movesToTheNewVersion()
     QCOMPARE(vault.faults(), QStringList());
 }
 
-void TestKmsRoutes::inBatches()
+void TestKmsRoutes::rewrapRunsInBatches()
 {
     FakeVault vault;
     const auto fixture = benchWith(vault);
@@ -152,7 +152,7 @@ void TestKmsRoutes::inBatches()
     QCOMPARE(fixture->count("secret_wraps WHERE data_key_ciphertext LIKE 'vault:v2:%'"), 5);
 }
 
-void TestKmsRoutes::holdsNothingWhileTheKeyServiceThinks()
+void TestKmsRoutes::rewrapHoldsNoRowLocksDuringKmsCalls()
 {
     FakeVault vault;
     const auto fixture = benchWith(vault);
@@ -174,7 +174,7 @@ void TestKmsRoutes::holdsNothingWhileTheKeyServiceThinks()
     QCOMPARE(held, 0);
 }
 
-void TestKmsRoutes::leavesWhatOthersChanged()
+void TestKmsRoutes::rewrapSkipsConcurrentlyShreddedValue()
 {
     FakeVault vault;
     const auto fixture = benchWith(vault);
@@ -193,7 +193,7 @@ void TestKmsRoutes::leavesWhatOthersChanged()
     QCOMPARE(fixture->count("secret_wraps WHERE key_name = 'A' AND encrypted_value IS NULL"), 1);
 }
 
-void TestKmsRoutes::reportsWhatRemains()
+void TestKmsRoutes::rewrapReportsRemainingCount()
 {
     FakeVault vault;
     const auto fixture = benchWith(vault);
@@ -218,7 +218,7 @@ void TestKmsRoutes::reportsWhatRemains()
     QCOMPARE(last.object().value("remaining"_L1).toInt(-1), 0);
 }
 
-void TestKmsRoutes::sbctlGoesOnUntilNothingRemains()
+void TestKmsRoutes::sbctlRewrapRetriesLockedRows()
 {
     FakeVault vault;
     const auto fixture = benchWith(vault);
@@ -252,7 +252,7 @@ void TestKmsRoutes::sbctlGoesOnUntilNothingRemains()
     QCOMPARE(fixture->count("secret_wraps WHERE data_key_ciphertext LIKE 'vault:v2:%'"), 2);
 }
 
-void TestKmsRoutes::movesTokensOfEndpoints()
+void TestKmsRoutes::rewrapIncludesArgocdTokens()
 {
     FakeVault vault;
     GitopsFixture fixture(keysIn(vault));
@@ -277,7 +277,7 @@ void TestKmsRoutes::movesTokensOfEndpoints()
 
 /// After a complete rewrap, servers start without the older key and still recognize earlier
 /// fingerprints.
-void TestKmsRoutes::olderKeyCanBeTakenAway()
+void TestKmsRoutes::oldKeyVersionCanBeRetiredAfterRewrap()
 {
     FakeVault vault;
     const auto fixture = benchWith(vault);
@@ -316,7 +316,7 @@ void TestKmsRoutes::olderKeyCanBeTakenAway()
 }
 
 /// A broken key service can decrypt a data key to other bytes. The server must not store them.
-void TestKmsRoutes::wrongFingerprintKeyIsNotKept()
+void TestKmsRoutes::incorrectlyRewrappedFingerprintKeyIsNotSaved()
 {
     FakeVault vault;
     const auto fixture = benchWith(vault);
@@ -333,7 +333,7 @@ void TestKmsRoutes::wrongFingerprintKeyIsNotKept()
 }
 
 /// The key was deleted and created again, so it has its old name and version.
-void TestKmsRoutes::aReplacedKeyIsNotCurrent()
+void TestKmsRoutes::replacedKmsKeyReturns409()
 {
     FakeVault vault;
     const auto fixture = benchWith(vault);
@@ -346,7 +346,7 @@ void TestKmsRoutes::aReplacedKeyIsNotCurrent()
     }
 }
 
-void TestKmsRoutes::waitsForDataKeysWithAgents()
+void TestKmsRoutes::issuedDataKeysCountAsRemainingUntilExpiry()
 {
     FakeVault vault;
     const auto fixture = benchWith(vault);
@@ -362,7 +362,7 @@ void TestKmsRoutes::waitsForDataKeysWithAgents()
     QCOMPARE(fixture->post(rewrapPath, u"admin"_s).object().value("remaining"_L1).toInt(-1), 0);
 }
 
-void TestKmsRoutes::whatCannotBeOpenedStays()
+void TestKmsRoutes::undecryptableValuesAreKeptAndCountedAsFailed()
 {
     FakeVault vault;
     const auto fixture = benchWith(vault);
@@ -380,7 +380,7 @@ void TestKmsRoutes::whatCannotBeOpenedStays()
     QCOMPARE(fixture->count("secret_wraps WHERE encrypted_value IS NOT NULL"), 3);
 }
 
-void TestKmsRoutes::awayChangesNothing()
+void TestKmsRoutes::kmsOutageLeavesValuesUnchanged()
 {
     FakeVault vault;
     const auto fixture = benchWith(vault);
@@ -399,7 +399,7 @@ void TestKmsRoutes::awayChangesNothing()
     QCOMPARE(fixture->count("audit_events WHERE action = 'kms.rewrap'"), 0);
 }
 
-void TestKmsRoutes::refusals()
+void TestKmsRoutes::invalidBodyOrMissingPermissionIsRejected()
 {
     FakeVault vault;
     const auto fixture = benchWith(vault);

@@ -60,15 +60,15 @@ class TestSweepers : public QObject
 private Q_SLOTS:
     void overdueRequestsExpire_data();
     void overdueRequestsExpire();
-    void liveLeaseHoldsARequest();
-    void wrapsOfOpenRequestsWaitForTheRequest();
+    void activeJobLeaseDelaysRequestExpiry();
+    void expiredWrapsAreKeptWhileRequestIsOpen();
     void agentsBecomeStale();
-    void unusedEnrollmentTokensEndTheirAgents();
-    void housekeepingForgetsOnlyTheOld();
+    void agentIsRevokedWhenEnrollmentTokenExpiresUnused();
+    void housekeepingDeletesOnlyOldRows();
     void housekeepingAuditsFailedAttempts();
-    void aFullBatchAsksForMore();
+    void fullBatchSignalsMoreWork();
     void runnerSurvivesFailuresAndStopsQuickly();
-    void oneServerAtATime();
+    void sweeperRunsOnOneServerAtATime();
 };
 
 void TestSweepers::overdueRequestsExpire_data()
@@ -112,7 +112,7 @@ void TestSweepers::overdueRequestsExpire()
              1);
 }
 
-void TestSweepers::liveLeaseHoldsARequest()
+void TestSweepers::activeJobLeaseDelaysRequestExpiry()
 {
     RequestFixture fixture;
     const QUuid dora = fixture.addUser(u"Dora"_s, {u"developer"_s});
@@ -132,7 +132,7 @@ void TestSweepers::liveLeaseHoldsARequest()
     QCOMPARE(fixture.count("sync_jobs WHERE status = 'expired'"), 1);
 }
 
-void TestSweepers::wrapsOfOpenRequestsWaitForTheRequest()
+void TestSweepers::expiredWrapsAreKeptWhileRequestIsOpen()
 {
     RequestFixture fixture;
     const QUuid dora = fixture.addUser(u"Dora"_s, {u"developer"_s});
@@ -172,7 +172,7 @@ void TestSweepers::agentsBecomeStale()
 }
 
 /// Whoever finds an old token must not be able to make an agent of it.
-void TestSweepers::unusedEnrollmentTokensEndTheirAgents()
+void TestSweepers::agentIsRevokedWhenEnrollmentTokenExpiresUnused()
 {
     RequestFixture fixture;
     fixture.sql("INSERT INTO agents (name, secret_hash, enrollment_hash, enrollment_until, "
@@ -192,7 +192,7 @@ void TestSweepers::unusedEnrollmentTokensEndTheirAgents()
              1);
 }
 
-void TestSweepers::housekeepingForgetsOnlyTheOld()
+void TestSweepers::housekeepingDeletesOnlyOldRows()
 {
     RequestFixture fixture;
     const QUuid dora = fixture.addUser(u"Dora"_s);
@@ -241,7 +241,7 @@ void TestSweepers::housekeepingAuditsFailedAttempts()
     QCOMPARE(fixture.value("SELECT sum(attempts) FROM failed_attempts"), u"9"_s);
 }
 
-void TestSweepers::aFullBatchAsksForMore()
+void TestSweepers::fullBatchSignalsMoreWork()
 {
     domain::IdentityKind kind = domain::IdentityKind::Anonymous;
     int due = 103;
@@ -285,7 +285,7 @@ void TestSweepers::runnerSurvivesFailuresAndStopsQuickly()
     slow.stop();
 }
 
-void TestSweepers::oneServerAtATime()
+void TestSweepers::sweeperRunsOnOneServerAtATime()
 {
     RequestFixture fixture;
     const storage::Database other({.url = fixture.db.url});

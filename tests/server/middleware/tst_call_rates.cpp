@@ -15,7 +15,7 @@ class TestCallRates : public QObject
 private Q_SLOTS:
 
     /// Otherwise a client that calls slightly too often would never be admitted again.
-    void refusedCallsUseUpNothing()
+    void refusedCallsDoNotConsumeQuota()
     {
         constexpr int perMinute = 60;
         RequestFixture fixture;

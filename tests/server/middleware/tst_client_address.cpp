@@ -29,12 +29,12 @@ class TestClientAddress : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void client_data();
-    void client();
+    void usesForwardedAddressOnlyFromTrustedProxies_data();
+    void usesForwardedAddressOnlyFromTrustedProxies();
 };
 
 /// The trusted proxies are 10.0.0.0/8 and 2001:db8:1::/48.
-void TestClientAddress::client_data()
+void TestClientAddress::usesForwardedAddressOnlyFromTrustedProxies_data()
 {
     QTest::addColumn<QString>("peer");
     QTest::addColumn<Headers>("headers");
@@ -92,7 +92,7 @@ void TestClientAddress::client_data()
         u"192.0.2.9"_s, rfc);
 }
 
-void TestClientAddress::client()
+void TestClientAddress::usesForwardedAddressOnlyFromTrustedProxies()
 {
     QFETCH(QString, peer);
     QFETCH(Headers, headers);

@@ -30,18 +30,18 @@ class TestRateLimit : public QObject
 
 private Q_SLOTS:
     void headersShowTheRemainingQuota();
-    void beyondItIs429();
-    void oneBudgetPerIdentity();
-    void oneBudgetOverAllServers_data();
-    void oneBudgetOverAllServers();
-    void refusedCallersBurnNothing();
-    void endedSessionsBurnNothing();
-    void unknownRequestsCountLikeHiddenOnes();
-    void refusalsOfLargeBodiesCount();
+    void exceedingLimitReturns429();
+    void quotaIsSharedAcrossUsersCredentials();
+    void quotaIsSharedAcrossServers_data();
+    void quotaIsSharedAcrossServers();
+    void invalidTokensDoNotConsumeQuota();
+    void revokedSessionsDoNotConsumeQuota();
+    void unknownAndHiddenRequestsConsumeSameQuota();
+    void refusedCallsWithLargeBodiesConsumeQuota();
     void limitedAgentsGetEmptyResponses();
-    void workInFlightIsServed();
-    void aWaitingClaimCountsOnce();
-    void offIsOff();
+    void callsForClaimedJobAreNotLimited();
+    void longPollingClaimCountsAsOneCall();
+    void zeroLimitDisablesRateLimiting();
 };
 
 void TestRateLimit::headersShowTheRemainingQuota()
@@ -63,7 +63,7 @@ void TestRateLimit::headersShowTheRemainingQuota()
     QCOMPARE(fixture.count("audit_events WHERE action = 'missing_permission'"), 1);
 }
 
-void TestRateLimit::beyondItIs429()
+void TestRateLimit::exceedingLimitReturns429()
 {
     BrokerFixture fixture(limitOf(3));
     for (int call = 0; call < 3; ++call)
@@ -86,7 +86,7 @@ void TestRateLimit::beyondItIs429()
     QVERIFY(probe.header("ratelimit").isEmpty());
 }
 
-void TestRateLimit::oneBudgetPerIdentity()
+void TestRateLimit::quotaIsSharedAcrossUsersCredentials()
 {
     BrokerFixture fixture(limitOf(4));
     const QByteArray token = fixture.makeToken(u"developer"_s);
@@ -98,7 +98,7 @@ void TestRateLimit::oneBudgetPerIdentity()
         QCOMPARE(me(fixture, credential).status, 429);
 }
 
-void TestRateLimit::oneBudgetOverAllServers_data()
+void TestRateLimit::quotaIsSharedAcrossServers_data()
 {
     QTest::addColumn<int>("perMinute");
     // Calls that the servers have not reported to each other yet.
@@ -107,7 +107,7 @@ void TestRateLimit::oneBudgetOverAllServers_data()
     QTest::newRow("many") << 240 << 8;
 }
 
-void TestRateLimit::oneBudgetOverAllServers()
+void TestRateLimit::quotaIsSharedAcrossServers()
 {
     QFETCH(int, perMinute);
     QFETCH(int, unreported);
@@ -127,7 +127,7 @@ void TestRateLimit::oneBudgetOverAllServers()
              qPrintable(u"%1 of %2"_s.arg(admitted).arg(most)));
 }
 
-void TestRateLimit::refusedCallersBurnNothing()
+void TestRateLimit::invalidTokensDoNotConsumeQuota()
 {
     BrokerFixture fixture(limitOf(2));
     const QByteArray token = fixture.tokenOf(u"developer"_s);
@@ -136,7 +136,7 @@ void TestRateLimit::refusedCallersBurnNothing()
     QCOMPARE(me(fixture, token).status, 200);
 }
 
-void TestRateLimit::endedSessionsBurnNothing()
+void TestRateLimit::revokedSessionsDoNotConsumeQuota()
 {
     BrokerFixture fixture(limitOf(5));
     const QByteArray ended = fixture.tokenOf(u"developer"_s);
@@ -149,7 +149,7 @@ void TestRateLimit::endedSessionsBurnNothing()
 }
 
 /// Otherwise the header would tell whether there is a request.
-void TestRateLimit::unknownRequestsCountLikeHiddenOnes()
+void TestRateLimit::unknownAndHiddenRequestsConsumeSameQuota()
 {
     BrokerFixture fixture(limitOf(10));
     const QString hidden = fixture.submitPatch();
@@ -162,7 +162,7 @@ void TestRateLimit::unknownRequestsCountLikeHiddenOnes()
 }
 
 /// The server rejects these calls by their headers, before it reads the body. They must count, too.
-void TestRateLimit::refusalsOfLargeBodiesCount()
+void TestRateLimit::refusedCallsWithLargeBodiesConsumeQuota()
 {
     BrokerFixture fixture(limitOf(3));
     const QByteArray large = "{\"name\":\"" + QByteArray(200 * 1024, 'x') + "\"}";
@@ -197,7 +197,7 @@ void TestRateLimit::limitedAgentsGetEmptyResponses()
     QCOMPARE(fixture.asAgent(stranger, "POST", u"/heartbeat"_s).status, 401);
 }
 
-void TestRateLimit::workInFlightIsServed()
+void TestRateLimit::callsForClaimedJobAreNotLimited()
 {
     BrokerFixture fixture(limitOf(4));
     const auto agent = fixture.mintAgent();
@@ -222,7 +222,7 @@ void TestRateLimit::workInFlightIsServed()
 }
 
 /// The server repeats a waiting claim internally, which must not use up the quota.
-void TestRateLimit::aWaitingClaimCountsOnce()
+void TestRateLimit::longPollingClaimCountsAsOneCall()
 {
     BrokerFixture fixture(limitOf(3));
     const auto agent = fixture.mintAgent();
@@ -234,7 +234,7 @@ void TestRateLimit::aWaitingClaimCountsOnce()
     QCOMPARE(fixture.asAgent(agent, "POST", u"/jobs/claim"_s).status, 200);
 }
 
-void TestRateLimit::offIsOff()
+void TestRateLimit::zeroLimitDisablesRateLimiting()
 {
     BrokerFixture fixture(limitOf(0));
     for (int call = 0; call < 50; ++call) {

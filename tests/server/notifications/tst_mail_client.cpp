@@ -43,7 +43,7 @@ class TestMailClient : public QObject
 
 private Q_SLOTS:
 
-    void aMailGoesOverStartTlsWithLogin()
+    void sendsEmailOverStartTlsWithLogin()
     {
         const test::TlsIdentity identity = test::makeTlsIdentity(u"localhost"_s);
         SmtpServer server(identity.configuration);
@@ -65,7 +65,7 @@ private Q_SLOTS:
         QVERIFY(mails[0].content.contains("Subject: =?UTF-8?B?"));
     }
 
-    void aCheckSendsNoMail()
+    void connectionCheckSendsNoEmail()
     {
         SmtpServer server;
         QVERIFY(MailClient(inTheClear(server)).check());
@@ -79,7 +79,7 @@ private Q_SLOTS:
         QVERIFY(server.mails().empty());
     }
 
-    void theLoginUsesThePassword_data()
+    void choosesPasswordBasedAuthMethod_data()
     {
         QTest::addColumn<QByteArray>("offered");
         QTest::addColumn<bool>("hasTls");
@@ -89,7 +89,7 @@ private Q_SLOTS:
         QTest::newRow("without TLS") << "GSSAPI CRAM-MD5 PLAIN"_ba << false << "CRAM-MD5"_ba;
     }
 
-    void theLoginUsesThePassword()
+    void choosesPasswordBasedAuthMethod()
     {
         QFETCH(QByteArray, offered);
         QFETCH(bool, hasTls);
@@ -130,7 +130,7 @@ private Q_SLOTS:
         QTEST(checked.error().message, "expectedError");
     }
 
-    void theServerHasAFullName_data()
+    void greetingAndMessageIdUseFullyQualifiedName_data()
     {
         QTest::addColumn<QString>("publicUrl");
         QTest::addColumn<QString>("path");
@@ -144,7 +144,7 @@ private Q_SLOTS:
         QTest::newRow("address") << u"http://127.0.0.1:8080"_s << QString() << "example.org"_ba;
     }
 
-    void theServerHasAFullName()
+    void greetingAndMessageIdUseFullyQualifiedName()
     {
         QFETCH(QString, publicUrl);
         QFETCH(QString, path);
@@ -198,7 +198,7 @@ private Q_SLOTS:
         QCOMPARE(read, u"Subject: "_s + subject);
     }
 
-    void withoutTlsNothingIsSent()
+    void refusesToSendWithoutTls()
     {
         SmtpServer server;
         const auto sent = MailClient(settingsFor(server)).send(aMail);
@@ -208,21 +208,21 @@ private Q_SLOTS:
         QVERIFY(server.mails().empty());
     }
 
-    void theClearIsUsedWhenAllowed()
+    void sendsInPlaintextWhenTlsIsOptional()
     {
         SmtpServer server;
         QVERIFY(MailClient(inTheClear(server)).send(aMail));
         QCOMPARE(server.mails().size(), std::size_t(1));
     }
 
-    void anUntrustedServerGetsNothing()
+    void refusesToSendToUntrustedServer()
     {
         SmtpServer server(test::makeTlsIdentity(u"localhost"_s).configuration);
         QCOMPARE(MailClient(settingsFor(server)).send(aMail).error().code, ErrorCode::Unavailable);
         QVERIFY(server.mails().empty());
     }
 
-    void onlyWhoIsNotThereIsRefusedForGood_data()
+    void onlyUnknownOrDisabledRecipientIsPermanentFailure_data()
     {
         QTest::addColumn<QByteArray>("recipientReply");
         QTest::addColumn<bool>("isForGood");
@@ -244,7 +244,7 @@ private Q_SLOTS:
         row("550", false);
     }
 
-    void onlyWhoIsNotThereIsRefusedForGood()
+    void onlyUnknownOrDisabledRecipientIsPermanentFailure()
     {
         QFETCH(QByteArray, recipientReply);
         QFETCH(bool, isForGood);
@@ -259,7 +259,7 @@ private Q_SLOTS:
                  qPrintable(sent.error().message));
     }
 
-    void aRefusedSenderLosesNoMail()
+    void refusedSenderIsTemporaryFailure()
     {
         SmtpServer server;
         server.senderReply = "550 5.1.1 nobody";
@@ -268,7 +268,7 @@ private Q_SLOTS:
 
     /// Some servers scan a mail before they accept it. A shorter timeout would send the same mail
     /// again and again.
-    void aServerMayThinkForLongerThanItsGreetingMayTake()
+    void connectTimeoutDoesNotApplyToSlowDelivery()
     {
         SmtpServer server;
         server.thinkingTime = 5s;
@@ -280,7 +280,7 @@ private Q_SLOTS:
         QCOMPARE(server.mails().size(), std::size_t(1));
     }
 
-    void whoStopsDoesNotWaitForTheServer()
+    void stopRequestInterruptsSlowDelivery()
     {
         SmtpServer server;
         server.thinkingTime = 1h;
@@ -296,7 +296,7 @@ private Q_SLOTS:
         QVERIFY(!deadline.hasExpired());
     }
 
-    void aServerWithoutGoodbyeHasTheMail()
+    void sendSucceedsWithoutReplyToQuit()
     {
         SmtpServer server;
         server.saysGoodbye = false;
@@ -310,7 +310,7 @@ private Q_SLOTS:
         QVERIFY(!deadline.hasExpired());
     }
 
-    void anAddressCannotBringACommand()
+    void recipientCannotInjectSmtpCommands()
     {
         SmtpServer server;
         const MailClient client(inTheClear(server));

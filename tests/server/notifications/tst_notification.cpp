@@ -11,7 +11,7 @@ class TestNotification : public QObject
 
 private Q_SLOTS:
 
-    void pausesGrowUpToAnHour()
+    void retryDelayGrowsUpToOneHour()
     {
         QCOMPARE(retryPause(1, 0.5, 0s, 72h).value(), 5s);
         QCOMPARE(retryPause(2, 0.5, 0s, 72h).value(), 10s);
@@ -21,13 +21,13 @@ private Q_SLOTS:
         QCOMPARE(retryPause(100'000, 0.5, 0s, 72h).value(), 3600s);
     }
 
-    void pausesAreDrawn()
+    void retryDelayHasJitter()
     {
         QCOMPARE(retryPause(5, 0.0, 0s, 72h).value(), 64s);
         QCOMPARE(retryPause(5, 1.0, 0s, 72h).value(), 96s);
     }
 
-    void whoAsksForAPauseGetsIt()
+    void retryDelayHonorsRetryAfter()
     {
         QCOMPARE(retryPause(1, 0.5, 0s, 72h, 1s).value(), 1s);
         QCOMPARE(retryPause(1, 0.5, 0s, 72h, 30min).value(), 30min);
@@ -36,7 +36,7 @@ private Q_SLOTS:
         QVERIFY(!retryPause(1, 0.5, 71h, 72h, 2h));
     }
 
-    void theOldAreGivenUp()
+    void retriesStopAtMaxAge()
     {
         QVERIFY(retryPause(3, 0.5, 72h - 21s, 72h));
         QVERIFY(!retryPause(3, 0.5, 72h - 20s, 72h));

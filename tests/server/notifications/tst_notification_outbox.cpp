@@ -100,30 +100,30 @@ class TestNotificationOutbox : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void whatFailedComesAfterWhatIsNew();
-    void eachReceiverHasItsRoom();
-    void othersServeWhatThisServerCannot();
-    void mailsAreClaimedForLonger();
-    void whatWasCutShortIsDueAtOnce();
-    void whatNeedsNoDecisionIsAnnouncedOnce();
-    void requestersTakeTurns();
-    void aBurstIsOneMessage();
-    void aBurstWaitsForItsEnd();
-    void aBurstSurvivesItsServer();
+    void newMessagesAreClaimedBeforeRetries();
+    void concurrencyIsLimitedPerReceiver();
+    void unsupportedChannelsAreLeftToOtherServersAtFirst();
+    void emailClaimsLastLongerThanWebhookClaims();
+    void releasedMessageIsDueImmediately();
+    void autoApprovedRequestSendsOneNotification();
+    void deliveryIsRoundRobinAcrossRequesters();
+    void requestBurstIsMergedExceptForWebhooks();
+    void burstIsHeldUntilPauseOrMaxDelay();
+    void burstIsRedeliveredUnchangedAfterServerCrash();
     void concurrentServersAnnounceABurstOnce();
-    void nobodyIsAskedForWhatIsOver();
-    void aClosedReviewIsNotAskedFor();
-    void theColleagueIsNotifiedOfTheEnd();
-    void aStandInIsRemindedOnce();
-    void messagesNameThePlaceAndTheTime();
+    void obsoleteMessagesAreSkippedExceptForWebhooks();
+    void emergencyEmailDoesNotAskForCompletedReview();
+    void colleagueIsNotifiedWhenValueIsNoLongerNeeded();
+    void newlyEligibleApproverIsRemindedOnce();
+    void messagesIncludeLocationAndScheduledTime();
     void approversAreWarnedOfAnUndoOverNewerValues();
-    void theRequesterLearnsThatNoAgentTakesTheApprovedRequest();
-    void aRestoreNotifiesPeopleOnlyOfTheEnd();
-    void anExpiryWarnsOnlyOfAChangeThatMayBeWritten();
+    void approvalEmailWarnsRequesterIfNoAgentIsOnline();
+    void afterRestoreOnlyClosingNotificationsAreSent();
+    void expiryMessageWarnsOnlyIfChangeMayHaveBeenWritten();
 };
 
 /// Receivers that are slow or down do not delay others, however many messages wait for them.
-void TestNotificationOutbox::whatFailedComesAfterWhatIsNew()
+void TestNotificationOutbox::newMessagesAreClaimedBeforeRetries()
 {
     RequestFixture fixture;
     const QUuid dora = fixture.addUser(u"dora"_s, {u"developer"_s});
@@ -146,7 +146,7 @@ void TestNotificationOutbox::whatFailedComesAfterWhatIsNew()
              std::size_t(1));
 }
 
-void TestNotificationOutbox::eachReceiverHasItsRoom()
+void TestNotificationOutbox::concurrencyIsLimitedPerReceiver()
 {
     RequestFixture fixture;
     fixture.setWorkflow("notification_channels = '[\"webhook:https://one.example/a\","
@@ -178,7 +178,7 @@ void TestNotificationOutbox::eachReceiverHasItsRoom()
 
 /// A new setting reaches the servers one after the other, so another server may be able to send.
 /// After 5 minutes this server tries anyway, so that the failure is reported.
-void TestNotificationOutbox::othersServeWhatThisServerCannot()
+void TestNotificationOutbox::unsupportedChannelsAreLeftToOtherServersAtFirst()
 {
     RequestFixture fixture;
     const QUuid dora = fixture.addUser(u"dora"_s, {u"developer"_s});
@@ -202,7 +202,7 @@ void TestNotificationOutbox::othersServeWhatThisServerCannot()
 
 /// A mail server can take minutes to accept a mail. No other server may send the same mail during
 /// that time.
-void TestNotificationOutbox::mailsAreClaimedForLonger()
+void TestNotificationOutbox::emailClaimsLastLongerThanWebhookClaims()
 {
     RequestFixture fixture;
     const QUuid dora = fixture.addUser(u"dora"_s, {u"developer"_s});
@@ -222,7 +222,7 @@ void TestNotificationOutbox::mailsAreClaimedForLonger()
 }
 
 /// Many requests of one person delay no message about another's.
-void TestNotificationOutbox::requestersTakeTurns()
+void TestNotificationOutbox::deliveryIsRoundRobinAcrossRequesters()
 {
     RequestFixture fixture;
     fixture.setWorkflow("notification_channels = '[\"webhook:https://a.example/a\"]'");
@@ -245,7 +245,7 @@ void TestNotificationOutbox::requestersTakeTurns()
                                              requests[2], requests[3]}));
 }
 
-void TestNotificationOutbox::whatWasCutShortIsDueAtOnce()
+void TestNotificationOutbox::releasedMessageIsDueImmediately()
 {
     RequestFixture fixture;
     const QUuid dora = fixture.addUser(u"dora"_s, {u"developer"_s});
@@ -263,7 +263,7 @@ void TestNotificationOutbox::whatWasCutShortIsDueAtOnce()
              std::size_t(1));
 }
 
-void TestNotificationOutbox::whatNeedsNoDecisionIsAnnouncedOnce()
+void TestNotificationOutbox::autoApprovedRequestSendsOneNotification()
 {
     RequestFixture fixture;
     const QUuid dora = fixture.addUser(u"dora"_s, {u"developer"_s});
@@ -273,7 +273,7 @@ void TestNotificationOutbox::whatNeedsNoDecisionIsAnnouncedOnce()
              u"approved"_s);
 }
 
-void TestNotificationOutbox::aBurstIsOneMessage()
+void TestNotificationOutbox::requestBurstIsMergedExceptForWebhooks()
 {
     MessageFixture fixture;
     fixture.submitTen();
@@ -306,7 +306,7 @@ void TestNotificationOutbox::aBurstIsOneMessage()
     QCOMPARE(deliveries.size(), 22);
 }
 
-void TestNotificationOutbox::aBurstWaitsForItsEnd()
+void TestNotificationOutbox::burstIsHeldUntilPauseOrMaxDelay()
 {
     MessageFixture fixture;
     fixture.submitTen();
@@ -329,7 +329,7 @@ void TestNotificationOutbox::aBurstWaitsForItsEnd()
     QCOMPARE(claimedAfter("61 s", allButLast), u"slack 10, webhook 1"_s);
 }
 
-void TestNotificationOutbox::aBurstSurvivesItsServer()
+void TestNotificationOutbox::burstIsRedeliveredUnchangedAfterServerCrash()
 {
     MessageFixture fixture;
     fixture.submitTen();
@@ -370,7 +370,7 @@ void TestNotificationOutbox::concurrentServersAnnounceABurstOnce()
 }
 
 /// As after an outage of the receivers.
-void TestNotificationOutbox::nobodyIsAskedForWhatIsOver()
+void TestNotificationOutbox::obsoleteMessagesAreSkippedExceptForWebhooks()
 {
     MessageFixture fixture;
     fixture.setWorkflow(
@@ -394,7 +394,7 @@ void TestNotificationOutbox::nobodyIsAskedForWhatIsOver()
              0);
 }
 
-void TestNotificationOutbox::aClosedReviewIsNotAskedFor()
+void TestNotificationOutbox::emergencyEmailDoesNotAskForCompletedReview()
 {
     MessageFixture fixture;
     (void)fixture.submitted(fixture.dora, RequestFixture::aRead());
@@ -419,7 +419,7 @@ void TestNotificationOutbox::aClosedReviewIsNotAskedFor()
              qPrintable(late));
 }
 
-void TestNotificationOutbox::theColleagueIsNotifiedOfTheEnd()
+void TestNotificationOutbox::colleagueIsNotifiedWhenValueIsNoLongerNeeded()
 {
     MessageFixture fixture;
     const QString cleo = u"cleo@example.org"_s;
@@ -443,7 +443,7 @@ void TestNotificationOutbox::theColleagueIsNotifiedOfTheEnd()
     QCOMPARE(fixture.deliveries(), QStringList{u"email:cleo value_unneeded"_s});
 }
 
-void TestNotificationOutbox::aStandInIsRemindedOnce()
+void TestNotificationOutbox::newlyEligibleApproverIsRemindedOnce()
 {
     MessageFixture fixture;
     fixture.setWorkflow("remind_after_seconds = 3600");
@@ -469,7 +469,7 @@ void TestNotificationOutbox::aStandInIsRemindedOnce()
     QCOMPARE(fixture.count("request_reminders"), 1);
 }
 
-void TestNotificationOutbox::messagesNameThePlaceAndTheTime()
+void TestNotificationOutbox::messagesIncludeLocationAndScheduledTime()
 {
     MessageFixture fixture;
     fixture.setWorkflow(
@@ -520,7 +520,7 @@ void TestNotificationOutbox::approversAreWarnedOfAnUndoOverNewerValues()
     QVERIFY(notify::mailTextOf(fixture.deliver().at(0)).contains(warning));
 }
 
-void TestNotificationOutbox::theRequesterLearnsThatNoAgentTakesTheApprovedRequest()
+void TestNotificationOutbox::approvalEmailWarnsRequesterIfNoAgentIsOnline()
 {
     MessageFixture fixture;
     fixture.setWorkflow(R"(notification_channels = '["email:requester"]')");
@@ -533,7 +533,7 @@ void TestNotificationOutbox::theRequesterLearnsThatNoAgentTakesTheApprovedReques
 }
 
 /// The backup has unsent messages that ask for votes and for a value, and that report an approval.
-void TestNotificationOutbox::aRestoreNotifiesPeopleOnlyOfTheEnd()
+void TestNotificationOutbox::afterRestoreOnlyClosingNotificationsAreSent()
 {
     MessageFixture fixture;
     fixture.addUser(u"cleo"_s, {u"developer"_s});
@@ -552,7 +552,7 @@ void TestNotificationOutbox::aRestoreNotifiesPeopleOnlyOfTheEnd()
                                                 u"email:dora expired"_s, u"slack expired"_s}));
 }
 
-void TestNotificationOutbox::anExpiryWarnsOnlyOfAChangeThatMayBeWritten()
+void TestNotificationOutbox::expiryMessageWarnsOnlyIfChangeMayHaveBeenWritten()
 {
     MessageFixture fixture;
     fixture.setWorkflow(R"(notification_channels = '["email:requester"]')");

@@ -63,12 +63,12 @@ class TestNotificationReceivers : public QObject
 
 private Q_SLOTS:
     void eachAttemptIsLogged();
-    void slacksLastingErrorsAreNotRetried();
-    void aSlowReceiverHoldsUpNobody();
-    void aLostOutcomeConcernsItsMessageAlone();
-    void theQuickAreKeptBeforeTheSlowHaveEnded();
-    void aServerThatEndsLeavesItsMailToTheNext();
-    void anEndBetweenTwoRunsReleasesTheClaims();
+    void permanentSlackErrorsAreNotRetried();
+    void slowReceiverDoesNotDelayOthers();
+    void failureToSaveOneResultDoesNotAffectOtherMessages();
+    void fastDeliveriesAreRecordedBeforeSlowOnesFinish();
+    void emailInterruptedByShutdownIsResentByAnotherServer();
+    void shutdownBetweenSweepsReleasesClaims();
 };
 
 void TestNotificationReceivers::eachAttemptIsLogged()
@@ -94,7 +94,7 @@ void TestNotificationReceivers::eachAttemptIsLogged()
     QVERIFY(log.linesWith(u"/hook"_s).isEmpty());
 }
 
-void TestNotificationReceivers::slacksLastingErrorsAreNotRetried()
+void TestNotificationReceivers::permanentSlackErrorsAreNotRetried()
 {
     ScriptedHttpServer slack(
         [](const test::ScriptedRequest &request) -> test::ScriptedResponse {
@@ -121,7 +121,7 @@ void TestNotificationReceivers::slacksLastingErrorsAreNotRetried()
     QVERIFY(log.linesWith(u"/hook"_s).isEmpty());
 }
 
-void TestNotificationReceivers::aSlowReceiverHoldsUpNobody()
+void TestNotificationReceivers::slowReceiverDoesNotDelayOthers()
 {
     ScriptedHttpServer silent(neverResponds(), receiverIdentity().configuration);
     ScriptedHttpServer receiver(always(200), receiverIdentity().configuration);
@@ -134,7 +134,7 @@ void TestNotificationReceivers::aSlowReceiverHoldsUpNobody()
     QCOMPARE(fixture.count("notification_outbox WHERE fault <> ''"), 0);
 }
 
-void TestNotificationReceivers::aLostOutcomeConcernsItsMessageAlone()
+void TestNotificationReceivers::failureToSaveOneResultDoesNotAffectOtherMessages()
 {
     ScriptedHttpServer receiver(always(200), receiverIdentity().configuration);
     BrokerFixture fixture([](config::ServerConfig &config) {
@@ -160,7 +160,7 @@ void TestNotificationReceivers::aLostOutcomeConcernsItsMessageAlone()
     QTRY_COMPARE(receiver.requests().size(), std::size_t(6));
 }
 
-void TestNotificationReceivers::theQuickAreKeptBeforeTheSlowHaveEnded()
+void TestNotificationReceivers::fastDeliveriesAreRecordedBeforeSlowOnesFinish()
 {
     ScriptedHttpServer silent(neverResponds(), receiverIdentity().configuration);
     ScriptedHttpServer receiver(always(200), receiverIdentity().configuration);
@@ -176,7 +176,7 @@ void TestNotificationReceivers::theQuickAreKeptBeforeTheSlowHaveEnded()
     QCOMPARE(fixture.count("notification_outbox WHERE fault <> ''"), 0);
 }
 
-void TestNotificationReceivers::aServerThatEndsLeavesItsMailToTheNext()
+void TestNotificationReceivers::emailInterruptedByShutdownIsResentByAnotherServer()
 {
     test::SmtpServer mail(receiverIdentity().configuration);
     mail.thinkingTime = 1h;
@@ -197,7 +197,7 @@ void TestNotificationReceivers::aServerThatEndsLeavesItsMailToTheNext()
     QCOMPARE(mail.mails().size(), std::size_t(2));
 }
 
-void TestNotificationReceivers::anEndBetweenTwoRunsReleasesTheClaims()
+void TestNotificationReceivers::shutdownBetweenSweepsReleasesClaims()
 {
     ScriptedHttpServer silent(neverResponds(), receiverIdentity().configuration);
     BrokerFixture fixture;

@@ -55,7 +55,7 @@ class TestNotificationText : public QObject
 
 private Q_SLOTS:
 
-    void onlyMailsNameThePeopleOfGroups()
+    void onlyEmailsListEligibleApproversByName()
     {
         Notification notification = aNotification();
         notification.event = NotificationEvent::Submitted;
@@ -85,7 +85,7 @@ private Q_SLOTS:
     }
 
     /// The example of the Standard Webhooks specification.
-    void signaturesAreThoseOfTheStandard()
+    void signatureMatchesStandardWebhooksVector()
     {
         const QByteArray secret = QByteArray::fromBase64("MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw");
         QCOMPARE(notify::webhookSignature(
@@ -95,7 +95,7 @@ private Q_SLOTS:
                  "v1,g0hM9SsE+OTPJTGt/tmIKtSyZlE3uFJELVlNIOLJ1OE="_ba);
     }
 
-    void aReplyShowsAColleagueNoMoreOfTheRequest()
+    void replyEmailToColleagueOmitsRequestDetails()
     {
         Notification notification = aNotification();
         notification.event = NotificationEvent::Answered;
@@ -108,7 +108,7 @@ private Q_SLOTS:
                  qPrintable(mail));
     }
 
-    void aDatabaseUserIsNamed()
+    void messagesDescribeDatabaseUserRequests()
     {
         Notification notification = aNotification(NotificationEvent::Submitted);
         domain::NotifiedRequest &request = notification.requests[0];
@@ -141,7 +141,7 @@ private Q_SLOTS:
         QVERIFY(notify::subjectOf(notification).contains(u"read or get database users for"_s));
     }
 
-    void aWholeValueIsNamed()
+    void messagesDescribeWholeValueReplacement()
     {
         Notification notification = aNotification();
         notification.requests[0].targetProviderConfig = {{u"wholeValue"_s, true}};
@@ -149,7 +149,7 @@ private Q_SLOTS:
         QVERIFY(notify::webhookBodyOf(notification, {}).contains(R"("whole_value":true)"));
     }
 
-    void deletesAndRestoresAreNamed()
+    void messagesDescribeDeletesAndRestores()
     {
         Notification notification = aNotification(NotificationEvent::Failed);
         domain::NotifiedRequest &request = notification.requests[0];
@@ -176,7 +176,7 @@ private Q_SLOTS:
                     .contains(u"Total: 1 delete, 1 restore, 1 change."_s));
     }
 
-    void removalsAndUndosAreNamed()
+    void messagesDescribeKeyRemovalsAndUndos()
     {
         Notification notification = aNotification();
         notification.requests[0].targetKeys = {u"NEW"_s, u"OLD"_s};
@@ -195,7 +195,7 @@ private Q_SLOTS:
         QVERIFY(notify::webhookBodyOf(notification, {}).contains("undoes_id"));
     }
 
-    void aListBeginsWithWhatIsUnusual()
+    void digestListsUnusualRequestsFirst()
     {
         Notification notification = aNotification(NotificationEvent::Submitted);
         notification.requests.resize(30, aRequest());
@@ -222,7 +222,7 @@ private Q_SLOTS:
             notify::mailTextOf(notification, withPages).contains(u"example.org/?view=mine\n"_s));
     }
 
-    void aBurstLeadsToItsSet()
+    void digestLinksToFilteredRequestList()
     {
         Notification notification = aNotification(NotificationEvent::Submitted);
         domain::NotifiedRequest request = aRequest();
@@ -241,7 +241,7 @@ private Q_SLOTS:
         QVERIFY(notify::mailTextOf(notification, withPages).contains(start + u'\n'));
     }
 
-    void warningsStandAboveTheLink()
+    void warningsAppearAboveLink()
     {
         Notification notification = aNotification(NotificationEvent::Submitted);
         notification.requests[0].warnings = {u"similar_key"_s, u"no_live_agent"_s};
@@ -254,7 +254,7 @@ private Q_SLOTS:
         QVERIFY(notify::slackBodyOf(notification, {}).contains("Warning: A new key"));
     }
 
-    void anOwnEmergencyIsCalledSo()
+    void subjectFlagsEmergencyApprovalOfOwnRequest()
     {
         Notification notification = aNotification(NotificationEvent::Emergency);
         notification.actorId = notification.requests[0].requesterId = notification.id;
@@ -262,7 +262,7 @@ private Q_SLOTS:
                     .contains(u" used emergency approval for their own request to change "_s));
     }
 
-    void timeCorrectionAndCommentAreNamed()
+    void messagesIncludeScheduleCorrectionAndCommenter()
     {
         Notification notification = aNotification();
         notification.event = domain::NotificationEvent::Commented;
@@ -282,7 +282,7 @@ private Q_SLOTS:
         QVERIFY(notify::mailTextOf(notification).contains(u"Corrects: an earlier request"_s));
     }
 
-    void messagesNameTheTimeOfAnAccess()
+    void messagesIncludeTimedAccessDuration()
     {
         Notification notification = aNotification(NotificationEvent::Submitted);
         notification.requests[0].type = domain::RequestType::Read;
@@ -295,7 +295,7 @@ private Q_SLOTS:
         QVERIFY(notify::webhookBodyOf(notification, {}).contains(R"("access_seconds":7200)"));
     }
 
-    void reviewersOfAnEmergencyReadWhoEnteredAValue()
+    void emergencyEmailShowsWhoEnteredValue()
     {
         Notification notification = aNotification(NotificationEvent::Emergency);
         notification.requests[0].askedValues = {
@@ -310,7 +310,7 @@ private Q_SLOTS:
 
     /// Computed with another program. Receivers are configured with these secrets, so they must not
     /// change.
-    void eachReceiverHasASecretOfItsOwn()
+    void signingSecretIsDerivedPerReceiver()
     {
         const auto secretOf = [](const QString &url) {
             const auto secret = notify::receiverSecret(
@@ -324,7 +324,7 @@ private Q_SLOTS:
                 secretOf(u"https://hooks.example.org/in?x=2"_s));
     }
 
-    void eachKindSaysWhatHappened_data()
+    void eachEventTypeHasExpectedSubject_data()
     {
         using enum NotificationEvent;
         QTest::addColumn<NotificationEvent>("event");
@@ -353,7 +353,7 @@ private Q_SLOTS:
         row(ValueAsked, "bo", "Ada needs a value from you for #");
     }
 
-    void eachKindSaysWhatHappened()
+    void eachEventTypeHasExpectedSubject()
     {
         QFETCH(NotificationEvent, event);
         QFETCH(QString, reader);
@@ -401,7 +401,7 @@ private Q_SLOTS:
         }
     }
 
-    void messagesShowWhereToDecide()
+    void messagesIncludeReviewCommandAndServerUrl()
     {
         Notification notification = aNotification();
         notification.event = NotificationEvent::Submitted;
@@ -434,7 +434,7 @@ private Q_SLOTS:
         QVERIFY(notify::slackBodyOf(notification).contains("until: 2023-11-14 22:13 UTC"));
     }
 
-    void aWebhookSaysWhatIsConcerned()
+    void webhookBodyIdentifiesRequest()
     {
         const QJsonObject body =
             QJsonDocument::fromJson(notify::webhookBodyOf(aNotification())).object();
@@ -450,7 +450,7 @@ private Q_SLOTS:
         QVERIFY(!data.contains("cluster_name"_L1));
     }
 
-    void slackReadsNoMarkup()
+    void slackMarkupInNamesIsEscaped()
     {
         const QJsonObject body =
             QJsonDocument::fromJson(notify::slackBodyOf(aNotification())).object();
@@ -483,7 +483,7 @@ private Q_SLOTS:
                      qPrintable(text));
     }
 
-    void everyMessageHasTheLinkIfThereArePages()
+    void messagesLinkToRequestOnlyIfWebPagesAreEnabled()
     {
         const Notification notification = aNotification();
         QVERIFY(notify::mailTextOf(notification, withPages)
@@ -523,7 +523,7 @@ private Q_SLOTS:
         QVERIFY(notify::webhookBodyOf(notification).contains("\"environment_type\":\"prod\""));
     }
 
-    void onlyMailsNameKeys()
+    void onlyEmailsIncludeKeyNames()
     {
         Notification notification = aNotification();
         notification.event = NotificationEvent::Executed;
@@ -541,7 +541,7 @@ private Q_SLOTS:
                      .contains("KEY"));
     }
 
-    void namesAreNoHtml()
+    void htmlInNamesIsEscaped()
     {
         Notification notification = aNotification();
         const QString name = u"<b id=\"x\">%1&"_s;
@@ -556,7 +556,7 @@ private Q_SLOTS:
         QVERIFY(!html.contains(u"<b "_s));
     }
 
-    void teamsGetsNamesOnlyWhereItReadsNoMarkup()
+    void teamsCardRendersNamesAsPlainText()
     {
         Notification notification = aNotification();
         notification.requests[0].requesterName = u"[Ada](https://else.example) **<at>Bo</at>**"_s;
@@ -577,7 +577,7 @@ private Q_SLOTS:
         QVERIFY(text.remove(u'\u2060').contains(notification.requests[0].effectiveRef));
     }
 
-    void aMailNamesTheRequest()
+    void emailIncludesRequestIdRequesterAndEnvironment()
     {
         const QString text = notify::mailTextOf(aNotification());
         QVERIFY(text.contains(u" 22222222-2222-4222-8222-222222222222\n"_s));

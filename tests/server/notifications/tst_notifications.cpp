@@ -46,17 +46,17 @@ class TestNotifications : public QObject
 
 private Q_SLOTS:
     void aWebhookReceivesTheWholeLifecycle();
-    void everyEndIsAnnounced();
-    void aFailureIsTriedAgain();
-    void whoAsksForAPauseIsLeftAlone();
+    void rejectionAndFailureTriggerWebhooks();
+    void failedDeliveryIsRetried();
+    void retryAfterPausesDeliveryToReceiver();
     void bothSecretsSignWhileOneIsRotatedOut();
     void severalServersSendEachMessageOnce();
-    void whoDiedIsFollowedUp();
-    void theOldAndTheGoneAreGivenUp();
-    void theGoneAreLeftOutUntilSomebodyMeansThem();
+    void messageClaimedByKilledServerIsRetried();
+    void deliveryStopsAfterMaxAgeOr410();
+    void channelIsPausedAfter410UntilWorkflowIsSaved();
     void privateAddressesAreNotCalled();
-    void chatsAndMailAreServed();
-    void nothingIsSentForWhatDidNotHappen();
+    void deliversToSlackTeamsAndEmail();
+    void rolledBackRequestSendsNoNotification();
     void aWatchNotifiesEachChannelOnce();
 };
 
@@ -103,7 +103,7 @@ void TestNotifications::aWebhookReceivesTheWholeLifecycle()
              0);
 }
 
-void TestNotifications::everyEndIsAnnounced()
+void TestNotifications::rejectionAndFailureTriggerWebhooks()
 {
     ScriptedHttpServer receiver(always(200), receiverIdentity().configuration);
     BrokerFixture fixture(allowReceivers);
@@ -131,7 +131,7 @@ void TestNotifications::everyEndIsAnnounced()
                                  u"request.submitted"_s, u"request.submitted"_s}));
 }
 
-void TestNotifications::aFailureIsTriedAgain()
+void TestNotifications::failedDeliveryIsRetried()
 {
     std::atomic<int> calls = 0;
     ScriptedHttpServer receiver(
@@ -176,7 +176,7 @@ void TestNotifications::aFailureIsTriedAgain()
 
 /// Receivers respond like this after a burst. The server sends nothing to the channel until
 /// Retry-After has passed.
-void TestNotifications::whoAsksForAPauseIsLeftAlone()
+void TestNotifications::retryAfterPausesDeliveryToReceiver()
 {
     std::atomic<int> calls = 0;
     QElapsedTimer since;
@@ -240,7 +240,7 @@ void TestNotifications::severalServersSendEachMessageOnce()
     QCOMPARE(std::size_t(ids.size()), requests);
 }
 
-void TestNotifications::whoDiedIsFollowedUp()
+void TestNotifications::messageClaimedByKilledServerIsRetried()
 {
     ScriptedHttpServer receiver(always(200), receiverIdentity().configuration);
     BrokerFixture fixture(allowReceivers);
@@ -260,7 +260,7 @@ void TestNotifications::whoDiedIsFollowedUp()
         fixture.count("notification_outbox WHERE finished_at IS NOT NULL AND attempts = 2"), 1);
 }
 
-void TestNotifications::theOldAndTheGoneAreGivenUp()
+void TestNotifications::deliveryStopsAfterMaxAgeOr410()
 {
     ScriptedHttpServer failing(always(500), receiverIdentity().configuration);
     ScriptedHttpServer gone(always(410), receiverIdentity().configuration);
@@ -286,7 +286,7 @@ void TestNotifications::theOldAndTheGoneAreGivenUp()
     QCOMPARE(gone.requests().size(), std::size_t(1));
 }
 
-void TestNotifications::theGoneAreLeftOutUntilSomebodyMeansThem()
+void TestNotifications::channelIsPausedAfter410UntilWorkflowIsSaved()
 {
     std::atomic<int> status = 410;
     ScriptedHttpServer receiver(
@@ -322,7 +322,7 @@ void TestNotifications::privateAddressesAreNotCalled()
     QVERIFY(receiver.requests().empty());
 }
 
-void TestNotifications::chatsAndMailAreServed()
+void TestNotifications::deliversToSlackTeamsAndEmail()
 {
     ScriptedHttpServer slack(always(200), receiverIdentity().configuration);
     ScriptedHttpServer teams(always(202), receiverIdentity().configuration);
@@ -360,7 +360,7 @@ void TestNotifications::chatsAndMailAreServed()
         1);
 }
 
-void TestNotifications::nothingIsSentForWhatDidNotHappen()
+void TestNotifications::rolledBackRequestSendsNoNotification()
 {
     ScriptedHttpServer receiver(always(200), receiverIdentity().configuration);
     BrokerFixture fixture(allowReceivers);

@@ -47,7 +47,7 @@ class TestNotifiedPeople : public QObject
 
 private Q_SLOTS:
 
-    void mailsNameTheGroupsAndTheirPeople()
+    void emailsListRequiredRolesAndEligibleApprovers()
     {
         SmtpServer mail(test::receiverIdentity().configuration);
         BrokerFixture fixture([&](config::ServerConfig &config) {
@@ -72,7 +72,7 @@ private Q_SLOTS:
                  qPrintable(text));
     }
 
-    void peopleAreNotifiedOfWhatConcernsThem()
+    void requesterAndApproversGetOnlyRelevantEmails()
     {
         SmtpServer mail(test::receiverIdentity().configuration);
         BrokerFixture fixture([&](config::ServerConfig &config) {
@@ -113,7 +113,7 @@ private Q_SLOTS:
         QTRY_COMPARE(fixture.count("notification_outbox WHERE finished_at IS NULL"), 0);
     }
 
-    void aRejectionSaysByWhom()
+    void rejectionEmailNamesRejectingApprover()
     {
         SmtpServer mail(test::receiverIdentity().configuration);
         BrokerFixture fixture([&](config::ServerConfig &config) {
@@ -131,7 +131,7 @@ private Q_SLOTS:
         QVERIFY(firstMail.content.contains("From: Secret Broker <sb@example.org>"));
     }
 
-    void thoseAskedAreNotifiedOfAWithdrawal()
+    void approversAreNotifiedOfCancellation()
     {
         BrokerFixture fixture;
         test::setChannels(fixture,
@@ -155,7 +155,7 @@ private Q_SLOTS:
     }
 
     /// Also with several servers.
-    void valuesAreRecalledOnceAndInTime()
+    void requesterIsRemindedOnceBeforeValuesExpire()
     {
         BrokerFixture fixture;
         test::setChannels(fixture, {u"email:requester"_s, u"email:approvers"_s,
@@ -194,7 +194,7 @@ private Q_SLOTS:
                  u"email:developer@example.org"_s);
     }
 
-    void workflowsMayNameThem()
+    void workflowAcceptsRequesterAndApproversChannels()
     {
         BrokerFixture fixture;
         const auto reply = fixture.post(
@@ -263,7 +263,7 @@ private Q_SLOTS:
     }
 
     /// The response to a new workflow names the channels that the server cannot serve.
-    void channelsThatAreNotServedAreNamed()
+    void warnsAboutChannelsMissingServerSettings()
     {
         const QByteArray channels =
             R"("notification_channels":["email:requester","webhook:https://a.example/path"])";

@@ -124,25 +124,25 @@ class TestWatchMessages : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void eachStepIsReportedOnceAndOverdueWeekly();
+    void dueThresholdsAreReportedOnceAndOverdueWeekly();
     void updatesWaitForTheNextDay();
     void aChangedSecretIsReportedWhenItComesDueAgain();
-    void onlyWhatTheWatchOwnsIsReported();
-    void aFirstChannelIsNotifiedOfWhatIsDue();
-    void gapsAreReported_data();
-    void gapsAreReported();
-    void aLongListKeepsTheNewEntries();
-    void aDiscoveryGivesOneMessageAtItsEnd();
+    void onlyMonitoredSecretsAreReported();
+    void firstAddedChannelIsNotifiedOfAlreadyDueSecrets();
+    void monitoringGapsAreReportedWeekly_data();
+    void monitoringGapsAreReportedWeekly();
+    void truncatedListKeepsNewEntries();
+    void outsideChangesAreSentInOneMessageAfterDiscovery();
     void anUnfinishedDiscoveryIsReportedAfterAnHour();
     void nothingIsSentAfterTheWatchIsOff();
-    void racersQueueEachMessageOnce();
-    void aCrashLosesNothing();
+    void concurrentServersQueueEachMessageOnce();
+    void messagesSurviveServerCrash();
     void mailsExplainWhatToDo();
-    void aMinimumAgeIsMarkedAsSuch();
-    void namesStayText();
+    void inexactAgeIsMarkedAsLowerBound();
+    void markupInNamesIsEscaped();
 };
 
-void TestWatchMessages::eachStepIsReportedOnceAndOverdueWeekly()
+void TestWatchMessages::dueThresholdsAreReportedOnceAndOverdueWeekly()
 {
     WatchFixture fixture;
     fixture.addSecrets("'shop/pay'", 32);
@@ -181,7 +181,7 @@ void TestWatchMessages::aChangedSecretIsReportedWhenItComesDueAgain()
     QCOMPARE(fixture.deliveries(), u"shop/pay within_7_days"_s);
 }
 
-void TestWatchMessages::onlyWhatTheWatchOwnsIsReported()
+void TestWatchMessages::onlyMonitoredSecretsAreReported()
 {
     WatchFixture fixture;
     fixture.addSecrets(
@@ -198,7 +198,7 @@ void TestWatchMessages::onlyWhatTheWatchOwnsIsReported()
     QCOMPARE(fixture.deliveries(), u"shop/pay overdue"_s);
 }
 
-void TestWatchMessages::aFirstChannelIsNotifiedOfWhatIsDue()
+void TestWatchMessages::firstAddedChannelIsNotifiedOfAlreadyDueSecrets()
 {
     WatchFixture fixture;
     fixture.addSecrets("'shop/pay'", 3);
@@ -208,7 +208,7 @@ void TestWatchMessages::aFirstChannelIsNotifiedOfWhatIsDue()
     QCOMPARE(fixture.deliveries(), u"shop/pay within_7_days"_s);
 }
 
-void TestWatchMessages::gapsAreReported_data()
+void TestWatchMessages::monitoringGapsAreReportedWeekly_data()
 {
     QTest::addColumn<QByteArray>("change");
     QTest::addColumn<QString>("expected");
@@ -259,7 +259,7 @@ void TestWatchMessages::gapsAreReported_data()
     row("no targets", "DELETE FROM environment_targets", "no_targets");
 }
 
-void TestWatchMessages::gapsAreReported()
+void TestWatchMessages::monitoringGapsAreReportedWeekly()
 {
     QFETCH(const QByteArray, change);
     QFETCH(const QString, expected);
@@ -272,7 +272,7 @@ void TestWatchMessages::gapsAreReported()
     QCOMPARE(fixture.deliveries(), expected);
 }
 
-void TestWatchMessages::aLongListKeepsTheNewEntries()
+void TestWatchMessages::truncatedListKeepsNewEntries()
 {
     WatchFixture fixture;
     fixture.addSecrets("'shop/' || repeat('x', 400) || generate_series(1, 500)", -10);
@@ -295,7 +295,7 @@ void TestWatchMessages::aLongListKeepsTheNewEntries()
     QCOMPARE(dataOf(message)["gaps"_L1].toArray().size(), 5);
 }
 
-void TestWatchMessages::aDiscoveryGivesOneMessageAtItsEnd()
+void TestWatchMessages::outsideChangesAreSentInOneMessageAfterDiscovery()
 {
     WatchFixture fixture;
     fixture.addSecrets("unnest('{shop/a,shop/b,shop/c,shop/dev/d}'::text[])", 90);
@@ -334,7 +334,7 @@ void TestWatchMessages::nothingIsSentAfterTheWatchIsOff()
     QCOMPARE(fixture.count("outside_changes WHERE NOT is_told"), 0);
 }
 
-void TestWatchMessages::racersQueueEachMessageOnce()
+void TestWatchMessages::concurrentServersQueueEachMessageOnce()
 {
     WatchFixture fixture;
     fixture.addSecrets("'shop/' || generate_series(1, 30)", -1);
@@ -350,7 +350,7 @@ void TestWatchMessages::racersQueueEachMessageOnce()
     QCOMPARE(fixture.count("notification_outbox WHERE report -> 'secret_count' = '30'"), 11);
 }
 
-void TestWatchMessages::aCrashLosesNothing()
+void TestWatchMessages::messagesSurviveServerCrash()
 {
     WatchFixture fixture;
     fixture.addSecrets("'shop/pay'", -1);
@@ -375,7 +375,7 @@ void TestWatchMessages::aCrashLosesNothing()
     QCOMPARE(notify::webhookBodyOf(*again, own), notify::webhookBodyOf(first, own));
 }
 
-void TestWatchMessages::aMinimumAgeIsMarkedAsSuch()
+void TestWatchMessages::inexactAgeIsMarkedAsLowerBound()
 {
     WatchFixture fixture;
     fixture.addSecrets("'shop/bound'", -20);
@@ -431,7 +431,7 @@ void TestWatchMessages::mailsExplainWhatToDo()
     }
 }
 
-void TestWatchMessages::namesStayText()
+void TestWatchMessages::markupInNamesIsEscaped()
 {
     WatchFixture fixture;
     fixture.addSecrets("E'shop/<!channel>`<b>{{DATE(x)}}%1\\nList all: rm'", -1);

@@ -59,7 +59,7 @@ class TestDocumentedResponses : public QObject
 
 private Q_SLOTS:
     void initTestCase();
-    void eachIsProvoked();
+    void everyDocumentedResponseIsTriggeredByATest();
 
 private:
     std::set<QByteArray> m_seen;
@@ -83,7 +83,7 @@ void TestDocumentedResponses::initTestCase()
     QVERIFY2(notRun.isEmpty(), qPrintable(u"run these first: "_s + notRun.join(u' ')));
 }
 
-void TestDocumentedResponses::eachIsProvoked()
+void TestDocumentedResponses::everyDocumentedResponseIsTriggeredByATest()
 {
     std::set<QByteArray> documented;
     const QJsonObject paths = publishedPaths();

@@ -64,21 +64,21 @@ class TestOpenApi : public QObject
 
 private Q_SLOTS:
     void initTestCase();
-    void everyRouteIsThere();
-    void gatesAreThere();
-    void withoutGitopsItsRoutesAreNotDescribed();
+    void everyRouteIsDocumented();
+    void authRequirementsAreDocumented();
+    void gitopsRoutesAreOmittedWhenDisabled();
     void isCacheable();
-    void everyFileIsBuiltIn();
-    void everySchemaHasFittingExamples();
-    void namesSuitGenerators();
-    void noMemberIsNamedLikeAMethod();
-    void responsesMayGainMembers();
-    void schemasAgreeWithReaders();
-    void bodiesAreJudgedWithoutRegularExpressions();
+    void everyDescriptionFileIsEmbedded();
+    void everySchemaHasValidExamples();
+    void schemaNamesDoNotClashInGeneratedCode();
+    void memberNamesDoNotClashWithGeneratedAccessors();
+    void responseSchemasAllowAdditionalProperties();
+    void bodySchemasMatchRequestParsers();
+    void bodySchemasAvoidExpensiveKeywords();
     void responsesAreValidated();
-    void exportedLinesAreJudged();
+    void ndjsonExportLinesAreValidated();
     void responseHeadersAreDocumented();
-    void pageIsMadeOfIt();
+    void apiReferencePageMatchesOpenApiDocument();
 
     void cleanupTestCase() { m_fixture.reset(); }
 
@@ -99,7 +99,7 @@ void TestOpenApi::initTestCase()
     QCOMPARE(m_document.value("openapi"_L1).toString(), u"3.1.0"_s);
 }
 
-void TestOpenApi::everyRouteIsThere()
+void TestOpenApi::everyRouteIsDocumented()
 {
     std::set<QByteArray> served;
     for (const http::Route &route : m_fixture->application->routes())
@@ -121,7 +121,7 @@ void TestOpenApi::everyRouteIsThere()
 }
 
 /// Compares the description with the access rules that the authorization matrix tests.
-void TestOpenApi::gatesAreThere()
+void TestOpenApi::authRequirementsAreDocumented()
 {
     const QJsonObject paths = m_document.value("paths"_L1).toObject();
     for (const auto &[title, gate] : test::gates()) {
@@ -144,7 +144,7 @@ void TestOpenApi::gatesAreThere()
     }
 }
 
-void TestOpenApi::withoutGitopsItsRoutesAreNotDescribed()
+void TestOpenApi::gitopsRoutesAreOmittedWhenDisabled()
 {
     m_fixture.reset();
     {
@@ -178,7 +178,7 @@ void TestOpenApi::isCacheable()
     QCOMPARE(m_fixture->call("HEAD", path, {}).header("etag"), tag);
 }
 
-void TestOpenApi::everyFileIsBuiltIn()
+void TestOpenApi::everyDescriptionFileIsEmbedded()
 {
     const QString folder = test::sourceRoot() + u"/server/openapi/description"_s;
     const QStringList names = QDir(folder).entryList({u"*.json"_s}, QDir::Files);
@@ -186,7 +186,7 @@ void TestOpenApi::everyFileIsBuiltIn()
     QVERIFY(names.size() > 5);
 }
 
-void TestOpenApi::everySchemaHasFittingExamples()
+void TestOpenApi::everySchemaHasValidExamples()
 {
     const QJsonObject schemas = embeddedDescription().schemas;
     QCOMPARE(m_document.value("components"_L1).toObject().value("schemas"_L1).toObject(),
@@ -208,7 +208,7 @@ void TestOpenApi::everySchemaHasFittingExamples()
 /// Generators build the type name of a field from the names of schema and field. Go generators also
 /// add a function `NewName` for each schema. Another schema with such a name breaks the generated
 /// client.
-void TestOpenApi::namesSuitGenerators()
+void TestOpenApi::schemaNamesDoNotClashInGeneratedCode()
 {
     const QJsonObject schemas = embeddedDescription().schemas;
     for (const QString &name : schemas.keys()) {
@@ -225,7 +225,7 @@ void TestOpenApi::namesSuitGenerators()
 
 /// Go generators give each member the methods `GetName`, `GetNameOk` and `SetName`, and an optional
 /// one `HasName`. A member with such a name keeps the client from compiling.
-void TestOpenApi::noMemberIsNamedLikeAMethod()
+void TestOpenApi::memberNamesDoNotClashWithGeneratedAccessors()
 {
     const QJsonObject schemas = embeddedDescription().schemas;
     for (const QString &name : schemas.keys()) {
@@ -242,7 +242,7 @@ void TestOpenApi::noMemberIsNamedLikeAMethod()
 }
 
 /// Some generators forbid additional fields if the schema does not allow them explicitly.
-void TestOpenApi::responsesMayGainMembers()
+void TestOpenApi::responseSchemasAllowAdditionalProperties()
 {
     int seen = 0;
     const std::function<void(const QJsonValue &)> check = [&](const QJsonValue &value) {
@@ -275,7 +275,7 @@ void TestOpenApi::responsesMayGainMembers()
 
 /// The schemas reject every value that the body readers reject. Base64 is the exception, because
 /// JSON Schema does not check it.
-void TestOpenApi::schemasAgreeWithReaders()
+void TestOpenApi::bodySchemasMatchRequestParsers()
 {
     int refused = 0;
     for (const http::Route &route : m_fixture->application->routes()) {
@@ -316,7 +316,7 @@ void TestOpenApi::schemasAgreeWithReaders()
 }
 
 /// std::regex uses stack space for long texts, and the client chooses the length.
-void TestOpenApi::bodiesAreJudgedWithoutRegularExpressions()
+void TestOpenApi::bodySchemasAvoidExpensiveKeywords()
 {
     std::set<QString> keywords;
     for (const auto &[title, operation] : embeddedDescription().operations) {
@@ -368,7 +368,7 @@ void TestOpenApi::responsesAreValidated()
     QVERIFY(!errorTextOf(404, missing, problem).isEmpty());
 }
 
-void TestOpenApi::exportedLinesAreJudged()
+void TestOpenApi::ndjsonExportLinesAreValidated()
 {
     const test::ResponseCheck check(m_fixture->application->routes());
     const auto errorTextOf = [&](const QByteArray &lines) {
@@ -407,7 +407,7 @@ void TestOpenApi::responseHeadersAreDocumented()
     QCOMPARE(headers(u"/api/v1/agents/{id}/jobs/claim"_s, u"200"_s), QStringList());
 }
 
-void TestOpenApi::pageIsMadeOfIt()
+void TestOpenApi::apiReferencePageMatchesOpenApiDocument()
 {
     const QByteArray page = openapi::apiPage(m_document).trimmed();
     const bool isCurrent = test::sourceText(u"docs/api.md"_s).toUtf8().trimmed() == page;

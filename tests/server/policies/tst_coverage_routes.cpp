@@ -83,21 +83,21 @@ private Q_SLOTS:
 
     void secretsWithTheSameRulesShareARow();
     void aTargetWithoutAPathCoversItsMount();
-    void theWeakestChoiceIsShown();
-    void foldersHaveTheirCounts();
+    void weakestCaseIsShownWhenRuleDependsOnEnvironment();
+    void folderListIncludesSecretCounts();
     void eachWeakeningIsReported_data();
     void eachWeakeningIsReported();
-    void aStricterRuleIsNoWeakening();
-    void anEmptyFolderCanGetWeaker();
-    void aNamedEnvironmentCanGetWeaker();
-    void aFirstMountIsAudited();
-    void grantsThatGainAreNamed();
-    void aGrantNamesItsSecretsAndChangesNoRules();
-    void aPathIsHeldAgainstTheSecrets();
-    void theLintFailsOnlyForDeadPaths();
-    void aSimulationReportsAnUnseenSecret();
-    void aNarrowGrantLearnsNothingBeyondIt();
-    void aHiddenWeakeningIsStillReported();
+    void stricterRuleIsNotReportedAsWeakening();
+    void weakeningIsReportedForEmptyFolder();
+    void weakeningIsReportedForRequestsThatNameEnvironment();
+    void weakeningByFirstDefaultMountIsAudited();
+    void effectListsGrantsThatGainSecrets();
+    void grantEffectListsCoveredSecretsWithoutRuleChanges();
+    void pathIsCheckedAgainstKnownSecrets();
+    void lintFailsOnlyForPathsThatCanNeverMatch();
+    void simulationWarnsAboutUndiscoveredSecret();
+    void coverageDoesNotLeakSecretsOutsideCallersScope();
+    void weakeningOfHiddenFoldersIsReportedWithoutDetails();
 
 private:
     /// Replaces `{table:name}` by the ID of that row.
@@ -224,7 +224,7 @@ void TestCoverageRoutes::aTargetWithoutAPathCoversItsMount()
     QCOMPARE(dryRun("PUT", path, R"({"targets":[]})")[u"effect"][u"weaker_secrets"].toInt(), 5);
 }
 
-void TestCoverageRoutes::theWeakestChoiceIsShown()
+void TestCoverageRoutes::weakestCaseIsShownWhenRuleDependsOnEnvironment()
 {
     m_fixture->sql(freePolicy(R"('{"environment_type": "dev", "type": "read"}')") +
                    "INSERT INTO environments (project_id, name, type) SELECT id, 'dev', 'dev' FROM "
@@ -240,7 +240,7 @@ void TestCoverageRoutes::theWeakestChoiceIsShown()
              u"(environment: “shop/dev”)."_s);
 }
 
-void TestCoverageRoutes::foldersHaveTheirCounts()
+void TestCoverageRoutes::folderListIncludesSecretCounts()
 {
     m_fixture->sql(test::listedSecret("cloud", "azure-kv", "pay-db") +
                    test::listedSecret("cloud", "azure-kv", "pay-key"));
@@ -343,7 +343,7 @@ void TestCoverageRoutes::eachWeakeningIsReported()
     QVERIFY(m_fixture->get(u"/metrics"_s, {}).body.contains(R"(action="protection.weaken")"));
 }
 
-void TestCoverageRoutes::aStricterRuleIsNoWeakening()
+void TestCoverageRoutes::stricterRuleIsNotReportedAsWeakening()
 {
     m_fixture->sql("UPDATE policy_rules SET enabled = false WHERE is_system;"
                    "UPDATE workflow_definitions SET is_default = false;"
@@ -367,7 +367,7 @@ void TestCoverageRoutes::aStricterRuleIsNoWeakening()
              2);
 }
 
-void TestCoverageRoutes::anEmptyFolderCanGetWeaker()
+void TestCoverageRoutes::weakeningIsReportedForEmptyFolder()
 {
     m_fixture->sql("UPDATE secrets SET status = 'missing'");
     // A client of an earlier version gets the answer that it knows.
@@ -382,7 +382,7 @@ void TestCoverageRoutes::anEmptyFolderCanGetWeaker()
 }
 
 /// Without targets, the weakest way stays as it is. But those who name production lose its rule.
-void TestCoverageRoutes::aNamedEnvironmentCanGetWeaker()
+void TestCoverageRoutes::weakeningIsReportedForRequestsThatNameEnvironment()
 {
     m_fixture->sql("DELETE FROM environment_targets");
     for (const QJsonValue &tried :
@@ -394,7 +394,7 @@ void TestCoverageRoutes::aNamedEnvironmentCanGetWeaker()
     }
 }
 
-void TestCoverageRoutes::aFirstMountIsAudited()
+void TestCoverageRoutes::weakeningByFirstDefaultMountIsAudited()
 {
     m_fixture->sql(test::listedSecret("us", "vault", "pay/db") +
                    freePolicy(R"('{"kv_mount": "play"}')"));
@@ -405,7 +405,7 @@ void TestCoverageRoutes::aFirstMountIsAudited()
              u"store.default_mount.set 1"_s);
 }
 
-void TestCoverageRoutes::grantsThatGainAreNamed()
+void TestCoverageRoutes::effectListsGrantsThatGainSecrets()
 {
     for (const QString &name : {u"ada"_s, u"ben"_s})
         m_fixture->grant(m_fixture->addUser(name), u"leads"_s,
@@ -420,7 +420,7 @@ void TestCoverageRoutes::grantsThatGainAreNamed()
             u"The grant of “leads” to ada@example.org and 1 more (project=shop) gains 1 secret."_s});
 }
 
-void TestCoverageRoutes::aGrantNamesItsSecretsAndChangesNoRules()
+void TestCoverageRoutes::grantEffectListsCoveredSecretsWithoutRuleChanges()
 {
     const Reply granted = change(
         "POST", "/user-roles",
@@ -436,7 +436,7 @@ void TestCoverageRoutes::aGrantNamesItsSecretsAndChangesNoRules()
     QCOMPARE(weakenings(), 0);
 }
 
-void TestCoverageRoutes::aPathIsHeldAgainstTheSecrets()
+void TestCoverageRoutes::pathIsCheckedAgainstKnownSecrets()
 {
     const auto pathOf = [&](const QByteArray &selector) {
         const QJsonValue path = tryPolicy(selector)[u"effect"][u"paths"][0];
@@ -473,7 +473,7 @@ void TestCoverageRoutes::aPathIsHeldAgainstTheSecrets()
         2);
 }
 
-void TestCoverageRoutes::theLintFailsOnlyForDeadPaths()
+void TestCoverageRoutes::lintFailsOnlyForPathsThatCanNeverMatch()
 {
     const auto lintDetails = [&](const QString &query) {
         return eachOf(m_fixture->read(u"/policies/lint"_s + query), u"detail"_s)
@@ -498,7 +498,7 @@ void TestCoverageRoutes::theLintFailsOnlyForDeadPaths()
     }
 }
 
-void TestCoverageRoutes::aSimulationReportsAnUnseenSecret()
+void TestCoverageRoutes::simulationWarnsAboutUndiscoveredSecret()
 {
     addEditor(R"({"secret_ref_prefix":"shop/"})");
     const auto isUnseen = [&](const QString &ref, const QString &who) {
@@ -518,7 +518,7 @@ void TestCoverageRoutes::aSimulationReportsAnUnseenSecret()
 }
 
 /// Each answer stays the same, byte for byte, whatever the hidden secrets are.
-void TestCoverageRoutes::aNarrowGrantLearnsNothingBeyondIt()
+void TestCoverageRoutes::coverageDoesNotLeakSecretsOutsideCallersScope()
 {
     addEditor(R"({"project_id":"{projects:shop}"})");
     const QString editor = u"editor"_s;
@@ -559,7 +559,7 @@ void TestCoverageRoutes::aNarrowGrantLearnsNothingBeyondIt()
     QCOMPARE(learnt(), known);
 }
 
-void TestCoverageRoutes::aHiddenWeakeningIsStillReported()
+void TestCoverageRoutes::weakeningOfHiddenFoldersIsReportedWithoutDetails()
 {
     addEditor(R"({"secret_ref_prefix":"crm/"})");
     const QJsonValue effect =

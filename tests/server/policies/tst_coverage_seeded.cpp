@@ -299,8 +299,8 @@ class TestCoverageSeeded : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void coverageAndEffectAreTrue_data();
-    void coverageAndEffectAreTrue();
+    void coverageAndEffectMatchRealRequestsAfterRandomEdits_data();
+    void coverageAndEffectMatchRealRequestsAfterRandomEdits();
     void easierRequestsAreReportedAsWeaker();
 
     /// The seeds reach the cases that matter.
@@ -380,14 +380,14 @@ void TestCoverageSeeded::compareWithEffect(const SeededSite &site, const QJsonVa
     m_weakerSecrets += weaker;
 }
 
-void TestCoverageSeeded::coverageAndEffectAreTrue_data()
+void TestCoverageSeeded::coverageAndEffectMatchRealRequestsAfterRandomEdits_data()
 {
     QTest::addColumn<unsigned>("seed");
     for (const unsigned seed : {1U, 2U, 3U})
         QTest::addRow("seed %u", seed) << seed;
 }
 
-void TestCoverageSeeded::coverageAndEffectAreTrue()
+void TestCoverageSeeded::coverageAndEffectMatchRealRequestsAfterRandomEdits()
 {
     QFETCH(const unsigned, seed);
     SeededSite site(seed);

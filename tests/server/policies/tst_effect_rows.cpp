@@ -151,7 +151,7 @@ private Q_SLOTS:
         QVERIFY(domain::effectOf(before, after, {}, domain::Caller()).isPartial);
     }
 
-    void aTradeOffSaysBothAndKeepsTheOldMembers()
+    void tradeOffSummaryShowsBothSidesAndKeepsLegacyFields()
     {
         const RuleSet before = rulesOfShop();
         RuleSet after = before;
@@ -192,7 +192,7 @@ private Q_SLOTS:
         QCOMPARE(effect.lines, (QStringList{effect.rows.at(0).text, effect.rows.at(1).text}));
     }
 
-    void aRealLossInAnotherFolderComesFirst()
+    void weakenedFolderIsListedBeforeTradeOff()
     {
         RuleSet before = rulesOfShop();
         before.policies.pop_back();
@@ -206,7 +206,7 @@ private Q_SLOTS:
         QCOMPARE(effect.summaryLines.front(), effect.rows.front().text);
     }
 
-    void aTradeOffHidesNoLossForANamedEnvironment()
+    void tradeOffDoesNotHideWeakeningForNamedEnvironment()
     {
         RuleSet before = rulesOfShop();
         before.workflows.at(1).minApprovers = 4;
@@ -235,7 +235,7 @@ private Q_SLOTS:
         QVERIFY(!effectInShop(after, before).isWeaker);
     }
 
-    void withoutATargetARequesterCanNameTheProjectOfAnEmergencyGrant()
+    void removingTargetIsWeakerIfAnotherProjectHasEmergencyGrant()
     {
         RuleSet before = rulesOfShop();
         before.projects.push_back({.id = QUuid::createUuid(), .name = u"toys"_s});
@@ -280,7 +280,7 @@ private Q_SLOTS:
         QCOMPARE(effect.rows.front().folder, u"us:shop/prod/"_s);
     }
 
-    void aHiddenFolderThatLeavesProductionIsNotNamed()
+    void productionWarningDoesNotNameHiddenFolders()
     {
         const RuleSet before = rulesOfShop();
         RuleSet after = before;
@@ -291,7 +291,7 @@ private Q_SLOTS:
                  qPrintable(warning));
     }
 
-    void aGainForReadsOffsetsNoLossForChanges()
+    void stricterReadsDoNotOffsetWeakerChanges()
     {
         RuleSet before = rulesOfShop();
         before.workflows.front().maxAccessSeconds = 60;

@@ -221,7 +221,7 @@ class TestFolderSlices : public QObject
 
 private Q_SLOTS:
 
-    void slicesMatchTheWholeCompany_data()
+    void folderSliceGivesSameResultAsFullRuleSet_data()
     {
         QTest::addColumn<unsigned>("seed");
         const unsigned first = std::max(1U, qEnvironmentVariable("SB_TEST_SEED").toUInt());
@@ -229,7 +229,7 @@ private Q_SLOTS:
             QTest::addRow("SB_TEST_SEED=%u", seed) << seed;
     }
 
-    void slicesMatchTheWholeCompany()
+    void folderSliceGivesSameResultAsFullRuleSet()
     {
         QFETCH(const unsigned, seed);
         // Never committed, so that each company starts with an empty database.
@@ -267,7 +267,7 @@ private Q_SLOTS:
         });
     }
 
-    void ownersMentionedInOtherFoldersCount()
+    void sliceConsidersEnvironmentsNamedByOtherFoldersPolicies()
     {
         Scenario company(m_fixture);
         company.environment("shop", {});
@@ -276,14 +276,14 @@ private Q_SLOTS:
         company.compareAddingAndRemoving("a/ project_id=shop", 0);
     }
 
-    void theProjectOfARemovedPolicyCounts()
+    void sliceConsidersProjectOfRemovedPolicy()
     {
         Scenario company(m_fixture);
         company.project("shop");
         company.compareAddingAndRemoving("a/ project_id=shop", 3);
     }
 
-    void mountsOfOtherFoldersCountInEachStore()
+    void sliceConsidersMountsOfOtherFoldersInEachStore()
     {
         Scenario company(m_fixture);
         company.store("vault", "us");
@@ -292,7 +292,7 @@ private Q_SLOTS:
         company.compareAddingAndRemoving("a/", 0);
     }
 
-    void storeTypesOfOtherFoldersCount()
+    void sliceConsidersStoreTypesOfOtherFolders()
     {
         Scenario company(m_fixture);
         company.environment("shop", {"b- provider_type=azure-kv", "b/ provider_type=file"});
@@ -301,7 +301,7 @@ private Q_SLOTS:
         company.compareAddingAndRemoving("a/ cluster_name=planned", 0);
     }
 
-    void anOpenRequestCanNameAnEnvironmentElsewhere()
+    void sliceConsidersEnvironmentsNamedByOpenRequests()
     {
         Scenario company(m_fixture);
         company.store("azure-kv", "cloud");
@@ -341,7 +341,7 @@ private Q_SLOTS:
         company.compareAddingAndRemoving("a/", 0);
     }
 
-    void aRuleIsCheckedAgainstParametersUnderItsRootedFolder()
+    void sliceDetectsMissingLeadingSlashForParameterStore()
     {
         Scenario company(m_fixture);
         company.store("aws-params", "params");

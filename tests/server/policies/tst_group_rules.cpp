@@ -69,7 +69,7 @@ private Q_SLOTS:
         QTEST(checked ? QString() : checked.error().details.at(0).pointer, "pointer");
     }
 
-    void theLintNamesTooFewPeople_data()
+    void lintReportsGroupsWithTooFewApprovers_data()
     {
         QTest::addColumn<std::vector<PossibleVoter>>("people");
         QTest::addColumn<QString>("expectedDetail");
@@ -91,7 +91,7 @@ private Q_SLOTS:
             u"but only Al and Bo can approve"_s);
     }
 
-    void theLintNamesTooFewPeople()
+    void lintReportsGroupsWithTooFewApprovers()
     {
         QFETCH(std::vector<PossibleVoter>, people);
         QFETCH(QString, expectedDetail);
@@ -104,7 +104,7 @@ private Q_SLOTS:
                  expectedDetail.isEmpty() ? "" : qPrintable(findings[0].detail));
     }
 
-    void aWorkflowWithoutAGroupIsLaxer()
+    void lintTreatsWorkflowWithoutApproverGroupAsWeaker()
     {
         const api::Workflow strict = workflowWith({security});
         api::Workflow fallback = workflowWith({}, 2);

@@ -50,7 +50,7 @@ class TestPathChecks : public QObject
 
 private Q_SLOTS:
 
-    void onlyAnEquivalentPolicySilencesTheWarning_data()
+    void onlyEquivalentPolicySilencesLeadingSlashWarning_data()
     {
         QTest::addColumn<bool>("warns");
         for (const char *selectors :
@@ -67,13 +67,13 @@ private Q_SLOTS:
             QTest::newRow(selectors) << false;
     }
 
-    void onlyAnEquivalentPolicySilencesTheWarning()
+    void onlyEquivalentPolicySilencesLeadingSlashWarning()
     {
         QFETCH(const bool, warns);
         QCOMPARE(missesParameters(withPolicies(QString::fromUtf8(QTest::currentDataTag()))), warns);
     }
 
-    void aTargetDoesNotStandInForAPolicy()
+    void environmentTargetDoesNotSilenceLeadingSlashWarning()
     {
         domain::RuleSet rules = withPolicies(u"shop/prod/"_s);
         rules.projects.emplace_back().id = QUuid::createUuid();
@@ -85,7 +85,7 @@ private Q_SLOTS:
         QVERIFY(missesParameters(rules));
     }
 
-    void onlyAGrantToTheSamePeopleSilencesTheWarning()
+    void onlyGrantToSameUsersSilencesLeadingSlashWarning()
     {
         const auto warnsWith = [](const QString &role, const QString &holder, int holders) {
             return missesParameters(

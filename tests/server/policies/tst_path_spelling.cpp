@@ -13,7 +13,7 @@ class TestPathSpelling : public QObject
 
 private Q_SLOTS:
 
-    void offersOnlyWhatIsNear_data()
+    void suggestsOnlyCloseMatches_data()
     {
         QTest::addColumn<QString>("typed");
         QTest::addColumn<bool>("withFolders");
@@ -47,7 +47,7 @@ private Q_SLOTS:
         row("only a star", "*", "");
     }
 
-    void offersOnlyWhatIsNear()
+    void suggestsOnlyCloseMatches()
     {
         QFETCH(const QString, typed);
         QFETCH(const bool, withFolders);

@@ -121,7 +121,7 @@ class TestPlaceSearch : public QObject
 
 private Q_SLOTS:
 
-    void aFewPlacesStandForAll()
+    void representativePlacesAgreeWithExhaustiveSearch()
     {
         for (quint32 seed = 0; seed < 150; ++seed) {
             RandomCompany company(seed);

@@ -178,7 +178,7 @@ private Q_SLOTS:
         QVERIFY(notes.back().detail.contains(u"The check stopped at"));
     }
 
-    void finds_data()
+    void reportsExpectedFindings_data()
     {
         QTest::addColumn<LintInput>("input");
         QTest::addColumn<QStringList>("expected");
@@ -329,7 +329,7 @@ private Q_SLOTS:
     }
 
     /// Rules for a mount do not match a request that leaves it out. Each request gets its store.
-    void waysOut_data()
+    void reportsWeakerRuleReachableByOmittingMount_data()
     {
         QTest::addColumn<LintInput>("input");
         QTest::addColumn<QStringList>("expected");
@@ -373,7 +373,7 @@ private Q_SLOTS:
         row("claimed without the mount", claimed, found);
     }
 
-    void waysOut() { finds(); }
+    void reportsWeakerRuleReachableByOmittingMount() { reportsExpectedFindings(); }
 
     void aliasesCountAsTheirStore()
     {
@@ -387,7 +387,7 @@ private Q_SLOTS:
         QCOMPARE(found(input), QStringList());
     }
 
-    void theStoresAndTargetsOfTodayCount()
+    void shadowingDependsOnExistingStoresAndTargets()
     {
         const Selector folder{{u"secret_ref_prefix"_s, u"prod/"_s}};
         const Selector production{{u"environment_type"_s, u"prod"_s}};
@@ -428,7 +428,7 @@ private Q_SLOTS:
                     .detail.contains(u"for secrets without an environment"));
     }
 
-    void types_data()
+    void reportsFindingsForEnvironmentTypes_data()
     {
         QTest::addColumn<LintInput>("input");
         QTest::addColumn<QStringList>("expected");
@@ -501,9 +501,9 @@ private Q_SLOTS:
         row("a voter for an environment of another type", voters, {u"quorum_too_large:1"_s});
     }
 
-    void types() { finds(); }
+    void reportsFindingsForEnvironmentTypes() { reportsExpectedFindings(); }
 
-    void bareProductionIsNamed()
+    void findingListsProductionEnvironmentsWithoutPolicy()
     {
         LintInput input = typedWorld({});
         for (int number = 10; number < 31; ++number)
@@ -515,7 +515,7 @@ private Q_SLOTS:
         QVERIFY2(detail.contains(u"“shop/live29” and 2 more,"_s), qPrintable(detail));
     }
 
-    void productionWithoutTargetsIsNamed()
+    void findingNamesProductionEnvironmentWithoutTargets()
     {
         LintInput input = typedWorld({rule(1, {{u"environment_type"_s, u"prod"_s}}, strict)});
         input.environments.push_back(
@@ -525,7 +525,7 @@ private Q_SLOTS:
                  qPrintable(detail));
     }
 
-    void productionThatALaxerPolicyTakesIsNamed()
+    void reportsProductionRuleOverriddenByWeakerPolicy()
     {
         const LintInput input = typedWorld(
             {rule(1, reads, lax), rule(2, {{u"environment_type"_s, u"prod"_s}}, strict)});
@@ -556,7 +556,7 @@ private Q_SLOTS:
         QVERIFY(findingsFor(folder, 101).empty());
     }
 
-    void finds()
+    void reportsExpectedFindings()
     {
         QFETCH(const LintInput, input);
         QFETCH(const QStringList, expected);
@@ -566,7 +566,7 @@ private Q_SLOTS:
     }
 
     /// The findings do not depend on the order of the policies.
-    void orderOfInput()
+    void findingsDoNotDependOnPolicyOrder()
     {
         LintInput input = world({rule(1, {}, strict, 200), rule(2, app, strict),
                                  rule(3, {{u"secret_ref_prefix"_s, u"x"_s}}, many, 300)});

@@ -60,7 +60,7 @@ class TestPolicyResolution : public QObject
 
 private Q_SLOTS:
 
-    void decidesAndExplains_data()
+    void picksWinningPolicyAndReportsEachOutcome_data()
     {
         QTest::addColumn<std::vector<Policy>>("policies");
         QTest::addColumn<QString>("winner");
@@ -116,7 +116,7 @@ private Q_SLOTS:
             u"standard"_s, {u"a:mismatch"_s});
     }
 
-    void decidesAndExplains()
+    void picksWinningPolicyAndReportsEachOutcome()
     {
         QFETCH(std::vector<Policy>, policies);
         std::mt19937 random(7);
@@ -131,7 +131,7 @@ private Q_SLOTS:
         }
     }
 
-    void reportsWhatDidNotMatch()
+    void reportsMismatchedSelectorKeys()
     {
         const Selector selector{{u"cluster_name"_s, u"eu"_s},
                                 {u"environment"_s, u"dev"_s},
@@ -148,7 +148,7 @@ private Q_SLOTS:
         QVERIFY(resolution.considered.at(0).mismatches == expected);
     }
 
-    void hasNothingToOfferWithoutADefault()
+    void failsWithoutMatchingPolicyOrDefaultWorkflow()
     {
         std::vector<Workflow> none = workflows;
         none[0].enabled = false;
@@ -159,7 +159,7 @@ private Q_SLOTS:
                  core::ErrorCode::NoWorkflow);
     }
 
-    void takesASnapshot()
+    void snapshotCopiesPolicyAndWorkflowSettings()
     {
         const Workflow workflow{.id = numbered(9),
                                 .name = u"w"_s,
@@ -197,7 +197,7 @@ private Q_SLOTS:
         QCOMPARE(fallback->workflowName, u"standard"_s);
     }
 
-    void judgesSelectors_data()
+    void acceptsOnlyValidSelectors_data()
     {
         QTest::addColumn<QJsonObject>("selector");
         QTest::addColumn<QStringList>("pointers");
@@ -233,7 +233,7 @@ private Q_SLOTS:
                                  << QStringList{u"/selector/a"_s, u"/selector/type"_s};
     }
 
-    void judgesSelectors()
+    void acceptsOnlyValidSelectors()
     {
         QFETCH(QJsonObject, selector);
         QFETCH(QStringList, pointers);
@@ -251,7 +251,10 @@ private Q_SLOTS:
         QCOMPARE(reported, pointers);
     }
 
-    void knowsItsKeys() { QCOMPARE(selectorKeys(), scopeKeys() + QStringList{u"type"_s}); }
+    void selectorKeysAreScopeKeysPlusType()
+    {
+        QCOMPARE(selectorKeys(), scopeKeys() + QStringList{u"type"_s});
+    }
 };
 
 QTEST_APPLESS_MAIN(TestPolicyResolution)

@@ -56,29 +56,29 @@ private Q_SLOTS:
         m_fixture.reset();
     }
 
-    void defaultsOfCreate();
-    void createsAsRequested();
-    void refusesSelectors();
-    void refusesValues();
-    void lists();
-    void replaces();
-    void absentIsNotFalse();
-    void editsOfOthers();
-    void systemRows();
-    void decides();
-    void warnsWhenWritten();
-    void lints();
-    void namesApprovers();
-    void namesEmergencyApprovers();
-    void wordsRules();
-    void audits();
+    void createAppliesDefaults();
+    void createStoresGivenFieldsAndIgnoresReadOnlyOnes();
+    void invalidSelectorsAreRejected();
+    void invalidFieldValuesAreRejected();
+    void listIsPaginatedAndSortedByPriority();
+    void policyCanBeReplacedAndDeleted();
+    void putRejectsMissingFields();
+    void staleIfMatchRejectsUpdateAndDelete();
+    void systemPolicyCanBeEditedButNotDeleted();
+    void enabledPolicyAppliesToNewRequests();
+    void createAndUpdateReturnLintWarnings();
+    void lintRouteReportsCurrentFindings();
+    void listsApproversOfPolicy();
+    void listsEmergencyApproversOfPolicy();
+    void responsesIncludeReadableRuleDescriptions();
+    void changesAndDeniedAttemptsAreAudited();
 
 private:
     std::unique_ptr<BrokerFixture> m_fixture;
     std::unique_ptr<EditedCollection> m_policies;
 };
 
-void TestPolicyRoutes::defaultsOfCreate()
+void TestPolicyRoutes::createAppliesDefaults()
 {
     const Reply made = m_policies->post({{u"name"_s, u" x "_s}, {u"workflow_id"_s, standardId}});
     QCOMPARE(made.status, 201);
@@ -98,7 +98,7 @@ void TestPolicyRoutes::defaultsOfCreate()
     QCOMPARE(m_fixture->get(nowhere, u"nobody"_s).status, 404);
 }
 
-void TestPolicyRoutes::createsAsRequested()
+void TestPolicyRoutes::createStoresGivenFieldsAndIgnoresReadOnlyOnes()
 {
     const QJsonObject selector{{u"project_id"_s, u"00000000-0000-4000-8000-00000000000b"_s},
                                {u"environment"_s, u"prod"_s},
@@ -120,7 +120,7 @@ void TestPolicyRoutes::createsAsRequested()
     QCOMPARE(made.value("is_system"_L1), QJsonValue(false));
 }
 
-void TestPolicyRoutes::refusesSelectors()
+void TestPolicyRoutes::invalidSelectorsAreRejected()
 {
     const std::vector<std::pair<QString, QJsonValue>> faults{
         {u"env"_s, u"prod"_s},
@@ -149,7 +149,7 @@ void TestPolicyRoutes::refusesSelectors()
     QCOMPARE(m_fixture->count("policy_rules WHERE selector <> '{}'"), 0);
 }
 
-void TestPolicyRoutes::refusesValues()
+void TestPolicyRoutes::invalidFieldValuesAreRejected()
 {
     QCOMPARE(m_policies->post({{u"workflow_id"_s, standardId}}).status, 400);
     QCOMPARE(m_policies->post({{u"name"_s, u"x"_s}}).status, 400);
@@ -172,7 +172,7 @@ void TestPolicyRoutes::refusesValues()
 }
 
 /// Policies are listed in the order of evaluation.
-void TestPolicyRoutes::lists()
+void TestPolicyRoutes::listIsPaginatedAndSortedByPriority()
 {
     m_policies->create(policy(u"first"_s));
     m_policies->create(policy(u"second"_s));
@@ -201,7 +201,7 @@ void TestPolicyRoutes::lists()
     QCOMPARE(m_fixture->get(all + u'/' + matchAllId, u"nobody"_s).status, 404);
 }
 
-void TestPolicyRoutes::replaces()
+void TestPolicyRoutes::policyCanBeReplacedAndDeleted()
 {
     const QJsonObject made = without(m_policies->create(policy(u"x"_s)), u"warnings"_s);
     QJsonObject edit = made;
@@ -228,7 +228,7 @@ void TestPolicyRoutes::replaces()
     QCOMPARE(m_fixture->get(m_policies->pathOf(made), u"admin"_s).status, 404);
 }
 
-void TestPolicyRoutes::absentIsNotFalse()
+void TestPolicyRoutes::putRejectsMissingFields()
 {
     const QJsonObject made = without(m_policies->create(policy(u"x"_s)), u"warnings"_s);
     for (const QString &member :
@@ -241,7 +241,7 @@ void TestPolicyRoutes::absentIsNotFalse()
     QCOMPARE(m_policies->read(made), made);
 }
 
-void TestPolicyRoutes::editsOfOthers()
+void TestPolicyRoutes::staleIfMatchRejectsUpdateAndDelete()
 {
     const QJsonObject made = without(m_policies->create(policy(u"x"_s)), u"warnings"_s);
     const QJsonObject edit = with(made, u"priority"_s, 7);
@@ -256,7 +256,7 @@ void TestPolicyRoutes::editsOfOthers()
     QCOMPARE(m_policies->remove(made, {{"If-Match"_ba, "\"2\""_ba}}).status, 204);
 }
 
-void TestPolicyRoutes::systemRows()
+void TestPolicyRoutes::systemPolicyCanBeEditedButNotDeleted()
 {
     const QJsonObject matchAll = m_policies->read(matchAllId);
     QCOMPARE(matchAll.value("is_system"_L1), QJsonValue(true));
@@ -267,7 +267,7 @@ void TestPolicyRoutes::systemRows()
 }
 
 /// A policy applies from its creation to its deletion.
-void TestPolicyRoutes::decides()
+void TestPolicyRoutes::enabledPolicyAppliesToNewRequests()
 {
     m_fixture->sql("INSERT INTO workflow_definitions (id, name, min_approvers) VALUES "
                    "('00000000-0000-4000-8000-0000000000aa', 'auto', 0)");
@@ -283,7 +283,7 @@ void TestPolicyRoutes::decides()
     QCOMPARE(m_fixture->statusOf(m_fixture->submitPatch()), u"pending"_s);
 }
 
-void TestPolicyRoutes::warnsWhenWritten()
+void TestPolicyRoutes::createAndUpdateReturnLintWarnings()
 {
     const QJsonObject sound =
         m_policies->create(policy(u"sound"_s, {{u"secret_ref_prefix"_s, u"app/"_s}}));
@@ -307,7 +307,7 @@ void TestPolicyRoutes::warnsWhenWritten()
     QCOMPARE(without(shown.object(), u"warnings"_s), m_policies->read(open));
 }
 
-void TestPolicyRoutes::lints()
+void TestPolicyRoutes::lintRouteReportsCurrentFindings()
 {
     const QString path = all + u"/lint"_s;
     QCOMPARE(m_fixture->get(path, u"admin"_s).json(), QJsonValue(QJsonArray()));
@@ -332,7 +332,7 @@ void TestPolicyRoutes::lints()
              QStringList{u"quorum_too_large"_s});
 }
 
-void TestPolicyRoutes::namesApprovers()
+void TestPolicyRoutes::listsApproversOfPolicy()
 {
     const auto approversOf = [this](const QJsonObject &rule) {
         const Reply reply = m_fixture->get(m_policies->pathOf(rule) + u"/approvers"_s, u"admin"_s);
@@ -364,7 +364,7 @@ void TestPolicyRoutes::namesApprovers()
     QCOMPARE(m_fixture->get(nowhere + u"/approvers"_s, u"admin"_s).status, 404);
 }
 
-void TestPolicyRoutes::namesEmergencyApprovers()
+void TestPolicyRoutes::listsEmergencyApproversOfPolicy()
 {
     const QString path = all + u'/' + matchAllId + u"/approvers?emergency=true"_s;
     QCOMPARE(m_fixture->get(path, u"admin"_s).body, "[]"_ba);
@@ -380,7 +380,7 @@ void TestPolicyRoutes::namesEmergencyApprovers()
     QCOMPARE(people.at(0)[u"approves_all"], false);
 }
 
-void TestPolicyRoutes::wordsRules()
+void TestPolicyRoutes::responsesIncludeReadableRuleDescriptions()
 {
     const QString shop =
         m_fixture->value("INSERT INTO projects (name) VALUES ('shop') RETURNING id");
@@ -402,7 +402,7 @@ void TestPolicyRoutes::wordsRules()
     QCOMPARE(listed.at(1)[u"where_text"], u"Default rule"_s);
 }
 
-void TestPolicyRoutes::audits()
+void TestPolicyRoutes::changesAndDeniedAttemptsAreAudited()
 {
     const QJsonObject made = without(m_policies->create(policy(u"x"_s)), u"warnings"_s);
     const QJsonObject selector{{u"type"_s, u"read"_s}};

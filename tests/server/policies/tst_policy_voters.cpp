@@ -54,7 +54,7 @@ class TestPolicyVoters : public QObject
 
 private Q_SLOTS:
 
-    void reach_data()
+    void grantsDetermineWhetherUserApprovesAllSomeOrNone_data()
     {
         QTest::addColumn<std::vector<Grant>>("grants");
         QTest::addColumn<std::optional<QUuid>>("role");
@@ -84,7 +84,7 @@ private Q_SLOTS:
         row("the role elsewhere", {approver(), lead(dev)}, None, leadRole);
     }
 
-    void reach()
+    void grantsDetermineWhetherUserApprovesAllSomeOrNone()
     {
         QFETCH(const std::vector<Grant>, grants);
         QFETCH(const std::optional<QUuid>, role);
@@ -96,7 +96,7 @@ private Q_SLOTS:
                  reach == VoterReach::None);
     }
 
-    void theSearchGoesOnOnlyForAGroupThatMayBeShort()
+    void searchContinuesOnlyForGroupsWithTooFewApprovers()
     {
         std::vector<PossibleVoter> voters(5000, {.name = u"Abe"_s, .grants = {approver()}});
         voters.push_back({.name = u"Zoe"_s, .grants = {approver(), lead()}});
@@ -111,7 +111,7 @@ private Q_SLOTS:
 
     /// A grant for an environment covers requests that name a mount only for secrets that the
     /// environment claims. If it claims any, it takes no other requests.
-    void mountsNeedAClaim()
+    void environmentGrantCoversAllRequestsOnlyWithTargets()
     {
         const Scope prod{{u"environment"_s, u"prod"_s}};
         const PossibleVoter voter{.grants = {approver(prod)}};
@@ -124,7 +124,7 @@ private Q_SLOTS:
         QCOMPARE(reachOf(vaults, both, std::nullopt, environments), VoterReach::Some);
     }
 
-    void approversStandByNameWithTheRoleThatLetsThem()
+    void approversAreSortedByNameAndShowApprovingRole()
     {
         const std::vector<PossibleVoter> voters{
             {.userId = QUuid::createUuid(), .name = u"Zoe"_s, .grants = {approver(), lead()}},

@@ -62,7 +62,7 @@ class TestProtectionLife : public QObject
 
 private Q_SLOTS:
 
-    void joinsOnlyIfTheRuleForProductionDecides()
+    void folderJoinsProductionOnlyIfProductionRuleWouldApply()
     {
         Shop shop;
         VERIFY_SAYS(shop.protect(joining), 422, "no production rule");
@@ -87,7 +87,7 @@ private Q_SLOTS:
         VERIFY_SAYS(shop.protect(joining, u"eu:shop/prod/pay/"_s), 422, "would not apply");
     }
 
-    void aJoinNeedsApproversWhoReachTheFolder()
+    void joiningProductionNeedsApproversWhoseScopeCoversFolder()
     {
         Shop shop;
         const QString role =
@@ -113,7 +113,7 @@ private Q_SLOTS:
                     "The group “crm leads” has no known members.");
     }
 
-    void theOppositeOfProductionDoesNotLookLikeIt()
+    void nonProdAndPreProdFoldersAreNotFlaggedAsProduction()
     {
         Shop shop;
         shop.eu.discover(
@@ -122,7 +122,7 @@ private Q_SLOTS:
                  QStringList{u"canon-prod/"_s});
     }
 
-    void gapsOfItsWatchAreNotesUntilSomebodyEditsIt()
+    void monitoringGapsAreOnlyNotesUntilMonitoringIsEdited()
     {
         Shop shop;
         const auto findings = [&] {
@@ -137,7 +137,7 @@ private Q_SLOTS:
         QCOMPARE(findings().filter(u"Monitoring is incomplete"_s).size(), 1);
     }
 
-    void anExistingEnvironmentGetsNoWatchButANote()
+    void existingEnvironmentGetsNoteInsteadOfMonitoring()
     {
         Shop shop;
         const auto note = [&](const QString &who) {
@@ -157,7 +157,7 @@ private Q_SLOTS:
         QVERIFY(!note(u"kim"_s).contains(u"shop/prod"));
     }
 
-    void takesAllBackOrNothing()
+    void unprotectIsAtomic()
     {
         Shop shop;
         VERIFY_STATUS(
@@ -251,7 +251,7 @@ private Q_SLOTS:
         VERIFY_SAYS(unprotect(shop, withEnvironment), 200, "Delete the role");
     }
 
-    void anotherFoldersEditedPolicyIsNotBlamed()
+    void unprotectErrorDoesNotCiteEditedPolicyOfOtherFolder()
     {
         Shop shop;
         const QString other = u"infra//shop/prod/"_s;
@@ -263,7 +263,7 @@ private Q_SLOTS:
         VERIFY_SAYS(unprotect(shop, {}, other), 404, "no protection");
     }
 
-    void keepsWhatIsByHandOrInUse_data()
+    void unprotectKeepsManuallyEditedOrInUseObjects_data()
     {
         QTest::addColumn<QByteArray>("change");
         QTest::addColumn<QByteArray>("note");
@@ -292,7 +292,7 @@ private Q_SLOTS:
             "the workflow “standard” needs the role", u"0012"_s);
     }
 
-    void keepsWhatIsByHandOrInUse()
+    void unprotectKeepsManuallyEditedOrInUseObjects()
     {
         QFETCH(const QByteArray, change);
         QFETCH(const QByteArray, note);
@@ -303,7 +303,7 @@ private Q_SLOTS:
         QTEST(remains(shop), "left");
     }
 
-    void anEditedPolicyGoesOnlyByItsId()
+    void editedPolicyCanBeRemovedOnlyById()
     {
         Shop shop;
         VERIFY_STATUS(shop.protect(), 200);
@@ -319,7 +319,7 @@ private Q_SLOTS:
         QCOMPARE(remains(shop), u"0000"_s);
     }
 
-    void aRefusalRemovesNothing()
+    void rejectedUnprotectDoesNotRemoveObjects()
     {
         Shop shop;
         VERIFY_STATUS(shop.protect(), 200);
@@ -331,7 +331,7 @@ private Q_SLOTS:
         QCOMPARE(remains(shop), before);
     }
 
-    void anEnvironmentInUseStays()
+    void unprotectRefusesToDeleteEnvironmentInUse()
     {
         Shop shop;
         VERIFY_STATUS(shop.protect(), 200);

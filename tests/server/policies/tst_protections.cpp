@@ -17,7 +17,7 @@ class TestProtections : public QObject
 
 private Q_SLOTS:
 
-    void requestsNeedTheseApproversAndNobodyElse()
+    void onlyFolderApproversCanApproveItsRequests()
     {
         Shop shop;
         const Reply saved = shop.protect(R"("production":true)", u"shop/prod"_s);
@@ -45,7 +45,7 @@ private Q_SLOTS:
         QCOMPARE(shop.listed({}, u"ben"_s).size(), 2);
     }
 
-    void makesOrdinaryObjectsWithTheirEvents()
+    void createsOrdinaryObjectsAndAuditsEach()
     {
         Shop shop;
         VERIFY_STATUS(shop.protect(R"("production":true,"approver_groups":["leads"])"), 200);
@@ -69,7 +69,7 @@ private Q_SLOTS:
         QCOMPARE(shop.get(u"/api/v1/policies/lint"_s, u"admin"_s).body, "[]"_ba);
     }
 
-    void aDryRunOrARefusalLeavesNothing()
+    void dryRunOrRejectedCallDoesNotCreateObjects()
     {
         Shop shop;
         const QString before = shop.objects();
@@ -85,7 +85,7 @@ private Q_SLOTS:
         QCOMPARE(saved.json()[u"effect"][u"lines"], tried.json()[u"effect"][u"lines"]);
     }
 
-    void mistakesAreRefusedOrNeedAnyway()
+    void mistakesAreRejectedOrRequireAnywayFlag()
     {
         Shop shop;
         QCOMPARE(shop.objections(), QStringList());
@@ -101,7 +101,7 @@ private Q_SLOTS:
         VERIFY_STATUS(shop.protect(R"("anyway":true,"approvals":3)", u"crm/prod/"_s), 200);
     }
 
-    void aSingleSecretIsNoFolder()
+    void singleSecretIsRejectedAsFolder()
     {
         Shop shop;
         const Reply refused = shop.protect({}, u"shop/prod/db"_s);
@@ -122,7 +122,7 @@ private Q_SLOTS:
                  QStringList{u"too_few_approvers"_s});
     }
 
-    void oneWrongPathIsOneWarning()
+    void wrongPathSharedByObjectsProducesOneWarning()
     {
         Shop shop;
         VERIFY_STATUS(shop.protect(R"("anyway":true)", u"shop/prd/"_s), 200);
@@ -134,7 +134,7 @@ private Q_SLOTS:
         QCOMPARE(shop.notes().filter(u"“shop/prd/”"_s), texts);
     }
 
-    void aWholeStoreHasEveryMount()
+    void protectingWholeStoreCoversEveryMount()
     {
         Shop shop;
         shop.addEnvironment(u"crm"_s, u"crm/"_s);
@@ -158,7 +158,7 @@ private Q_SLOTS:
         QCOMPARE(shop.get(u"/api/v1/policies/lint"_s, u"admin"_s).body, "[]"_ba);
     }
 
-    void aStricterRuleForOneMountStays()
+    void stricterRuleForOneMountStillApplies()
     {
         Shop shop;
         shop.addRule(u"team"_s, R"("min_approvers":3)", R"("kv_mount":"team")", 100);
@@ -180,7 +180,7 @@ private Q_SLOTS:
     }
 
     /// Version 0.5.0 saved the same objects for `eu:`.
-    void aStoreWithOneProtectedMountIsWidened()
+    void protectingStoreWidensExistingMountProtection()
     {
         Shop shop;
         QCOMPARE(shop.protect(R"("production":true)", u"eu:kv//"_s).json()[u"folder"].toString(),
@@ -200,7 +200,7 @@ private Q_SLOTS:
         QCOMPARE(shop.read(u"/coverage"_s)[u"gaps"], QJsonValue(QJsonArray()));
     }
 
-    void runningItAgainFreesAFormerNameOfTheStore()
+    void protectingAgainAfterStoreRenameLetsAliasBeDropped()
     {
         Shop shop;
         VERIFY_STATUS(shop.protect(), 200);
@@ -219,7 +219,7 @@ private Q_SLOTS:
         QCOMPARE(shop.workflowOf(u"shop/prod/db"_s), u"shop/prod"_s);
     }
 
-    void warnsBeforeItOutranksThePolicyForProduction()
+    void warnsWhenProtectionWouldOverrideProductionPolicy()
     {
         Shop shop;
         shop.addRule(u"production"_s, R"("min_approvers":3)", R"("environment_type":"prod")", 200);
@@ -245,7 +245,7 @@ private Q_SLOTS:
         QVERIFY(finding[u"suggested_condition"].isUndefined());
     }
 
-    void aTradeOffNeedsWeakenAndIsAuditedWithBothSides()
+    void tradeOffRequiresWeakenFlagAndAuditShowsBothSides()
     {
         Shop shop;
         shop.addRule(u"production"_s, R"("min_approvers":2,"max_access_seconds":3600)",
@@ -267,7 +267,7 @@ private Q_SLOTS:
         QVERIFY(!event[u"metadata"].toObject().contains(u"has_more_folders"));
     }
 
-    void aTradeOffInManyFoldersIsAuditedWithItsReach()
+    void tradeOffAuditCountsAllSecretsButListsTenFolders()
     {
         Shop shop;
         const QString workflow =
@@ -294,7 +294,7 @@ private Q_SLOTS:
         QVERIFY(event[u"note"].toString().endsWith(u"Only the first 10 folders are listed."));
     }
 
-    void namesTheRequestsThatKeepTheirRules()
+    void effectListsOpenRequestsThatKeepPreviousRules()
     {
         Shop shop;
         shop.addEnvironment(u"prod"_s, u"shop/prod/"_s);
@@ -331,7 +331,7 @@ private Q_SLOTS:
                  u"Open requests and active timed access keep their previous rules."_s);
     }
 
-    void warnsOfAGrantToRequestWithinAProject()
+    void warnsAboutProjectWideRequestGrantWithoutPrefix()
     {
         Shop shop;
         const QString project = shop.make(u"/projects"_s, {{u"name"_s, u"shop"_s}});
@@ -357,7 +357,7 @@ private Q_SLOTS:
         QCOMPARE(shop.get(u"/api/v1/policies/lint"_s, u"admin"_s).body, "[]"_ba);
     }
 
-    void theStoreIsNeverGuessed()
+    void ambiguousStoreIsRejected()
     {
         Shop shop;
         test::PlayedAgent us(shop, test::servedVault(u"us"_s, u"kv"_s));
@@ -376,7 +376,7 @@ private Q_SLOTS:
         QVERIFY(shop.approves(u"kim"_s, id));
     }
 
-    void theMountIsNeverGuessed()
+    void mountPrefixIsResolvedOnlyIfUnambiguous()
     {
         Shop shop;
         const auto folderOf = [&](const QString &typed) {
@@ -392,7 +392,7 @@ private Q_SLOTS:
         QCOMPARE(shop.protect({}, u"kv/shop/prod/"_s).error(), u"cluster_ambiguous"_s);
     }
 
-    void aStoreWithoutANameMustBeTheOnlyOfItsType()
+    void unnamedStoreIsAcceptedOnlyIfOnlyOneOfItsType()
     {
         SecretFixture site;
         test::PlayedAgent agent(site, test::servedVault({}, u"kv"_s));
@@ -417,7 +417,7 @@ private Q_SLOTS:
                  refused.body.constData());
     }
 
-    void aStoreWithoutFoldersGetsNoSlash_data()
+    void slashIsNotAppendedForStoreWithoutFolders_data()
     {
         QTest::addColumn<QString>("type");
         QTest::addColumn<QString>("typed");
@@ -425,7 +425,7 @@ private Q_SLOTS:
         QTest::newRow("Google") << u"gcp-sm"_s << u"cloud:prod-"_s;
     }
 
-    void aStoreWithoutFoldersGetsNoSlash()
+    void slashIsNotAppendedForStoreWithoutFolders()
     {
         QFETCH(const QString, type);
         QFETCH(const QString, typed);
@@ -451,7 +451,7 @@ private Q_SLOTS:
         QCOMPARE(shop.get(u"/api/v1/policies/lint"_s, u"admin"_s).body, "[]"_ba);
     }
 
-    void refusesIfNoPriorityFits()
+    void failsIfNoPriorityLiesBetweenWeakerAndStricterRules()
     {
         Shop shop;
         shop.addRule(u"lax"_s, R"("min_approvers":0)", R"("secret_ref_prefix":"shop/prod/lab/")",
@@ -470,7 +470,7 @@ private Q_SLOTS:
         QCOMPARE(shop.workflowOf(u"shop/prod/pay/key"_s), u"strict"_s);
     }
 
-    void ranksBelowAKeptRuleIfThereIsRoom()
+    void priorityIsSetBelowStricterRuleWhenPossible()
     {
         Shop shop;
         const auto priorityOf = [&](const QByteArray &name) {
@@ -509,7 +509,7 @@ private Q_SLOTS:
         QCOMPARE(shop.count("workflow_definitions WHERE justification_pattern = 'because'"), 2);
     }
 
-    void onlyStricterRulesInsideStay_data()
+    void onlyStricterSubfolderRulesStillApply_data()
     {
         QTest::addColumn<int>("approvals");
         QTest::addColumn<int>("priority");
@@ -518,7 +518,7 @@ private Q_SLOTS:
         QTest::newRow("weaker") << 0 << 9000 << u"shop/prod"_s;
     }
 
-    void onlyStricterRulesInsideStay()
+    void onlyStricterSubfolderRulesStillApply()
     {
         QFETCH(const int, approvals);
         QFETCH(const int, priority);
@@ -531,7 +531,7 @@ private Q_SLOTS:
         QCOMPARE(shop.workflowOf(u"shop/prod/db"_s), u"shop/prod"_s);
     }
 
-    void reusesAnEnvironmentOrAsksBeforeTakingFromIt()
+    void reusesEnvironmentOrRequiresWeakenToMoveItsSecrets()
     {
         Shop shop;
         shop.addEnvironment(u"all"_s, u"shop/"_s);
@@ -544,7 +544,7 @@ private Q_SLOTS:
                  u"prod"_s);
     }
 
-    void runningItAgainReplacesPeopleAndNumber()
+    void protectingAgainReplacesApproversAndApprovalCount()
     {
         Shop shop;
         const QByteArray first = R"("approver_groups":["leads"])";
@@ -564,7 +564,7 @@ private Q_SLOTS:
         QCOMPARE(shop.statusOf(id), u"approved"_s);
     }
 
-    void overwritesNothingThatIsByHand()
+    void doesNotOverwriteManualChanges()
     {
         Shop shop;
         shop.make(u"/roles"_s, {{u"name"_s, u"shop/dev approvers"_s}});
@@ -583,7 +583,7 @@ private Q_SLOTS:
         QVERIFY(shop.protect(again).body.contains("has no target"));
     }
 
-    void needsEachPermission()
+    void protectFailsIfAnyRequiredPermissionIsMissing()
     {
         Shop shop;
         const QStringList needed{u"project.edit"_s,  u"role.edit"_s,   u"user_role.edit"_s,

@@ -89,16 +89,16 @@ class TestReachGains : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void migrateNamesWhatMayGain_data();
-    void migrateNamesWhatMayGain();
-    void lintNamesWhatHasGained();
-    void lintIsQuietWhereNothingChanges_data();
-    void lintIsQuietWhereNothingChanges();
-    void aDefaultMountEndsFalseFindings();
-    void lintNamesTheGapsOfWatches();
+    void migrateListsRulesAndGrantsThatMayCoverMore_data();
+    void migrateListsRulesAndGrantsThatMayCoverMore();
+    void lintListsRulesAndGrantsWidenedByDefaultMount();
+    void lintHasNoNotesForNewStoresOrNewRules_data();
+    void lintHasNoNotesForNewStoresOrNewRules();
+    void knownDefaultMountRemovesFalseLintFindings();
+    void lintReportsMonitoringGaps();
 };
 
-void TestReachGains::migrateNamesWhatMayGain_data()
+void TestReachGains::migrateListsRulesAndGrantsThatMayCoverMore_data()
 {
     QTest::addColumn<int>("known");
     QTest::addColumn<bool>("hasVault");
@@ -108,7 +108,7 @@ void TestReachGains::migrateNamesWhatMayGain_data()
     QTest::newRow("without Vault") << 71 << false;
 }
 
-void TestReachGains::migrateNamesWhatMayGain()
+void TestReachGains::migrateListsRulesAndGrantsThatMayCoverMore()
 {
     QFETCH(const int, known);
     QFETCH(const bool, hasVault);
@@ -140,7 +140,7 @@ void TestReachGains::migrateNamesWhatMayGain()
                  .out.contains("may cover more"));
 }
 
-void TestReachGains::lintNamesWhatHasGained()
+void TestReachGains::lintListsRulesAndGrantsWidenedByDefaultMount()
 {
     BrokerFixture fixture;
     fixture.sql(rules + vaultInUse);
@@ -174,7 +174,7 @@ void TestReachGains::lintNamesWhatHasGained()
     QCOMPARE(notesOf(fixture), QStringList());
 }
 
-void TestReachGains::lintIsQuietWhereNothingChanges_data()
+void TestReachGains::lintHasNoNotesForNewStoresOrNewRules_data()
 {
     QTest::addColumn<QByteArray>("before");
     QTest::addColumn<QByteArray>("after");
@@ -182,7 +182,7 @@ void TestReachGains::lintIsQuietWhereNothingChanges_data()
     QTest::newRow("new rules") << vaultInUse << rules;
 }
 
-void TestReachGains::lintIsQuietWhereNothingChanges()
+void TestReachGains::lintHasNoNotesForNewStoresOrNewRules()
 {
     QFETCH(const QByteArray, before);
     QFETCH(const QByteArray, after);
@@ -194,7 +194,7 @@ void TestReachGains::lintIsQuietWhereNothingChanges()
 }
 
 /// Nobody escapes the policy by leaving out the mount, and a scope without a mount can approve.
-void TestReachGains::aDefaultMountEndsFalseFindings()
+void TestReachGains::knownDefaultMountRemovesFalseLintFindings()
 {
     BrokerFixture fixture;
     fixture.sql(R"(
@@ -215,7 +215,7 @@ void TestReachGains::aDefaultMountEndsFalseFindings()
     QCOMPARE(detailsAt(fixture, lintPath), findings.mid(0, 1));
 }
 
-void TestReachGains::lintNamesTheGapsOfWatches()
+void TestReachGains::lintReportsMonitoringGaps()
 {
     BrokerFixture fixture;
     fixture.sql(R"(

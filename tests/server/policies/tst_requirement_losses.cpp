@@ -226,7 +226,7 @@ class TestRequirementLosses : public QObject
 
 private Q_SLOTS:
 
-    void eachRequirementMustStayOrGrow_data()
+    void eachRelaxedRequirementIsReportedAsLoss_data()
     {
         QTest::addColumn<int>("at");
         int at = 0;
@@ -234,7 +234,7 @@ private Q_SLOTS:
             QTest::newRow(change.name) << at++;
     }
 
-    void eachRequirementMustStayOrGrow()
+    void eachRelaxedRequirementIsReportedAsLoss()
     {
         QFETCH(const int, at);
         const WorkflowChange &change = workflowChanges().at(static_cast<std::size_t>(at));
@@ -246,7 +246,7 @@ private Q_SLOTS:
                  change.isOnlyForReads ? QString() : change.loss);
     }
 
-    void onlyOffsetLossesAreTradeOffs_data()
+    void lossIsTradeOffOnlyIfOffsetByStricterRequirement_data()
     {
         QTest::addColumn<int>("at");
         int at = 0;
@@ -254,7 +254,7 @@ private Q_SLOTS:
             QTest::newRow(tradeOff.name) << at++;
     }
 
-    void onlyOffsetLossesAreTradeOffs()
+    void lossIsTradeOffOnlyIfOffsetByStricterRequirement()
     {
         QFETCH(const int, at);
         const TradeOff &tradeOff = approvalTradeOffs().at(static_cast<std::size_t>(at));
@@ -289,7 +289,7 @@ private Q_SLOTS:
         QVERIFY(!compareWith(replaced).isRealLoss);
     }
 
-    void anyApprovalIsMoreThanNone()
+    void replacingAutoApprovalIsNotReportedAsLoss()
     {
         const Workflow none{.minApprovers = 0};
         const Workflow own{

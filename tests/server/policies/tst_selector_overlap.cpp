@@ -40,7 +40,7 @@ class TestSelectorOverlap : public QObject
 
 private Q_SLOTS:
 
-    void covers_data()
+    void broaderSelectorCoversNarrowerOne_data()
     {
         QTest::addColumn<Selector>("whole");
         QTest::addColumn<Selector>("part");
@@ -62,7 +62,7 @@ private Q_SLOTS:
         row("empty rule", {{u"environment"_s, u""_s}}, {{u"environment"_s, u""_s}}, false);
     }
 
-    void covers()
+    void broaderSelectorCoversNarrowerOne()
     {
         QFETCH(const Selector, whole);
         QFETCH(const Selector, part);
@@ -71,7 +71,7 @@ private Q_SLOTS:
     }
 
     /// A selector without a mount matches every mount. A scope without a mount does not.
-    void overlaps()
+    void mountSelectorOverlapsVaultButNotFileStore()
     {
         const Selector vault{{u"provider_type"_s, u"vault"_s}};
         const Selector mount{{u"kv_mount"_s, u"kv"_s}};
@@ -80,7 +80,7 @@ private Q_SLOTS:
         QVERIFY(!mayOverlap({{u"provider_type"_s, u"file"_s}}, mount));
     }
 
-    void meets_data()
+    void detectsWhetherScopeIntersectsSelector_data()
     {
         QTest::addColumn<Selector>("scope");
         QTest::addColumn<Selector>("selector");
@@ -115,7 +115,7 @@ private Q_SLOTS:
         row("damaged scope", {{u"environment"_s, u""_s}}, {}, false);
     }
 
-    void meets()
+    void detectsWhetherScopeIntersectsSelector()
     {
         QFETCH(const Selector, scope);
         QFETCH(const Selector, selector);
@@ -126,7 +126,7 @@ private Q_SLOTS:
         QCOMPARE(places.isReached(places.areasOf(selector), scope), meets);
     }
 
-    void reach_data()
+    void selectorsThatCanNeverMatchAreDetected_data()
     {
         QTest::addColumn<Selector>("selector");
         QTest::addColumn<bool>("reaches");
@@ -165,7 +165,7 @@ private Q_SLOTS:
     }
 
     /// A secret that an environment claims can be requested only as part of that environment.
-    void reachOfClaims_data()
+    void selectorForAnotherEnvironmentsTargetNeverMatches_data()
     {
         QTest::addColumn<Selector>("selector");
         QTest::addColumn<std::vector<Environment>>("environments");
@@ -204,7 +204,7 @@ private Q_SLOTS:
             false);
     }
 
-    void reachOfClaims()
+    void selectorForAnotherEnvironmentsTargetNeverMatches()
     {
         QFETCH(const Selector, selector);
         QFETCH(const std::vector<Environment>, environments);
@@ -220,14 +220,14 @@ private Q_SLOTS:
                  reaches);
     }
 
-    void reach()
+    void selectorsThatCanNeverMatchAreDetected()
     {
         QFETCH(const Selector, selector);
         QFETCH(const bool, reaches);
         QCOMPARE(validateSelector(selector, projects(), environments()).isEmpty(), reaches);
     }
 
-    void claims()
+    void claimsLocationsOnlyIfAllNamedEnvironmentsHaveTargets()
     {
         QVERIFY(claimsLocations({{u"environment"_s, u"prod"_s}}, environments()));
         QVERIFY(!claimsLocations({{u"environment"_s, u"dev"_s}}, environments()));

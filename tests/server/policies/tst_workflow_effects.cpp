@@ -36,10 +36,10 @@ private Q_SLOTS:
         m_fixture.reset();
     }
 
-    void usedByPolicies();
-    void snapshotsStay();
-    void autoApproval();
-    void channelsAreForEditors();
+    void workflowInUseCannotBeDisabledOrDeleted();
+    void workflowEditDoesNotAffectOpenRequests();
+    void zeroMinApproversApprovesAutomatically();
+    void onlyEditorsSeeFullChannelUrls();
 
 private:
     void policyFor(const QString &workflowId);
@@ -54,7 +54,7 @@ void TestWorkflowEffects::policyFor(const QString &workflowId)
                    workflowId.toLatin1() + "')");
 }
 
-void TestWorkflowEffects::usedByPolicies()
+void TestWorkflowEffects::workflowInUseCannotBeDisabledOrDeleted()
 {
     const QJsonObject made = m_workflows->create({{u"name"_s, u"x"_s}});
     const QJsonObject off = with(made, u"enabled"_s, false);
@@ -75,7 +75,7 @@ void TestWorkflowEffects::usedByPolicies()
 }
 
 /// An edit applies only to new requests.
-void TestWorkflowEffects::snapshotsStay()
+void TestWorkflowEffects::workflowEditDoesNotAffectOpenRequests()
 {
     const QString before = m_fixture->submitPatch();
     QJsonObject standard = m_workflows->read(standardId);
@@ -89,7 +89,7 @@ void TestWorkflowEffects::snapshotsStay()
 }
 
 /// Automatic approval needs an explicit 0. An absent value means one approval.
-void TestWorkflowEffects::autoApproval()
+void TestWorkflowEffects::zeroMinApproversApprovesAutomatically()
 {
     QJsonObject standard = m_workflows->read(standardId);
     standard.insert(u"min_approvers"_s, 0);
@@ -98,7 +98,7 @@ void TestWorkflowEffects::autoApproval()
     QCOMPARE(m_workflows->create({{u"name"_s, u"x"_s}}).value("min_approvers"_L1), QJsonValue(1));
 }
 
-void TestWorkflowEffects::channelsAreForEditors()
+void TestWorkflowEffects::onlyEditorsSeeFullChannelUrls()
 {
     const QString secretUrl = u"slack:https://hooks.slack.com/services/T0/B0/canary"_s;
     const QJsonArray channels{secretUrl, u"email:ops@example.org"_s};

@@ -44,27 +44,27 @@ private Q_SLOTS:
         m_fixture.reset();
     }
 
-    void defaultsOfCreate();
-    void createsAsRequested();
-    void refusesValues();
-    void namesAndDefaults();
-    void lists();
-    void replaces();
-    void replacesWhatWasRead();
-    void absentIsNotFalse();
-    void timeToReveal();
-    void editsOfOthers();
-    void systemRows();
-    void audits();
-    void repeats();
-    void warnsOfWhatItDoesToPolicies();
+    void createAppliesDefaults();
+    void createStoresGivenFieldsAndIgnoresReadOnlyOnes();
+    void invalidFieldValuesAreRejected();
+    void duplicateNameOrSecondDefaultIsRejected();
+    void listIsPaginatedAndSortedByName();
+    void putReplacesSettingsButKeepsName();
+    void putOfUnchangedWorkflowIsNoOp();
+    void putRejectsMissingRequiredFields();
+    void revealTtlIsCappedByApprovedWrapTtlUnlessSet();
+    void staleIfMatchRejectsUpdateAndDelete();
+    void systemWorkflowCanBeEditedButNotDeleted();
+    void changesAndDeniedAttemptsAreAudited();
+    void repeatedIdempotencyKeyReplaysResponse();
+    void updateReturnsLintWarningsForAffectedPolicies();
 
 private:
     std::unique_ptr<BrokerFixture> m_fixture;
     std::unique_ptr<EditedCollection> m_workflows;
 };
 
-void TestWorkflowRoutes::defaultsOfCreate()
+void TestWorkflowRoutes::createAppliesDefaults()
 {
     const Reply made = m_fixture->post(all, u"admin"_s, R"({"name":" plain "})");
     QCOMPARE(made.status, 201);
@@ -86,7 +86,7 @@ void TestWorkflowRoutes::defaultsOfCreate()
     QCOMPARE(workflow.value("min_approvers"_L1), QJsonValue(1));
 }
 
-void TestWorkflowRoutes::createsAsRequested()
+void TestWorkflowRoutes::createStoresGivenFieldsAndIgnoresReadOnlyOnes()
 {
     const QString role = m_fixture->value("SELECT id FROM roles WHERE name = 'approver'");
     const QJsonObject fields{{u"name"_s, u"two eyes"_s},
@@ -120,7 +120,7 @@ void TestWorkflowRoutes::createsAsRequested()
     QCOMPARE(m_fixture->get(nowhere, u"nobody"_s).status, 404);
 }
 
-void TestWorkflowRoutes::refusesValues()
+void TestWorkflowRoutes::invalidFieldValuesAreRejected()
 {
     const QJsonObject stored =
         test::without(m_workflows->create({{u"name"_s, u"stored"_s}}), u"warnings"_s);
@@ -160,7 +160,7 @@ void TestWorkflowRoutes::refusesValues()
     QCOMPARE(m_fixture->post(all, u"admin"_s, "{}").status, 400);
 }
 
-void TestWorkflowRoutes::namesAndDefaults()
+void TestWorkflowRoutes::duplicateNameOrSecondDefaultIsRejected()
 {
     const QJsonObject other = m_workflows->create({{u"name"_s, u"other"_s}});
     const Reply taken = m_fixture->post(all, u"admin"_s, R"({"name":"other"})");
@@ -183,7 +183,7 @@ void TestWorkflowRoutes::namesAndDefaults()
     QCOMPARE(m_fixture->count("workflow_definitions WHERE is_default"), 1);
 }
 
-void TestWorkflowRoutes::lists()
+void TestWorkflowRoutes::listIsPaginatedAndSortedByName()
 {
     for (const QString &name : {u"b"_s, u"d"_s, u"a"_s, u"c"_s})
         m_workflows->create({{u"name"_s, name}});
@@ -207,7 +207,7 @@ void TestWorkflowRoutes::lists()
         QCOMPARE(m_fixture->get(all + bad, u"nobody"_s).status, 400);
 }
 
-void TestWorkflowRoutes::replaces()
+void TestWorkflowRoutes::putReplacesSettingsButKeepsName()
 {
     const QJsonObject made =
         m_workflows->create({{u"name"_s, u"x"_s}, {u"description"_s, u"old"_s}});
@@ -232,7 +232,7 @@ void TestWorkflowRoutes::replaces()
 }
 
 /// A client can send back what it read, which is no edit.
-void TestWorkflowRoutes::replacesWhatWasRead()
+void TestWorkflowRoutes::putOfUnchangedWorkflowIsNoOp()
 {
     const int rows = m_fixture->count("audit_events WHERE action LIKE 'workflow.%'");
     const QJsonObject standard = m_workflows->read(standardId);
@@ -243,7 +243,7 @@ void TestWorkflowRoutes::replacesWhatWasRead()
     QCOMPARE(m_fixture->count("audit_events WHERE action LIKE 'workflow.%'"), rows);
 }
 
-void TestWorkflowRoutes::absentIsNotFalse()
+void TestWorkflowRoutes::putRejectsMissingRequiredFields()
 {
     const QJsonObject made = m_workflows->create({{u"name"_s, u"x"_s}});
     for (const QString &member :
@@ -266,7 +266,7 @@ void TestWorkflowRoutes::absentIsNotFalse()
 
 /// Versions up to 0.2.0 kept read values as long as an approval is valid, and do not know this
 /// member.
-void TestWorkflowRoutes::timeToReveal()
+void TestWorkflowRoutes::revealTtlIsCappedByApprovedWrapTtlUnlessSet()
 {
     const auto ttlOf = [&](const QJsonObject &workflow) {
         return m_workflows->read(workflow).value("reveal_ttl_seconds"_L1).toInt();
@@ -290,7 +290,7 @@ void TestWorkflowRoutes::timeToReveal()
     QCOMPARE(m_workflows->put(edit).status, 422);
 }
 
-void TestWorkflowRoutes::editsOfOthers()
+void TestWorkflowRoutes::staleIfMatchRejectsUpdateAndDelete()
 {
     const QJsonObject made = m_workflows->create({{u"name"_s, u"x"_s}});
     const QJsonObject edit = with(made, u"min_approvers"_s, 2);
@@ -312,7 +312,7 @@ void TestWorkflowRoutes::editsOfOthers()
     QCOMPARE(m_workflows->remove(made, {{"If-Match"_ba, "\"3\""_ba}}).status, 204);
 }
 
-void TestWorkflowRoutes::systemRows()
+void TestWorkflowRoutes::systemWorkflowCanBeEditedButNotDeleted()
 {
     QJsonObject standard = m_workflows->read(standardId);
     const Reply refused = m_workflows->remove(standard);
@@ -323,7 +323,7 @@ void TestWorkflowRoutes::systemRows()
     QCOMPARE(m_workflows->read(standard).value("is_system"_L1), QJsonValue(true));
 }
 
-void TestWorkflowRoutes::audits()
+void TestWorkflowRoutes::changesAndDeniedAttemptsAreAudited()
 {
     const QJsonObject made = m_workflows->create({{u"name"_s, u"x"_s}});
     const QJsonObject edit = with(made, u"min_approvers"_s, 2);
@@ -351,7 +351,7 @@ void TestWorkflowRoutes::audits()
     QCOMPARE(m_fixture->count("workflow_definitions"), 1);
 }
 
-void TestWorkflowRoutes::repeats()
+void TestWorkflowRoutes::repeatedIdempotencyKeyReplaysResponse()
 {
     const client::HttpHeaders key{{"Idempotency-Key"_ba, "once"_ba}};
     const Reply first = m_fixture->post(all, u"admin"_s, R"({"name":"x"})", key);
@@ -365,7 +365,7 @@ void TestWorkflowRoutes::repeats()
 
 /// Two users can approve. A workflow that needs three approvals returns a warning at once, not only
 /// when a request cannot be decided.
-void TestWorkflowRoutes::warnsOfWhatItDoesToPolicies()
+void TestWorkflowRoutes::updateReturnsLintWarningsForAffectedPolicies()
 {
     const auto codesOf = [](const Reply &reply) {
         QStringList codes;

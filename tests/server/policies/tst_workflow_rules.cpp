@@ -17,7 +17,7 @@ class TestWorkflowRules : public QObject
 
 private Q_SLOTS:
 
-    void accepts()
+    void validWorkflowIsAcceptedAndNormalized()
     {
         const auto plain = checkWorkflow({.name = u"plain"_s});
         QVERIFY(plain);
@@ -32,7 +32,7 @@ private Q_SLOTS:
         QCOMPARE(checked->notificationChannels, QStringList{u"email:ops@example.org"_s});
     }
 
-    void refuses_data()
+    void invalidFieldIsRejectedWithPointer_data()
     {
         QTest::addColumn<Change>("change");
         QTest::addColumn<QString>("pointer");
@@ -65,7 +65,7 @@ private Q_SLOTS:
             u"/notification_channels/0"_s);
     }
 
-    void refuses()
+    void invalidFieldIsRejectedWithPointer()
     {
         QFETCH(const Change, change);
         QFETCH(const QString, pointer);
@@ -78,7 +78,7 @@ private Q_SLOTS:
         QCOMPARE(checked.error().details.front().pointer, pointer);
     }
 
-    void reportsEveryFault()
+    void reportsAllInvalidFields()
     {
         const auto checked = checkWorkflow({.minApprovers = -1, .requestTtlSeconds = 0});
         QVERIFY(!checked);

@@ -17,7 +17,7 @@ class TestEnvironmentList : public QObject
 
 private Q_SLOTS:
 
-    void anEnvironmentMayVanishBetweenTwoQueries()
+    void listToleratesConcurrentlyDeletedEnvironment()
     {
         test::TestDatabase db;
         const QString owner = test::PostgresFixture::ownerUrl(db.url);

@@ -48,7 +48,7 @@ class TestEnvironmentMatch : public QObject
 
 private Q_SLOTS:
 
-    void findsTheMostPreciseClaim_data()
+    void mostSpecificTargetWins_data()
     {
         QTest::addColumn<QString>("ref");
         QTest::addColumn<QString>("cluster");
@@ -72,7 +72,7 @@ private Q_SLOTS:
         row("both named", u"shop/x"_s, u"eu"_s, u"kv2"_s, u"both"_s);
     }
 
-    void findsTheMostPreciseClaim()
+    void mostSpecificTargetWins()
     {
         QFETCH(QString, ref);
         QFETCH(QString, cluster);
@@ -93,7 +93,7 @@ private Q_SLOTS:
         QVERIFY(!winningClaim({}, location(u"pay/x"_s)));
     }
 
-    void agreesOrFills_data()
+    void fillsInProjectAndEnvironmentOrRejectsMismatch_data()
     {
         QTest::addColumn<QUuid>("project");
         QTest::addColumn<QString>("environment");
@@ -114,7 +114,7 @@ private Q_SLOTS:
             << shop << u"dev"_s << QStringList{u"/project_id"_s, u"/environment"_s};
     }
 
-    void agreesOrFills()
+    void fillsInProjectAndEnvironmentOrRejectsMismatch()
     {
         QFETCH(QUuid, project);
         QFETCH(QString, environment);
@@ -134,14 +134,14 @@ private Q_SLOTS:
         QCOMPARE(reported, pointers);
     }
 
-    void leavesUnclaimedPlacesAlone()
+    void keepsSubmittedEnvironmentIfNoTargetMatches()
     {
         const ProjectEnvironment sent{shop, u"x"_s};
         QCOMPARE(*completeProjectEnvironment(sent, location(u"a"_s), {}), sent);
         QCOMPARE(*completeProjectEnvironment({}, location(u"a"_s), {}), ProjectEnvironment{});
     }
 
-    void wantsNamedWhatDecides_data()
+    void requiresClusterOrMountWhenEnvironmentIsAmbiguous_data()
     {
         QTest::addColumn<std::vector<EnvironmentClaim>>("given");
         QTest::addColumn<Location>("where");
@@ -171,7 +171,7 @@ private Q_SLOTS:
             {});
     }
 
-    void wantsNamedWhatDecides()
+    void requiresClusterOrMountWhenEnvironmentIsAmbiguous()
     {
         QFETCH(const std::vector<EnvironmentClaim>, given);
         QFETCH(const Location, where);
@@ -212,7 +212,7 @@ private Q_SLOTS:
                  (std::vector<ScopeTarget>{{pay, u"x"_s, open, false, Uat}}));
     }
 
-    void judgesWhatIsStored_data()
+    void validatesAgainstStoredProjectAndEnvironments_data()
     {
         QTest::addColumn<bool>("hasProject");
         QTest::addColumn<QString>("environment");
@@ -231,7 +231,7 @@ private Q_SLOTS:
         QTest::newRow("empty environment") << true << u""_s << u"active"_s << u"/environment"_s;
     }
 
-    void judgesWhatIsStored()
+    void validatesAgainstStoredProjectAndEnvironments()
     {
         QFETCH(bool, hasProject);
         QFETCH(QString, environment);
@@ -250,7 +250,7 @@ private Q_SLOTS:
             QCOMPARE(checked.error().details.at(0).pointer, pointer);
     }
 
-    void combiningMarksCostNoMoreThanLetters()
+    void manyCombiningMarksDoNotSlowDownMatching()
     {
         const QString marks = u'a' + QString(4000, u'\u0301') + QString(4000, u'\u0316');
         const auto match = [](const QString &sent) { return spelledAsStored(sent, {u"prod"_s}); };

@@ -51,18 +51,18 @@ private Q_SLOTS:
         m_fixture.reset();
     }
 
-    void creates();
-    void refusesValues();
-    void lists();
-    void removes();
+    void createsAndReturnsEnvironment();
+    void createRejectsDuplicateNameAndInvalidFields();
+    void listIsPagedByProjectAndName();
+    void deleteRemovesEnvironmentAndFreesTargets();
     void setsTargets();
-    void refusesTargets();
-    void claimsOnce();
-    void editsOfOthers();
-    void boundToOne();
-    void drawsNothingFromOthers();
-    void requestsBelong();
-    void audits();
+    void rejectsInvalidTargets();
+    void duplicateTargetReturns409();
+    void staleIfMatchReturns412();
+    void scopedUserSeesAndEditsOnlyOwnEnvironment();
+    void scopedUserCannotAddTargetsOutsideOwnProject();
+    void requestGetsEnvironmentOfMatchingTarget();
+    void createUpdateAndDeleteAreAudited();
 
 private:
     QJsonObject create(const QString &project, const QString &name);
@@ -96,7 +96,7 @@ void TestEnvironmentRoutes::addTenant(const QByteArray &scope)
     m_fixture->grant(m_fixture->addUser(u"tenant"_s), u"tenancy"_s, scope);
 }
 
-void TestEnvironmentRoutes::creates()
+void TestEnvironmentRoutes::createsAndReturnsEnvironment()
 {
     const Reply plain = m_environments->post({{u"project_id"_s, m_shop}, {u"name"_s, u" dev "_s}});
     QCOMPARE(plain.status, 201);
@@ -118,7 +118,7 @@ void TestEnvironmentRoutes::creates()
     QCOMPARE(m_fixture->get(nowhere, u"admin"_s).status, 404);
 }
 
-void TestEnvironmentRoutes::refusesValues()
+void TestEnvironmentRoutes::createRejectsDuplicateNameAndInvalidFields()
 {
     create(m_shop, u"dev"_s);
     const Reply taken = m_environments->post({{u"project_id"_s, m_shop}, {u"name"_s, u"dev"_s}});
@@ -142,7 +142,7 @@ void TestEnvironmentRoutes::refusesValues()
 }
 
 /// Environments are ordered by project, then by name.
-void TestEnvironmentRoutes::lists()
+void TestEnvironmentRoutes::listIsPagedByProjectAndName()
 {
     for (const QString &project : {m_shop, m_bank}) {
         create(project, u"prod"_s);
@@ -170,7 +170,7 @@ void TestEnvironmentRoutes::lists()
         QCOMPARE(m_fixture->get(all + bad, u"auditor"_s).status, 400);
 }
 
-void TestEnvironmentRoutes::removes()
+void TestEnvironmentRoutes::deleteRemovesEnvironmentAndFreesTargets()
 {
     const QJsonObject dev = create(m_shop, u"dev"_s);
     QCOMPARE(setTargets(dev, targetsBody({target(u"dev/"_s)})).status, 204);
@@ -213,7 +213,7 @@ void TestEnvironmentRoutes::setsTargets()
              404);
 }
 
-void TestEnvironmentRoutes::refusesTargets()
+void TestEnvironmentRoutes::rejectsInvalidTargets()
 {
     const QJsonObject dev = create(m_shop, u"dev"_s);
     const QJsonObject sound = target(u"app/"_s);
@@ -239,7 +239,7 @@ void TestEnvironmentRoutes::refusesTargets()
     QCOMPARE(m_environments->read(dev), dev);
 }
 
-void TestEnvironmentRoutes::claimsOnce()
+void TestEnvironmentRoutes::duplicateTargetReturns409()
 {
     const QJsonObject dev = create(m_shop, u"dev"_s);
     const QJsonObject prod = create(m_shop, u"prod"_s);
@@ -256,7 +256,7 @@ void TestEnvironmentRoutes::claimsOnce()
     QCOMPARE(m_fixture->count("environment_targets"), 3);
 }
 
-void TestEnvironmentRoutes::editsOfOthers()
+void TestEnvironmentRoutes::staleIfMatchReturns412()
 {
     const QJsonObject dev = create(m_shop, u"dev"_s);
     const client::HttpHeaders first{{"If-Match"_ba, "\"1\""_ba}};
@@ -272,7 +272,7 @@ void TestEnvironmentRoutes::editsOfOthers()
 }
 
 /// A user whose grants are all limited to one environment sees and edits only that one.
-void TestEnvironmentRoutes::boundToOne()
+void TestEnvironmentRoutes::scopedUserSeesAndEditsOnlyOwnEnvironment()
 {
     const QJsonObject dev = create(m_shop, u"dev"_s);
     const QJsonObject prod = create(m_shop, u"prod"_s);
@@ -303,7 +303,7 @@ void TestEnvironmentRoutes::boundToOne()
 }
 
 /// Users cannot claim a location for their own environment to get weaker rules for it.
-void TestEnvironmentRoutes::drawsNothingFromOthers()
+void TestEnvironmentRoutes::scopedUserCannotAddTargetsOutsideOwnProject()
 {
     const QJsonObject dev = create(m_shop, u"dev"_s);
     const QJsonObject prod = create(m_bank, u"prod"_s);
@@ -322,7 +322,7 @@ void TestEnvironmentRoutes::drawsNothingFromOthers()
 
 /// A request belongs to the environment that claims its location. A request that names another
 /// environment is rejected.
-void TestEnvironmentRoutes::requestsBelong()
+void TestEnvironmentRoutes::requestGetsEnvironmentOfMatchingTarget()
 {
     const QJsonObject prod = create(m_shop, u"prod"_s);
     create(m_shop, u"dev"_s);
@@ -340,7 +340,7 @@ void TestEnvironmentRoutes::requestsBelong()
     QCOMPARE(refused.error(), u"environment_mismatch"_s);
 }
 
-void TestEnvironmentRoutes::audits()
+void TestEnvironmentRoutes::createUpdateAndDeleteAreAudited()
 {
     const QJsonObject dev = create(m_shop, u"dev"_s);
     QCOMPARE(setTargets(dev, targetsBody({target(u"app/"_s)})).status, 204);

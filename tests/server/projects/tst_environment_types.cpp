@@ -18,12 +18,12 @@ private Q_SLOTS:
 
     void cleanupTestCase() { m_fixture.reset(); }
 
-    void lintNamesProductionUntilAPolicyIsForIt();
-    void aNewProductionGetsThePolicy();
-    void aGrantCoversItsType();
-    void requestsKeepTheirType();
-    void leavingProductionNeedsPolicyEdit();
-    void aChangeIsCheckedAndAudited();
+    void lintWarnsAboutProductionWithoutPolicy();
+    void productionPolicyAppliesToNewProdEnvironment();
+    void typeScopedGrantCoversOnlyThatEnvironmentType();
+    void existingRequestsKeepOriginalEnvironmentType();
+    void changingTypeFromProdRequiresPolicyEdit();
+    void typeChangeIsValidatedAndAudited();
     void unknownTypesAreRefused();
 
 private:
@@ -91,7 +91,7 @@ void TestEnvironmentTypes::initTestCase()
                      R"({"environment_type":"prod"})");
 }
 
-void TestEnvironmentTypes::lintNamesProductionUntilAPolicyIsForIt()
+void TestEnvironmentTypes::lintWarnsAboutProductionWithoutPolicy()
 {
     const auto lint = [&] { return m_fixture->get(u"/api/v1/policies/lint"_s, u"admin"_s); };
     QVERIFY2(lint().body.contains("production in “shop/live”, so"), lint().body.constData());
@@ -101,7 +101,7 @@ void TestEnvironmentTypes::lintNamesProductionUntilAPolicyIsForIt()
     QCOMPARE(lint().json().toArray(), QJsonArray());
 }
 
-void TestEnvironmentTypes::aNewProductionGetsThePolicy()
+void TestEnvironmentTypes::productionPolicyAppliesToNewProdEnvironment()
 {
     (void)addEnvironment("eu", "prod");
     QCOMPARE(submit("eu").json()[u"required_approvals"].toInt(), 2);
@@ -120,7 +120,7 @@ void TestEnvironmentTypes::aNewProductionGetsThePolicy()
              simulated.body.constData());
 }
 
-void TestEnvironmentTypes::aGrantCoversItsType()
+void TestEnvironmentTypes::typeScopedGrantCoversOnlyThatEnvironmentType()
 {
     m_fixture->grant(m_fixture->addUser(u"tester"_s), u"developer"_s,
                      R"({"environment_type":"staging"})");
@@ -140,7 +140,7 @@ void TestEnvironmentTypes::aGrantCoversItsType()
         u"approved"_s);
 }
 
-void TestEnvironmentTypes::requestsKeepTheirType()
+void TestEnvironmentTypes::existingRequestsKeepOriginalEnvironmentType()
 {
     const QString environment = addEnvironment("moved", "prod");
     const Reply before = submit("moved");
@@ -153,7 +153,7 @@ void TestEnvironmentTypes::requestsKeepTheirType()
     QVERIFY(kept[u"may_decide"].toBool());
 }
 
-void TestEnvironmentTypes::leavingProductionNeedsPolicyEdit()
+void TestEnvironmentTypes::changingTypeFromProdRequiresPolicyEdit()
 {
     (void)create(u"roles"_s, R"({"name":"owner","permissions":["project.edit","policy.edit"]})");
     m_fixture->grant(m_fixture->addUser(u"owner"_s), u"owner"_s,
@@ -175,7 +175,7 @@ void TestEnvironmentTypes::leavingProductionNeedsPolicyEdit()
     QCOMPARE(m_fixture->get(environment, u"owner"_s).json()[u"type"].toString(), u"prod"_s);
 }
 
-void TestEnvironmentTypes::aChangeIsCheckedAndAudited()
+void TestEnvironmentTypes::typeChangeIsValidatedAndAudited()
 {
     const QString environment = addEnvironment("checked", "other");
     const QByteArray tag = m_fixture->get(environment, u"admin"_s).header("etag");

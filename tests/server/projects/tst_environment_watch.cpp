@@ -28,14 +28,14 @@ private Q_SLOTS:
 
     void cleanup() { m_fixture.reset(); }
 
-    void membersThatAreLeftOutStay();
-    void allOffRemovesTheWatch();
+    void omittedFieldsKeepTheirValues();
+    void disablingAllSettingsRemovesWatch();
     void onlyAChangeRaisesTheRevision();
     void badValuesAreRefused();
-    void aTeamWatchesOnlyItsOwn();
-    void urlsAreOnlyForEditors();
-    void channelsThatGetNothingAreWarnedOf();
-    void aDryRunStoresNothing();
+    void scopedUserConfiguresOnlyOwnEnvironment();
+    void channelUrlsAreRedactedExceptForEditors();
+    void warnsAboutUndeliverableChannels();
+    void dryRunDoesNotSaveWatch();
 
 private:
     Reply put(const QByteArray &body, const QString &who = u"admin"_s,
@@ -61,7 +61,7 @@ void TestEnvironmentWatch::init()
         environments.pathOf(environments.create({{u"project_id"_s, shop}, {u"name"_s, u"prod"_s}}));
 }
 
-void TestEnvironmentWatch::membersThatAreLeftOutStay()
+void TestEnvironmentWatch::omittedFieldsKeepTheirValues()
 {
     QVERIFY(watch().isUndefined());
     QCOMPARE(put(everything).status, 200);
@@ -76,7 +76,7 @@ void TestEnvironmentWatch::membersThatAreLeftOutStay()
     QCOMPARE(watch(), QJsonValue(expected));
 }
 
-void TestEnvironmentWatch::allOffRemovesTheWatch()
+void TestEnvironmentWatch::disablingAllSettingsRemovesWatch()
 {
     QCOMPARE(put(everything).status, 200);
     // Secrets with a date of their own still come due.
@@ -119,7 +119,7 @@ void TestEnvironmentWatch::badValuesAreRefused()
     QCOMPARE(put(everything).status, 404);
 }
 
-void TestEnvironmentWatch::aTeamWatchesOnlyItsOwn()
+void TestEnvironmentWatch::scopedUserConfiguresOnlyOwnEnvironment()
 {
     m_fixture->sql(R"(INSERT INTO roles (name, permissions) VALUES ('team', '["project.edit"]'))");
     m_fixture->grant(m_fixture->addUser(u"ours"_s), u"team"_s, R"({"environment":"prod"})");
@@ -131,7 +131,7 @@ void TestEnvironmentWatch::aTeamWatchesOnlyItsOwn()
     QVERIFY(!m_fixture->get(m_path, u"theirs"_s).body.contains("T1/token"));
 }
 
-void TestEnvironmentWatch::urlsAreOnlyForEditors()
+void TestEnvironmentWatch::channelUrlsAreRedactedExceptForEditors()
 {
     QCOMPARE(put(everything).status, 200);
     for (const QString &path : {m_path, u"/api/v1/environments"_s}) {
@@ -149,7 +149,7 @@ void TestEnvironmentWatch::urlsAreOnlyForEditors()
              2);
 }
 
-void TestEnvironmentWatch::channelsThatGetNothingAreWarnedOf()
+void TestEnvironmentWatch::warnsAboutUndeliverableChannels()
 {
     QVERIFY(
         put(R"({"notification_channels":["email:a@example.org"]})").body.contains("SB_SMTP_URL"));
@@ -159,7 +159,7 @@ void TestEnvironmentWatch::channelsThatGetNothingAreWarnedOf()
     QCOMPARE(m_fixture->count("gone_channels"), 0);
 }
 
-void TestEnvironmentWatch::aDryRunStoresNothing()
+void TestEnvironmentWatch::dryRunDoesNotSaveWatch()
 {
     const QJsonObject call{{u"method"_s, u"PUT"_s},
                            {u"path"_s, QString(m_path + u"/watch"_s)},

@@ -76,7 +76,7 @@ class TestNamingStores : public QObject
 
 private Q_SLOTS:
 
-    void oneStoreGivesTheNamesOfAll()
+    void loadingOneStoreGivesSameSecretNamesAsLoadingAll()
     {
         test::TestDatabase db;
         const QString owner = test::PostgresFixture::ownerUrl(db.url);

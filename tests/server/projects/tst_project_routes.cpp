@@ -47,13 +47,13 @@ private Q_SLOTS:
         m_fixture.reset();
     }
 
-    void creates();
-    void refusesValues();
-    void lists();
-    void archives();
-    void environmentsOfOne();
-    void boundToOne();
-    void audits();
+    void createsAndReturnsProject();
+    void createRejectsDuplicateNameAndInvalidFields();
+    void listIsPagedInCreationOrder();
+    void archivedProjectRejectsRequestsUntilReactivated();
+    void listsEnvironmentsOfProject();
+    void scopedUserSeesAndEditsOnlyOwnProject();
+    void createAndStatusChangeAreAudited();
 
 private:
     Reply setStatus(const QJsonObject &project, const QByteArray &body, const QString &asName);
@@ -68,7 +68,7 @@ Reply TestProjectRoutes::setStatus(const QJsonObject &project, const QByteArray 
     return m_fixture->call("PUT", m_projects->pathOf(project) + u"/status"_s, asName, body);
 }
 
-void TestProjectRoutes::creates()
+void TestProjectRoutes::createsAndReturnsProject()
 {
     const Reply plain = m_projects->post({{u"name"_s, u" shop "_s}});
     QCOMPARE(plain.status, 201);
@@ -84,7 +84,7 @@ void TestProjectRoutes::creates()
     QCOMPARE(m_fixture->get(nowhere, u"admin"_s).status, 404);
 }
 
-void TestProjectRoutes::refusesValues()
+void TestProjectRoutes::createRejectsDuplicateNameAndInvalidFields()
 {
     m_projects->create({{u"name"_s, u"shop"_s}});
     const Reply taken = m_projects->post({{u"name"_s, u"shop"_s}});
@@ -107,7 +107,7 @@ void TestProjectRoutes::refusesValues()
 }
 
 /// Projects are listed with the oldest first.
-void TestProjectRoutes::lists()
+void TestProjectRoutes::listIsPagedInCreationOrder()
 {
     for (const QString &name : {u"c"_s, u"a"_s, u"b"_s})
         m_projects->create({{u"name"_s, name}});
@@ -128,7 +128,7 @@ void TestProjectRoutes::lists()
 }
 
 /// An archived project accepts no new requests.
-void TestProjectRoutes::archives()
+void TestProjectRoutes::archivedProjectRejectsRequestsUntilReactivated()
 {
     const QJsonObject shop = m_projects->create({{u"name"_s, u"shop"_s}});
     const auto submit = [&] {
@@ -153,7 +153,7 @@ void TestProjectRoutes::archives()
         404);
 }
 
-void TestProjectRoutes::environmentsOfOne()
+void TestProjectRoutes::listsEnvironmentsOfProject()
 {
     const QJsonObject shop = m_projects->create({{u"name"_s, u"shop"_s}});
     const QJsonObject other = m_projects->create({{u"name"_s, u"other"_s}});
@@ -178,7 +178,7 @@ void TestProjectRoutes::environmentsOfOne()
 }
 
 /// A user whose grants are all limited to one project sees and edits only that one.
-void TestProjectRoutes::boundToOne()
+void TestProjectRoutes::scopedUserSeesAndEditsOnlyOwnProject()
 {
     const QJsonObject shop = m_projects->create({{u"name"_s, u"shop"_s}});
     const QJsonObject bank = m_projects->create({{u"name"_s, u"bank"_s}});
@@ -205,7 +205,7 @@ void TestProjectRoutes::boundToOne()
     QCOMPARE(m_projects->read(shop).value("status"_L1).toString(), u"archived"_s);
 }
 
-void TestProjectRoutes::audits()
+void TestProjectRoutes::createAndStatusChangeAreAudited()
 {
     const QJsonObject shop = m_projects->create({{u"name"_s, u"shop"_s}});
     QCOMPARE(setStatus(shop, R"({"status":"archived"})", u"admin"_s).status, 204);

@@ -37,7 +37,7 @@ class TestProjectRules : public QObject
 
 private Q_SLOTS:
 
-    void sees()
+    void scopesLimitVisibleProjectsAndEnvironments()
     {
         const std::vector<Scope> none;
         const std::vector<Scope> global{{}};
@@ -53,7 +53,7 @@ private Q_SLOTS:
         QVERIFY(!maySeeEnvironment(bound, bank, u"dev"_s));
     }
 
-    void tokensNarrow()
+    void tokenPermissionsNarrowScopesAndEditAccess()
     {
         Caller identity = editor({});
         identity.grants.push_back(
@@ -64,7 +64,7 @@ private Q_SLOTS:
         QVERIFY(!checkMayEditProject(identity, shop));
     }
 
-    void edits_data()
+    void editingRequiresCoveringScope_data()
     {
         QTest::addColumn<Scope>("scope");
         QTest::addColumn<bool>("project");
@@ -85,7 +85,7 @@ private Q_SLOTS:
             {{u"project_id"_s, shopId}, {u"secret_ref_prefix"_s, u"app/"_s}}, false, false);
     }
 
-    void edits()
+    void editingRequiresCoveringScope()
     {
         QFETCH(const Scope, scope);
         QFETCH(const bool, project);
@@ -97,7 +97,7 @@ private Q_SLOTS:
             QCOMPARE(ofProject.error().code, ErrorCode::MissingPermission);
     }
 
-    void targets_data()
+    void validatesEnvironmentTargets_data()
     {
         QTest::addColumn<EnvironmentTarget>("target");
         QTest::addColumn<QString>("pointer");
@@ -125,7 +125,7 @@ private Q_SLOTS:
             u"kv_mount"_s);
     }
 
-    void targets()
+    void validatesEnvironmentTargets()
     {
         QFETCH(const EnvironmentTarget, target);
         QFETCH(const QString, pointer);
@@ -138,7 +138,7 @@ private Q_SLOTS:
         QCOMPARE(checked.error().details.front().pointer, pointer);
     }
 
-    void tooMany()
+    void rejectsMoreThan1000Targets()
     {
         std::vector<EnvironmentTarget> many;
         for (int i = 0; i < 1000; ++i)
@@ -151,7 +151,7 @@ private Q_SLOTS:
         QCOMPARE(checked.error().details.front().pointer, u"/targets"_s);
     }
 
-    void twice()
+    void duplicateTargetIsConflict()
     {
         const auto checked =
             checkTargets({target(u"a/"_s), target(u"b/"_s), target(u"a/"_s)}, u"/targets"_s);
@@ -160,7 +160,7 @@ private Q_SLOTS:
         QCOMPARE(checked.error().details.front().pointer, u"/targets/2"_s);
     }
 
-    void claims_data()
+    void addingTargetRequiresScopeThatCoversLocation_data()
     {
         QTest::addColumn<Scope>("scope");
         QTest::addColumn<EnvironmentTarget>("wanted");
@@ -193,7 +193,7 @@ private Q_SLOTS:
         row("granted for the mount", ofMount, inMount, true);
     }
 
-    void claims()
+    void addingTargetRequiresScopeThatCoversLocation()
     {
         QFETCH(const Scope, scope);
         QFETCH(const EnvironmentTarget, wanted);

@@ -14,7 +14,7 @@ class TestExpiry : public QObject
 
 private Q_SLOTS:
 
-    void boundsAPendingRequest_data()
+    void pendingTtlIsCappedByRequestAndWrapTtls_data()
     {
         QTest::addColumn<qint64>("requestTtl");
         QTest::addColumn<qint64>("wrapTtl");
@@ -29,7 +29,7 @@ private Q_SLOTS:
         QTest::newRow("negative") << qint64{-5} << qint64{60} << qint64{0} << qint64{0};
     }
 
-    void boundsAPendingRequest()
+    void pendingTtlIsCappedByRequestAndWrapTtls()
     {
         QFETCH(qint64, requestTtl);
         QFETCH(qint64, wrapTtl);
@@ -38,7 +38,7 @@ private Q_SLOTS:
         QTEST(pendingTtlSeconds(snapshot, RequestType::Read), "read");
     }
 
-    void takesTheOthersFromTheSnapshot()
+    void approvedTtlComesFromWorkflowSnapshot()
     {
         const Snapshot snapshot{.wrapTtlApprovedSeconds = 7};
         QCOMPARE(approvedTtlSeconds(snapshot), qint64{7});

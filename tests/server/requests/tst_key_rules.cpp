@@ -24,7 +24,7 @@ class TestKeyRules : public QObject
 
 private Q_SLOTS:
 
-    void judgesKeyNames_data()
+    void validatesKeyNames_data()
     {
         QTest::addColumn<QString>("name");
         QTest::addColumn<bool>("asked");
@@ -55,7 +55,7 @@ private Q_SLOTS:
         row("decomposed", u"cafe\u0301"_s, true, true);
     }
 
-    void judgesKeyNames()
+    void validatesKeyNames()
     {
         QFETCH(QString, name);
         const auto asked = checkKeyName(name, u"/key_values/x"_s);
@@ -67,7 +67,7 @@ private Q_SLOTS:
         QTEST(checkPostedKeyName(name).has_value(), "posted");
     }
 
-    void judgesListsOfKeys_data()
+    void validatesKeyLists_data()
     {
         QTest::addColumn<QStringList>("names");
         QTest::addColumn<QString>("pointer");
@@ -79,7 +79,7 @@ private Q_SLOTS:
         QTest::newRow("blank") << QStringList{u"a"_s, u""_s} << u"/target_keys/1"_s;
     }
 
-    void judgesListsOfKeys()
+    void validatesKeyLists()
     {
         QFETCH(QStringList, names);
         QFETCH(QString, pointer);
@@ -89,14 +89,14 @@ private Q_SLOTS:
             QCOMPARE(checked.error().details.at(0).pointer, pointer);
     }
 
-    void boundsValues()
+    void valueSizeIsLimitedToOneMib()
     {
         QVERIFY(checkValueSize(0, u"/x"_s));
         QVERIFY(checkValueSize(1'048'576, u"/x"_s));
         QVERIFY(!checkValueSize(1'048'577, u"/x"_s));
     }
 
-    void judgesJustifications_data()
+    void validatesJustifications_data()
     {
         QTest::addColumn<QString>("text");
         QTest::addColumn<bool>("required");
@@ -119,7 +119,7 @@ private Q_SLOTS:
         row("C1", u"a\u009bb"_s, false, false);
     }
 
-    void judgesJustifications()
+    void validatesJustifications()
     {
         QFETCH(QString, text);
         QTEST(checkJustification(text, true, u"/justification"_s).has_value(), "required");

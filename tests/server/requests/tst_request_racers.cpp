@@ -49,14 +49,14 @@ class TestRequestRacers : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void oneRevealWins();
-    void oneKeyWins();
-    void oneVoteDecides();
-    void oneVoteCompletesTheGroups();
-    void oneEmergencyOrVoteWinsAndOneReview();
+    void exactlyOneConcurrentRevealSucceeds();
+    void concurrentRevealsSucceedForOnlyOneIdempotencyKey();
+    void concurrentVotesApproveRequestExactlyOnce();
+    void concurrentVotesCompleteGroupQuorumExactlyOnce();
+    void racingEmergenciesVotesAndReviewsTakeEffectOnce();
 };
 
-void TestRequestRacers::oneRevealWins()
+void TestRequestRacers::exactlyOneConcurrentRevealSucceeds()
 {
     RequestFixture fixture;
     const QUuid dora = fixture.addUser(u"Dora"_s, {u"developer"_s});
@@ -91,7 +91,7 @@ void TestRequestRacers::oneRevealWins()
 }
 
 /// Half of the racers repeat one call, the other half another one.
-void TestRequestRacers::oneKeyWins()
+void TestRequestRacers::concurrentRevealsSucceedForOnlyOneIdempotencyKey()
 {
     RequestFixture fixture;
     const QUuid dora = fixture.addUser(u"Dora"_s, {u"developer"_s});
@@ -123,7 +123,7 @@ void TestRequestRacers::oneKeyWins()
              rounds);
 }
 
-void TestRequestRacers::oneVoteDecides()
+void TestRequestRacers::concurrentVotesApproveRequestExactlyOnce()
 {
     RequestFixture fixture;
     fixture.setWorkflow("min_approvers = 2");
@@ -160,7 +160,7 @@ void TestRequestRacers::oneVoteDecides()
 }
 
 /// Most voters are in the first group only, so their votes must not be enough.
-void TestRequestRacers::oneVoteCompletesTheGroups()
+void TestRequestRacers::concurrentVotesCompleteGroupQuorumExactlyOnce()
 {
     RequestFixture fixture;
     const QByteArray security =
@@ -206,7 +206,7 @@ void TestRequestRacers::oneVoteCompletesTheGroups()
         used);
 }
 
-void TestRequestRacers::oneEmergencyOrVoteWinsAndOneReview()
+void TestRequestRacers::racingEmergenciesVotesAndReviewsTakeEffectOnce()
 {
     RequestFixture fixture;
     const services::RequestEmergency emergency(fixture.unitOfWork, fixture.query);

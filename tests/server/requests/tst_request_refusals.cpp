@@ -67,19 +67,19 @@ class TestRequestRefusals : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void inSomebodyElsesName();
-    void aCheckStoresNothing();
-    void unfitPlaces();
-    void rulesThatLeadNowhere();
-    void linksWithoutAnAddress();
-    void votesThatComeTooLate();
-    void votesOnWhatHasChanged();
-    void stoppingThatComesTooLate();
-    void disablingTheRequester();
-    void valuesThatAreGone();
+    void actingAsAnotherUserReturns403();
+    void dryRunValidatesWithoutStoring();
+    void invalidAmbiguousOrMismatchedTargetsReturn422();
+    void submissionFailsIfWorkflowOrApproverRoleIsMissing();
+    void creatingLinkRequiresPublicUrl();
+    void duplicateOrLateVotesReturn409();
+    void voteWithStaleApprovalCountReturns412();
+    void cancelAndRejectReturn409AfterAgentFetchesValue();
+    void disablingRequesterPermanentlyRejectsApprovedRequest();
+    void revealingExpiredValueReturns410();
 };
 
-void TestRequestRefusals::inSomebodyElsesName()
+void TestRequestRefusals::actingAsAnotherUserReturns403()
 {
     BrokerFixture fixture;
     const QString refused = u"403 identity_mismatch"_s;
@@ -99,7 +99,7 @@ void TestRequestRefusals::inSomebodyElsesName()
     QCOMPARE(fixture.count("access_requests WHERE status = 'pending'"), 1);
 }
 
-void TestRequestRefusals::aCheckStoresNothing()
+void TestRequestRefusals::dryRunValidatesWithoutStoring()
 {
     BrokerFixture fixture;
     fixture.sql("UPDATE workflow_definitions SET min_approvers = 0");
@@ -116,7 +116,7 @@ void TestRequestRefusals::aCheckStoresNothing()
         QCOMPARE(fixture.count(table), 0);
 }
 
-void TestRequestRefusals::unfitPlaces()
+void TestRequestRefusals::invalidAmbiguousOrMismatchedTargetsReturn422()
 {
     BrokerFixture fixture;
     const QJsonObject outside{{u"target_secret_ref"_s, u"../app"_s}};
@@ -149,7 +149,7 @@ void TestRequestRefusals::unfitPlaces()
     QCOMPARE(fixture.count("access_requests"), 0);
 }
 
-void TestRequestRefusals::rulesThatLeadNowhere()
+void TestRequestRefusals::submissionFailsIfWorkflowOrApproverRoleIsMissing()
 {
     BrokerFixture fixture;
     // Has the same effect as a role that is deleted while the server evaluates the request.
@@ -163,7 +163,7 @@ void TestRequestRefusals::rulesThatLeadNowhere()
     QCOMPARE(fixture.count("access_requests"), 0);
 }
 
-void TestRequestRefusals::linksWithoutAnAddress()
+void TestRequestRefusals::creatingLinkRequiresPublicUrl()
 {
     BrokerFixture fixture;
     const Reply refused = fixture.post(requests + u'/' + fixture.submitPatch() + u"/links"_s,
@@ -172,7 +172,7 @@ void TestRequestRefusals::linksWithoutAnAddress()
     QVERIFY2(refused.body.contains("SB_PUBLIC_URL"), refused.body.constData());
 }
 
-void TestRequestRefusals::votesThatComeTooLate()
+void TestRequestRefusals::duplicateOrLateVotesReturn409()
 {
     BrokerFixture fixture;
     fixture.sql("UPDATE workflow_definitions SET min_approvers = 2");
@@ -189,7 +189,7 @@ void TestRequestRefusals::votesThatComeTooLate()
              u"409 not_pending"_s);
 }
 
-void TestRequestRefusals::votesOnWhatHasChanged()
+void TestRequestRefusals::voteWithStaleApprovalCountReturns412()
 {
     BrokerFixture fixture;
     fixture.addUser(u"zoe"_s, {u"approver"_s});
@@ -206,7 +206,7 @@ void TestRequestRefusals::votesOnWhatHasChanged()
     QCOMPARE(fixture.count("access_requests WHERE status = 'approved'"), 1);
 }
 
-void TestRequestRefusals::stoppingThatComesTooLate()
+void TestRequestRefusals::cancelAndRejectReturn409AfterAgentFetchesValue()
 {
     BrokerFixture fixture;
     const auto agent = fixture.mintAgent();
@@ -229,7 +229,7 @@ void TestRequestRefusals::stoppingThatComesTooLate()
         u"409 not_pending"_s);
 }
 
-void TestRequestRefusals::disablingTheRequester()
+void TestRequestRefusals::disablingRequesterPermanentlyRejectsApprovedRequest()
 {
     BrokerFixture fixture;
     const QString id = fixture.submitPatch();
@@ -249,7 +249,7 @@ void TestRequestRefusals::disablingTheRequester()
     QCOMPARE(fixture.value("SELECT status FROM access_requests"), u"rejected"_s);
 }
 
-void TestRequestRefusals::valuesThatAreGone()
+void TestRequestRefusals::revealingExpiredValueReturns410()
 {
     BrokerFixture fixture;
     const auto agent = fixture.mintAgent();

@@ -82,22 +82,22 @@ class TestRequestRoutes : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void submitShowsTheRequest();
-    void valuesOfEveryKindArrive();
-    void nullMembersCountAsAbsent();
-    void badBodies_data();
-    void badBodies();
-    void identityIsThatOfTheCredential_data();
-    void identityIsThatOfTheCredential();
-    void decisions();
-    void listFiltersAndPages();
-    void badQueries_data();
-    void badQueries();
-    void explainAndTimeline();
-    void revealOverTheWire();
+    void submitReturnsRequestWithoutValues();
+    void emptyUnicodeAndBinaryValuesAreStored();
+    void nullFieldsAreTreatedAsAbsent();
+    void malformedBodiesAreRejected_data();
+    void malformedBodiesAreRejected();
+    void suppliedUserIdMustMatchAuthenticatedUser_data();
+    void suppliedUserIdMustMatchAuthenticatedUser();
+    void rejectNeedsReasonAndApproveReturnsJobId();
+    void listSupportsFiltersAndPagination();
+    void invalidQueryParametersAreRejected_data();
+    void invalidQueryParametersAreRejected();
+    void explainAndTimelineShowDetailsOnlyToAuthorizedUsers();
+    void getRevealsValueOnceAndHeadDoesNotConsumeIt();
 };
 
-void TestRequestRoutes::submitShowsTheRequest()
+void TestRequestRoutes::submitReturnsRequestWithoutValues()
 {
     HandlerFixture fixture;
     const auto made = fixture.handle(
@@ -140,7 +140,7 @@ void TestRequestRoutes::submitShowsTheRequest()
     QVERIFY(object.value(u"created_at"_s).toString().endsWith(u'Z'));
 }
 
-void TestRequestRoutes::valuesOfEveryKindArrive()
+void TestRequestRoutes::emptyUnicodeAndBinaryValuesAreStored()
 {
     HandlerFixture fixture;
     QVERIFY(fixture.handle(
@@ -160,7 +160,7 @@ void TestRequestRoutes::valuesOfEveryKindArrive()
     QCOMPARE(twice.error().code, ErrorCode::InvalidValue);
 }
 
-void TestRequestRoutes::nullMembersCountAsAbsent()
+void TestRequestRoutes::nullFieldsAreTreatedAsAbsent()
 {
     HandlerFixture fixture;
     const auto made = fixture.handle(
@@ -170,7 +170,7 @@ void TestRequestRoutes::nullMembersCountAsAbsent()
     QVERIFY2(made, qPrintable(made ? QString() : made.error().message));
 }
 
-void TestRequestRoutes::badBodies_data()
+void TestRequestRoutes::malformedBodiesAreRejected_data()
 {
     QTest::addColumn<QByteArray>("body");
     QTest::addColumn<ErrorCode>("code");
@@ -195,7 +195,7 @@ void TestRequestRoutes::badBodies_data()
         << patchBody(R"(,"key_values":{"A":"1","A":"2"})") << ErrorCode::InvalidJson;
 }
 
-void TestRequestRoutes::badBodies()
+void TestRequestRoutes::malformedBodiesAreRejected()
 {
     QFETCH(QByteArray, body);
     QFETCH(ErrorCode, code);
@@ -210,14 +210,14 @@ void TestRequestRoutes::badBodies()
     QCOMPARE(fixture.count("access_requests"), 0);
 }
 
-void TestRequestRoutes::identityIsThatOfTheCredential_data()
+void TestRequestRoutes::suppliedUserIdMustMatchAuthenticatedUser_data()
 {
     QTest::addColumn<bool>("own");
     QTest::newRow("own") << true;
     QTest::newRow("another's") << false;
 }
 
-void TestRequestRoutes::identityIsThatOfTheCredential()
+void TestRequestRoutes::suppliedUserIdMustMatchAuthenticatedUser()
 {
     QFETCH(bool, own);
     HandlerFixture fixture;
@@ -252,7 +252,7 @@ void TestRequestRoutes::identityIsThatOfTheCredential()
     QVERIFY(check(fixture.handle(Method::Get, paths::requestWraps, list)));
 }
 
-void TestRequestRoutes::decisions()
+void TestRequestRoutes::rejectNeedsReasonAndApproveReturnsJobId()
 {
     HandlerFixture fixture;
     const QUuid id = fixture.submitted(fixture.dora, RequestFixture::aPatch());
@@ -287,7 +287,7 @@ void TestRequestRoutes::decisions()
              ErrorCode::NotFound);
 }
 
-void TestRequestRoutes::listFiltersAndPages()
+void TestRequestRoutes::listSupportsFiltersAndPagination()
 {
     HandlerFixture fixture;
     const QUuid shop = fixture.addProject(u"shop"_s, {u"prod"_s});
@@ -342,7 +342,7 @@ void TestRequestRoutes::listFiltersAndPages()
     QVERIFY(second->headers.empty());
 }
 
-void TestRequestRoutes::badQueries_data()
+void TestRequestRoutes::invalidQueryParametersAreRejected_data()
 {
     QTest::addColumn<QString>("name");
     QTest::addColumn<QString>("value");
@@ -356,7 +356,7 @@ void TestRequestRoutes::badQueries_data()
     QTest::newRow("may_decide") << u"may_decide"_s << u"1"_s;
 }
 
-void TestRequestRoutes::badQueries()
+void TestRequestRoutes::invalidQueryParametersAreRejected()
 {
     QFETCH(QString, name);
     QFETCH(QString, value);
@@ -369,7 +369,7 @@ void TestRequestRoutes::badQueries()
     QCOMPARE(refused.error().details.at(0).pointer, name);
 }
 
-void TestRequestRoutes::explainAndTimeline()
+void TestRequestRoutes::explainAndTimelineShowDetailsOnlyToAuthorizedUsers()
 {
     HandlerFixture fixture;
     const QUuid id =
@@ -425,7 +425,7 @@ void TestRequestRoutes::explainAndTimeline()
              ErrorCode::NotFound);
 }
 
-void TestRequestRoutes::revealOverTheWire()
+void TestRequestRoutes::getRevealsValueOnceAndHeadDoesNotConsumeIt()
 {
     HandlerFixture fixture;
     const QUuid id = fixture.submitted(fixture.dora, RequestFixture::aRead());

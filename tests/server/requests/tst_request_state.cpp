@@ -21,7 +21,7 @@ class TestRequestState : public QObject
 
 private Q_SLOTS:
 
-    void moves_data()
+    void onlyValidStatusTransitionsAreAllowed_data()
     {
         QTest::addColumn<int>("from");
         QTest::addColumn<int>("to");
@@ -42,7 +42,7 @@ private Q_SLOTS:
         }
     }
 
-    void moves()
+    void onlyValidStatusTransitionsAreAllowed()
     {
         QFETCH(int, from);
         QFETCH(int, to);
@@ -50,7 +50,7 @@ private Q_SLOTS:
         QTEST(mayTransition(RequestType::Read, RequestStatus(from), RequestStatus(to)), "read");
     }
 
-    void ends_data()
+    void requestCanBeStoppedOnlyBeforeValuesAreUsed_data()
     {
         QTest::addColumn<int>("type");
         QTest::addColumn<int>("status");
@@ -82,7 +82,7 @@ private Q_SLOTS:
         row("read that failed", read, Failed, false, false, u"has already failed"_s);
     }
 
-    void ends()
+    void requestCanBeStoppedOnlyBeforeValuesAreUsed()
     {
         QFETCH(int, type);
         QFETCH(int, status);
@@ -98,7 +98,7 @@ private Q_SLOTS:
         }
     }
 
-    void cancels_data()
+    void onlyRequesterMayCancel_data()
     {
         QTest::addColumn<int>("kind");
         QTest::addColumn<bool>("requester");
@@ -115,7 +115,7 @@ private Q_SLOTS:
         row("system", IdentityKind::System, true, forbidden);
     }
 
-    void cancels()
+    void onlyRequesterMayCancel()
     {
         QFETCH(int, kind);
         QFETCH(bool, requester);

@@ -56,22 +56,22 @@ class TestRequestStop : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void theRequesterTakesBackWhatWasApproved();
-    void whoApprovedItStopsIt();
-    void whatNeededNoVoteIsStopped();
-    void whatAnAgentHasFetchedGoesOn();
-    void aReadIsStoppedUntilItIsRevealed();
-    void ownRequestsAreNotRejected();
+    void requesterCanCancelApprovedRequest();
+    void approverCanRejectAfterApproving();
+    void approverCanRejectAutoApprovedRequest();
+    void changeCannotBeStoppedAfterAgentFetchesValue();
+    void readCanBeStoppedUntilFirstReveal();
+    void requesterCannotRejectOwnRequest();
     void aRejectionReplacesTheApproval();
-    void disablingStopsWhatWasApproved();
-    void disablingTakesBackWhatWasRead();
-    void nothingIsHandedOutForWhoIsDisabled();
-    void anApprovalOnItsWayIsSeenByDisabling();
-    void aReadThatEndsMeanwhileIsTakenBack();
-    void whatNeedsNoVoteWaitsForDisabling();
-    void anAccessThatStartsMeanwhileEndsWithItsEvent();
-    void endingSuchAnAccessCausesNoDeadlock();
-    void aCompletionWaitsForTheRequestBeforeItLocksTheJob();
+    void disablingRequesterRejectsApprovedRequests();
+    void disablingRequesterErasesUnrevealedValues();
+    void jobsOfDisabledRequesterAreNotClaimed();
+    void disablingStopsConcurrentlyApprovedRequest();
+    void disablingStopsConcurrentlyCompletedRead();
+    void autoApprovedSubmissionFailsDuringConcurrentDisabling();
+    void disablingEndsAndAuditsConcurrentlyStartedAccess();
+    void concurrentDisablingAndEndingAccessDoNotDeadlock();
+    void completionLocksRequestBeforeJob();
 
 private:
     static void disable(JobFixture &fixture, const QUuid &user, services::EndedRequests &stopped);
@@ -94,7 +94,7 @@ void TestRequestStop::disable(JobFixture &fixture, const QUuid &user,
     QVERIFY(done);
 }
 
-void TestRequestStop::theRequesterTakesBackWhatWasApproved()
+void TestRequestStop::requesterCanCancelApprovedRequest()
 {
     JobFixture fixture;
     const QUuid agent = fixture.mint();
@@ -113,7 +113,7 @@ void TestRequestStop::theRequesterTakesBackWhatWasApproved()
         1);
 }
 
-void TestRequestStop::whoApprovedItStopsIt()
+void TestRequestStop::approverCanRejectAfterApproving()
 {
     JobFixture fixture;
     const QUuid agent = fixture.mint();
@@ -142,7 +142,7 @@ void TestRequestStop::whoApprovedItStopsIt()
              1);
 }
 
-void TestRequestStop::whatNeededNoVoteIsStopped()
+void TestRequestStop::approverCanRejectAutoApprovedRequest()
 {
     JobFixture fixture;
     fixture.setWorkflow("min_approvers = 0");
@@ -156,7 +156,7 @@ void TestRequestStop::whatNeededNoVoteIsStopped()
     QCOMPARE(fixture.statusOf(request), u"rejected"_s);
 }
 
-void TestRequestStop::whatAnAgentHasFetchedGoesOn()
+void TestRequestStop::changeCannotBeStoppedAfterAgentFetchesValue()
 {
     JobFixture fixture;
     const QUuid agent = fixture.mint();
@@ -178,7 +178,7 @@ void TestRequestStop::whatAnAgentHasFetchedGoesOn()
     QCOMPARE(codeOf(fixture.decision.cancel(fixture.as(fixture.dora), request)), u"not_pending"_s);
 }
 
-void TestRequestStop::aReadIsStoppedUntilItIsRevealed()
+void TestRequestStop::readCanBeStoppedUntilFirstReveal()
 {
     JobFixture fixture;
     const QUuid stopped = fixture.approvedRead({u"K"_s});
@@ -201,7 +201,7 @@ void TestRequestStop::aReadIsStoppedUntilItIsRevealed()
     QVERIFY(fixture.reveal.reveal(fixture.as(fixture.dora), revealed, second));
 }
 
-void TestRequestStop::ownRequestsAreNotRejected()
+void TestRequestStop::requesterCannotRejectOwnRequest()
 {
     JobFixture fixture;
     fixture.grant(fixture.dora, u"approver"_s);
@@ -232,7 +232,7 @@ void TestRequestStop::aRejectionReplacesTheApproval()
         2);
 }
 
-void TestRequestStop::disablingStopsWhatWasApproved()
+void TestRequestStop::disablingRequesterRejectsApprovedRequests()
 {
     JobFixture fixture;
     const QUuid agent = fixture.mint();
@@ -270,7 +270,7 @@ void TestRequestStop::disablingStopsWhatWasApproved()
     QCOMPARE(fixture.statusOf(ofOthers), u"rejected"_s);
 }
 
-void TestRequestStop::disablingTakesBackWhatWasRead()
+void TestRequestStop::disablingRequesterErasesUnrevealedValues()
 {
     JobFixture fixture;
     const QUuid unseen = fixture.approvedRead({u"K"_s});
@@ -287,7 +287,7 @@ void TestRequestStop::disablingTakesBackWhatWasRead()
     QCOMPARE(fixture.count("secret_wraps WHERE encrypted_value IS NOT NULL"), 0);
 }
 
-void TestRequestStop::nothingIsHandedOutForWhoIsDisabled()
+void TestRequestStop::jobsOfDisabledRequesterAreNotClaimed()
 {
     JobFixture fixture;
     const QUuid agent = fixture.mint();
@@ -319,7 +319,7 @@ void TestRequestStop::disableBehind(JobFixture &fixture, storage::Transaction &f
 }
 
 /// The deciding vote has seen an enabled requester and has not committed yet.
-void TestRequestStop::anApprovalOnItsWayIsSeenByDisabling()
+void TestRequestStop::disablingStopsConcurrentlyApprovedRequest()
 {
     JobFixture fixture;
     const QUuid request = fixture.submitted(fixture.dora, JobFixture::aPatch());
@@ -338,7 +338,7 @@ void TestRequestStop::anApprovalOnItsWayIsSeenByDisabling()
 }
 
 /// While the disabling waits for one request, an agent completes another one.
-void TestRequestStop::aReadThatEndsMeanwhileIsTakenBack()
+void TestRequestStop::disablingStopsConcurrentlyCompletedRead()
 {
     JobFixture fixture;
     std::array requests{fixture.approvedRead(), fixture.approvedRead()};
@@ -361,7 +361,7 @@ void TestRequestStop::aReadThatEndsMeanwhileIsTakenBack()
 }
 
 /// The disabling has already searched for requests and has not committed yet.
-void TestRequestStop::whatNeedsNoVoteWaitsForDisabling()
+void TestRequestStop::autoApprovedSubmissionFailsDuringConcurrentDisabling()
 {
     JobFixture fixture;
     fixture.setWorkflow("min_approvers = 0");
@@ -387,7 +387,7 @@ void TestRequestStop::whatNeedsNoVoteWaitsForDisabling()
     QCOMPARE(fixture.count("access_requests"), 0);
 }
 
-void TestRequestStop::anAccessThatStartsMeanwhileEndsWithItsEvent()
+void TestRequestStop::disablingEndsAndAuditsConcurrentlyStartedAccess()
 {
     JobFixture fixture;
     fixture.setWorkflow("min_approvers = 0, max_access_seconds = 3600");
@@ -409,7 +409,7 @@ void TestRequestStop::anAccessThatStartsMeanwhileEndsWithItsEvent()
 }
 
 /// The disabling has locked the request when its access starts, and an approver ends that access.
-void TestRequestStop::endingSuchAnAccessCausesNoDeadlock()
+void TestRequestStop::concurrentDisablingAndEndingAccessDoNotDeadlock()
 {
     JobFixture fixture;
     fixture.setWorkflow("min_approvers = 0, max_access_seconds = 3600");
@@ -452,7 +452,7 @@ void TestRequestStop::endingSuchAnAccessCausesNoDeadlock()
     QCOMPARE(fixture.count("secret_wraps WHERE shredded_at IS NULL"), 0);
 }
 
-void TestRequestStop::aCompletionWaitsForTheRequestBeforeItLocksTheJob()
+void TestRequestStop::completionLocksRequestBeforeJob()
 {
     JobFixture fixture;
     const QUuid agent = fixture.mint();

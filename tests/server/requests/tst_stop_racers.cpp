@@ -20,11 +20,11 @@ class TestStopRacers : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void stoppedOrFetched();
-    void stoppedOrRevealed();
+    void exactlyOneOfConcurrentStopAndFetchSucceeds();
+    void exactlyOneOfConcurrentStopAndRevealSucceeds();
 };
 
-void TestStopRacers::stoppedOrFetched()
+void TestStopRacers::exactlyOneOfConcurrentStopAndFetchSucceeds()
 {
     // On a busy machine, a usual lease could end during the rounds, and free its job again.
     JobFixture fixture(services::JobLimits{.leaseSeconds = 900});
@@ -69,7 +69,7 @@ void TestStopRacers::stoppedOrFetched()
     QCOMPARE(fixture.count("sync_jobs WHERE status = 'expired'"), stopped.load());
 }
 
-void TestStopRacers::stoppedOrRevealed()
+void TestStopRacers::exactlyOneOfConcurrentStopAndRevealSucceeds()
 {
     JobFixture fixture;
     std::vector<QUuid> requests;

@@ -55,7 +55,7 @@ class TestAlikeRequests : public QObject
 
 private Q_SLOTS:
 
-    void eachObstacleIsNamed()
+    void eachReasonAgainstBatchingIsExplained()
     {
         using R = AccessRequest;
         const std::vector<std::pair<QString, std::function<void(R &)>>> rows{
@@ -82,7 +82,7 @@ private Q_SLOTS:
         QCOMPARE(api::whyNotTogether(waiting(1), read), QString());
     }
 
-    void theTotalNamesEveryKind()
+    void totalCountsEachRequestKind()
     {
         constexpr auto read = api::RequestType::Read;
         constexpr auto patch = api::RequestType::Patch;
@@ -98,7 +98,7 @@ private Q_SLOTS:
                  u"read of all keys with timed access."_s);
     }
 
-    void commentedRequestIsNotProposedButCanBeNamed()
+    void commentedRequestIsBatchedOnlyExplicitly()
     {
         AccessRequest commented = waiting(2);
         commented.colleagueComment = api::Comment{.text = u"Wait"_s};
@@ -107,7 +107,7 @@ private Q_SLOTS:
         QCOMPARE(api::whyNotTogether(waiting(1), commented), QString());
     }
 
-    void problemValueIsNotProposedButCanBeNamed()
+    void requestWithValueProblemIsBatchedOnlyExplicitly()
     {
         AccessRequest problem = waiting(2);
         problem.valueChecks = checksWith(u"warning"_s);
@@ -119,7 +119,7 @@ private Q_SLOTS:
         QCOMPARE(api::whyNotTogether(waiting(1), problem), QString());
     }
 
-    void setIsProposedWholeAndNeverMixed()
+    void setMembersAreBatchedTogetherButNotWithOthers()
     {
         AccessRequest commented = member(2);
         commented.colleagueComment = api::Comment{.text = u"Wait"_s};
@@ -136,7 +136,7 @@ private Q_SLOTS:
         QVERIFY(api::whyNotTogether(staged, waiting(5)).contains(u"rest of that set"));
     }
 
-    void concernsDecideWhetherAMemberStartsUnselected()
+    void flaggedSetMembersStartUnselectedDependingOnEnvironment()
     {
         using R = AccessRequest;
 
@@ -192,7 +192,7 @@ private Q_SLOTS:
                  u"Total: 1 read."_s);
     }
 
-    void theOldestComeFirstAndTheChosenOneStays()
+    void batchListsOldestFirstAndIncludesChosenRequest()
     {
         std::vector<AccessRequest> all;
         for (int second = 60; second > 0; --second)

@@ -31,7 +31,7 @@ private Q_SLOTS:
         QCOMPARE(api::toJson(api::jobPayloadFrom(json).value()), known);
     }
 
-    void aWrongFormIsNamed_data()
+    void malformedMemberIsReportedWithPointer_data()
     {
         QTest::addColumn<QByteArray>("json");
         QTest::addColumn<QString>("pointer");
@@ -49,7 +49,7 @@ private Q_SLOTS:
             << R"({"wraps": [{"key_name": "K"}]})"_ba << u"/wraps/0/wrap_id"_s;
     }
 
-    void aWrongFormIsNamed()
+    void malformedMemberIsReportedWithPointer()
     {
         QFETCH(QByteArray, json);
         const auto payload = api::jobPayloadFrom(QJsonDocument::fromJson(json).object());

@@ -33,7 +33,7 @@ private Q_SLOTS:
     }
 
     /// It is Friday, 26 March 2027, 15:00 in Berlin. Summer time begins on Sunday at 2:00.
-    void timesAreReadInTheClockOfThePerson_data()
+    void timesAreParsedInUsersTimeZone_data()
     {
         QTest::addColumn<QByteArray>("utc");
         const std::initializer_list<std::pair<const char *, const char *>> rows{
@@ -71,7 +71,7 @@ private Q_SLOTS:
             QTest::newRow(typed) << QByteArray(utc);
     }
 
-    void timesAreReadInTheClockOfThePerson()
+    void timesAreParsedInUsersTimeZone()
     {
         QFETCH(QByteArray, utc);
         const QDateTime now({2027, 3, 26}, {15, 0}, QTimeZone("Europe/Berlin"));
@@ -80,7 +80,7 @@ private Q_SLOTS:
                  utc.isEmpty() ? utc : QByteArray("2027-" + utc + ":00Z"));
     }
 
-    void aFormGetsTheSameTimeBack()
+    void timeRoundTripsThroughInputText()
     {
         for (const qint64 seconds : {1'800'000'000LL, 1'800'000'031LL}) {
             const auto time = core::Timestamp::fromSeconds(seconds);
@@ -90,7 +90,7 @@ private Q_SLOTS:
         }
     }
 
-    void approversSeeThatTheTimeHasPassed()
+    void pastScheduledTimeIsShownAsImmediately()
     {
         const api::AccessRequest request{.notBefore = core::Timestamp::fromSeconds(1000)};
         QVERIFY(!api::notBeforeText(request, core::Timestamp::fromSeconds(999))

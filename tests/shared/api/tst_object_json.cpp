@@ -160,7 +160,7 @@ private Q_SLOTS:
         QCOMPARE(read->source.value("note"_L1), QJsonValue(u"old"_s));
     }
 
-    void groupsAreObjectsInResponses()
+    void fieldGroupsAreNestedObjectsInResponses()
     {
         const Bell bell{.name = u"loud"_s, .ownerId = someId, .ownerName = u"Ada"_s};
         codec::JsonWriter json;
@@ -209,20 +209,20 @@ private Q_SLOTS:
         QVERIFY(!number->pitch);
     }
 
-    void faultsInGroupsHaveTheirPlace()
+    void errorsInFieldGroupsHaveFullPointer()
     {
         const auto read = readFrom(R"({"name":"","owner":{"id":"x"}})", api::objectFrom<Bell>);
         QVERIFY(!read);
         QCOMPARE(read.error().details.front().pointer, u"/owner/id"_s);
     }
 
-    void creationMayRefuseAllResponseFields()
+    void creationCanBeSetToRejectResponseOnlyFields()
     {
         QVERIFY(readFrom(R"({"owner_name":"Ada"})", api::newObjectFrom<Bell>));
         QVERIFY(!readFrom(R"({"owner_name":"Ada","name":"loud"})", api::newObjectFrom<Bell>));
     }
 
-    void clientAcceptsOtherVersions()
+    void clientAcceptsUnknownAndMissingOptionalFields()
     {
         const auto read =
             responseFrom(R"({"id":"5b000000-0000-4000-8000-00000000000a","bell":true})");
@@ -316,7 +316,7 @@ private Q_SLOTS:
     }
 
     /// A typing error in a part must not widen what the part stands for.
-    void partsOfChangesAreStrict()
+    void changeRejectsUnknownNestedFields()
     {
         QVERIFY(changeFrom(R"({"name":"Ada","wheels":[{"name":"front"}]})"));
         const auto read = changeFrom(R"({"name":"Ada","wheels":[{"name":"front","inch":28}]})");
@@ -324,7 +324,7 @@ private Q_SLOTS:
         QCOMPARE(read.error().details.front().pointer, u"/wheels/0/inch"_s);
     }
 
-    void replacementMustBeWhole()
+    void replacementRejectsMissingOrInvalidFields()
     {
         QVERIFY(replacementFrom(R"({"name":"Ada","id":"x","colour":"red"})"));
         QCOMPARE(replacementFrom(R"({"note":"old"})").error().code, core::ErrorCode::InvalidValue);
@@ -334,7 +334,7 @@ private Q_SLOTS:
                  core::ErrorCode::InvalidField);
     }
 
-    void serviceCanDetectScopeValuesThatAreNotText()
+    void nonStringScopeValueIsReadAsNullString()
     {
         const auto read = newFrom(R"({"name":"Ada","areas":{"city":5,"town":""}})");
         QVERIFY(read);

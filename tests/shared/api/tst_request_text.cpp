@@ -11,14 +11,14 @@ class TestRequestText : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void timesAreFilledIn_data();
-    void timesAreFilledIn();
+    void timePlaceholdersBecomeLocalTimes_data();
+    void timePlaceholdersBecomeLocalTimes();
     void everyWarningHasALine();
-    void historyHasOnlyWhatIsKnown();
-    void linkNeedsPages();
+    void historyTextOmitsUnknownFacts();
+    void requestUrlIsEmptyWithoutPublicUrl();
 };
 
-void TestRequestText::timesAreFilledIn_data()
+void TestRequestText::timePlaceholdersBecomeLocalTimes_data()
 {
     QTest::addColumn<QString>("text");
     QTest::addColumn<QString>("shown");
@@ -34,7 +34,7 @@ void TestRequestText::timesAreFilledIn_data()
     row("no time", u"{time:soon} {other:1}"_s, u"{time:soon} {other:1}"_s);
 }
 
-void TestRequestText::timesAreFilledIn()
+void TestRequestText::timePlaceholdersBecomeLocalTimes()
 {
     QFETCH(const QString, text);
     QFETCH(const QString, shown);
@@ -50,7 +50,7 @@ void TestRequestText::everyWarningHasALine()
     QCOMPARE(api::warningLines(request), (QStringList{u"First."_s, u"Second {."_s}));
 }
 
-void TestRequestText::historyHasOnlyWhatIsKnown()
+void TestRequestText::historyTextOmitsUnknownFacts()
 {
     api::AccessRequest request{.requesterName = u"Sven %1"_s};
     const auto text = [&] {
@@ -67,7 +67,7 @@ void TestRequestText::historyHasOnlyWhatIsKnown()
                      u"through Secret Broker 3 days ago by Marta."_s);
 }
 
-void TestRequestText::linkNeedsPages()
+void TestRequestText::requestUrlIsEmptyWithoutPublicUrl()
 {
     const QString id = u"3f2504e0-4f89-41d3-9a0c-0305e82c3301"_s;
     QCOMPARE(api::requestUrl({}, QUuid(id)), QString());

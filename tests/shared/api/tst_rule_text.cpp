@@ -25,7 +25,7 @@ class TestRuleText : public QObject
 
 private Q_SLOTS:
 
-    void everyBoundIsNamed_data()
+    void descriptionCoversEverySelectorField_data()
     {
         QTest::addColumn<QString>("expected");
         const std::pair<const char *, const char *> rows[] = {
@@ -49,14 +49,14 @@ private Q_SLOTS:
             QTest::addRow("?%s", selector) << QString::fromUtf8(text);
     }
 
-    void everyBoundIsNamed()
+    void descriptionCoversEverySelectorField()
     {
         QFETCH(QString, expected);
         QCOMPARE(whereText(selectorOf(QString::fromUtf8(QTest::currentDataTag() + 1)), u"shop"_s),
                  expected);
     }
 
-    void aFolderHasTheNameOfItsSecrets()
+    void folderNamesUseSameFormatAsSecretNames()
     {
         const NamedStore eu{.providerType = u"vault"_s, .name = u"eu"_s, .defaultMount = u"kv"_s};
         const SecretNames one({eu});

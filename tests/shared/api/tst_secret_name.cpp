@@ -101,7 +101,7 @@ private Q_SLOTS:
         QCOMPARE(meaningOf(names, names.longNameOf(location)), place);
     }
 
-    void inputIsReadOrRefused_data()
+    void validNamesAreParsedAndInvalidOnesRejected_data()
     {
         QTest::addColumn<QString>("stores");
         QTest::addColumn<QString>("text");
@@ -128,7 +128,7 @@ private Q_SLOTS:
             row("vault/eu", text, "invalid_target");
     }
 
-    void inputIsReadOrRefused()
+    void validNamesAreParsedAndInvalidOnesRejected()
     {
         QFETCH(QString, stores);
         QFETCH(QString, text);
@@ -136,7 +136,7 @@ private Q_SLOTS:
         QCOMPARE(meaningOf(namesWith(stores), text), meaning);
     }
 
-    void noPartIsLongerThanInARequest()
+    void namePartsHaveSameLengthLimitsAsRequests()
     {
         const QString path = u"a/"_s.repeated(511) + u"bb"_s;
         const QString mount(512, u'm');
@@ -150,7 +150,7 @@ private Q_SLOTS:
             QCOMPARE(api::readSecretName(name).error().code, core::ErrorCode::InvalidTarget);
     }
 
-    void aRequestHasTodaysNameOfItsStore()
+    void nameInRequestUsesCurrentStoreName()
     {
         const api::SecretNames names = namesWith(u"vault/eu,vault/,file/eu2"_s);
         const auto nameOf = [&](const QString &typed, const std::optional<QUuid> &store) {
@@ -167,7 +167,7 @@ private Q_SLOTS:
         QCOMPARE(meaningOf(names, nameOf({}, {})), u"invalid_target"_s);
     }
 
-    void aSearchReadsNamesAndKeepsOtherWords()
+    void searchParsesSecretNamesAndKeepsOtherWords()
     {
         const api::NameSearch search =
             namesWith(u"vault/eu,vault/us"_s)

@@ -13,7 +13,7 @@ class TestStoreRules : public QObject
 
 private Q_SLOTS:
 
-    void aNameMeansOneLocation()
+    void locationIsNormalizedPerStoreType()
     {
         const QString vault = u"vault"_s;
         const QString db = u"Db"_s;
@@ -28,7 +28,7 @@ private Q_SLOTS:
         QCOMPARE(locationOf(u"azure-kv"_s, {}, {}, db).effectiveRef, u"db"_s);
     }
 
-    void knowsTheNamesOfEachStore_data()
+    void validatesSecretNamesPerStoreType_data()
     {
         QTest::addColumn<QString>("type");
         QTest::addColumn<QString>("name");
@@ -73,7 +73,7 @@ private Q_SLOTS:
         row("file", u"file"_s, u"Team A/Schlüssel"_s, true);
     }
 
-    void knowsTheNamesOfEachStore()
+    void validatesSecretNamesPerStoreType()
     {
         QFETCH(const QString, type);
         QFETCH(const QString, name);
@@ -81,7 +81,7 @@ private Q_SLOTS:
         QCOMPARE(validateStoreName(type, name).isEmpty(), isPossible);
     }
 
-    void knowsTheKeysOfKubernetes()
+    void validatesKubernetesKeyNames()
     {
         for (const auto &key :
              {u"PASSWORD"_s, u"tls.crt"_s, u".dockerconfigjson"_s, u"a-b_c"_s, QString(253, u'a')})
@@ -96,7 +96,7 @@ private Q_SLOTS:
                  "digits, “.”, “-” and “_”."_s);
     }
 
-    void knowsWhereBytesCanStand()
+    void binaryValuesAreAllowedOnlyWhereStoreSupportsThem()
     {
         const auto text = core::SecretBytes::copyOf("gr\xC3\xBC\xC3\x9F");
         const auto latin = core::SecretBytes::copyOf("gr\xFC\xDF");

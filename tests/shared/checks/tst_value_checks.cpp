@@ -348,13 +348,13 @@ private Q_SLOTS:
         QCOMPARE(findingsFor(certificate).at(0).keyName, u"KEY"_s);
     }
 
-    void certificateWithoutAnEndDateIsGood()
+    void certificateWithoutEndDateIsValid()
     {
         QCOMPARE(findingsFor(test::pemOf({.notAfter = 253'402'300'799})).at(0).text,
                  u"certificate expires on 9999-12-31"_s);
     }
 
-    void storedResultsHaveOneFormat()
+    void resultsRoundTripThroughFixedSizeFormat()
     {
         QByteArray value = test::expiredCertificate() + ' ';
         const checks::CheckResult result = checks::inspect(core::SecretBytes::takeFrom(value));
@@ -366,7 +366,7 @@ private Q_SLOTS:
         QVERIFY(!checks::resultFrom(core::SecretBytes(stored.size() - 1)));
     }
 
-    void tenThousandGoodValuesRaiseNoAlarm()
+    void tenThousandValidValuesCauseNoWarning()
     {
         GoodValues values;
         const GoodValues::Kinds kinds = values.kinds();

@@ -58,7 +58,7 @@ class TestAgentApi : public QObject
 
 private Q_SLOTS:
 
-    void aClaimIsAskedForAndRead()
+    void claimSendsRequestAndParsesJob()
     {
         // The server's clock differs by years. Only the difference between its own times counts.
         const auto now = core::timestampFromText(u"2031-05-30T10:11:12Z");
@@ -81,7 +81,7 @@ private Q_SLOTS:
         QCOMPARE(seen.body, ""_ba);
     }
 
-    void storesInTroubleAreNamed()
+    void claimAndReleaseReportUnavailableStores()
     {
         Fixture fixture({.status = 204});
         const auto job =
@@ -112,7 +112,7 @@ private Q_SLOTS:
                  R"({"store_trouble":"vault is sealed","wrote_nothing":true})"_ba);
     }
 
-    void noJobIsNoError()
+    void emptyClaimIsNotAnError()
     {
         Fixture fixture({.status = 204});
         const auto job = claimFrom(fixture);
@@ -164,7 +164,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.server.requests().at(0).body, ""_ba);
     }
 
-    void aHeartbeatMayNameTheNext_data()
+    void heartbeatResponseCanSetNextInterval_data()
     {
         QTest::addColumn<int>("status");
         QTest::addColumn<QByteArray>("body");
@@ -176,7 +176,7 @@ private Q_SLOTS:
         QTest::newRow("far off") << 200 << R"({"next_heartbeat_seconds":999999})"_ba << 3600;
     }
 
-    void aHeartbeatMayNameTheNext()
+    void heartbeatResponseCanSetNextInterval()
     {
         QFETCH(int, status);
         QFETCH(QByteArray, body);
@@ -212,7 +212,7 @@ private Q_SLOTS:
         QCOMPARE(wrap->sealed->ephemeralPublicKey, "\5"_ba);
     }
 
-    void aPostedValueIsAnEnvelope()
+    void valueIsPostedAsEncryptedEnvelope()
     {
         Fixture fixture({.status = 201, .body = "{}"});
         const auto posted = client::await<void>([&](QObject *context, auto callback) {

@@ -42,7 +42,7 @@ class TestApiError : public QObject
 
 private Q_SLOTS:
 
-    void onlyDocumentedResponsesConfirmACall()
+    void onlyDocumentedResponsesCountAsSuccess()
     {
         const QJsonObject schemas = QJsonObject::fromVariantMap(described(u"schemas"));
         const QJsonObject operations = QJsonObject::fromVariantMap(described(u"operations"));
@@ -70,7 +70,7 @@ private Q_SLOTS:
         }
     }
 
-    void aProblemIsRead()
+    void problemJsonIsParsed()
     {
         const ApiError error = client::refusalOf(responseOf(
             422,
@@ -104,7 +104,7 @@ private Q_SLOTS:
         QCOMPARE(secondsOf("soon"), 0);
     }
 
-    void anythingElseIsJudgedByItsStatus_data()
+    void unrecognizedBodyIsClassifiedByHttpStatus_data()
     {
         QTest::addColumn<int>("status");
         QTest::addColumn<QByteArray>("body");
@@ -124,7 +124,7 @@ private Q_SLOTS:
         QTest::newRow("never") << 501 << ""_ba << ErrorCode::NotImplemented << false;
     }
 
-    void anythingElseIsJudgedByItsStatus()
+    void unrecognizedBodyIsClassifiedByHttpStatus()
     {
         QFETCH(int, status);
         QFETCH(QByteArray, body);
@@ -134,7 +134,7 @@ private Q_SLOTS:
         QVERIFY(!error.error.message.isEmpty());
     }
 
-    void onlyTheServersResponseHasAStatus_data()
+    void gatewayResponseIsMarkedForeignWithoutStatus_data()
     {
         QTest::addColumn<int>("status");
         QTest::addColumn<QByteArray>("type");
@@ -159,7 +159,7 @@ private Q_SLOTS:
         QTest::newRow("another problem") << 401 << problem << R"({"title":"No"})"_ba << true;
     }
 
-    void onlyTheServersResponseHasAStatus()
+    void gatewayResponseIsMarkedForeignWithoutStatus()
     {
         QFETCH(int, status);
         QFETCH(QByteArray, type);
@@ -172,14 +172,14 @@ private Q_SLOTS:
         QCOMPARE(error->status, isForeign ? 0 : status);
     }
 
-    void aProxyMayAddACharset()
+    void contentTypeWithCharsetIsAccepted()
     {
         QVERIFY(!client::errorIn(
             responseOf(200, "{}", {{"content-type", "Application/JSON; charset=utf-8"}}),
             "application/json"));
     }
 
-    void aLimitOfAProxyIsNamed()
+    void proxySizeLimitAndTimeoutAreExplained()
     {
         const auto textOf = [](int status, std::string_view body) {
             return client::errorIn(responseOf(status, body), "application/json")
@@ -193,7 +193,7 @@ private Q_SLOTS:
             u"Ours."_s);
     }
 
-    void aLongMessageIsCut()
+    void longMessageIsTruncated()
     {
         const std::string body = "{\"message\":\"" + std::string(100'000, 'x') + "\"}";
         QVERIFY(client::refusalOf(responseOf(500, body)).toText().size() < 600);

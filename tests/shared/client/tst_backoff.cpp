@@ -34,7 +34,7 @@ class TestBackoff : public QObject
 
 private Q_SLOTS:
 
-    void theRangeDoublesUpToItsBound()
+    void delayRangeDoublesUpToMaximum()
     {
         FixedRandom random(1'000'000);
         client::Backoff backoff(random, {.first = 100ms, .max = 350ms});
@@ -46,7 +46,7 @@ private Q_SLOTS:
         QCOMPARE(backoff.next(), std::chrono::milliseconds(1'000'000 % 101));
     }
 
-    void theWholeRangeIsDrawn()
+    void jitterCoversWholeRange()
     {
         crypto::SystemRandom random;
         client::Backoff backoff(random, {.first = 1000ms, .max = 1000ms});
@@ -62,7 +62,7 @@ private Q_SLOTS:
         QVERIFY(most > 950ms);
     }
 
-    void whatTheServerAsksForIsKept()
+    void retryAfterIsAddedToDelay()
     {
         FixedRandom random(7);
         client::Backoff backoff(random, {.first = 100ms, .max = 100ms});

@@ -12,7 +12,7 @@ class TestBaseUrl : public QObject
 
 private Q_SLOTS:
 
-    void hasNoSlashAtItsEnd()
+    void trailingSlashesAreRemoved()
     {
         for (const QString &given :
              {u"https://broker.example:8443"_s, u"https://broker.example:8443/"_s,

@@ -17,7 +17,7 @@ class TestBrowserLogin : public QObject
 
 private Q_SLOTS:
 
-    void beginsAtTheAddressForPeople()
+    void loginUsesPublicUrlIfValid()
     {
         const QUrl server(u"http://127.0.0.1:8080"_s);
         const auto serverFor = [&](const QString &address) {
@@ -33,7 +33,7 @@ private Q_SLOTS:
             QCOMPARE(serverFor(other), server);
     }
 
-    void aLineWithoutEndBringsNoCode()
+    void overlongRequestLineIsRejected()
     {
         BrowserLogin login(QUrl(u"https://broker.example"_s), u"sbctl"_s);
         QVERIFY(login.listen());

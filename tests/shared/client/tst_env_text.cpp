@@ -27,7 +27,7 @@ class TestEnvText : public QObject
 
 private Q_SLOTS:
 
-    void aFileMayBeSavedAnywhere()
+    void commonEncodingsAndLineEndingsAreAccepted()
     {
         const QByteArray text = "# a comment\nexport USER=zürich\nPASSWORD='p@ss word'\n";
         for (const auto &[form, bytes] : test::savedForms(text)) {
@@ -132,7 +132,7 @@ private Q_SLOTS:
             QVERIFY2(envTextFrom(text).problems.isEmpty(), text);
     }
 
-    void problemsNameTheLineWhereTheyBegin()
+    void errorsReportFirstLineOfEntry()
     {
         QCOMPARE(envTextFrom("A='1\n2'\nB='3\n4' x\nC\n").problems,
                  QStringList({u"Line 3: There is text after the closing quote."_s,

@@ -31,7 +31,7 @@ private Q_SLOTS:
         QVERIFY(events == expected);
     }
 
-    void anIdAloneIsKept()
+    void idWithoutDataUpdatesLastId()
     {
         EventParser parser;
         QVERIFY(parser.feed("id: 7-3\n\n")->empty());
@@ -40,7 +40,7 @@ private Q_SLOTS:
         QCOMPARE(parser.lastId(), u"7-3"_s);
     }
 
-    void everyLineEndAndEveryCutReadTheSame()
+    void lineEndingsAndChunkBoundariesDoNotAffectResult()
     {
         const QByteArray text =
             "\xef\xbb\xbfid: 1\nevent: a\ndata: x\ndata: y\n\nid: 2\ndata: z\n\n";
@@ -59,14 +59,14 @@ private Q_SLOTS:
         }
     }
 
-    void anUnfinishedEventIsNone()
+    void unfinishedEventIsNotEmitted()
     {
         QVERIFY(parsed("data: x\n").empty());
         QVERIFY(parsed("data: x").empty());
     }
 
     /// A client that resumed after the unfinished event's id would never receive the event.
-    void anUnfinishedEventLeavesTheIdBeforeIt()
+    void unfinishedEventDoesNotUpdateLastId()
     {
         EventParser parser;
         QCOMPARE(parser.feed("id: 10-1\ndata: x\n\nid: 11-2\nevent: a\ndata: {\"id")->size(),
@@ -76,7 +76,7 @@ private Q_SLOTS:
         QCOMPARE(parser.lastId(), u"11-2"_s);
     }
 
-    void anEventIsBounded()
+    void oversizedEventIsRejected()
     {
         EventParser parser;
         QVERIFY(parser.feed("data: " + QByteArray(1000, 'x') + "\n\n"));

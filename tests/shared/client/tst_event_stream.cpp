@@ -63,7 +63,7 @@ class TestEventStream : public QObject
 
 private Q_SLOTS:
 
-    void aBrokenStreamGoesOnWhereItWas()
+    void brokenStreamResumesFromLastEventId()
     {
         std::atomic<int> calls = 0;
         ScriptedHttpServer server([&](const ScriptedRequest &) {
@@ -128,7 +128,7 @@ private Q_SLOTS:
         QCOMPARE(server.requests()[1].header("last-event-id"), "5-0"_ba);
     }
 
-    void aGateways404IsFinalOnlyAtTheStart()
+    void gateway404IsRetriedOnlyAfterSuccessfulConnection()
     {
         int calls = 0;
         ScriptedHttpServer server([&calls](const ScriptedRequest &) {
@@ -142,7 +142,7 @@ private Q_SLOTS:
         QCOMPARE(follower.refusals.size(), std::size_t(1));
     }
 
-    void aRefusalIsFinal()
+    void refusedStreamIsNotRetried()
     {
         ScriptedHttpServer server([](const ScriptedRequest &) {
             return ScriptedResponse{.status = 401, .body = R"({"error":"unauthenticated"})"};
@@ -157,7 +157,7 @@ private Q_SLOTS:
         QTRY_COMPARE(follower.refusals.size(), std::size_t(2));
     }
 
-    void aStopIsFinal()
+    void stoppedStreamDoesNotReconnect()
     {
         ScriptedHttpServer server([](const ScriptedRequest &) { return streamOf(eventText(1)); });
         Follower follower(server.url());
@@ -170,7 +170,7 @@ private Q_SLOTS:
         QCOMPARE(follower.losses, 0);
     }
 
-    void aServerThatIsAwayIsWaitedFor()
+    void streamRetriesUntilServerIsReachable()
     {
         ScriptedHttpServer server([](const ScriptedRequest &) { return streamOf(eventText(1)); });
         server.goAway();
@@ -181,7 +181,7 @@ private Q_SLOTS:
         QTRY_VERIFY(!follower.notices.empty());
     }
 
-    void itMayGoAtAnyTime()
+    void streamCanBeDestroyedAtAnyTime()
     {
         ScriptedHttpServer server([](const ScriptedRequest &) { return streamOf(eventText(1)); });
         for (int round = 0; round < 20; ++round) {

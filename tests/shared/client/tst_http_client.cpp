@@ -77,7 +77,7 @@ class TestHttpClient : public QObject
 
 private Q_SLOTS:
 
-    void whatIsSentArrivesAndComesBack()
+    void sendsRequestAndReturnsResponse()
     {
         ScriptedHttpServer server([](const ScriptedRequest &) {
             return ScriptedResponse{.status = 201, .headers = {{"X-Made", "yes"}}, .body = "{}"};
@@ -103,14 +103,14 @@ private Q_SLOTS:
         QCOMPARE(seen.header("accept-encoding"), "identity"_ba);
     }
 
-    void everyStatusIsAResponse_data()
+    void everyHttpStatusIsReturnedAsResponse_data()
     {
         QTest::addColumn<int>("status");
         for (const int status : {200, 204, 302, 400, 401, 403, 404, 409, 410, 422, 429, 500, 503})
             QTest::addRow("%d", status) << status;
     }
 
-    void everyStatusIsAResponse()
+    void everyHttpStatusIsReturnedAsResponse()
     {
         QFETCH(int, status);
         ScriptedHttpServer server([status](const ScriptedRequest &) {
@@ -141,7 +141,7 @@ private Q_SLOTS:
         QCOMPARE(server.requests().at(1).header("cookie"), ""_ba);
     }
 
-    void aSilentServerIsLeftInTime()
+    void unresponsiveServerTimesOut()
     {
         // With its default timeout, the client would get this response.
         ScriptedHttpServer server(
@@ -165,14 +165,14 @@ private Q_SLOTS:
         QVERIFY(response.error().isTransient());
     }
 
-    void whatChangesSomethingIsSentOnce_data()
+    void postIsNotResentAfterConnectionBreaks_data()
     {
         QTest::addColumn<QByteArray>("body");
         QTest::newRow("with a body") << R"({"a":1})"_ba;
         QTest::newRow("without") << QByteArray();
     }
 
-    void whatChangesSomethingIsSentOnce()
+    void postIsNotResentAfterConnectionBreaks()
     {
         QFETCH(QByteArray, body);
         ScriptedHttpServer server([](const ScriptedRequest &request) {
@@ -233,7 +233,7 @@ private Q_SLOTS:
         QVERIFY2(failed.error().toText().contains(named), qPrintable(failed.error().toText()));
     }
 
-    void aTunnelNeedsBasicAuthentication()
+    void proxyAuthErrorExplainsThatOnlyBasicIsSupported()
     {
         for (const QByteArray &scheme : {"Basic realm=\"proxy\""_ba, "Negotiate"_ba}) {
             const ScriptedHttpServer proxy([&](const ScriptedRequest &) {
@@ -254,7 +254,7 @@ private Q_SLOTS:
         }
     }
 
-    void noProxyCoversADomain_data()
+    void noProxyVariableMatchesSubdomains_data()
     {
         QTest::addColumn<QByteArray>("variable");
         QTest::addColumn<QByteArray>("list");
@@ -269,7 +269,7 @@ private Q_SLOTS:
                                 << "10.0.0.0/8,,other.test"_ba << false;
     }
 
-    void noProxyCoversADomain()
+    void noProxyVariableMatchesSubdomains()
     {
         QFETCH(QByteArray, variable);
         QFETCH(QByteArray, list);
@@ -312,7 +312,7 @@ private Q_SLOTS:
         QVERIFY(!client::pauseFor(1h, source.get_token()));
     }
 
-    void aGoneContextIsNotCalled()
+    void callbackIsSkippedAfterContextIsDestroyed()
     {
         ScriptedHttpServer server(
             [](const ScriptedRequest &) { return ScriptedResponse{.delay = 100ms}; });
@@ -329,7 +329,7 @@ private Q_SLOTS:
 
     /// In a TLS handshake, Qt's thread waits for the reply's thread, as long as the reply exists.
     /// The network manager would wait five seconds for Qt's thread, and then leave it behind.
-    void callsEndBeforeTheirNetwork()
+    void repliesAreDestroyedBeforeNetworkManager()
     {
         const ScriptedHttpServer server(
             [](const ScriptedRequest &) { return ScriptedResponse{.silent = true}; });
@@ -346,7 +346,7 @@ private Q_SLOTS:
         QCOMPARE(ended, (QStringList{u"reply"_s, u"network"_s}));
     }
 
-    void onlyTheRightCertificateIsTaken()
+    void certificateMustMatchCaAndServerName()
     {
         const QTemporaryDir ours;
         const QTemporaryDir theirs;
@@ -400,7 +400,7 @@ private Q_SLOTS:
     }
 
     /// The server's own certificate may be valid for years.
-    void anIssuersEndIsNotTheServers()
+    void expiredIssuerIsDistinguishedFromExpiredServerCertificate()
     {
         const QTemporaryDir folder;
         const QTemporaryDir other;
@@ -416,7 +416,7 @@ private Q_SLOTS:
                  qPrintable(faultFor(issuer)));
     }
 
-    void httpAndTlsAreDistinguished()
+    void wrongSchemeErrorSuggestsHttpOrHttps()
     {
         const QTemporaryDir folder;
         ScriptedHttpServer sealed([](const ScriptedRequest &) { return ScriptedResponse{}; },
@@ -446,7 +446,7 @@ private Q_SLOTS:
     }
 
     /// The address was right before.
-    void aBrokenConnectionIsNoReasonForTls()
+    void brokenConnectionErrorDoesNotSuggestHttps()
     {
         int calls = 0;
         ScriptedHttpServer server(
@@ -461,7 +461,7 @@ private Q_SLOTS:
         QVERIFY2(!message.contains(u"Try https"_s), qPrintable(message));
     }
 
-    void aTruncatedResponseStillCountsAsHttp()
+    void truncatedResponseIsNotReportedAsTlsProblem()
     {
         QTcpServer server;
         QVERIFY(server.listen(QHostAddress::LocalHost));
@@ -481,7 +481,7 @@ private Q_SLOTS:
         QVERIFY2(message.contains("closed"_L1) && !message.contains("TLS"_L1), qPrintable(message));
     }
 
-    void aCertificateFileMustHoldOne()
+    void caFileMustContainCertificate()
     {
         const QTemporaryDir folder;
         QVERIFY(!client::caCertificatesFrom(folder.filePath(u"absent"_s)));

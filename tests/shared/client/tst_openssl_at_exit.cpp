@@ -27,7 +27,7 @@ class TestOpenSslAtExit : public QObject
 
 private Q_SLOTS:
 
-    void aProgramWithHttpKeepsOpenSsl()
+    void openSslStaysUsableAtExitAfterCreatingHttpClient()
     {
         const sb::client::HttpClient client({});
         QCOMPARE(OPENSSL_init_crypto(0, nullptr), 1);

@@ -79,19 +79,19 @@ class TestRequestApi : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void readsTheLongestPage();
+    void readsMaximumSizePage();
     void shortenedPageIsCompleted();
     void shortenedPageFailsIfALaterPartFails_data();
     void shortenedPageFailsIfALaterPartFails();
-    void readsAllOfATimeline();
-    void aPageThatFailsFailsTheTimeline();
-    void anOlderServerTakesTheVoteToo();
+    void readsAllTimelinePages();
+    void timelineFailsIfLaterPageFails();
+    void voteIsResentWithoutNewFieldForOlderServer();
     void seenWarningsAreDroppedOnlyForOlderServers();
     void aLostValueIsRequestedAgain();
     void aRefusedValueIsNotRequestedAgain();
 };
 
-void TestRequestApi::readsTheLongestPage()
+void TestRequestApi::readsMaximumSizePage()
 {
     QJsonArray page;
     for (int number = 0; number < 1000; ++number)
@@ -152,7 +152,7 @@ void TestRequestApi::shortenedPageFailsIfALaterPartFails()
     QCOMPARE(std::ssize(fixture.server.requests()), 2);
 }
 
-void TestRequestApi::readsAllOfATimeline()
+void TestRequestApi::readsAllTimelinePages()
 {
     Fixture fixture([](const ScriptedRequest &request) {
         const bool isFirst = !request.target.contains("cursor=");
@@ -176,7 +176,7 @@ void TestRequestApi::readsAllOfATimeline()
     QVERIFY(fixture.server.requests().at(1).target.contains("cursor=abc"));
 }
 
-void TestRequestApi::aPageThatFailsFailsTheTimeline()
+void TestRequestApi::timelineFailsIfLaterPageFails()
 {
     Fixture fixture([](const ScriptedRequest &request) {
         if (request.target.contains("cursor="))
@@ -193,7 +193,7 @@ void TestRequestApi::aPageThatFailsFailsTheTimeline()
 }
 
 /// A server of version 0.1.0 rejects members that it does not know.
-void TestRequestApi::anOlderServerTakesTheVoteToo()
+void TestRequestApi::voteIsResentWithoutNewFieldForOlderServer()
 {
     Fixture fixture([](const ScriptedRequest &request) {
         if (request.body.contains("approve_count"))

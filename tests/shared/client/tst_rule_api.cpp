@@ -18,7 +18,7 @@ class TestRuleApi : public QObject
 private Q_SLOTS:
 
     /// A server of version 0.1.0 rejects members that it does not know.
-    void aServerGetsOnlyMembersThatItKnows_data()
+    void updateOmitsFieldsUnknownToOlderServer_data()
     {
         QTest::addColumn<QByteArray>("sent");
         QTest::addColumn<bool>("sendsNewMembers");
@@ -29,7 +29,7 @@ private Q_SLOTS:
                                       << true;
     }
 
-    void aServerGetsOnlyMembersThatItKnows()
+    void updateOmitsFieldsUnknownToOlderServer()
     {
         QFETCH(const QByteArray, sent);
         QFETCH(const bool, sendsNewMembers);

@@ -33,7 +33,7 @@ class TestFileText : public QObject
 private Q_SLOTS:
 
     /// A secret need not be text, so only what Windows programs add is removed.
-    void secretsLoseOnlyWhatProgramsAdd_data()
+    void onlyBomAndTrailingNewlinesAreStrippedFromSecrets_data()
     {
         QTest::addColumn<QByteArray>("bytes");
         QTest::addColumn<QByteArray>("secret");
@@ -49,13 +49,13 @@ private Q_SLOTS:
         row("binary", "\xff\xfe\x01", "\xff\xfe\x01");
     }
 
-    void secretsLoseOnlyWhatProgramsAdd()
+    void onlyBomAndTrailingNewlinesAreStrippedFromSecrets()
     {
         QFETCH(QByteArray, bytes);
         QTEST(bytesOf(secretIn(bytes)), "secret");
     }
 
-    void reads_data()
+    void supportedEncodingsRoundTrip_data()
     {
         QTest::addColumn<QByteArray>("bytes");
         QTest::addColumn<QString>("text");
@@ -83,7 +83,7 @@ private Q_SLOTS:
         row("a mark alone", "\xef\xbb\xbf", {}, Encoding::Utf8, true);
     }
 
-    void reads()
+    void supportedEncodingsRoundTrip()
     {
         QFETCH(const QByteArray, bytes);
         QFETCH(const QString, text);
@@ -99,7 +99,7 @@ private Q_SLOTS:
             QCOMPARE(bytesOf(fileBytesOf(read->utf8.view(), read->form)), bytes);
     }
 
-    void refuses_data()
+    void unsupportedEncodingsAreRejectedWithExplanation_data()
     {
         QTest::addColumn<QByteArray>("bytes");
         QTest::addColumn<QString>("message");
@@ -124,7 +124,7 @@ private Q_SLOTS:
         row("UTF-32", "\xff\xfe\0\0a\0\0\0"_ba, u"The text is UTF-32. Save it as UTF-8."_s);
     }
 
-    void refuses()
+    void unsupportedEncodingsAreRejectedWithExplanation()
     {
         QFETCH(const QByteArray, bytes);
         QFETCH(const QString, message);
@@ -133,7 +133,7 @@ private Q_SLOTS:
         QCOMPARE(read.error().message, message);
     }
 
-    void namesPlaces()
+    void offsetIsConvertedToLineAndColumn()
     {
         QCOMPARE(positionIn("", 0), u"line 1, column 1"_s);
         QCOMPARE(positionIn("ab\nüx", 5), u"line 2, column 2"_s);

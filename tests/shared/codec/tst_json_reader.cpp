@@ -18,24 +18,24 @@ class TestJsonReader : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void refused_data();
-    void refused();
-    void accepted_data();
-    void accepted();
-    void marksInTextsAreKept();
+    void invalidJsonIsRejected_data();
+    void invalidJsonIsRejected();
+    void validJsonIsAccepted_data();
+    void validJsonIsAccepted();
+    void byteOrderMarksInStringsAreKept();
     void membersAreFoundInAnyOrder();
     void pointersNameTheWholePath();
-    void fractionsAreReadToTheLastDigit();
-    void integers_data();
-    void integers();
-    void typedMembers();
-    void faultsAreReportedTogether();
+    void doublesAreParsedWithFullPrecision();
+    void integerReaderAcceptsOnlyInt64Literals_data();
+    void integerReaderAcceptsOnlyInt64Literals();
+    void membersOfEachTypeAreRead();
+    void fieldErrorsAreReportedTogether();
     void nullMeansAbsent();
-    void strictRefusesUnknown();
+    void strictReaderRejectsUnknownMembers();
     void mutationsNeverCrash();
 };
 
-void TestJsonReader::refused_data()
+void TestJsonReader::invalidJsonIsRejected_data()
 {
     QTest::addColumn<QByteArray>("body");
     QTest::newRow("empty") << ""_ba;
@@ -74,7 +74,7 @@ void TestJsonReader::refused_data()
         << QByteArray(R"({"a":[1)") + QByteArray(",1").repeated(20'001) + "]}";
 }
 
-void TestJsonReader::refused()
+void TestJsonReader::invalidJsonIsRejected()
 {
     QFETCH(QByteArray, body);
     const auto document = JsonDocument::parseObject(body);
@@ -83,7 +83,7 @@ void TestJsonReader::refused()
     QVERIFY(document.error().message.startsWith(u"Invalid JSON"_s));
 }
 
-void TestJsonReader::accepted_data()
+void TestJsonReader::validJsonIsAccepted_data()
 {
     QTest::addColumn<QByteArray>("body");
     QTest::newRow("empty object") << "{}"_ba;
@@ -96,7 +96,7 @@ void TestJsonReader::accepted_data()
     QTest::newRow("numbers") << R"({"a":-1.5e3,"b":0,"c":1E+2,"d":9223372036854775807})"_ba;
 }
 
-void TestJsonReader::accepted()
+void TestJsonReader::validJsonIsAccepted()
 {
     QFETCH(QByteArray, body);
     const auto document = JsonDocument::parseObject(body);
@@ -105,7 +105,7 @@ void TestJsonReader::accepted()
 }
 
 /// Qt's JSON parser and QString::fromUtf8 drop byte order marks.
-void TestJsonReader::marksInTextsAreKept()
+void TestJsonReader::byteOrderMarksInStringsAreKept()
 {
     const auto document = JsonDocument::parseObject(u"{\"\ufeffA\":\"\ufeffb\"}"_s.toUtf8());
     QVERIFY(document);
@@ -140,7 +140,7 @@ void TestJsonReader::pointersNameTheWholePath()
     QCOMPARE(node.pointer(), u"/a~1b/1/c~0d"_s);
 }
 
-void TestJsonReader::fractionsAreReadToTheLastDigit()
+void TestJsonReader::doublesAreParsedWithFullPrecision()
 {
     const QList<std::pair<QByteArray, double>> numbers{
         {"0e40", 0},
@@ -159,7 +159,7 @@ void TestJsonReader::fractionsAreReadToTheLastDigit()
     }
 }
 
-void TestJsonReader::integers_data()
+void TestJsonReader::integerReaderAcceptsOnlyInt64Literals_data()
 {
     QTest::addColumn<QByteArray>("text");
     QTest::addColumn<bool>("isInteger");
@@ -174,7 +174,7 @@ void TestJsonReader::integers_data()
     QTest::newRow("boolean") << "true"_ba << false;
 }
 
-void TestJsonReader::integers()
+void TestJsonReader::integerReaderAcceptsOnlyInt64Literals()
 {
     QFETCH(QByteArray, text);
     QFETCH(bool, isInteger);
@@ -188,7 +188,7 @@ void TestJsonReader::integers()
         QCOMPARE(qlonglong(*number), text.toLongLong());
 }
 
-void TestJsonReader::typedMembers()
+void TestJsonReader::membersOfEachTypeAreRead()
 {
     const auto document = JsonDocument::parseObject(
         R"({"text":"x","id":"5b000000-0000-4000-8000-000000000001","flag":true,"list":["a","b"],)"
@@ -207,7 +207,7 @@ void TestJsonReader::typedMembers()
     QVERIFY(reader.finish());
 }
 
-void TestJsonReader::faultsAreReportedTogether()
+void TestJsonReader::fieldErrorsAreReportedTogether()
 {
     const auto document =
         JsonDocument::parseObject(R"({"text":1,"id":"no","list":["a",2],"bytes":"AAE","a~/b":1})");
@@ -250,7 +250,7 @@ void TestJsonReader::nullMeansAbsent()
     QCOMPARE(read.error().details, std::vector<core::ErrorDetail>({{u"/a"_s, u"is required"_s}}));
 }
 
-void TestJsonReader::strictRefusesUnknown()
+void TestJsonReader::strictReaderRejectsUnknownMembers()
 {
     const auto document = JsonDocument::parseObject(R"({"known":1,"made":1,"unknown":1})");
     QVERIFY(document);

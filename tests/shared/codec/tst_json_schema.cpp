@@ -45,13 +45,13 @@ class TestJsonSchema : public QObject
 
 private Q_SLOTS:
 
-    void whatFits()
+    void validDocumentsPass()
     {
         QCOMPARE(placesIn(R"({"name":"x"})"), QStringList());
         QCOMPARE(placesIn(R"({"name":"x","parts":[],"values":{"a":"b"}})"), QStringList());
     }
 
-    void anObjectIsNoFormattedText()
+    void objectIsRejectedWhereFormattedStringIsExpected()
     {
         const JsonSchema schema(R"({"properties": {"id": {"type": "string", "format": "uuid"}}})");
         const auto checked = schema.check(JsonDocument::parse(R"({"id": {"a": 1}})")->root());
@@ -59,7 +59,7 @@ private Q_SLOTS:
         QCOMPARE(checked.error().code, core::ErrorCode::InvalidField);
     }
 
-    void whatDoesNot_data()
+    void violationsAreReportedWithPointer_data()
     {
         QTest::addColumn<QByteArray>("body");
         QTest::addColumn<QString>("place");
@@ -73,7 +73,7 @@ private Q_SLOTS:
                                  << u"/values/a~1b~0c"_s;
     }
 
-    void whatDoesNot()
+    void violationsAreReportedWithPointer()
     {
         QFETCH(QByteArray, body);
         QFETCH(QString, place);
@@ -94,7 +94,7 @@ private Q_SLOTS:
     }
 
     /// The reader checks less than the schema requires.
-    void readersDoNotPass()
+    void readerFailsOnSchemaViolation()
     {
         const JsonSchema schema(schemaText);
         auto document = JsonDocument::parseObject(R"({"name":"x","values":{"a":1}})");
@@ -113,7 +113,7 @@ private Q_SLOTS:
     }
 
     /// The reader's error messages are more helpful.
-    void readersGoFirst()
+    void readerErrorsTakePrecedenceOverSchemaErrors()
     {
         const JsonSchema schema(schemaText);
         auto document = JsonDocument::parseObject("{}");
@@ -125,7 +125,7 @@ private Q_SLOTS:
         QCOMPARE(refused.error().details.front().detail, u"is required"_s);
     }
 
-    void noSchema()
+    void invalidSchemaThrows()
     {
         QVERIFY_THROWS_EXCEPTION(std::invalid_argument, JsonSchema("nothing"));
         QVERIFY_THROWS_EXCEPTION(std::invalid_argument, JsonSchema(R"({"type":7})"));

@@ -15,14 +15,14 @@ class TestJsonWriter : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void fields();
-    void absentOnesAreLeftOut();
-    void nestedJson();
+    void writesFieldsOfEachType();
+    void absentOptionalFieldsAreOmitted();
+    void writesNestedJson();
     void writesAgainAfterTake();
-    void textsOfEveryLength();
+    void writesStringsOfAnyLength();
 };
 
-void TestJsonWriter::fields()
+void TestJsonWriter::writesFieldsOfEachType()
 {
     JsonWriter json;
     json.beginObject()
@@ -46,7 +46,7 @@ void TestJsonWriter::fields()
              u"\"ts\":\"1970-01-01T00:00:00Z\",\"bytes\":\"AP8=\",\"empty\":\"\"}"_s.toUtf8());
 }
 
-void TestJsonWriter::absentOnesAreLeftOut()
+void TestJsonWriter::absentOptionalFieldsAreOmitted()
 {
     JsonWriter json;
     json.beginObject()
@@ -58,7 +58,7 @@ void TestJsonWriter::absentOnesAreLeftOut()
     QCOMPARE(json.take(), R"({"d":"x"})"_ba);
 }
 
-void TestJsonWriter::nestedJson()
+void TestJsonWriter::writesNestedJson()
 {
     JsonWriter json;
     json.json(QJsonObject{{u"a"_s, QJsonArray{1, 2.5, QJsonValue::Null, true, u"x"_s}},
@@ -76,7 +76,7 @@ void TestJsonWriter::writesAgainAfterTake()
 }
 
 /// Short ASCII texts use a fast path.
-void TestJsonWriter::textsOfEveryLength()
+void TestJsonWriter::writesStringsOfAnyLength()
 {
     for (const QString &last : {u"z"_s, u"\u00e4"_s, u"\U0001F600"_s, u"\u0001"_s}) {
         for (qsizetype size = 0; size < 300; ++size) {

@@ -23,7 +23,7 @@ class TestObjectMembers : public QObject
 
 private Q_SLOTS:
 
-    void anObjectComesBack_data()
+    void objectRoundTripsUnchanged_data()
     {
         QTest::addColumn<QByteArray>("object");
         for (const char *object :
@@ -35,7 +35,7 @@ private Q_SLOTS:
             QTest::addRow("%s", object) << QByteArray(object);
     }
 
-    void anObjectComesBack()
+    void objectRoundTripsUnchanged()
     {
         QFETCH(QByteArray, object);
         const auto members = membersOf(object);
@@ -43,7 +43,7 @@ private Q_SLOTS:
         QCOMPARE(textOf(objectFrom(*members)), object);
     }
 
-    void membersAreNamesTextsAndJson()
+    void membersExposeNameDecodedTextAndRawJson()
     {
         const auto members = membersOf(R"( { "a" : "x\n" , "b" : [ "y" ] , "c" : 1.0 } )");
         QVERIFY(members.has_value());
@@ -57,7 +57,7 @@ private Q_SLOTS:
         QCOMPARE(textOf(members->at(2).json), "1.0"_ba);
     }
 
-    void aTextMemberReadsBack_data()
+    void stringMemberRoundTrips_data()
     {
         QTest::addColumn<QByteArray>("value");
         QTest::newRow("plain") << "v"_ba;
@@ -66,7 +66,7 @@ private Q_SLOTS:
         QTest::newRow("beyond ASCII") << "\xe2\x80\xa8\xf0\x9f\x94\x91"_ba;
     }
 
-    void aTextMemberReadsBack()
+    void stringMemberRoundTrips()
     {
         QFETCH(QByteArray, value);
         std::vector<codec::ObjectMember> one;
@@ -81,7 +81,7 @@ private Q_SLOTS:
     }
 
     /// Content that the API would reject as input.
-    void whatOthersStoredIsKept()
+    void hugeNumbersNulsAndDeepNestingArePreserved()
     {
         const QByteArray text = R"({"a":1E300,"b":"x\u0000y","c":)" + QByteArray(100'000, '[') +
                                 QByteArray(100'000, ']') + "}";
@@ -90,7 +90,7 @@ private Q_SLOTS:
         QCOMPARE(textOf(objectFrom(*members)), text);
     }
 
-    void anythingElseIsRefused_data()
+    void invalidOrNonObjectJsonIsRejected_data()
     {
         QTest::addColumn<QByteArray>("text");
         for (const char *text : {"", "1", "[]", "null", "{\"a\":1,}", "{\"a\":1,\"a\":1}", "{}{}",
@@ -101,13 +101,13 @@ private Q_SLOTS:
         QTest::newRow("deep and open") << "{\"a\":" + QByteArray(100'000, '[');
     }
 
-    void anythingElseIsRefused()
+    void invalidOrNonObjectJsonIsRejected()
     {
         QFETCH(QByteArray, text);
         QVERIFY(!membersOf(text).has_value());
     }
 
-    void refusalsNameThePlace_data()
+    void errorsReportCauseAndPosition_data()
     {
         QTest::addColumn<QByteArray>("text");
         QTest::addColumn<QString>("message");
@@ -120,7 +120,7 @@ private Q_SLOTS:
             << R"({"a":"\udc00"})"_ba << u"line 1, column 14: incomplete character in a string"_s;
     }
 
-    void refusalsNameThePlace()
+    void errorsReportCauseAndPosition()
     {
         QFETCH(QByteArray, text);
         QFETCH(QString, message);

@@ -16,7 +16,7 @@ class TestYamlReader : public QObject
 
 private Q_SLOTS:
 
-    void scalars_data()
+    void valuesAreConvertedToExpectedJsonTypes_data()
     {
         QTest::addColumn<QByteArray>("yaml");
         QTest::addColumn<QJsonValue>("value");
@@ -58,7 +58,7 @@ private Q_SLOTS:
         row("{'<<': 1}", QJsonObject{{u"<<"_s, 1}});
     }
 
-    void scalars()
+    void valuesAreConvertedToExpectedJsonTypes()
     {
         QFETCH(const QByteArray, yaml);
         QFETCH(const QJsonValue, value);
@@ -67,7 +67,7 @@ private Q_SLOTS:
         QCOMPARE(read->value, value);
     }
 
-    void refuses_data()
+    void invalidOrUnsafeYamlIsRejected_data()
     {
         QTest::addColumn<QByteArray>("yaml");
         QTest::newRow("twice the same key") << "{a: 1, a: 2}"_ba;
@@ -92,7 +92,7 @@ private Q_SLOTS:
         QTest::newRow("a million laughs") << laughs;
     }
 
-    void refuses()
+    void invalidOrUnsafeYamlIsRejected()
     {
         QFETCH(const QByteArray, yaml);
         const auto read = readYaml(yaml, YamlReading::Typed);
@@ -100,7 +100,7 @@ private Q_SLOTS:
         QVERIFY(!read.error().message.isEmpty());
     }
 
-    void files_data()
+    void yamlAndJsonSyntaxVariantsAreAccepted_data()
     {
         QTest::addColumn<QByteArray>("bytes");
         QTest::addColumn<QString>("name");
@@ -117,7 +117,7 @@ private Q_SLOTS:
         row("flow style with quotes", "{\"name\": a, }", u"a"_s);
     }
 
-    void files()
+    void yamlAndJsonSyntaxVariantsAreAccepted()
     {
         QFETCH(const QByteArray, bytes);
         QFETCH(const QString, name);
@@ -126,7 +126,7 @@ private Q_SLOTS:
         QCOMPARE(read->value.toObject(), (QJsonObject{{u"name"_s, name}}));
     }
 
-    void refusalsNameCauseAndPlace_data()
+    void errorsReportCauseAndPosition_data()
     {
         QTest::addColumn<QByteArray>("bytes");
         QTest::addColumn<QString>("message");
@@ -166,7 +166,7 @@ private Q_SLOTS:
         row("a: 1\n b: 2", u"line 2, column 3: This is not valid YAML: illegal map value."_s);
     }
 
-    void refusalsNameCauseAndPlace()
+    void errorsReportCauseAndPosition()
     {
         QFETCH(const QByteArray, bytes);
         QFETCH(const QString, message);
@@ -176,7 +176,7 @@ private Q_SLOTS:
     }
 
     /// From version 0.9 on, yaml-cpp refuses this comma itself, before it has read the document.
-    void aCommaOutsideBracketsIsNamed()
+    void commaOutsideBracketsIsReported()
     {
         const auto first = readYaml(", a", YamlReading::Typed);
         QVERIFY(!first);
@@ -197,7 +197,7 @@ private Q_SLOTS:
         }
     }
 
-    void aLenientReadingNamesWhatItIgnores_data()
+    void lenientModeReportsIgnoredContent_data()
     {
         QTest::addColumn<QByteArray>("bytes");
         QTest::addColumn<QString>("message");
@@ -219,7 +219,7 @@ private Q_SLOTS:
         row("a: x\n<<: y\n", u"line 2: << requires an alias"_s);
     }
 
-    void aLenientReadingNamesWhatItIgnores()
+    void lenientModeReportsIgnoredContent()
     {
         QFETCH(const QByteArray, bytes);
         QFETCH(const QString, message);
@@ -233,7 +233,7 @@ private Q_SLOTS:
         }
     }
 
-    void theKeyThatCountsHasTheLine()
+    void duplicateKeyReportsLineOfEffectiveValue()
     {
         const QByteArray text = "a:\n  b: x\n  b: y\na:\n  b: z\n";
         const YamlFile first = readYaml(text, YamlReading::Lenient).value();
@@ -252,7 +252,7 @@ private Q_SLOTS:
         QCOMPARE(lineOf(read.value().lines, u"/a/%1/0"_s.arg(key)), 2);
     }
 
-    void linesOfValues_data()
+    void lineNumberIsRecordedForEachValue_data()
     {
         QTest::addColumn<QByteArray>("bytes");
         QTest::newRow("YAML") << "a:\n  - b: 1\n    c/d:\n      - x\n      - y\n  - 2\n"_ba;
@@ -266,7 +266,7 @@ private Q_SLOTS:
 2]})"_ba;
     }
 
-    void linesOfValues()
+    void lineNumberIsRecordedForEachValue()
     {
         QFETCH(const QByteArray, bytes);
         const auto read = readYaml(bytes, YamlReading::Typed);
@@ -283,7 +283,7 @@ private Q_SLOTS:
         QCOMPARE(read->lines, lines);
     }
 
-    void mergedMembersAreInTheirOwnLines()
+    void onlyMergeKeyGetsLineNumberForMergedMembers()
     {
         const auto read = readYaml("a: &x\n  b: 1\nc:\n  <<: *x\n  d: 1\n"_ba, YamlReading::Typed);
         QVERIFY(read);
@@ -291,7 +291,7 @@ private Q_SLOTS:
         QVERIFY(!read->lines.contains(u"/c/b"_s));
     }
 
-    void everySavedFormMeansTheSame()
+    void encodingsAndLineEndingsDoNotAffectResult()
     {
         const QJsonObject expected{{u"a"_s, QJsonArray{1, u"zürich"_s}}, {u"b"_s, u"x"_s}};
         for (const char *text : {"# note\na:\n  - 1\n  - zürich\nb: \"x\"\n",
@@ -303,7 +303,7 @@ private Q_SLOTS:
         }
     }
 
-    void textsStayAsTheyAreWritten()
+    void untypedModesKeepScalarsAsWritten()
     {
         const QJsonArray expected{u"a"_s, u"1.10"_s, u"true"_s, u"-0"_s, QJsonValue::Null};
         for (const YamlReading reading : {YamlReading::Lenient, YamlReading::Literal}) {
@@ -316,7 +316,7 @@ private Q_SLOTS:
         QVERIFY(readYaml(merging, YamlReading::Literal).value().value.toObject().contains(u"<<"));
     }
 
-    void eachUseOfAnAliasCounts()
+    void aliasesCountTowardSizeAndDepthLimits()
     {
         const QByteArray text = "[&a [" + QByteArray(1000, 'x') + "], *a";
         QVERIFY(readYaml(QByteArray(text + ']'), YamlReading::Lenient, 2048));
@@ -326,7 +326,7 @@ private Q_SLOTS:
         QVERIFY(!readYaml(QByteArray(deep + ", [*a]]"), YamlReading::Lenient));
     }
 
-    void anyMixOfSignsEndsWithAValueOrAPlace()
+    void randomInputYieldsValueOrErrorWithPosition()
     {
         const QByteArrayList signs{",",  "[", "]", "{",   "}",   ": ", "? ",    "- ",
                                    "\n", " ", "a", "&a ", "*a ", "<<", "---\n", "...\n",

@@ -11,9 +11,9 @@ class TestBase64Text : public QObject
 
 private Q_SLOTS:
     void roundTrip();
-    void refused_data();
-    void refused();
-    void urlForm();
+    void invalidBase64IsRejected_data();
+    void invalidBase64IsRejected();
+    void base64UrlRejectsPaddingAndStandardAlphabet();
 };
 
 void TestBase64Text::roundTrip()
@@ -32,7 +32,7 @@ void TestBase64Text::roundTrip()
     }
 }
 
-void TestBase64Text::refused_data()
+void TestBase64Text::invalidBase64IsRejected_data()
 {
     QTest::addColumn<QByteArray>("text");
     QTest::newRow("no padding") << "YWI"_ba;
@@ -48,13 +48,13 @@ void TestBase64Text::refused_data()
     QTest::newRow("not ASCII") << "YW\xc3\xa4"_ba;
 }
 
-void TestBase64Text::refused()
+void TestBase64Text::invalidBase64IsRejected()
 {
     QFETCH(QByteArray, text);
     QVERIFY(!core::bytesFromBase64(text.toStdString()));
 }
 
-void TestBase64Text::urlForm()
+void TestBase64Text::base64UrlRejectsPaddingAndStandardAlphabet()
 {
     QVERIFY(core::bytesFromBase64Url("-_-_"));
     QVERIFY(!core::bytesFromBase64Url("+/+/"));

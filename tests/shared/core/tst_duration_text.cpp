@@ -10,13 +10,13 @@ class TestDurationText : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void read_data();
-    void read();
-    void refused_data();
-    void refused();
+    void validDurationsAreParsed_data();
+    void validDurationsAreParsed();
+    void invalidDurationsAreRejected_data();
+    void invalidDurationsAreRejected();
 };
 
-void TestDurationText::read_data()
+void TestDurationText::validDurationsAreParsed_data()
 {
     QTest::addColumn<QString>("text");
     QTest::addColumn<qint64>("milliseconds");
@@ -30,7 +30,7 @@ void TestDurationText::read_data()
     QTest::newRow("many seconds") << u"90s"_s << qint64(90'000);
 }
 
-void TestDurationText::read()
+void TestDurationText::validDurationsAreParsed()
 {
     QFETCH(QString, text);
     const auto duration = core::durationFromText(text);
@@ -38,7 +38,7 @@ void TestDurationText::read()
     QTEST(qint64(duration->count()), "milliseconds");
 }
 
-void TestDurationText::refused_data()
+void TestDurationText::invalidDurationsAreRejected_data()
 {
     QTest::addColumn<QString>("text");
     for (const char *text : {"", "15", "s", "-1s", "+1s", "1 s", "1s ", "1w", "1.2.3s", "1e3s",
@@ -46,7 +46,7 @@ void TestDurationText::refused_data()
         QTest::newRow(text) << QString::fromLatin1(text);
 }
 
-void TestDurationText::refused()
+void TestDurationText::invalidDurationsAreRejected()
 {
     QFETCH(QString, text);
     QVERIFY(!core::durationFromText(text));

@@ -11,7 +11,7 @@ class TestPersonText : public QObject
 
 private Q_SLOTS:
 
-    void namesPeopleWithTheirAddress_data()
+    void formatsNameWithEmailAddress_data()
     {
         QTest::addColumn<QString>("name");
         QTest::addColumn<QString>("email");
@@ -28,7 +28,7 @@ private Q_SLOTS:
         QTest::newRow("an older server") << u"Ben Example"_s << QString() << u"Ben Example"_s;
     }
 
-    void namesPeopleWithTheirAddress()
+    void formatsNameWithEmailAddress()
     {
         QFETCH(QString, name);
         QFETCH(QString, email);

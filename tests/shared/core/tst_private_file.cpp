@@ -41,7 +41,7 @@ private:
 
 private Q_SLOTS:
 
-    void whatIsWrittenIsReadAndPrivate_data()
+    void contentRoundTripsWithOwnerOnlyPermissions_data()
     {
         QTest::addColumn<QByteArray>("content");
         QTest::newRow("text") << "s3cret"_ba;
@@ -50,7 +50,7 @@ private Q_SLOTS:
         QTest::newRow("long") << QByteArray(1'000'000, 'x');
     }
 
-    void whatIsWrittenIsReadAndPrivate()
+    void contentRoundTripsWithOwnerOnlyPermissions()
     {
         QFETCH(QByteArray, content);
         const QString path = m_directory.filePath(u"secret"_s);
@@ -62,14 +62,14 @@ private Q_SLOTS:
         QCOMPARE(QDir(m_directory.path()).entryList(QDir::Files | QDir::Hidden).size(), 1);
     }
 
-    void onlyAFileIsReplaced_data()
+    void linksPipesAndDirectoriesAreNotReplaced_data()
     {
         QTest::addColumn<QByteArray>("kind");
         for (const char *kind : {"link", "dangling", "pipe", "directory"})
             QTest::newRow(kind) << QByteArray(kind);
     }
 
-    void onlyAFileIsReplaced()
+    void linksPipesAndDirectoriesAreNotReplaced()
     {
         QFETCH(QByteArray, kind);
         const QTemporaryDir other;
@@ -94,7 +94,7 @@ private Q_SLOTS:
         QVERIFY(!S_ISREG(facts.st_mode));
     }
 
-    void aProbeChangesNothing()
+    void probeLeavesFolderUnchanged()
     {
         const QTemporaryDir other;
         const QString path = other.filePath(u"secret"_s);
@@ -125,7 +125,7 @@ private Q_SLOTS:
         QVERIFY(QDir(folder.path()).isEmpty());
     }
 
-    void aFileThatOthersMayUseIsRefused_data()
+    void fileWithLoosePermissionsIsRefused_data()
     {
         QTest::addColumn<QFile::Permissions>("more");
         for (const auto more :
@@ -133,7 +133,7 @@ private Q_SLOTS:
             QTest::addRow("%x", static_cast<uint>(more)) << QFile::Permissions(more);
     }
 
-    void aFileThatOthersMayUseIsRefused()
+    void fileWithLoosePermissionsIsRefused()
     {
         QFETCH(QFile::Permissions, more);
         const QString path = m_directory.filePath(u"open"_s);
@@ -145,7 +145,7 @@ private Q_SLOTS:
         QVERIFY(read.error().message.contains("600"_L1));
     }
 
-    void whatOthersHandOut_data()
+    void mountedSecretsMayBeGroupReadableButNotMore_data()
     {
         QTest::addColumn<uid_t>("owner");
         QTest::addColumn<mode_t>("mode");
@@ -163,7 +163,7 @@ private Q_SLOTS:
     }
 
     /// Read as the service user, who is not root and not always the owner.
-    void whatOthersHandOut()
+    void mountedSecretsMayBeGroupReadableButNotMore()
     {
         QFETCH(uid_t, owner);
         QFETCH(mode_t, mode);
@@ -185,7 +185,7 @@ private Q_SLOTS:
             QCOMPARE(read.error().code, ErrorCode::Forbidden);
     }
 
-    void rootReadsWhatAServiceOwns()
+    void rootCanReadPrivateFileOfServiceUser()
     {
         if (::geteuid() != 0)
             QSKIP("gives a file away");

@@ -38,7 +38,7 @@ private Q_SLOTS:
         }
     }
 
-    void secretsKeepTheirBytes()
+    void concurrentAllocationsDoNotCorruptSecrets()
     {
         std::vector<std::thread> threads;
         std::atomic<int> wrong = 0;
@@ -64,7 +64,7 @@ private Q_SLOTS:
     }
 
     /// The system locks whole pages, so the end of one secret must not unlock another.
-    void theEndOfOneSecretUnlocksNoOther()
+    void freeingOneSecretKeepsOthersLockedInMemory()
     {
         const auto lockedKib = [] {
             QFile status(QStringLiteral("/proc/self/status"));

@@ -11,15 +11,15 @@ class TestTimestampText : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void written_data();
-    void written();
-    void read_data();
-    void read();
-    void refused_data();
-    void refused();
+    void formatsTimestampInEachPrecision_data();
+    void formatsTimestampInEachPrecision();
+    void parsesOffsetsAndFractions_data();
+    void parsesOffsetsAndFractions();
+    void invalidTimestampsAreRejected_data();
+    void invalidTimestampsAreRejected();
 };
 
-void TestTimestampText::written_data()
+void TestTimestampText::formatsTimestampInEachPrecision_data()
 {
     QTest::addColumn<qint64>("micros");
     QTest::addColumn<QByteArray>("t9");
@@ -43,7 +43,7 @@ void TestTimestampText::written_data()
                               << "2024-02-29T00:00:00Z"_ba;
 }
 
-void TestTimestampText::written()
+void TestTimestampText::formatsTimestampInEachPrecision()
 {
     QFETCH(qint64, micros);
     const Timestamp time{micros};
@@ -53,7 +53,7 @@ void TestTimestampText::written()
     QCOMPARE(core::timestampFromText(QString::fromLatin1(core::toTextT9(time))), time);
 }
 
-void TestTimestampText::read_data()
+void TestTimestampText::parsesOffsetsAndFractions_data()
 {
     QTest::addColumn<QString>("text");
     QTest::addColumn<qint64>("micros");
@@ -63,7 +63,7 @@ void TestTimestampText::read_data()
     QTest::newRow("one digit") << u"1970-01-01T00:00:00.5Z"_s << qint64(500'000);
 }
 
-void TestTimestampText::read()
+void TestTimestampText::parsesOffsetsAndFractions()
 {
     QFETCH(QString, text);
     const auto time = core::timestampFromText(text);
@@ -71,7 +71,7 @@ void TestTimestampText::read()
     QTEST(qint64(time->micros), "micros");
 }
 
-void TestTimestampText::refused_data()
+void TestTimestampText::invalidTimestampsAreRejected_data()
 {
     QTest::addColumn<QString>("text");
     for (const char *text :
@@ -84,7 +84,7 @@ void TestTimestampText::refused_data()
         QTest::newRow(text) << QString::fromLatin1(text);
 }
 
-void TestTimestampText::refused()
+void TestTimestampText::invalidTimestampsAreRejected()
 {
     QFETCH(QString, text);
     QVERIFY(!core::timestampFromText(text));

@@ -10,20 +10,20 @@ class TestUuidText : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void reads();
-    void refused_data();
-    void refused();
-    void beginnings();
+    void parsesUuidInEitherCase();
+    void invalidUuidsAreRejected_data();
+    void invalidUuidsAreRejected();
+    void prefixIsConvertedToUuidRange();
 };
 
-void TestUuidText::reads()
+void TestUuidText::parsesUuidInEitherCase()
 {
     const QString text = u"5b000000-0000-4000-8000-00000000000a"_s;
     QCOMPARE(core::toText(core::uuidFromText(text).value()), text);
     QCOMPARE(core::uuidFromText(text.toUpper()), core::uuidFromText(text));
 }
 
-void TestUuidText::refused_data()
+void TestUuidText::invalidUuidsAreRejected_data()
 {
     QTest::addColumn<QString>("text");
     QTest::newRow("empty") << QString();
@@ -35,13 +35,13 @@ void TestUuidText::refused_data()
     QTest::newRow("wide digit") << u"5b000000-0000-4000-8000-00000000000\uff11"_s;
 }
 
-void TestUuidText::refused()
+void TestUuidText::invalidUuidsAreRejected()
 {
     QFETCH(QString, text);
     QVERIFY(!core::uuidFromText(text));
 }
 
-void TestUuidText::beginnings()
+void TestUuidText::prefixIsConvertedToUuidRange()
 {
     const auto range = core::uuidsBeginningWith(u"D68d11b5-0");
     QVERIFY(range);

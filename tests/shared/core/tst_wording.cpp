@@ -10,23 +10,23 @@ class TestWording : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void quotesWhatUsersChose();
-    void listsValidWords();
-    void namesTheMember_data();
-    void namesTheMember();
-    void saysEachFactOnce_data();
-    void saysEachFactOnce();
-    void countsManyFaults();
+    void userTextIsQuotedSanitizedAndTruncated();
+    void unknownValueErrorListsValidChoices();
+    void errorSentenceIncludesFieldPath_data();
+    void errorSentenceIncludesFieldPath();
+    void errorTextDoesNotRepeatDetails_data();
+    void errorTextDoesNotRepeatDetails();
+    void errorsBeyondFiveAreOnlyCounted();
 };
 
-void TestWording::quotesWhatUsersChose()
+void TestWording::userTextIsQuotedSanitizedAndTruncated()
 {
     QCOMPARE(core::quoted(u"prod"), u"“prod”"_s);
     QCOMPARE(core::quoted(u"a\nb\u202Ec 🚀"), u"“a\uFFFDb\uFFFDc 🚀”"_s);
     QCOMPARE(core::quoted(QString(200, u'x')), u"“"_s + QString(100, u'x') + u"…”"_s);
 }
 
-void TestWording::listsValidWords()
+void TestWording::unknownValueErrorListsValidChoices()
 {
     QCOMPARE(core::unknownWord(u"status", u"pendin", {u"pending"_s, u"approved"_s, u"failed"_s}),
              u"Unknown status “pendin”. Use pending, approved or failed."_s);
@@ -34,7 +34,7 @@ void TestWording::listsValidWords()
     QCOMPARE(core::alternatives({u"vault"_s}), u"vault"_s);
 }
 
-void TestWording::namesTheMember_data()
+void TestWording::errorSentenceIncludesFieldPath_data()
 {
     QTest::addColumn<QString>("pointer");
     QTest::addColumn<QString>("detail");
@@ -53,14 +53,14 @@ void TestWording::namesTheMember_data()
                                   << u"A role named “a” already exists."_s;
 }
 
-void TestWording::namesTheMember()
+void TestWording::errorSentenceIncludesFieldPath()
 {
     QFETCH(QString, pointer);
     QFETCH(QString, detail);
     QTEST(core::sentencesOf({{pointer, detail}}), "sentence");
 }
 
-void TestWording::saysEachFactOnce_data()
+void TestWording::errorTextDoesNotRepeatDetails_data()
 {
     QTest::addColumn<QString>("message");
     QTest::addColumn<QString>("detail");
@@ -73,14 +73,14 @@ void TestWording::saysEachFactOnce_data()
                                << u"The scope is not valid. id must be a UUID."_s;
 }
 
-void TestWording::saysEachFactOnce()
+void TestWording::errorTextDoesNotRepeatDetails()
 {
     QFETCH(QString, message);
     QFETCH(QString, detail);
     QTEST(core::textOf({.message = message, .details = {{u"/id"_s, detail}}}), "text");
 }
 
-void TestWording::countsManyFaults()
+void TestWording::errorsBeyondFiveAreOnlyCounted()
 {
     std::vector<core::ErrorDetail> details;
     for (int at = 0; at < 8; ++at)

@@ -35,13 +35,13 @@ private Q_SLOTS:
     void matchesTestVectors_data();
     void matchesTestVectors();
     void roundTrip();
-    void wrongSizes_data();
-    void wrongSizes();
-    void truncated();
-    void flippedBits();
-    void otherAssociatedData();
-    void oneMessageForAll();
-    void freshNonces();
+    void wrongKeyOrNonceSizeIsRejected_data();
+    void wrongKeyOrNonceSizeIsRejected();
+    void truncatedCiphertextIsRejected();
+    void anyFlippedBitFailsDecryption();
+    void wrongAssociatedDataIsRejected();
+    void decryptionFailuresReturnSameError();
+    void randomNoncesAreUnique();
 };
 
 void TestAesGcm::matchesTestVectors_data()
@@ -102,7 +102,7 @@ void TestAesGcm::roundTrip()
     }
 }
 
-void TestAesGcm::wrongSizes_data()
+void TestAesGcm::wrongKeyOrNonceSizeIsRejected_data()
 {
     QTest::addColumn<int>("keySize");
     QTest::addColumn<int>("nonceSize");
@@ -116,7 +116,7 @@ void TestAesGcm::wrongSizes_data()
     QTest::newRow("nonce of 16") << 32 << 16;
 }
 
-void TestAesGcm::wrongSizes()
+void TestAesGcm::wrongKeyOrNonceSizeIsRejected()
 {
     QFETCH(int, keySize);
     QFETCH(int, nonceSize);
@@ -130,7 +130,7 @@ void TestAesGcm::wrongSizes()
     QCOMPARE(opened.error().code, core::ErrorCode::InvalidValue);
 }
 
-void TestAesGcm::truncated()
+void TestAesGcm::truncatedCiphertextIsRejected()
 {
     const auto sealed = seal(aKey, aNonce, {}, "s3cr3t-value"_ba);
     QVERIFY(sealed);
@@ -146,7 +146,7 @@ void TestAesGcm::truncated()
         QVERIFY(!open(aKey, aNonce, {}, empty->first(size)));
 }
 
-void TestAesGcm::flippedBits()
+void TestAesGcm::anyFlippedBitFailsDecryption()
 {
     const auto sealed = seal(aKey, aNonce, "bound"_ba, "s3cr3t-value"_ba);
     QVERIFY(sealed);
@@ -158,7 +158,7 @@ void TestAesGcm::flippedBits()
         QVERIFY(!open(aKey, test::withFlippedBit(aNonce, bit), "bound"_ba, *sealed));
 }
 
-void TestAesGcm::otherAssociatedData()
+void TestAesGcm::wrongAssociatedDataIsRejected()
 {
     const auto bound = seal(aKey, aNonce, "bound"_ba, "value"_ba);
     const auto unbound = seal(aKey, aNonce, {}, "value"_ba);
@@ -171,7 +171,7 @@ void TestAesGcm::otherAssociatedData()
 }
 
 /// The error must not reveal which part was wrong.
-void TestAesGcm::oneMessageForAll()
+void TestAesGcm::decryptionFailuresReturnSameError()
 {
     const auto sealed = seal(aKey, aNonce, {}, "value"_ba);
     QVERIFY(sealed);
@@ -182,7 +182,7 @@ void TestAesGcm::oneMessageForAll()
     QVERIFY(wrongTag.error() == wrongNonce.error() && wrongTag.error() == tooShort.error());
 }
 
-void TestAesGcm::freshNonces()
+void TestAesGcm::randomNoncesAreUnique()
 {
     QSet<QByteArray> seen;
     for (int count = 0; count < 1000; ++count)

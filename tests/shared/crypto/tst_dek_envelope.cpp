@@ -22,21 +22,21 @@ class TestDekEnvelope : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void names();
-    void vectors_data();
-    void vectors();
-    void freshEachTime();
-    void changed();
-    void wrongSizes();
+    void algorithmNameMatchesTestVectors();
+    void matchesTestVectors_data();
+    void matchesTestVectors();
+    void eachEncryptionUsesNewNonce();
+    void wrongKeyOrTamperedEnvelopeIsRejected();
+    void wrongKeyNonceOrCiphertextSizeIsRejected();
 };
 
-void TestDekEnvelope::names()
+void TestDekEnvelope::algorithmNameMatchesTestVectors()
 {
     QCOMPARE(crypto::dekAlgorithm,
              test::cryptoVectors(u"dek_envelope"_s)[u"algorithm"_s].toString());
 }
 
-void TestDekEnvelope::vectors_data()
+void TestDekEnvelope::matchesTestVectors_data()
 {
     QTest::addColumn<QJsonObject>("vector");
     QVERIFY(cases().count() >= 3);
@@ -44,7 +44,7 @@ void TestDekEnvelope::vectors_data()
         QTest::addRow("case %d", number) << cases()[number].toObject();
 }
 
-void TestDekEnvelope::vectors()
+void TestDekEnvelope::matchesTestVectors()
 {
     QFETCH(QJsonObject, vector);
     const core::SecretBytes dek = test::secretOf(fromBase64(vector, u"dek"_s));
@@ -61,7 +61,7 @@ void TestDekEnvelope::vectors()
     QCOMPARE(test::bytesOf(*opened), plaintext);
 }
 
-void TestDekEnvelope::freshEachTime()
+void TestDekEnvelope::eachEncryptionUsesNewNonce()
 {
     const core::SecretBytes dek(32);
     const core::SecretBytes value = core::SecretBytes::copyOf("s3cr3t-value");
@@ -73,7 +73,7 @@ void TestDekEnvelope::freshEachTime()
     QVERIFY(opened && opened->equals(value));
 }
 
-void TestDekEnvelope::changed()
+void TestDekEnvelope::wrongKeyOrTamperedEnvelopeIsRejected()
 {
     const core::SecretBytes dek = test::secretOf(QByteArray(32, 'd'));
     const auto sealed = crypto::sealDekEnvelope(dek, core::SecretBytes::copyOf("s3cr3t-value"));
@@ -91,7 +91,7 @@ void TestDekEnvelope::changed()
     }
 }
 
-void TestDekEnvelope::wrongSizes()
+void TestDekEnvelope::wrongKeyNonceOrCiphertextSizeIsRejected()
 {
     const core::SecretBytes dek(32);
     const core::SecretBytes value = core::SecretBytes::copyOf("x");

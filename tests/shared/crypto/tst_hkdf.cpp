@@ -11,14 +11,14 @@ class TestHkdf : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void rfc5869_data();
-    void rfc5869();
-    void inputsMatter();
-    void nullInputs();
-    void tooLong();
+    void matchesRfc5869Vectors_data();
+    void matchesRfc5869Vectors();
+    void outputDependsOnKeySaltAndInfo();
+    void nullInputsAreTreatedAsEmpty();
+    void outputAboveMaximumLengthThrows();
 };
 
-void TestHkdf::rfc5869_data()
+void TestHkdf::matchesRfc5869Vectors_data()
 {
     QTest::addColumn<QByteArray>("inputKey");
     QTest::addColumn<QByteArray>("salt");
@@ -45,7 +45,7 @@ void TestHkdf::rfc5869_data()
            "9d201395faa4b61a96c8"_ba;
 }
 
-void TestHkdf::rfc5869()
+void TestHkdf::matchesRfc5869Vectors()
 {
     QFETCH(QByteArray, inputKey);
     QFETCH(QByteArray, salt);
@@ -56,7 +56,7 @@ void TestHkdf::rfc5869()
     QCOMPARE(test::bytesOf(made).toHex(), derived);
 }
 
-void TestHkdf::inputsMatter()
+void TestHkdf::outputDependsOnKeySaltAndInfo()
 {
     const core::SecretBytes key = test::secretOf(QByteArray(32, 'k'));
     const core::SecretBytes one = crypto::hkdfSha256(key.span(), "salt"_ba, "info"_ba, 32);
@@ -68,7 +68,7 @@ void TestHkdf::inputsMatter()
 }
 
 /// Test case A.3 of RFC 5869 with empty views that have no address.
-void TestHkdf::nullInputs()
+void TestHkdf::nullInputsAreTreatedAsEmpty()
 {
     const core::SecretBytes made =
         crypto::hkdfSha256(test::secretOf(QByteArray(22, '\x0b')).span(), {}, {}, 32);
@@ -77,7 +77,7 @@ void TestHkdf::nullInputs()
     QCOMPARE(crypto::hkdfSha256({}, {}, {}, 32).size(), std::size_t{32});
 }
 
-void TestHkdf::tooLong()
+void TestHkdf::outputAboveMaximumLengthThrows()
 {
     const core::SecretBytes key = test::secretOf(QByteArray(32, 'k'));
     QCOMPARE(crypto::hkdfSha256(key.span(), {}, {}, 8160).size(), std::size_t{8160});

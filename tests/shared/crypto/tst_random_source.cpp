@@ -12,12 +12,12 @@ class TestRandomSource : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void fillsAll();
-    void neverTheSame();
-    void nothingWanted();
+    void fillsEveryByte();
+    void outputsDoNotRepeat();
+    void zeroLengthReturnsEmptyResult();
 };
 
-void TestRandomSource::fillsAll()
+void TestRandomSource::fillsEveryByte()
 {
     // In 64 draws, each of the 64 bytes must differ from 0 at least once. Fails by chance once in
     // 2^506 runs.
@@ -31,7 +31,7 @@ void TestRandomSource::fillsAll()
     QVERIFY(!seen.contains('\0'));
 }
 
-void TestRandomSource::neverTheSame()
+void TestRandomSource::outputsDoNotRepeat()
 {
     crypto::SystemRandom one;
     crypto::SystemRandom two;
@@ -43,7 +43,7 @@ void TestRandomSource::neverTheSame()
     QCOMPARE(seen.size(), 2000);
 }
 
-void TestRandomSource::nothingWanted()
+void TestRandomSource::zeroLengthReturnsEmptyResult()
 {
     crypto::SystemRandom random;
     QVERIFY(random.bytes(0).isEmpty());

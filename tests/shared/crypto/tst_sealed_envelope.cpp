@@ -44,23 +44,23 @@ class TestSealedEnvelope : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void names();
-    void vectors_data();
-    void vectors();
-    void freshEachTime();
-    void flippedBits();
-    void wrongSizes();
-    void lowOrderKeys();
-    void wrongRecipient();
+    void algorithmNameMatchesTestVectors();
+    void matchesTestVectors_data();
+    void matchesTestVectors();
+    void eachEncryptionUsesNewEphemeralKeyAndNonce();
+    void anyFlippedBitFailsDecryption();
+    void wrongKeyNonceOrCiphertextSizeIsRejected();
+    void lowOrderKeysAreRejected();
+    void wrongRecipientCannotDecrypt();
 };
 
-void TestSealedEnvelope::names()
+void TestSealedEnvelope::algorithmNameMatchesTestVectors()
 {
     const QJsonObject all = test::cryptoVectors(u"sealed_envelope"_s);
     QCOMPARE(crypto::sealedAlgorithm, all[u"algorithm"_s].toString());
 }
 
-void TestSealedEnvelope::vectors_data()
+void TestSealedEnvelope::matchesTestVectors_data()
 {
     QTest::addColumn<int>("number");
     const auto count = test::cryptoVectors(u"sealed_envelope"_s)[u"cases"_s].toArray().count();
@@ -69,7 +69,7 @@ void TestSealedEnvelope::vectors_data()
         QTest::addRow("case %d", number) << number;
 }
 
-void TestSealedEnvelope::vectors()
+void TestSealedEnvelope::matchesTestVectors()
 {
     QFETCH(int, number);
     const Case vector(number);
@@ -99,7 +99,7 @@ void TestSealedEnvelope::vectors()
     QVERIFY(*sealed == vector.envelope());
 }
 
-void TestSealedEnvelope::freshEachTime()
+void TestSealedEnvelope::eachEncryptionUsesNewEphemeralKeyAndNonce()
 {
     const Case vector(0);
     const core::SecretBytes value = core::SecretBytes::copyOf("s3cr3t-value");
@@ -115,7 +115,7 @@ void TestSealedEnvelope::freshEachTime()
     }
 }
 
-void TestSealedEnvelope::flippedBits()
+void TestSealedEnvelope::anyFlippedBitFailsDecryption()
 {
     const Case vector(0);
     const crypto::SealedEnvelope good = vector.envelope();
@@ -140,7 +140,7 @@ void TestSealedEnvelope::flippedBits()
                      .ephemeralPublicKey = test::withFlippedBit(good.ephemeralPublicKey, bit)}));
 }
 
-void TestSealedEnvelope::wrongSizes()
+void TestSealedEnvelope::wrongKeyNonceOrCiphertextSizeIsRejected()
 {
     const Case vector(0);
     const crypto::SealedEnvelope good = vector.envelope();
@@ -175,7 +175,7 @@ void TestSealedEnvelope::wrongSizes()
     QVERIFY(!crypto::openEnvelope({}, good));
 }
 
-void TestSealedEnvelope::lowOrderKeys()
+void TestSealedEnvelope::lowOrderKeysAreRejected()
 {
     const Case vector(0);
     const QJsonObject refuse =
@@ -189,7 +189,7 @@ void TestSealedEnvelope::lowOrderKeys()
     QVERIFY(!crypto::sealEnvelope(low, core::SecretBytes::copyOf("x")));
 }
 
-void TestSealedEnvelope::wrongRecipient()
+void TestSealedEnvelope::wrongRecipientCannotDecrypt()
 {
     const Case mine(0);
     const Case other(1);

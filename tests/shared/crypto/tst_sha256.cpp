@@ -12,15 +12,15 @@ class TestSha256 : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void fips180_data();
-    void fips180();
-    void rfc4231_data();
-    void rfc4231();
-    void emptyKeyAndMessage();
-    void equality();
+    void hashMatchesFips180Vectors_data();
+    void hashMatchesFips180Vectors();
+    void hmacMatchesRfc4231Vectors_data();
+    void hmacMatchesRfc4231Vectors();
+    void hmacHandlesEmptyKeyAndMessage();
+    void constantTimeComparisonChecksLengthAndContent();
 };
 
-void TestSha256::fips180_data()
+void TestSha256::hashMatchesFips180Vectors_data()
 {
     QTest::addColumn<QByteArray>("message");
     QTest::addColumn<QByteArray>("digest");
@@ -36,7 +36,7 @@ void TestSha256::fips180_data()
         << "cdc76e5c9914fb9281a1c7e284d73e67f1809a48a497200e046d39ccc7112cd0"_ba;
 }
 
-void TestSha256::fips180()
+void TestSha256::hashMatchesFips180Vectors()
 {
     QFETCH(QByteArray, message);
     QFETCH(QByteArray, digest);
@@ -44,7 +44,7 @@ void TestSha256::fips180()
     QCOMPARE(crypto::sha256(test::secretOf(message).span()).toHex(), digest);
 }
 
-void TestSha256::rfc4231_data()
+void TestSha256::hmacMatchesRfc4231Vectors_data()
 {
     QTest::addColumn<QByteArray>("key");
     QTest::addColumn<QByteArray>("message");
@@ -74,7 +74,7 @@ void TestSha256::rfc4231_data()
         << "9b09ffa71b942fcb27635fbcd5b0e944bfdc63644f0713938a7f51535c3a35e2"_ba;
 }
 
-void TestSha256::rfc4231()
+void TestSha256::hmacMatchesRfc4231Vectors()
 {
     QFETCH(QByteArray, key);
     QFETCH(QByteArray, message);
@@ -84,7 +84,7 @@ void TestSha256::rfc4231()
     QCOMPARE(made.toHex().first(mac.size()), mac);
 }
 
-void TestSha256::emptyKeyAndMessage()
+void TestSha256::hmacHandlesEmptyKeyAndMessage()
 {
     const QByteArray nothing =
         "b613679a0814d9ec772f95d778c35fc5ff1697c493715653c6c712144292c5ad"_ba;
@@ -92,7 +92,7 @@ void TestSha256::emptyKeyAndMessage()
     QCOMPARE(crypto::hmacSha256({}, {}).toHex(), nothing);
 }
 
-void TestSha256::equality()
+void TestSha256::constantTimeComparisonChecksLengthAndContent()
 {
     QVERIFY(crypto::equalInConstantTime({}, {}));
     QVERIFY(crypto::equalInConstantTime(""_ba, {}));

@@ -22,17 +22,17 @@ class TestX25519 : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void rfc7748Products_data();
-    void rfc7748Products();
-    void rfc7748Iterated();
-    void rfc7748DiffieHellman();
-    void freshPairs();
-    void lowOrder_data();
-    void lowOrder();
-    void wrongSizes();
+    void matchesRfc7748ScalarMultiplicationVectors_data();
+    void matchesRfc7748ScalarMultiplicationVectors();
+    void matchesRfc7748IteratedVectors();
+    void matchesRfc7748DiffieHellmanVector();
+    void newKeyPairsDifferAndAgreeOnSharedSecret();
+    void lowOrderPointsAreRejected_data();
+    void lowOrderPointsAreRejected();
+    void wrongKeySizesAreRejected();
 };
 
-void TestX25519::rfc7748Products_data()
+void TestX25519::matchesRfc7748ScalarMultiplicationVectors_data()
 {
     QTest::addColumn<QByteArray>("scalar");
     QTest::addColumn<QByteArray>("point");
@@ -47,7 +47,7 @@ void TestX25519::rfc7748Products_data()
         << "95cbde9476e8907d7aade45cb4b873f88b595a68799fa152e6f8f7647aac7957"_ba;
 }
 
-void TestX25519::rfc7748Products()
+void TestX25519::matchesRfc7748ScalarMultiplicationVectors()
 {
     QFETCH(QByteArray, scalar);
     QFETCH(QByteArray, point);
@@ -59,7 +59,7 @@ void TestX25519::rfc7748Products()
 
 /// RFC 7748, section 5.2: k and u start as the base point. Each step sets k to X25519(k, u) and u
 /// to the previous k.
-void TestX25519::rfc7748Iterated()
+void TestX25519::matchesRfc7748IteratedVectors()
 {
     QByteArray k(32, '\0');
     k[0] = 9;
@@ -77,7 +77,7 @@ void TestX25519::rfc7748Iterated()
 }
 
 /// RFC 7748, section 6.1.
-void TestX25519::rfc7748DiffieHellman()
+void TestX25519::matchesRfc7748DiffieHellmanVector()
 {
     const auto alice =
         secretHex("77076d0a7318a57d3c16c17251b26645df4c2f87ebc0992ab177fba51db92c2a");
@@ -96,7 +96,7 @@ void TestX25519::rfc7748DiffieHellman()
              "4a5d9d5ba4ce2de1728e3bf480350f25e07e21c947d19e3376f09b3c1e161742"_ba);
 }
 
-void TestX25519::freshPairs()
+void TestX25519::newKeyPairsDifferAndAgreeOnSharedSecret()
 {
     crypto::SystemRandom random;
     const crypto::X25519KeyPair one = crypto::makeX25519KeyPair(random);
@@ -108,7 +108,7 @@ void TestX25519::freshPairs()
     QVERIFY(here && there && here->equals(*there));
 }
 
-void TestX25519::lowOrder_data()
+void TestX25519::lowOrderPointsAreRejected_data()
 {
     // All points of order 1, 2, 4 and 8, including their forms that are not reduced modulo p.
     QTest::addColumn<QByteArray>("point");
@@ -124,7 +124,7 @@ void TestX25519::lowOrder_data()
     QTest::newRow("0 with top bit") << QByteArray(62, '0') + "80";
 }
 
-void TestX25519::lowOrder()
+void TestX25519::lowOrderPointsAreRejected()
 {
     QFETCH(QByteArray, point);
     QCOMPARE(point.size(), 64);
@@ -136,7 +136,7 @@ void TestX25519::lowOrder()
     QCOMPARE(ERR_peek_error(), 0UL);
 }
 
-void TestX25519::wrongSizes()
+void TestX25519::wrongKeySizesAreRejected()
 {
     const QByteArray base = "\x09"_ba + QByteArray(31, '\0');
     const core::SecretBytes key = test::secretOf(QByteArray(32, 'k'));

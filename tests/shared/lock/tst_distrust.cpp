@@ -54,7 +54,7 @@ class TestDistrust : public QObject
 
 private Q_SLOTS:
 
-    void plainValueNeedsATypedOrConfirmedSecret_data()
+    void plaintextValueRequiresTypedOrConfirmedSecretName_data()
     {
         using lock::Secrets;
         QTest::addColumn<Secrets>("secrets");
@@ -99,7 +99,7 @@ private Q_SLOTS:
         row("locked and open", {inVault(u"prod/db"_s), open}, {open}, u"Only some"_s);
     }
 
-    void plainValueNeedsATypedOrConfirmedSecret()
+    void plaintextValueRequiresTypedOrConfirmedSecretName()
     {
         QFETCH(lock::Secrets, secrets);
         QFETCH(lock::Secrets, intended);
@@ -111,7 +111,7 @@ private Q_SLOTS:
         QVERIFY(lock::secretsToConfirm({}, secrets, intended).value().empty());
     }
 
-    void onlyAnEnteredValueLeaves()
+    void onlyEnteredValuesCountAsCarryingValue()
     {
         std::vector<client::PatchValue> values;
         values.push_back({.generate = api::GeneratedValue()});
@@ -123,7 +123,7 @@ private Q_SLOTS:
         QVERIFY(lock::carriesValue(values));
     }
 
-    void requestWithoutAKeptOrder_data()
+    void actionsOnLockedRequestAreRestrictedWithoutSavedOrder_data()
     {
         QTest::addColumn<api::AccessRequest>("unverified");
         for (const char *action : {"reveal", "correct", "repeat", "undo"})
@@ -160,7 +160,7 @@ private Q_SLOTS:
             << unverified << elsewhere << elsewhere << u"no valid signature"_s << ordered;
     }
 
-    void requestWithoutAKeptOrder()
+    void actionsOnLockedRequestAreRestrictedWithoutSavedOrder()
     {
         QFETCH(api::AccessRequest, unverified);
         const lock::OwnLocks locks = locksOfCarl();
@@ -182,7 +182,7 @@ private Q_SLOTS:
             QVERIFY2(actual.contains(wanted), qPrintable(actual));
     }
 
-    void keptOrderCountsWhateverTheServerSays()
+    void savedOrderOverridesFieldsFromServer()
     {
         const lock::OwnLocks locks = locksOfCarl();
         std::optional kept =

@@ -61,7 +61,7 @@ private Q_SLOTS:
 
     void initTestCase() { qputenv("XDG_CONFIG_HOME", m_folder.filePath(u"config"_s).toUtf8()); }
 
-    void everySavedFormIsRead()
+    void commonEncodingsAndLineEndingsAreAccepted()
     {
         for (const auto &[name, content] : test::savedForms(usualFile())) {
             const auto file = read(content);
@@ -73,7 +73,7 @@ private Q_SLOTS:
         }
     }
 
-    void keysMayBeFolded()
+    void keysMayUseYamlFoldedStyle()
     {
         const auto file = read(usualFile()
                                    .replace("agent: ", "agent: >\n  ")
@@ -84,7 +84,7 @@ private Q_SLOTS:
         QCOMPARE(file.value().agent, test::lockedAgentKey);
     }
 
-    void namesStayAsTheyAreWritten()
+    void namesAreNotConvertedToNumbersOrBooleans()
     {
         for (const char *name : {"007", "12", "True", "1.10"}) {
             const auto file = read(usualFile().replace("name: eu", "name: !unsafe "_ba + name));
@@ -95,7 +95,7 @@ private Q_SLOTS:
         QCOMPARE(file.value().places.at(0).approve, QStringList{u"ana@example.org"_s});
     }
 
-    void aValueThatItsEscapesMakeTooLargeIsNotSigned()
+    void valueTooLargeAfterJsonEscapingIsNotSigned()
     {
         const auto locked =
             lock::findLock({read(usualFile()).value()},
@@ -110,7 +110,7 @@ private Q_SLOTS:
         QVERIFY(!made && made.error().message.contains(u"as JSON"_s));
     }
 
-    void aFaultIsNamed_data()
+    void invalidFileIsRejectedWithCause_data()
     {
         QTest::addColumn<QByteArray>("content");
         QTest::addColumn<QString>("cause");
@@ -166,7 +166,7 @@ private Q_SLOTS:
             << QByteArray(usualFile() + QByteArray(300'000, '#')) << u"256 KiB"_s;
     }
 
-    void aFaultIsNamed()
+    void invalidFileIsRejectedWithCause()
     {
         QFETCH(QByteArray, content);
         QFETCH(QString, cause);
@@ -175,7 +175,7 @@ private Q_SLOTS:
         QVERIFY2(file.error().message.contains(cause), qPrintable(file.error().message));
     }
 
-    void noSpellingOfALockedSecretPassesAsOpen()
+    void alternativeSpellingsCannotBypassLock()
     {
         lock::OwnLocks locks{read(usualFile()).value()};
         const auto find = [&](const QString &type, const QString &name,
@@ -214,7 +214,7 @@ private Q_SLOTS:
         QCOMPARE(find(vault, u"prod/db"_s), u"vault kv/prod/db"_s);
     }
 
-    void theServerCannotLeadALockedNameElsewhere()
+    void serverCannotResolveLockedNameToAnotherSecret()
     {
         const lock::OwnLocks locks{read(usualFile()).value()};
         const auto outcome = [&](const QString &name, const QString &store, const QString &path) {
@@ -242,7 +242,7 @@ private Q_SLOTS:
         QCOMPARE(outcome(u"vault/us:prod/db"_s, u"eu"_s, u"prod/db"_s), u"refused"_s);
     }
 
-    void aStoreNamedAfterANewerTypeStaysLocked()
+    void storeNamedLikeNewerStoreTypeStaysLocked()
     {
         const lock::OwnLocks locks{read(usualFile().replace("name: eu", "name: other")).value()};
         const QString name = u"other:prod/db"_s;
@@ -258,7 +258,7 @@ private Q_SLOTS:
         QVERIFY(!lock::mayNameLockedSecret(unnamed, u"aws-sm:prod/db"_s));
     }
 
-    void aRequestCannotBorrowALockedName()
+    void requestDisplayingLockedNameIsTreatedAsLocked()
     {
         const lock::OwnLocks locks{read(usualFile()).value()};
         api::AccessRequest unverified{.targetProviderType = u"vault"_s,
@@ -271,7 +271,7 @@ private Q_SLOTS:
         QVERIFY(lock::mayBeLocked(locks, unverified));
     }
 
-    void theServerCannotGiveAnOrderAnotherName()
+    void serverCannotShowOrderUnderAnotherSecretName()
     {
         lock::Order order = test::orderBy(u"carl"_s);
         order.secret.clusterName = u"eu"_s;
@@ -297,7 +297,7 @@ private Q_SLOTS:
         QCOMPARE(lock::titleNameOf(unverified), u"test:prod/db"_s);
     }
 
-    void aNewFileSaysWhatItTakesAway()
+    void replacingLockFileReportsLostLocksAndChangedKeys()
     {
         QVERIFY(lock::addOwnLock(read(usualFile()).value()));
         const lock::OwnLocks known = lock::readOwnLocks().value();
@@ -315,7 +315,7 @@ private Q_SLOTS:
         QVERIFY(lock::readOwnLocks().value().front().agent != known.front().agent);
     }
 
-    void aNameAddsNoLineToAnOrder()
+    void keyNameCannotInjectLineIntoOrder()
     {
         const auto locked =
             lock::findLock({read(usualFile()).value()},

@@ -48,7 +48,7 @@ class TestOrder : public QObject
 
 private Q_SLOTS:
 
-    void theVectorHolds()
+    void orderIdAndSealedValueMatchTestVector()
     {
         const lock::Order order = lock::orderFrom(example).value();
         QVERIFY(lock::idOf(order).startsWith(u"6f1ab616"_s) &&
@@ -72,7 +72,7 @@ private Q_SLOTS:
         QVERIFY(!lock::keysOf(order, keyFrom(0x01), QByteArray(32, '\0')));
     }
 
-    void otherTextsAreRefused_data()
+    void invalidOrNonCanonicalTextIsRejected_data()
     {
         QTest::addColumn<QByteArray>("text");
         QTest::addColumn<QString>("cause");
@@ -119,7 +119,7 @@ private Q_SLOTS:
             << changed("rotation", QByteArray(65536, 'x').constData()) << u"64 KiB"_s;
     }
 
-    void otherTextsAreRefused()
+    void invalidOrNonCanonicalTextIsRejected()
     {
         QFETCH(QByteArray, text);
         QFETCH(QString, cause);
@@ -128,7 +128,7 @@ private Q_SLOTS:
         QVERIFY2(order.error().message.contains(cause), qPrintable(order.error().message));
     }
 
-    void noTwoTextsAreOneOrder()
+    void differentTextsNeverParseToSameOrder()
     {
         QRandomGenerator random = test::seededGenerator();
         const QByteArrayList texts{
@@ -150,7 +150,7 @@ private Q_SLOTS:
         QVERIFY(accepted > 100);
     }
 
-    void theDescriptionHidesNothing()
+    void descriptionListsAllActionsAndQuotesMisleadingKeys()
     {
         const auto linesOf = [](const QByteArray &ending) {
             return lock::linesOf(lock::orderFrom(endingWith(ending)).value());
@@ -171,7 +171,7 @@ private Q_SLOTS:
                                             u"Reason: rotation"_s}));
     }
 
-    void theKeyValueIsCalledTheWholeSecret()
+    void keyNamedValueIsDescribedAsWholeSecret()
     {
         const auto orderWith = [](const QByteArray &ending) {
             return lock::orderFrom(endingWith(ending)
@@ -194,7 +194,7 @@ private Q_SLOTS:
                     .startsWith(u"Change value in vault"_s));
     }
 
-    void theSummaryIsShortAndExact()
+    void summaryIsBoundedAndEscapesMisleadingCharacters()
     {
         lock::Order order = lock::orderFrom(example).value();
         QCOMPARE(lock::summaryOf(order),

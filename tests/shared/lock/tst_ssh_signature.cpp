@@ -68,7 +68,7 @@ class TestSshSignature : public QObject
 
 private Q_SLOTS:
 
-    void sshKeygenAcceptsOurs()
+    void sshKeygenVerifiesOurSignatures()
     {
         save(u"signers"_s, u"ana "_s + lock::toText(lock::publicKeyOf(m_key)) + u'\n');
         save(u"ours.sig"_s, lock::makeSshSignature(m_key, purpose, message));
@@ -78,7 +78,7 @@ private Q_SLOTS:
         QCOMPARE(sshKeygen(verify, "another order\n"), QString());
     }
 
-    void weAcceptThoseOfSshKeygen()
+    void signaturesFromSshKeygenAreAccepted()
     {
         for (const QString &type : {u"ed25519"_s, u"ed25519-sk"_s}) {
             const QString signature = signWith(type, {u"-t"_s, type});
@@ -92,7 +92,7 @@ private Q_SLOTS:
         }
     }
 
-    void weakerOnesAreRefused()
+    void noTouchSha256AndEcdsaSignaturesAreRejected()
     {
         const auto faultOf = [](const QString &signature) {
             const auto signer = lock::verifySshSignature(signature, message);
@@ -108,7 +108,7 @@ private Q_SLOTS:
         QVERIFY(!lock::sshKeyFrom(sshKeygen({u"-y"_s, u"-f"_s, u"ecdsa"_s})));
     }
 
-    void noChangedSignatureIsAccepted()
+    void tamperedSignaturesAreRejected()
     {
         QRandomGenerator random = test::seededGenerator();
         for (const QString &signature : {lock::makeSshSignature(m_key, purpose, message),

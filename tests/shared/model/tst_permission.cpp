@@ -26,7 +26,7 @@ private Q_SLOTS:
                               u"job.create"_s, u"user.edit"_s, u"request.read_all"_s}));
     }
 
-    void saysWhatEachIsFor()
+    void eachPermissionHasGroupAndUniqueDescription()
     {
         QSet<QString> descriptions;
         for (const Permission &permission : permissionCatalogue()) {
@@ -48,7 +48,7 @@ private Q_SLOTS:
                                         u"project.edit"_s}));
     }
 
-    void eachHasWordsAndOneSubject()
+    void eachPermissionHasReadableLabelAndOneCategory()
     {
         QStringList listed;
         for (const PermissionSubject &subject : permissionSubjects())
@@ -63,7 +63,7 @@ private Q_SLOTS:
         QCOMPARE(subjectOf(u"job.create"_s), u"Stores"_s);
     }
 
-    void abilitiesFollowTheSubjects()
+    void labelsAreSortedByCategory()
     {
         QCOMPARE(
             abilitiesOf({u"secret.eat"_s, u"audit.read"_s, u"secret.approve"_s}),

@@ -68,7 +68,7 @@ private Q_SLOTS:
         QFile::remove(m_dir.filePath(u"credentials"_s));
     }
 
-    void filesMayBeSavedAnywhere()
+    void commonEncodingsAndLineEndingsAreAccepted()
     {
         const QByteArray text =
             "[default]\naws_access_key_id = A\naws_secret_access_key = zürich\n";
@@ -83,7 +83,7 @@ private Q_SLOTS:
         }
     }
 
-    void keysOfBothFiles()
+    void credentialsFileOverridesConfigFile()
     {
         write(u"config"_s, "# of the team\n[default]\nregion = us-east-1\n\n[profile \"pay\"]\r\n"
                            "s3 =\n  aws_access_key_id = NESTED\n"
@@ -103,7 +103,7 @@ private Q_SLOTS:
     }
 
     /// Callers take NotFound for a secret that does not exist.
-    void everyFailureIsUnavailable()
+    void profileErrorsAreReportedAsUnavailable()
     {
         write(u"config"_s,
               "[profile sso]\nsso_session = company\n[profile role]\nrole_arn = r\nsource_profile "
@@ -114,7 +114,7 @@ private Q_SLOTS:
             QCOMPARE(credentialsFrom(settingsFor(name)).error().code, core::ErrorCode::Unavailable);
     }
 
-    void keysOfAProgram()
+    void credentialProcessProvidesKeys()
     {
         write(u"answer"_s, R"({"Version":1,"AccessKeyId":"PROGRAM","SecretAccessKey":"s",)"
                            R"("SessionToken":"t","Expiration":"2099-01-01T00:00:00Z"})");
@@ -128,7 +128,7 @@ private Q_SLOTS:
         QVERIFY(credentialsFrom(settingsFor(u"b"_s)).error().message.contains("/bin/false"_L1));
     }
 
-    void aRoleWithTheKeysOfAnotherProfile()
+    void roleIsAssumedWithSourceProfileKeys()
     {
         write(u"credentials"_s, "[base]\naws_access_key_id=AKIDBASE\naws_secret_access_key=s\n");
         write(u"config"_s, "[profile pay]\nrole_arn = arn:aws:iam::2:role/broker\n"
@@ -147,7 +147,7 @@ private Q_SLOTS:
         QCOMPARE(found->sessionToken, "session"_ba);
     }
 
-    void rolesWithoutUsableSourceAreNamed_data()
+    void roleWithoutUsableSourceFailsWithCause_data()
     {
         QTest::addColumn<QByteArray>("lines");
         QTest::addColumn<QString>("words");
@@ -156,7 +156,7 @@ private Q_SLOTS:
         QTest::newRow("a code") << "source_profile = b\nmfa_serial = x\n"_ba << u"mfa_serial"_s;
     }
 
-    void rolesWithoutUsableSourceAreNamed()
+    void roleWithoutUsableSourceFailsWithCause()
     {
         QFETCH(QByteArray, lines);
         QFETCH(QString, words);
@@ -167,7 +167,7 @@ private Q_SLOTS:
         QVERIFY2(found.error().message.contains(words), qPrintable(found.error().message));
     }
 
-    void theRegionIsFound()
+    void regionComesFromEnvironmentOrProfile()
     {
         write(u"config"_s, "[default]\nregion = eu-west-3\n[profile pay]\nregion=eu-west-1\n");
         QProcessEnvironment environment;

@@ -36,7 +36,7 @@ class TestAwsSignature : public QObject
 
 private Q_SLOTS:
 
-    void endpointsAreThoseOfTheRegion()
+    void endpointDependsOnRegion()
     {
         QCOMPARE(aws::endpointOf(u"kms"_s, u"eu-central-1"_s),
                  QUrl(u"https://kms.eu-central-1.amazonaws.com/"_s));
@@ -46,7 +46,7 @@ private Q_SLOTS:
                  QUrl(u"https://kms.eusc-de-east-1.amazonaws.eu/"_s));
     }
 
-    void suite_data()
+    void matchesAwsTestSuite_data()
     {
         QTest::addColumn<QByteArray>("method");
         QTest::addColumn<QByteArray>("query");
@@ -79,7 +79,7 @@ private Q_SLOTS:
             << "ff11897932ad3f4e8b18135d722051e5ac45fc38421b1da7b9d196a0fe09473a"_ba;
     }
 
-    void suite()
+    void matchesAwsTestSuite()
     {
         QFETCH(QByteArray, method);
         QFETCH(QByteArray, query);
@@ -105,7 +105,7 @@ private Q_SLOTS:
         QCOMPARE(header(headers, "X-Amz-Date"), "20150830T123600Z"_ba);
     }
 
-    void listUsers()
+    void matchesAwsListUsersExample()
     {
         const aws::Request request{
             .method = "GET",
@@ -126,7 +126,7 @@ private Q_SLOTS:
                               "5d672d79c15b13162d9279b0855cfba6789a8edb4c82c400e06b5924a6f2b5d7"));
     }
 
-    void sessionsAreSigned()
+    void sessionTokenIsIncludedInSignature()
     {
         aws::Credentials session = example();
         session.sessionToken = "a/token+of=one";

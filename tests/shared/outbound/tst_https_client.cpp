@@ -51,7 +51,7 @@ class TestHttpsClient : public QObject
 
 private Q_SLOTS:
 
-    void whatIsSentArrivesAndComesBack()
+    void sendsRequestAndReturnsResponse()
     {
         ScriptedHttpServer server(
             always({.status = 202, .headers = {{"X-Made", "yes"}}, .body = "{}"}),
@@ -74,7 +74,7 @@ private Q_SLOTS:
         QCOMPARE(server.requests().at(1).method, "GET"_ba);
     }
 
-    void thisMachineIsRefusedUnlessAllowed()
+    void loopbackAddressesAreRefusedByDefault()
     {
         ScriptedHttpServer server(always({}), identity().configuration);
         for (const QString &host : {u"localhost"_s, u"127.0.0.1"_s, u"2130706433"_s, u"0x7f.1"_s,
@@ -99,7 +99,7 @@ private Q_SLOTS:
         QCOMPARE(server.requests().size(), std::size_t(1));
     }
 
-    void anUnknownRootIsRefused()
+    void untrustedCaIsRefused()
     {
         ScriptedHttpServer server(always({}), identity().configuration);
         HttpsRequest request = requestTo(server);
@@ -110,7 +110,7 @@ private Q_SLOTS:
         QVERIFY(server.requests().empty());
     }
 
-    void aForeignNameIsRefused()
+    void certificateForAnotherHostIsRefused()
     {
         ScriptedHttpServer server(always({}), identity().configuration);
         HttpsRequest request = requestTo(server);
@@ -119,7 +119,7 @@ private Q_SLOTS:
         QVERIFY(server.requests().empty());
     }
 
-    void anotherNameMayBeAskedFor()
+    void tlsServerNameCanBeOverridden()
     {
         ScriptedHttpServer server(always({.status = 204}), identity().configuration);
         HttpsRequest request = requestTo(server);
@@ -163,7 +163,7 @@ private Q_SLOTS:
         QCOMPARE(clientForThisMachine().get(request)->status, 200);
     }
 
-    void silenceEndsWithTheTime()
+    void unresponsiveServerTimesOut()
     {
         ScriptedHttpServer server(always({.silent = true}), identity().configuration);
         HttpsRequest request = requestTo(server);
@@ -173,7 +173,7 @@ private Q_SLOTS:
         QVERIFY(!deadline.hasExpired());
     }
 
-    void aStopEndsTheCall()
+    void stopTokenCancelsCall()
     {
         ScriptedHttpServer server(always({.silent = true}), identity().configuration);
         HttpsRequest request = requestTo(server);
@@ -189,7 +189,7 @@ private Q_SLOTS:
         QVERIFY(!deadline.hasExpired());
     }
 
-    void onlyHttpsWithoutCredentials_data()
+    void urlMustBeHttpsWithoutCredentials_data()
     {
         QTest::addColumn<QString>("url");
         for (const char *url : {"http://example.org/", "ftp://example.org/", "file:///etc/passwd",
@@ -197,7 +197,7 @@ private Q_SLOTS:
             QTest::newRow(url) << QString::fromLatin1(url);
     }
 
-    void onlyHttpsWithoutCredentials()
+    void urlMustBeHttpsWithoutCredentials()
     {
         QFETCH(QString, url);
         QVERIFY(!checkHttpsUrl(QUrl(url)));
@@ -205,7 +205,7 @@ private Q_SLOTS:
                  ErrorCode::InvalidValue);
     }
 
-    void aHeaderCannotBringAnother()
+    void headerInjectionIsRejected()
     {
         ScriptedHttpServer server(always({}), identity().configuration);
         HttpsRequest request = requestTo(server);

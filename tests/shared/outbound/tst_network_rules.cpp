@@ -11,7 +11,7 @@ class TestNetworkRules : public QObject
 
 private Q_SLOTS:
 
-    void onlyPublicAddressesAreReached_data()
+    void onlyPublicAddressesAreAllowedByDefault_data()
     {
         QTest::addColumn<QString>("address");
         QTest::addColumn<bool>("isPublic");
@@ -47,7 +47,7 @@ private Q_SLOTS:
             QTest::newRow(text) << QString::fromLatin1(text) << true;
     }
 
-    void onlyPublicAddressesAreReached()
+    void onlyPublicAddressesAreAllowedByDefault()
     {
         QFETCH(QString, address);
         QFETCH(bool, isPublic);
@@ -55,7 +55,7 @@ private Q_SLOTS:
         QCOMPARE(NetworkRules().mayReach(QHostAddress(address)), isPublic);
     }
 
-    void anAllowedNetworkIsReached()
+    void allowlistedPrivateNetworkIsPermitted()
     {
         const NetworkRules rules{.allowed = {QHostAddress::parseSubnet(u"10.1.0.0/16"_s),
                                              QHostAddress::parseSubnet(u"fd00:1::/32"_s)}};

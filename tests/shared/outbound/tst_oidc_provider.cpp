@@ -40,7 +40,7 @@ class TestOidcProvider : public QObject
 
 private Q_SLOTS:
 
-    void metadataFaultsAreNamed_data()
+    void invalidMetadataIsRejectedWithCause_data()
     {
         QTest::addColumn<QByteArray>("document");
         QTest::addColumn<QString>("fault");
@@ -61,7 +61,7 @@ private Q_SLOTS:
         QTest::newRow("a page") << "<html>"_ba << u"JSON"_s;
     }
 
-    void metadataFaultsAreNamed()
+    void invalidMetadataIsRejectedWithCause()
     {
         QFETCH(QByteArray, document);
         QFETCH(QString, fault);
@@ -72,7 +72,7 @@ private Q_SLOTS:
     }
 
     /// Only builds an address.
-    void googleHasAnotherWordForRefreshTokens()
+    void googleGetsAccessTypeOfflineInsteadOfScope()
     {
         const auto pageOf = [](const QString &issuer) {
             const oidc::Provider provider({.issuer = issuer, .clientId = u"broker"_s});
@@ -109,7 +109,7 @@ private Q_SLOTS:
         QCOMPARE(provider.keys().value(), *newer);
     }
 
-    void onlyAFewCallsWaitForAPipelinesIssuer()
+    void concurrentCallsToSlowIssuerAreLimited()
     {
         ScriptedProvider scripted;
         const oidc::Provider provider(scripted.issuer(), outbound::everyNetwork());
@@ -178,7 +178,7 @@ private Q_SLOTS:
         QCOMPARE(refused.error().code, code);
     }
 
-    void secretGoesWhereTheProviderWantsIt()
+    void clientSecretIsSentInBodyIfProviderRequiresIt()
     {
         ScriptedProvider scripted;
         scripted.behave({.metadata = {{u"token_endpoint_auth_methods_supported"_s,

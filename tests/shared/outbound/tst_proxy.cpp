@@ -83,7 +83,7 @@ private Q_SLOTS:
 
     void cleanup() { useProxy(nullptr); }
 
-    void theRuleChoosesTheRoute_data()
+    void routeDependsOnAddressesAndExceptions_data()
     {
         QTest::addColumn<QString>("host");
         QTest::addColumn<QString>("addresses");
@@ -120,7 +120,7 @@ private Q_SLOTS:
         row("a name for metadata", "chat.example", "8.8.8.8 169.254.170.2", "direct");
     }
 
-    void theRuleChoosesTheRoute()
+    void routeDependsOnAddressesAndExceptions()
     {
         QFETCH(QString, host);
         QFETCH(QString, addresses);
@@ -133,7 +133,7 @@ private Q_SLOTS:
         QTEST(route.kind == ProxyRoute::Kind::Tunnel ? route.target : other, "way");
     }
 
-    void onlyNamesThatTheOperatorChoseGoByName()
+    void onlyListedHostsAreTunneledByName()
     {
         const auto routeOf = [](const QString &host, const QString &addresses,
                                 const NetworkRules &rules) {
@@ -167,7 +167,7 @@ private Q_SLOTS:
                 qPrintable(wrong));
     }
 
-    void aProxyMayAllowHostsByName()
+    void proxyWithHostAllowlistWorksWithProxyNamesSetting()
     {
         if (test::ForwardProxy::isConfined())
             QSKIP(test::ForwardProxy::whyConfined);
@@ -201,7 +201,7 @@ private Q_SLOTS:
         QCOMPARE(routeWith({}).target, u"8.8.8.8"_s);
     }
 
-    void theSettingIsRead()
+    void proxyUrlWithCredentialsIsParsed()
     {
         QVERIFY(!proxyFrom({}).proxy);
         const auto proxy = proxyFrom(u"http://CORP%5Cada:p%40ss%3A%25@[2600::1]:3128/"_s).proxy;
@@ -212,7 +212,7 @@ private Q_SLOTS:
                  QByteArray("Basic " + "CORP\\ada:p@ss:%"_ba.toBase64()));
     }
 
-    void aWrongSettingIsNamedWithoutItsPassword()
+    void invalidSettingIsReportedWithoutPassword()
     {
         for (const QString &url :
              {u"socks5://a:canary@proxy:1080"_s, u"https://a:canary@proxy"_s,
@@ -228,7 +228,7 @@ private Q_SLOTS:
                     .contains(u"“vault:8200”"));
     }
 
-    void theTunnelEndsAtTheCheckedAddress()
+    void tunnelConnectsToValidatedIpAddress()
     {
         if (test::ForwardProxy::isConfined())
             QSKIP(test::ForwardProxy::whyConfined);
@@ -271,7 +271,7 @@ private Q_SLOTS:
     }
 
     /// The proxy's own address is not public, and needs no SB_OUTBOUND_ALLOW.
-    void theProxyDecidesOnNamesThatOnlyItKnows()
+    void unresolvableHostIsPassedToProxyByName()
     {
         if (test::ForwardProxy::isConfined())
             QSKIP(test::ForwardProxy::whyConfined);
@@ -301,7 +301,7 @@ private Q_SLOTS:
                  qPrintable(away));
     }
 
-    void credentialsOfTheMachineAreAskedDirectly()
+    void instanceAndContainerCredentialsBypassProxy()
     {
         if (test::ForwardProxy::isConfined())
             QSKIP(test::ForwardProxy::whyConfined);

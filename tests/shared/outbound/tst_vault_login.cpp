@@ -67,7 +67,7 @@ class TestVaultLogin : public QObject
 
 private Q_SLOTS:
 
-    void aRefusedSecretIdIsTriedTooRarelyToLockTheRole()
+    void rejectedSecretIdBacksOffToAvoidLockout()
     {
         RoleLogin login;
         QVERIFY(login.fault().contains(u"Retrying at 2"));
@@ -84,7 +84,7 @@ private Q_SLOTS:
         QCOMPARE(login.fault(), QString());
     }
 
-    void anOutageIsTriedSoonAndForgetsNoRefusal()
+    void outageIsRetriedQuicklyWithoutResettingBackoff()
     {
         RoleLogin login;
         login.askEachSecondUntil(30);
@@ -95,7 +95,7 @@ private Q_SLOTS:
         QCOMPARE(login.tries, (QList<int>{0, 30, 31, 32, 152}));
     }
 
-    void aSuccessForgetsTheRefusals()
+    void successfulLoginResetsBackoff()
     {
         RoleLogin login;
         login.askEachSecondUntil(30);
@@ -106,14 +106,14 @@ private Q_SLOTS:
         QCOMPARE(login.tries, (QList<int>{0, 30, 39, 69}));
     }
 
-    void aLockedRoleIsNamed()
+    void lockedRoleErrorPointsToLockedUsersList()
     {
         RoleLogin login;
         login.status = 403;
         QVERIFY(login.fault().contains(u"vault read sys/locked-users"));
     }
 
-    void theNamespaceIsNamedOnlyWhileItIsUnset()
+    void errorSuggestsNamespaceOnlyIfUnset()
     {
         QVERIFY(RoleLogin().fault().contains(u"SB_VAULT_NAMESPACE"));
         QVERIFY(!RoleLogin(u"admin"_s).fault().contains(u"NAMESPACE"));

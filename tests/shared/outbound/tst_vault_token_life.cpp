@@ -33,7 +33,7 @@ class TestTokenLife : public QObject
 
 private Q_SLOTS:
 
-    void theWarningNamesTheLastDay_data()
+    void warningShowsTokenExpiryDate_data()
     {
         QTest::addColumn<QByteArray>("data");
         QTest::addColumn<QString>("warning");
@@ -60,14 +60,14 @@ private Q_SLOTS:
             << token(R"("ttl":3600,"creation_ttl":3600,"renewable":true)", 40 * day) << QString();
     }
 
-    void theWarningNamesTheLastDay()
+    void warningShowsTokenExpiryDate()
     {
         QFETCH(QByteArray, data);
         QFETCH(QString, warning);
         QCOMPARE(vault::warningOf(lookedUp(data), u"SB_X"_s, now), warning);
     }
 
-    void aRenewalThatComesBackShorterNamesTheEnd()
+    void shortenedRenewalSetsExpiryDate()
     {
         const auto before =
             lookedUp(token(R"("ttl":3000,"creation_ttl":3600,"renewable":true)", 40 * day));

@@ -39,12 +39,12 @@ class TestJsonLog : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void textsStayTexts_data();
-    void textsStayTexts();
-    void numbersAndIds();
+    void stringsAreEscapedIntoSingleJsonLine_data();
+    void stringsAreEscapedIntoSingleJsonLine();
+    void writesNumbersAndUuids();
 };
 
-void TestJsonLog::textsStayTexts_data()
+void TestJsonLog::stringsAreEscapedIntoSingleJsonLine_data()
 {
     QTest::addColumn<QString>("text");
     QTest::newRow("plain") << u"GET /api/v1/requests/{id}"_s;
@@ -57,7 +57,7 @@ void TestJsonLog::textsStayTexts_data()
     QTest::newRow("longer than a usual line") << QString(5000, u'x');
 }
 
-void TestJsonLog::textsStayTexts()
+void TestJsonLog::stringsAreEscapedIntoSingleJsonLine()
 {
     QFETCH(QString, text);
     const QByteArray written = logged(text, [&](codec::JsonWriter &line) {
@@ -73,7 +73,7 @@ void TestJsonLog::textsStayTexts()
     QCOMPARE(read.value("last"_L1).toString(), u"end"_s);
 }
 
-void TestJsonLog::numbersAndIds()
+void TestJsonLog::writesNumbersAndUuids()
 {
     const QUuid id = QUuid::createUuid();
     const QByteArray written = logged(u"request"_s, [&](codec::JsonWriter &line) {

@@ -11,7 +11,7 @@ class TestListenAddress : public QObject
 
 private Q_SLOTS:
 
-    void reads_data()
+    void validAddressesAreParsed_data()
     {
         QTest::addColumn<QString>("text");
         QTest::addColumn<QString>("host");
@@ -27,7 +27,7 @@ private Q_SLOTS:
         QTest::newRow("all of v4") << u"0.0.0.0:1"_s << u"0.0.0.0"_s << 1 << false;
     }
 
-    void reads()
+    void validAddressesAreParsed()
     {
         QFETCH(QString, text);
         const auto address = listenAddressFromText(text);
@@ -38,7 +38,7 @@ private Q_SLOTS:
         QCOMPARE(listenAddressFromText(address->toText()), address);
     }
 
-    void refuses_data()
+    void invalidAddressesAreRejected_data()
     {
         QTest::addColumn<QString>("text");
         for (const char *text :
@@ -47,7 +47,7 @@ private Q_SLOTS:
             QTest::newRow(text) << QString::fromLatin1(text);
     }
 
-    void refuses()
+    void invalidAddressesAreRejected()
     {
         QFETCH(QString, text);
         QVERIFY(!listenAddressFromText(text));

@@ -59,7 +59,7 @@ class TestLogStream : public QObject
 
 private Q_SLOTS:
 
-    void linesComeWholeAndInOrder()
+    void linesAreWrittenIntactAndInOrder()
     {
         const Pipe pipe;
         LogStream log(pipe.writer());
@@ -73,7 +73,7 @@ private Q_SLOTS:
         QCOMPARE(log.dropped(), 0U);
     }
 
-    void whatNobodyReadsIsDroppedAndCounted()
+    void linesAreDroppedAndCountedWhenBufferIsFull()
     {
         const Pipe pipe;
         constexpr std::size_t room = 100'000;
@@ -126,7 +126,7 @@ private Q_SLOTS:
         QCOMPARE(got.size(), qsizetype(sizeof "kept\nmore\n3 missing\n" - 1));
     }
 
-    void aReaderThatIsGoneEndsNobody()
+    void closedPipeDropsLineWithoutKillingProcess()
     {
         Pipe pipe;
         pipe.closeReader();

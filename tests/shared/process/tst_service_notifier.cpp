@@ -24,7 +24,7 @@ private Q_SLOTS:
             qunsetenv(name);
     }
 
-    void saysWhatIsSo()
+    void sendsReadyReloadingAndStoppingStates()
     {
         NotifyInbox inbox;
         qputenv("NOTIFY_SOCKET", inbox.address().toUtf8());
@@ -46,7 +46,7 @@ private Q_SLOTS:
         QCOMPARE(inbox.all().size(), 4);
     }
 
-    void asksForTheTimeThatItsEndTakes()
+    void stoppingExtendsTimeoutByStopTime()
     {
         NotifyInbox inbox;
         qputenv("NOTIFY_SOCKET", inbox.address().toUtf8());
@@ -58,7 +58,7 @@ private Q_SLOTS:
         QCOMPARE(inbox.all(), (QByteArrayList{"STOPPING=1", "EXTEND_TIMEOUT_USEC=600000000"}));
     }
 
-    void signsOfLifeComeFromTheLoop()
+    void watchdogPingsRequireRunningEventLoop()
     {
         NotifyInbox inbox;
         qputenv("NOTIFY_SOCKET", inbox.address().toUtf8());
@@ -77,7 +77,7 @@ private Q_SLOTS:
         QCOMPARE(inbox.all().count("WATCHDOG=1"), before);
     }
 
-    void nobodyWatches_data()
+    void watchdogIsOffWithoutValidSettings_data()
     {
         QTest::addColumn<QByteArray>("interval");
         QTest::addColumn<QByteArray>("process");
@@ -88,7 +88,7 @@ private Q_SLOTS:
         QTest::newRow("nothing") << "0"_ba << QByteArray();
     }
 
-    void nobodyWatches()
+    void watchdogIsOffWithoutValidSettings()
     {
         QFETCH(QByteArray, interval);
         QFETCH(QByteArray, process);
@@ -105,7 +105,7 @@ private Q_SLOTS:
         QCOMPARE(inbox.all(), QByteArrayList{"READY=1"});
     }
 
-    void withoutAManagerNothingIsSent()
+    void missingNotifySocketCausesNoWarning()
     {
         QTest::failOnWarning(QRegularExpression(u"."_s));
         ServiceNotifier notifier;
@@ -122,7 +122,7 @@ private Q_SLOTS:
         notifier.ready();
     }
 
-    void anAddressThatIsTooLong()
+    void overlongSocketAddressIsLogged()
     {
         qputenv("NOTIFY_SOCKET", QByteArray(200, '/'));
         ServiceNotifier notifier;

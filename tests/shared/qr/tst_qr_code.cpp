@@ -13,7 +13,7 @@ private Q_SLOTS:
 
     /// Three corners have the squares by which a camera finds the code: rings of 7, 5 and 3
     /// modules.
-    void cornersAreThere()
+    void finderPatternsAreInThreeCorners()
     {
         const auto code =
             qr::qrCodeOf("otpauth://totp/Secret%20Broker:ada%40example.org?secret="
@@ -31,7 +31,7 @@ private Q_SLOTS:
         }
     }
 
-    void everythingAroundIsLight()
+    void modulesOutsideCodeAreLight()
     {
         const auto code = qr::qrCodeOf("x"_ba);
         QVERIFY(code && code->isDark(0, 0));
@@ -39,7 +39,7 @@ private Q_SLOTS:
                 !code->isDark(code->size, 0));
     }
 
-    void whatNoCodeCanHold()
+    void emptyOrOversizedInputIsRejected()
     {
         QVERIFY(!qr::qrCodeOf({}));
         QVERIFY(!qr::qrCodeOf(QByteArray(5000, 'x')));

@@ -122,21 +122,21 @@ class TestInvitations : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void aLinkOpensItsOwnAccountOnce();
-    void oneOfTwoAcceptancesWins();
-    void noOtherAccountIsInvited();
+    void linkActivatesOnlyInvitedAccountOnce();
+    void onlyOneOfTwoConcurrentAcceptancesSucceeds();
+    void invitingExistingAccountIsConflict();
     void aRenewalReplacesTheLink();
-    void changesEndTheLink();
-    void linkingEndsTheLink();
-    void nobodyInvitesBeyondTheirRights();
-    void wrongCallsCreateNothing();
-    void guessingIsLimited();
-    void theMailHasTheLinkAndTheDatabaseHasNot();
-    void aFailedMailNamesItsCause();
-    void withAProviderThereIsNoAccount();
+    void accountChangesInvalidateLink();
+    void linkingProviderIdentityInvalidatesLink();
+    void invitationCannotExceedInvitersPermissions();
+    void invalidOrRepeatedCallsDoNotCreateInvitations();
+    void tokenGuessingIsRateLimited();
+    void linkIsEmailedButNotStoredInPlaintext();
+    void failedEmailReportsCause();
+    void invitationWithIdentityProviderDoesNotCreateAccount();
 };
 
-void TestInvitations::aLinkOpensItsOwnAccountOnce()
+void TestInvitations::linkActivatesOnlyInvitedAccountOnce()
 {
     BrokerFixture fixture(withPages);
     const Reply ben = invite(fixture, u" Ben@Example.org"_s, "developer");
@@ -194,7 +194,7 @@ void TestInvitations::aLinkOpensItsOwnAccountOnce()
              1);
 }
 
-void TestInvitations::oneOfTwoAcceptancesWins()
+void TestInvitations::onlyOneOfTwoConcurrentAcceptancesSucceeds()
 {
     BrokerFixture fixture(withPages);
     const QByteArray token = tokenIn(invite(fixture, u"ben@example.org"_s));
@@ -206,7 +206,7 @@ void TestInvitations::oneOfTwoAcceptancesWins()
              200);
 }
 
-void TestInvitations::noOtherAccountIsInvited()
+void TestInvitations::invitingExistingAccountIsConflict()
 {
     BrokerFixture fixture(withPages);
     fixture.addServiceAccount(u"robot"_s);
@@ -240,7 +240,7 @@ void TestInvitations::aRenewalReplacesTheLink()
     QCOMPARE(fixture.count("audit_events WHERE metadata->>'renewed' = 'true'"), 2);
 }
 
-void TestInvitations::changesEndTheLink()
+void TestInvitations::accountChangesInvalidateLink()
 {
     BrokerFixture fixture(withPages);
     const QString boss = fixture.addUser(u"boss"_s, {u"admin"_s}).toString(QUuid::WithoutBraces);
@@ -279,7 +279,7 @@ void TestInvitations::changesEndTheLink()
     QCOMPARE(memberOf(openLink(fixture, tokenIn(corrected)), "email"), u"right@example.org"_s);
 }
 
-void TestInvitations::linkingEndsTheLink()
+void TestInvitations::linkingProviderIdentityInvalidatesLink()
 {
     test::ProviderFixture company;
     BrokerFixture &fixture = company.broker();
@@ -301,7 +301,7 @@ void TestInvitations::linkingEndsTheLink()
     QCOMPARE(invite(fixture, u"ben@example.org"_s).error(), u"conflict"_s);
 }
 
-void TestInvitations::nobodyInvitesBeyondTheirRights()
+void TestInvitations::invitationCannotExceedInvitersPermissions()
 {
     BrokerFixture fixture(withPages);
     fixture.sql(R"(INSERT INTO roles (name, permissions) VALUES ('desk', '["user.edit"]'),
@@ -325,7 +325,7 @@ void TestInvitations::nobodyInvitesBeyondTheirRights()
     QCOMPARE(openLink(fixture, tokenIn(strong)).status, 200);
 }
 
-void TestInvitations::wrongCallsCreateNothing()
+void TestInvitations::invalidOrRepeatedCallsDoNotCreateInvitations()
 {
     {
         BrokerFixture withoutPages;
@@ -350,7 +350,7 @@ void TestInvitations::wrongCallsCreateNothing()
     QCOMPARE(openLink(fixture, token).status, 200);
 }
 
-void TestInvitations::guessingIsLimited()
+void TestInvitations::tokenGuessingIsRateLimited()
 {
     BrokerFixture fixture(withPages);
     // The allowance returns while the test runs, by one call in two seconds.
@@ -365,7 +365,7 @@ void TestInvitations::guessingIsLimited()
     QVERIFY(isLimited(acceptLink));
 }
 
-void TestInvitations::theMailHasTheLinkAndTheDatabaseHasNot()
+void TestInvitations::linkIsEmailedButNotStoredInPlaintext()
 {
     SmtpServer mail(test::receiverIdentity().configuration);
     bool delivers = false;
@@ -410,7 +410,7 @@ void TestInvitations::theMailHasTheLinkAndTheDatabaseHasNot()
     QCOMPARE(acceptLink(fixture, token).status, 204);
 }
 
-void TestInvitations::aFailedMailNamesItsCause()
+void TestInvitations::failedEmailReportsCause()
 {
     SmtpServer mail(test::receiverIdentity().configuration);
     mail.recipientReply = "451 4.7.1 we dislike https://sb.example.org/invitation#QuotedSecret";
@@ -433,7 +433,7 @@ void TestInvitations::aFailedMailNamesItsCause()
     QCOMPARE(fixture.count("invitations WHERE sealed_link IS NOT NULL"), 0);
 }
 
-void TestInvitations::withAProviderThereIsNoAccount()
+void TestInvitations::invitationWithIdentityProviderDoesNotCreateAccount()
 {
     SmtpServer mail(test::receiverIdentity().configuration);
     test::ProviderFixture company;

@@ -54,27 +54,27 @@ private Q_SLOTS:
 
     void cleanupTestCase() { m_fixture.reset(); }
 
-    void loginResponse();
-    void emailIsTrimmedAndLowered();
-    void refusalsAreAlike_data();
-    void refusalsAreAlike();
-    void badBodies_data();
-    void badBodies();
-    void fifthWrongPasswordLocks_data();
-    void fifthWrongPasswordLocks();
-    void rightPasswordClearsTheCount();
-    void accountChangesDuringLogin_data();
-    void accountChangesDuringLogin();
-    void racingGuessesShareOneCount();
-    void addressHasABudget();
-    void rightPasswordsNeedNoBudget();
-    void lockedAttemptsNeedNoBudget();
-    void budgetIsOfAllServers();
-    void budgetBehindAProxy_data();
-    void budgetBehindAProxy();
+    void loginReturnsTokenExpiryAndUser();
+    void emailIsTrimmedAndLowercased();
+    void failedLoginsReturnIdenticalResponses_data();
+    void failedLoginsReturnIdenticalResponses();
+    void malformedLoginBodiesAreRejected_data();
+    void malformedLoginBodiesAreRejected();
+    void fifthWrongPasswordLocksLogin_data();
+    void fifthWrongPasswordLocksLogin();
+    void correctPasswordResetsFailureCount();
+    void loginFailsIfPasswordChangesOrUserIsDisabledMeanwhile_data();
+    void loginFailsIfPasswordChangesOrUserIsDisabledMeanwhile();
+    void concurrentGuessesShareOneFailureCount();
+    void loginsAreRateLimitedPerAddress();
+    void successfulLoginsDoNotCountTowardRateLimit();
+    void lockedOutAttemptsDoNotCountTowardRateLimit();
+    void rateLimitIsSharedAcrossServers();
+    void rateLimitUsesForwardedAddressOnlyFromTrustedProxy_data();
+    void rateLimitUsesForwardedAddressOnlyFromTrustedProxy();
 };
 
-void TestAuthRoutes::loginResponse()
+void TestAuthRoutes::loginReturnsTokenExpiryAndUser()
 {
     BrokerFixture fixture;
     const Reply reply = login(fixture, "developer@example.org", BrokerFixture::password);
@@ -106,13 +106,13 @@ void TestAuthRoutes::loginResponse()
         200);
 }
 
-void TestAuthRoutes::emailIsTrimmedAndLowered()
+void TestAuthRoutes::emailIsTrimmedAndLowercased()
 {
     BrokerFixture fixture;
     QCOMPARE(login(fixture, "  DEVELOPER@Example.ORG ", BrokerFixture::password).status, 200);
 }
 
-void TestAuthRoutes::refusalsAreAlike_data()
+void TestAuthRoutes::failedLoginsReturnIdenticalResponses_data()
 {
     QTest::addColumn<QByteArray>("body");
     QTest::newRow("unknown") << loginBody("stranger@example.org", "a good long password");
@@ -128,7 +128,7 @@ void TestAuthRoutes::refusalsAreAlike_data()
     QTest::newRow("wildcards") << loginBody("%@example.org", "a good long password");
 }
 
-void TestAuthRoutes::refusalsAreAlike()
+void TestAuthRoutes::failedLoginsReturnIdenticalResponses()
 {
     QFETCH(QByteArray, body);
     BrokerFixture &fixture = *m_fixture;
@@ -145,7 +145,7 @@ void TestAuthRoutes::refusalsAreAlike()
     QCOMPARE(fixture.count("sessions"), 0);
 }
 
-void TestAuthRoutes::badBodies_data()
+void TestAuthRoutes::malformedLoginBodiesAreRejected_data()
 {
     QTest::addColumn<QByteArray>("body");
     QTest::addColumn<int>("status");
@@ -164,7 +164,7 @@ void TestAuthRoutes::badBodies_data()
                                << 413 << QString();
 }
 
-void TestAuthRoutes::badBodies()
+void TestAuthRoutes::malformedLoginBodiesAreRejected()
 {
     QFETCH(QByteArray, body);
     QFETCH(int, status);
@@ -179,14 +179,14 @@ void TestAuthRoutes::badBodies()
     QCOMPARE(fixture.count("login_counters"), 0);
 }
 
-void TestAuthRoutes::fifthWrongPasswordLocks_data()
+void TestAuthRoutes::fifthWrongPasswordLocksLogin_data()
 {
     QTest::addColumn<QByteArray>("email");
     QTest::newRow("somebody") << "developer@example.org"_ba;
     QTest::newRow("nobody") << "stranger@example.org"_ba;
 }
 
-void TestAuthRoutes::fifthWrongPasswordLocks()
+void TestAuthRoutes::fifthWrongPasswordLocksLogin()
 {
     QFETCH(QByteArray, email);
     BrokerFixture fixture;
@@ -206,7 +206,7 @@ void TestAuthRoutes::fifthWrongPasswordLocks()
     QCOMPARE(afterwards, email.startsWith("developer") ? 200 : 401);
 }
 
-void TestAuthRoutes::rightPasswordClearsTheCount()
+void TestAuthRoutes::correctPasswordResetsFailureCount()
 {
     BrokerFixture fixture;
     for (int round = 1; round <= 3; ++round) {
@@ -216,7 +216,7 @@ void TestAuthRoutes::rightPasswordClearsTheCount()
     }
 }
 
-void TestAuthRoutes::accountChangesDuringLogin_data()
+void TestAuthRoutes::loginFailsIfPasswordChangesOrUserIsDisabledMeanwhile_data()
 {
     QTest::addColumn<QByteArray>("change");
     QTest::addColumn<int>("status");
@@ -226,7 +226,7 @@ void TestAuthRoutes::accountChangesDuringLogin_data()
 }
 
 /// The server has verified the password when the change commits, and opens the session after it.
-void TestAuthRoutes::accountChangesDuringLogin()
+void TestAuthRoutes::loginFailsIfPasswordChangesOrUserIsDisabledMeanwhile()
 {
     QFETCH(QByteArray, change);
     QFETCH(int, status);
@@ -255,7 +255,7 @@ void TestAuthRoutes::accountChangesDuringLogin()
              1);
 }
 
-void TestAuthRoutes::racingGuessesShareOneCount()
+void TestAuthRoutes::concurrentGuessesShareOneFailureCount()
 {
     BrokerFixture fixture;
     const std::vector<test::Call> guesses(20,
@@ -271,7 +271,7 @@ void TestAuthRoutes::racingGuessesShareOneCount()
     QCOMPARE(verified, 5);
 }
 
-void TestAuthRoutes::addressHasABudget()
+void TestAuthRoutes::loginsAreRateLimitedPerAddress()
 {
     BrokerFixture fixture([](config::ServerConfig &config) { config.loginsPerMinute = 4; });
     for (int attempt = 0; attempt < 4; ++attempt)
@@ -285,7 +285,7 @@ void TestAuthRoutes::addressHasABudget()
 }
 
 /// Many colleagues can share one address.
-void TestAuthRoutes::rightPasswordsNeedNoBudget()
+void TestAuthRoutes::successfulLoginsDoNotCountTowardRateLimit()
 {
     BrokerFixture fixture([](config::ServerConfig &config) { config.loginsPerMinute = 2; });
     for (int attempt = 0; attempt < 5; ++attempt)
@@ -296,7 +296,7 @@ void TestAuthRoutes::rightPasswordsNeedNoBudget()
 }
 
 /// An unknown account must use up the same budget, or the budget would show which accounts exist.
-void TestAuthRoutes::lockedAttemptsNeedNoBudget()
+void TestAuthRoutes::lockedOutAttemptsDoNotCountTowardRateLimit()
 {
     BrokerFixture fixture([](config::ServerConfig &config) { config.loginsPerMinute = 6; });
     for (const QByteArray &email : {"developer@example.org"_ba, "nobody@example.org"_ba}) {
@@ -309,7 +309,7 @@ void TestAuthRoutes::lockedAttemptsNeedNoBudget()
     }
 }
 
-void TestAuthRoutes::budgetIsOfAllServers()
+void TestAuthRoutes::rateLimitIsSharedAcrossServers()
 {
     BrokerFixture fixture([](config::ServerConfig &config) { config.loginsPerMinute = 3; });
     const auto other = fixture.startAnother();
@@ -332,7 +332,7 @@ void TestAuthRoutes::budgetIsOfAllServers()
     QCOMPARE(fixture.http->send(guess).status, 429);
 }
 
-void TestAuthRoutes::budgetBehindAProxy_data()
+void TestAuthRoutes::rateLimitUsesForwardedAddressOnlyFromTrustedProxy_data()
 {
     QTest::addColumn<bool>("isTrusted");
     QTest::addColumn<QByteArray>("header");
@@ -349,7 +349,7 @@ void TestAuthRoutes::budgetBehindAProxy_data()
     QTest::newRow("many networks") << true << xForwardedFor << "2001:db8:0:%1::1"_ba << 6;
 }
 
-void TestAuthRoutes::budgetBehindAProxy()
+void TestAuthRoutes::rateLimitUsesForwardedAddressOnlyFromTrustedProxy()
 {
     QFETCH(bool, isTrusted);
     QFETCH(QByteArray, header);

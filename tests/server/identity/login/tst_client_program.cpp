@@ -11,7 +11,7 @@ class TestClientProgram : public QObject
 
 private Q_SLOTS:
 
-    void programsAreRecognised_data()
+    void programAndHostAreParsedFromUserAgent_data()
     {
         QTest::addColumn<QString>("userAgent");
         QTest::addColumn<QString>("name");
@@ -35,7 +35,7 @@ private Q_SLOTS:
         QTest::newRow("long") << QString(5000, u'x') << QString(100, u'x') << QString();
     }
 
-    void programsAreRecognised()
+    void programAndHostAreParsedFromUserAgent()
     {
         QFETCH(QString, userAgent);
         const domain::ClientProgram program = domain::clientProgramFrom(userAgent);

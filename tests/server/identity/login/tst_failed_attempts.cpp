@@ -46,11 +46,11 @@ class TestFailedAttempts : public QObject
 
 private Q_SLOTS:
     void failedLoginsAreAuditedOncePerMinute();
-    void theLockIsAudited_data();
-    void theLockIsAudited();
+    void lockoutIsAuditedOnce_data();
+    void lockoutIsAuditedOnce();
     void lockedAttemptsAreAudited();
-    void madeUpAgentsAreOneSubject();
-    void knownAgentsAreNamed();
+    void failuresOfUnknownAgentsShareOneAuditEvent();
+    void failuresOfKnownAgentsAreAuditedPerAgent();
 };
 
 void TestFailedAttempts::failedLoginsAreAuditedOncePerMinute()
@@ -70,7 +70,7 @@ void TestFailedAttempts::failedLoginsAreAuditedOncePerMinute()
              rows);
 }
 
-void TestFailedAttempts::theLockIsAudited_data()
+void TestFailedAttempts::lockoutIsAuditedOnce_data()
 {
     QTest::addColumn<QByteArray>("email");
     QTest::addColumn<QByteArray>("last");
@@ -82,7 +82,7 @@ void TestFailedAttempts::theLockIsAudited_data()
     QTest::newRow("right in the end") << "developer@example.org"_ba << BrokerFixture::password << 0;
 }
 
-void TestFailedAttempts::theLockIsAudited()
+void TestFailedAttempts::lockoutIsAuditedOnce()
 {
     QFETCH(QByteArray, email);
     QFETCH(QByteArray, last);
@@ -128,7 +128,7 @@ void TestFailedAttempts::lockedAttemptsAreAudited()
 }
 
 /// All unknown agent ids share one subject, because a client can invent any number of them.
-void TestFailedAttempts::madeUpAgentsAreOneSubject()
+void TestFailedAttempts::failuresOfUnknownAgentsShareOneAuditEvent()
 {
     BrokerFixture fixture;
     for (int call = 0; call < 20; ++call)
@@ -139,7 +139,7 @@ void TestFailedAttempts::madeUpAgentsAreOneSubject()
     QCOMPARE(attemptsOf(fixture, "audit_events WHERE action = 'agent.auth'"), 20);
 }
 
-void TestFailedAttempts::knownAgentsAreNamed()
+void TestFailedAttempts::failuresOfKnownAgentsAreAuditedPerAgent()
 {
     BrokerFixture fixture;
     auto first = fixture.mintAgent();

@@ -58,17 +58,17 @@ class TestLoginLocks : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void strangersKeepNobodyElseOut();
-    void oneNetworkOfIpv6IsOneAddress();
-    void manyAddressesLockNewOnesAlone_data();
-    void manyAddressesLockNewOnesAlone();
-    void knownAddressesHaveTheirOwnLock();
-    void failuresOfAnotherHourDoNotCount();
-    void changingThePasswordHasItsOwnCount();
-    void unlockClearsAll();
+    void lockoutOfOneAddressDoesNotAffectOthers();
+    void ipv6NetworkCountsAsOneAddress();
+    void failuresFromManyAddressesLockOutOnlyNewAddresses_data();
+    void failuresFromManyAddressesLockOutOnlyNewAddresses();
+    void knownAddressIsLockedOutAfterItsOwnFailures();
+    void failuresOlderThanOneHourDoNotCount();
+    void passwordChangeFailuresAreCountedPerSession();
+    void unlockClearsLockoutsOfAllAddresses();
 };
 
-void TestLoginLocks::strangersKeepNobodyElseOut()
+void TestLoginLocks::lockoutOfOneAddressDoesNotAffectOthers()
 {
     Fixture fixture;
     QCOMPARE(fixture.guess("192.0.2.1", developer, 6), fiveThenLocked);
@@ -76,7 +76,7 @@ void TestLoginLocks::strangersKeepNobodyElseOut()
     QCOMPARE(fixture.login("192.0.2.1", developer, BrokerFixture::password), 429);
 }
 
-void TestLoginLocks::oneNetworkOfIpv6IsOneAddress()
+void TestLoginLocks::ipv6NetworkCountsAsOneAddress()
 {
     Fixture fixture;
     for (int host = 1; host <= 5; ++host)
@@ -85,14 +85,14 @@ void TestLoginLocks::oneNetworkOfIpv6IsOneAddress()
     QCOMPARE(fixture.login("2001:db8:0:1::6", developer, BrokerFixture::password), 200);
 }
 
-void TestLoginLocks::manyAddressesLockNewOnesAlone_data()
+void TestLoginLocks::failuresFromManyAddressesLockOutOnlyNewAddresses_data()
 {
     QTest::addColumn<QByteArray>("email");
     QTest::newRow("somebody") << developer;
     QTest::newRow("nobody") << "stranger@example.org"_ba;
 }
 
-void TestLoginLocks::manyAddressesLockNewOnesAlone()
+void TestLoginLocks::failuresFromManyAddressesLockOutOnlyNewAddresses()
 {
     QFETCH(QByteArray, email);
     Fixture fixture(12);
@@ -113,14 +113,14 @@ void TestLoginLocks::manyAddressesLockNewOnesAlone()
     QCOMPARE(fixture.count("login_counters WHERE place = '192.0.2.4'"), 0);
 }
 
-void TestLoginLocks::knownAddressesHaveTheirOwnLock()
+void TestLoginLocks::knownAddressIsLockedOutAfterItsOwnFailures()
 {
     Fixture fixture;
     QCOMPARE(fixture.login("192.0.2.1", developer, BrokerFixture::password), 200);
     QCOMPARE(fixture.guess("192.0.2.1", developer, 6), fiveThenLocked);
 }
 
-void TestLoginLocks::failuresOfAnotherHourDoNotCount()
+void TestLoginLocks::failuresOlderThanOneHourDoNotCount()
 {
     Fixture fixture(12);
     QCOMPARE(fixture.guess("192.0.2.1", developer, 4), std::vector<int>(4, 401));
@@ -130,7 +130,7 @@ void TestLoginLocks::failuresOfAnotherHourDoNotCount()
     QCOMPARE(fixture.login("192.0.2.4", developer, BrokerFixture::password), 200);
 }
 
-void TestLoginLocks::changingThePasswordHasItsOwnCount()
+void TestLoginLocks::passwordChangeFailuresAreCountedPerSession()
 {
     Fixture fixture;
     const auto change = [&](const QByteArray &token, const QByteArray &body) {
@@ -152,7 +152,7 @@ void TestLoginLocks::changingThePasswordHasItsOwnCount()
     QCOMPARE(fixture.login("192.0.2.1", developer, "another long password"), 200);
 }
 
-void TestLoginLocks::unlockClearsAll()
+void TestLoginLocks::unlockClearsLockoutsOfAllAddresses()
 {
     Fixture fixture(10);
     const auto isLocked = [&] {

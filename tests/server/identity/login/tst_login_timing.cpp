@@ -30,11 +30,11 @@ class TestLoginTiming : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void wrongPasswords();
-    void wrongAgentSecrets();
+    void failedLoginTimeDoesNotRevealAccountState();
+    void failedAgentAuthTimeDoesNotRevealWhetherAgentExists();
 };
 
-void TestLoginTiming::wrongPasswords()
+void TestLoginTiming::failedLoginTimeDoesNotRevealAccountState()
 {
     BrokerFixture fixture;
     fixture.addUser(u"off"_s);
@@ -77,7 +77,7 @@ void TestLoginTiming::wrongPasswords()
     QVERIFY2(known > 20, "a password is hashed at all");
 }
 
-void TestLoginTiming::wrongAgentSecrets()
+void TestLoginTiming::failedAgentAuthTimeDoesNotRevealWhetherAgentExists()
 {
     BrokerFixture fixture;
     const auto agent = fixture.mintAgent();

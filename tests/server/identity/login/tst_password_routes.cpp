@@ -34,14 +34,14 @@ class TestPasswordRoutes : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void passwordChangeEndsAll();
-    void badPasswordChanges_data();
-    void badPasswordChanges();
-    void guessingTheCurrentPasswordLocks();
-    void mustChangePassword();
+    void passwordChangeEndsAllSessions();
+    void invalidPasswordChangesAreRejected_data();
+    void invalidPasswordChangesAreRejected();
+    void guessingCurrentPasswordCausesLockout();
+    void requiredPasswordChangeBlocksOtherRoutes();
 };
 
-void TestPasswordRoutes::passwordChangeEndsAll()
+void TestPasswordRoutes::passwordChangeEndsAllSessions()
 {
     BrokerFixture fixture;
     const QByteArray elsewhere = fixture.login(u"developer"_s);
@@ -65,7 +65,7 @@ void TestPasswordRoutes::passwordChangeEndsAll()
     QCOMPARE(fixture.count("audit_events WHERE metadata::text LIKE '%long password%'"), 0);
 }
 
-void TestPasswordRoutes::badPasswordChanges_data()
+void TestPasswordRoutes::invalidPasswordChangesAreRejected_data()
 {
     QTest::addColumn<QByteArray>("body");
     QTest::addColumn<int>("status");
@@ -87,7 +87,7 @@ void TestPasswordRoutes::badPasswordChanges_data()
         << "/user"_ba;
 }
 
-void TestPasswordRoutes::badPasswordChanges()
+void TestPasswordRoutes::invalidPasswordChangesAreRejected()
 {
     QFETCH(QByteArray, body);
     QFETCH(int, status);
@@ -101,7 +101,7 @@ void TestPasswordRoutes::badPasswordChanges()
     fixture.login(u"developer"_s);
 }
 
-void TestPasswordRoutes::guessingTheCurrentPasswordLocks()
+void TestPasswordRoutes::guessingCurrentPasswordCausesLockout()
 {
     BrokerFixture fixture;
     for (int attempt = 1; attempt <= 5; ++attempt)
@@ -119,7 +119,7 @@ void TestPasswordRoutes::guessingTheCurrentPasswordLocks()
             1);
 }
 
-void TestPasswordRoutes::mustChangePassword()
+void TestPasswordRoutes::requiredPasswordChangeBlocksOtherRoutes()
 {
     BrokerFixture fixture([](config::ServerConfig &config) { config.gitops.enabled = true; });
     fixture.tokenOf(u"developer"_s);

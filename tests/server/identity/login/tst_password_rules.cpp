@@ -25,7 +25,7 @@ class TestPasswordRules : public QObject
 
 private Q_SLOTS:
 
-    void judgesPasswords_data()
+    void acceptsOnlyValidPasswords_data()
     {
         QTest::addColumn<QByteArray>("password");
         QTest::addColumn<bool>("valid");
@@ -45,7 +45,7 @@ private Q_SLOTS:
         QTest::newRow("the e-mail in another case") << "Ada@Example.ORG"_ba << false;
     }
 
-    void judgesPasswords()
+    void acceptsOnlyValidPasswords()
     {
         QFETCH(QByteArray, password);
         QFETCH(bool, valid);
@@ -61,7 +61,7 @@ private Q_SLOTS:
                 !checked.error().message.contains(QString::fromUtf8(password)));
     }
 
-    void guessablePasswordsAreRejectedOnRequest_data()
+    void guessablePasswordsAreRejectedOnlyInStrongMode_data()
     {
         QTest::addColumn<QByteArray>("password");
         QTest::addColumn<bool>("isStrong");
@@ -77,7 +77,7 @@ private Q_SLOTS:
         QTest::newRow("strong after a NUL byte") << "a\0xkqjvmzpwlrt"_ba << true;
     }
 
-    void guessablePasswordsAreRejectedOnRequest()
+    void guessablePasswordsAreRejectedOnlyInStrongMode()
     {
         QFETCH(QByteArray, password);
         QFETCH(bool, isStrong);
@@ -85,7 +85,7 @@ private Q_SLOTS:
         QCOMPARE(passes(password, PasswordStrength::Strong), isStrong);
     }
 
-    void longPasswordsCostNoMoreToRate()
+    void strengthCheckTimeIsBoundedForLongPasswords()
     {
         const auto cpuTime = [](const QByteArray &password) {
             const std::clock_t start = std::clock();

@@ -73,22 +73,22 @@ class TestReauthentication : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void votesNeedOne();
-    void revealsNeedOne();
-    void tokensNeverHaveOne();
-    void olderProgramsKeepTheRule();
-    void administratorsNeedOne();
-    void proofsAreChecked();
-    void concurrentProofsWaitTheirTurn();
-    void oneCallerCannotTakeAQueue_data();
-    void oneCallerCannotTakeAQueue();
-    void secondFactorIsAPartOfIt();
-    void identityProviderProves();
-    void proofsOfTheProviderAreChecked();
-    void passwordProvesNoLoginOfTheProvider();
+    void workflowCanRequireFreshLoginForVotes();
+    void workflowCanRequireFreshLoginForReveals();
+    void apiTokensNeverCountAsFreshLogin();
+    void updateWithoutFreshLoginFieldKeepsSetting();
+    void adminRoutesRequireFreshLoginWhenConfigured();
+    void wrongPasswordsAreRejectedAndCauseLockout();
+    void concurrentReauthenticationsAllSucceed();
+    void floodFromOneCallerDoesNotStarveOthers_data();
+    void floodFromOneCallerDoesNotStarveOthers();
+    void reauthenticationRequiresSecondFactorIfEnabled();
+    void freshLoginWorksThroughIdentityProvider();
+    void unlinkedIdentityOrInvalidProviderCodeIsRejected();
+    void passwordCannotReauthenticateProviderSession();
 };
 
-void TestReauthentication::votesNeedOne()
+void TestReauthentication::workflowCanRequireFreshLoginForVotes()
 {
     BrokerFixture fixture;
     requireFreshVotes(fixture);
@@ -113,7 +113,7 @@ void TestReauthentication::votesNeedOne()
     fixture.approve(third);
 }
 
-void TestReauthentication::revealsNeedOne()
+void TestReauthentication::workflowCanRequireFreshLoginForReveals()
 {
     BrokerFixture fixture;
     requireFreshVotes(fixture);
@@ -138,7 +138,7 @@ void TestReauthentication::revealsNeedOne()
     QVERIFY(revealed.body.contains("c2VjcmV0"));
 }
 
-void TestReauthentication::tokensNeverHaveOne()
+void TestReauthentication::apiTokensNeverCountAsFreshLogin()
 {
     BrokerFixture fixture(freshAdministrators);
     requireFreshVotes(fixture);
@@ -155,7 +155,7 @@ void TestReauthentication::tokensNeverHaveOne()
 }
 
 /// The console of an older version sends a workflow without the member that it does not know.
-void TestReauthentication::olderProgramsKeepTheRule()
+void TestReauthentication::updateWithoutFreshLoginFieldKeepsSetting()
 {
     BrokerFixture fixture;
     QJsonObject workflow = fixture.get(workflowPath, u"admin"_s).object();
@@ -177,7 +177,7 @@ void TestReauthentication::olderProgramsKeepTheRule()
              QJsonValue(900));
 }
 
-void TestReauthentication::administratorsNeedOne()
+void TestReauthentication::adminRoutesRequireFreshLoginWhenConfigured()
 {
     BrokerFixture fixture(freshAdministrators);
     fixture.tokenOf(u"admin"_s);
@@ -221,7 +221,7 @@ void TestReauthentication::administratorsNeedOne()
     QVERIFY(asksForProof(fixture.post(u"/api/v1/roles"_s, u"admin"_s, role)));
 }
 
-void TestReauthentication::proofsAreChecked()
+void TestReauthentication::wrongPasswordsAreRejectedAndCauseLockout()
 {
     BrokerFixture fixture;
     const QString developer = u"developer"_s;
@@ -242,7 +242,7 @@ void TestReauthentication::proofsAreChecked()
         u"not_found"_s);
 }
 
-void TestReauthentication::concurrentProofsWaitTheirTurn()
+void TestReauthentication::concurrentReauthenticationsAllSucceed()
 {
     BrokerFixture fixture;
     const test::Call proof{.method = "POST",
@@ -253,7 +253,7 @@ void TestReauthentication::concurrentProofsWaitTheirTurn()
         QCOMPARE(reply.status, 204);
 }
 
-void TestReauthentication::oneCallerCannotTakeAQueue_data()
+void TestReauthentication::floodFromOneCallerDoesNotStarveOthers_data()
 {
     QTest::addColumn<QString>("kind");
     QTest::addColumn<int>("connections");
@@ -263,7 +263,7 @@ void TestReauthentication::oneCallerCannotTakeAQueue_data()
 }
 
 /// Everybody has the same address here, as in an office.
-void TestReauthentication::oneCallerCannotTakeAQueue()
+void TestReauthentication::floodFromOneCallerDoesNotStarveOthers()
 {
     QFETCH(QString, kind);
     QFETCH(int, connections);
@@ -307,7 +307,7 @@ void TestReauthentication::oneCallerCannotTakeAQueue()
     QCOMPARE(other->peek(12), "HTTP/1.1 200"_ba);
 }
 
-void TestReauthentication::secondFactorIsAPartOfIt()
+void TestReauthentication::reauthenticationRequiresSecondFactorIfEnabled()
 {
     BrokerFixture fixture;
     const QString developer = u"developer"_s;
@@ -331,7 +331,7 @@ void TestReauthentication::secondFactorIsAPartOfIt()
     QCOMPARE(fixture.post(proofPath, developer, right).error(), u"invalid_credentials"_s);
 }
 
-void TestReauthentication::identityProviderProves()
+void TestReauthentication::freshLoginWorksThroughIdentityProvider()
 {
     ProviderFixture fixture;
     BrokerFixture &broker = fixture.broker();
@@ -386,7 +386,7 @@ void TestReauthentication::identityProviderProves()
     QCOMPARE(fresh.status, 200);
 }
 
-void TestReauthentication::proofsOfTheProviderAreChecked()
+void TestReauthentication::unlinkedIdentityOrInvalidProviderCodeIsRejected()
 {
     ProviderFixture fixture;
     // This identity is not linked to the account yet.
@@ -402,7 +402,7 @@ void TestReauthentication::proofsOfTheProviderAreChecked()
 }
 
 /// The provider may have asked for more than a password.
-void TestReauthentication::passwordProvesNoLoginOfTheProvider()
+void TestReauthentication::passwordCannotReauthenticateProviderSession()
 {
     ProviderFixture fixture;
     fixture.provider.behave(

@@ -64,19 +64,19 @@ class TestSessionRoutes : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void me();
-    void grantsAsTheyAreNow();
-    void forgeries();
-    void expiryAndClock();
-    void previousSecretVerifies();
+    void meReturnsUserPermissionsAndGrants();
+    void grantChangesApplyToExistingSessions();
+    void forgedTokensAreRejected();
+    void expiredAndFutureDatedTokensAreRejected();
+    void tokensSignedWithPreviousSecretAreAccepted();
     void logoutEndsOneSession();
-    void disabledIsOutAtOnce();
-    void headerIsNoIdentity();
-    void userIdStandsForNobody();
-    void userIdStopGap();
+    void disabledUserLosesAccessImmediately();
+    void userIdHeaderIsIgnored();
+    void userIdParameterDoesNotAuthenticateByDefault();
+    void enabledUserIdParameterAuthenticatesOnlyWrapRoutes();
 };
 
-void TestSessionRoutes::me()
+void TestSessionRoutes::meReturnsUserPermissionsAndGrants()
 {
     BrokerFixture fixture;
     fixture.grant(fixture.idOf(u"developer"_s), u"approver"_s, R"({"environment":"dev"})");
@@ -95,7 +95,7 @@ void TestSessionRoutes::me()
     QVERIFY(me.contains(u"session_expires_at"_s));
 }
 
-void TestSessionRoutes::grantsAsTheyAreNow()
+void TestSessionRoutes::grantChangesApplyToExistingSessions()
 {
     BrokerFixture fixture;
     const QString audit = u"/api/v1/audit-events"_s;
@@ -112,7 +112,7 @@ void TestSessionRoutes::grantsAsTheyAreNow()
     QCOMPARE(fixture.get(audit, u"auditor"_s).status, 403);
 }
 
-void TestSessionRoutes::forgeries()
+void TestSessionRoutes::forgedTokensAreRejected()
 {
     BrokerFixture fixture;
     const QByteArray token = fixture.tokenOf(u"developer"_s);
@@ -176,7 +176,7 @@ void TestSessionRoutes::forgeries()
              401);
 }
 
-void TestSessionRoutes::expiryAndClock()
+void TestSessionRoutes::expiredAndFutureDatedTokensAreRejected()
 {
     BrokerFixture fixture;
     const auto [user, session] = sessionOf(fixture, u"developer"_s);
@@ -197,7 +197,7 @@ void TestSessionRoutes::expiryAndClock()
     QCOMPARE(status(now, now + 60), 401);
 }
 
-void TestSessionRoutes::previousSecretVerifies()
+void TestSessionRoutes::tokensSignedWithPreviousSecretAreAccepted()
 {
     BrokerFixture fixture(
         [](config::ServerConfig &config) { config.jwtSecretPrevious = keyOf('p'); });
@@ -226,7 +226,7 @@ void TestSessionRoutes::logoutEndsOneSession()
     QCOMPARE(fixture.count("audit_events WHERE action = 'auth.logout' AND actor = resource"), 1);
 }
 
-void TestSessionRoutes::disabledIsOutAtOnce()
+void TestSessionRoutes::disabledUserLosesAccessImmediately()
 {
     BrokerFixture fixture;
     QCOMPARE(fixture.get(mePath, u"developer"_s).status, 200);
@@ -236,7 +236,7 @@ void TestSessionRoutes::disabledIsOutAtOnce()
     QCOMPARE(fixture.get(mePath, u"developer"_s).status, 200);
 }
 
-void TestSessionRoutes::headerIsNoIdentity()
+void TestSessionRoutes::userIdHeaderIsIgnored()
 {
     BrokerFixture fixture;
     const QByteArray admin = fixture.idOf(u"admin"_s).toByteArray(QUuid::WithoutBraces);
@@ -247,7 +247,7 @@ void TestSessionRoutes::headerIsNoIdentity()
     QCOMPARE(fixture.call("GET", u"/api/v1/audit-events"_s, u"developer"_s, {}, claim).status, 403);
 }
 
-void TestSessionRoutes::userIdStandsForNobody()
+void TestSessionRoutes::userIdParameterDoesNotAuthenticateByDefault()
 {
     BrokerFixture fixture;
     const QString request = fixture.submitRead();
@@ -262,7 +262,7 @@ void TestSessionRoutes::userIdStandsForNobody()
     QCOMPARE(foreign.error(), u"identity_mismatch"_s);
 }
 
-void TestSessionRoutes::userIdStopGap()
+void TestSessionRoutes::enabledUserIdParameterAuthenticatesOnlyWrapRoutes()
 {
     BrokerFixture fixture([](config::ServerConfig &config) { config.allowUserIdParameter = true; });
     const QString request = fixture.submitRead();

@@ -91,15 +91,15 @@ class TestTokenMatrix : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void everyGateIsInCatalogueAndAdminSeed();
-    void deadTokensOpenNothing();
-    void tokensOpenWhatTheyCarry();
-    void narrowedTokensRevealNothing();
-    void scopedGrantsOpenScopableGates();
+    void everyRoutePermissionIsInCatalogueAndAdminRole();
+    void expiredRevokedAndDisabledUsersTokensAreRejected();
+    void tokensAccessOnlyRoutesTheirPermissionsAllow();
+    void tokenWithoutRequestPermissionCannotRevealOrCancel();
+    void scopedGrantsAllowOnlyRoutesWithScopablePermissions();
 };
 
 /// Permissions that routes need can be granted, and administrators have them.
-void TestTokenMatrix::everyGateIsInCatalogueAndAdminSeed()
+void TestTokenMatrix::everyRoutePermissionIsInCatalogueAndAdminRole()
 {
     BrokerFixture fixture(everythingOn);
     const QJsonArray seeded =
@@ -120,7 +120,7 @@ void TestTokenMatrix::everyGateIsInCatalogueAndAdminSeed()
     QVERIFY(gated > 15);
 }
 
-void TestTokenMatrix::deadTokensOpenNothing()
+void TestTokenMatrix::expiredRevokedAndDisabledUsersTokensAreRejected()
 {
     BrokerFixture fixture(everythingOn);
     fixture.addServiceAccount(u"robot"_s, {u"admin"_s});
@@ -144,7 +144,7 @@ void TestTokenMatrix::deadTokensOpenNothing()
 
 /// Tokens of an administrator and of a service account with the role `admin`. Each has one with all
 /// permissions and one with none.
-void TestTokenMatrix::tokensOpenWhatTheyCarry()
+void TestTokenMatrix::tokensAccessOnlyRoutesTheirPermissionsAllow()
 {
     BrokerFixture fixture(everythingOn);
     fixture.addServiceAccount(u"robot"_s, {u"admin"_s});
@@ -178,7 +178,7 @@ void TestTokenMatrix::tokensOpenWhatTheyCarry()
 }
 
 /// Requesters may act on their own requests. Their tokens need secret.request for that.
-void TestTokenMatrix::narrowedTokensRevealNothing()
+void TestTokenMatrix::tokenWithoutRequestPermissionCannotRevealOrCancel()
 {
     BrokerFixture fixture(everythingOn);
     fixture.grant(fixture.idOf(u"developer"_s), u"approver"_s, "{}");
@@ -219,7 +219,7 @@ void TestTokenMatrix::narrowedTokensRevealNothing()
 }
 
 /// All permissions within one scope open exactly the routes that accept a scope.
-void TestTokenMatrix::scopedGrantsOpenScopableGates()
+void TestTokenMatrix::scopedGrantsAllowOnlyRoutesWithScopablePermissions()
 {
     BrokerFixture fixture(everythingOn);
     fixture.grant(fixture.addUser(u"local"_s), u"admin"_s, R"({"environment":"dev"})");

@@ -44,27 +44,27 @@ class TestTokenRoutes : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void createForOneself();
-    void createIsRefused();
-    void createdOnce();
-    void worksWhereverABearerDoes();
-    void narrowedTokensDoLess();
-    void keepsWhatItWasMadeWith();
-    void olderTokensFollowTheirOwner();
-    void auditedByName();
-    void expiresAndIsRevokedAtOnce();
-    void tokensMakeNothing();
-    void tokensEndThemselvesOnly();
-    void allAtOnce();
-    void allIncludesOneThatIsBeingCreated();
-    void serviceAccounts();
+    void userCanCreateOwnToken();
+    void invalidOrEscalatingCreateIsRejected();
+    void repeatedIdempotencyKeyCreatesOnlyOneToken();
+    void tokenCanSubmitAndApproveRequests();
+    void restrictedTokenHasOnlyItsListedPermissions();
+    void tokenDoesNotGainPermissionsGrantedLater();
+    void legacyTokensHaveOwnersCurrentPermissions();
+    void auditEventsIncludeTokenName();
+    void expiryAndRevocationTakeEffectImmediately();
+    void tokensCannotCreateTokensPasswordsOrGrants();
+    void tokenCanRevokeItselfButNotOwnersOtherTokens();
+    void ownerCanRevokeAllTokensAtOnce();
+    void revokeAllIncludesConcurrentlyCreatedToken();
+    void serviceAccountTokensAreManagedWithoutEscalation();
     void serviceAccountsCannotVote();
-    void foreignTokens();
-    void useIsRemembered();
-    void wrongTokensAreCounted();
+    void otherUsersTokensAreInaccessible();
+    void lastUseTimeIsRecorded();
+    void invalidTokensAreAuditedOncePerMinute();
 };
 
-void TestTokenRoutes::createForOneself()
+void TestTokenRoutes::userCanCreateOwnToken()
 {
     BrokerFixture fixture;
     const QString path = tokensOf(fixture.idOf(u"developer"_s));
@@ -101,7 +101,7 @@ void TestTokenRoutes::createForOneself()
     QCOMPARE(fixture.get(path + u"?limit=1"_s, u"developer"_s).json().toArray().size(), 1);
 }
 
-void TestTokenRoutes::createIsRefused()
+void TestTokenRoutes::invalidOrEscalatingCreateIsRejected()
 {
     BrokerFixture fixture;
     const QString path = tokensOf(fixture.idOf(u"developer"_s));
@@ -133,7 +133,7 @@ void TestTokenRoutes::createIsRefused()
             u"escalation"_s, {});
 }
 
-void TestTokenRoutes::createdOnce()
+void TestTokenRoutes::repeatedIdempotencyKeyCreatesOnlyOneToken()
 {
     BrokerFixture fixture;
     const QString path = tokensOf(fixture.idOf(u"developer"_s));
@@ -148,7 +148,7 @@ void TestTokenRoutes::createdOnce()
     QCOMPARE(fixture.count("api_tokens"), 1);
 }
 
-void TestTokenRoutes::worksWhereverABearerDoes()
+void TestTokenRoutes::tokenCanSubmitAndApproveRequests()
 {
     BrokerFixture fixture;
     const QByteArray developer = fixture.makeToken(u"developer"_s);
@@ -167,7 +167,7 @@ void TestTokenRoutes::worksWhereverABearerDoes()
              u"approved"_s);
 }
 
-void TestTokenRoutes::narrowedTokensDoLess()
+void TestTokenRoutes::restrictedTokenHasOnlyItsListedPermissions()
 {
     BrokerFixture fixture;
     const QByteArray lists = fixture.makeToken(u"admin"_s, R"(["agent.list"])");
@@ -195,7 +195,7 @@ void TestTokenRoutes::narrowedTokensDoLess()
 }
 
 /// Somebody else may have had the account before it got its role.
-void TestTokenRoutes::keepsWhatItWasMadeWith()
+void TestTokenRoutes::tokenDoesNotGainPermissionsGrantedLater()
 {
     BrokerFixture fixture;
     const QByteArray early = fixture.makeToken(u"nobody"_s);
@@ -212,7 +212,7 @@ void TestTokenRoutes::keepsWhatItWasMadeWith()
 }
 
 /// Servers up to version 0.2.0 created tokens without a list.
-void TestTokenRoutes::olderTokensFollowTheirOwner()
+void TestTokenRoutes::legacyTokensHaveOwnersCurrentPermissions()
 {
     BrokerFixture fixture;
     const QByteArray whole = fixture.makeToken(u"developer"_s);
@@ -226,7 +226,7 @@ void TestTokenRoutes::olderTokensFollowTheirOwner()
     QVERIFY(shown[u"permissions"].toArray().contains(u"audit.read"_s));
 }
 
-void TestTokenRoutes::auditedByName()
+void TestTokenRoutes::auditEventsIncludeTokenName()
 {
     BrokerFixture fixture;
     const QByteArray token = fixture.makeToken(u"admin"_s);
@@ -250,7 +250,7 @@ void TestTokenRoutes::auditedByName()
              1);
 }
 
-void TestTokenRoutes::expiresAndIsRevokedAtOnce()
+void TestTokenRoutes::expiryAndRevocationTakeEffectImmediately()
 {
     BrokerFixture fixture;
     const QString path = tokensOf(fixture.idOf(u"developer"_s));
@@ -274,7 +274,7 @@ void TestTokenRoutes::expiresAndIsRevokedAtOnce()
     QCOMPARE(fixture.get(path, u"developer"_s).json().toArray().size(), 1);
 }
 
-void TestTokenRoutes::tokensMakeNothing()
+void TestTokenRoutes::tokensCannotCreateTokensPasswordsOrGrants()
 {
     BrokerFixture fixture;
     const QByteArray token = fixture.makeToken(u"admin"_s);
@@ -301,7 +301,7 @@ void TestTokenRoutes::tokensMakeNothing()
     QCOMPARE(fixture.count("user_roles"), 4);
 }
 
-void TestTokenRoutes::tokensEndThemselvesOnly()
+void TestTokenRoutes::tokenCanRevokeItselfButNotOwnersOtherTokens()
 {
     BrokerFixture fixture;
     const QString path = tokensOf(fixture.idOf(u"developer"_s));
@@ -317,7 +317,7 @@ void TestTokenRoutes::tokensEndThemselvesOnly()
     QCOMPARE(with(fixture, second, "GET", mePath).status, 200);
 }
 
-void TestTokenRoutes::allAtOnce()
+void TestTokenRoutes::ownerCanRevokeAllTokensAtOnce()
 {
     BrokerFixture fixture;
     const QString path = tokensOf(fixture.idOf(u"developer"_s));
@@ -338,7 +338,7 @@ void TestTokenRoutes::allAtOnce()
     QCOMPARE(fixture.count("audit_events WHERE action = 'token.revoke'"), 1);
 }
 
-void TestTokenRoutes::allIncludesOneThatIsBeingCreated()
+void TestTokenRoutes::revokeAllIncludesConcurrentlyCreatedToken()
 {
     BrokerFixture fixture;
     const QUuid developer = fixture.idOf(u"developer"_s);
@@ -369,7 +369,7 @@ void TestTokenRoutes::allIncludesOneThatIsBeingCreated()
     QCOMPARE(revoked.object(), (QJsonObject{{u"revoked"_s, 1}, {u"trusts_deleted"_s, 0}}));
 }
 
-void TestTokenRoutes::serviceAccounts()
+void TestTokenRoutes::serviceAccountTokensAreManagedWithoutEscalation()
 {
     BrokerFixture fixture;
     fixture.sql("INSERT INTO roles (name, permissions) VALUES "
@@ -425,7 +425,7 @@ void TestTokenRoutes::serviceAccountsCannotVote()
         201);
 }
 
-void TestTokenRoutes::foreignTokens()
+void TestTokenRoutes::otherUsersTokensAreInaccessible()
 {
     BrokerFixture fixture;
     const QString path = tokensOf(fixture.idOf(u"developer"_s));
@@ -447,7 +447,7 @@ void TestTokenRoutes::foreignTokens()
     QCOMPARE(fixture.count("api_tokens WHERE revoked_at IS NULL"), 1);
 }
 
-void TestTokenRoutes::useIsRemembered()
+void TestTokenRoutes::lastUseTimeIsRecorded()
 {
     BrokerFixture fixture;
     const QString path = tokensOf(fixture.idOf(u"developer"_s));
@@ -467,7 +467,7 @@ void TestTokenRoutes::useIsRemembered()
     QVERIFY(shown() >= first);
 }
 
-void TestTokenRoutes::wrongTokensAreCounted()
+void TestTokenRoutes::invalidTokensAreAuditedOncePerMinute()
 {
     BrokerFixture fixture;
     const QByteArray token = fixture.makeToken(u"developer"_s);

@@ -79,7 +79,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->count("sessions WHERE last_used_at = 'epoch'"), 1);
     }
 
-    void oneIsEndedOnAllServers()
+    void endedSessionIsRejectedOnAllServers()
     {
         const auto other = m_fixture->startAnother();
         test::HttpCaller otherHttp{QUrl(other->url())};
@@ -99,7 +99,7 @@ private Q_SLOTS:
                  1);
     }
 
-    void othersAreEnded()
+    void endingAllSessionsKeepsCurrentOne()
     {
         const QByteArray own = logIn(u"developer"_s, "sbctl/1.0 (a)");
         const QByteArray second = logIn(u"developer"_s, "sbctl/1.0 (b)");
@@ -117,7 +117,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->count("audit_events WHERE action = 'session.end'"), 1);
     }
 
-    void administratorsManageThoseOfOthers()
+    void administratorsManageOtherUsersSessions()
     {
         const QByteArray token = m_fixture->tokenOf(u"developer"_s);
         const QString id = m_fixture->value("SELECT id FROM sessions");
@@ -131,7 +131,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->call("DELETE", unknown, u"admin"_s).status, 404);
     }
 
-    void everybodyElseIsRefused()
+    void otherUsersAndTokensNeedUserEditToManageSessions()
     {
         const QByteArray victim = m_fixture->tokenOf(u"approver"_s);
         const QString id = m_fixture->value("SELECT id FROM sessions");

@@ -119,7 +119,7 @@ private Q_SLOTS:
         QCOMPARE(take(approver), 404);
     }
 
-    void ownGrantsStay()
+    void directGrantsSurviveLeavingGroup()
     {
         const Reply given = give("auditors", "auditor");
         const Reply session = m_fixture->sessionOf(member(u"bob"_s, QStringList{u"auditors"_s}));
@@ -140,7 +140,7 @@ private Q_SLOTS:
         QCOMPARE(rolesOf(u"bob"_s), u"auditor developer"_s);
     }
 
-    void twoGroupsGiveOneRole()
+    void roleFromTwoGroupsLastsUntilBothMappingsAreRemoved()
     {
         const Reply first = give("a", "developer");
         const Reply second = give("b", "developer");
@@ -151,7 +151,7 @@ private Q_SLOTS:
         QCOMPARE(rolesOf(u"eve"_s), QString());
     }
 
-    void lastAdministratorStays()
+    void lastAdministratorKeepsRoleAfterLeavingGroup()
     {
         const Reply given = give("admins", "admin");
         (void)m_fixture->sessionOf(member(u"root"_s, QStringList{u"admins"_s}));
@@ -165,7 +165,7 @@ private Q_SLOTS:
         QCOMPARE(take(given), 204);
     }
 
-    void linkedAccountGetsItsRoles()
+    void accountHasGroupRolesOnlyWhileLinked()
     {
         const Reply given = give("linked", "auditor");
         QJsonObject person = member(u"nobody"_s, QStringList{u"linked"_s});
@@ -191,7 +191,7 @@ private Q_SLOTS:
     }
 
     /// Somebody who may edit users must not get the roles of a group through a user's account.
-    void anotherWayInEndsWithTheLink()
+    void linkingIdentityRevokesPasswordAndItsSessions()
     {
         const Reply given = give("bosses", "auditor");
         broker().sql("INSERT INTO roles (name, permissions) VALUES ('editor', '[\"user.edit\"]')");
@@ -222,7 +222,7 @@ private Q_SLOTS:
         QCOMPARE(take(given), 204);
     }
 
-    void groupsOfAnEarlierProviderEnd()
+    void groupsFromPreviousProviderDoNotGrantRoles()
     {
         const Reply given = give("old", "auditor");
         const Reply session = m_fixture->sessionOf(member(u"mover"_s, QStringList{}));
@@ -234,7 +234,7 @@ private Q_SLOTS:
         QCOMPARE(take(given), 204);
     }
 
-    void aGroupsRoleIsNotRevokedByHand()
+    void roleFromGroupCannotBeRevokedManually()
     {
         const Reply given = give("fixed", "auditor");
         (void)m_fixture->sessionOf(member(u"fix"_s, QStringList{u"fixed"_s}));
@@ -249,7 +249,7 @@ private Q_SLOTS:
         QCOMPARE(rolesOf(u"fix"_s), QString());
     }
 
-    void refusals()
+    void invalidOrEscalatingGroupGrantsAreRejected()
     {
         QCOMPARE(give(" ", "developer").error(), u"invalid_value"_s);
         QCOMPARE(give("a", "developer", u"admin"_s, R"({"environmnt":"x"})").error(),

@@ -36,7 +36,7 @@ class TestIdTokenRules : public QObject
 
 private Q_SLOTS:
 
-    void claims_data()
+    void invalidClaimsAreRejected_data()
     {
         QTest::addColumn<QString>("name");
         QTest::addColumn<QJsonValue>("value");
@@ -69,7 +69,7 @@ private Q_SLOTS:
         row("subject as a number", "sub", 7, u"subject"_s);
     }
 
-    void claims()
+    void invalidClaimsAreRejected()
     {
         QFETCH(QString, name);
         QFETCH(QJsonValue, value);
@@ -82,7 +82,7 @@ private Q_SLOTS:
             QVERIFY2(checked.error().message.contains(fault), qPrintable(checked.error().message));
     }
 
-    void severalClientsNeedAParty()
+    void multipleAudiencesAreAcceptedWithAuthorizedParty()
     {
         QJsonObject claims = goodClaims();
         claims.insert(u"aud"_s, QJsonArray{u"broker"_s, u"shop"_s});
@@ -90,7 +90,7 @@ private Q_SLOTS:
         QVERIFY(checkIdToken(claims, expected()));
     }
 
-    void person()
+    void userProfileIsReadFromClaims()
     {
         QJsonObject claims = goodClaims();
         claims.insert(u"email"_s, u" Ada@Example.ORG"_s);
@@ -104,7 +104,7 @@ private Q_SLOTS:
         QCOMPARE(person.displayName, u"Ada Lovelace"_s);
     }
 
-    void loginTime_data()
+    void authTimeIsAcceptedOnlyIfNumericAndNotInFuture_data()
     {
         QTest::addColumn<QJsonValue>("authTime");
         QTest::addColumn<bool>("isProof");
@@ -117,7 +117,7 @@ private Q_SLOTS:
         QTest::newRow("not told") << QJsonValue(QJsonValue::Undefined) << false;
     }
 
-    void loginTime()
+    void authTimeIsAcceptedOnlyIfNumericAndNotInFuture()
     {
         QFETCH(QJsonValue, authTime);
         QFETCH(bool, isProof);
@@ -129,7 +129,7 @@ private Q_SLOTS:
             QCOMPARE(provenAt->seconds(), authTime.toInteger());
     }
 
-    void groups_data()
+    void groupsAreReadFromClaims_data()
     {
         QTest::addColumn<QJsonObject>("more");
         QTest::addColumn<bool>("areGroupsKnown");
@@ -150,7 +150,7 @@ private Q_SLOTS:
             << false << QStringList();
     }
 
-    void groups()
+    void groupsAreReadFromClaims()
     {
         QFETCH(QJsonObject, more);
         QFETCH(bool, areGroupsKnown);
@@ -163,7 +163,7 @@ private Q_SLOTS:
         QCOMPARE(person.groups.value_or(QStringList()), groups);
     }
 
-    void invalidLabelsAreLeftOut()
+    void invalidEmailAndNameAreIgnored()
     {
         QJsonObject claims = goodClaims();
         claims.insert(u"email"_s, u"ada"_s);

@@ -49,7 +49,7 @@ private Q_SLOTS:
 
     void init() { m_fixture->provider.behave({}); }
 
-    void methodsAreListed()
+    void availableLoginMethodsAreListed()
     {
         const QString path = QString::fromLatin1(routes::authMethods);
         const QJsonObject offered = broker().get(path, {}).object();
@@ -93,7 +93,7 @@ private Q_SLOTS:
     }
 
     /// Entra ID has people without a mailbox, whose user name is an address.
-    void userNameCanBeTheAddress()
+    void preferredUsernameIsEmailFallbackForNewAccount()
     {
         QJsonObject who{{u"sub"_s, u"boxless-1"_s},
                         {u"name"_s, u"Kim"_s},
@@ -107,7 +107,7 @@ private Q_SLOTS:
         QCOMPARE(emailOf(), u"kim@corp.example"_s);
     }
 
-    void accountFollowsTheProvider()
+    void loginUpdatesEmailAndNameFromProvider()
     {
         const QJsonObject first =
             m_fixture->sessionOf(person(u"grace-1"_s, u"grace@corp.example"_s, u"Grace"_s))
@@ -132,7 +132,7 @@ private Q_SLOTS:
                  QJsonValue(u"grace@corp.example"_s));
     }
 
-    void faultsEndTheLogin_data()
+    void invalidProviderResponsesFailLogin_data()
     {
         QTest::addColumn<ProviderManners>("manners");
         QTest::addColumn<QString>("fault");
@@ -172,7 +172,7 @@ private Q_SLOTS:
             << ProviderManners{.person = person(u"strange"_s, u"strange"_s)} << u"no_email"_s;
     }
 
-    void faultsEndTheLogin()
+    void invalidProviderResponsesFailLogin()
     {
         QFETCH(ProviderManners, manners);
         QFETCH(QString, fault);
@@ -241,7 +241,7 @@ private Q_SLOTS:
     }
 
     /// Somebody else may know this password, and have logged in with it.
-    void initialPasswordEndsWithItsLogins()
+    void linkingRemovesInitialPasswordAndItsSessions()
     {
         const QString me = QString::fromLatin1(routes::me);
         broker().addUser(u"starter"_s);
@@ -256,7 +256,7 @@ private Q_SLOTS:
         QCOMPARE(broker().count("users WHERE email LIKE 'starter@%' AND password_hash IS NULL"), 1);
     }
 
-    void verifiedAddressLinksIfAllowed()
+    void verifiedEmailLinksAccountWhenEnabled()
     {
         m_fixture->adjust = [](config::ServerConfig &config) {
             config.providerLogin.linksVerifiedEmail = true;
@@ -269,7 +269,7 @@ private Q_SLOTS:
         m_fixture->adjust = [](config::ServerConfig &) {};
     }
 
-    void nobodyIsCreatedIfSwitchedOff()
+    void unknownUserIsRejectedWhenAccountCreationIsOff()
     {
         m_fixture->adjust = [](config::ServerConfig &config) {
             config.providerLogin.createsUsers = false;
@@ -281,7 +281,7 @@ private Q_SLOTS:
         m_fixture->adjust = [](config::ServerConfig &) {};
     }
 
-    void disabledAccountStaysClosed()
+    void disabledAccountCannotLogIn()
     {
         m_fixture->restart();
         const QJsonObject who = person(u"leaver"_s, u"leaver@corp.example"_s);
@@ -348,7 +348,7 @@ private Q_SLOTS:
     }
 
     /// Microsoft Entra ID puts line breaks into its description.
-    void refusalsCanHaveSeveralLines()
+    void multilineProviderErrorDescriptionIsAccepted()
     {
         const QString state = valueIn(m_fixture->begin(), u"state"_s);
         const QByteArray end =
@@ -360,14 +360,14 @@ private Q_SLOTS:
         QCOMPARE(broker().get(u"/api/v1/roles?limit=1%0A"_s, u"admin"_s).error(), u"bad_request"_s);
     }
 
-    void loginsOnTheirWayEnd_data()
+    void unlinkOrProviderLogoutInvalidatesPendingLogin_data()
     {
         QTest::addColumn<QString>("by");
         QTest::newRow("unlink") << u"unlink"_s;
         QTest::newRow("logout at the provider") << u"logout"_s;
     }
 
-    void loginsOnTheirWayEnd()
+    void unlinkOrProviderLogoutInvalidatesPendingLogin()
     {
         QFETCH(QString, by);
         const QJsonObject who = person(by, by + u"@corp.example"_s);
@@ -392,7 +392,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->exchange(code).error(), u"invalid_credentials"_s);
     }
 
-    void codeCanBeTyped()
+    void resultPageShowsCodeForManualEntry()
     {
         m_fixture->restart();
         const Reply end = m_fixture->comeBack(
@@ -413,7 +413,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->exchange(QString::fromLatin1(code)).status, 200);
     }
 
-    void passwordsCanBeForEmergenciesOnly()
+    void passwordLoginCanBeLimitedToEmergencyAccounts()
     {
         m_fixture->adjust = [](config::ServerConfig &config) {
             config.passwordLoginOnlyFor = QStringList{u"admin@example.org"_s};
@@ -500,7 +500,7 @@ private Q_SLOTS:
         QCOMPARE(reply.error(), u"invalid_query"_s);
     }
 
-    void outageLeavesSessionsAlone()
+    void providerOutageDoesNotEndSessions()
     {
         m_fixture->restart();
         const Reply session = m_fixture->sessionOf(person(u"stays"_s, u"stays@corp.example"_s));
@@ -513,7 +513,7 @@ private Q_SLOTS:
         m_fixture->provider.comeBack();
     }
 
-    void passwordsCannotBeGuessedHere()
+    void passwordGuessesDuringLinkingAreLimited()
     {
         const auto guess = [&](const QString &name) {
             m_fixture->provider.behave({.person = person(name, name + u"@example.org"_s)});
@@ -532,7 +532,7 @@ private Q_SLOTS:
         m_fixture->adjust = [](config::ServerConfig &) {};
     }
 
-    void onlyTheBrowserThatBeganCanFinish()
+    void loginMustFinishInBrowserThatStartedIt()
     {
         m_fixture->restart();
         const QString callback = m_fixture->passProvider(m_fixture->begin());
@@ -544,7 +544,7 @@ private Q_SLOTS:
     }
 
     /// RFC 9207: a response from another provider is not accepted as coming from this one.
-    void responseNamesItsIssuer()
+    void callbackWithWrongIssuerIsRejected()
     {
         const auto endWith = [&](const QString &issuer) {
             const QString callback = m_fixture->passProvider(m_fixture->begin());
@@ -568,7 +568,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->exchange(code).error(), u"invalid_credentials"_s);
     }
 
-    void beginningsAreLimited()
+    void unfinishedLoginsAreRateLimited()
     {
         m_fixture->adjust = [](config::ServerConfig &config) { config.loginsPerMinute = 1; };
         m_fixture->restart();
@@ -583,7 +583,7 @@ private Q_SLOTS:
         m_fixture->restart();
     }
 
-    void twoFirstLoginsMakeOneAccount()
+    void concurrentFirstLoginsCreateOneAccount()
     {
         m_fixture->provider.behave({.person = person(u"twin"_s, u"twin@corp.example"_s)});
         std::vector<test::Call> callbacks;
@@ -601,7 +601,7 @@ private Q_SLOTS:
         QCOMPARE(broker().count("user_identities WHERE subject = 'twin'"), 1);
     }
 
-    void leaversFreeTheirAddress()
+    void disabledUsersEmailCanBeReusedByNewUser()
     {
         const QString old = m_fixture->sessionOf(person(u"old-1"_s, u"sales@corp.example"_s))
                                 .object()

@@ -69,7 +69,7 @@ private Q_SLOTS:
 
     void init() { m_fixture->provider.behave({}); }
 
-    void providerEndsTheSessions()
+    void logoutTokenEndsAllSessionsOfUser()
     {
         m_fixture->restart();
         const QJsonObject who = owner(u"out-1"_s);
@@ -99,7 +99,7 @@ private Q_SLOTS:
                  1);
     }
 
-    void providerEndsOneOfItsSessions()
+    void logoutTokenWithSidKeepsSessionsWithOtherSid()
     {
         const auto sessionWith = [&](const QString &sid) {
             QJsonObject who = owner(u"sid-1"_s);
@@ -125,7 +125,7 @@ private Q_SLOTS:
     }
 
     /// Not every provider reports a logout, and none reports it reliably.
-    void sessionsEndWhenThePersonLeaves()
+    void sessionEndsWhenProviderRejectsRefreshToken()
     {
         m_fixture->adjust = [](config::ServerConfig &config) {
             config.providerLogin.sessionCheck = std::chrono::seconds(1);

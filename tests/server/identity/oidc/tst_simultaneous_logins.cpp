@@ -121,7 +121,7 @@ private Q_SLOTS:
 
     void init() { m_fixture->provider.behave({}); }
 
-    void everyoneCanStartALogin()
+    void concurrentLoginStartsAllRedirectToProvider()
     {
         restartWith(defaultConnections);
         m_fixture->provider.behave({.delay = 300ms});
@@ -129,14 +129,14 @@ private Q_SLOTS:
             QCOMPARE(QUrl::fromEncoded(reply.header("location")).path(), u"/authorize"_s);
     }
 
-    void everyoneIsSignedIn_data()
+    void concurrentLoginsAllSucceed_data()
     {
         QTest::addColumn<bool>("rotatesKeys");
         QTest::newRow("first logins on this server") << false;
         QTest::newRow("after a key rotation") << true;
     }
 
-    void everyoneIsSignedIn()
+    void concurrentLoginsAllSucceed()
     {
         QFETCH(const bool, rotatesKeys);
         restartWith(defaultConnections);

@@ -142,7 +142,7 @@ private Q_SLOTS:
 
     void cleanup() { m_fixture.reset(); }
 
-    void aRemovedGrantLeavesTheRoleOfTheGroup()
+    void revokingDirectGrantWarnsThatGroupRoleRemains()
     {
         logInAsLead();
         const QByteArray byHand = idIn(grant("approver"));
@@ -163,7 +163,7 @@ private Q_SLOTS:
         QCOMPARE(warningsIn(last), QString());
     }
 
-    void anEndDoesNotEndTheRoleOfTheGroup()
+    void endDateOfDirectGrantDoesNotAffectGroupRole()
     {
         logInAsLead();
         grant("approver");
@@ -174,7 +174,7 @@ private Q_SLOTS:
         QVERIFY(warningsIn(ending).contains(u"The end date has no effect"));
     }
 
-    void aGrantBesideAnotherWarns()
+    void grantingSameRoleInAnotherScopeWarns()
     {
         logIn();
         QCOMPARE(warningsIn(grant("approver", inShop)), QString());
@@ -205,7 +205,7 @@ private Q_SLOTS:
         QVERIFY(warningsIn(second).contains(u"also has the role “approver” in project billing."));
     }
 
-    void aFoldersRoleWarnsOutsideItsFolder()
+    void grantingFolderRoleOutsideItsFolderWarns()
     {
         logIn();
         protectShop();
@@ -228,7 +228,7 @@ private Q_SLOTS:
         QVERIFY(warningsIn(grant("shop approvers")).contains(folderWarning));
     }
 
-    void theScopeOfAGroupIsNotProposed()
+    void scopeOfGroupGrantIsNotSuggestedForDirectGrant()
     {
         logInAsLead();
         call("POST", "/group-roles",
@@ -237,7 +237,7 @@ private Q_SLOTS:
         QVERIFY(!warningsIn(wider).isEmpty() && !wider.body.contains("probable_scope"));
     }
 
-    void aRoleThatWillComeBackIsReported()
+    void reportWarnsWhenUserWillRegainGroupRole()
     {
         logInAsLead();
         give("leads", "approver");
@@ -245,7 +245,7 @@ private Q_SLOTS:
         QVERIFY(linesOf(report()[u"warnings"]).contains(u"will regain a role"));
     }
 
-    void theFormerIdOfAGroupGivesNoRole()
+    void formerExternalIdOfGroupDoesNotGrantRole()
     {
         provisionKim();
         give("g-1", "approver");
@@ -257,7 +257,7 @@ private Q_SLOTS:
         QCOMPARE(grantsOfKim(), 0);
     }
 
-    void granterLearnsNoNames()
+    void grantPermissionAloneDoesNotExposeUserOrGroupNames()
     {
         logInAsLead();
         broker().sql(
@@ -288,7 +288,7 @@ private Q_SLOTS:
         QCOMPARE(grantsOfKim(), 0);
     }
 
-    void eachLossOfTheLastApproverWarns()
+    void everyChangeThatRemovesLastApproverWarns()
     {
         logInAsLead();
         protectShop();
@@ -319,7 +319,7 @@ private Q_SLOTS:
         QVERIFY(warns(call("PUT", user + "/identity", R"({"subject":"other"})")));
     }
 
-    void loginsDecideOnceScimHasStopped()
+    void loginClaimsSetGroupsAfterScimTokensAreRevoked()
     {
         const QByteArray user = provisionKim();
         const QString leads = pushLeads();
@@ -354,14 +354,14 @@ private Q_SLOTS:
         QCOMPARE(grantsOfKim(), 1);
     }
 
-    void whoReturnsHasOnlyConfirmedGroups_data()
+    void reactivatedUserHasOnlyReconfirmedGroups_data()
     {
         QTest::addColumn<bool>("isDisabled");
         QTest::newRow("enabled") << false;
         QTest::newRow("disabled by hand") << true;
     }
 
-    void whoReturnsHasOnlyConfirmedGroups()
+    void reactivatedUserHasOnlyReconfirmedGroups()
     {
         QFETCH(const bool, isDisabled);
         const QByteArray id = provisionKim();
@@ -414,7 +414,7 @@ private Q_SLOTS:
         QCOMPARE(call("PUT", path, R"({"enabled":true})", u"desk"_s).error(), u"escalation"_s);
     }
 
-    void aTokenThatCanOutlastAGroupIsNamed()
+    void reportWarnsAboutTokensThatCanOutlastGroupMembership()
     {
         give("leads", "approver");
         logInAsLead();
@@ -440,7 +440,7 @@ private Q_SLOTS:
                     .startsWith(u"The group “leads” has no known members."));
     }
 
-    void aStoresNewNameStaysInTheFolder()
+    void scopeWithOldOrNewStoreNameIsNotReportedAsBroader()
     {
         logIn();
         protectShop();
@@ -457,7 +457,7 @@ private Q_SLOTS:
         QVERIFY(!isWider("west") && !isWider("eu") && isWider("us"));
     }
 
-    void aTypeOfEnvironmentLimitsProjectEdit()
+    void environmentTypeScopeWarnsThatProjectEditIsLimited()
     {
         logIn();
         call("POST", "/roles", R"({"name":"owner","permissions":["project.edit"]})");
@@ -465,7 +465,7 @@ private Q_SLOTS:
                     .contains(u"but not projects or environments"));
     }
 
-    void eachRemovalNamesTheTimedAccessThatGoesOn()
+    void roleRemovalsWarnAboutRemainingTimedAccess()
     {
         logInAsLead();
         const QString id = broker().submitRead();
@@ -491,7 +491,7 @@ private Q_SLOTS:
         QVERIFY(!namesIt(call("PUT", "/users/" + kim() + "/enabled", R"({"enabled":false})")));
     }
 
-    void noRemovalReadsTheRulesUnderTheLockOfGrants()
+    void removalsDoNotReadRulesWhileHoldingGrantLock()
     {
         logInAsLead();
         protectShop();
@@ -510,7 +510,7 @@ private Q_SLOTS:
                     .contains(u"no one can approve"));
     }
 
-    void aRemovalSurvivesAFailedCheck()
+    void disablingUserSucceedsWithWarningIfRuleCheckFails()
     {
         logIn();
         grant("approver");
@@ -549,7 +549,7 @@ private Q_SLOTS:
         }
     }
 
-    void onlyTheProviderUndoesItsDeactivation()
+    void adminCannotUndoScimDeactivationWhileScimIsActive()
     {
         const QString user = u"/Users/"_s + QString::fromLatin1(provisionKim());
         logIn();
@@ -566,7 +566,7 @@ private Q_SLOTS:
         QVERIFY(linesOf(report()[u"warnings"]).contains(u"“kim@corp.example”"));
     }
 
-    void whatScimKeepsOpenIsNamed()
+    void unlinkAndDisableWarnAboutRemainingScimAccess()
     {
         provisionKim();
         logIn();
@@ -576,7 +576,7 @@ private Q_SLOTS:
                     .contains(u"“directory”"));
     }
 
-    void auditorsSeeGroupsAndPasswords()
+    void accessReportShowsGroupRolesAndPasswordsThatKeepThem()
     {
         give("leads", "approver");
         QCOMPARE(call("GET", "/group-roles", {}, u"auditor"_s).json().toArray().size(), 1);

@@ -35,21 +35,21 @@ class TestChangedRights : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void endedRightsEndAtOnce_data();
-    void endedRightsEndAtOnce();
-    void aDryRunRemembersNoRevokedGrant();
-    void newRightsCountAtOnce();
-    void aRoleThatChangesDuringAGrant();
-    void changedGrantsChangeTheResponse();
-    void grantsAndRolesLeaveTheAccountAsItIs();
-    void writesOfEndedSessionsLeaveNothing();
-    void tokens();
-    void agents();
-    void agentsWriteNothingAfterTheirEnd();
-    void aRewrittenTableLogsNobodyOut();
+    void lossOfSessionOrPermissionAppliesImmediately_data();
+    void lossOfSessionOrPermissionAppliesImmediately();
+    void grantSeenDuringDryRunIsNotCachedAfterRevocation();
+    void newGrantsApplyImmediately();
+    void roleEditConcurrentWithGrantAppliesAfterCommit();
+    void revokedApproverNoLongerSeesRequest();
+    void grantAndRoleChangesDoNotChangeUserUpdatedAt();
+    void writesFromRevokedSessionsHaveNoSideEffects();
+    void apiTokenChangesApplyImmediately();
+    void agentSecretChangesApplyImmediately();
+    void revokedAgentCannotHeartbeatOrClaimJobs();
+    void sessionStaysValidWhileUsersTableIsRewritten();
 };
 
-void TestChangedRights::endedRightsEndAtOnce_data()
+void TestChangedRights::lossOfSessionOrPermissionAppliesImmediately_data()
 {
     QTest::addColumn<QByteArray>("change");
     QTest::addColumn<int>("status");
@@ -71,7 +71,7 @@ void TestChangedRights::endedRightsEndAtOnce_data()
     row("role changed", R"(UPDATE roles SET permissions = '["secret.approve"]')", 403);
 }
 
-void TestChangedRights::endedRightsEndAtOnce()
+void TestChangedRights::lossOfSessionOrPermissionAppliesImmediately()
 {
     QFETCH(QByteArray, change);
     QFETCH(int, status);
@@ -89,7 +89,7 @@ void TestChangedRights::endedRightsEndAtOnce()
 }
 
 /// A grant that comes while the caller is read must not be remembered without its end.
-void TestChangedRights::aDryRunRemembersNoRevokedGrant()
+void TestChangedRights::grantSeenDuringDryRunIsNotCachedAfterRevocation()
 {
     BrokerFixture fixture;
     const QString path = u"/api/v1/users"_s;
@@ -117,7 +117,7 @@ void TestChangedRights::aDryRunRemembersNoRevokedGrant()
     QCOMPARE(fixture.get(path, u"developer"_s).status, 403);
 }
 
-void TestChangedRights::newRightsCountAtOnce()
+void TestChangedRights::newGrantsApplyImmediately()
 {
     BrokerFixture fixture;
     const QString path = u"/api/v1/users"_s;
@@ -128,7 +128,7 @@ void TestChangedRights::newRightsCountAtOnce()
 
 /// The role's new permissions are committed after those who made the grant and who use it have seen
 /// the old ones.
-void TestChangedRights::aRoleThatChangesDuringAGrant()
+void TestChangedRights::roleEditConcurrentWithGrantAppliesAfterCommit()
 {
     BrokerFixture fixture;
     const QString path = u"/api/v1/users"_s;
@@ -150,7 +150,7 @@ void TestChangedRights::aRoleThatChangesDuringAGrant()
     QCOMPARE(fixture.get(path, u"nobody"_s).status, 403);
 }
 
-void TestChangedRights::changedGrantsChangeTheResponse()
+void TestChangedRights::revokedApproverNoLongerSeesRequest()
 {
     BrokerFixture fixture;
     const QString path = u"/api/v1/requests/"_s + fixture.submitPatch();
@@ -163,7 +163,7 @@ void TestChangedRights::changedGrantsChangeTheResponse()
     QVERIFY(list.json().toArray().isEmpty());
 }
 
-void TestChangedRights::grantsAndRolesLeaveTheAccountAsItIs()
+void TestChangedRights::grantAndRoleChangesDoNotChangeUserUpdatedAt()
 {
     BrokerFixture fixture;
     const auto changedAt = [&] {
@@ -177,7 +177,7 @@ void TestChangedRights::grantsAndRolesLeaveTheAccountAsItIs()
     QVERIFY(changedAt() != before);
 }
 
-void TestChangedRights::writesOfEndedSessionsLeaveNothing()
+void TestChangedRights::writesFromRevokedSessionsHaveNoSideEffects()
 {
     BrokerFixture fixture;
     const QString id = fixture.submitPatch();
@@ -194,7 +194,7 @@ void TestChangedRights::writesOfEndedSessionsLeaveNothing()
     QCOMPARE(fixture.count("audit_events WHERE action = 'request.approve'"), 0);
 }
 
-void TestChangedRights::tokens()
+void TestChangedRights::apiTokenChangesApplyImmediately()
 {
     BrokerFixture fixture;
     const test::Call call{.path = u"/api/v1/users"_s,
@@ -212,7 +212,7 @@ void TestChangedRights::tokens()
     QCOMPARE(currentStatus(), 401);
 }
 
-void TestChangedRights::agents()
+void TestChangedRights::agentSecretChangesApplyImmediately()
 {
     BrokerFixture fixture;
     auto agent = fixture.mintAgent();
@@ -228,7 +228,7 @@ void TestChangedRights::agents()
     QCOMPARE(beat(), 401);
 }
 
-void TestChangedRights::agentsWriteNothingAfterTheirEnd()
+void TestChangedRights::revokedAgentCannotHeartbeatOrClaimJobs()
 {
     BrokerFixture fixture;
     const auto agent = fixture.mintAgent();
@@ -242,7 +242,7 @@ void TestChangedRights::agentsWriteNothingAfterTheirEnd()
 }
 
 /// As by a migration. A statement whose snapshot is older than the rewrite sees an empty table.
-void TestChangedRights::aRewrittenTableLogsNobodyOut()
+void TestChangedRights::sessionStaysValidWhileUsersTableIsRewritten()
 {
     BrokerFixture fixture;
     const QString path = u"/api/v1/users/me"_s;

@@ -133,13 +133,13 @@ class TestGrantReach : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void projectsCoverTheirMounts();
-    void rulesAndSqlAgree();
+    void projectGrantCoversOnlySecretsInProjectTargets();
+    void scopeChecksInCodeAndSqlAgree();
 };
 
 /// An environment that claims secrets in a mount brings them to the people of its project. Naming
 /// the project for another secret does not.
-void TestGrantReach::projectsCoverTheirMounts()
+void TestGrantReach::projectGrantCoversOnlySecretsInProjectTargets()
 {
     RequestFixture fixture;
     const QUuid shop = fixture.addProject(u"shop"_s, {u"prod"_s, u"dev"_s});
@@ -174,7 +174,7 @@ void TestGrantReach::projectsCoverTheirMounts()
     }
 }
 
-void TestGrantReach::rulesAndSqlAgree()
+void TestGrantReach::scopeChecksInCodeAndSqlAgree()
 {
     const unsigned given = qEnvironmentVariable("SB_TEST_SEED").toUInt();
     const unsigned seed = given ? given : std::random_device()();

@@ -98,7 +98,7 @@ private Q_SLOTS:
                  QJsonValue(0));
     }
 
-    void holdersAreNamedInPages()
+    void holderListIsPaginatedAndIncludesNames()
     {
         BrokerFixture fixture;
         const QString path = holdersPath(addLeads(fixture));
@@ -112,7 +112,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.get(holdersPath(u"leads"_s), u"admin"_s).status, 400);
     }
 
-    void permissionsHaveWordsAndSubjects()
+    void permissionListIncludesSubjectAndDescription()
     {
         BrokerFixture fixture;
         QStringList abilityLines;

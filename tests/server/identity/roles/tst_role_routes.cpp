@@ -65,24 +65,24 @@ class TestRoleRoutes : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void createAndShow();
-    void createIsRefused();
-    void createdOnce();
-    void listInPages();
+    void createdRoleCanBeRetrieved();
+    void invalidOrDuplicateRoleIsRejected();
+    void repeatedIdempotencyKeyCreatesOnlyOneRole();
+    void listIsPaginated();
     void setPermissionsReplacesAll();
-    void theDescriptionChanges();
-    void anEditOfBothIsAllOrNothing();
-    void whatGetSaysMayBePut();
-    void nobodyPutsInWhatTheyLack();
-    void nobodyMakesWhatTheyLack();
-    void tokensAddNothingToHeldRoles();
-    void remove();
-    void removeIsRefusedWhileNamed();
-    void editsDoNotOverwrite();
-    void lastAdminStays();
+    void descriptionCanBeUpdated();
+    void updateOfDescriptionAndPermissionsIsAtomic();
+    void getResponseIsAcceptedAsPutBody();
+    void editorCannotAddPermissionsTheyLack();
+    void editorCannotCreateRoleWithPermissionsTheyLack();
+    void apiTokenCannotAddPermissionsToGrantedRole();
+    void deletingRoleRevokesItsGrants();
+    void systemRoleOrRoleInUseCannotBeDeleted();
+    void staleIfMatchRejectsUpdateAndDelete();
+    void roleChangeCannotRemoveLastAdministrator();
 };
 
-void TestRoleRoutes::createAndShow()
+void TestRoleRoutes::createdRoleCanBeRetrieved()
 {
     BrokerFixture fixture;
     const Reply made = fixture.post(
@@ -113,7 +113,7 @@ void TestRoleRoutes::createAndShow()
     QCOMPARE(fixture.get(pathOf(u"x"_s), u"admin"_s).status, 400);
 }
 
-void TestRoleRoutes::createIsRefused()
+void TestRoleRoutes::invalidOrDuplicateRoleIsRejected()
 {
     BrokerFixture fixture;
     const auto refused = [&](const QByteArray &body, int status, const QString &code,
@@ -137,7 +137,7 @@ void TestRoleRoutes::createIsRefused()
     QCOMPARE(fixture.count("audit_events WHERE action = 'role.create'"), 0);
 }
 
-void TestRoleRoutes::createdOnce()
+void TestRoleRoutes::repeatedIdempotencyKeyCreatesOnlyOneRole()
 {
     BrokerFixture fixture;
     const client::HttpHeaders key{{"Idempotency-Key"_ba, "one"_ba}};
@@ -152,7 +152,7 @@ void TestRoleRoutes::createdOnce()
     QCOMPARE(fixture.count("roles WHERE name = 'twice'"), 1);
 }
 
-void TestRoleRoutes::listInPages()
+void TestRoleRoutes::listIsPaginated()
 {
     BrokerFixture fixture;
     for (const char *name : {"e", "d", "c"})
@@ -177,7 +177,7 @@ void TestRoleRoutes::listInPages()
     QCOMPARE(fixture.get(rolesPath + u"?limit=0"_s, u"nobody"_s).error(), u"invalid_query"_s);
 }
 
-void TestRoleRoutes::theDescriptionChanges()
+void TestRoleRoutes::descriptionCanBeUpdated()
 {
     BrokerFixture fixture;
     const QString path = pathOf(makeRole(fixture, "writer", R"(["secret.list"])"));
@@ -206,7 +206,7 @@ void TestRoleRoutes::theDescriptionChanges()
              404);
 }
 
-void TestRoleRoutes::anEditOfBothIsAllOrNothing()
+void TestRoleRoutes::updateOfDescriptionAndPermissionsIsAtomic()
 {
     BrokerFixture fixture;
     const QString id = makeRole(fixture, "writer", "[]");
@@ -265,7 +265,7 @@ void TestRoleRoutes::setPermissionsReplacesAll()
     QVERIFY(!user.isNull());
 }
 
-void TestRoleRoutes::whatGetSaysMayBePut()
+void TestRoleRoutes::getResponseIsAcceptedAsPutBody()
 {
     BrokerFixture fixture;
     const QString id = makeRole(fixture, "writer", R"(["secret.list"])");
@@ -279,7 +279,7 @@ void TestRoleRoutes::whatGetSaysMayBePut()
              204);
 }
 
-void TestRoleRoutes::nobodyPutsInWhatTheyLack()
+void TestRoleRoutes::editorCannotAddPermissionsTheyLack()
 {
     BrokerFixture fixture;
     makeRole(fixture, "role-editor", R"(["role.edit","secret.list"])");
@@ -313,7 +313,7 @@ void TestRoleRoutes::nobodyPutsInWhatTheyLack()
              5);
 }
 
-void TestRoleRoutes::nobodyMakesWhatTheyLack()
+void TestRoleRoutes::editorCannotCreateRoleWithPermissionsTheyLack()
 {
     BrokerFixture fixture;
     makeRole(fixture, "role-editor", R"(["role.edit","secret.list"])");
@@ -330,7 +330,7 @@ void TestRoleRoutes::nobodyMakesWhatTheyLack()
 
 /// API tokens cannot grant permissions. A permission that is added to a role is granted to all its
 /// users.
-void TestRoleRoutes::tokensAddNothingToHeldRoles()
+void TestRoleRoutes::apiTokenCannotAddPermissionsToGrantedRole()
 {
     BrokerFixture fixture;
     fixture.addServiceAccount(u"robot"_s, {u"admin"_s});
@@ -359,7 +359,7 @@ void TestRoleRoutes::tokensAddNothingToHeldRoles()
     QCOMPARE(setPermissions(fixture, ops, R"(["secret.list","secret.approve"])").status, 204);
 }
 
-void TestRoleRoutes::remove()
+void TestRoleRoutes::deletingRoleRevokesItsGrants()
 {
     BrokerFixture fixture;
     const QString id = makeRole(fixture, "writer", R"(["agent.list"])");
@@ -377,7 +377,7 @@ void TestRoleRoutes::remove()
     QCOMPARE(fixture.call("DELETE", pathOf(u"nonsense"_s), u"admin"_s).error(), u"invalid_id"_s);
 }
 
-void TestRoleRoutes::removeIsRefusedWhileNamed()
+void TestRoleRoutes::systemRoleOrRoleInUseCannotBeDeleted()
 {
     BrokerFixture fixture;
     const Reply system = fixture.call("DELETE", pathOf(approverRole), u"admin"_s);
@@ -400,7 +400,7 @@ void TestRoleRoutes::removeIsRefusedWhileNamed()
     QCOMPARE(fixture.call("DELETE", pathOf(id), u"admin"_s).status, 204);
 }
 
-void TestRoleRoutes::editsDoNotOverwrite()
+void TestRoleRoutes::staleIfMatchRejectsUpdateAndDelete()
 {
     BrokerFixture fixture;
     const Reply made = fixture.post(rolesPath, u"admin"_s, R"({"name":"shared"})");
@@ -428,7 +428,7 @@ void TestRoleRoutes::editsDoNotOverwrite()
     QCOMPARE(removeIf("\"2\""), 204);
 }
 
-void TestRoleRoutes::lastAdminStays()
+void TestRoleRoutes::roleChangeCannotRemoveLastAdministrator()
 {
     BrokerFixture fixture;
     const Reply byPermissions = setPermissions(fixture, adminRole, R"(["role.edit"])");

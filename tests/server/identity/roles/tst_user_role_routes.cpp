@@ -52,18 +52,18 @@ class TestUserRoleRoutes : public QObject
 
 private Q_SLOTS:
     void grantAndRevoke();
-    void grantIsRefused();
+    void invalidOrUnauthorizedGrantIsRejected();
     void scopesAreCheckedAtGrant();
-    void grantedByIsTheCaller();
-    void nobodyGrantsWhatTheyLack();
-    void whoReadsWhat();
-    void listInPages();
-    void grantedOnce();
-    void sameGrantIsOne();
-    void racingGrantsAreOne();
-    void lastAdminStays();
-    void noPermissionIsLostForGood();
-    void racingRemovalsLeaveOne();
+    void grantedByMustMatchCaller();
+    void usersCannotGrantPermissionsTheyLack();
+    void onlyAdminsAndAuditorsSeeOtherUsersGrants();
+    void listIsPaginated();
+    void repeatedIdempotencyKeyCreatesOnlyOneGrant();
+    void duplicateGrantReturnsExistingGrant();
+    void concurrentIdenticalGrantsCreateOneGrant();
+    void lastAdministratorsGrantCannotBeRevoked();
+    void permissionCannotBeRemovedFromLastRoleThatHasIt();
+    void concurrentRemovalsLeaveAtLeastOneAdministrator();
 };
 
 void TestUserRoleRoutes::grantAndRevoke()
@@ -101,7 +101,7 @@ void TestUserRoleRoutes::grantAndRevoke()
              1);
 }
 
-void TestUserRoleRoutes::grantIsRefused()
+void TestUserRoleRoutes::invalidOrUnauthorizedGrantIsRejected()
 {
     BrokerFixture fixture;
     const QUuid user = fixture.idOf(u"nobody"_s);
@@ -159,7 +159,7 @@ void TestUserRoleRoutes::scopesAreCheckedAtGrant()
     QCOMPARE(fixture.get(u"/api/v1/agents"_s, u"nobody"_s).status, 403);
 }
 
-void TestUserRoleRoutes::grantedByIsTheCaller()
+void TestUserRoleRoutes::grantedByMustMatchCaller()
 {
     BrokerFixture fixture;
     const QUuid user = fixture.idOf(u"nobody"_s);
@@ -173,7 +173,7 @@ void TestUserRoleRoutes::grantedByIsTheCaller()
     QCOMPARE(grant(idText(fixture.idOf(u"admin"_s)).toUpper()).status, 201);
 }
 
-void TestUserRoleRoutes::nobodyGrantsWhatTheyLack()
+void TestUserRoleRoutes::usersCannotGrantPermissionsTheyLack()
 {
     BrokerFixture fixture;
     fixture.sql(
@@ -195,7 +195,7 @@ void TestUserRoleRoutes::nobodyGrantsWhatTheyLack()
     QCOMPARE(fixture.count("user_roles WHERE user_id = '" + idText(user) + "'"), 1);
 }
 
-void TestUserRoleRoutes::whoReadsWhat()
+void TestUserRoleRoutes::onlyAdminsAndAuditorsSeeOtherUsersGrants()
 {
     BrokerFixture fixture;
     const QUuid developer = fixture.idOf(u"developer"_s);
@@ -215,7 +215,7 @@ void TestUserRoleRoutes::whoReadsWhat()
     QCOMPARE(fixture.get(u"/api/v1/users/x/roles"_s, u"admin"_s).error(), u"invalid_id"_s);
 }
 
-void TestUserRoleRoutes::listInPages()
+void TestUserRoleRoutes::listIsPaginated()
 {
     BrokerFixture fixture;
     const QUuid user = fixture.idOf(u"nobody"_s);
@@ -237,7 +237,7 @@ void TestUserRoleRoutes::listInPages()
     }
 }
 
-void TestUserRoleRoutes::grantedOnce()
+void TestUserRoleRoutes::repeatedIdempotencyKeyCreatesOnlyOneGrant()
 {
     BrokerFixture fixture;
     const QByteArray body = grantBody(fixture.idOf(u"nobody"_s), approverRole);
@@ -252,7 +252,7 @@ void TestUserRoleRoutes::grantedOnce()
 
 /// A repeated grant returns the existing one. A duplicate would remain in force after the user's
 /// role is revoked.
-void TestUserRoleRoutes::sameGrantIsOne()
+void TestUserRoleRoutes::duplicateGrantReturnsExistingGrant()
 {
     BrokerFixture fixture;
     const QUuid user = fixture.idOf(u"nobody"_s);
@@ -285,7 +285,7 @@ void TestUserRoleRoutes::sameGrantIsOne()
     QCOMPARE(fixture.get(u"/api/v1/agents"_s, u"nobody"_s).status, 403);
 }
 
-void TestUserRoleRoutes::racingGrantsAreOne()
+void TestUserRoleRoutes::concurrentIdenticalGrantsCreateOneGrant()
 {
     BrokerFixture fixture;
     const QUuid user = fixture.idOf(u"nobody"_s);
@@ -302,7 +302,7 @@ void TestUserRoleRoutes::racingGrantsAreOne()
     QCOMPARE(fixture.count("audit_events WHERE action = 'user_role.grant'"), 1);
 }
 
-void TestUserRoleRoutes::lastAdminStays()
+void TestUserRoleRoutes::lastAdministratorsGrantCannotBeRevoked()
 {
     BrokerFixture fixture;
     const QString own =
@@ -332,7 +332,7 @@ void TestUserRoleRoutes::lastAdminStays()
 }
 
 /// Only a user who holds a permission can add it to a role. The last holder must therefore keep it.
-void TestUserRoleRoutes::noPermissionIsLostForGood()
+void TestUserRoleRoutes::permissionCannotBeRemovedFromLastRoleThatHasIt()
 {
     BrokerFixture fixture;
     QJsonArray rest;
@@ -357,7 +357,7 @@ void TestUserRoleRoutes::noPermissionIsLostForGood()
 
 /// Four users with a role each remove each other's permission at the same time, in four ways. At
 /// least one of them keeps it.
-void TestUserRoleRoutes::racingRemovalsLeaveOne()
+void TestUserRoleRoutes::concurrentRemovalsLeaveAtLeastOneAdministrator()
 {
     BrokerFixture fixture;
     std::vector<QByteArray> users;

@@ -89,7 +89,7 @@ private Q_SLOTS:
 
     void cleanupTestCase() { m_fixture.reset(); }
 
-    void filtersIgnoreTheCaseOfAllLetters()
+    void filtersAreCaseInsensitiveForNonAsciiLetters()
     {
         const auto found = [&](const QString &list, const QString &filter) {
             const QString query = QString::fromLatin1(filter.toUtf8().toPercentEncoding());
@@ -109,7 +109,7 @@ private Q_SLOTS:
         QCOMPARE(broker().asScim("DELETE", u"/Users/"_s + person).status, 204);
     }
 
-    void providersManageAGroup()
+    void groupCanBeCreatedUpdatedAndDeleted()
     {
         const QString ada = user("ada");
         const QString bob = user("bob");
@@ -204,7 +204,7 @@ private Q_SLOTS:
     }
 
     /// The last login and SCIM both name groups. A removal over SCIM is newer than the login.
-    void groupsOfTheLoginCountToo()
+    void groupsFromLoginClaimsGrantRolesUntilScimRemovesThem()
     {
         const QString kim = user("kim");
         giveToGroup("leads", "approver");
@@ -220,7 +220,7 @@ private Q_SLOTS:
         QCOMPARE(rolesOf("kim"), QString());
     }
 
-    void whoComesBackHasNoOldGroups()
+    void recreatedUserDoesNotRegainOldGroups()
     {
         const QString zoe = user("zoe");
         giveToGroup("old-team", "approver");
@@ -277,7 +277,7 @@ private Q_SLOTS:
     }
 
     /// Otherwise the owner of any group could take the roles of another one away.
-    void aNameOnLoanTakesNoRolesAlong()
+    void temporaryGroupRenameDoesNotTakeOverRoles()
     {
         const QString jim = user("jim");
         giveToGroup("voters", "approver");
@@ -290,7 +290,7 @@ private Q_SLOTS:
     }
 
     /// The owners of a group choose its name, and can read the IDs of other groups.
-    void nameOfAnotherGroupHasNoEffect()
+    void renamingGroupToAnotherGroupsIdDoesNotAffectRoles()
     {
         const QString mia = user("mia");
         giveToGroup("id-of-voters", "approver");
@@ -316,7 +316,7 @@ private Q_SLOTS:
         QCOMPARE(rolesOf("mia"), u"approver"_s);
     }
 
-    void wrongInputIsNamed()
+    void invalidInputReturnsSpecificErrorCode()
     {
         const QString one = u"/Groups/"_s + created(u"/Groups"_s, R"({"displayName":"one"})");
         (void)created(u"/Groups"_s, R"({"displayName":"two"})");
@@ -344,7 +344,7 @@ private Q_SLOTS:
         }
     }
 
-    void tokensAreReplacedWithoutAGap()
+    void scimTokensCanBeRotatedWithoutDowntime()
     {
         const QString path = QString::fromLatin1(routes::scimTokens);
         const auto make = [&](const QString &by, const QByteArray &name) {

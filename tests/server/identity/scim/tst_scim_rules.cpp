@@ -36,7 +36,7 @@ class TestScimRules : public QObject
 
 private Q_SLOTS:
 
-    void filters_data()
+    void filtersAreParsedOrRejected_data()
     {
         QTest::addColumn<QString>("text");
         QTest::addColumn<QString>("attribute");
@@ -62,7 +62,7 @@ private Q_SLOTS:
                 << wrong << QString() << QString();
     }
 
-    void filters()
+    void filtersAreParsedOrRejected()
     {
         QFETCH(QString, text);
         QFETCH(QString, attribute);
@@ -77,7 +77,7 @@ private Q_SLOTS:
     }
 
     /// Entra ID asks in this way whether a group has a member, or a user a manager.
-    void filtersAskForReferences()
+    void filtersCanCombineIdWithMemberOrManager()
     {
         for (const auto &[text, attribute] :
              {std::pair(u"id eq 'a' and members eq 'b'"_s, u"members"_s),
@@ -94,7 +94,7 @@ private Q_SLOTS:
         QCOMPARE(single.value().id, QString());
     }
 
-    void operationsAreLimited()
+    void patchIsLimitedTo1000Operations()
     {
         const QJsonObject operation{
             {u"op"_s, u"add"_s}, {u"path"_s, u"members"_s}, {u"value"_s, QJsonArray()}};
@@ -166,7 +166,7 @@ private Q_SLOTS:
                  result);
     }
 
-    void addressCanBeTheUserName()
+    void emailFallsBackToUserName()
     {
         QCOMPARE(emailOf(ScimUser{.userName = u"Ada@Corp.example"_s}).value(),
                  u"ada@corp.example"_s);
@@ -178,7 +178,7 @@ private Q_SLOTS:
         QCOMPARE(nameOf(ScimUser{}), QString());
     }
 
-    void membersAreChanged()
+    void memberPatchOperationsAreParsed()
     {
         const QByteArray id = "7f4bc1a3-285e-48ae-8202-5accb43efb0e";
         const auto membersOf = [&](const QByteArray &operation) {

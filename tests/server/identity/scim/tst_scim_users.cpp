@@ -123,7 +123,7 @@ private Q_SLOTS:
 
     void cleanupTestCase() { m_fixture.reset(); }
 
-    void serviceIsDescribed()
+    void discoveryEndpointsDescribeService()
     {
         for (const QString &path :
              {u"/ServiceProviderConfig"_s, u"/ResourceTypes"_s, u"/Schemas"_s}) {
@@ -146,7 +146,7 @@ private Q_SLOTS:
         }
     }
 
-    void entraManagesAUser()
+    void entraUserLifecycleIsSupported()
     {
         const QString search = u"/Users?filter=userName%20eq%20%22Test_User_1%22"_s;
         QCOMPARE(broker().asScim("GET", search).object().value("totalResults"_L1).toInt(), 0);
@@ -188,7 +188,7 @@ private Q_SLOTS:
         QCOMPARE(enabledOf("updated"), 0);
     }
 
-    void oktaManagesAUser()
+    void oktaUserLifecycleIsSupported()
     {
         const Reply none = broker().asScim(
             "GET",
@@ -220,7 +220,7 @@ private Q_SLOTS:
     }
 
     /// One person has one account, and is locked out at once.
-    void provisionedLoggedInAndDeactivated()
+    void deactivationEndsAccessOfProvisionedUser()
     {
         const QString id = created(entraUser("oid-ada", "ada"));
         const Reply session = logIn(u"oid-ada"_s, u"ada"_s);
@@ -256,7 +256,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->callWith(session, me).status, 401);
     }
 
-    void accountOfALoginIsManaged()
+    void scimAdoptsAccountCreatedByLogin()
     {
         const Reply session = logIn(u"oid-grace"_s, u"grace"_s);
         const QString id = created(entraUser("oid-grace", "grace.hopper"));
@@ -273,7 +273,7 @@ private Q_SLOTS:
     }
 
     /// Some providers create a person again whom they have only deactivated.
-    void whoIsCreatedAgainComesBack()
+    void recreatingDeactivatedUserReactivatesAccount()
     {
         const QString id = created(entraUser("oid-back", "back"));
         const QString user = userOf(logIn(u"oid-back"_s, u"back"_s));
@@ -292,7 +292,7 @@ private Q_SLOTS:
     }
 
     /// SCIM could not disable the account that such a login creates.
-    void loginWithoutTheIdIsRejected()
+    void loginWithoutExternalIdClaimIsRejected()
     {
         m_fixture->provider.behave(
             {.person = {{u"sub"_s, u"no-oid"_s}, {u"email"_s, u"no-oid@corp.example"_s}}});
@@ -301,7 +301,7 @@ private Q_SLOTS:
     }
 
     /// An older version has not stored the ID of a person who logged in.
-    void twoAccountsOfAPersonAreUnited()
+    void duplicateAccountsAreMergedAtLogin()
     {
         const QString user = userOf(logIn(u"oid-two"_s, u"two"_s));
         broker().sql("UPDATE user_identities SET external_id = NULL");
@@ -331,7 +331,7 @@ private Q_SLOTS:
     }
 
     /// Before SCIM, logins told no other ID than the subject.
-    void whoWasDisabledBeforeScimStaysDisabled()
+    void userDisabledBeforeScimStaysDisabled()
     {
         const auto before = m_fixture->adjust;
         m_fixture->adjust = [](config::ServerConfig &) {};
@@ -344,7 +344,7 @@ private Q_SLOTS:
         QCOMPARE(enabledOf("early"), 0);
     }
 
-    void whoIsDisabledByHandStaysDisabled()
+    void manuallyDisabledUserStaysDisabled()
     {
         const QString id = created(entraUser("oid-bad", "bad"));
         const QString user =
@@ -365,7 +365,7 @@ private Q_SLOTS:
     }
 
     /// A provider deactivates everybody when its SCIM application is removed.
-    void administratorsDecideAfterScim()
+    void adminCanReenableUserAfterScimTokensAreRevoked()
     {
         const QString id = created(entraUser("oid-stays", "stays"));
         const QString user = userOf(logIn(u"oid-stays"_s, u"stays"_s));
@@ -378,7 +378,7 @@ private Q_SLOTS:
         QCOMPARE(errorTextOf(u"oid-stays"_s, u"stays"_s), u"deactivated"_s);
     }
 
-    void addressAloneFindsNoAccount()
+    void matchingEmailAloneDoesNotLinkAccount()
     {
         broker().addUser(u"owner"_s, {u"approver"_s});
         const QByteArray body = R"({"externalId":"oid-thief","userName":"owner@example.org"})";
@@ -408,7 +408,7 @@ private Q_SLOTS:
     }
 
     /// The provider reports the new address of one person before that of another.
-    void addressInUseIsTriedAgain()
+    void emailChangeConflictsUntilAddressIsFree()
     {
         const QString ann = created(entraUser("oid-ann", "ann"));
         const QString bob = created(entraUser("oid-bob", "team"));
@@ -431,7 +431,7 @@ private Q_SLOTS:
         QCOMPARE(enabledOf("team"), 0);
     }
 
-    void grantsByHandStayWithTheirPerson()
+    void externalIdChangeCannotTransferDirectGrants()
     {
         const QString id = created(entraUser("oid-chosen", "chosen"));
         broker().grant(QUuid::fromString(broker().value(
@@ -465,7 +465,7 @@ private Q_SLOTS:
     }
 
     /// Entra ID finds users by their name, also those who have left.
-    void nameOfALeaverOpensNoAccount()
+    void reusedUserNameDoesNotGiveAccessToDeactivatedAccount()
     {
         const QString id = created(entraUser("oid-leaver", "smith"));
         QCOMPARE(logIn(u"oid-leaver"_s, u"smith"_s).status, 200);
@@ -482,7 +482,7 @@ private Q_SLOTS:
     }
 
     /// SCIM can give the user the roles of a group at any time.
-    void onlyAdministratorsCanOpenTheAccount()
+    void onlyAdminsCanSetPasswordOrIdentityOfScimUser()
     {
         (void)created(entraUser("oid-starter", "starter"));
         const QString user =
@@ -498,7 +498,7 @@ private Q_SLOTS:
         }
     }
 
-    void emergencyAccountsAreOutOfReach()
+    void scimCannotChangeEmergencyAccounts()
     {
         const QString id = created(entraUser("oid-911", "emergency"));
         // SCIM has created a second account for the owner of this one.
@@ -526,7 +526,7 @@ private Q_SLOTS:
         m_fixture->restart();
     }
 
-    void lastAdministratorStays()
+    void lastAdministratorCannotBeDeactivatedOrDeleted()
     {
         broker().sql(
             "INSERT INTO user_identities (user_id, issuer, subject, external_id) SELECT id, '" +
@@ -547,7 +547,7 @@ private Q_SLOTS:
             "UPDATE users SET email = 'admin@example.org' WHERE email = 'root@corp.example'");
     }
 
-    void wrongInputIsNamed()
+    void invalidInputReturnsSpecificErrorCode()
     {
         const QString id = created(entraUser("oid-wrong", "wrong"));
         (void)created(entraUser("oid-other", "other"));
@@ -580,7 +580,7 @@ private Q_SLOTS:
         }
     }
 
-    void listHasPages()
+    void listIsPaginated()
     {
         const auto page = [&](const QString &query) {
             return broker().asScim("GET", u"/Users?"_s + query).object();
@@ -636,7 +636,7 @@ private Q_SLOTS:
         QCOMPARE(enabledOf("noether"), 1);
     }
 
-    void twoCallsMakeOneUser()
+    void concurrentCreatesProduceOneUser()
     {
         const std::vector<test::Call> calls(2, {.method = "POST",
                                                 .path = u"/api/v1/scim/v2/Users"_s,

@@ -43,14 +43,14 @@ class TestUpgradedLeavers : public QObject
 
 private Q_SLOTS:
 
-    void onlyLeaversLoseTheirGroups_data()
+    void upgradeRevokesGroupRolesOnlyFromDeprovisionedUsers_data()
     {
         QTest::addColumn<bool>("usesScim");
         QTest::newRow("with SCIM") << true;
         QTest::newRow("after the end of SCIM") << false;
     }
 
-    void onlyLeaversLoseTheirGroups()
+    void upgradeRevokesGroupRolesOnlyFromDeprovisionedUsers()
     {
         QFETCH(const bool, usesScim);
         const QString url = PostgresFixture::ownerUrl(PostgresFixture::instance().freshDatabase());

@@ -120,28 +120,28 @@ class TestSecondFactor : public QObject
 
 private Q_SLOTS:
     void loginNeedsACode();
-    void enablingNamesApiTokens();
+    void enablingListsActiveApiTokens();
     void codeWorksOnce();
     void recoveryCodesWorkOnce();
-    void passwordShowsNothing();
-    void wrongCodesLock();
-    void missingCodesAreNoFailures();
-    void missingCodesNeedNoBudget();
-    void wrongCodesFromManyAddressesLock();
-    void wrongCodesFromAKnownAddressLock();
-    void addressesOfThePasswordAloneAreNew();
+    void wrongPasswordDoesNotRevealSecondFactorOrConsumeCodes();
+    void wrongCodesCauseLockout();
+    void missingCodesDoNotCountTowardLockout();
+    void missingCodesDoNotCountTowardRateLimit();
+    void wrongCodesFromManyAddressesLockOutNewAddresses();
+    void wrongCodesFromKnownAddressLockOutOnlyThatAddress();
+    void addressFromPasswordOnlyLoginCountsAsNew();
     void setUpNeedsPasswordAndCode();
-    void setUpAllowsFiveCodes();
+    void setupIsLockedAfterFiveWrongCodes();
     void setUpEndsOtherLogins();
-    void disabled();
+    void disablingRequiresPasswordAndCode();
     void secretsAreStoredEncrypted();
-    void requiredForEverybody();
-    void requiredForNoOthers();
-    void administratorsReset();
-    void linkingNeedsMoreThanThePassword();
-    void linkingRemovesItWithThePassword();
-    void keyServiceIsAway();
-    void movesToTheCurrentKey();
+    void mandatorySecondFactorBlocksOtherRoutesUntilSetUp();
+    void requirementExemptsApiTokensAndProviderLogins();
+    void administratorsCanResetSecondFactor();
+    void passwordAloneCannotLinkAccountWithSecondFactor();
+    void linkingIdentityRemovesSecondFactor();
+    void keyServiceOutageReturns503ButRecoveryCodesWork();
+    void rewrapMovesTotpSecretsToCurrentKey();
 };
 
 void TestSecondFactor::loginNeedsACode()
@@ -181,7 +181,7 @@ void TestSecondFactor::loginNeedsACode()
 }
 
 /// Somebody who knew only the password may have created one.
-void TestSecondFactor::enablingNamesApiTokens()
+void TestSecondFactor::enablingListsActiveApiTokens()
 {
     BrokerFixture fixture;
     const QByteArray token = fixture.makeToken(u"developer"_s);
@@ -239,7 +239,7 @@ void TestSecondFactor::recoveryCodesWorkOnce()
 }
 
 /// Without the password, nobody learns whether an account has a second factor.
-void TestSecondFactor::passwordShowsNothing()
+void TestSecondFactor::wrongPasswordDoesNotRevealSecondFactorOrConsumeCodes()
 {
     BrokerFixture fixture;
     const Reply before = logIn(fixture, {}, "wrong");
@@ -253,7 +253,7 @@ void TestSecondFactor::passwordShowsNothing()
     QCOMPARE(logIn(fixture, enabled.recoveryCodes.first()).status, 200);
 }
 
-void TestSecondFactor::wrongCodesLock()
+void TestSecondFactor::wrongCodesCauseLockout()
 {
     BrokerFixture fixture;
     const Enabled enabled = enable(fixture);
@@ -266,7 +266,7 @@ void TestSecondFactor::wrongCodesLock()
 }
 
 /// Programs send the password alone first, to learn whether they need a code.
-void TestSecondFactor::missingCodesAreNoFailures()
+void TestSecondFactor::missingCodesDoNotCountTowardLockout()
 {
     BrokerFixture fixture;
     const Enabled enabled = enable(fixture);
@@ -280,7 +280,7 @@ void TestSecondFactor::missingCodesAreNoFailures()
 }
 
 /// Many colleagues can share one address.
-void TestSecondFactor::missingCodesNeedNoBudget()
+void TestSecondFactor::missingCodesDoNotCountTowardRateLimit()
 {
     BrokerFixture fixture([](config::ServerConfig &config) { config.loginsPerMinute = 2; });
     const Enabled enabled = enable(fixture);
@@ -293,7 +293,7 @@ void TestSecondFactor::missingCodesNeedNoBudget()
 }
 
 /// Somebody who knows the password can change the address with each guess.
-void TestSecondFactor::wrongCodesFromManyAddressesLock()
+void TestSecondFactor::wrongCodesFromManyAddressesLockOutNewAddresses()
 {
     BrokerFixture fixture(behindAProxy);
     const Enabled enabled = enable(fixture);
@@ -317,7 +317,7 @@ void TestSecondFactor::wrongCodesFromManyAddressesLock()
 }
 
 /// The owner may share this address with the thief of the password.
-void TestSecondFactor::wrongCodesFromAKnownAddressLock()
+void TestSecondFactor::wrongCodesFromKnownAddressLockOutOnlyThatAddress()
 {
     BrokerFixture fixture(behindAProxy);
     const Enabled enabled = enable(fixture);
@@ -339,7 +339,7 @@ void TestSecondFactor::wrongCodesFromAKnownAddressLock()
 }
 
 /// Otherwise a thief could prepare many addresses, and guess codes from each of them later.
-void TestSecondFactor::addressesOfThePasswordAloneAreNew()
+void TestSecondFactor::addressFromPasswordOnlyLoginCountsAsNew()
 {
     BrokerFixture fixture(behindAProxy);
     const QByteArray thief = "192.0.2.1";
@@ -390,7 +390,7 @@ void TestSecondFactor::setUpNeedsPasswordAndCode()
 }
 
 /// Otherwise a stolen session could enable a second factor that its owner has begun and given up.
-void TestSecondFactor::setUpAllowsFiveCodes()
+void TestSecondFactor::setupIsLockedAfterFiveWrongCodes()
 {
     BrokerFixture fixture;
     const QString developer = u"developer"_s;
@@ -430,7 +430,7 @@ void TestSecondFactor::setUpEndsOtherLogins()
              u"1"_s);
 }
 
-void TestSecondFactor::disabled()
+void TestSecondFactor::disablingRequiresPasswordAndCode()
 {
     BrokerFixture fixture;
     const QString developer = u"developer"_s;
@@ -478,7 +478,7 @@ void TestSecondFactor::secretsAreStoredEncrypted()
     QCOMPARE(logIn(fixture, app.code(1), BrokerFixture::password, {}, "approver").status, 500);
 }
 
-void TestSecondFactor::requiredForEverybody()
+void TestSecondFactor::mandatorySecondFactorBlocksOtherRoutesUntilSetUp()
 {
     BrokerFixture fixture(requiredForAll);
     const QString developer = u"developer"_s;
@@ -518,7 +518,7 @@ void TestSecondFactor::requiredForEverybody()
 }
 
 /// API tokens and people who log in with the identity provider.
-void TestSecondFactor::requiredForNoOthers()
+void TestSecondFactor::requirementExemptsApiTokensAndProviderLogins()
 {
     ProviderFixture fixture;
     const QByteArray token = fixture.broker().makeToken(u"developer"_s);
@@ -541,7 +541,7 @@ void TestSecondFactor::requiredForNoOthers()
     QCOMPARE(begun.error(), u"wrong_state"_s);
 }
 
-void TestSecondFactor::administratorsReset()
+void TestSecondFactor::administratorsCanResetSecondFactor()
 {
     BrokerFixture fixture;
     fixture.sql("INSERT INTO roles (name, permissions) VALUES ('helpdesk', '[\"user.edit\"]')");
@@ -581,7 +581,7 @@ void TestSecondFactor::administratorsReset()
 }
 
 /// Otherwise a stolen password and any account at the provider would get around the second factor.
-void TestSecondFactor::linkingNeedsMoreThanThePassword()
+void TestSecondFactor::passwordAloneCannotLinkAccountWithSecondFactor()
 {
     ProviderFixture fixture;
     enable(fixture.broker());
@@ -597,7 +597,7 @@ void TestSecondFactor::linkingNeedsMoreThanThePassword()
 }
 
 /// Otherwise its owner could neither disable it nor use it.
-void TestSecondFactor::linkingRemovesItWithThePassword()
+void TestSecondFactor::linkingIdentityRemovesSecondFactor()
 {
     ProviderFixture fixture;
     BrokerFixture &broker = fixture.broker();
@@ -612,7 +612,7 @@ void TestSecondFactor::linkingRemovesItWithThePassword()
     QCOMPARE(broker.count("totp_secrets") + broker.count("recovery_codes"), 0);
 }
 
-void TestSecondFactor::keyServiceIsAway()
+void TestSecondFactor::keyServiceOutageReturns503ButRecoveryCodesWork()
 {
     FakeVault vault;
     BrokerFixture fixture([&](config::ServerConfig &config) {
@@ -635,7 +635,7 @@ void TestSecondFactor::keyServiceIsAway()
     QCOMPARE(logIn(fixture, enabled.app.code()).status, 200);
 }
 
-void TestSecondFactor::movesToTheCurrentKey()
+void TestSecondFactor::rewrapMovesTotpSecretsToCurrentKey()
 {
     FakeVault vault;
     BrokerFixture fixture([&](config::ServerConfig &config) {

@@ -16,7 +16,7 @@ class TestSecondFactorRules : public QObject
 
 private Q_SLOTS:
 
-    void typedCodes_data()
+    void typedCodesAreNormalizedOrRejected_data()
     {
         QTest::addColumn<QString>("typed");
         QTest::addColumn<QString>("code");
@@ -43,7 +43,7 @@ private Q_SLOTS:
         QTest::newRow("another alphabet") << u"7К3М-2PQX-W9FT-0HBD"_s << QString() << false;
     }
 
-    void typedCodes()
+    void typedCodesAreNormalizedOrRejected()
     {
         QFETCH(QString, typed);
         QFETCH(QString, code);
@@ -68,7 +68,7 @@ private Q_SLOTS:
         QVERIFY(domain::secondFactorCodeFrom(code).value().isRecovery);
     }
 
-    void appsReadTheUrl()
+    void otpauthUrlEncodesIssuerAccountAndSecret()
     {
         const SecretBytes url =
             domain::otpauthUrl(u"Secret Broker (broker.example.org)"_s, u"a&b+c@example.org"_s,

@@ -102,19 +102,19 @@ class TestSecurityKeys : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void keyGivesACode();
-    void windowsHelloGivesACode();
-    void othersDoNot();
+    void registeredKeyProducesLoginCode();
+    void windowsHelloRsaKeyProducesLoginCode();
+    void wrongOriginHostOrChallengeIsRejected();
     void copiedKeyIsRefused();
     void attemptsAreLimited();
     void addingNeedsPasswordAndCode();
-    void endWithTheSecondFactor();
-    void needAPublicUrl();
-    void inABrowser();
+    void disablingSecondFactorInvalidatesKeys();
+    void securityKeysRequirePublicUrl();
+    void keyRegistrationAndLoginWorkInBrowser();
     void databaseFailuresAreReported();
 };
 
-void TestSecurityKeys::keyGivesACode()
+void TestSecurityKeys::registeredKeyProducesLoginCode()
 {
     BrokerFixture fixture(withAPublicUrl);
     const QStringList codes = enable(fixture);
@@ -150,7 +150,7 @@ void TestSecurityKeys::keyGivesACode()
 }
 
 /// It has RSA keys only.
-void TestSecurityKeys::windowsHelloGivesACode()
+void TestSecurityKeys::windowsHelloRsaKeyProducesLoginCode()
 {
     BrokerFixture fixture(withAPublicUrl);
     const SoftSecurityKey key(site, siteHost, SoftSecurityKey::Algorithm::Rsa);
@@ -165,7 +165,7 @@ void TestSecurityKeys::windowsHelloGivesACode()
              u"invalid_credentials"_s);
 }
 
-void TestSecurityKeys::othersDoNot()
+void TestSecurityKeys::wrongOriginHostOrChallengeIsRejected()
 {
     BrokerFixture fixture(withAPublicUrl);
     const QStringList codes = enable(fixture);
@@ -261,7 +261,7 @@ void TestSecurityKeys::addingNeedsPasswordAndCode()
     QCOMPARE(fixture.post(beginPath, developer, wrong).error(), u"locked_out"_s);
 }
 
-void TestSecurityKeys::endWithTheSecondFactor()
+void TestSecurityKeys::disablingSecondFactorInvalidatesKeys()
 {
     BrokerFixture fixture(withAPublicUrl);
     const QStringList codes = enable(fixture);
@@ -285,7 +285,7 @@ void TestSecurityKeys::endWithTheSecondFactor()
              u"wrong_state"_s);
 }
 
-void TestSecurityKeys::needAPublicUrl()
+void TestSecurityKeys::securityKeysRequirePublicUrl()
 {
     BrokerFixture fixture;
     const QStringList codes = enable(fixture);
@@ -295,7 +295,7 @@ void TestSecurityKeys::needAPublicUrl()
 }
 
 /// Browsers allow security keys on localhost without TLS.
-void TestSecurityKeys::inABrowser()
+void TestSecurityKeys::keyRegistrationAndLoginWorkInBrowser()
 {
     const quint16 port = freePort();
     const QString here = u"http://localhost:%1"_s.arg(port);

@@ -116,7 +116,7 @@ private Q_SLOTS:
         QCOMPARE(bench.broker.count("api_tokens"), 1);
     }
 
-    void aRestoreEndsTheLoginButNoApiToken()
+    void restoreEndsPipelineLoginsButKeepsApiTokens()
     {
         Bench bench(m_issuer);
         QCOMPARE(bench.add().status, 201);
@@ -130,7 +130,7 @@ private Q_SLOTS:
         QCOMPARE(bench.as(bench.logIn(), "GET", me).status, 200);
     }
 
-    void refusalsLookAlikeAndTheTrailSaysWhy()
+    void rejectionsAreIdenticalAndAuditRecordsReason()
     {
         Bench bench(m_issuer);
         QCOMPARE(bench
@@ -175,7 +175,7 @@ private Q_SLOTS:
         QCOMPARE(bench.broker.count("api_tokens"), 0);
     }
 
-    void onlyATrustOfBeforeAcceptsOutsiders()
+    void onlyLegacyTrustAcceptsOutsiderEventsByDefault()
     {
         Bench bench(m_issuer);
         QCOMPARE(bench.add().status, 201);
@@ -190,7 +190,7 @@ private Q_SLOTS:
         QCOMPARE(bench.logInWith(token).status, 200);
     }
 
-    void issuerNeedsNoPagesForPeople()
+    void issuerWithoutBrowserLoginEndpointIsAccepted()
     {
         const test::ScriptedHttpServer cluster([&](const test::ScriptedRequest &request) {
             const QString own = u"http://"_s + QString::fromLatin1(request.header("host"));
@@ -207,7 +207,7 @@ private Q_SLOTS:
                  qPrintable(bench.lastRefusal()));
     }
 
-    void trailNamesATrustWhoseIssuerHasAnotherSlash()
+    void auditNamesTrustWhoseIssuerDiffersByTrailingSlash()
     {
         Bench bench(m_issuer);
         const QString typed = m_issuer.issuer() + u'/';
@@ -219,7 +219,7 @@ private Q_SLOTS:
                  qPrintable(refusal));
     }
 
-    void keysMustBeAbleToVerify()
+    void keySetMustContainUsableVerificationKey()
     {
         Bench bench(m_issuer);
         const auto addWith = [&](const QJsonArray &keys) {
@@ -243,7 +243,7 @@ private Q_SLOTS:
         }
     }
 
-    void creatorNeedsThePermissionsThatTheTrustKeeps()
+    void creatorMustHaveAllPermissionsOfTrust()
     {
         Bench bench(m_issuer, u"admin"_s);
         QCOMPARE(bench.broker
@@ -300,7 +300,7 @@ private Q_SLOTS:
         QCOMPARE(issuer.callsOf("/keys"), 2);
     }
 
-    void privateIssuerNeedsItsKeysOrTheOperator()
+    void privateIssuerNeedsStaticKeysOrOutboundAllowlist()
     {
         test::PipelineIssuer issuer;
         Bench bench(issuer, u"developer"_s,
@@ -320,7 +320,7 @@ private Q_SLOTS:
         QCOMPARE(issuer.callsOf("/"), 0);
     }
 
-    void loginsEndOnEveryServer_data()
+    void removingTrustEndsItsLoginsOnAllServers_data()
     {
         QTest::addColumn<QByteArray>("method");
         QTest::addColumn<QString>("path");
@@ -329,7 +329,7 @@ private Q_SLOTS:
         QTest::newRow("disable") << "PUT"_ba << u"/enabled"_s;
     }
 
-    void loginsEndOnEveryServer()
+    void removingTrustEndsItsLoginsOnAllServers()
     {
         QFETCH(QByteArray, method);
         QFETCH(QString, path);
@@ -353,7 +353,7 @@ private Q_SLOTS:
         QVERIFY(bench.logIn().isEmpty());
     }
 
-    void noLoginOutlastsADeletionAtTheSameTime()
+    void concurrentLoginDoesNotSurviveTrustDeletion()
     {
         Bench bench(m_issuer);
         const test::Call login{.method = "POST",
@@ -372,7 +372,7 @@ private Q_SLOTS:
         }
     }
 
-    void trustKeepsThePermissionsOfItsMoment()
+    void trustDoesNotGainPermissionsGrantedLater()
     {
         Bench bench(m_issuer);
         QCOMPARE(bench.add().status, 201);
@@ -385,7 +385,7 @@ private Q_SLOTS:
         QCOMPARE(bench.as(login, "GET", u"/api/v1/secrets"_s).status, 403);
     }
 
-    void loginCreatesNoLastingAccess()
+    void pipelineLoginCannotCreateCredentialsOrGrants()
     {
         Bench bench(m_issuer, u"admin"_s);
         QCOMPARE(bench.add({{u"permissions"_s, QJsonArray{u"agent.mint"_s}}}).status, 422);
@@ -401,7 +401,7 @@ private Q_SLOTS:
         QCOMPARE(bench.as(login, "DELETE", bench.account + u"/tokens"_s).status, 403);
     }
 
-    void creationIsGuardedLikeAToken()
+    void trustCreationHasSameChecksAsTokenCreation()
     {
         Bench bench(m_issuer, u"developer"_s, [](config::ServerConfig &config) {
             forPipelines(config);
@@ -436,7 +436,7 @@ private Q_SLOTS:
         QCOMPARE(bench.add().error(), u"fresh_login_required"_s);
     }
 
-    void serverWithoutAnAddressHasNoTrusts()
+    void trustsRequirePublicUrl()
     {
         Bench bench(m_issuer, u"developer"_s, {});
         QVERIFY(bench.add().body.contains("SB_PUBLIC_URL"));
@@ -444,7 +444,7 @@ private Q_SLOTS:
         QVERIFY(bench.lastRefusal().contains(u"SB_PUBLIC_URL"));
     }
 
-    void approversSeeTheRun()
+    void requestShowsPipelineRunToApprovers()
     {
         Bench bench(m_issuer);
         QCOMPARE(bench.add().status, 201);

@@ -154,7 +154,7 @@ private Q_SLOTS:
         QVERIFY2(reason.contains(refusal), qPrintable(reason));
     }
 
-    void eventsOfOutsidersMustBeNamed()
+    void outsiderTriggeredEventsMustBeAllowedExplicitly()
     {
         const auto accepts = [](const QByteArray &claims, const QByteArray &event) {
             const QJsonObject token =
@@ -193,7 +193,7 @@ private Q_SLOTS:
         QVERIFY(!api::isOpenToOutsiders(domain::checkTrust(trust).value()));
     }
 
-    void approversReadWhoStartedTheRun()
+    void pipelineTextDescribesRunAndWhoStartedIt()
     {
         const auto textOf = [](const QByteArray &token) {
             return domain::pipelineText(domain::pipelineRunOf(trustWith("{}"), objectOf(token)));

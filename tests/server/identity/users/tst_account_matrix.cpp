@@ -119,7 +119,7 @@ class TestAccountMatrix : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void nobodyGetsIntoStrongerAccounts();
+    void noRouteAllowsTakeoverOfMorePrivilegedAccount();
 
 private:
     void prepare(const http::Route &route);
@@ -216,7 +216,7 @@ void TestAccountMatrix::checkRoute(const http::Route &route)
     QVERIFY2(allowed > 0, titleOf(route).constData());
 }
 
-void TestAccountMatrix::nobodyGetsIntoStrongerAccounts()
+void TestAccountMatrix::noRouteAllowsTakeoverOfMorePrivilegedAccount()
 {
     for (const QString &permission : model::allPermissions()) {
         m_broker.sql("INSERT INTO roles (name, permissions) VALUES ('" + permission.toLatin1() +

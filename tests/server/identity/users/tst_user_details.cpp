@@ -57,16 +57,16 @@ class TestUserDetails : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void afterAMarriage();
-    void refusals();
-    void anAddressBecomesFree();
-    void ownAddressNeedsAFreshLogin();
-    void theProviderKnowsBetter();
-    void accountsForEmergenciesStayReachable();
-    void erasingLeavesOnlyHistory();
+    void emailAndDisplayNameCanBeChanged();
+    void invalidOrEscalatingEditsAreRejected();
+    void emailCanBeReusedAfterDisabledUserIsRenamed();
+    void changingOwnEmailRequiresFreshLogin();
+    void emailOfLinkedUserIsEditableOnlyWhenDisabled();
+    void emergencyAccountEmailMustStayInPasswordLoginList();
+    void erasingReplacesNameAndEmailExceptInHistory();
 };
 
-void TestUserDetails::afterAMarriage()
+void TestUserDetails::emailAndDisplayNameCanBeChanged()
 {
     BrokerFixture fixture;
     const QUuid user = fixture.idOf(u"developer"_s);
@@ -96,7 +96,7 @@ void TestUserDetails::afterAMarriage()
     QCOMPARE(fixture.count("audit_events WHERE action = 'user.update'"), 2);
 }
 
-void TestUserDetails::refusals()
+void TestUserDetails::invalidOrEscalatingEditsAreRejected()
 {
     BrokerFixture fixture;
     const QUuid user = fixture.idOf(u"developer"_s);
@@ -124,7 +124,7 @@ void TestUserDetails::refusals()
 }
 
 /// A new colleague gets the address of somebody who has left.
-void TestUserDetails::anAddressBecomesFree()
+void TestUserDetails::emailCanBeReusedAfterDisabledUserIsRenamed()
 {
     BrokerFixture fixture;
     const QByteArray colleague = R"({"email":"developer@example.org"})";
@@ -142,7 +142,7 @@ void TestUserDetails::anAddressBecomesFree()
              0);
 }
 
-void TestUserDetails::ownAddressNeedsAFreshLogin()
+void TestUserDetails::changingOwnEmailRequiresFreshLogin()
 {
     BrokerFixture fixture;
     const QUuid admin = fixture.idOf(u"admin"_s);
@@ -160,7 +160,7 @@ void TestUserDetails::ownAddressNeedsAFreshLogin()
 }
 
 /// The next login would undo the change.
-void TestUserDetails::theProviderKnowsBetter()
+void TestUserDetails::emailOfLinkedUserIsEditableOnlyWhenDisabled()
 {
     ProviderFixture fixture;
     BrokerFixture &broker = fixture.broker();
@@ -178,7 +178,7 @@ void TestUserDetails::theProviderKnowsBetter()
     QCOMPARE(edit(broker, u"admin"_s, user, address).status, 204);
 }
 
-void TestUserDetails::accountsForEmergenciesStayReachable()
+void TestUserDetails::emergencyAccountEmailMustStayInPasswordLoginList()
 {
     BrokerFixture fixture([](config::ServerConfig &config) {
         config.passwordLoginOnlyFor = QStringList{u"admin@example.org"_s, u"nobody@example.org"_s,
@@ -194,7 +194,7 @@ void TestUserDetails::accountsForEmergenciesStayReachable()
     QVERIFY(eraseName(fixture, user).body.contains("SB_PASSWORD_LOGIN_USERS"));
 }
 
-void TestUserDetails::erasingLeavesOnlyHistory()
+void TestUserDetails::erasingReplacesNameAndEmailExceptInHistory()
 {
     BrokerFixture fixture;
     const QUuid user = fixture.idOf(u"nobody"_s);

@@ -44,23 +44,23 @@ class TestUserRoutes : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void createWithMadePassword();
+    void createReturnsGeneratedPasswordOnce();
     void createWithGivenPassword();
     void createServiceAccount();
-    void createIsRefused();
-    void createdOnce();
-    void list();
-    void disableAndEnable();
-    void enablingNeedsTheSameRights();
-    void disableServiceAccount();
-    void lastAdminStays();
-    void reportedPermissionsMatchWhatGatesAllow();
-    void setPassword();
-    void setPasswordIsRefused();
-    void unlock();
+    void invalidOrDuplicateUserIsRejected();
+    void repeatedIdempotencyKeyReturnsAlreadyDone();
+    void listIsPaginatedAndShowsAccountStatus();
+    void disablingEndsAccessAndEnablingAllowsNewLogin();
+    void enablingUserRequiresAllOfTheirPermissions();
+    void disablingServiceAccountRevokesItsTokens();
+    void lastAdministratorCannotBeDisabled();
+    void reportedPermissionsMatchRouteAuthorization();
+    void passwordResetEndsSessionsAndRevokesTokens();
+    void invalidOrEscalatingPasswordResetIsRejected();
+    void unlockLetsLockedOutUserLogIn();
 };
 
-void TestUserRoutes::createWithMadePassword()
+void TestUserRoutes::createReturnsGeneratedPasswordOnce()
 {
     BrokerFixture fixture;
     const Reply made = fixture.post(usersPath, u"admin"_s,
@@ -131,7 +131,7 @@ void TestUserRoutes::createServiceAccount()
     QCOMPARE(loginWith(fixture, "ci@example.org", newPassword).error(), u"invalid_credentials"_s);
 }
 
-void TestUserRoutes::createIsRefused()
+void TestUserRoutes::invalidOrDuplicateUserIsRejected()
 {
     BrokerFixture fixture;
     const auto refused = [&](const QByteArray &body, int status, const QString &code,
@@ -158,7 +158,7 @@ void TestUserRoutes::createIsRefused()
     QCOMPARE(fixture.count("users"), 5);
 }
 
-void TestUserRoutes::createdOnce()
+void TestUserRoutes::repeatedIdempotencyKeyReturnsAlreadyDone()
 {
     BrokerFixture fixture;
     const client::HttpHeaders key{{"Idempotency-Key"_ba, "user-1"_ba}};
@@ -173,7 +173,7 @@ void TestUserRoutes::createdOnce()
     QCOMPARE(fixture.count("idempotency_keys k WHERE k::text LIKE '%" + password + "%'"), 0);
 }
 
-void TestUserRoutes::list()
+void TestUserRoutes::listIsPaginatedAndShowsAccountStatus()
 {
     BrokerFixture fixture;
     fixture.tokenOf(u"admin"_s);
@@ -204,7 +204,7 @@ void TestUserRoutes::list()
     QCOMPARE(fixture.get(usersPath, u"approver"_s).error(), u"missing_permission"_s);
 }
 
-void TestUserRoutes::disableAndEnable()
+void TestUserRoutes::disablingEndsAccessAndEnablingAllowsNewLogin()
 {
     BrokerFixture fixture;
     const QUuid user = fixture.idOf(u"developer"_s);
@@ -243,7 +243,7 @@ void TestUserRoutes::disableAndEnable()
 }
 
 /// An administrator's old account was disabled, but she still knows its password.
-void TestUserRoutes::enablingNeedsTheSameRights()
+void TestUserRoutes::enablingUserRequiresAllOfTheirPermissions()
 {
     BrokerFixture fixture;
     fixture.sql("INSERT INTO roles (name, permissions) VALUES ('users', '[\"user.edit\"]')");
@@ -262,7 +262,7 @@ void TestUserRoutes::enablingNeedsTheSameRights()
     QCOMPARE(set(fixture.idOf(u"nobody"_s), "true").status, 204);
 }
 
-void TestUserRoutes::disableServiceAccount()
+void TestUserRoutes::disablingServiceAccountRevokesItsTokens()
 {
     BrokerFixture fixture;
     const QUuid robot = fixture.addServiceAccount(u"robot"_s);
@@ -293,7 +293,7 @@ void TestUserRoutes::disableServiceAccount()
 }
 
 /// The console offers actions based on these permissions.
-void TestUserRoutes::reportedPermissionsMatchWhatGatesAllow()
+void TestUserRoutes::reportedPermissionsMatchRouteAuthorization()
 {
     BrokerFixture fixture;
     const QUuid scoped = fixture.addUser(u"scoped"_s, {});
@@ -310,7 +310,7 @@ void TestUserRoutes::reportedPermissionsMatchWhatGatesAllow()
                 .contains(u"audit.read"_s));
 }
 
-void TestUserRoutes::lastAdminStays()
+void TestUserRoutes::lastAdministratorCannotBeDisabled()
 {
     BrokerFixture fixture;
     fixture.sql("INSERT INTO roles (name, permissions) VALUES ('users', '[\"user.edit\"]')");
@@ -326,7 +326,7 @@ void TestUserRoutes::lastAdminStays()
     QCOMPARE(fixture.call("PUT", path, u"helper"_s, R"({"enabled":false})").status, 204);
 }
 
-void TestUserRoutes::setPassword()
+void TestUserRoutes::passwordResetEndsSessionsAndRevokesTokens()
 {
     BrokerFixture fixture;
     const QUuid user = fixture.idOf(u"developer"_s);
@@ -352,7 +352,7 @@ void TestUserRoutes::setPassword()
     QCOMPARE(fixture.count("audit_events a WHERE a::text LIKE '%different%'"), 0);
 }
 
-void TestUserRoutes::setPasswordIsRefused()
+void TestUserRoutes::invalidOrEscalatingPasswordResetIsRejected()
 {
     BrokerFixture fixture;
     fixture.sql("INSERT INTO roles (name, permissions) VALUES "
@@ -395,7 +395,7 @@ void TestUserRoutes::setPasswordIsRefused()
     QCOMPARE(fixture.count("audit_events WHERE action = 'user.set_password'"), 1);
 }
 
-void TestUserRoutes::unlock()
+void TestUserRoutes::unlockLetsLockedOutUserLogIn()
 {
     BrokerFixture fixture;
     for (int wrong = 0; wrong < 6; ++wrong)

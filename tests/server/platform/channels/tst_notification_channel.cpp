@@ -12,7 +12,7 @@ class TestNotificationChannel : public QObject
 
 private Q_SLOTS:
 
-    void reads_data()
+    void parsesAndRedactsValidChannels_data()
     {
         QTest::addColumn<QString>("text");
         QTest::addColumn<QString>("kind");
@@ -38,7 +38,7 @@ private Q_SLOTS:
             row(u"email:"_s + people, u"email"_s, people, u"email:"_s + people);
     }
 
-    void reads()
+    void parsesAndRedactsValidChannels()
     {
         QFETCH(const QString, text);
         QFETCH(const QString, kind);
@@ -56,7 +56,7 @@ private Q_SLOTS:
         QVERIFY(notificationChannelFrom(textOf(*channel), u"/c"_s).value() == *channel);
     }
 
-    void refuses_data()
+    void rejectsMalformedChannels_data()
     {
         QTest::addColumn<QString>("text");
         for (const QString &text : {u""_s,
@@ -90,7 +90,7 @@ private Q_SLOTS:
         QTest::newRow("long") << u"webhook:https://a.example/"_s + QString(2000, u'x');
     }
 
-    void refuses()
+    void rejectsMalformedChannels()
     {
         QFETCH(const QString, text);
         const auto channel = notificationChannelFrom(text, u"/c"_s);
@@ -99,7 +99,7 @@ private Q_SLOTS:
         QCOMPARE(channel.error().details.at(0).pointer, u"/c"_s);
     }
 
-    void whatCannotBeServedIsNamed()
+    void warnsAboutChannelsMissingServerSettings()
     {
         const QStringList channels{u"webhook:https://a.example/secret-path"_s,
                                    u"slack:https://a.example/x"_s, u"email:requester"_s};
@@ -112,7 +112,7 @@ private Q_SLOTS:
                                    u"SB_SMTP_URL is set on the server."_s});
     }
 
-    void lists()
+    void listRejectsInvalidEntriesOrMoreThanTwenty()
     {
         const QString one = u"email:a@b.example"_s;
         const auto none = notificationChannelsFrom({}, u"/n"_s);

@@ -65,7 +65,7 @@ private Q_SLOTS:
         QTEST(identity.holdsSomewhere(u"p"_s), "somewhere");
     }
 
-    void namesTheActor_data()
+    void formatsActorStringForEachIdentityKind_data()
     {
         QTest::addColumn<int>("kind");
         QTest::addColumn<QString>("actor");
@@ -77,7 +77,7 @@ private Q_SLOTS:
         QTest::newRow("system") << int(IdentityKind::System) << u"system"_s;
     }
 
-    void namesTheActor()
+    void formatsActorStringForEachIdentityKind()
     {
         QFETCH(int, kind);
         const Caller identity{.kind = IdentityKind(kind),

@@ -16,7 +16,7 @@ private Q_SLOTS:
     /// The systemd unit's MemoryDenyWriteExecute has the same effect.
     void initTestCase() { qputenv("QT_ENABLE_REGEXP_JIT", "0"); }
 
-    void judgesEmails_data()
+    void validatesAndNormalizesEmails_data()
     {
         QTest::addColumn<QString>("text");
         QTest::addColumn<QString>("kept");
@@ -60,7 +60,7 @@ private Q_SLOTS:
         bad("no-break space", u"a\u00a0b@x.y"_s);
     }
 
-    void judgesEmails()
+    void validatesAndNormalizesEmails()
     {
         QFETCH(QString, text);
         QFETCH(QString, kept);
@@ -75,14 +75,14 @@ private Q_SLOTS:
         QCOMPARE(checked.error().details.at(0).pointer, u"/email"_s);
     }
 
-    void colonsCostNoMoreThanLetters()
+    void manyColonsDoNotSlowDownValidation()
     {
         const QString colons = QString(8000, u':') + u']';
         QCOMPARE_LT(sb::test::relativeCost(colons, sb::api::validateTypedAddress), 20);
         QVERIFY(sb::api::validateTypedAddress(colons).contains(u"at most 254 characters"_s));
     }
 
-    void spacesInAListCostNoMoreThanLetters()
+    void manySpacesDoNotSlowDownListSplitting()
     {
         const QString spaces = u'a' + QString(8000, u' ') + u'b';
         QCOMPARE_LT(sb::test::relativeCost(spaces, sb::api::addressesIn), 20);
@@ -96,7 +96,7 @@ private Q_SLOTS:
         QCOMPARE(sb::api::addressesIn(u"ada@example.org, "_s.repeated(5000)).size(), 5000);
     }
 
-    void knowsWhatMailServersTake()
+    void convertsAddressToSmtpMailboxOrRejectsIt()
     {
         QCOMPARE(mailboxOf(u"ada+x@example.org"_s), u"ada+x@example.org"_s);
         QCOMPARE(mailboxOf(u"ada@b\u00fccher.example"_s), u"ada@xn--bcher-kva.example"_s);

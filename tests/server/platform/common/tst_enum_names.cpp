@@ -35,7 +35,7 @@ class TestEnumNames : public QObject
 
 private Q_SLOTS:
 
-    void everyEnumeratorHasItsOwnWord()
+    void everyEnumeratorRoundTripsThroughItsName()
     {
         QVERIFY(roundTrips<RequestType>(QStringList{u"patch"_s, u"read"_s}, &api::fromName));
         QVERIFY(roundTrips<RequestStatus>(QStringList{u"pending"_s, u"approved"_s, u"rejected"_s,

@@ -11,7 +11,7 @@ class TestFailureReason : public QObject
 
 private Q_SLOTS:
 
-    void sanitises_data()
+    void stripsControlCharactersAndTruncates_data()
     {
         QTest::addColumn<QString>("text");
         QTest::addColumn<QString>("kept");
@@ -32,7 +32,7 @@ private Q_SLOTS:
         row("leading blanks cost nothing", QString(600, u' ') + u"x"_s, u"x"_s);
     }
 
-    void sanitises()
+    void stripsControlCharactersAndTruncates()
     {
         QFETCH(QString, text);
         QTEST(failureReason(text), "kept");

@@ -23,14 +23,14 @@ class TestKeyPage : public QObject
 
 private Q_SLOTS:
 
-    void comesBack_data()
+    void sortKeysRoundTripThroughCursor_data()
     {
         QTest::addColumn<QString>("name");
         for (const QString &name : {u"plain"_s, u""_s, u"支払い 🔑 \"quoted\" \\ / ?"_s})
             QTest::newRow(qPrintable(name)) << name;
     }
 
-    void comesBack()
+    void sortKeysRoundTripThroughCursor()
     {
         QFETCH(const QString, name);
         const QStringList keys{name, u"-7"_s, anId};
@@ -41,7 +41,7 @@ private Q_SLOTS:
                  std::optional(keys));
     }
 
-    void refuses_data()
+    void rejectsMalformedCursor_data()
     {
         QTest::addColumn<QString>("text");
         QTest::newRow("empty") << u""_s;
@@ -58,7 +58,7 @@ private Q_SLOTS:
         QTest::newRow("null character") << encodeSortKeys({u"a"_s + QChar(0), u"1"_s, anId});
     }
 
-    void refuses()
+    void rejectsMalformedCursor()
     {
         QFETCH(const QString, text);
         QVERIFY(!decodeSortKeys(text, {KeyKind::Text, KeyKind::Integer, KeyKind::Uuid}));

@@ -29,7 +29,7 @@ class TestLocation : public QObject
 
 private Q_SLOTS:
 
-    void judgesPaths_data()
+    void validatesPaths_data()
     {
         QTest::addColumn<QString>("path");
         QTest::addColumn<bool>("valid");
@@ -62,7 +62,7 @@ private Q_SLOTS:
         pathRow("too long in bytes", QString(400, QChar(0x30a2)), false);
     }
 
-    void judgesPaths()
+    void validatesPaths()
     {
         QFETCH(QString, path);
         QFETCH(bool, valid);
@@ -88,7 +88,7 @@ private Q_SLOTS:
         QCOMPARE(pointersOf(prefix.error()), QStringList{u"/target_provider_config/kvPrefix"_s});
     }
 
-    void signsOfAddressesAreRefusedOnlyInMounts()
+    void urlSpecialCharactersAreRejectedOnlyInMounts()
     {
         for (const QString &path : {u"100%"_s, u"why?"_s, u"no#1"_s, u"back\\slash"_s}) {
             const auto location = locationOf({.providerType = u"vault"_s,
@@ -102,7 +102,7 @@ private Q_SLOTS:
     }
 
     /// Names in AWS often begin with a slash.
-    void rootedNamesOfAws()
+    void awsNamesMayStartWithSlash()
     {
         const auto refOf = [](const QString &ref, const QString &provider = u"aws-sm"_s) {
             const auto location = locationOf({.providerType = provider, .secretRef = ref});
@@ -129,7 +129,7 @@ private Q_SLOTS:
         QVERIFY(locationOf({.providerType = u"file"_s, .secretRef = u"arn:x"_s}));
     }
 
-    void judgesOptions_data()
+    void validatesProviderOptions_data()
     {
         QTest::addColumn<QString>("type");
         QTest::addColumn<QJsonObject>("config");
@@ -194,7 +194,7 @@ private Q_SLOTS:
         }
     }
 
-    void judgesOptions()
+    void validatesProviderOptions()
     {
         QFETCH(QString, type);
         QFETCH(QJsonObject, config);
@@ -206,7 +206,7 @@ private Q_SLOTS:
             QCOMPARE(pointersOf(location.error()), pointers);
     }
 
-    void knowsProviderTypes_data()
+    void acceptsOnlyKnownProviderTypes_data()
     {
         QTest::addColumn<QString>("type");
         QTest::addColumn<bool>("known");
@@ -216,7 +216,7 @@ private Q_SLOTS:
             QTest::addRow("'%s'", type) << QString::fromLatin1(type) << false;
     }
 
-    void knowsProviderTypes()
+    void acceptsOnlyKnownProviderTypes()
     {
         QFETCH(QString, type);
         QFETCH(bool, known);
@@ -229,7 +229,7 @@ private Q_SLOTS:
         QCOMPARE(locationOf({.providerType = type, .secretRef = u"app"_s}).has_value(), known);
     }
 
-    void judgesClusters_data()
+    void validatesClusterNames_data()
     {
         QTest::addColumn<QString>("cluster");
         QTest::addColumn<bool>("valid");
@@ -241,7 +241,7 @@ private Q_SLOTS:
         QTest::newRow("separator") << u"a\u001fb"_s << false;
     }
 
-    void judgesClusters()
+    void validatesClusterNames()
     {
         QFETCH(QString, cluster);
         QFETCH(bool, valid);
@@ -254,7 +254,7 @@ private Q_SLOTS:
             QCOMPARE(pointersOf(location.error()), QStringList{u"/cluster_name"_s});
     }
 
-    void reportsAllFaultsAtOnce()
+    void reportsAllErrorsAtOnce()
     {
         const auto location = locationOf({.providerType = u"vault"_s,
                                           .providerConfig = {{u"x"_s, 1}},

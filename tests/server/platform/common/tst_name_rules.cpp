@@ -11,7 +11,7 @@ class TestNameRules : public QObject
 
 private Q_SLOTS:
 
-    void judgesNames_data()
+    void validatesAndTrimsNames_data()
     {
         QTest::addColumn<QString>("name");
         QTest::addColumn<bool>("valid");
@@ -52,7 +52,7 @@ private Q_SLOTS:
         row("Arabic letter mark", u"a\u061cb"_s, false);
     }
 
-    void judgesNames()
+    void validatesAndTrimsNames()
     {
         QFETCH(QString, name);
         QFETCH(bool, valid);

@@ -14,7 +14,7 @@ class TestPage : public QObject
 
 private Q_SLOTS:
 
-    void comesBackAsItWent_data()
+    void cursorRoundTrips_data()
     {
         QTest::addColumn<qint64>("micros");
         QTest::addColumn<QUuid>("id");
@@ -26,7 +26,7 @@ private Q_SLOTS:
         QTest::newRow("last") << std::numeric_limits<qint64>::max() << id;
     }
 
-    void comesBackAsItWent()
+    void cursorRoundTrips()
     {
         QFETCH(qint64, micros);
         QFETCH(QUuid, id);
@@ -39,14 +39,14 @@ private Q_SLOTS:
         QCOMPARE(decoded->id, id);
     }
 
-    void isStableAcrossVersions()
+    void cursorEncodingIsStableAcrossVersions()
     {
         const PageCursor cursor{.time = {1},
                                 .id = QUuid(u"01234567-89ab-4def-8123-456789abcdef"_s)};
         QCOMPARE(encodeCursor(cursor), u"AAAAAAAAAAEBI0VniatN74EjRWeJq83v"_s);
     }
 
-    void refusesOtherText_data()
+    void rejectsMalformedCursor_data()
     {
         QTest::addColumn<QString>("text");
         const QString good = encodeCursor({.time = {5}, .id = QUuid::createUuid()});
@@ -64,7 +64,7 @@ private Q_SLOTS:
         QTest::newRow("line break") << good.left(31) + u'\n';
     }
 
-    void refusesOtherText()
+    void rejectsMalformedCursor()
     {
         QFETCH(QString, text);
         QVERIFY(!decodeCursor(text));

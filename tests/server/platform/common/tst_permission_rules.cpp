@@ -41,7 +41,7 @@ class TestPermissionRules : public QObject
 
 private Q_SLOTS:
 
-    void sees_data()
+    void requestVisibilityDependsOnOwnershipAndGrants_data()
     {
         QTest::addColumn<Caller>("user");
         QTest::addColumn<bool>("sees");
@@ -68,13 +68,13 @@ private Q_SLOTS:
         QTest::newRow("token says no") << narrowed << false;
     }
 
-    void sees()
+    void requestVisibilityDependsOnOwnershipAndGrants()
     {
         QFETCH(Caller, user);
         QTEST(maySee(user, payRequest()), "sees");
     }
 
-    void asks()
+    void requestingRequiresPermissionInScope()
     {
         const ScopeTarget place = placeOf(payRequest());
         QVERIFY(checkMayRequest(person({grant({u"secret.request"_s})}), place));
@@ -87,7 +87,7 @@ private Q_SLOTS:
         }
     }
 
-    void knowsPermissions_data()
+    void rejectsUnknownOrDuplicatePermissions_data()
     {
         QTest::addColumn<QStringList>("permissions");
         QTest::addColumn<QStringList>("pointers");
@@ -100,7 +100,7 @@ private Q_SLOTS:
                                << QStringList{u"/permissions/1"_s, u"/permissions/2"_s};
     }
 
-    void knowsPermissions()
+    void rejectsUnknownOrDuplicatePermissions()
     {
         QFETCH(QStringList, permissions);
         QFETCH(QStringList, pointers);
@@ -154,7 +154,7 @@ private Q_SLOTS:
     }
 
     /// A user who sets another user's password can log in as that user and cast a second vote.
-    void guardsWhoCanBeTakenOver_data()
+    void refusesAccountTakeoverThatEscalatesPrivileges_data()
     {
         QTest::addColumn<Caller>("setter");
         QTest::addColumn<QStringList>("permissions");
@@ -181,7 +181,7 @@ private Q_SLOTS:
         QTest::newRow("nothing") << person({}) << QStringList{} << true;
     }
 
-    void guardsWhoCanBeTakenOver()
+    void refusesAccountTakeoverThatEscalatesPrivileges()
     {
         QFETCH(Caller, setter);
         QFETCH(QStringList, permissions);
@@ -192,7 +192,7 @@ private Q_SLOTS:
     }
 
     /// A group can give the account any role at the next login.
-    void onlyAdministratorsTakeOverWhoFollowsGroups()
+    void takingOverGroupSyncedAccountRequiresAllPermissions()
     {
         const AccountPower account{.followsGroups = true};
         QStringList all = model::allPermissions();
@@ -205,7 +205,7 @@ private Q_SLOTS:
 
     /// Whoever edits the role of voters could set the password of one, repair the role, and vote
     /// twice.
-    void weakeningNeedsAsMuchAsTakingOver()
+    void weakeningRequiresSamePermissionsAsAccountTakeover()
     {
         const QStringList vote{u"secret.approve"_s};
         const QStringList edits{u"role.edit"_s, u"user.edit"_s};

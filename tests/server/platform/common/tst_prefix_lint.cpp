@@ -33,7 +33,7 @@ private Q_SLOTS:
                  count);
     }
 
-    void followsTheNamesOfTheStore_data()
+    void checksPrefixAgainstNamingRulesOfStoreType_data()
     {
         QTest::addColumn<QString>("type");
         QTest::addColumn<QString>("prefix");
@@ -68,7 +68,7 @@ private Q_SLOTS:
         row("file", "shop/.git/", "never_matches");
     }
 
-    void followsTheNamesOfTheStore()
+    void checksPrefixAgainstNamingRulesOfStoreType()
     {
         QFETCH(const QString, type);
         QFETCH(const QString, prefix);
@@ -79,7 +79,7 @@ private Q_SLOTS:
                 findings);
     }
 
-    void namesThePrefixAndWhatItMatches()
+    void warningExplainsMissingTrailingSlash()
     {
         const auto findings = domain::lintPrefix({{u"secret_ref_prefix"_s, u"shop"_s}});
         QCOMPARE(findings.front().code.text(), u"prefix_without_slash"_s);

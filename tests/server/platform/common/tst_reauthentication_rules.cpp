@@ -11,7 +11,7 @@ class TestReauthenticationRules : public QObject
 
 private Q_SLOTS:
 
-    void proofsCountForAWhile_data()
+    void loginIsFreshOnlyWithinMaxAge_data()
     {
         QTest::addColumn<int>("age");
         QTest::addColumn<int>("wanted");
@@ -24,7 +24,7 @@ private Q_SLOTS:
         QTest::newRow("from the future") << -61 << 900 << false;
     }
 
-    void proofsCountForAWhile()
+    void loginIsFreshOnlyWithinMaxAge()
     {
         QFETCH(int, age);
         QFETCH(int, wanted);
@@ -39,7 +39,7 @@ private Q_SLOTS:
             QCOMPARE(checked.error().maxAgeSeconds, wanted);
     }
 
-    void withoutAProofNothingIsFresh()
+    void freshLoginCheckFailsWithoutLoginTime()
     {
         const domain::CallContext call{.startedAt = core::Timestamp::fromSeconds(100)};
         QVERIFY(domain::checkFreshLogin(call, 0));

@@ -60,7 +60,7 @@ class TestScopeMatch : public QObject
 
 private Q_SLOTS:
 
-    void matchesOneRule_data()
+    void matchesSingleScopeKeyAgainstLocation_data()
     {
         QTest::addColumn<QString>("key");
         QTest::addColumn<QString>("rule");
@@ -100,7 +100,7 @@ private Q_SLOTS:
         row(u""_s, u""_s, false, false);
     }
 
-    void matchesOneRule()
+    void matchesSingleScopeKeyAgainstLocation()
     {
         QFETCH(QString, key);
         QFETCH(QString, rule);
@@ -108,7 +108,7 @@ private Q_SLOTS:
         QTEST(ruleMatches(barePlace(), key, rule), "bare");
     }
 
-    void coversByScope_data()
+    void scopeCoversOnlyMatchingLocations_data()
     {
         QTest::addColumn<QJsonObject>("scope");
         QTest::addColumn<bool>("full");
@@ -143,7 +143,7 @@ private Q_SLOTS:
             {{u"provider_type"_s, u"vault"_s}, {u"team"_s, u"pay"_s}}, false, false);
     }
 
-    void coversByScope()
+    void scopeCoversOnlyMatchingLocations()
     {
         QFETCH(QJsonObject, scope);
         QTEST(scopeCovers(scopeFromStored(scope), fullPlace()), "full");
@@ -176,7 +176,7 @@ private Q_SLOTS:
         QTEST(scopeCovers(scopeFromStored(scope), placeFrom(location)), "covers");
     }
 
-    void asksGrantsAndToken_data()
+    void permissionCheckConsidersGrantScopeAndToken_data()
     {
         QTest::addColumn<int>("which");
         QTest::addColumn<bool>("narrowed");
@@ -189,7 +189,7 @@ private Q_SLOTS:
         QTest::newRow("covering, token says no") << 1 << true << false;
     }
 
-    void asksGrantsAndToken()
+    void permissionCheckConsidersGrantScopeAndToken()
     {
         QFETCH(int, which);
         QFETCH(bool, narrowed);
@@ -207,7 +207,7 @@ private Q_SLOTS:
         QTEST(holdsFor(identity, wanted, barePlace()), "holds");
     }
 
-    void judgesScopesOnTheirWayIn_data()
+    void validatesSubmittedScopes_data()
     {
         QTest::addColumn<QJsonObject>("scope");
         QTest::addColumn<QStringList>("pointers");
@@ -249,7 +249,7 @@ private Q_SLOTS:
                                  << QStringList{u"/scope/a"_s, u"/scope/environment"_s};
     }
 
-    void judgesScopesOnTheirWayIn()
+    void validatesSubmittedScopes()
     {
         QFETCH(QJsonObject, scope);
         QFETCH(QStringList, pointers);
@@ -280,7 +280,7 @@ private Q_SLOTS:
         }
     }
 
-    void bringsProjectIdsToLowerCase()
+    void lowercasesProjectIds()
     {
         const QString upper = project.toString(QUuid::WithoutBraces).toUpper();
         const auto scope = checkScope({{u"project_id"_s, upper}}, u"/scope"_s);
@@ -288,7 +288,7 @@ private Q_SLOTS:
         QCOMPARE(scope->at(u"project_id"_s), upper.toLower());
     }
 
-    void takesThePlaceFromARequest()
+    void derivesScopeTargetFromRequest()
     {
         const AccessRequest request{{.targetProviderType = u"vault"_s,
                                      .effectiveRef = u"pay/db"_s,

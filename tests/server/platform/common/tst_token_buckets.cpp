@@ -13,7 +13,7 @@ class TestTokenBuckets : public QObject
 
 private Q_SLOTS:
 
-    void soManyAtOnce()
+    void admitsBurstUpToBucketSize()
     {
         TokenBuckets::Clock::time_point now{};
         TokenBuckets buckets(30, [&] { return now; });
@@ -52,7 +52,7 @@ private Q_SLOTS:
         QCOMPARE(admitted, 30);
     }
 
-    void rareOnesAreAdmittedToo()
+    void supportsLimitOfOnePerMinute()
     {
         TokenBuckets::Clock::time_point now{};
         TokenBuckets buckets(1, [&] { return now; });
@@ -63,7 +63,7 @@ private Q_SLOTS:
     }
 
     /// Calls admitted by other servers count here too.
-    void adoptsWhatAllHaveUsed()
+    void adoptsUsageSharedAcrossServers()
     {
         TokenBuckets::Clock::time_point now{};
         TokenBuckets buckets(120, [&] { return now; });
@@ -82,7 +82,7 @@ private Q_SLOTS:
     }
 
     /// Full buckets are deleted to save memory. Used buckets must be kept.
-    void manyKeys()
+    void limitStillAppliesWithManyKeys()
     {
         TokenBuckets::Clock::time_point now{};
         TokenBuckets buckets(2, [&] { return now; });

@@ -11,7 +11,7 @@ class TestVisibleText : public QObject
 
 private Q_SLOTS:
 
-    void ordinaryWritingIsLeftAlone_data()
+    void acceptsOrdinaryScriptsAndEmoji_data()
     {
         QTest::addColumn<QString>("text");
         QTest::newRow("Latin") << u"payments"_s;
@@ -36,14 +36,14 @@ private Q_SLOTS:
         QTest::newRow("Mongolian") << u"ᠠ\u180bᠨ\u180eᠠ"_s;
     }
 
-    void ordinaryWritingIsLeftAlone()
+    void acceptsOrdinaryScriptsAndEmoji()
     {
         QFETCH(QString, text);
         QCOMPARE(validateVisible(text), QString());
         QVERIFY(isVisible(text));
     }
 
-    void namesWhatNobodySees_data()
+    void errorNamesInvisibleCharacter_data()
     {
         QTest::addColumn<QString>("text");
         QTest::addColumn<QString>("named");
@@ -61,14 +61,14 @@ private Q_SLOTS:
         QTest::newRow("filler") << u"a\u3164"_s << u"U+3164 (Hangul filler)"_s;
     }
 
-    void namesWhatNobodySees()
+    void errorNamesInvisibleCharacter()
     {
         QFETCH(QString, text);
         QFETCH(QString, named);
         QCOMPARE(validateVisible(text), u"must not contain the invisible character "_s + named);
     }
 
-    void knowsWhetherThereIsAnything_data()
+    void detectsTextWithoutVisibleCharacters_data()
     {
         QTest::addColumn<QString>("text");
         QTest::newRow("nothing") << QString();
@@ -80,7 +80,7 @@ private Q_SLOTS:
         QTest::newRow("controls") << u"\u0007\u0085"_s;
     }
 
-    void knowsWhetherThereIsAnything()
+    void detectsTextWithoutVisibleCharacters()
     {
         QFETCH(QString, text);
         QVERIFY(!isVisible(text));

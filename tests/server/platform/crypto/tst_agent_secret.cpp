@@ -13,14 +13,14 @@ class TestAgentSecret : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void vector();
-    void shapes();
-    void apiTokens();
-    void whatIsNoApiToken_data();
-    void whatIsNoApiToken();
+    void matchesTestVector();
+    void secretsAreUniqueBase64UrlStrings();
+    void apiTokensHaveExpectedFormatAndHash();
+    void malformedApiTokensAreNotRecognized_data();
+    void malformedApiTokensAreNotRecognized();
 };
 
-void TestAgentSecret::vector()
+void TestAgentSecret::matchesTestVector()
 {
     const QJsonObject vector = test::cryptoVectors(u"agent_secret"_s);
     test::ScriptedRandom random(test::fromBase64(vector, u"random"_s));
@@ -32,7 +32,7 @@ void TestAgentSecret::vector()
     QCOMPARE(crypto::hashAgentSecret(QByteArrayView(test::bytesOf(secret))), stored);
 }
 
-void TestAgentSecret::shapes()
+void TestAgentSecret::secretsAreUniqueBase64UrlStrings()
 {
     static const QRegularExpression alphabet(u"^[A-Za-z0-9_-]{43}$"_s);
     crypto::SystemRandom random;
@@ -45,7 +45,7 @@ void TestAgentSecret::shapes()
     QCOMPARE(seen.size(), 200);
 }
 
-void TestAgentSecret::apiTokens()
+void TestAgentSecret::apiTokensHaveExpectedFormatAndHash()
 {
     test::ScriptedRandom random(QByteArray(32, '\0') + QByteArray(32, '\xff'));
     const core::SecretBytes zeroes = crypto::makeApiToken(random);
@@ -59,7 +59,7 @@ void TestAgentSecret::apiTokens()
     QVERIFY(crypto::hashApiToken(ones) != crypto::hashApiToken(QByteArrayView(ones).sliced(4)));
 }
 
-void TestAgentSecret::whatIsNoApiToken_data()
+void TestAgentSecret::malformedApiTokensAreNotRecognized_data()
 {
     QTest::addColumn<QByteArray>("bearer");
     QTest::newRow("empty") << QByteArray();
@@ -71,7 +71,7 @@ void TestAgentSecret::whatIsNoApiToken_data()
     QTest::newRow("login token") << "eyJhbGciOiJIUzI1NiIsInR5cCI6IkpXVCJ9.e30.AAAA"_ba;
 }
 
-void TestAgentSecret::whatIsNoApiToken()
+void TestAgentSecret::malformedApiTokensAreNotRecognized()
 {
     QFETCH(QByteArray, bearer);
     QVERIFY(!crypto::isApiToken(bearer));

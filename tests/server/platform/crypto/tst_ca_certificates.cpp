@@ -38,14 +38,14 @@ private Q_SLOTS:
         QVERIFY(m_key.contains("PRIVATE KEY"));
     }
 
-    void takesCertificates()
+    void acceptsValidCertificateBundles()
     {
         QVERIFY(crypto::checkCaCertificates(m_certificate));
         QVERIFY(crypto::checkCaCertificates(m_certificate + m_certificate));
         QVERIFY(crypto::checkCaCertificates("# our root\n" + m_certificate + "\n"));
     }
 
-    void refusesTheRest()
+    void rejectsMalformedOrOversizedPem()
     {
         QByteArray damaged = m_certificate;
         damaged.replace(100, 4, "AAAA");
@@ -60,7 +60,7 @@ private Q_SLOTS:
         }
     }
 
-    void nobodyIsAskedForAPassphrase()
+    void encryptedPemIsRejectedWithoutPassphrasePrompt()
     {
         static int questions = 0;
         UI_METHOD *terminal = UI_create_method("counting");
@@ -81,7 +81,7 @@ private Q_SLOTS:
         QCOMPARE(questions, 0);
     }
 
-    void aPrivateKeyIsNamedAndNotQuoted()
+    void privateKeyIsRejectedWithoutEchoingIt()
     {
         const auto checked = crypto::checkCaCertificates(m_certificate + m_key);
         QVERIFY(!checked);

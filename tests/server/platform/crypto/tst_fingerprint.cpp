@@ -22,13 +22,13 @@ class TestFingerprint : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void stored();
-    void usesAreApart();
-    void keyed();
+    void fingerprintIsHmacOfUseByteAndMessage();
+    void differentUsesGiveDifferentFingerprints();
+    void fingerprintDependsOnKey();
 };
 
 /// The database stores fingerprints, so their form must never change.
-void TestFingerprint::stored()
+void TestFingerprint::fingerprintIsHmacOfUseByteAndMessage()
 {
     const core::SecretBytes key = test::secretOf(QByteArray(32, 'k'));
     char number = 0;
@@ -39,7 +39,7 @@ void TestFingerprint::stored()
     }
 }
 
-void TestFingerprint::usesAreApart()
+void TestFingerprint::differentUsesGiveDifferentFingerprints()
 {
     const core::SecretBytes key = test::secretOf(QByteArray(32, 'k'));
     QSet<QByteArray> seen;
@@ -52,7 +52,7 @@ void TestFingerprint::usesAreApart()
     QCOMPARE(seen.size(), 10);
 }
 
-void TestFingerprint::keyed()
+void TestFingerprint::fingerprintDependsOnKey()
 {
     const auto under = [](char byte) {
         return crypto::fingerprint(test::secretOf(QByteArray(32, byte)),

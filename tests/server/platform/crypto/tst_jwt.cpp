@@ -67,24 +67,24 @@ class TestJwt : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void vector();
-    void documentedVector();
+    void matchesTestVector();
+    void matchesDocumentedTestVector();
     void roundTrip();
-    void headers_data();
-    void headers();
-    void signatures_data();
-    void signatures();
-    void everyCharacterCounts();
-    void payloads_data();
-    void payloads();
-    void times_data();
-    void times();
-    void rotation();
-    void secrets_data();
-    void secrets();
+    void rejectsAnyHeaderButCanonicalHs256_data();
+    void rejectsAnyHeaderButCanonicalHs256();
+    void rejectsMalformedOrBadlySignedTokens_data();
+    void rejectsMalformedOrBadlySignedTokens();
+    void changingAnyCharacterInvalidatesToken();
+    void rejectsInvalidPayloads_data();
+    void rejectsInvalidPayloads();
+    void checksExpiryAndIssueTime_data();
+    void checksExpiryAndIssueTime();
+    void previousSecretVerifiesDuringRotation();
+    void configuredSecretIsDecodedAndLengthChecked_data();
+    void configuredSecretIsDecodedAndLengthChecked();
 };
 
-void TestJwt::vector()
+void TestJwt::matchesTestVector()
 {
     const QJsonObject vector = test::cryptoVectors(u"jwt_hs256"_s);
     const QJsonObject claims = vector[u"claims"_s].toObject();
@@ -104,7 +104,7 @@ void TestJwt::vector()
     QVERIFY(*verified == expected);
 }
 
-void TestJwt::documentedVector()
+void TestJwt::matchesDocumentedTestVector()
 {
     QByteArray key;
     for (char byte = 0; byte < 32; ++byte)
@@ -140,7 +140,7 @@ void TestJwt::roundTrip()
     QVERIFY(verified && *verified == bare);
 }
 
-void TestJwt::headers_data()
+void TestJwt::rejectsAnyHeaderButCanonicalHs256_data()
 {
     QTest::addColumn<QByteArray>("header");
     QTest::newRow("alg none") << "{\"alg\":\"none\",\"typ\":\"JWT\"}"_ba;
@@ -157,7 +157,7 @@ void TestJwt::headers_data()
     QTest::newRow("empty") << ""_ba;
 }
 
-void TestJwt::headers()
+void TestJwt::rejectsAnyHeaderButCanonicalHs256()
 {
     QFETCH(QByteArray, header);
     QVERIFY(!isRefused(tokenOf(goodHeader, goodPayload)));
@@ -166,7 +166,7 @@ void TestJwt::headers()
     QVERIFY(isRefused(core::toBase64Url(header) + '.' + core::toBase64Url(goodPayload) + '.'));
 }
 
-void TestJwt::signatures_data()
+void TestJwt::rejectsMalformedOrBadlySignedTokens_data()
 {
     QTest::addColumn<QByteArray>("token");
     const QByteArray good = tokenOf(goodHeader, goodPayload);
@@ -200,13 +200,13 @@ void TestJwt::signatures_data()
         << tokenOf(goodHeader, goodPayload + QByteArray(8192, ' '));
 }
 
-void TestJwt::signatures()
+void TestJwt::rejectsMalformedOrBadlySignedTokens()
 {
     QFETCH(QByteArray, token);
     QVERIFY(isRefused(token));
 }
 
-void TestJwt::everyCharacterCounts()
+void TestJwt::changingAnyCharacterInvalidatesToken()
 {
     const QByteArray good = Jwt(aSecret()).issue(someClaims());
     QVERIFY(!isRefused(good));
@@ -217,7 +217,7 @@ void TestJwt::everyCharacterCounts()
     }
 }
 
-void TestJwt::payloads_data()
+void TestJwt::rejectsInvalidPayloads_data()
 {
     QTest::addColumn<QByteArray>("payload");
     const auto with = [](const char *what, const char *instead) {
@@ -250,13 +250,13 @@ void TestJwt::payloads_data()
     QTest::newRow("not UTF-8") << with("{", "{\"name\":\"\xff\",");
 }
 
-void TestJwt::payloads()
+void TestJwt::rejectsInvalidPayloads()
 {
     QFETCH(QByteArray, payload);
     QVERIFY(isRefused(tokenOf(goodHeader, payload)));
 }
 
-void TestJwt::times_data()
+void TestJwt::checksExpiryAndIssueTime_data()
 {
     QTest::addColumn<qint64>("nowMicros");
     QTest::addColumn<bool>("isValid");
@@ -271,14 +271,14 @@ void TestJwt::times_data()
     QTest::newRow("1970") << qint64{0} << false;
 }
 
-void TestJwt::times()
+void TestJwt::checksExpiryAndIssueTime()
 {
     QFETCH(qint64, nowMicros);
     QFETCH(bool, isValid);
     QCOMPARE(verify(tokenOf(goodHeader, goodPayload), Timestamp{nowMicros}).has_value(), isValid);
 }
 
-void TestJwt::rotation()
+void TestJwt::previousSecretVerifiesDuringRotation()
 {
     const auto oldSecret = [] { return test::secretOf(QByteArray(32, 'o')); };
     const auto newSecret = [] { return test::secretOf(QByteArray(32, 'n')); };
@@ -296,7 +296,7 @@ void TestJwt::rotation()
     QVERIFY(!during.verify(oldToken, Timestamp::fromSeconds(expires + 1)));
 }
 
-void TestJwt::secrets_data()
+void TestJwt::configuredSecretIsDecodedAndLengthChecked_data()
 {
     QTest::addColumn<QByteArray>("configured");
     QTest::addColumn<QByteArray>("expected");
@@ -320,7 +320,7 @@ void TestJwt::secrets_data()
     QTest::newRow("empty") << QByteArray() << QByteArray();
 }
 
-void TestJwt::secrets()
+void TestJwt::configuredSecretIsDecodedAndLengthChecked()
 {
     QFETCH(QByteArray, configured);
     QFETCH(QByteArray, expected);

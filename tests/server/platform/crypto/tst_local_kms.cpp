@@ -27,14 +27,14 @@ class TestLocalKms : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void vectors();
-    void freshKeys();
-    void otherMaster();
-    void changed();
-    void wrongMasterSizes();
+    void matchesTestVectors();
+    void eachDataKeyAndNonceIsUnique();
+    void decryptFailsWithOtherMasterKeyOrKeyId();
+    void tamperedWrappedKeyIsRejected();
+    void rejectsMasterKeyOfWrongSize();
 };
 
-void TestLocalKms::vectors()
+void TestLocalKms::matchesTestVectors()
 {
     const QByteArray dek = fromBase64(vector(), u"dek"_s);
     const QByteArray wrapped = fromBase64(vector(), u"wrapped"_s);
@@ -54,7 +54,7 @@ void TestLocalKms::vectors()
     QCOMPARE(made->keyId, keyId);
 }
 
-void TestLocalKms::freshKeys()
+void TestLocalKms::eachDataKeyAndNonceIsUnique()
 {
     crypto::SystemRandom random;
     const auto kms = kmsOf(QByteArray(32, 'm'), random);
@@ -71,7 +71,7 @@ void TestLocalKms::freshKeys()
     }
 }
 
-void TestLocalKms::otherMaster()
+void TestLocalKms::decryptFailsWithOtherMasterKeyOrKeyId()
 {
     crypto::SystemRandom random;
     const auto mine = kmsOf(QByteArray(32, 'm'), random);
@@ -90,7 +90,7 @@ void TestLocalKms::otherMaster()
     QVERIFY(!mine->decryptDataKey(key->wrapped, key->keyId + u'='));
 }
 
-void TestLocalKms::changed()
+void TestLocalKms::tamperedWrappedKeyIsRejected()
 {
     crypto::SystemRandom random;
     const auto kms = kmsOf(QByteArray(32, 'm'), random);
@@ -103,7 +103,7 @@ void TestLocalKms::changed()
     QVERIFY(!kms->decryptDataKey(key->wrapped + '\0', key->keyId));
 }
 
-void TestLocalKms::wrongMasterSizes()
+void TestLocalKms::rejectsMasterKeyOfWrongSize()
 {
     crypto::SystemRandom random;
     for (const std::size_t size : {0U, 16U, 31U, 33U, 44U}) {

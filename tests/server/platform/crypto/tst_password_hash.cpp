@@ -26,16 +26,16 @@ class TestPasswordHash : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void form();
-    void verifies();
-    void eachUnicodeFormIsRight();
-    void lengths();
-    void foreignHashes_data();
-    void foreignHashes();
-    void nobodyCostsTheSame();
+    void hashIsSaltedArgon2id();
+    void verifiesOnlyCorrectPassword();
+    void acceptsComposedAndDecomposedUnicode();
+    void handlesLongEmptyAndNulContainingPasswords();
+    void malformedOrForeignHashNeverVerifies_data();
+    void malformedOrForeignHashNeverVerifies();
+    void verifyTakesSimilarTimeForUnknownUser();
 };
 
-void TestPasswordHash::form()
+void TestPasswordHash::hashIsSaltedArgon2id()
 {
     const QString one = crypto::hashPassword(aPassword());
     QVERIFY(one.startsWith(u"$argon2id$v=19$m=65536,t=3,p=1$"_s));
@@ -43,7 +43,7 @@ void TestPasswordHash::form()
     QVERIFY(one != crypto::hashPassword(aPassword()));
 }
 
-void TestPasswordHash::verifies()
+void TestPasswordHash::verifiesOnlyCorrectPassword()
 {
     const QString hash = crypto::hashPassword(aPassword());
     QVERIFY(crypto::verifyPassword(hash, aPassword()));
@@ -53,7 +53,7 @@ void TestPasswordHash::verifies()
     QVERIFY(!crypto::verifyPassword(QString(), core::SecretBytes()));
 }
 
-void TestPasswordHash::eachUnicodeFormIsRight()
+void TestPasswordHash::acceptsComposedAndDecomposedUnicode()
 {
     const auto composed = core::SecretBytes::copyOf("caf\u00e9 na\u00efve r\u00e9sum\u00e9");
     const auto decomposed = core::SecretBytes::copyOf("cafe\u0301 nai\u0308ve re\u0301sume\u0301");
@@ -76,7 +76,7 @@ void TestPasswordHash::eachUnicodeFormIsRight()
 }
 
 /// Every byte counts, including those after byte 72, which bcrypt ignores, and after a NUL.
-void TestPasswordHash::lengths()
+void TestPasswordHash::handlesLongEmptyAndNulContainingPasswords()
 {
     const std::string head(100, 'x');
     const QString longHash = crypto::hashPassword(core::SecretBytes::copyOf(head + "a"));
@@ -89,7 +89,7 @@ void TestPasswordHash::lengths()
     QVERIFY(!crypto::verifyPassword(nulHash, core::SecretBytes::copyOf(std::string("a\0c", 3))));
 }
 
-void TestPasswordHash::foreignHashes_data()
+void TestPasswordHash::malformedOrForeignHashNeverVerifies_data()
 {
     QTest::addColumn<QString>("hash");
     const QString good = crypto::hashPassword(aPassword());
@@ -104,7 +104,7 @@ void TestPasswordHash::foreignHashes_data()
     QTest::newRow("too long") << good + QString(500, u'A');
 }
 
-void TestPasswordHash::foreignHashes()
+void TestPasswordHash::malformedOrForeignHashNeverVerifies()
 {
     QFETCH(QString, hash);
     QVERIFY(!crypto::verifyPassword(hash, aPassword()));
@@ -112,7 +112,7 @@ void TestPasswordHash::foreignHashes()
 
 /// S10: an unknown account costs as much time as a known one, from the first call on. The fastest
 /// of five calls counts, so that other load on the machine does not matter.
-void TestPasswordHash::nobodyCostsTheSame()
+void TestPasswordHash::verifyTakesSimilarTimeForUnknownUser()
 {
     const QString hash = crypto::hashPassword(aPassword());
     const auto fastest = [](const QString &of) {

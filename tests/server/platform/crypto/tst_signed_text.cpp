@@ -19,14 +19,14 @@ private:
 
 private Q_SLOTS:
 
-    void goodSignaturesCount_data()
+    void verifiesSignaturesOfSupportedAlgorithms_data()
     {
         QTest::addColumn<QString>("algorithm");
         for (const char *algorithm : {"RS256", "PS256", "ES256", "EdDSA"})
             QTest::newRow(algorithm) << QString::fromLatin1(algorithm);
     }
 
-    void goodSignaturesCount()
+    void verifiesSignaturesOfSupportedAlgorithms()
     {
         QFETCH(QString, algorithm);
         const auto read =
@@ -69,7 +69,7 @@ private Q_SLOTS:
             !crypto::verifySigned(m_signer.sign(m_claims, algorithm, header), m_signer.keySet()));
     }
 
-    void unknownKeyIsDistinguished()
+    void unknownKeyIdReturnsNotFound()
     {
         const test::TokenSigner other(u"new"_s);
         const auto read = crypto::verifySigned(other.sign(m_claims, u"RS256"_s), m_signer.keySet());

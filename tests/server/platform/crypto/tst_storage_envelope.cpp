@@ -56,17 +56,17 @@ class TestStorageEnvelope : public QObject
 private Q_SLOTS:
     void initTestCase();
     void roundTrip();
-    void layout();
-    void everyRowItsOwnKey();
-    void otherBinding_data();
-    void otherBinding();
-    void swappedParts();
-    void flippedBits();
-    void noBinding();
-    void endpointToken();
-    void fingerprintKey();
-    void foreignKms();
-    void brokenKms();
+    void envelopeHasExpectedByteLayout();
+    void eachEnvelopeHasItsOwnDataKey();
+    void openFailsWithDifferentBinding_data();
+    void openFailsWithDifferentBinding();
+    void openFailsWithPartsFromAnotherEnvelope();
+    void openFailsAfterBitFlipOrTruncation();
+    void openFailsForCiphertextSealedWithoutBinding();
+    void endpointTokenIsBoundToItsEndpoint();
+    void fingerprintKeyHasItsOwnBinding();
+    void openWithDifferentKmsReportsUnavailable();
+    void kmsFailuresMapToErrorCodes();
 
 private:
     [[nodiscard]] StoredEnvelope sealed(const WrapBinding &binding, std::string_view value) const
@@ -104,7 +104,7 @@ void TestStorageEnvelope::roundTrip()
 }
 
 /// Checks the associated data byte for byte. Other servers and later versions must open old rows.
-void TestStorageEnvelope::layout()
+void TestStorageEnvelope::envelopeHasExpectedByteLayout()
 {
     const StoredEnvelope envelope = sealed(aBinding(), "s3cr3t-value");
     QCOMPARE(envelope.nonce.size(), qsizetype{crypto::aesGcmNonceBytes});
@@ -124,7 +124,7 @@ void TestStorageEnvelope::layout()
     QVERIFY(opened && opened->view() == "s3cr3t-value");
 }
 
-void TestStorageEnvelope::fingerprintKey()
+void TestStorageEnvelope::fingerprintKeyHasItsOwnBinding()
 {
     const auto value = core::SecretBytes::copyOf(std::string_view("key"));
     const StoredEnvelope envelope =
@@ -142,7 +142,7 @@ void TestStorageEnvelope::fingerprintKey()
 
 /// A token is bound to its endpoint and host. It does not open in another row or for another
 /// address.
-void TestStorageEnvelope::endpointToken()
+void TestStorageEnvelope::endpointTokenIsBoundToItsEndpoint()
 {
     const crypto::EndpointTokenBinding binding{.endpointId = wrapId,
                                                .baseUrl = u"https://argocd.example.org"_s,
@@ -186,7 +186,7 @@ void TestStorageEnvelope::endpointToken()
                                      sealed(WrapBinding{.wrapId = wrapId}, "value")));
 }
 
-void TestStorageEnvelope::everyRowItsOwnKey()
+void TestStorageEnvelope::eachEnvelopeHasItsOwnDataKey()
 {
     const StoredEnvelope one = sealed(aBinding(), "same");
     const StoredEnvelope two = sealed(aBinding(), "same");
@@ -198,7 +198,7 @@ void TestStorageEnvelope::everyRowItsOwnKey()
     QVERIFY(oneKey && twoKey && !oneKey->equals(*twoKey));
 }
 
-void TestStorageEnvelope::otherBinding_data()
+void TestStorageEnvelope::openFailsWithDifferentBinding_data()
 {
     QTest::addColumn<QUuid>("wrap");
     QTest::addColumn<QUuid>("request");
@@ -217,7 +217,7 @@ void TestStorageEnvelope::otherBinding_data()
     QTest::newRow("no ids") << QUuid() << QUuid() << key;
 }
 
-void TestStorageEnvelope::otherBinding()
+void TestStorageEnvelope::openFailsWithDifferentBinding()
 {
     QFETCH(QUuid, wrap);
     QFETCH(QUuid, request);
@@ -230,7 +230,7 @@ void TestStorageEnvelope::otherBinding()
 }
 
 /// No mixture of the columns of two rows opens under either binding.
-void TestStorageEnvelope::swappedParts()
+void TestStorageEnvelope::openFailsWithPartsFromAnotherEnvelope()
 {
     WrapBinding second = aBinding();
     second.wrapId = otherId;
@@ -249,7 +249,7 @@ void TestStorageEnvelope::swappedParts()
     QVERIFY(!opens(second, one));
 }
 
-void TestStorageEnvelope::flippedBits()
+void TestStorageEnvelope::openFailsAfterBitFlipOrTruncation()
 {
     const StoredEnvelope good = sealed(aBinding(), "s3cr3t-value");
     for (QByteArray StoredEnvelope::*column :
@@ -269,7 +269,7 @@ void TestStorageEnvelope::flippedBits()
 
 /// An agent could post a ciphertext under a valid data key without associated data. Storage must
 /// reject it.
-void TestStorageEnvelope::noBinding()
+void TestStorageEnvelope::openFailsForCiphertextSealedWithoutBinding()
 {
     const auto key = m_kms->generateDataKey();
     QVERIFY(key);
@@ -283,7 +283,7 @@ void TestStorageEnvelope::noBinding()
                                 .kmsKeyId = key->keyId}));
 }
 
-void TestStorageEnvelope::foreignKms()
+void TestStorageEnvelope::openWithDifferentKmsReportsUnavailable()
 {
     const auto other = crypto::LocalKms::make(test::secretOf(QByteArray(32, 'n')), m_random);
     QVERIFY(other);
@@ -294,7 +294,7 @@ void TestStorageEnvelope::foreignKms()
     QVERIFY(!opened.error().message.contains(u"KMS"_s));
 }
 
-void TestStorageEnvelope::brokenKms()
+void TestStorageEnvelope::kmsFailuresMapToErrorCodes()
 {
     BrokenKms kms;
     const core::SecretBytes value = core::SecretBytes::copyOf("value");

@@ -27,7 +27,7 @@ class TestTotp : public QObject
 
 private Q_SLOTS:
 
-    void publishedVectors_data()
+    void matchesPublishedTestVectors_data()
     {
         QTest::addColumn<qint64>("seconds");
         QTest::addColumn<QByteArray>("code");
@@ -40,7 +40,7 @@ private Q_SLOTS:
         QTest::newRow("2603") << qint64{20000000000} << "65353130"_ba;
     }
 
-    void publishedVectors()
+    void matchesPublishedTestVectors()
     {
         QFETCH(qint64, seconds);
         QFETCH(QByteArray, code);
@@ -63,7 +63,7 @@ private Q_SLOTS:
         }
     }
 
-    void otherTextsAreWrong()
+    void malformedCodesAreRejected()
     {
         const auto now = core::Timestamp::fromSeconds(59);
         for (const QByteArray &text : {""_ba, "28708"_ba, "2870820"_ba, "94287082"_ba, "28708a"_ba})

@@ -39,7 +39,7 @@ private Q_SLOTS:
                      "VALUES ('system', 'test', 'test:1', 'success', gen_random_uuid())");
     }
 
-    void mayDoItsWork()
+    void appRoleCanInsertAndReadAuditEvents()
     {
         QCOMPARE(stateOf(m_url, "INSERT INTO audit_events (actor, action, resource, status, "
                                 "correlation_id) VALUES ('a', 'b', 'c:d', 'denied', "
@@ -48,7 +48,7 @@ private Q_SLOTS:
         QCOMPARE(stateOf(m_url, "SELECT count(*) FROM audit_events"), "00000"_ba);
     }
 
-    void refused_data()
+    void appRoleCannotTamperWithProtectedTables_data()
     {
         QTest::addColumn<QByteArray>("sql");
         const auto row = [](const char *name, const char *sql) {
@@ -79,7 +79,7 @@ private Q_SLOTS:
         row("delete what proves it", "DELETE FROM fingerprint_key_proofs");
     }
 
-    void refused()
+    void appRoleCannotTamperWithProtectedTables()
     {
         QFETCH(QByteArray, sql);
         const QByteArray state = stateOf(m_url, sql);
@@ -89,7 +89,7 @@ private Q_SLOTS:
     }
 
     /// The owner must remove the triggers before it can change audit rows.
-    void triggersStopTheOwner()
+    void triggersStopEvenOwnerFromChangingAuditEvents()
     {
         const QString owner = PostgresFixture::ownerUrl(m_url);
         for (const char *sql : {"UPDATE audit_events SET actor = 'x'", "DELETE FROM audit_events",
@@ -97,7 +97,7 @@ private Q_SLOTS:
             QCOMPARE(stateOf(owner, sql), "42501"_ba);
     }
 
-    void ownsNothing()
+    void appRoleHasNoOwnedTablesOrAdminAttributes()
     {
         QCOMPARE(test::sqlValue(m_url, "SELECT count(*) FROM pg_class WHERE relowner = "
                                        "(SELECT oid FROM pg_roles WHERE rolname = 'sb_app')"),

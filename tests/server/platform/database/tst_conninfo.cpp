@@ -14,7 +14,7 @@ class TestConninfo : public QObject
 private Q_SLOTS:
 
     /// Poolers reject settings that come with the connection, or drop some of them without a word.
-    void settingsComeAfterTheConnection()
+    void sessionDefaultsAreSetAfterConnectUnlessInUrl()
     {
         const QString name = u"form"_s;
         const storage::DatabaseOptions plain{.url = u"postgresql://db.example/app"_s};
@@ -35,7 +35,7 @@ private Q_SLOTS:
         QVERIFY(rest.contains("statement_timeout = '8000'") && !rest.contains("timezone"));
     }
 
-    void timeoutsOfTheUrlWin_data()
+    void urlTimeoutsOverrideDefaults_data()
     {
         QTest::addColumn<QString>("query");
         QTest::addColumn<QString>("option");
@@ -48,7 +48,7 @@ private Q_SLOTS:
         QTest::newRow("silence") << u"?keepalives_idle=30"_s << u"keepalives_idle='30'"_s;
     }
 
-    void timeoutsOfTheUrlWin()
+    void urlTimeoutsOverrideDefaults()
     {
         QFETCH(const QString, query);
         QFETCH(const QString, option);
@@ -63,7 +63,7 @@ private Q_SLOTS:
         QCOMPARE(options.filter(option.section(u'=', 0, 0)), QStringList{option});
     }
 
-    void remoteHostsNeedVerification_data()
+    void detectsRemoteHostsWithoutTlsVerification_data()
     {
         QTest::addColumn<bool>("isUnverified");
         for (const char *url :
@@ -78,7 +78,7 @@ private Q_SLOTS:
             QTest::newRow(url) << false;
     }
 
-    void remoteHostsNeedVerification()
+    void detectsRemoteHostsWithoutTlsVerification()
     {
         QTEST(storage::hasUnverifiedRemoteHost(QString::fromUtf8(QTest::currentDataTag())),
               "isUnverified");

@@ -17,9 +17,9 @@ class TestDatabaseAway : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void stoppedAndStarted();
-    void crashed();
-    void connectionsCutOff();
+    void serverRecoversAfterDatabaseRestart();
+    void serverRecoversAfterDatabaseCrash();
+    void serverReconnectsAfterConnectionsAreTerminated();
 
     void initTestCase() { test::useOwnCluster(); }
 
@@ -32,7 +32,7 @@ void TestDatabaseAway::waitUntilReady(BrokerFixture &fixture)
     QVERIFY(test::waitUntil([&] { return fixture.get(u"/readyz"_s, {}).status == 200; }));
 }
 
-void TestDatabaseAway::stoppedAndStarted()
+void TestDatabaseAway::serverRecoversAfterDatabaseRestart()
 {
     BrokerFixture fixture(test::withPeriodicWork);
     const auto agent = fixture.mintAgent();
@@ -81,7 +81,7 @@ void TestDatabaseAway::stoppedAndStarted()
     QCOMPARE(fixture.asAgent(agent, "POST", u"/jobs/claim"_s).status, 200);
 }
 
-void TestDatabaseAway::crashed()
+void TestDatabaseAway::serverRecoversAfterDatabaseCrash()
 {
     BrokerFixture fixture(test::withPeriodicWork);
     const QString request = fixture.submitPatch();
@@ -93,7 +93,7 @@ void TestDatabaseAway::crashed()
 }
 
 /// A failover or an administrator ends connections like this. Few calls fail.
-void TestDatabaseAway::connectionsCutOff()
+void TestDatabaseAway::serverReconnectsAfterConnectionsAreTerminated()
 {
     BrokerFixture fixture(test::withPeriodicWork);
     const QString request = fixture.submitPatch();

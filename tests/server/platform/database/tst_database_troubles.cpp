@@ -39,14 +39,14 @@ class TestDatabaseTroubles : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void readOnly();
-    void withoutRoom();
-    void hanging();
-    void changedByANewerRelease();
+    void writesReturn503WhileDatabaseIsReadOnly();
+    void writesReturn503WhileDiskIsFull();
+    void hangingReadinessCheckDoesNotBlockOtherCalls();
+    void schemaFromNewerReleaseFailsReadiness();
 };
 
 /// Happens after a failover to a standby, or when an administrator sets it.
-void TestDatabaseTroubles::readOnly()
+void TestDatabaseTroubles::writesReturn503WhileDatabaseIsReadOnly()
 {
     BrokerFixture fixture(test::withPeriodicWork);
     fixture.tokenOf(u"developer"_s);
@@ -80,7 +80,7 @@ void TestDatabaseTroubles::readOnly()
         QCOMPARE(fixture.post(u"/api/v1/requests"_s, u"developer"_s, patchBody).status, 201);
 }
 
-void TestDatabaseTroubles::withoutRoom()
+void TestDatabaseTroubles::writesReturn503WhileDiskIsFull()
 {
     BrokerFixture fixture(test::withPeriodicWork);
     fixture.tokenOf(u"developer"_s);
@@ -112,7 +112,7 @@ void TestDatabaseTroubles::withoutRoom()
 
 /// One probe runs the check and waits. The others get a response at once, and other requests still
 /// work.
-void TestDatabaseTroubles::hanging()
+void TestDatabaseTroubles::hangingReadinessCheckDoesNotBlockOtherCalls()
 {
     BrokerFixture fixture(test::withPeriodicWork);
     fixture.tokenOf(u"developer"_s);
@@ -142,7 +142,7 @@ void TestDatabaseTroubles::hanging()
     QVERIFY(becomesReady(fixture));
 }
 
-void TestDatabaseTroubles::changedByANewerRelease()
+void TestDatabaseTroubles::schemaFromNewerReleaseFailsReadiness()
 {
     BrokerFixture fixture(test::withPeriodicWork);
     QVERIFY(becomesReady(fixture));

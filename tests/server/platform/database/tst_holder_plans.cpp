@@ -14,7 +14,7 @@ private Q_SLOTS:
 
     /// All grants have one scope, and lie in the order of their roles. So the index by role looks
     /// as good as that by scope and role.
-    void grantsInTheOrderOfTheirRolesStayUnread()
+    void approverLookupSkipsGrantsOfOtherRoles()
     {
         fill(R"(
             INSERT INTO users (email) SELECT 'staff' || n || '@example.org' FROM generate_series(1, 3000) n;
@@ -31,7 +31,7 @@ private Q_SLOTS:
                  [&](storage::Transaction &tx) { return tx.query(findApprovers).size(); });
     }
 
-    void theSourcesOfAGrantComeFromTheUsersOwnGroups()
+    void grantSourceLookupReadsOnlyUsersOwnGroups()
     {
         fill(R"(
             INSERT INTO users (email) SELECT 'staff' || n || '@example.org' FROM generate_series(1, 1000) n;

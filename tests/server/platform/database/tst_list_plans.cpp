@@ -130,7 +130,7 @@ private Q_SLOTS:
                       .maxRowsRead = maxRowsRead});
     }
 
-    void theCountersWork()
+    void rowCountersDetectFullTableScan()
     {
         const std::int64_t scansBefore = wholeScansSoFar();
         const QString useBefore = indexUseSoFar();
@@ -144,7 +144,7 @@ private Q_SLOTS:
 
     /// The search for an inbox calls these functions for each pending request. PostgreSQL lists a
     /// plan only if it keeps it.
-    void rulesForVotersKeepTheirPlans()
+    void voterFunctionsReuseCachedPlans()
     {
         const QByteArray voter = approver.toByteArray(QUuid::WithoutBraces);
         QCOMPARE(test::sqlValue(
@@ -159,7 +159,7 @@ private Q_SLOTS:
                  u"2"_s);
     }
 
-    void requestLists()
+    void requestListsReadFewRows()
     {
         const auto few = [&](const char *name, std::size_t least, const RequestViewer &viewer,
                              const RequestFilter &filter, const PageRequest &page = {}) {
@@ -191,7 +191,7 @@ private Q_SLOTS:
     }
 
     /// An approver of one team with almost no own requests.
-    void requestListsOfAnApprover()
+    void scopedApproverRequestListsReadFewRows()
     {
         const auto few = [&](const char *name, std::size_t least, const QJsonArray &scopes,
                              const RequestFilter &filter = {}) {
@@ -215,7 +215,7 @@ private Q_SLOTS:
         few("status", 0, {team, prod}, {.status = u"pending"_s});
     }
 
-    void auditLists()
+    void auditListsReadFewRows()
     {
         const auto few = [&](const char *name, std::size_t least, const AuditFilter &filter,
                              const PageRequest &page = {}) {
@@ -243,7 +243,7 @@ private Q_SLOTS:
         });
     }
 
-    void requestFigures()
+    void requestCountsReadFewRows()
     {
         const core::Timestamp daysAgo{QDateTime::currentMSecsSinceEpoch() * 1000 -
                                       2LL * 86'400'000'000};
@@ -258,7 +258,7 @@ private Q_SLOTS:
         few("own", {.userId = manyRequester}, {.since = daysAgo}, daysAgo);
     }
 
-    void jobLists()
+    void jobListsReadFewRows()
     {
         const auto few = [&](const char *name, std::size_t least, const JobFilter &filter) {
             checkFew(name, least, [&](Transaction &tx) {
@@ -275,7 +275,7 @@ private Q_SLOTS:
     }
 
     /// The list returns its total, so only selective filters are cheap.
-    void secretLists()
+    void secretListsReadFewRows()
     {
         const auto few = [&](const char *name, std::size_t least,
                              const storage::SecretFilter &filter) {
@@ -289,7 +289,7 @@ private Q_SLOTS:
     }
 
     /// A user whose permission to list secrets has a scope.
-    void secretListsOfATeam()
+    void scopedSecretListsReadFewRows()
     {
         const auto few = [&](const char *name, std::size_t least, const QJsonArray &scopes) {
             checkFew(name, least, [&](Transaction &tx) {
@@ -304,7 +304,7 @@ private Q_SLOTS:
         few("both", 100, {team, prod});
     }
 
-    void identityLists()
+    void userAndGrantListsReadFewRows()
     {
         const core::Timestamp daysAgo{QDateTime::currentMSecsSinceEpoch() * 1000 -
                                       7LL * 86'400'000'000};
@@ -322,7 +322,7 @@ private Q_SLOTS:
     }
 
     /// Two of 20,000 users can approve.
-    void approverLists()
+    void approverListsReadFewRows()
     {
         const QUuid pending(test::sqlValue(
             m_owner, "SELECT id FROM access_requests WHERE status = 'pending' LIMIT 1"));
@@ -334,7 +334,7 @@ private Q_SLOTS:
     }
 
     /// The 20,000 users who cannot approve cost nothing.
-    void approversOfOneRequest()
+    void quorumAndReminderQueriesReadFewRows()
     {
         const QByteArray id =
             test::sqlValue(m_owner,
@@ -377,7 +377,7 @@ private Q_SLOTS:
     }
 
     /// Of 900 approvers, the lock file lets two sign. The others cost nothing.
-    void approversOfAnOrder()
+    void signedOrderApproverQueriesReadFewRows()
     {
         const QByteArray id =
             test::sqlValue(m_owner,
@@ -485,7 +485,7 @@ private Q_SLOTS:
     }
 
     /// PostgreSQL counts one scan for each process that takes part.
-    void metricsCountWithOneProcess()
+    void metricsQueryDoesNotUseParallelWorkers()
     {
         const QByteArray scans = "SELECT seq_scan + idx_scan FROM pg_stat_user_tables "
                                  "WHERE relname = 'access_requests'";
@@ -502,7 +502,7 @@ private Q_SLOTS:
 
     /// PostgreSQL plans the queries in a function of the language SQL again for every statement. It
     /// inlines those that return rows.
-    void functionsKeepTheirPlans()
+    void noScalarSqlFunctionQueriesATable()
     {
         QCOMPARE(test::sqlValue(m_owner, "SELECT string_agg(p.proname, ', ') FROM pg_proc p "
                                          "JOIN pg_language l ON l.oid = p.prolang "

@@ -48,14 +48,14 @@ private Q_SLOTS:
     /// PostgreSQL ends all connections of a cluster when one of its processes crashes.
     void initTestCase() { test::useOwnCluster(); }
 
-    void aCrashCostsNoTransaction_data()
+    void firstTransactionAfterDatabaseCrashSucceeds_data()
     {
         QTest::addColumn<bool>("isReadOnly");
         QTest::newRow("write") << false;
         QTest::newRow("read") << true;
     }
 
-    void aCrashCostsNoTransaction()
+    void firstTransactionAfterDatabaseCrashSucceeds()
     {
         QFETCH(bool, isReadOnly);
         const test::TestDatabase db;

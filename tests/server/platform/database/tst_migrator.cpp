@@ -47,24 +47,24 @@ class TestMigrator : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void freshThenNothingToDo();
-    void theRealOnes();
-    void laterOnesAreAdded();
-    void faultyOneLeavesNothing();
-    void changedContentIsForeign();
-    void newerSchemaIsForeign();
-    void gapIsForeign();
-    void otherEncodingsAreForeign();
-    void oldVersionsOfPostgresAreForeign();
-    void twoAtOnce();
-    void callsGoOnMeanwhile();
-    void callsPassAWaitingMigration();
-    void gapsInTheProgramAreRefused();
-    void olderServersGoOnWithANewerSchema();
+    void appliesEachMigrationOnlyOnce();
+    void embeddedMigrationsApplyToEmptyDatabase();
+    void appliesOnlyNewMigrations();
+    void failedMigrationIsRolledBack();
+    void editedMigrationIsIncompatible();
+    void newerSchemaIsIncompatible();
+    void gapInAppliedMigrationsIsIncompatible();
+    void nonUtf8DatabaseIsIncompatible();
+    void refusesToMigrateOnOldPostgres();
+    void concurrentMigratorsApplyEachMigrationOnce();
+    void runningTransactionDoesNotDeadlockWithMigration();
+    void migrationWaitingForLockDoesNotBlockQueries();
+    void gapOrDuplicateInMigrationListThrows();
+    void olderServersAcceptAdditiveMigrations();
     void noTableIsRewritten();
 };
 
-void TestMigrator::freshThenNothingToDo()
+void TestMigrator::appliesEachMigrationOnlyOnce()
 {
     const EmptyDatabase db;
     const Migrator migrator(db.database, {first, second});
@@ -75,7 +75,7 @@ void TestMigrator::freshThenNothingToDo()
     QCOMPARE(db.value("SELECT count(*) FROM a"), u"1"_s);
 }
 
-void TestMigrator::theRealOnes()
+void TestMigrator::embeddedMigrationsApplyToEmptyDatabase()
 {
     const EmptyDatabase db;
     const auto migrations = storage::embeddedMigrations();
@@ -87,7 +87,7 @@ void TestMigrator::theRealOnes()
     QCOMPARE(db.value("SELECT name FROM policy_rules"), u"match-all (system default)"_s);
 }
 
-void TestMigrator::laterOnesAreAdded()
+void TestMigrator::appliesOnlyNewMigrations()
 {
     const EmptyDatabase db;
     QCOMPARE(Migrator(db.database, {first}).apply(), 1);
@@ -98,7 +98,7 @@ void TestMigrator::laterOnesAreAdded()
     QCOMPARE(migrator.apply(), 1);
 }
 
-void TestMigrator::faultyOneLeavesNothing()
+void TestMigrator::failedMigrationIsRolledBack()
 {
     const EmptyDatabase db;
     const Migration faulty{2, u"0002_b.sql"_s, "CREATE TABLE half (x int); SELECT 1/0"};
@@ -109,7 +109,7 @@ void TestMigrator::faultyOneLeavesNothing()
     QCOMPARE(Migrator(db.database, {first, second}).apply(), 1);
 }
 
-void TestMigrator::changedContentIsForeign()
+void TestMigrator::editedMigrationIsIncompatible()
 {
     const EmptyDatabase db;
     Migrator(db.database, {first}).apply();
@@ -122,7 +122,7 @@ void TestMigrator::changedContentIsForeign()
     QCOMPARE(db.value("SELECT to_regclass('b') IS NULL"), u"t"_s);
 }
 
-void TestMigrator::newerSchemaIsForeign()
+void TestMigrator::newerSchemaIsIncompatible()
 {
     const EmptyDatabase db;
     Migrator(db.database, {first, second}).apply();
@@ -131,7 +131,7 @@ void TestMigrator::newerSchemaIsForeign()
     QVERIFY_THROWS_EXCEPTION(StorageError, older.apply());
 }
 
-void TestMigrator::gapIsForeign()
+void TestMigrator::gapInAppliedMigrationsIsIncompatible()
 {
     const EmptyDatabase db;
     Migrator(db.database, {first, second}).apply();
@@ -140,7 +140,7 @@ void TestMigrator::gapIsForeign()
 }
 
 /// Debian creates databases with this encoding when no locale is set.
-void TestMigrator::otherEncodingsAreForeign()
+void TestMigrator::nonUtf8DatabaseIsIncompatible()
 {
     const EmptyDatabase db;
     // Other test programs may use the same PostgreSQL.
@@ -154,7 +154,7 @@ void TestMigrator::otherEncodingsAreForeign()
 }
 
 /// A function of the same name pretends the version.
-void TestMigrator::oldVersionsOfPostgresAreForeign()
+void TestMigrator::refusesToMigrateOnOldPostgres()
 {
     const EmptyDatabase db;
     Migrator(db.database, {first}).apply();
@@ -174,7 +174,7 @@ void TestMigrator::oldVersionsOfPostgresAreForeign()
     QCOMPARE(Migrator(old, {first}).state().fit, SchemaFit::Current);
 }
 
-void TestMigrator::twoAtOnce()
+void TestMigrator::concurrentMigratorsApplyEachMigrationOnce()
 {
     const EmptyDatabase db;
     const Migration slow{1, u"0001_a.sql"_s, "SELECT pg_sleep(0.3); CREATE TABLE a (x int)"};
@@ -194,7 +194,7 @@ void TestMigrator::twoAtOnce()
 
 /// A claim locks its job and then writes its audit row. A migration locks both tables. They must
 /// not deadlock.
-void TestMigrator::callsGoOnMeanwhile()
+void TestMigrator::runningTransactionDoesNotDeadlockWithMigration()
 {
     const EmptyDatabase db;
     const std::vector<Migration> all = storage::embeddedMigrations();
@@ -230,7 +230,7 @@ void TestMigrator::callsGoOnMeanwhile()
 }
 
 /// A migration that waits for a table holds up all later calls.
-void TestMigrator::callsPassAWaitingMigration()
+void TestMigrator::migrationWaitingForLockDoesNotBlockQueries()
 {
     const EmptyDatabase db;
     Migrator(db.database, {first}).apply();
@@ -256,7 +256,7 @@ void TestMigrator::callsPassAWaitingMigration()
     QCOMPARE(applied, 1);
 }
 
-void TestMigrator::gapsInTheProgramAreRefused()
+void TestMigrator::gapOrDuplicateInMigrationListThrows()
 {
     const EmptyDatabase db;
     QVERIFY_THROWS_EXCEPTION(std::logic_error, Migrator(db.database, {second}));
@@ -264,7 +264,7 @@ void TestMigrator::gapsInTheProgramAreRefused()
 }
 
 /// In a release without a pause, a server serves calls until it is its turn to be replaced.
-void TestMigrator::olderServersGoOnWithANewerSchema()
+void TestMigrator::olderServersAcceptAdditiveMigrations()
 {
     const EmptyDatabase db;
     const std::vector<Migration> today = storage::embeddedMigrations();

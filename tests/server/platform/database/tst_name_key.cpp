@@ -12,15 +12,15 @@ class TestNameKey : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void alikeIsEqual_data();
-    void alikeIsEqual();
-    void leavesOutWhatTheProgramNames();
+    void lookAlikeNamesHaveSameKey_data();
+    void lookAlikeNamesHaveSameKey();
+    void sqlAndCppAgreeOnInvisibleCharacters();
 
 private:
     test::TestDatabase m_db;
 };
 
-void TestNameKey::alikeIsEqual_data()
+void TestNameKey::lookAlikeNamesHaveSameKey_data()
 {
     QTest::addColumn<QByteArray>("one");
     QTest::addColumn<QByteArray>("other");
@@ -45,7 +45,7 @@ void TestNameKey::alikeIsEqual_data()
                                   << R"(U&'\0430')"_ba << false;
 }
 
-void TestNameKey::alikeIsEqual()
+void TestNameKey::lookAlikeNamesHaveSameKey()
 {
     QFETCH(QByteArray, one);
     QFETCH(QByteArray, other);
@@ -56,7 +56,7 @@ void TestNameKey::alikeIsEqual()
 }
 
 /// All Unicode blocks that contain invisible characters.
-void TestNameKey::leavesOutWhatTheProgramNames()
+void TestNameKey::sqlAndCppAgreeOnInvisibleCharacters()
 {
     const QString left = test::sqlValue(m_db.url, R"(
         SELECT string_agg(to_hex(n), ' ' ORDER BY n)

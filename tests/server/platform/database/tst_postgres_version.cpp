@@ -12,7 +12,7 @@ class TestPostgresVersion : public QObject
 
 private Q_SLOTS:
 
-    void oldVersionsAreNamed()
+    void versionsBelow15AreRejected()
     {
         QCOMPARE(storage::validateVersion(140'010),
                  u"PostgreSQL 14 is too old. Use version 15 or newer. Nothing was changed."_s);
@@ -20,7 +20,7 @@ private Q_SLOTS:
         QCOMPARE(storage::validateVersion(170'002), QString());
     }
 
-    void thisOneIsFit()
+    void installedVersionIsSupported()
     {
         test::TestDatabase db;
         QCOMPARE(storage::validateVersion(db.database), QString());

@@ -159,7 +159,7 @@ private Q_SLOTS:
                     .access = storage::Access::ReadWrite});
     }
 
-    void aSubmission()
+    void submissionQueriesReadFewRows()
     {
         const QUuid store = idOf("store7");
         const api::Location location{.providerType = u"vault"_s,
@@ -186,7 +186,7 @@ private Q_SLOTS:
         });
     }
 
-    void oneRequest()
+    void singleRequestQueriesReadFewRows()
     {
         check("for its requester", [](Transaction &tx) {
             const auto found = opened(tx, "team7/prod/1", RequestExtras::ForRequester);
@@ -214,7 +214,7 @@ private Q_SLOTS:
         });
     }
 
-    void reminders()
+    void reminderQueriesReadFewRows()
     {
         using storage::voters::Approvers;
         for (const Approvers wanted : {Approvers::One, Approvers::All}) {
@@ -234,7 +234,7 @@ private Q_SLOTS:
         });
     }
 
-    void inboxes()
+    void inboxQueriesReadFewRows()
     {
         const auto inbox = [&](const char *name, std::size_t size, const RequestViewer &viewer) {
             check(name, [&](Transaction &tx) {
@@ -265,7 +265,7 @@ private Q_SLOTS:
         });
     }
 
-    void emergencyLists()
+    void emergencyListsReadFewRows()
     {
         const auto list = [&](const char *person, std::size_t size) {
             check(person, [&](Transaction &tx) {
@@ -280,7 +280,7 @@ private Q_SLOTS:
         list("security", 0);
     }
 
-    void theOverviewOfATeam()
+    void teamOverviewCountsReadFewRows()
     {
         for (const RequestViewer &viewer : {projectApprover(), folderApprover()}) {
             const auto count = [&](Transaction &tx, const storage::RequestFilter &filter) {
@@ -297,7 +297,7 @@ private Q_SLOTS:
         }
     }
 
-    void claims()
+    void jobClaimQueriesReadFewRows()
     {
         check("the agent's stores", [](Transaction &tx) {
             const auto state = storage::store_links::check(tx, idOf("store7"), std::nullopt);
@@ -314,7 +314,7 @@ private Q_SLOTS:
         });
     }
 
-    void aCompletion()
+    void jobCompletionReadsFewRows()
     {
         const QUuid id = idOf("team7/dev/1");
         check("of a change", [&](Transaction &tx) {
@@ -328,7 +328,7 @@ private Q_SLOTS:
         });
     }
 
-    void mailsToApprovers()
+    void queuingApproverEmailsReadsFewRows()
     {
         const auto submit = [](Transaction &tx) {
             static const QString copyRequest = uR"(

@@ -208,7 +208,7 @@ class TestScopeSql : public QObject
 
 private Q_SLOTS:
 
-    void writtenCases()
+    void sqlScopeCheckPassesContractCases()
     {
         const QJsonArray cases = casesOfContract();
         QVERIFY(cases.size() >= 70);
@@ -222,7 +222,7 @@ private Q_SLOTS:
         }
     }
 
-    void randomCases()
+    void sqlAndCppAgreeOnRandomScopes()
     {
         Chance chance = seededChance();
         const QString owner =
@@ -249,7 +249,7 @@ private Q_SLOTS:
 
     /// sb_role_holders has conditions of its own before it compares a scope. Each written scope is
     /// a grant here, and is tried with each written place.
-    void holdersAreAllWhoseScopeCovers()
+    void roleHolderLookupFindsEveryCoveringScope()
     {
         const QString owner =
             PostgresFixture::ownerUrl(PostgresFixture::instance().freshDatabase());
@@ -273,7 +273,7 @@ private Q_SLOTS:
         }
     }
 
-    void holdersOfAnAliasAreFound()
+    void roleHolderLookupMatchesStoreAliases()
     {
         const test::TestDatabase db;
         const QString owner = PostgresFixture::ownerUrl(db.url);
@@ -297,7 +297,7 @@ private Q_SLOTS:
 
     /// listWithPoliciesFor returns the policies whose key is among the keys of the place. A scope
     /// that covers a place also matches it as a selector, so this holds for grants, too.
-    void lookupKeysMissNothingThatApplies()
+    void indexedLookupFindsEveryMatchingPolicy()
     {
         constexpr int places = 300;
         Chance chance = seededChance();
@@ -323,7 +323,7 @@ private Q_SLOTS:
 
     /// PostgreSQL must inline the function. A real call per row takes ten times as long, and lists
     /// check every row.
-    void isNoCallInLists()
+    void scopeFunctionIsInlinedInListQueries()
     {
         const QString owner =
             PostgresFixture::ownerUrl(PostgresFixture::instance().freshDatabase());

@@ -40,19 +40,19 @@ class TestTransaction : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void valuesArriveAsTheyAre_data();
-    void valuesArriveAsTheyAre();
-    void otherValuesArriveAsTheyAre();
-    void aNamedValueIsGivenOnce();
+    void textParametersRoundTrip_data();
+    void textParametersRoundTrip();
+    void nonTextParametersRoundTrip();
+    void namedParameterIsBoundOnceAndReused();
     void aTextWithNulIsRefused();
-    void errorsQuoteNoValues();
+    void errorsDoNotContainParameterValues();
     void anErrorPreventsTheCommit();
-    void everyStatementOfAScriptCounts();
-    void manyRowsNeedFewStatements();
-    void partsOfAnotherAreUndoneAlone();
-    void aFailedPartCanUndoAll();
-    void oneSelectLeavesNothingOpen();
-    void aReadSeesOneState();
+    void errorInMiddleOfScriptIsReported();
+    void batchInsertWritesEveryRow();
+    void nestedTransactionRollsBackIndependently();
+    void failedNestedTransactionCanRollBackEnclosingOne();
+    void singleSelectModeLeavesNoOpenTransaction();
+    void readOnlyTransactionSeesConsistentSnapshot();
     void aWriteSeesWhatWasCommittedBeforeItsLock_data();
     void aWriteSeesWhatWasCommittedBeforeItsLock();
     void noticesGoToTheLog();
@@ -70,7 +70,7 @@ private:
     test::TestDatabase m_db;
 };
 
-void TestTransaction::valuesArriveAsTheyAre_data()
+void TestTransaction::textParametersRoundTrip_data()
 {
     QTest::addColumn<QString>("text");
     QTest::newRow("null") << QString();
@@ -85,7 +85,7 @@ void TestTransaction::valuesArriveAsTheyAre_data()
     QTest::newRow("long") << QString(100'000, u'x');
 }
 
-void TestTransaction::valuesArriveAsTheyAre()
+void TestTransaction::textParametersRoundTrip()
 {
     QFETCH(QString, text);
     Transaction tx(connection());
@@ -97,7 +97,7 @@ void TestTransaction::valuesArriveAsTheyAre()
     QCOMPARE(row->bytes("bytes"_L1), text.toUtf8());
 }
 
-void TestTransaction::otherValuesArriveAsTheyAre()
+void TestTransaction::nonTextParametersRoundTrip()
 {
     constexpr auto lowest = std::numeric_limits<qint64>::min();
     constexpr auto highest = std::numeric_limits<qint64>::max();
@@ -120,7 +120,7 @@ void TestTransaction::otherValuesArriveAsTheyAre()
     QVERIFY(row->isNull("absent"_L1));
 }
 
-void TestTransaction::aNamedValueIsGivenOnce()
+void TestTransaction::namedParameterIsBoundOnceAndReused()
 {
     const QString sql = uR"(
         SELECT :word::text || ? || ':word?' || :word || ? || :other AS text)"_s;
@@ -144,7 +144,7 @@ void TestTransaction::aTextWithNulIsRefused()
     }
 }
 
-void TestTransaction::errorsQuoteNoValues()
+void TestTransaction::errorsDoNotContainParameterValues()
 {
     const auto messageOf = [&](const QString &sql, const QString &value) {
         Transaction tx(connection());
@@ -184,7 +184,7 @@ void TestTransaction::anErrorPreventsTheCommit()
     QCOMPARE(tx.queryRow(u"SELECT 1 / ?::integer AS n"_s, {1}).value().integer("n"_L1), 1);
 }
 
-void TestTransaction::everyStatementOfAScriptCounts()
+void TestTransaction::errorInMiddleOfScriptIsReported()
 {
     const Transaction tx(connection());
     connection().run(u"SELECT 1; SELECT 2"_s);
@@ -196,7 +196,7 @@ void TestTransaction::everyStatementOfAScriptCounts()
     }
 }
 
-void TestTransaction::manyRowsNeedFewStatements()
+void TestTransaction::batchInsertWritesEveryRow()
 {
     const storage::RowInserts insertProjects(u"INSERT INTO projects (id, name) VALUES "_s,
                                              u"(?, ?)"_s);
@@ -213,7 +213,7 @@ void TestTransaction::manyRowsNeedFewStatements()
              4U);
 }
 
-void TestTransaction::partsOfAnotherAreUndoneAlone()
+void TestTransaction::nestedTransactionRollsBackIndependently()
 {
     const int before = projects();
     EnclosingTransaction whole(connection());
@@ -230,7 +230,7 @@ void TestTransaction::partsOfAnotherAreUndoneAlone()
     QCOMPARE(projects(), before + 1);
 }
 
-void TestTransaction::aFailedPartCanUndoAll()
+void TestTransaction::failedNestedTransactionCanRollBackEnclosingOne()
 {
     // NOLINTNEXTLINE(clang-analyzer-deadcode.DeadStores): the analyzer does not follow exceptions
     const int before = projects();
@@ -250,7 +250,7 @@ void TestTransaction::aFailedPartCanUndoAll()
     QCOMPARE(projects(), before);
 }
 
-void TestTransaction::oneSelectLeavesNothingOpen()
+void TestTransaction::singleSelectModeLeavesNoOpenTransaction()
 {
     const storage::Database other({.url = m_db.url});
     Transaction tx(connection(), Access::OneSelect);
@@ -265,7 +265,7 @@ void TestTransaction::oneSelectLeavesNothingOpen()
         0);
 }
 
-void TestTransaction::aReadSeesOneState()
+void TestTransaction::readOnlyTransactionSeesConsistentSnapshot()
 {
     const storage::Database other({.url = m_db.url});
     Transaction tx(connection(), Access::ReadOnly);

@@ -49,18 +49,18 @@ class TestUpgradedData : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void doubleGrantsBecomeOne();
-    void tokensOfDisabledPeopleEnd();
-    void locksGoOn();
+    void duplicateGrantsAreMerged();
+    void tokensOfDisabledUsersAreRevoked();
+    void loginLockoutsArePreserved();
     void openRequestsGetTheTypeOfTheirEnvironment();
-    void namesStayAsTheyAre();
-    void theNextLookAlikeKeepsTheNameReserved();
+    void lookAlikeNamesAreKeptAndFlagged();
+    void nameStaysReservedAfterOldestLookAlikeIsDeleted();
     void grantsCanBeRestoredWithoutASearchPath();
     void grantsThatGainReachAreListed_data();
     void grantsThatGainReachAreListed();
 };
 
-void TestUpgradedData::doubleGrantsBecomeOne()
+void TestUpgradedData::duplicateGrantsAreMerged()
 {
     const UpgradedDatabase db(25, people + R"(
         INSERT INTO user_roles (id, user_id, role_id, scope, granted_at)
@@ -79,7 +79,7 @@ void TestUpgradedData::doubleGrantsBecomeOne()
              u"1 is 2, 4 is 3"_s);
 }
 
-void TestUpgradedData::tokensOfDisabledPeopleEnd()
+void TestUpgradedData::tokensOfDisabledUsersAreRevoked()
 {
     const UpgradedDatabase db(25, people + R"(
         INSERT INTO api_tokens (user_id, name, token_hash, expires_at)
@@ -91,7 +91,7 @@ void TestUpgradedData::tokensOfDisabledPeopleEnd()
              u"bob@example.org"_s);
 }
 
-void TestUpgradedData::locksGoOn()
+void TestUpgradedData::loginLockoutsArePreserved()
 {
     const UpgradedDatabase db(25, "INSERT INTO login_counters (subject, failures, locked_until) "
                                   "VALUES ('\\x01', 5, now() + interval '10 minutes')");
@@ -117,7 +117,7 @@ void TestUpgradedData::openRequestsGetTheTypeOfTheirEnvironment()
              u"approved pending"_s);
 }
 
-void TestUpgradedData::namesStayAsTheyAre()
+void TestUpgradedData::lookAlikeNamesAreKeptAndFlagged()
 {
     const UpgradedDatabase db(25, R"(
         INSERT INTO roles (name, created_at) VALUES
@@ -136,7 +136,7 @@ void TestUpgradedData::namesStayAsTheyAre()
              u"3"_s);
 }
 
-void TestUpgradedData::theNextLookAlikeKeepsTheNameReserved()
+void TestUpgradedData::nameStaysReservedAfterOldestLookAlikeIsDeleted()
 {
     const UpgradedDatabase db(25, R"(
         INSERT INTO projects (name) VALUES ('shop'), ('bank');

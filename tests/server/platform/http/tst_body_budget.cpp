@@ -15,7 +15,7 @@ class TestBodyBudget : public QObject
 
 private Q_SLOTS:
 
-    void whatIsNotNeededIsGivenBack()
+    void unusedBudgetIsReleasedToWaitingUploads()
     {
         constexpr qint64 all = 4'000;
         Limits limits;
@@ -46,7 +46,7 @@ private Q_SLOTS:
     }
 
     /// A small chunked body has reserved much, and gives it back as soon as it gets it.
-    void roomMayBeGivenBackAtOnce()
+    void budgetCanBeReleasedInsideGrantCallback()
     {
         Limits limits;
         limits.userBodyBytes = 4'000;

@@ -105,7 +105,7 @@ private Q_SLOTS:
         QTRY_COMPARE(fixture.other.status, 200);
     }
 
-    void aSlowSenderLeavesAWorkerInEveryPool()
+    void slowCallerCannotOccupyAllWorkersOfAnyPool()
     {
         using enum http::WorkerPool;
         for (const http::WorkerPool pool : {Normal, Reserved, Asking, Password, Stream}) {
@@ -123,7 +123,7 @@ private Q_SLOTS:
         }
     }
 
-    void aSlowTokenGainsNothingFromMoreAddresses()
+    void workerLimitPerTokenAppliesAcrossAddresses()
     {
         DispatcherFixture fixture(1h, 5);
         fixture.poll.isHeld = fixture.poll.hasResult = fixture.other.hasResult = true;
@@ -146,7 +146,7 @@ private Q_SLOTS:
         QTRY_COMPARE(fixture.poll.status, 200);
     }
 
-    void wakeUpsDuringATestLeadToOneMore()
+    void wakeUpsDuringCheckTriggerAnotherCheck()
     {
         DispatcherFixture fixture(1h);
         fixture.start(fixture.poll);

@@ -26,14 +26,14 @@ class TestEntityTag : public QObject
 
 private Q_SLOTS:
 
-    void wantsAny_data()
+    void missingOrWildcardIfMatchAcceptsAnyRevision_data()
     {
         QTest::addColumn<QByteArrayList>("lines");
         QTest::newRow("no header") << QByteArrayList{};
         QTest::newRow("star") << QByteArrayList{"*"};
     }
 
-    void wantsAny()
+    void missingOrWildcardIfMatchAcceptsAnyRevision()
     {
         QFETCH(const QByteArrayList, lines);
         const auto match = read(Lines(lines.begin(), lines.end()));
@@ -42,7 +42,7 @@ private Q_SLOTS:
         QVERIFY(domain::checkRevision(*match, 7));
     }
 
-    void wantsSome_data()
+    void ifMatchAcceptsOnlyListedRevisions_data()
     {
         QTest::addColumn<QByteArrayList>("lines");
         QTest::addColumn<QList<qint64>>("revisions");
@@ -67,7 +67,7 @@ private Q_SLOTS:
         row("bytes outside ASCII", {"\"\xe9\""}, {});
     }
 
-    void wantsSome()
+    void ifMatchAcceptsOnlyListedRevisions()
     {
         QFETCH(const QByteArrayList, lines);
         QFETCH(const QList<qint64>, revisions);
@@ -83,7 +83,7 @@ private Q_SLOTS:
         }
     }
 
-    void malformed_data()
+    void malformedIfMatchIsRejected_data()
     {
         QTest::addColumn<QByteArrayList>("lines");
         for (const QByteArray &line :
@@ -94,7 +94,7 @@ private Q_SLOTS:
         QTest::newRow("star in a second line") << QByteArrayList{"\"3\"", "*"};
     }
 
-    void malformed()
+    void malformedIfMatchIsRejected()
     {
         QFETCH(const QByteArrayList, lines);
         const auto match = read(Lines(lines.begin(), lines.end()));
@@ -102,7 +102,7 @@ private Q_SLOTS:
         QCOMPARE(match.error().code, core::ErrorCode::InvalidHeader);
     }
 
-    void writesWhatItReads()
+    void etagRoundTripsThroughIfMatch()
     {
         http::Response response;
         handlers::addEntityTag(response, 42);

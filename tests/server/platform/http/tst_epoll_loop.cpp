@@ -244,7 +244,7 @@ private Q_SLOTS:
         });
     }
 
-    void eventOfAnInnerRoundIsNotLost()
+    void eventPostedInNestedLoopIsNotLost()
     {
         inEpollThread([] {
             QEventLoop loop;

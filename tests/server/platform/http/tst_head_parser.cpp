@@ -12,19 +12,19 @@ class TestHeadParser : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void refused_data();
-    void refused();
-    void accepted();
-    void lineEnds_data();
-    void lineEnds();
-    void targets_data();
-    void targets();
-    void badTargets_data();
-    void badTargets();
-    void controlsInAQueryAreBlanks();
+    void rejectsMalformedOrOversizedHeads_data();
+    void rejectsMalformedOrOversizedHeads();
+    void parsesValidHeads();
+    void findsEndOfHead_data();
+    void findsEndOfHead();
+    void decodesPathSegmentsAndQuery_data();
+    void decodesPathSegmentsAndQuery();
+    void rejectsInvalidPercentEncoding_data();
+    void rejectsInvalidPercentEncoding();
+    void controlCharactersInQueryBecomeSpaces();
 };
 
-void TestHeadParser::refused_data()
+void TestHeadParser::rejectsMalformedOrOversizedHeads_data()
 {
     QTest::addColumn<QByteArray>("head");
     QTest::addColumn<int>("code");
@@ -79,7 +79,7 @@ void TestHeadParser::refused_data()
         static_cast<int>(ErrorCode::UriTooLong));
 }
 
-void TestHeadParser::refused()
+void TestHeadParser::rejectsMalformedOrOversizedHeads()
 {
     QFETCH(QByteArray, head);
     QFETCH(int, code);
@@ -88,7 +88,7 @@ void TestHeadParser::refused()
     QCOMPARE(static_cast<int>(parsed.error().code), code);
 }
 
-void TestHeadParser::accepted()
+void TestHeadParser::parsesValidHeads()
 {
     const auto head =
         http::parseHead("POST http://x/a?b HTTP/1.1\r\nhOsT: [::1]:80\r\n"
@@ -104,7 +104,7 @@ void TestHeadParser::accepted()
     QVERIFY(http::parseHead("GET /readyz HTTP/1.0\r\n\r\n", {}));
 }
 
-void TestHeadParser::lineEnds_data()
+void TestHeadParser::findsEndOfHead_data()
 {
     QTest::addColumn<QByteArray>("received");
     QTest::addColumn<int>("end");
@@ -114,13 +114,13 @@ void TestHeadParser::lineEnds_data()
     QTest::newRow("bare LF is told at once") << "GET / HTTP/1.1\nHost"_ba << 15;
 }
 
-void TestHeadParser::lineEnds()
+void TestHeadParser::findsEndOfHead()
 {
     QFETCH(QByteArray, received);
     QTEST(static_cast<int>(http::endOfHead(received)), "end");
 }
 
-void TestHeadParser::targets_data()
+void TestHeadParser::decodesPathSegmentsAndQuery_data()
 {
     QTest::addColumn<QByteArray>("form");
     QTest::addColumn<QString>("segments");
@@ -137,7 +137,7 @@ void TestHeadParser::targets_data()
     QTest::newRow("UTF-8") << "/%C3%A4"_ba << u"\u00e4"_s << QString();
 }
 
-void TestHeadParser::targets()
+void TestHeadParser::decodesPathSegmentsAndQuery()
 {
     QFETCH(QByteArray, form);
     const auto target = http::parseTarget(form);
@@ -152,7 +152,7 @@ void TestHeadParser::targets()
     QTEST(query.join(u'|'), "query");
 }
 
-void TestHeadParser::badTargets_data()
+void TestHeadParser::rejectsInvalidPercentEncoding_data()
 {
     QTest::addColumn<QByteArray>("form");
     for (const char *form :
@@ -160,13 +160,13 @@ void TestHeadParser::badTargets_data()
         QTest::newRow(form) << QByteArray(form);
 }
 
-void TestHeadParser::badTargets()
+void TestHeadParser::rejectsInvalidPercentEncoding()
 {
     QFETCH(QByteArray, form);
     QVERIFY(!http::parseTarget(form));
 }
 
-void TestHeadParser::controlsInAQueryAreBlanks()
+void TestHeadParser::controlCharactersInQueryBecomeSpaces()
 {
     const auto target = http::parseTarget("/?a=x%0D%0Ay");
     QVERIFY(target && target->hadControls);

@@ -49,25 +49,25 @@ public:
 
 private Q_SLOTS:
     void initTestCase_data();
-    void abuse_data();
-    void abuse();
-    void abruptDisconnects();
-    void cutAnywhere();
-    void muteConnections();
-    void halfHeadIsDropped();
-    void emptyLinesGainNoTime();
-    void aRefusalDuringTheCheckIsTheOnlyResponse();
+    void malformedRequestCannotSmuggleAnother_data();
+    void malformedRequestCannotSmuggleAnother();
+    void survivesAbruptDisconnects();
+    void truncatedRequestsLeakNoConnectionsOrBudget();
+    void silentConnectionsDoNotBlockOthers();
+    void incompleteHeadTimesOut();
+    void emptyLinesDoNotExtendHeadTimeout();
+    void badChunkDuringAuthCheckGetsSingleResponse();
     void slowBodyIsDropped();
-    void aSlowSenderGetsItsRefusal();
-    void aSenderThatHadToWaitIsReadOn();
-    void aRefusedSenderIsDropped_data();
-    void aRefusedSenderIsDropped();
-    void nobodyElseIsWaitedFor_data();
-    void nobodyElseIsWaitedFor();
+    void slowOversizedUploadStillReceives413();
+    void pausedUploadIsDrainedAfterAuthFails();
+    void rejectedUploadIsDroppedAtLingerLimits_data();
+    void rejectedUploadIsDroppedAtLingerLimits();
+    void lingerIsShortAfterSuccessMidBodyRefusalOrDrain_data();
+    void lingerIsShortAfterSuccessMidBodyRefusalOrDrain();
     void idleConnectionIsClosed();
     void idleConnectionOfAProxyStaysLonger();
-    void connectionCap();
-    void manyLargeBodies();
+    void connectionsBeyondLimitAreRefused();
+    void manyLargeUploadsKeepMemoryBounded();
 };
 
 void TestHttpAbuse::initTestCase_data()
@@ -77,7 +77,7 @@ void TestHttpAbuse::initTestCase_data()
     QTest::newRow("TLS") << true;
 }
 
-void TestHttpAbuse::abuse_data()
+void TestHttpAbuse::malformedRequestCannotSmuggleAnother_data()
 {
     QTest::addColumn<QByteArray>("bytes");
     QTest::addColumn<QByteArray>("status");
@@ -145,7 +145,7 @@ void TestHttpAbuse::abuse_data()
         << post + "Content-Length: 268435456\r\n\r\n" + smuggled << "413"_ba;
 }
 
-void TestHttpAbuse::abuse()
+void TestHttpAbuse::malformedRequestCannotSmuggleAnother()
 {
     QFETCH(QByteArray, bytes);
     QFETCH(QByteArray, status);
@@ -162,7 +162,7 @@ void TestHttpAbuse::abuse()
     QVERIFY(ask(fixture, "GET /static HTTP/1.1\r\nHost: a\r\n\r\n").contains("\"static\""));
 }
 
-void TestHttpAbuse::abruptDisconnects()
+void TestHttpAbuse::survivesAbruptDisconnects()
 {
     QFETCH_GLOBAL(bool, isTls);
     HttpFixture fixture({}, {}, tlsWhen(isTls));
@@ -187,7 +187,7 @@ void TestHttpAbuse::abruptDisconnects()
 }
 
 /// Connections that end at a random byte of a request, in any state of the server.
-void TestHttpAbuse::cutAnywhere()
+void TestHttpAbuse::truncatedRequestsLeakNoConnectionsOrBudget()
 {
     QFETCH_GLOBAL(bool, isTls);
     HttpFixture fixture({}, {}, tlsWhen(isTls));
@@ -217,7 +217,7 @@ void TestHttpAbuse::cutAnywhere()
     QVERIFY(ask(fixture, "GET /static HTTP/1.1\r\nHost: a\r\n\r\n").contains("\"static\""));
 }
 
-void TestHttpAbuse::muteConnections()
+void TestHttpAbuse::silentConnectionsDoNotBlockOthers()
 {
     QFETCH_GLOBAL(bool, isTls);
     const HttpFixture fixture({.handshake = never, .head = never}, {}, tlsWhen(isTls));
@@ -228,7 +228,7 @@ void TestHttpAbuse::muteConnections()
     QVERIFY(fixture.server->figures().connections >= 200);
 }
 
-void TestHttpAbuse::halfHeadIsDropped()
+void TestHttpAbuse::incompleteHeadTimesOut()
 {
     QFETCH_GLOBAL(bool, isTls);
     http::Limits limits;
@@ -240,7 +240,7 @@ void TestHttpAbuse::halfHeadIsDropped()
     QTRY_COMPARE(socket->state(), QAbstractSocket::UnconnectedState);
 }
 
-void TestHttpAbuse::emptyLinesGainNoTime()
+void TestHttpAbuse::emptyLinesDoNotExtendHeadTimeout()
 {
     QFETCH_GLOBAL(bool, isTls);
     http::Limits limits;
@@ -256,7 +256,7 @@ void TestHttpAbuse::emptyLinesGainNoTime()
     QCOMPARE(socket->state(), QAbstractSocket::UnconnectedState);
 }
 
-void TestHttpAbuse::aRefusalDuringTheCheckIsTheOnlyResponse()
+void TestHttpAbuse::badChunkDuringAuthCheckGetsSingleResponse()
 {
     QFETCH_GLOBAL(bool, isTls);
     HttpFixture fixture({}, {}, tlsWhen(isTls));
@@ -305,7 +305,7 @@ void TestHttpAbuse::slowBodyIsDropped()
     QCOMPARE(quick->state(), QAbstractSocket::ConnectedState);
 }
 
-void TestHttpAbuse::aSlowSenderGetsItsRefusal()
+void TestHttpAbuse::slowOversizedUploadStillReceives413()
 {
     QFETCH_GLOBAL(bool, isTls);
     http::Limits limits;
@@ -326,7 +326,7 @@ void TestHttpAbuse::aSlowSenderGetsItsRefusal()
 
 /// The body fills the socket's buffer while the credential is checked. The server sees the end of
 /// the connection only if it reads all that came before.
-void TestHttpAbuse::aSenderThatHadToWaitIsReadOn()
+void TestHttpAbuse::pausedUploadIsDrainedAfterAuthFails()
 {
     QFETCH_GLOBAL(bool, isTls);
     HttpFixture fixture({.linger = never}, {}, tlsWhen(isTls));
@@ -343,7 +343,7 @@ void TestHttpAbuse::aSenderThatHadToWaitIsReadOn()
 }
 
 /// In each row, only one limit can end the connection.
-void TestHttpAbuse::aRefusedSenderIsDropped_data()
+void TestHttpAbuse::rejectedUploadIsDroppedAtLingerLimits_data()
 {
     QTest::addColumn<http::Limits>("limits");
     QTest::addColumn<int>("pieceSize");
@@ -355,7 +355,7 @@ void TestHttpAbuse::aRefusedSenderIsDropped_data()
     QTest::newRow("silent") << http::Limits{.bodyGrace = soon, .bodyBytesPerSecond = 1} << 0;
 }
 
-void TestHttpAbuse::aRefusedSenderIsDropped()
+void TestHttpAbuse::rejectedUploadIsDroppedAtLingerLimits()
 {
     QFETCH_GLOBAL(bool, isTls);
     QFETCH(http::Limits, limits);
@@ -369,7 +369,7 @@ void TestHttpAbuse::aRefusedSenderIsDropped()
 }
 
 /// These connections hold a body in memory, or would delay the end of the server.
-void TestHttpAbuse::nobodyElseIsWaitedFor_data()
+void TestHttpAbuse::lingerIsShortAfterSuccessMidBodyRefusalOrDrain_data()
 {
     QTest::addColumn<QByteArray>("request");
     QTest::addColumn<int>("status");
@@ -384,7 +384,7 @@ void TestHttpAbuse::nobodyElseIsWaitedFor_data()
         << QByteArray(head + "Content-Length: 9000000\r\n\r\n") << 413 << true;
 }
 
-void TestHttpAbuse::nobodyElseIsWaitedFor()
+void TestHttpAbuse::lingerIsShortAfterSuccessMidBodyRefusalOrDrain()
 {
     QFETCH_GLOBAL(bool, isTls);
     QFETCH(QByteArray, request);
@@ -438,7 +438,7 @@ void TestHttpAbuse::idleConnectionOfAProxyStaysLonger()
     QVERIFY(timer.elapsed() >= 600);
 }
 
-void TestHttpAbuse::connectionCap()
+void TestHttpAbuse::connectionsBeyondLimitAreRefused()
 {
     http::Limits limits;
     limits.connections = 50;
@@ -453,7 +453,7 @@ void TestHttpAbuse::connectionCap()
     QVERIFY(ask(fixture, "GET /static HTTP/1.1\r\nHost: a\r\n\r\n").contains("\"static\""));
 }
 
-void TestHttpAbuse::manyLargeBodies()
+void TestHttpAbuse::manyLargeUploadsKeepMemoryBounded()
 {
     QFETCH_GLOBAL(bool, isTls);
     http::Limits limits;

@@ -58,26 +58,26 @@ public:
     static void initMain() { test::useServerLoop(); }
 
 private Q_SLOTS:
-    void strangersTakeNoRoom();
-    void usersLeaveRoomForAgents();
-    void nobodyTakesTheRoomOfOthers_data();
-    void nobodyTakesTheRoomOfOthers();
-    void largeReportsKeepOutNoOthers();
-    void whoFindsNoRoomWaits();
-    void waitingForRoomEnds();
-    void hangingWorkersHoldNobody();
-    void agentsAlwaysFindAPlace();
-    void peopleComeBeforeAgentsThatAsk();
-    void agentsThatAskGetTheirTurn();
-    void aPauseTakesNoWorker();
-    void oneWorkerServesCallsInARow();
-    void theGoneAreNotServed();
-    void drainParksNothing();
-    void busyResponseNamesTheRequest();
+    void unauthenticatedUploadsUseNoBodyBudget();
+    void userUploadsDoNotBlockAgentUploads();
+    void oneAccountCannotExhaustBodyBudget_data();
+    void oneAccountCannotExhaustBodyBudget();
+    void largeReportsDoNotBlockOtherCallers();
+    void uploadsWaitUntilBodyBudgetIsFree();
+    void waitForBodyBudgetTimesOutWith503();
+    void queuedCallsTimeOutWith503WhenWorkersHang();
+    void reservedQueueAcceptsHundredsOfAgentCalls();
+    void userCallsHavePriorityOverAgentPolls();
+    void agentPollsAreNotStarvedByUserCalls();
+    void delayedResponseDoesNotOccupyWorker();
+    void sequentialCallsReuseSameWorker();
+    void queuedCallsOfDisconnectedClientsAreSkipped();
+    void longPollReturnsImmediatelyDuringDrain();
+    void busyResponseIncludesRequestId();
 };
 
 /// An unauthenticated client cannot reserve memory by announcing a large body.
-void TestHttpLoad::strangersTakeNoRoom()
+void TestHttpLoad::unauthenticatedUploadsUseNoBodyBudget()
 {
     HttpFixture fixture;
     const auto strangers = sending(fixture, 100, head("POST /reserved", 4 * mebibyte));
@@ -91,7 +91,7 @@ void TestHttpLoad::strangersTakeNoRoom()
     QVERIFY(ask(fixture, head("POST /api/v1/echo/2", 2) + "{}").endsWith("2|{}"));
 }
 
-void TestHttpLoad::usersLeaveRoomForAgents()
+void TestHttpLoad::userUploadsDoNotBlockAgentUploads()
 {
     HttpFixture fixture;
     std::vector<std::unique_ptr<QTcpSocket>> users;
@@ -108,7 +108,7 @@ void TestHttpLoad::usersLeaveRoomForAgents()
     QVERIFY(ask(fixture, head("POST /api/v1/echo/2", 2) + "{}").endsWith("2|{}"));
 }
 
-void TestHttpLoad::nobodyTakesTheRoomOfOthers_data()
+void TestHttpLoad::oneAccountCannotExhaustBodyBudget_data()
 {
     QTest::addColumn<QByteArray>("line");
     QTest::addColumn<qint64>("size");
@@ -119,7 +119,7 @@ void TestHttpLoad::nobodyTakesTheRoomOfOthers_data()
 }
 
 /// An account with many slow connections does not delay uploads of other accounts that come later.
-void TestHttpLoad::nobodyTakesTheRoomOfOthers()
+void TestHttpLoad::oneAccountCannotExhaustBodyBudget()
 {
     QFETCH(QByteArray, line);
     QFETCH(qint64, size);
@@ -142,7 +142,7 @@ void TestHttpLoad::nobodyTakesTheRoomOfOthers()
 }
 
 /// The memory holds only one report of the largest size.
-void TestHttpLoad::largeReportsKeepOutNoOthers()
+void TestHttpLoad::largeReportsDoNotBlockOtherCallers()
 {
     HttpFixture fixture;
     const auto large = sending(fixture, 2, head("POST /report", 32 * mebibyte, goodAs("large")));
@@ -153,7 +153,7 @@ void TestHttpLoad::largeReportsKeepOutNoOthers()
     QVERIFY2(response.startsWith("HTTP/1.1 200"), response.constData());
 }
 
-void TestHttpLoad::whoFindsNoRoomWaits()
+void TestHttpLoad::uploadsWaitUntilBodyBudgetIsFree()
 {
     http::Limits limits;
     limits.agentBodyBytes = 4 * mebibyte;
@@ -173,7 +173,7 @@ void TestHttpLoad::whoFindsNoRoomWaits()
     QCOMPARE(fixture.server->figures().bodyBytesInFlight, 0);
 }
 
-void TestHttpLoad::waitingForRoomEnds()
+void TestHttpLoad::waitForBodyBudgetTimesOutWith503()
 {
     http::Limits limits;
     limits.agentBodyBytes = 4 * mebibyte;
@@ -201,7 +201,7 @@ void TestHttpLoad::waitingForRoomEnds()
 }
 
 /// When the database hangs, no worker returns to reject queued calls. The server must do it anyway.
-void TestHttpLoad::hangingWorkersHoldNobody()
+void TestHttpLoad::queuedCallsTimeOutWith503WhenWorkersHang()
 {
     http::WorkerSettings workers;
     workers.workers = 1;
@@ -219,7 +219,7 @@ void TestHttpLoad::hangingWorkersHoldNobody()
 }
 
 /// The reserved queue has room for one call of every agent connection.
-void TestHttpLoad::agentsAlwaysFindAPlace()
+void TestHttpLoad::reservedQueueAcceptsHundredsOfAgentCalls()
 {
     http::WorkerSettings workers;
     workers.workers = 1;
@@ -233,7 +233,7 @@ void TestHttpLoad::agentsAlwaysFindAPlace()
 }
 
 /// More agents ask for work than the queue for people has places.
-void TestHttpLoad::peopleComeBeforeAgentsThatAsk()
+void TestHttpLoad::userCallsHavePriorityOverAgentPolls()
 {
     http::WorkerSettings workers;
     workers.workers = 1;
@@ -252,7 +252,7 @@ void TestHttpLoad::peopleComeBeforeAgentsThatAsk()
 }
 
 /// Approved changes are carried out even if people keep all workers busy.
-void TestHttpLoad::agentsThatAskGetTheirTurn()
+void TestHttpLoad::agentPollsAreNotStarvedByUserCalls()
 {
     http::WorkerSettings workers;
     workers.workers = 1;
@@ -268,7 +268,7 @@ void TestHttpLoad::agentsThatAskGetTheirTurn()
     QVERIFY(fixture.server->figures().queuedNormal > 0);
 }
 
-void TestHttpLoad::aPauseTakesNoWorker()
+void TestHttpLoad::delayedResponseDoesNotOccupyWorker()
 {
     http::WorkerSettings workers;
     workers.workers = 1;
@@ -283,7 +283,7 @@ void TestHttpLoad::aPauseTakesNoWorker()
 }
 
 /// Each worker that serves a call opens a connection to the database.
-void TestHttpLoad::oneWorkerServesCallsInARow()
+void TestHttpLoad::sequentialCallsReuseSameWorker()
 {
     const HttpFixture fixture;
     const auto socket = connected(fixture);
@@ -300,7 +300,7 @@ void TestHttpLoad::oneWorkerServesCallsInARow()
 }
 
 /// A job claimed for a closed connection would be leased without an agent.
-void TestHttpLoad::theGoneAreNotServed()
+void TestHttpLoad::queuedCallsOfDisconnectedClientsAreSkipped()
 {
     http::WorkerSettings workers;
     workers.workers = 1;
@@ -318,7 +318,7 @@ void TestHttpLoad::theGoneAreNotServed()
     QCOMPARE(fixture.handled.load(), before);
 }
 
-void TestHttpLoad::drainParksNothing()
+void TestHttpLoad::longPollReturnsImmediatelyDuringDrain()
 {
     HttpFixture fixture;
     QSignalSpy drained(fixture.server.get(), &http::Server::drained);
@@ -332,7 +332,7 @@ void TestHttpLoad::drainParksNothing()
     QTRY_COMPARE(drained.count(), 1);
 }
 
-void TestHttpLoad::busyResponseNamesTheRequest()
+void TestHttpLoad::busyResponseIncludesRequestId()
 {
     http::WorkerSettings workers;
     workers.workers = 1;

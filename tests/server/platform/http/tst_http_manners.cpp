@@ -32,18 +32,18 @@ public:
 
 private Q_SLOTS:
     void initTestCase();
-    void theSchemeMayBeInAnyCase();
+    void bearerSchemeIsCaseInsensitive();
     void aRefusedTokenIsReportedAsInvalid();
-    void emptySegmentsAreSentBackThroughProxies();
-    void theOperatorsWordOnProxiesCounts();
+    void doubleSlashesAreRedirectedBehindProxy();
+    void tlsTerminatedSettingEnablesProxyRedirects();
     void unchangedResourcesAreNotSentAgain();
-    void editsGoThroughProxiesThatCompress();
-    void sloppyTypesOfJsonAreTaken();
-    void whatIsNoJsonIsNamed();
-    void whatWasMadeHasAPlace();
+    void ifMatchAcceptsWeakEtagFromCompressingProxy();
+    void jsonBodyIsAcceptedWithWrongContentType();
+    void nonJsonBodyErrorExplainsCause();
+    void createReturnsLocationHeader();
     void nullMeansAbsent();
-    void whatWasReadMayBeSentBack();
-    void usersAndAgentsCanBeAskedFor();
+    void responseBodyIsAcceptedAsRequestBody();
+    void usersAndAgentsCanBeFetchedIndividually();
 
     void cleanupTestCase() { m_fixture.reset(); }
 
@@ -69,7 +69,7 @@ Reply TestHttpManners::created(const QString &path, const QByteArray &body)
     return made;
 }
 
-void TestHttpManners::theSchemeMayBeInAnyCase()
+void TestHttpManners::bearerSchemeIsCaseInsensitive()
 {
     const QByteArray token = m_fixture->tokenOf(u"developer"_s);
     const auto statusWith = [&](const QByteArray &value) {
@@ -100,7 +100,7 @@ void TestHttpManners::aRefusedTokenIsReportedAsInvalid()
 
 /// A proxy applies its access rules to the path as sent. The server therefore redirects to the
 /// normalized path, so that the proxy checks that, too.
-void TestHttpManners::emptySegmentsAreSentBackThroughProxies()
+void TestHttpManners::doubleSlashesAreRedirectedBehindProxy()
 {
     QCOMPARE(m_fixture->get(u"/api//v1/users/me"_s, u"developer"_s).status, 200);
     const Reply proxied = m_fixture->call("GET", u"//api/v1//users?limit=5&cursor="_s, u"admin"_s,
@@ -116,7 +116,7 @@ void TestHttpManners::emptySegmentsAreSentBackThroughProxies()
 }
 
 /// Some proxies add no header. SB_TLS_TERMINATED declares them.
-void TestHttpManners::theOperatorsWordOnProxiesCounts()
+void TestHttpManners::tlsTerminatedSettingEnablesProxyRedirects()
 {
     m_fixture.reset();
     {
@@ -160,7 +160,7 @@ void TestHttpManners::unchangedResourcesAreNotSentAgain()
     }
 }
 
-void TestHttpManners::editsGoThroughProxiesThatCompress()
+void TestHttpManners::ifMatchAcceptsWeakEtagFromCompressingProxy()
 {
     const Reply made = created(u"/api/v1/workflows"_s, R"({"name":"compressed"})");
     const QString path = QString::fromLatin1(made.header("location"));
@@ -173,7 +173,7 @@ void TestHttpManners::editsGoThroughProxiesThatCompress()
     QCOMPARE(late.status, 412);
 }
 
-void TestHttpManners::sloppyTypesOfJsonAreTaken()
+void TestHttpManners::jsonBodyIsAcceptedWithWrongContentType()
 {
     for (const QByteArray &type :
          {"application/json"_ba, "application/x-www-form-urlencoded"_ba, "text/plain"_ba}) {
@@ -183,7 +183,7 @@ void TestHttpManners::sloppyTypesOfJsonAreTaken()
     }
 }
 
-void TestHttpManners::whatIsNoJsonIsNamed()
+void TestHttpManners::nonJsonBodyErrorExplainsCause()
 {
     const auto refusal = [&](const QByteArray &body, const client::HttpHeaders &headers) {
         return m_fixture->call("POST", u"/api/v1/requests"_s, u"developer"_s, body, headers);
@@ -204,7 +204,7 @@ void TestHttpManners::whatIsNoJsonIsNamed()
     QCOMPARE(slip.status, 400);
 }
 
-void TestHttpManners::whatWasMadeHasAPlace()
+void TestHttpManners::createReturnsLocationHeader()
 {
     const std::vector<std::pair<QString, QByteArray>> things{
         {u"/api/v1/users"_s, R"({"email":"placed@example.org"})"},
@@ -261,7 +261,7 @@ void TestHttpManners::nullMeansAbsent()
              422);
 }
 
-void TestHttpManners::whatWasReadMayBeSentBack()
+void TestHttpManners::responseBodyIsAcceptedAsRequestBody()
 {
     const Reply project = created(u"/api/v1/projects"_s, R"({"name":"back"})");
     const QString id = project.object().value("id"_L1).toString();
@@ -296,7 +296,7 @@ void TestHttpManners::whatWasReadMayBeSentBack()
     QVERIFY(copied.object().value("id"_L1) != copy.value("id"_L1));
 }
 
-void TestHttpManners::usersAndAgentsCanBeAskedFor()
+void TestHttpManners::usersAndAgentsCanBeFetchedIndividually()
 {
     const QString approver = m_fixture->idOf(u"approver"_s).toString(QUuid::WithoutBraces);
     const Reply one = m_fixture->get(u"/api/v1/users/"_s + approver, u"admin"_s);

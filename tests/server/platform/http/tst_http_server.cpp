@@ -26,32 +26,32 @@ public:
     static void initMain() { test::useServerLoop(); }
 
 private Q_SLOTS:
-    void responds();
-    void escapedNamesAreSentBackThroughProxies();
-    void head();
-    void notFoundAndNotAllowed();
-    void refusalsCanBeTraced_data();
-    void refusalsCanBeTraced();
-    void chunkedBody();
-    void continueOnlyForGoodCredentials();
-    void tooLargeIsRefusedAtOnce();
-    void bodies_data();
-    void bodies();
-    void tooManyChunksAreRefusedWithAReason();
-    void onlyTheFirstOfAPipelineRuns();
-    void responsesDescribeTheConnectionAccurately();
+    void routesRequestAndSetsDefaultHeaders();
+    void percentEncodedRouteIsRedirectedBehindProxy();
+    void headResponseHasLengthButNoBody();
+    void unknownPathReturns404AndWrongMethod405();
+    void rejectedRequestsAreLoggedWithRequestId_data();
+    void rejectedRequestsAreLoggedWithRequestId();
+    void parsesChunkedBodySentByteByByte();
+    void expectContinueRequiresValidCredentials();
+    void largeUnauthenticatedBodyIsRefusedBeforeUpload();
+    void receivesBodiesOfVariousSizesAndFramings_data();
+    void receivesBodiesOfVariousSizesAndFramings();
+    void oversizedChunkedBodyReturns413WithLimit();
+    void onlyFirstPipelinedRequestRuns();
+    void connectionHeadersMatchKeepAliveBehavior();
     void webSocketsAreRefused();
     void noContentHasNoBody();
-    void exceptionRevealsNothing();
-    void waitsAndWakes();
+    void exceptionReturns500WithoutDetails();
+    void longPollEndsOnTimeoutOrWakeUp();
     void fullQueueReturns503();
     void reservedLaneIsServedFirst();
     void anAbandonedCallIsLoggedAfterItsWorker();
-    void aCallThatTheShutdownCutsOffIsLogged();
-    void drains();
+    void callInterruptedByShutdownIsLogged();
+    void drainFinishesRunningCallsAndClosesIdleConnections();
 };
 
-void TestHttpServer::responds()
+void TestHttpServer::routesRequestAndSetsDefaultHeaders()
 {
     const HttpFixture fixture;
     const QByteArray response =
@@ -65,7 +65,7 @@ void TestHttpServer::responds()
 
 /// Access rules of a proxy match the path as written. An escaped path could bypass them, so the
 /// server redirects to the plain form.
-void TestHttpServer::escapedNamesAreSentBackThroughProxies()
+void TestHttpServer::percentEncodedRouteIsRedirectedBehindProxy()
 {
     const HttpFixture fixture;
     const auto responseTo = [&](const QByteArray &path, const QByteArray &header,
@@ -86,7 +86,7 @@ void TestHttpServer::escapedNamesAreSentBackThroughProxies()
     QVERIFY(responseTo("/api/v1/echo/%78%20y", proxy, "y|").endsWith("x y|"));
 }
 
-void TestHttpServer::head()
+void TestHttpServer::headResponseHasLengthButNoBody()
 {
     const HttpFixture fixture;
     const auto socket = connected(fixture);
@@ -101,7 +101,7 @@ void TestHttpServer::head()
     QVERIFY(next.endsWith("{\"static\":1}"));
 }
 
-void TestHttpServer::notFoundAndNotAllowed()
+void TestHttpServer::unknownPathReturns404AndWrongMethod405()
 {
     const HttpFixture fixture;
     QVERIFY(ask(fixture, "GET /nothing HTTP/1.1\r\nHost: a\r\n\r\n")
@@ -114,7 +114,7 @@ void TestHttpServer::notFoundAndNotAllowed()
     QVERIFY(response.contains("\"error\":\"method_not_allowed\""));
 }
 
-void TestHttpServer::refusalsCanBeTraced_data()
+void TestHttpServer::rejectedRequestsAreLoggedWithRequestId_data()
 {
     QTest::addColumn<QByteArray>("bytes");
     QTest::newRow("malformed") << "GET /static HTTP/1.1\r\nB@d: x\r\n\r\n"_ba;
@@ -122,7 +122,7 @@ void TestHttpServer::refusalsCanBeTraced_data()
     QTest::newRow("no such path") << "GET /nothing HTTP/1.1\r\nHost: a\r\n\r\n"_ba;
 }
 
-void TestHttpServer::refusalsCanBeTraced()
+void TestHttpServer::rejectedRequestsAreLoggedWithRequestId()
 {
     QFETCH(QByteArray, bytes);
     const HttpFixture fixture;
@@ -137,7 +137,7 @@ void TestHttpServer::refusalsCanBeTraced()
     QVERIFY2(response.contains("\"correlation_id\":\"" + id + "\""), response.constData());
 }
 
-void TestHttpServer::chunkedBody()
+void TestHttpServer::parsesChunkedBodySentByteByByte()
 {
     const HttpFixture fixture;
     const auto socket = connected(fixture);
@@ -151,7 +151,7 @@ void TestHttpServer::chunkedBody()
     QVERIFY(receive(*socket, "}").endsWith("1|{abc}"));
 }
 
-void TestHttpServer::continueOnlyForGoodCredentials()
+void TestHttpServer::expectContinueRequiresValidCredentials()
 {
     const HttpFixture fixture;
     const QByteArray head = "POST /api/v1/echo/1 HTTP/1.1\r\nHost: a\r\nExpect: 100-continue\r\n"
@@ -168,7 +168,7 @@ void TestHttpServer::continueOnlyForGoodCredentials()
     QVERIFY(hasHeader(refused, "WWW-Authenticate"));
 }
 
-void TestHttpServer::tooLargeIsRefusedAtOnce()
+void TestHttpServer::largeUnauthenticatedBodyIsRefusedBeforeUpload()
 {
     const HttpFixture fixture;
     // The server rejects a large body without a valid credential before the client sends it.
@@ -180,7 +180,7 @@ void TestHttpServer::tooLargeIsRefusedAtOnce()
     QCOMPARE(fixture.handled.load(), 0);
 }
 
-void TestHttpServer::bodies_data()
+void TestHttpServer::receivesBodiesOfVariousSizesAndFramings_data()
 {
     QTest::addColumn<bool>("isTls");
     QTest::addColumn<bool>("isChunked");
@@ -193,7 +193,7 @@ void TestHttpServer::bodies_data()
 
 /// Bodies of all sizes on one connection, in one piece and in several. Larger ones wait for the
 /// check of the credential.
-void TestHttpServer::bodies()
+void TestHttpServer::receivesBodiesOfVariousSizesAndFramings()
 {
     QFETCH(bool, isTls);
     QFETCH(bool, isChunked);
@@ -226,7 +226,7 @@ void TestHttpServer::bodies()
 }
 
 /// Newer versions of Qt have a limit of the same size, and give no reason.
-void TestHttpServer::tooManyChunksAreRefusedWithAReason()
+void TestHttpServer::oversizedChunkedBodyReturns413WithLimit()
 {
     const HttpFixture fixture;
     const QByteArray chunk = "100000\r\n" + QByteArray(0x100000, 'b') + "\r\n";
@@ -240,7 +240,7 @@ void TestHttpServer::tooManyChunksAreRefusedWithAReason()
 }
 
 /// The others belong to nobody, and the client repeats them on another connection.
-void TestHttpServer::onlyTheFirstOfAPipelineRuns()
+void TestHttpServer::onlyFirstPipelinedRequestRuns()
 {
     const HttpFixture fixture;
     const QByteArray get = "GET /slow HTTP/1.1\r\nHost: a\r\n\r\n";
@@ -258,7 +258,7 @@ void TestHttpServer::onlyTheFirstOfAPipelineRuns()
 }
 
 /// Newer versions of Qt add headers about the connection.
-void TestHttpServer::responsesDescribeTheConnectionAccurately()
+void TestHttpServer::connectionHeadersMatchKeepAliveBehavior()
 {
     const HttpFixture fixture;
     const QByteArray request = "GET /static HTTP/1.1\r\nHost: a\r\n\r\n";
@@ -291,7 +291,7 @@ void TestHttpServer::noContentHasNoBody()
     QVERIFY(response.endsWith("\r\n\r\n"));
 }
 
-void TestHttpServer::exceptionRevealsNothing()
+void TestHttpServer::exceptionReturns500WithoutDetails()
 {
     const HttpFixture fixture;
     const QByteArray response = ask(fixture, "GET /throw HTTP/1.1\r\nHost: a\r\n\r\n");
@@ -300,7 +300,7 @@ void TestHttpServer::exceptionRevealsNothing()
     QVERIFY(!response.contains("boom"));
 }
 
-void TestHttpServer::waitsAndWakes()
+void TestHttpServer::longPollEndsOnTimeoutOrWakeUp()
 {
     const HttpFixture polling({}, {.parkedRetry = Milliseconds(50)});
     QElapsedTimer timer;
@@ -383,7 +383,7 @@ void TestHttpServer::anAbandonedCallIsLoggedAfterItsWorker()
     }
 }
 
-void TestHttpServer::aCallThatTheShutdownCutsOffIsLogged()
+void TestHttpServer::callInterruptedByShutdownIsLogged()
 {
     HttpFixture fixture({}, {.maxWait = never});
     const auto parked = startGet(fixture, "/wait/3600000");
@@ -399,7 +399,7 @@ void TestHttpServer::aCallThatTheShutdownCutsOffIsLogged()
     }
 }
 
-void TestHttpServer::drains()
+void TestHttpServer::drainFinishesRunningCallsAndClosesIdleConnections()
 {
     HttpFixture fixture;
     QSignalSpy drained(fixture.server.get(), &http::Server::drained);

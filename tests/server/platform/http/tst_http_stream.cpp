@@ -57,24 +57,24 @@ public:
     static void initMain() { test::useServerLoop(); }
 
 private Q_SLOTS:
-    void chunksMakeTheWhole();
-    void theConnectionGoesOnAfterwards();
-    void anOldClientReadsToTheEnd();
+    void chunkedResponseContainsWholeBody();
+    void connectionIsReusableAfterStream();
+    void http10ClientGetsUnchunkedBodyUntilClose();
     void headHasNoBody();
-    void theLogHasOneLine();
-    void aFaultTruncatesTheResponse();
+    void streamIsLoggedOnceWhenItEnds();
+    void sourceErrorTruncatesResponse();
     void aWaitingStreamIsWoken();
-    void aSlowReaderHoldsLittle();
+    void slowReaderAppliesBackpressure();
     void aStalledReaderIsDropped();
-    void whoIsGoneIsForgotten();
-    void abruptDisconnects();
-    void drainEndsTheEndless();
-    void drainFinishesTheFinite();
-    void manyWaitWithoutThreads();
-    void theServerMayGoWhileStreaming();
+    void disconnectReleasesStreamSource();
+    void survivesAbruptDisconnects();
+    void drainClosesEndlessStreams();
+    void drainLetsFiniteStreamsFinish();
+    void waitingStreamsNeedNoExtraThreads();
+    void destroyingServerReleasesActiveStreams();
 };
 
-void TestHttpStream::chunksMakeTheWhole()
+void TestHttpStream::chunkedResponseContainsWholeBody()
 {
     const HttpFixture fixture;
     const QByteArray response = ask(fixture, requestFor(50), "\r\n0\r\n\r\n");
@@ -86,7 +86,7 @@ void TestHttpStream::chunksMakeTheWhole()
     QVERIFY(dechunked(response) == expectedBody(50));
 }
 
-void TestHttpStream::theConnectionGoesOnAfterwards()
+void TestHttpStream::connectionIsReusableAfterStream()
 {
     const HttpFixture fixture;
     const auto socket = connected(fixture);
@@ -96,7 +96,7 @@ void TestHttpStream::theConnectionGoesOnAfterwards()
     QVERIFY(receive(*socket, "}").startsWith("HTTP/1.1 200 OK"));
 }
 
-void TestHttpStream::anOldClientReadsToTheEnd()
+void TestHttpStream::http10ClientGetsUnchunkedBodyUntilClose()
 {
     const HttpFixture fixture;
     const auto socket = connected(fixture);
@@ -120,7 +120,7 @@ void TestHttpStream::headHasNoBody()
     QCOMPARE(fixture.streams.bytes.load(), qint64(0));
 }
 
-void TestHttpStream::theLogHasOneLine()
+void TestHttpStream::streamIsLoggedOnceWhenItEnds()
 {
     HttpFixture fixture;
     QVERIFY(ask(fixture, requestFor(10), "\r\n0\r\n\r\n").endsWith("\r\n0\r\n\r\n"));
@@ -138,7 +138,7 @@ void TestHttpStream::theLogHasOneLine()
     QTRY_COMPARE(fixture.log.size(), std::size_t(2));
 }
 
-void TestHttpStream::aFaultTruncatesTheResponse()
+void TestHttpStream::sourceErrorTruncatesResponse()
 {
     const HttpFixture fixture;
     const auto socket = connected(fixture);
@@ -166,7 +166,7 @@ void TestHttpStream::aWaitingStreamIsWoken()
     }
 }
 
-void TestHttpStream::aSlowReaderHoldsLittle()
+void TestHttpStream::slowReaderAppliesBackpressure()
 {
     HttpFixture fixture;
     const auto socket = connected(fixture);
@@ -210,7 +210,7 @@ void TestHttpStream::aStalledReaderIsDropped()
     QCOMPARE(fixture.streams.sources.load(), 1);
 }
 
-void TestHttpStream::whoIsGoneIsForgotten()
+void TestHttpStream::disconnectReleasesStreamSource()
 {
     // The connection ends without a poll of its stream.
     HttpFixture fixture({}, {.parkedRetry = never});
@@ -223,7 +223,7 @@ void TestHttpStream::whoIsGoneIsForgotten()
     QTRY_COMPARE(fixture.streams.sources.load(), 0);
 }
 
-void TestHttpStream::abruptDisconnects()
+void TestHttpStream::survivesAbruptDisconnects()
 {
     HttpFixture fixture;
     const unsigned seed = std::random_device()();
@@ -245,7 +245,7 @@ void TestHttpStream::abruptDisconnects()
     QVERIFY(ask(fixture, "GET /static HTTP/1.1\r\nHost: a\r\n\r\n").contains("\"static\""));
 }
 
-void TestHttpStream::drainEndsTheEndless()
+void TestHttpStream::drainClosesEndlessStreams()
 {
     HttpFixture fixture;
     QSignalSpy drained(fixture.server.get(), &http::Server::drained);
@@ -261,7 +261,7 @@ void TestHttpStream::drainEndsTheEndless()
     QTRY_COMPARE(drained.count(), 1);
 }
 
-void TestHttpStream::drainFinishesTheFinite()
+void TestHttpStream::drainLetsFiniteStreamsFinish()
 {
     HttpFixture fixture;
     QSignalSpy drained(fixture.server.get(), &http::Server::drained);
@@ -277,7 +277,7 @@ void TestHttpStream::drainFinishesTheFinite()
     QTRY_COMPARE(drained.count(), 1);
 }
 
-void TestHttpStream::manyWaitWithoutThreads()
+void TestHttpStream::waitingStreamsNeedNoExtraThreads()
 {
     // All requests may arrive before a worker takes one. A shorter queue would refuse the last.
     HttpFixture fixture({}, {.normalQueue = 300});
@@ -298,7 +298,7 @@ void TestHttpStream::manyWaitWithoutThreads()
         QVERIFY(receive(*socket, "tick 1\n").contains("tick 1\n"));
 }
 
-void TestHttpStream::theServerMayGoWhileStreaming()
+void TestHttpStream::destroyingServerReleasesActiveStreams()
 {
     std::vector<std::unique_ptr<QTcpSocket>> sockets;
     HttpFixture fixture;

@@ -20,13 +20,13 @@ public:
     static void initMain() { test::useServerLoop(); }
 
 private Q_SLOTS:
-    void onlyWhatIsNoSecretMayBeKept();
+    void onlyNonSensitiveResponsesAreCacheable();
     void responsesCannotBeSniffedOrFramed();
-    void headConsumesNoWrap();
-    void strangersSendLittle();
+    void headRequestDoesNotConsumeWrap();
+    void publicRoutesHaveSmallBodyLimit();
 };
 
-void TestResponseHeaders::onlyWhatIsNoSecretMayBeKept()
+void TestResponseHeaders::onlyNonSensitiveResponsesAreCacheable()
 {
     BrokerFixture fixture;
     fixture.sql(test::listedSecret("eu", "vault", "a", "kv"));
@@ -73,7 +73,7 @@ void TestResponseHeaders::responsesCannotBeSniffedOrFramed()
     QVERIFY(cached.header("content-security-policy").isEmpty());
 }
 
-void TestResponseHeaders::headConsumesNoWrap()
+void TestResponseHeaders::headRequestDoesNotConsumeWrap()
 {
     BrokerFixture fixture;
     const auto agent = fixture.mintAgent();
@@ -97,7 +97,7 @@ void TestResponseHeaders::headConsumesNoWrap()
 }
 
 /// Unauthenticated clients cannot reserve memory: larger bodies need a valid credential first.
-void TestResponseHeaders::strangersSendLittle()
+void TestResponseHeaders::publicRoutesHaveSmallBodyLimit()
 {
     const BrokerFixture fixture;
     for (const http::Route &route : fixture.application->routes()) {

@@ -46,25 +46,25 @@ public:
     static void initMain() { test::useServerLoop(); }
 
 private Q_SLOTS:
-    void versions_data();
-    void versions();
+    void acceptsOnlyTls12And13_data();
+    void acceptsOnlyTls12And13();
     void weakCiphersAreRefused();
     void speaksHttp11Only();
     void doesNotRenegotiate();
     void respondsLikeThePlainServer();
     void sendsHstsOnlyOverTls();
-    void streams();
-    void refusalOfAnUnreadBodyArrives();
-    void endsWithAFarewell();
+    void streamsResponsesOverTls();
+    void errorResponseArrivesDespiteUnreadBody();
+    void sendsCloseNotifyBeforeClosing();
     void plainHttpIsDropped();
-    void muteHandshakesAreDropped();
-    void floodGivesUpTheOldest();
-    void newCertificateForNewConnections();
-    void changeUnderLoad();
+    void stalledHandshakesTimeOut();
+    void handshakeFloodEvictsOnlyUnfinishedHandshakes();
+    void newConnectionsGetReloadedCertificate();
+    void certificateChangeUnderLoadDropsNoConnection();
     void drainsDuringHandshakes();
 };
 
-void TestTlsServer::versions_data()
+void TestTlsServer::acceptsOnlyTls12And13_data()
 {
     QTest::addColumn<QString>("flag");
     QTest::addColumn<QByteArray>("expectedVersion");
@@ -74,7 +74,7 @@ void TestTlsServer::versions_data()
     QTest::newRow("1.0") << u"-tls1"_s << ""_ba;
 }
 
-void TestTlsServer::versions()
+void TestTlsServer::acceptsOnlyTls12And13()
 {
     QFETCH(QString, flag);
     QFETCH(QByteArray, expectedVersion);
@@ -157,7 +157,7 @@ void TestTlsServer::sendsHstsOnlyOverTls()
     }
 }
 
-void TestTlsServer::streams()
+void TestTlsServer::streamsResponsesOverTls()
 {
     const HttpFixture fixture({}, {}, serverTls());
     const QByteArray chunked =
@@ -173,7 +173,7 @@ void TestTlsServer::streams()
     QVERIFY(ask(fixture, "GET /stream/-1 HTTP/1.0\r\n\r\n", "\r\n\r\n").startsWith("HTTP/1.1 200"));
 }
 
-void TestTlsServer::refusalOfAnUnreadBodyArrives()
+void TestTlsServer::errorResponseArrivesDespiteUnreadBody()
 {
     http::Limits limits;
     limits.linger = limits.maxLinger = Milliseconds(500);
@@ -189,7 +189,7 @@ void TestTlsServer::refusalOfAnUnreadBodyArrives()
     QVERIFY(response.contains("\"error\":\"unauthenticated\""));
 }
 
-void TestTlsServer::endsWithAFarewell()
+void TestTlsServer::sendsCloseNotifyBeforeClosing()
 {
     const HttpFixture fixture({.linger = never}, {}, serverTls());
     const auto socket = connected(fixture);
@@ -221,7 +221,7 @@ void TestTlsServer::plainHttpIsDropped()
     QTRY_COMPARE(fixture.server->figures().connections, 0);
 }
 
-void TestTlsServer::muteHandshakesAreDropped()
+void TestTlsServer::stalledHandshakesTimeOut()
 {
     http::Limits limits;
     limits.handshake = Milliseconds(300);
@@ -235,7 +235,7 @@ void TestTlsServer::muteHandshakesAreDropped()
     QCOMPARE(fixture.server->figures().handshakes, 0);
 }
 
-void TestTlsServer::floodGivesUpTheOldest()
+void TestTlsServer::handshakeFloodEvictsOnlyUnfinishedHandshakes()
 {
     http::Limits limits;
     limits.handshakes = 20;
@@ -258,7 +258,7 @@ void TestTlsServer::floodGivesUpTheOldest()
     QCOMPARE(fixture.server->figures().refusedConnections, quint64(0));
 }
 
-void TestTlsServer::newCertificateForNewConnections()
+void TestTlsServer::newConnectionsGetReloadedCertificate()
 {
     const HttpFixture fixture({}, {}, serverTls());
     const auto before = handshaken(fixture.port(), clientTls());
@@ -274,7 +274,7 @@ void TestTlsServer::newCertificateForNewConnections()
     }
 }
 
-void TestTlsServer::changeUnderLoad()
+void TestTlsServer::certificateChangeUnderLoadDropsNoConnection()
 {
     const HttpFixture fixture({}, {}, serverTls());
     std::vector<std::unique_ptr<QTcpSocket>> kept;

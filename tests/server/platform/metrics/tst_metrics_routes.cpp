@@ -48,21 +48,21 @@ class TestMetricsRoutes : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void workIsCounted();
-    void changesOfAccessByHandAreCounted();
-    void waysToASecondIdentityAreCounted();
-    void figuresOfTheDatabase();
+    void countersTrackRequestsJobsAndAuditEvents();
+    void manualAccessChangesAreCounted();
+    void actionsThatGrantSecondIdentityAreCounted();
+    void gaugesReflectDatabaseContents();
     void overdueSecretsAreCounted();
-    void totalsAreNotCountedAtEachRefresh();
+    void totalsAreNotRecomputedOnEveryRefresh();
     void automaticJobsAreNotCounted();
-    void rolledBackIsNotCounted();
+    void rolledBackOrReplayedCallsAreNotCounted();
     void readinessIsReportedWithoutProbes();
-    void withoutTheDatabase();
-    void promtoolIsContent();
-    void onAListenerOfTheirOwn();
+    void servesCachedMetricsWhileDatabaseIsDown();
+    void outputPassesPromtoolCheck();
+    void metricsCanUseSeparateListener();
 };
 
-void TestMetricsRoutes::workIsCounted()
+void TestMetricsRoutes::countersTrackRequestsJobsAndAuditEvents()
 {
     BrokerFixture fixture(test::withPeriodicWork);
     const auto agent = fixture.mintAgent();
@@ -123,7 +123,7 @@ void TestMetricsRoutes::workIsCounted()
     QCOMPARE(static_cast<int>(rows), fixture.count("audit_events"));
 }
 
-void TestMetricsRoutes::changesOfAccessByHandAreCounted()
+void TestMetricsRoutes::manualAccessChangesAreCounted()
 {
     BrokerFixture fixture;
     const auto counted = [&](const QByteArray &action) {
@@ -167,7 +167,7 @@ void TestMetricsRoutes::changesOfAccessByHandAreCounted()
         QCOMPARE(counted(action), 1.0);
 }
 
-void TestMetricsRoutes::waysToASecondIdentityAreCounted()
+void TestMetricsRoutes::actionsThatGrantSecondIdentityAreCounted()
 {
     BrokerFixture fixture([](config::ServerConfig &config) {
         config.publicUrl = config.pagesUrl = u"https://broker.example.org"_s;
@@ -204,7 +204,7 @@ void TestMetricsRoutes::waysToASecondIdentityAreCounted()
         QCOMPARE(counted(action), 1.0);
 }
 
-void TestMetricsRoutes::figuresOfTheDatabase()
+void TestMetricsRoutes::gaugesReflectDatabaseContents()
 {
     BrokerFixture fixture(quickStats);
     (void)fixture.mintAgent();
@@ -269,7 +269,7 @@ void TestMetricsRoutes::overdueSecretsAreCounted()
     QTRY_COMPARE(valueOf(scraped(fixture), "sb_secrets_overdue"), 0.0);
 }
 
-void TestMetricsRoutes::totalsAreNotCountedAtEachRefresh()
+void TestMetricsRoutes::totalsAreNotRecomputedOnEveryRefresh()
 {
     BrokerFixture fixture([](config::ServerConfig &config) {
         config.hasPeriodicWork = true;
@@ -331,7 +331,7 @@ void TestMetricsRoutes::automaticJobsAreNotCounted()
     QCOMPARE(valueOf(text, R"(sb_job_leases_lost_total{how="refused"})"), 0.0);
 }
 
-void TestMetricsRoutes::rolledBackIsNotCounted()
+void TestMetricsRoutes::rolledBackOrReplayedCallsAreNotCounted()
 {
     BrokerFixture fixture(test::withPeriodicWork);
     fixture.sql("CREATE FUNCTION refuse() RETURNS trigger LANGUAGE plpgsql AS "
@@ -380,7 +380,7 @@ void TestMetricsRoutes::readinessIsReportedWithoutProbes()
     QVERIFY(becomes("schema", 1));
 }
 
-void TestMetricsRoutes::withoutTheDatabase()
+void TestMetricsRoutes::servesCachedMetricsWhileDatabaseIsDown()
 {
     test::useOwnCluster();
     BrokerFixture fixture(quickStats);
@@ -401,7 +401,7 @@ void TestMetricsRoutes::withoutTheDatabase()
         [&] { return valueOf(scraped(fixture), "sb_database_figures_age_seconds") < 1.0; }));
 }
 
-void TestMetricsRoutes::promtoolIsContent()
+void TestMetricsRoutes::outputPassesPromtoolCheck()
 {
     const QString promtool = QStandardPaths::findExecutable(u"promtool"_s);
     QVERIFY2(!promtool.isEmpty(), "the package prometheus is needed (scripts/test-packages.txt)");
@@ -422,7 +422,7 @@ void TestMetricsRoutes::promtoolIsContent()
     QVERIFY2(check.exitCode() == 0 && output.trimmed().isEmpty(), output.constData());
 }
 
-void TestMetricsRoutes::onAListenerOfTheirOwn()
+void TestMetricsRoutes::metricsCanUseSeparateListener()
 {
     const quint16 port = test::freePort();
     BrokerFixture fixture([&](config::ServerConfig &config) {

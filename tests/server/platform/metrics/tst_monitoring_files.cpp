@@ -118,7 +118,7 @@ private Q_SLOTS:
         QVERIFY2(output.contains("SUCCESS"), output.constData());
     }
 
-    void rulesDoWhatTheirTestSays()
+    void alertRulesPassPromtoolTests()
     {
         const QByteArray output = promtool({u"test"_s, u"rules"_s, u"alerts_test.yml"_s});
         QVERIFY2(output.contains("SUCCESS"), output.constData());
@@ -139,7 +139,7 @@ private Q_SLOTS:
         QVERIFY(alerts >= 10);
     }
 
-    void everyAlertSaysWhatToDo()
+    void everyAlertHasDescription()
     {
         static const QRegularExpression advice(u"description: \"[^\"]{40,}\""_s);
         const QStringList alerts = textOf(u"alerts.yml"_s).split(u"- alert: "_s).sliced(1);
@@ -147,7 +147,7 @@ private Q_SLOTS:
             QVERIFY2(alert.contains(advice), qPrintable(alert.section(u'\n', 0, 0)));
     }
 
-    void rulesSpeakOfWhatIsServed()
+    void alertRulesUseOnlyExportedMetrics()
     {
         static const QRegularExpression expression(u"expr: (.+)"_s);
         QString expressions;
@@ -157,7 +157,7 @@ private Q_SLOTS:
             QVERIFY2(m_served.contains(name), qPrintable(name));
     }
 
-    void dashboardSpeaksOfWhatIsServed()
+    void dashboardUsesOnlyExportedMetrics()
     {
         const auto dashboard = QJsonDocument::fromJson(textOf(u"dashboard.json"_s).toUtf8());
         QVERIFY(dashboard.isObject());
@@ -182,7 +182,7 @@ private Q_SLOTS:
         QVERIFY(servers[u"allValue"].isUndefined());
     }
 
-    void thePageDocumentsEverySeries()
+    void readmeDocumentsEverySeries()
     {
         const QString page = textOf(u"README.md"_s);
         const QSet<QString> documented = seriesIn(page);

@@ -14,7 +14,7 @@ class TestProcessStats : public QObject
 
 private Q_SLOTS:
 
-    void startIsNowWithoutTheMachinesFigures()
+    void startTimeFallsBackToNowWithoutProcStat()
     {
         // The mounts change only in the namespace of this test.
         if (::unshare(CLONE_NEWNS) != 0 ||

@@ -14,7 +14,7 @@ class TestAuditedRefusals : public QObject
 
 private Q_SLOTS:
 
-    void forbiddenCallsLeaveARow()
+    void only403ErrorsAreAudited()
     {
         QStringList names;
 #define SB_ERROR_NAME(enumerator, name) names << QStringLiteral(name);
@@ -32,7 +32,7 @@ private Q_SLOTS:
     }
 
     /// Somebody who is refused all the time must not fill the database.
-    void fewRowsPerMinute()
+    void auditedRefusalsAreRateLimitedPerUser()
     {
         const RequestFixture fixture;
         const auto refuse = [&](const QUuid &user, int times) {

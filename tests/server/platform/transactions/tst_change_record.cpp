@@ -12,7 +12,7 @@ class TestChangeRecord : public QObject
 
 private Q_SLOTS:
 
-    void reportsWhatDiffers()
+    void recordsOnlyChangedFields()
     {
         const QJsonObject before{{u"name"_s, u"a"_s}, {u"enabled"_s, true}, {u"text"_s, u"x"_s}};
         const QJsonObject after{{u"name"_s, u"a"_s}, {u"enabled"_s, false}, {u"role"_s, u"r"_s}};
@@ -29,7 +29,7 @@ private Q_SLOTS:
         QCOMPARE(changesBetween({}, null).value("after"_L1).toObject(), null);
     }
 
-    void namesTheObject()
+    void eventIncludesObjectName()
     {
         const QJsonObject whole{{u"name"_s, u"a"_s}, {u"n"_s, 1}};
         const AuditEvent made = changeEvent(u"x.create"_s, u"x:1"_s, {}, whole);

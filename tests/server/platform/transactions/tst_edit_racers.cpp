@@ -31,11 +31,11 @@ private Q_SLOTS:
 
     void cleanup() { m_fixture.reset(); }
 
-    void oneEditPerRevision();
-    void oneDefault();
-    void oneName();
-    void oneClaim();
-    void offOrUsed();
+    void onlyOneConcurrentEditWinsPerRevision();
+    void concurrentCreatesYieldOneDefaultWorkflow();
+    void onlyOneConcurrentCreateWinsPerName();
+    void onlyOneEnvironmentWinsContestedTarget();
+    void workflowDeleteAndPolicyCreateCannotBothSucceed();
 
 private:
     test::Call callOf(const QByteArray &method, const QString &path, const QJsonObject &body,
@@ -64,7 +64,7 @@ private:
     std::unique_ptr<BrokerFixture> m_fixture;
 };
 
-void TestEditRacers::oneEditPerRevision()
+void TestEditRacers::onlyOneConcurrentEditWinsPerRevision()
 {
     EditedCollection workflows(*m_fixture, u"/api/v1/workflows"_s);
     const QJsonObject made = workflows.create({{u"name"_s, u"x"_s}});
@@ -79,7 +79,7 @@ void TestEditRacers::oneEditPerRevision()
     QCOMPARE(m_fixture->count("audit_events WHERE action = 'workflow.update'"), rounds);
 }
 
-void TestEditRacers::oneDefault()
+void TestEditRacers::concurrentCreatesYieldOneDefaultWorkflow()
 {
     m_fixture->sql("UPDATE workflow_definitions SET is_default = false");
     std::vector<test::Call> calls;
@@ -90,7 +90,7 @@ void TestEditRacers::oneDefault()
     QCOMPARE(m_fixture->count("workflow_definitions WHERE is_default"), 1);
 }
 
-void TestEditRacers::oneName()
+void TestEditRacers::onlyOneConcurrentCreateWinsPerName()
 {
     const QString workflow = m_fixture->value("SELECT id FROM workflow_definitions");
     for (const QString &path :
@@ -103,7 +103,7 @@ void TestEditRacers::oneName()
     }
 }
 
-void TestEditRacers::oneClaim()
+void TestEditRacers::onlyOneEnvironmentWinsContestedTarget()
 {
     const QString project = EditedCollection(*m_fixture, u"/api/v1/projects"_s)
                                 .create({{u"name"_s, u"shop"_s}})
@@ -123,7 +123,7 @@ void TestEditRacers::oneClaim()
 }
 
 /// A workflow cannot be deleted while a new policy starts to use it.
-void TestEditRacers::offOrUsed()
+void TestEditRacers::workflowDeleteAndPolicyCreateCannotBothSucceed()
 {
     EditedCollection workflows(*m_fixture, u"/api/v1/workflows"_s);
     for (int round = 0; round < rounds; ++round) {

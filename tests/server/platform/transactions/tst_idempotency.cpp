@@ -39,23 +39,23 @@ class TestIdempotency : public QObject
 
 private Q_SLOTS:
     void repeatGetsTheFirstResponse();
-    void replayFollowsItsOwnPreference();
+    void replayHonorsPreferHeaderOfRetry();
     void minimalResponseHasTheSameEffect();
-    void otherBodyIsRefused();
-    void repeatHasTheFirstTag();
-    void repeatWhileTheFirstRuns();
+    void sameKeyWithDifferentBodyIsRefused();
+    void replayReturnsOriginalEtag();
+    void retryWhileFirstCallRunsReturns409();
     void keysBelongToOneCallerAndPath();
-    void withoutKeyEachCallCounts();
+    void callsWithoutKeyAreNotDeduplicated();
     void racingDuplicatesHaveOneEffect();
-    void failuresAreNotKept();
-    void decisionIsReplayedAfterwards();
-    void mintIsNotRepeated();
-    void tokensAreNotRepeated();
-    void aRevealIsRepeatedForAMinute();
-    void keptOneDay();
-    void badKeys_data();
-    void badKeys();
-    void agentsAndReadersIgnoreIt();
+    void failedCallDoesNotUseUpKey();
+    void approvalIsReplayedOnlyWhileCallerMaySeeRequest();
+    void agentSecretIsNotReplayed();
+    void createdTokensAreNotReplayed();
+    void revealCanBeReplayedForOneMinute();
+    void keysExpireAfterOneDay();
+    void malformedKeyReturns400_data();
+    void malformedKeyReturns400();
+    void agentCallsAndGetsIgnoreKey();
 };
 
 void TestIdempotency::repeatGetsTheFirstResponse()
@@ -79,7 +79,7 @@ void TestIdempotency::repeatGetsTheFirstResponse()
         0);
 }
 
-void TestIdempotency::replayFollowsItsOwnPreference()
+void TestIdempotency::replayHonorsPreferHeaderOfRetry()
 {
     BrokerFixture fixture;
     for (const bool startsMinimal : {true, false}) {
@@ -150,7 +150,7 @@ void TestIdempotency::minimalResponseHasTheSameEffect()
     }
 }
 
-void TestIdempotency::otherBodyIsRefused()
+void TestIdempotency::sameKeyWithDifferentBodyIsRefused()
 {
     BrokerFixture fixture;
     QCOMPARE(fixture.post(requestsPath, u"developer"_s, patchBody, keyed("a-1")).status, 201);
@@ -164,7 +164,7 @@ void TestIdempotency::otherBodyIsRefused()
 
 /// A client that lost the first response gets the entity tag from the replay and can edit the
 /// object.
-void TestIdempotency::repeatHasTheFirstTag()
+void TestIdempotency::replayReturnsOriginalEtag()
 {
     BrokerFixture fixture;
     const QByteArray body = R"({"name":"two of us","min_approvers":2})";
@@ -180,7 +180,7 @@ void TestIdempotency::repeatHasTheFirstTag()
         204);
 }
 
-void TestIdempotency::repeatWhileTheFirstRuns()
+void TestIdempotency::retryWhileFirstCallRunsReturns409()
 {
     BrokerFixture fixture;
     // Holds the lock of the key, as a running call does.
@@ -219,7 +219,7 @@ void TestIdempotency::keysBelongToOneCallerAndPath()
     QCOMPARE(fixture.count("access_requests"), 3);
 }
 
-void TestIdempotency::withoutKeyEachCallCounts()
+void TestIdempotency::callsWithoutKeyAreNotDeduplicated()
 {
     BrokerFixture fixture;
     QCOMPARE(fixture.post(requestsPath, u"developer"_s, patchBody).status, 201);
@@ -252,7 +252,7 @@ void TestIdempotency::racingDuplicatesHaveOneEffect()
     QCOMPARE(fixture.count("audit_events WHERE action = 'request.submit'"), 20);
 }
 
-void TestIdempotency::failuresAreNotKept()
+void TestIdempotency::failedCallDoesNotUseUpKey()
 {
     BrokerFixture fixture;
     QByteArray bad = patchBody;
@@ -274,7 +274,7 @@ void TestIdempotency::failuresAreNotKept()
              1);
 }
 
-void TestIdempotency::decisionIsReplayedAfterwards()
+void TestIdempotency::approvalIsReplayedOnlyWhileCallerMaySeeRequest()
 {
     BrokerFixture fixture;
     const QString path = requestsPath + u"/"_s + fixture.submitPatch() + u"/approve"_s;
@@ -296,7 +296,7 @@ void TestIdempotency::decisionIsReplayedAfterwards()
     QCOMPARE(fixture.post(path, u"approver"_s, "{}", keyed("d-1")).status, 404);
 }
 
-void TestIdempotency::mintIsNotRepeated()
+void TestIdempotency::agentSecretIsNotReplayed()
 {
     BrokerFixture fixture;
     const QByteArray body = R"({"name":"edge","scope":{}})";
@@ -314,7 +314,7 @@ void TestIdempotency::mintIsNotRepeated()
     QCOMPARE(fixture.count("agents"), 1);
 }
 
-void TestIdempotency::tokensAreNotRepeated()
+void TestIdempotency::createdTokensAreNotReplayed()
 {
     BrokerFixture fixture;
     for (const QString &path : {u"/api/v1/agents/enrollments"_s, u"/api/v1/scim-tokens"_s}) {
@@ -327,7 +327,7 @@ void TestIdempotency::tokensAreNotRepeated()
     }
 }
 
-void TestIdempotency::aRevealIsRepeatedForAMinute()
+void TestIdempotency::revealCanBeReplayedForOneMinute()
 {
     BrokerFixture fixture;
     const auto agent = fixture.mintAgent();
@@ -365,7 +365,7 @@ void TestIdempotency::aRevealIsRepeatedForAMinute()
     QCOMPARE(fixture.count("idempotency_keys"), 0);
 }
 
-void TestIdempotency::keptOneDay()
+void TestIdempotency::keysExpireAfterOneDay()
 {
     BrokerFixture fixture;
     QCOMPARE(fixture.post(requestsPath, u"developer"_s, patchBody, keyed("o-1")).status, 201);
@@ -380,7 +380,7 @@ void TestIdempotency::keptOneDay()
     QCOMPARE(fixture.count("access_requests"), 2);
 }
 
-void TestIdempotency::badKeys_data()
+void TestIdempotency::malformedKeyReturns400_data()
 {
     QTest::addColumn<QByteArray>("key");
     QTest::newRow("empty") << ""_ba;
@@ -389,7 +389,7 @@ void TestIdempotency::badKeys_data()
     QTest::newRow("not ASCII") << "schl\xc3\xbcssel"_ba;
 }
 
-void TestIdempotency::badKeys()
+void TestIdempotency::malformedKeyReturns400()
 {
     QFETCH(QByteArray, key);
     BrokerFixture fixture;
@@ -402,7 +402,7 @@ void TestIdempotency::badKeys()
         201);
 }
 
-void TestIdempotency::agentsAndReadersIgnoreIt()
+void TestIdempotency::agentCallsAndGetsIgnoreKey()
 {
     BrokerFixture fixture;
     const auto agent = fixture.mintAgent();

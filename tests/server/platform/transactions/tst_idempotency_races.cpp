@@ -32,12 +32,12 @@ class TestIdempotencyRaces : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void oneVote();
-    void oneSecret_data();
-    void oneSecret();
+    void concurrentRetriesCastOneVote();
+    void concurrentRetriesIssueOneCredential_data();
+    void concurrentRetriesIssueOneCredential();
 };
 
-void TestIdempotencyRaces::oneVote()
+void TestIdempotencyRaces::concurrentRetriesCastOneVote()
 {
     BrokerFixture fixture;
     for (int round = 0; round < rounds; ++round) {
@@ -57,7 +57,7 @@ void TestIdempotencyRaces::oneVote()
     QCOMPARE(fixture.count("audit_events WHERE action = 'request.approve'"), rounds);
 }
 
-void TestIdempotencyRaces::oneSecret_data()
+void TestIdempotencyRaces::concurrentRetriesIssueOneCredential_data()
 {
     QTest::addColumn<QString>("path");
     QTest::addColumn<QByteArray>("body");
@@ -70,7 +70,7 @@ void TestIdempotencyRaces::oneSecret_data()
 }
 
 /// One call gets the secret. The others get 409 `already_done`.
-void TestIdempotencyRaces::oneSecret()
+void TestIdempotencyRaces::concurrentRetriesIssueOneCredential()
 {
     QFETCH(QString, path);
     QFETCH(QByteArray, body);

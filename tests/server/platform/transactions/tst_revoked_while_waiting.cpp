@@ -80,7 +80,7 @@ class TestRevokedWhileWaiting : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void nothingHappens();
+    void waitingWritesHaveNoEffectAfterCallerIsRevoked();
 
 private:
     /// Adds a call with the body that tests/server/app/route_bodies.h has for the route.
@@ -477,7 +477,7 @@ void TestRevokedWhileWaiting::checkTogether(const std::vector<test::Call> &calls
              qPrintable(u"not all calls wait, beginning with "_s + calls.front().path));
 }
 
-void TestRevokedWhileWaiting::nothingHappens()
+void TestRevokedWhileWaiting::waitingWritesHaveNoEffectAfterCallerIsRevoked()
 {
     m_fixture = std::make_unique<BrokerFixture>(allFeaturesOn);
     m_fixture->addUser(u"boss"_s, {u"admin"_s});

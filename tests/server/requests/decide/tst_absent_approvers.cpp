@@ -142,7 +142,7 @@ private Q_SLOTS:
             "emergency_role_id = NULL, notification_channels = '[]'");
     }
 
-    void theClockEndsAGrant()
+    void grantStopsApplyingAtItsEndTime()
     {
         m_fixture->sql("UPDATE workflow_definitions SET min_approvers = 2");
         const QString voted = m_fixture->submitPatch();
@@ -175,7 +175,7 @@ private Q_SLOTS:
             m_fixture->count("audit_events WHERE metadata ->> 'cause' = 'the grant has ended'"), 1);
     }
 
-    void grantingAgainMovesTheEnd()
+    void grantingAgainUpdatesEndTime()
     {
         const QJsonObject never{{u"never_ends"_s, true}};
         const QJsonValue id = grant(m_admin, m_ana, "approver").object().value(u"id");
@@ -205,7 +205,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->count("user_roles WHERE ends_at IS NOT NULL"), 0);
     }
 
-    void aGrantThatJoinsThatOfAGroupLeavesWithItsEvent()
+    void grantMergedIntoGroupGrantIsAuditedAsRevoked()
     {
         const QByteArray ending =
             grant(m_admin, m_ana, "approver", inDays(2)).object()[u"id"].toString().toLatin1();
@@ -220,7 +220,7 @@ private Q_SLOTS:
     }
 
     /// Also if the sweeper has not seen the end yet.
-    void anEndedGrantLeavesWithItsEvent()
+    void removalOfExpiredGrantIsAudited()
     {
         m_fixture->addUser(u"brief"_s);
         m_fixture->sql("INSERT INTO roles (name) VALUES ('brief')");
@@ -244,7 +244,7 @@ private Q_SLOTS:
     }
 
     /// A call can wait for its lock long after its transaction has begun.
-    void aGrantThatEndsDuringATransactionIsFound()
+    void grantExpiringDuringTransactionIsRemoved()
     {
         QCOMPARE(grant(m_admin, m_ana, "approver", inDays(2)).status, 201);
         storage::Transaction tx(m_fixture->db.database.connection());
@@ -256,7 +256,7 @@ private Q_SLOTS:
         QCOMPARE(storage::user_roles::removeEnded(tx, 10).size(), 1U);
     }
 
-    void aGrantThatEndsBetweenTwoStatementsLeavesNoGapInTheTrail()
+    void grantExpiringBetweenStatementsIsStillAudited()
     {
         m_fixture->sql("INSERT INTO roles (name) VALUES ('short')");
         const auto idOfGrant = [&](const QString &user, int days) {
@@ -281,7 +281,7 @@ private Q_SLOTS:
         QVERIFY(isRevoked(second));
     }
 
-    void aStandInCannotMakeHerPowerLast()
+    void temporaryAdminCannotCreateLastingPrivileges()
     {
         const QString escalation = u"escalation"_s;
         const auto user = [&](const QString &name) {
@@ -358,7 +358,7 @@ private Q_SLOTS:
         QCOMPARE(review(id, m_admin).error(), u"wrong_state"_s);
     }
 
-    void missingValuesHoldUpEmergenciesAndReminders()
+    void missingValuesBlockEmergenciesAndReminders()
     {
         nameEmergencyRole();
         m_fixture->sql("UPDATE workflow_definitions SET remind_after_seconds = 3600");
@@ -371,7 +371,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->count("request_reminders"), 1);
     }
 
-    void anEmergencyStaysToReview()
+    void emergencyApprovalStaysOpenUntilReviewed()
     {
         nameEmergencyRole();
         m_fixture->sql(
@@ -445,7 +445,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->count("audit_events WHERE metadata::text LIKE '%shop is%'"), 0);
     }
 
-    void theEmergencyRoleIsGuarded()
+    void emergencyRoleIsValidatedAndProtectedWhileInUse()
     {
         const QString path =
             u"/api/v1/workflows/"_s +
@@ -479,7 +479,7 @@ private Q_SLOTS:
         QVERIFY(removal().contains("emergency role for an open request"));
     }
 
-    void eachPersonIsRemindedOnceOfEverything()
+    void eachApproverGetsOneReminderForAllWaitingRequests()
     {
         m_fixture->sql(
             R"(UPDATE workflow_definitions SET remind_after_seconds = 3600, further_groups =

@@ -64,7 +64,7 @@ class TestApprovalRules : public QObject
 
 private Q_SLOTS:
 
-    void knowsWhoIsEligible_data()
+    void onlyEligibleUsersMayVote_data()
     {
         QTest::addColumn<Voter>("voter");
         QTest::addColumn<Snapshot>("snapshot");
@@ -107,7 +107,7 @@ private Q_SLOTS:
             voter(2, {approving(shops, otherRole), holding(role, pays)}), withRole, false, no);
     }
 
-    void knowsWhoIsEligible()
+    void onlyEligibleUsersMayVote()
     {
         QFETCH(Voter, voter);
         QFETCH(Snapshot, snapshot);
@@ -122,7 +122,7 @@ private Q_SLOTS:
         QTEST(actual, "refusal");
     }
 
-    void honoursTheToken()
+    void votingWithTokenRequiresApprovePermission()
     {
         Caller actor{.kind = IdentityKind::Person, .id = numbered(2), .grants = {approving()}};
         actor.tokenPermissions = QSet<QString>{u"secret.approve"_s};
@@ -131,7 +131,7 @@ private Q_SLOTS:
         QCOMPARE(checkMayVote(actor, payRequest()).error().code, core::ErrorCode::NotEligible);
     }
 
-    void takesVotesWhilePendingOnly()
+    void onlyPendingRequestsAcceptVotes()
     {
         const Caller actor{
             .kind = IdentityKind::Person, .id = numbered(2), .grants = {approving()}};
@@ -144,7 +144,7 @@ private Q_SLOTS:
         }
     }
 
-    void refusesAgentsAndTheSystem()
+    void agentsSystemAndAnonymousCallersCannotVote()
     {
         for (const IdentityKind kind :
              {IdentityKind::Agent, IdentityKind::System, IdentityKind::Anonymous}) {
@@ -153,7 +153,7 @@ private Q_SLOTS:
         }
     }
 
-    void counts_data()
+    void tallyOfEligibleVotesDeterminesStatus_data()
     {
         QTest::addColumn<int>("quorum");
         QTest::addColumn<std::vector<Approval>>("votes");
@@ -190,7 +190,7 @@ private Q_SLOTS:
         row("for another request", 1, {foreign}, 0, 0, open);
     }
 
-    void counts()
+    void tallyOfEligibleVotesDeterminesStatus()
     {
         QFETCH(int, quorum);
         QFETCH(std::vector<Approval>, votes);
@@ -209,7 +209,7 @@ private Q_SLOTS:
         QTEST(toName(decide(tally)), "becomes");
     }
 
-    void approvesItselfOnlyWhenConfigured()
+    void autoApprovesOnlyWithZeroRequiredApprovals()
     {
         QVERIFY(!approvesItself({}));
         QVERIFY(approvesItself({.minApprovers = 0}));

@@ -238,7 +238,7 @@ class TestApprovalSchedules : public QObject
 
 private Q_SLOTS:
 
-    void neverApproveWithoutTheQuorum()
+    void randomSchedulesNeverApproveWithoutQuorum()
     {
         const unsigned seed = seedOfThisRun();
         qInfo("SB_TEST_SEED=%u", seed);
@@ -255,7 +255,7 @@ private Q_SLOTS:
     }
 
     /// Plants faults in the rules and expects the model to find them.
-    void catchesPlantedFaults_data()
+    void randomSchedulesDetectInjectedBugs_data()
     {
         QTest::addColumn<int>("fault");
         QTest::newRow("counts votes of people who lost their right") << 0;
@@ -264,7 +264,7 @@ private Q_SLOTS:
         QTest::newRow("does not heed a reject") << 3;
     }
 
-    void catchesPlantedFaults()
+    void randomSchedulesDetectInjectedBugs()
     {
         QFETCH(int, fault);
         const Decide faulty = [fault](const AccessRequest &request,

@@ -236,11 +236,11 @@ class TestApproverGroups : public QObject
 
 private Q_SLOTS:
     void eachGroupMustApprove();
-    void aPersonCountsOnceWhereItHelps();
-    void theDatabaseAgreesWithThePublishedRule();
-    void tooFewPeopleAreNamed();
-    void aLargeGroupDoesNotCrowdOutASmallOne();
-    void aRequestKeepsTheGroupsOfItsSubmission();
+    void approverInTwoGroupsCountsOnceForEitherGroup();
+    void databaseMatchesDocumentedQuorumRule();
+    void unreachableQuorumWarningNamesAvailableApprovers();
+    void smallGroupIsNotifiedEvenIfLargeGroupExceedsLimit();
+    void workflowEditDoesNotChangeGroupsOfPendingRequest();
 };
 
 void TestApproverGroups::eachGroupMustApprove()
@@ -287,7 +287,7 @@ void TestApproverGroups::eachGroupMustApprove()
     QVERIFY(!decided.quorum->groups.at(1).isOpen);
 }
 
-void TestApproverGroups::aPersonCountsOnceWhereItHelps()
+void TestApproverGroups::approverInTwoGroupsCountsOnceForEitherGroup()
 {
     GroupFixture fixture;
     fixture.need({1, 1});
@@ -302,7 +302,7 @@ void TestApproverGroups::aPersonCountsOnceWhereItHelps()
     }
 }
 
-void TestApproverGroups::theDatabaseAgreesWithThePublishedRule()
+void TestApproverGroups::databaseMatchesDocumentedQuorumRule()
 {
     GroupFixture fixture;
     Draw draw(fixture);
@@ -318,7 +318,7 @@ void TestApproverGroups::theDatabaseAgreesWithThePublishedRule()
     QVERIFY(hasSeed || (draw.emergencies >= 5 && draw.reviews >= 3));
 }
 
-void TestApproverGroups::tooFewPeopleAreNamed()
+void TestApproverGroups::unreachableQuorumWarningNamesAvailableApprovers()
 {
     GroupFixture fixture;
     fixture.need({1, 1, 1});
@@ -342,7 +342,7 @@ void TestApproverGroups::tooFewPeopleAreNamed()
     QVERIFY(!fixture.explainer.explain(dora, made.id)->warnings.contains(u"quorum_unreachable"_s));
 }
 
-void TestApproverGroups::aLargeGroupDoesNotCrowdOutASmallOne()
+void TestApproverGroups::smallGroupIsNotifiedEvenIfLargeGroupExceedsLimit()
 {
     GroupFixture fixture;
     fixture.need({12, 1});
@@ -364,7 +364,7 @@ void TestApproverGroups::aLargeGroupDoesNotCrowdOutASmallOne()
         u"T106, T107 and others"_s);
 }
 
-void TestApproverGroups::aRequestKeepsTheGroupsOfItsSubmission()
+void TestApproverGroups::workflowEditDoesNotChangeGroupsOfPendingRequest()
 {
     GroupFixture fixture;
     fixture.need({1, 1});

@@ -65,7 +65,7 @@ private Q_SLOTS:
         m_id = m_fixture->submitPatch();
     }
 
-    void aCommentIsNoVote()
+    void commentDoesNotCountAsVote()
     {
         const Reply asked = postComment(u"approver"_s, u"Why\n<now>?"_s);
         QCOMPARE(asked.status, 201);
@@ -85,7 +85,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->count("audit_events WHERE metadata::text LIKE '%leak%'"), 0);
     }
 
-    void commentsHaveLimits()
+    void commentPermissionsAndLimitsAreEnforced()
     {
         QCOMPARE(postComment(u"auditor"_s).error(), u"forbidden"_s);
         QVERIFY(!m_fixture->get(path(), u"auditor"_s).object()[u"may_comment"].toBool());
@@ -102,7 +102,7 @@ private Q_SLOTS:
         QCOMPARE(postComment(u"developer"_s).error(), u"not_pending"_s);
     }
 
-    void theOtherSideIsNotified()
+    void commentNotifiesOtherParticipants()
     {
         QCOMPARE(postComment(u"developer"_s).status, 201);
         QCOMPARE(recipientsOf("commented"), u"admin approver ops"_s);
@@ -112,14 +112,14 @@ private Q_SLOTS:
         QCOMPARE(recipientsOf("commented"), u"approver ops"_s);
     }
 
-    void theAuthorLearnsThatNobodyIsNotified()
+    void responseFlagsCommentWithNoRecipients()
     {
         QVERIFY(!postComment(u"approver"_s).object().contains(u"nobody_is_told"));
         m_fixture->sql("UPDATE access_requests SET notification_channels = '[]'");
         QVERIFY(postComment(u"approver"_s).object()[u"nobody_is_told"].toBool());
     }
 
-    void aValueInTheJustificationIsWarnedAbout()
+    void warnsIfJustificationContainsSecretValue()
     {
         const auto warns = [&](const QByteArray &value) {
             const Reply made =
@@ -136,7 +136,7 @@ private Q_SLOTS:
         QCOMPARE(warns("prod"), std::pair(false, false));
     }
 
-    void anAdministratorRemovesTexts()
+    void adminCanRedactCommentsAndReasons()
     {
         const auto redact = [&](const QString &who, const QJsonValue &id) {
             return m_fixture
@@ -176,7 +176,7 @@ private Q_SLOTS:
                  3);
     }
 
-    void theRequesterRemovesOnlyOwnTexts()
+    void requesterCanRedactOnlyOwnTexts()
     {
         const auto redact = [&](const QString &who, const QString &member,
                                 const QJsonValue &value) {
@@ -216,7 +216,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->count(leaks), 1);
     }
 
-    void onlyServersThatKnowAMessageClaimIt()
+    void serverDoesNotClaimNotificationsOfUnknownType()
     {
         m_fixture->sql(
             "DELETE FROM notification_outbox; INSERT INTO notification_outbox (request_id, event, "
@@ -243,7 +243,7 @@ private Q_SLOTS:
         }
     }
 
-    void aCorrectionIsOneMessageAndNamesTheFirstRequest()
+    void correctionLinksToOriginalAndSendsNoCancellation()
     {
         for (const QByteArray &value : {R"({"keep":false})"_ba, R"({"keep":true,"from":"L"})"_ba})
             QCOMPARE(correct(R"(,"key_values":{"K":)" + value + '}').status, 400);

@@ -21,18 +21,18 @@ class TestRequestDecision : public QObject
 private Q_SLOTS:
     void oneVoteApprovesAndQueuesTheJob();
     void quorumNeedsDistinctPeople();
-    void aVoteThatCountsAgainCompletesTheQuorum();
-    void nothingIsDoneForWhoIsSwitchedOff();
-    void voteOfSomebodyWhoLostTheRightDoesNotCount_data();
-    void voteOfSomebodyWhoLostTheRightDoesNotCount();
-    void rejectShreds();
-    void cancelShreds();
+    void reenablingVoterCompletesQuorum();
+    void requestStaysPendingWhileRequesterIsDisabled();
+    void voteDoesNotCountAfterVoterLosesPermission_data();
+    void voteDoesNotCountAfterVoterLosesPermission();
+    void rejectionErasesStoredValues();
+    void cancellationErasesStoredValues();
     void refusalsAreAudited_data();
     void refusalsAreAudited();
-    void staleIdentityDoesNotVote();
-    void overdueIsNotDecided();
-    void laterEditsDoNotReachThePending();
-    void databaseAndProgramAgreeOnVoters();
+    void voteFailsIfGrantWasRevokedAfterAuthentication();
+    void expiredRequestCannotBeApprovedOrRejected();
+    void workflowEditsDoNotAffectPendingRequests();
+    void sqlAndCppAgreeOnEligibleVoters();
 };
 
 void TestRequestDecision::oneVoteApprovesAndQueuesTheJob()
@@ -109,7 +109,7 @@ void TestRequestDecision::quorumNeedsDistinctPeople()
 }
 
 /// A voter cannot vote again, so no later vote would complete the request.
-void TestRequestDecision::aVoteThatCountsAgainCompletesTheQuorum()
+void TestRequestDecision::reenablingVoterCompletesQuorum()
 {
     RequestFixture fixture;
     fixture.setWorkflow("min_approvers = 2");
@@ -135,7 +135,7 @@ void TestRequestDecision::aVoteThatCountsAgainCompletesTheQuorum()
 }
 
 /// A voter may not know that the requester has been disabled.
-void TestRequestDecision::nothingIsDoneForWhoIsSwitchedOff()
+void TestRequestDecision::requestStaysPendingWhileRequesterIsDisabled()
 {
     RequestFixture fixture;
     const QUuid dora = fixture.addUser(u"Dora"_s, {u"developer"_s});
@@ -151,7 +151,7 @@ void TestRequestDecision::nothingIsDoneForWhoIsSwitchedOff()
     QCOMPARE(fixture.decision.approveComplete(system, 10), 1);
 }
 
-void TestRequestDecision::voteOfSomebodyWhoLostTheRightDoesNotCount_data()
+void TestRequestDecision::voteDoesNotCountAfterVoterLosesPermission_data()
 {
     QTest::addColumn<QByteArray>("loss");
     QTest::newRow("disabled") << QByteArray(
@@ -165,7 +165,7 @@ void TestRequestDecision::voteOfSomebodyWhoLostTheRightDoesNotCount_data()
         << QByteArray("UPDATE users SET kind = 'service' WHERE display_name = 'Abe'");
 }
 
-void TestRequestDecision::voteOfSomebodyWhoLostTheRightDoesNotCount()
+void TestRequestDecision::voteDoesNotCountAfterVoterLosesPermission()
 {
     QFETCH(QByteArray, loss);
     RequestFixture fixture;
@@ -183,7 +183,7 @@ void TestRequestDecision::voteOfSomebodyWhoLostTheRightDoesNotCount()
              domain::RequestStatus::Approved);
 }
 
-void TestRequestDecision::rejectShreds()
+void TestRequestDecision::rejectionErasesStoredValues()
 {
     RequestFixture fixture;
     fixture.setWorkflow("min_approvers = 3");
@@ -205,7 +205,7 @@ void TestRequestDecision::rejectShreds()
     QCOMPARE(fixture.decision.approve(fixture.as(abe), id, {}).error().code, ErrorCode::NotPending);
 }
 
-void TestRequestDecision::cancelShreds()
+void TestRequestDecision::cancellationErasesStoredValues()
 {
     RequestFixture fixture;
     const QUuid dora = fixture.addUser(u"Dora"_s, {u"developer"_s});
@@ -274,7 +274,7 @@ void TestRequestDecision::refusalsAreAudited()
              audited ? 1 : 0);
 }
 
-void TestRequestDecision::staleIdentityDoesNotVote()
+void TestRequestDecision::voteFailsIfGrantWasRevokedAfterAuthentication()
 {
     RequestFixture fixture;
     const QUuid dora = fixture.addUser(u"Dora"_s, {u"developer"_s});
@@ -287,7 +287,7 @@ void TestRequestDecision::staleIdentityDoesNotVote()
     QCOMPARE(fixture.statusOf(id), u"pending"_s);
 }
 
-void TestRequestDecision::overdueIsNotDecided()
+void TestRequestDecision::expiredRequestCannotBeApprovedOrRejected()
 {
     RequestFixture fixture;
     const QUuid dora = fixture.addUser(u"Dora"_s, {u"developer"_s});
@@ -301,7 +301,7 @@ void TestRequestDecision::overdueIsNotDecided()
     QCOMPARE(fixture.count("approvals"), 0);
 }
 
-void TestRequestDecision::laterEditsDoNotReachThePending()
+void TestRequestDecision::workflowEditsDoNotAffectPendingRequests()
 {
     RequestFixture fixture;
     fixture.setWorkflow("min_approvers = 2, wrap_ttl_approved_seconds = 60");
@@ -324,7 +324,7 @@ void TestRequestDecision::laterEditsDoNotReachThePending()
              domain::RequestStatus::Approved);
 }
 
-void TestRequestDecision::databaseAndProgramAgreeOnVoters()
+void TestRequestDecision::sqlAndCppAgreeOnEligibleVoters()
 {
     const quint32 seed = QRandomGenerator::global()->generate();
     qInfo("seed %u", seed);

@@ -64,12 +64,12 @@ class TestRequestJob : public QObject
 
 private Q_SLOTS:
 
-    void aReadHasItsKeysAndNoWraps()
+    void readPayloadHasKeysButNoWraps()
     {
         QCOMPARE(payloadOf(requestOf(RequestType::Read, {})), usualWith(R"({"target_keys": []})"));
     }
 
-    void aReadHasItsPlace()
+    void readPayloadHasStoreMountAndEnvironment()
     {
         AccessRequest read = requestOf(RequestType::Read, {u"K"_s});
         read.targetProviderType = u"vault"_s;
@@ -83,7 +83,7 @@ private Q_SLOTS:
             "target_scope": {"project_id": "00000000-0000-4000-8000-000000000002", "environment": "prod"}})"));
     }
 
-    void aPatchHasWhatItSetsMakesAndRemoves()
+    void patchPayloadListsSetGeneratedAndRemovedKeys()
     {
         AccessRequest patch = requestOf(RequestType::Patch, {u"K"_s, u"G"_s, u"R"_s});
         patch.generatedValues = objectOf(R"({"G": {"length": 9, "alphabet": "ab"}})");
@@ -94,7 +94,7 @@ private Q_SLOTS:
             "wraps": [{"wrap_id": "00000000-0000-4000-8000-000000000002", "key_name": "K"}]})"));
     }
 
-    void aPatchHasItsDueDate()
+    void patchPayloadHasDueDate()
     {
         AccessRequest patch = requestOf(RequestType::Patch, {u"K"_s});
         patch.dueAt = core::Timestamp::fromSeconds(2'000'000'000);
@@ -103,7 +103,7 @@ private Q_SLOTS:
             usualWith(R"({"target_keys": ["K"], "wraps": [], "due_at": "2033-05-18T03:33:20Z"})"));
     }
 
-    void anUndoHasItsVersions()
+    void undoPayloadHasVersionsBeforeAndAfter()
     {
         AccessRequest undo = requestOf(RequestType::Patch, {u"K"_s});
         undo.undoesId = otherId;
@@ -117,7 +117,7 @@ private Q_SLOTS:
         QVERIFY(!payloadOf(undo).contains("keep_newer"));
     }
 
-    void anOrderHasNoNameOfASecret()
+    void signedOrderPayloadOmitsSecretName()
     {
         AccessRequest ordered = requestOf(RequestType::Patch, {u"K"_s});
         ordered.order = u"secret-broker order 1\n"_s;

@@ -58,7 +58,7 @@ class TestRequestReminders : public QObject
 
 private Q_SLOTS:
 
-    void eachGoesOutOnceAnHour()
+    void remindersAndEmergencyAlertsAreLimitedToOncePerHour()
     {
         ReminderFixture fixture(true);
         fixture.approve(fixture.id);
@@ -87,7 +87,7 @@ private Q_SLOTS:
     }
 
     /// A read looks for one approver only. It must pass over those for whom nobody waits.
-    void isOfferedWhileAnyApproverIsLeft()
+    void reminderIsOfferedWhileAnApproverHasNotVoted()
     {
         ReminderFixture fixture(true);
         fixture.grant(fixture.idOf(requester), u"approver"_s, "{}");
@@ -105,7 +105,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.recipientsOf("reminded"), u"email:ada email:ben"_s);
     }
 
-    void aCallMarksItsRequestAsUrgent()
+    void emergencyAlertMarksRequestAsUrgent()
     {
         ReminderFixture fixture(true);
         (void)fixture.submitRead();
@@ -119,7 +119,7 @@ private Q_SLOTS:
         QVERIFY(rows[1][u"summary"][u"urgency"].toInt() > rows[0][u"summary"][u"urgency"].toInt());
     }
 
-    void onlyTheRequesterOfAPendingRequestMay()
+    void onlyRequesterCanRemindAndOnlyWhilePending()
     {
         ReminderFixture fixture(true);
         fixture.grant(fixture.idOf(requester), u"approver"_s, "{}");
@@ -138,7 +138,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.count("notification_outbox WHERE event <> 'submitted'"), 0);
     }
 
-    void whatWouldReachNobodyIsRefused()
+    void reminderWithoutReachableRecipientsIsRejected()
     {
         ReminderFixture fixture(false);
         for (const QString &verb : bothCalls)

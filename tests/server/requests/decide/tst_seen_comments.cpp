@@ -141,7 +141,7 @@ private Q_SLOTS:
 
     void init() { m_fixture->forgetRequests(); }
 
-    void nobodyApprovesPastAnUnseenComment_data()
+    void unseenCommentBlocksApproval_data()
     {
         QTest::addColumn<QJsonObject>("testCase");
         QFile file(qEnvironmentVariable("SB_SOURCE_DIR") +
@@ -153,7 +153,7 @@ private Q_SLOTS:
             QTest::newRow(qPrintable(one[u"name"].toString())) << one.toObject();
     }
 
-    void nobodyApprovesPastAnUnseenComment()
+    void unseenCommentBlocksApproval()
     {
         QFETCH(const QJsonObject, testCase);
         const QString kind = testCase[u"kind"].toString();
@@ -182,14 +182,14 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->count("access_requests WHERE status = 'approved'"), ids.size());
     }
 
-    void commentOnAnApprovedMemberStopsItsSet_data()
+    void unseenCommentOnApprovedRequestBlocksItsSet_data()
     {
         QTest::addColumn<QString>("verb");
         QTest::newRow("last vote") << u"approve"_s;
         QTest::newRow("emergency") << u"emergency"_s;
     }
 
-    void commentOnAnApprovedMemberStopsItsSet()
+    void unseenCommentOnApprovedRequestBlocksItsSet()
     {
         QFETCH(const QString, verb);
         const QStringList ids = m_fixture->submitSet({u"app/a"_s, u"free/b"_s, u"app/c"_s});
@@ -211,7 +211,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->jobCount(), 3);
     }
 
-    void commentOnAReplacedMemberStopsItsSet()
+    void unseenCommentOnReplacedRequestBlocksItsSet()
     {
         const QStringList ids = m_fixture->submitSet({u"shop/db0"_s, u"shop/db1"_s});
         comment(ids[0], u"colleague"_s, u"Do not approve"_s);
@@ -220,7 +220,7 @@ private Q_SLOTS:
         QCOMPARE(step(ids[1], u"approve"_s, seeing(shown(corrected, u"id"_s))).status, 200);
     }
 
-    void hiddenMembersAndOtherReadsDoNotStopAVote()
+    void commentsOnHiddenMembersOrOtherReadsDoNotBlockVote()
     {
         for (const bool isRead : {false, true}) {
             const QStringList ids = m_fixture->submitSet({u"app/a"_s, u"other/b"_s}, {}, isRead);
@@ -249,7 +249,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->jobCount(), 50);
     }
 
-    void approvalWithoutTheMemberIsNotChecked()
+    void checkIsSkippedIfSeenCommentsIsOmitted()
     {
         const QString id = submit(0);
         comment(id, u"colleague"_s, u"Do not approve"_s);
@@ -272,7 +272,7 @@ private Q_SLOTS:
         QCOMPARE(step(id, u"approve"_s, seeing(shown(id, u"id"_s))).status, 200);
     }
 
-    void commentThatCommitsWhileTheVoteWaitsStopsIt()
+    void concurrentCommentBlocksVote()
     {
         const QString id = submit(0);
         const client::HttpHeaders login = test::bearer(m_fixture->tokenOf(u"approver"_s));

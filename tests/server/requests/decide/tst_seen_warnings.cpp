@@ -66,36 +66,36 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->statusOf(id), u"approved"_s);
     }
 
-    void warningsForVotersOnlyAlsoCount_data() { addRoutes(); }
+    void voterOnlyWarningsMustAlsoBeAcknowledged_data() { addRoutes(); }
 
-    void warningsForVotersOnlyAlsoCount()
+    void voterOnlyWarningsMustAlsoBeAcknowledged()
     {
         const QString id = m_fixture->submitPatch(R"({"K":{"remove":true}})");
         QCOMPARE(approve(id, QJsonArray()).status, 412);
         QCOMPARE(approve(id, QJsonArray{u"removes_keys"_s}).status, 200);
     }
 
-    void queueWarningsAndFormerWarningsDoNotCount_data() { addRoutes(); }
+    void queueWarningsAndOutdatedWarningsDoNotBlockApproval_data() { addRoutes(); }
 
-    void queueWarningsAndFormerWarningsDoNotCount()
+    void queueWarningsAndOutdatedWarningsDoNotBlockApproval()
     {
         const QString id = m_fixture->submitPatch();
         QCOMPARE(warningsOf(id), QJsonArray{u"no_live_agent"_s});
         QCOMPARE(approve(id, QJsonArray{u"newer_change"_s, u"unknown_code"_s}).status, 200);
     }
 
-    void approvalWithoutTheMemberIsNotChecked_data() { addRoutes(); }
+    void checkIsSkippedIfSeenWarningsIsOmitted_data() { addRoutes(); }
 
-    void approvalWithoutTheMemberIsNotChecked()
+    void checkIsSkippedIfSeenWarningsIsOmitted()
     {
         const QString id = m_fixture->submitPatch();
         m_fixture->submitPatch();
         QCOMPARE(approve(id, QJsonValue::Undefined).status, 200);
     }
 
-    void listIsLimited_data() { addRoutes(); }
+    void seenWarningsAreLimitedTo100Entries_data() { addRoutes(); }
 
-    void listIsLimited()
+    void seenWarningsAreLimitedTo100Entries()
     {
         const QString id = m_fixture->submitPatch();
         const auto codes = [](int count) {

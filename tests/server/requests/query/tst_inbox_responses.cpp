@@ -102,7 +102,7 @@ private Q_SLOTS:
         m_fixture.reset();
     }
 
-    void rowsAndResponsesHaveTheSameSummary()
+    void listAndDetailHaveSameSummary()
     {
         const auto summary = [&](const QString &id) {
             const QJsonValue row = rowOf(id, m_approver);
@@ -135,7 +135,7 @@ private Q_SLOTS:
                  asks("change 1 key", "[new key|later|no agent online] 1 routine"));
     }
 
-    void onlyLikelyMistakesAreDangers()
+    void onlyLikelyMistakesGetDangerLevel()
     {
         const QString id = patch(u"DB_PASWORD"_s, SecretFixture::removing(u"DB_URL"_s));
         const QJsonValue request = m_fixture->request(id);
@@ -158,7 +158,7 @@ private Q_SLOTS:
         QCOMPARE(tags.at(1).code, u"production"_s);
     }
 
-    void readOfAParameterAsksForItsValue()
+    void parameterReadIsSummarizedAsReadingTheValue()
     {
         api::AccessRequest request;
         request.type = api::RequestType::Read;
@@ -171,7 +171,7 @@ private Q_SLOTS:
         QVERIFY(summary.tags.empty());
     }
 
-    void undoSaysWhichKeysItRestoresAndRemoves()
+    void undoListsRestoredAndRemovedKeys()
     {
         const QString change =
             m_fixture->change(*m_agent,
@@ -193,7 +193,7 @@ private Q_SLOTS:
                  u"Restored from version 1. No one sees the values."_s);
     }
 
-    void aCompetingRequestIsReportedBeforeSendingAndNamedToWhoMaySeeIt()
+    void competingRequestWarnsInPreviewAndShowsIdOnlyIfVisible()
     {
         const QString colleague = u"colleague"_s;
         m_fixture->addUser(colleague, {m_developer});
@@ -217,7 +217,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->request(second[u"id"].toString()).value(u"other_request_id"), first);
     }
 
-    void rowsLetNobodyTryOutKeyNames()
+    void tagsDoNotLeakKeyNamesWithoutListPermission()
     {
         m_fixture->sql(
             R"(INSERT INTO roles (name, permissions) VALUES ('asker', '["secret.request"]'))");
@@ -230,7 +230,7 @@ private Q_SLOTS:
         QCOMPARE(rowOf(id, m_approver)[u"tags"].toArray().size(), 2);
     }
 
-    void theThreadHasVotesWithTheirGroups()
+    void threadShowsVotesWithApproverRoles()
     {
         m_fixture->sql(
             R"(INSERT INTO roles (name, permissions) VALUES ('security', '["secret.approve"]');
@@ -257,7 +257,7 @@ private Q_SLOTS:
                  (QStringList{u"security"_s, m_approver}));
     }
 
-    void nobodyCommentsInTheNameOfAColleague()
+    void displayNameCannotImpersonateColleagueInComments()
     {
         const QString id = patch();
         m_fixture->sql("UPDATE users SET display_name = 'Sam (sam@example.org)'");
@@ -268,7 +268,7 @@ private Q_SLOTS:
                               u"approver@example.org commented. > Fine"_s}));
     }
 
-    void thePersonOnCallReceivesEventsForWhatTheyMaySee()
+    void onCallUserReceivesEventsOnlyForVisibleRequests()
     {
         putOlliOnCall();
         const QString rejected = patch();
@@ -291,7 +291,7 @@ private Q_SLOTS:
         QVERIFY(nextIs("request.emergency"));
     }
 
-    void thePersonOnCallFindsAnUndoAndItsChange()
+    void onCallUserCanViewPendingUndoAndOriginalChange()
     {
         putOlliOnCall();
         const QString change = changed();
@@ -376,7 +376,7 @@ private Q_SLOTS:
                  QStringList{u"developer revealed “K1” and “K2”."_s});
     }
 
-    void decidedRequestsComeInTheOrderOfMyVotes()
+    void decidedByMeListIsSortedByVoteTime()
     {
         const QString scoped = u"sue"_s;
         m_fixture->grant(m_fixture->addUser(scoped), m_approver,
@@ -397,7 +397,7 @@ private Q_SLOTS:
         QCOMPARE(idsOf(u"decided_by_me=true"_s, scoped), QStringList());
     }
 
-    void aSearchFindsWordsAndGoesOnWhereItStopped()
+    void searchMatchesWordsAndResumesFromCursor()
     {
         const QString id = patch();
         m_fixture->sql("UPDATE access_requests SET justification = 'Leak, OPS-822'");
@@ -424,7 +424,7 @@ private Q_SLOTS:
             QStringList{id});
     }
 
-    void aPreviewSaysWhoMustApprove()
+    void previewShowsRequiredApprovals()
     {
         m_fixture->watchShop({{u"outside_changes"_s, true}});
         m_fixture->sql(
@@ -446,7 +446,7 @@ private Q_SLOTS:
         QCOMPARE(tag[u"code"], u"production"_s);
     }
 
-    void aPreviewFollowsTheNamedEnvironment()
+    void previewUsesSpecifiedEnvironment()
     {
         m_fixture->sql(R"(INSERT INTO projects (name) VALUES ('lab');
             INSERT INTO environments (project_id, name, type) SELECT id, 'live', 'prod' FROM projects;

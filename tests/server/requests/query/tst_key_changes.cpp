@@ -34,24 +34,24 @@ private Q_SLOTS:
     }
 
     void eachKeyIsReplacedNewOrRemoved();
-    void similarKeysAreWarnedOf_data();
-    void similarKeysAreWarnedOf();
-    void combiningMarksCostNoMoreThanLetters();
-    void aReadOfAnAbsentKeyIsWarnedOf();
-    void aPreviewRefusesWhatASubmissionWould();
-    void otherKeysAreOnlyForWhoMayListTheSecret();
-    void withoutAReportNothingIsGuessed();
-    void aNewVersionDoesNotEndTheWarning();
-    void aVoterWhoMayListTheSecretGetsItsKeys();
-    void aSecretThatIsOneValueTakesNoNewKey();
+    void warnsAboutSimilarKeyNames_data();
+    void warnsAboutSimilarKeyNames();
+    void combiningMarksDoNotSlowDownKeyComparison();
+    void warnsAboutReadOfMissingKey();
+    void previewRejectsSameInputAsSubmission();
+    void viewingOtherKeysRequiresListPermission();
+    void keysAreUnknownWithoutCurrentAgentReport();
+    void newVersionRefreshesKeysAndKeepsSimilarKeyWarning();
+    void viewByVoterWithListPermissionTriggersKeyRefresh();
+    void warnsThatAddingKeyToPlainValueSecretWillFail();
     void approversAreWarnedAboutMalformedJson();
-    void aBinaryValueForATextIsWarnedOf();
-    void agentsAreAskedOnceAMinuteAndOnlyIfAble();
-    void aCallerAsksForSixtySecretsAMinute();
-    void manyOrOddKeysHoldUpNothing();
+    void warnsAboutBinaryValueForTextSecret();
+    void keyRefreshIsThrottledAndNeedsCapableAgent();
+    void keyRefreshesAreLimitedTo60PerCallerPerMinute();
+    void tooManyOrInvalidKeysDoNotBlockChange();
     void anOlderReportDoesNotReplaceANewerOne();
-    void afterwardsTheRequestShowsWhatWasDone();
-    void aChangeOfAnExistingSecretNeverCreatesIt();
+    void executedRequestShowsActualKeyChanges();
+    void changeDoesNotRecreateSecretDeletedSinceSubmission();
 
 private:
     QString submit(const QStringList &keys, const QJsonObject &more = {},
@@ -115,7 +115,7 @@ void TestKeyChanges::eachKeyIsReplacedNewOrRemoved()
     QCOMPARE(changes["is_result"_L1], QJsonValue(false));
 }
 
-void TestKeyChanges::similarKeysAreWarnedOf_data()
+void TestKeyChanges::warnsAboutSimilarKeyNames_data()
 {
     QTest::addColumn<QStringList>("keys");
     QTest::addColumn<QString>("similar");
@@ -130,7 +130,7 @@ void TestKeyChanges::similarKeysAreWarnedOf_data()
     QTest::newRow("existing") << QStringList{u"DB_URL"_s} << QString();
 }
 
-void TestKeyChanges::similarKeysAreWarnedOf()
+void TestKeyChanges::warnsAboutSimilarKeyNames()
 {
     QFETCH(const QStringList, keys);
     QFETCH(const QString, similar);
@@ -142,7 +142,7 @@ void TestKeyChanges::similarKeysAreWarnedOf()
     QCOMPARE(warningsOf(id).contains(u"similar_key"_s), !similar.isEmpty());
 }
 
-void TestKeyChanges::combiningMarksCostNoMoreThanLetters()
+void TestKeyChanges::combiningMarksDoNotSlowDownKeyComparison()
 {
     const QString marks = u'a' + QString(4000, u'\u0301') + QString(4000, u'\u0316');
     const auto compareWith = [](const QString &storedKey) {
@@ -151,7 +151,7 @@ void TestKeyChanges::combiningMarksCostNoMoreThanLetters()
     QCOMPARE_LT(test::relativeCost(marks, compareWith), 20);
 }
 
-void TestKeyChanges::aReadOfAnAbsentKeyIsWarnedOf()
+void TestKeyChanges::warnsAboutReadOfMissingKey()
 {
     const QJsonValue wrong =
         m_fixture->submit(SecretFixture::readOf(u"shop/db"_s, {u"DB_URL"_s, u"NOPE"_s}));
@@ -162,7 +162,7 @@ void TestKeyChanges::aReadOfAnAbsentKeyIsWarnedOf()
     QCOMPARE(textsOf(right["warnings"_L1]), QStringList());
 }
 
-void TestKeyChanges::aPreviewRefusesWhatASubmissionWould()
+void TestKeyChanges::previewRejectsSameInputAsSubmission()
 {
     QCOMPARE(preview(u"shop/../db"_s, {}).error(), u"invalid_target"_s);
     QCOMPARE(preview(u"shop/db"_s, {u"a\nb"_s}).error(), u"invalid_value"_s);
@@ -170,7 +170,7 @@ void TestKeyChanges::aPreviewRefusesWhatASubmissionWould()
     QCOMPARE(preview(u"shop/new"_s, {}).error(), u"cluster_ambiguous"_s);
 }
 
-void TestKeyChanges::otherKeysAreOnlyForWhoMayListTheSecret()
+void TestKeyChanges::viewingOtherKeysRequiresListPermission()
 {
     m_fixture->sql(R"(INSERT INTO roles (name, permissions) VALUES ('asker', '["secret.request"]'),
                       ('voter', '["secret.approve"]'), ('lister', '["secret.list"]'))");
@@ -206,7 +206,7 @@ void TestKeyChanges::otherKeysAreOnlyForWhoMayListTheSecret()
     QCOMPARE(changesOf(id)["keys"_L1][0]["similar_key"_L1].toString(), u"DB_PASSWORD"_s);
 }
 
-void TestKeyChanges::withoutAReportNothingIsGuessed()
+void TestKeyChanges::keysAreUnknownWithoutCurrentAgentReport()
 {
     const QString id = submit({u"DB_PASWORD"_s});
     const auto isUnknown = [&] {
@@ -237,7 +237,7 @@ void TestKeyChanges::withoutAReportNothingIsGuessed()
              u"The secret's keys are unknown."_s);
 }
 
-void TestKeyChanges::aNewVersionDoesNotEndTheWarning()
+void TestKeyChanges::newVersionRefreshesKeysAndKeepsSimilarKeyWarning()
 {
     const QString id = submit({u"DB_PASWORD"_s});
     m_agent->discover({{u"shop/db"_s, 2}, {u"shop/web"_s, 2}});
@@ -249,7 +249,7 @@ void TestKeyChanges::aNewVersionDoesNotEndTheWarning()
     QVERIFY(warningsOf(id).contains(u"similar_key"_s));
 }
 
-void TestKeyChanges::aVoterWhoMayListTheSecretGetsItsKeys()
+void TestKeyChanges::viewByVoterWithListPermissionTriggersKeyRefresh()
 {
     m_fixture->sql(R"(INSERT INTO roles (name, permissions) VALUES ('asker', '["secret.request"]'),
                       ('voter', '["secret.approve"]'))");
@@ -268,7 +268,7 @@ void TestKeyChanges::aVoterWhoMayListTheSecretGetsItsKeys()
     QCOMPARE(m_agent->claim(), QJsonObject());
 }
 
-void TestKeyChanges::aSecretThatIsOneValueTakesNoNewKey()
+void TestKeyChanges::warnsThatAddingKeyToPlainValueSecretWillFail()
 {
     QJsonObject plain = secretWith(1, {u"value"_s});
     plain.insert(u"form"_s, u"text"_s);
@@ -308,7 +308,7 @@ void TestKeyChanges::approversAreWarnedAboutMalformedJson()
     QCOMPARE(warningsOf(whole), QStringList());
 }
 
-void TestKeyChanges::aBinaryValueForATextIsWarnedOf()
+void TestKeyChanges::warnsAboutBinaryValueForTextSecret()
 {
     PlayedAgent aws(*m_fixture, {{u"provider_type"_s, u"aws-sm"_s}});
     const auto request = [&](const QString &base64) {
@@ -336,7 +336,7 @@ void TestKeyChanges::aBinaryValueForATextIsWarnedOf()
     QVERIFY(!warns(binary));
 }
 
-void TestKeyChanges::agentsAreAskedOnceAMinuteAndOnlyIfAble()
+void TestKeyChanges::keyRefreshIsThrottledAndNeedsCapableAgent()
 {
     PlayedAgent older(*m_fixture, test::servedVault(u"eu"_s, u"secret"_s), {u"versions"_s});
     QCOMPARE(preview(u"shop/web"_s, {}).status, 200);
@@ -353,7 +353,7 @@ void TestKeyChanges::agentsAreAskedOnceAMinuteAndOnlyIfAble()
     QCOMPARE(m_fixture->listed(u"status=missing"_s), QStringList());
 }
 
-void TestKeyChanges::aCallerAsksForSixtySecretsAMinute()
+void TestKeyChanges::keyRefreshesAreLimitedTo60PerCallerPerMinute()
 {
     PlayedAgent::Listing many;
     for (int number = 0; number < 150; ++number)
@@ -366,7 +366,7 @@ void TestKeyChanges::aCallerAsksForSixtySecretsAMinute()
     QVERIFY2(asked >= 60 && asked <= 120, QByteArray::number(asked).constData());
 }
 
-void TestKeyChanges::manyOrOddKeysHoldUpNothing()
+void TestKeyChanges::tooManyOrInvalidKeysDoNotBlockChange()
 {
     QStringList keys{u"a\nb"_s, u"\t"_s, u"<b>{time:x}"_s, u" "_s, QString(600, u'x')};
     while (keys.size() < 1000)
@@ -405,7 +405,7 @@ void TestKeyChanges::anOlderReportDoesNotReplaceANewerOne()
     }
 }
 
-void TestKeyChanges::afterwardsTheRequestShowsWhatWasDone()
+void TestKeyChanges::executedRequestShowsActualKeyChanges()
 {
     const QString id = submit({u"DB_URL"_s, u"FRESH"_s});
     m_fixture->approve(id);
@@ -417,7 +417,7 @@ void TestKeyChanges::afterwardsTheRequestShowsWhatWasDone()
     QCOMPARE(done["summary_text"_L1].toString(), u"1 key unchanged."_s);
 }
 
-void TestKeyChanges::aChangeOfAnExistingSecretNeverCreatesIt()
+void TestKeyChanges::changeDoesNotRecreateSecretDeletedSinceSubmission()
 {
     const QString first = submit({u"DB_URL"_s});
     const QString second = submit({u"OLD"_s});

@@ -73,7 +73,7 @@ private Q_SLOTS:
         m_fixture.reset();
     }
 
-    void aNewParameterWithNamedKeysIsAJsonObject()
+    void warnsThatNewParameterWithNamedKeysBecomesJson()
     {
         serve(u"aws-params"_s);
         m_agent->discover({{u"/shop/db"_s, 1}});
@@ -114,7 +114,7 @@ private Q_SLOTS:
                     .startsWith("This creates a JSON object."_L1));
     }
 
-    void aNameThatIsAlsoAFolderIsPointedOut_data()
+    void warnsIfNewNameIsAlsoAFolder_data()
     {
         QTest::addColumn<QString>("type");
         QTest::addColumn<QString>("root");
@@ -122,7 +122,7 @@ private Q_SLOTS:
         QTest::newRow("Vault") << u"vault"_s << u"shop"_s;
     }
 
-    void aNameThatIsAlsoAFolderIsPointedOut()
+    void warnsIfNewNameIsAlsoAFolder()
     {
         QFETCH(const QString, type);
         QFETCH(const QString, root);
@@ -145,7 +145,7 @@ private Q_SLOTS:
         QVERIFY(mentionsFolder(m_fixture->request(request["id"_L1].toString(), u"admin"_s)));
     }
 
-    void aFolderIsMentionedOnlyToThoseWhoMayListIt()
+    void folderWarningRequiresListPermission()
     {
         serve(u"aws-params"_s);
         m_agent->discover({{u"/shop/api/USER"_s, 1}, {u"/hr/api/USER"_s, 1}});
@@ -162,12 +162,9 @@ private Q_SLOTS:
         QVERIFY(!learns(u"blind"_s, u"/shop/api"_s));
     }
 
-    void aFinalSlashIsRefusedWithoutASuggestion_data()
-    {
-        aNameThatIsAlsoAFolderIsPointedOut_data();
-    }
+    void trailingSlashIsRejectedWithoutSuggestion_data() { warnsIfNewNameIsAlsoAFolder_data(); }
 
-    void aFinalSlashIsRefusedWithoutASuggestion()
+    void trailingSlashIsRejectedWithoutSuggestion()
     {
         QFETCH(const QString, type);
         QFETCH(const QString, root);
@@ -183,7 +180,7 @@ private Q_SLOTS:
         }
     }
 
-    void anEmptyFormForAPlainParameterShowsNoFailure()
+    void emptyPreviewOfPlainParameterDoesNotPredictFailure()
     {
         serve(u"aws-params"_s);
         m_agent->discover({{u"/shop/db"_s, 1}});

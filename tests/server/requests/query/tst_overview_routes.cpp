@@ -84,7 +84,7 @@ private Q_SLOTS:
 
     void cleanupTestCase() { m_fixture.reset(); }
 
-    void requestsCountOnTheirDay()
+    void requestsAreCountedPerDay()
     {
         const QJsonObject figures = figuresOf(*m_fixture, u"admin"_s);
         const QJsonArray days = figures.value("days"_L1).toArray();
@@ -100,7 +100,7 @@ private Q_SLOTS:
         QCOMPARE(durationsOf(figures), (QList<int>{1, 0, 1, 0, 1}));
     }
 
-    void allPendingRequestsCountHoweverOldTheyAre()
+    void pendingCountIncludesRequestsOfAnyAge()
     {
         const QJsonObject figures = figuresOf(*m_fixture, u"admin"_s);
         const QJsonObject pending = figures.value("pending"_L1).toObject();
@@ -131,7 +131,7 @@ private Q_SLOTS:
                  m_fixture->value("SELECT (now() AT TIME ZONE INTERVAL '" + offset + "')::date"));
     }
 
-    void othersSeeOnlyTheirFigures()
+    void statisticsIncludeOnlyRequestsVisibleToCaller()
     {
         // Without any role, this user may not list agents either.
         m_fixture->addUser(u"li"_s);
@@ -145,7 +145,7 @@ private Q_SLOTS:
         QCOMPARE(sumOf(figuresOf(*m_fixture, u"scoped"_s), u"executed"_s), 1);
     }
 
-    void agentsCountByStatus()
+    void agentsAreCountedByStatus()
     {
         m_fixture->mintAgent();
         m_fixture->mintAgent();
@@ -159,7 +159,7 @@ private Q_SLOTS:
                 {u"active"_s, 1}, {u"stale"_s, 1}, {u"revoked"_s, 0}, {u"never_connected"_s, 1}}));
     }
 
-    void badQueries_data()
+    void invalidQueriesReturn400_data()
     {
         QTest::addColumn<QString>("query");
         for (const char *query : {"days=0", "days=32", "days=all", "time_zone=Middle/Earth",
@@ -167,7 +167,7 @@ private Q_SLOTS:
             QTest::newRow(query) << QString::fromLatin1(query);
     }
 
-    void badQueries()
+    void invalidQueriesReturn400()
     {
         QFETCH(QString, query);
         const Reply reply = m_fixture->get(overview + u'?' + query, u"admin"_s);

@@ -64,15 +64,15 @@ private Q_SLOTS:
 
     void cleanup() { m_fixture.reset(); }
 
-    void reportsTheRule();
-    void predictsWhatASubmitDoes_data();
-    void predictsWhatASubmitDoes();
-    void keepsNothing();
-    void voters();
-    void withoutAWorkflow();
-    void warnsOfTheJustification();
-    void refuses();
-    void noLiveAgent();
+    void reportsMatchingPolicyAndWorkflow();
+    void simulationMatchesRealSubmission_data();
+    void simulationMatchesRealSubmission();
+    void simulationHasNoSideEffects();
+    void listsEligibleApproversAndWarnsIfTooFew();
+    void warnsIfNoWorkflowApplies();
+    void warnsIfRequiredJustificationIsMissing();
+    void rejectsInvalidOrUnauthorizedCalls();
+    void warnsIfNoMatchingAgentIsOnline();
 
 private:
     QJsonObject simulate(const QJsonObject &body);
@@ -88,7 +88,7 @@ QJsonObject TestPolicySimulation::simulate(const QJsonObject &body)
     return reply.object();
 }
 
-void TestPolicySimulation::reportsTheRule()
+void TestPolicySimulation::reportsMatchingPolicyAndWorkflow()
 {
     m_fixture->sql(world);
     const QJsonObject patch = simulate(target(u"app/db"_s));
@@ -126,7 +126,7 @@ void TestPolicySimulation::reportsTheRule()
     QCOMPARE(claimed.value("policy"_L1).toObject().value("name"_L1).toString(), u"prod"_s);
 }
 
-void TestPolicySimulation::predictsWhatASubmitDoes_data()
+void TestPolicySimulation::simulationMatchesRealSubmission_data()
 {
     QTest::addColumn<QJsonObject>("body");
     QTest::newRow("plain patch") << target(u"app/db"_s);
@@ -140,7 +140,7 @@ void TestPolicySimulation::predictsWhatASubmitDoes_data()
 }
 
 /// The simulation and the explanation of a real request must agree.
-void TestPolicySimulation::predictsWhatASubmitDoes()
+void TestPolicySimulation::simulationMatchesRealSubmission()
 {
     QFETCH(const QJsonObject, body);
     m_fixture->sql(world);
@@ -158,7 +158,7 @@ void TestPolicySimulation::predictsWhatASubmitDoes()
     QCOMPARE(explained.object(), simulated);
 }
 
-void TestPolicySimulation::keepsNothing()
+void TestPolicySimulation::simulationHasNoSideEffects()
 {
     const int rows = m_fixture->count("audit_events");
     simulate(target(u"app/db"_s));
@@ -168,7 +168,7 @@ void TestPolicySimulation::keepsNothing()
     QCOMPARE(m_fixture->count("audit_events"), rows + 1);
 }
 
-void TestPolicySimulation::voters()
+void TestPolicySimulation::listsEligibleApproversAndWarnsIfTooFew()
 {
     m_fixture->sql(world);
     const auto names = [](const QJsonObject &explanation) {
@@ -193,7 +193,7 @@ void TestPolicySimulation::voters()
     QVERIFY(!enough.value("warnings"_L1).toArray().contains(u"quorum_unreachable"_s));
 }
 
-void TestPolicySimulation::withoutAWorkflow()
+void TestPolicySimulation::warnsIfNoWorkflowApplies()
 {
     m_fixture->sql("UPDATE policy_rules SET enabled = false;"
                    "UPDATE workflow_definitions SET is_default = false");
@@ -204,7 +204,7 @@ void TestPolicySimulation::withoutAWorkflow()
     QCOMPARE(outcomes(none), QStringList{u"match-all (system default)=disabled"_s});
 }
 
-void TestPolicySimulation::warnsOfTheJustification()
+void TestPolicySimulation::warnsIfRequiredJustificationIsMissing()
 {
     m_fixture->sql(world);
     const auto warned = [&](const QJsonObject &body) {
@@ -215,7 +215,7 @@ void TestPolicySimulation::warnsOfTheJustification()
     QVERIFY(!warned(without(target(u"app/db"_s, u"read"_s), u"justification"_s)));
 }
 
-void TestPolicySimulation::refuses()
+void TestPolicySimulation::rejectsInvalidOrUnauthorizedCalls()
 {
     m_fixture->sql(world);
     const auto statusOf = [&](const QJsonObject &body) {
@@ -240,7 +240,7 @@ void TestPolicySimulation::refuses()
 
 /// The warning appears after the submission, in the explanation, before and after the vote, and in
 /// a simulation. It is absent while a suitable agent is connected.
-void TestPolicySimulation::noLiveAgent()
+void TestPolicySimulation::warnsIfNoMatchingAgentIsOnline()
 {
     const auto isWarned = [](const Reply &reply) {
         return reply.object().value("warnings"_L1).toArray().contains(u"no_live_agent"_s);

@@ -24,7 +24,7 @@ class TestRequestCost : public QObject
 
 private Q_SLOTS:
 
-    void aCrowdedSecretCostsOthersNothing()
+    void loadingRequestDoesNotScanRequestsOfBusySecret()
     {
         test::BrokerFixture fixture;
         const QUuid id(fixture.submitPatch());
@@ -53,7 +53,7 @@ private Q_SLOTS:
     }
 
     /// At this size, reading the whole table looks cheap to the planner.
-    void aThousandOpenRequestsAreNotReadForOne()
+    void loadingOneRequestDoesNotScanAllOpenRequests()
     {
         test::BrokerFixture fixture;
         const QUuid id(fixture.submitPatch());
@@ -73,7 +73,7 @@ private Q_SLOTS:
         }
     }
 
-    void timesAreExactAndNeedNoPlanOfTheirOwn()
+    void timestampFunctionsRoundTripExactlyAndAreInlined()
     {
         test::BrokerFixture fixture;
         QCOMPARE(

@@ -154,7 +154,7 @@ class TestRequestSearch : public QObject
 
 private Q_SLOTS:
 
-    void everybodyMeetsWhatTheirScopesCover()
+    void searchReturnsExactlyTheRequestsInViewersScope()
     {
         const unsigned given = qEnvironmentVariable("SB_TEST_SEED").toUInt();
         const unsigned start = given ? given : std::random_device()();
@@ -187,7 +187,7 @@ private Q_SLOTS:
     }
 
     /// The filter `may_decide` returns exactly the rows whose field `may_decide` is true.
-    void whatMayBeDecidedIsFound()
+    void mayDecideFilterReturnsRequestsViewerCanVoteOn()
     {
         test::TestDatabase db;
         const QString owner = test::PostgresFixture::ownerUrl(db.url);

@@ -262,7 +262,7 @@ class TestRequestSentences : public QObject
 
 private Q_SLOTS:
 
-    void progress_data()
+    void progressTextDescribesEachState_data()
     {
         addColumns();
         addPendingRows();
@@ -271,7 +271,7 @@ private Q_SLOTS:
         addEndedRows();
     }
 
-    void progress()
+    void progressTextDescribesEachState()
     {
         QFETCH(Request, request);
         QFETCH(const bool, isOwn);
@@ -280,7 +280,7 @@ private Q_SLOTS:
         QCOMPARE(request.approvalEffect.isEmpty(), !request.mayDecide);
     }
 
-    void approvalEffect_data()
+    void approvalEffectDescribesResultOfApproving_data()
     {
         addColumns();
         const Status status = Status::Pending;
@@ -312,7 +312,7 @@ private Q_SLOTS:
             u"Your role has enough approvals. 1 more approval is needed from “security”."_s);
     }
 
-    void approvalEffect()
+    void approvalEffectDescribesResultOfApproving()
     {
         QFETCH(Request, request);
         request.mayDecide = true;
@@ -320,7 +320,7 @@ private Q_SLOTS:
         QTEST(request.approvalEffect, "text");
     }
 
-    void aUsersTextStaysText_data()
+    void placeholdersInUserTextAreNotExpanded_data()
     {
         addColumns();
         const QString text = u"%2 {"_s + eveningText;
@@ -343,7 +343,7 @@ private Q_SLOTS:
             "failure", Status::Failed, [&](Request &r) { r.failureReason = text; }, text);
     }
 
-    void aUsersTextStaysText()
+    void placeholdersInUserTextAreNotExpanded()
     {
         QFETCH(Request, request);
         QFETCH(const QString, text);
@@ -352,14 +352,14 @@ private Q_SLOTS:
         QVERIFY2(shown.contains(text), qPrintable(shown));
     }
 
-    void theWarningAboutGroupsNamesThem()
+    void quorumWarningUsesGroupSpecificText()
     {
         Request request{.quorum = api::Quorum{.warning = u"Nobody has “{{”."_s}};
         domain::addWarning(request, u"quorum_unreachable"_s);
         QCOMPARE(api::warningLines(request), QStringList{u"Nobody has “{{”."_s});
     }
 
-    void responsesWithOneRequestHaveThem()
+    void singleRequestResponsesHaveProgressTextButListsDoNot()
     {
         test::JobFixture fixture;
         fixture.setWorkflow("min_approvers = 20");
@@ -378,7 +378,7 @@ private Q_SLOTS:
                  u"19 more approvals are needed."_s);
     }
 
-    void eachFailureHasALineInTheThread()
+    void everyFailedAuditActionHasThreadText()
     {
         for (const model::AuditAction &each : model::auditActions()) {
             const api::AuditEvent event{.action = each.action.toString(),

@@ -19,9 +19,9 @@ private Q_SLOTS:
 
     void cleanup() { m_fixture.reset(); }
 
-    void listsItsNewestEvents();
-    void pages();
-    void refusals();
+    void longTimelineListsAllEventsIncludingNewest();
+    void timelineIsPaginatedByLimit();
+    void invalidQueryReturns400AndUnauthorizedUserGets404();
 
 private:
     /// Returns the path of the next page, or an empty text on the last page.
@@ -50,7 +50,7 @@ void TestRequestTimeline::init()
     m_fixture->approve(m_request);
 }
 
-void TestRequestTimeline::listsItsNewestEvents()
+void TestRequestTimeline::longTimelineListsAllEventsIncludingNewest()
 {
     QStringList types;
     int pages = 0;
@@ -69,7 +69,7 @@ void TestRequestTimeline::listsItsNewestEvents()
     QCOMPARE(types.removeDuplicates(), 0);
 }
 
-void TestRequestTimeline::pages()
+void TestRequestTimeline::timelineIsPaginatedByLimit()
 {
     const Reply first = m_fixture->get(m_path + u"?limit=2"_s, u"developer"_s);
     QCOMPARE(first.json().toArray().size(), 2);
@@ -79,7 +79,7 @@ void TestRequestTimeline::pages()
     QCOMPARE(second.first().toObject().value("type"_L1).toString(), u"step.2"_s);
 }
 
-void TestRequestTimeline::refusals()
+void TestRequestTimeline::invalidQueryReturns400AndUnauthorizedUserGets404()
 {
     for (const QString &query : {u"?limit=0"_s, u"?limit=1001"_s, u"?cursor=x"_s, u"?more=1"_s})
         QCOMPARE(m_fixture->get(m_path + query, u"developer"_s).status, 400);

@@ -21,21 +21,21 @@ class TestRequestWarnings : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void oneNumberOfVotes();
-    void whatCountedStaysWhenVotersLeave();
-    void whatHasChangedSince();
-    void requesterWhoMayNoLongerRequest();
-    void newerChangesOfTheSameKey();
-    void otherKeysAndPlacesDoNotMatter_data();
-    void otherKeysAndPlacesDoNotMatter();
-    void nobodyElseCanApprove();
-    void theSameReadTwice();
-    void aSecretThatNoAgentHasSeen();
-    void whyAnApprovedRequestWaits();
-    void whatTheAgentHasNoted();
-    void untilWhenValuesCanBeRevealed();
-    void whatTheCallerCanStillDo();
-    void aDecisionDuringTheRead();
+    void approvalCountConsistentlyExcludesRevokedVoters();
+    void approvedRequestKeepsVoteCountAfterVoterLosesRole();
+    void warnsIfRequesterProjectOrEnvironmentIsNoLongerActive();
+    void warnsIfRequesterLostPermission();
+    void warnsAboutCompetingChangesToSameKey();
+    void unrelatedRequestsDoNotTriggerConflictWarning_data();
+    void unrelatedRequestsDoNotTriggerConflictWarning();
+    void warnsIfTooFewOthersCanApprove();
+    void warnsAboutDuplicateRead();
+    void warnsIfDiscoveryDidNotFindSecret();
+    void waitingRequestShowsStoreError();
+    void executedRequestShowsAgentNote();
+    void showsRevealDeadlineWhileValuesRemain();
+    void availableActionsDependOnCallerAndState();
+    void queryReturnsConsistentSnapshotDuringConcurrentDecision();
 
 private:
     static QStringList warnings(JobFixture &fixture, const QUuid &request)
@@ -50,7 +50,7 @@ private:
     }
 };
 
-void TestRequestWarnings::oneNumberOfVotes()
+void TestRequestWarnings::approvalCountConsistentlyExcludesRevokedVoters()
 {
     JobFixture fixture;
     fixture.setWorkflow("min_approvers = 2");
@@ -84,7 +84,7 @@ void TestRequestWarnings::oneNumberOfVotes()
                 ->warnings.contains(u"quorum_unreachable"_s));
 }
 
-void TestRequestWarnings::whatCountedStaysWhenVotersLeave()
+void TestRequestWarnings::approvedRequestKeepsVoteCountAfterVoterLosesRole()
 {
     JobFixture fixture;
     const QUuid request = fixture.approvedPatch();
@@ -95,7 +95,7 @@ void TestRequestWarnings::whatCountedStaysWhenVotersLeave()
     QCOMPARE(fixture.explainer.explain(fixture.as(fixture.dora), request)->votes.approve, 1);
 }
 
-void TestRequestWarnings::whatHasChangedSince()
+void TestRequestWarnings::warnsIfRequesterProjectOrEnvironmentIsNoLongerActive()
 {
     JobFixture fixture;
     const QUuid shop = fixture.addProject(u"shop"_s, {u"prod"_s});
@@ -111,7 +111,7 @@ void TestRequestWarnings::whatHasChangedSince()
                           u"environment_gone"_s}));
 }
 
-void TestRequestWarnings::requesterWhoMayNoLongerRequest()
+void TestRequestWarnings::warnsIfRequesterLostPermission()
 {
     JobFixture fixture;
     (void)fixture.mint();
@@ -126,7 +126,7 @@ void TestRequestWarnings::requesterWhoMayNoLongerRequest()
     QCOMPARE(warnings(fixture, request), QStringList());
 }
 
-void TestRequestWarnings::newerChangesOfTheSameKey()
+void TestRequestWarnings::warnsAboutCompetingChangesToSameKey()
 {
     JobFixture fixture;
     (void)fixture.mint();
@@ -149,7 +149,7 @@ void TestRequestWarnings::newerChangesOfTheSameKey()
     QCOMPARE(warnings(fixture, latest), QStringList{u"newer_change"_s});
 }
 
-void TestRequestWarnings::otherKeysAndPlacesDoNotMatter_data()
+void TestRequestWarnings::unrelatedRequestsDoNotTriggerConflictWarning_data()
 {
     QTest::addColumn<QByteArray>("change");
     QTest::newRow("another key") << QByteArray("target_keys = '[\"L\"]'");
@@ -162,7 +162,7 @@ void TestRequestWarnings::otherKeysAndPlacesDoNotMatter_data()
     QTest::newRow("overdue") << QByteArray("expires_at = now()");
 }
 
-void TestRequestWarnings::otherKeysAndPlacesDoNotMatter()
+void TestRequestWarnings::unrelatedRequestsDoNotTriggerConflictWarning()
 {
     QFETCH(QByteArray, change);
     JobFixture fixture;
@@ -178,7 +178,7 @@ void TestRequestWarnings::otherKeysAndPlacesDoNotMatter()
     QCOMPARE(warnings(fixture, request), QStringList{u"no_live_agent"_s});
 }
 
-void TestRequestWarnings::nobodyElseCanApprove()
+void TestRequestWarnings::warnsIfTooFewOthersCanApprove()
 {
     const QString code = u"quorum_unreachable"_s;
     JobFixture fixture;
@@ -192,7 +192,7 @@ void TestRequestWarnings::nobodyElseCanApprove()
     QVERIFY(!ofAnother->warnings.contains(code));
 }
 
-void TestRequestWarnings::theSameReadTwice()
+void TestRequestWarnings::warnsAboutDuplicateRead()
 {
     const QString code = u"asked_twice"_s;
     JobFixture fixture;
@@ -216,7 +216,7 @@ void TestRequestWarnings::theSameReadTwice()
     QVERIFY(!ask(fixture.dora, {u"A"_s})->warnings.contains(code));
 }
 
-void TestRequestWarnings::aSecretThatNoAgentHasSeen()
+void TestRequestWarnings::warnsIfDiscoveryDidNotFindSecret()
 {
     const QString code = u"unseen_secret"_s;
     JobFixture fixture;
@@ -276,7 +276,7 @@ void TestRequestWarnings::aSecretThatNoAgentHasSeen()
     }
 }
 
-void TestRequestWarnings::whyAnApprovedRequestWaits()
+void TestRequestWarnings::waitingRequestShowsStoreError()
 {
     JobFixture fixture;
     const QUuid agent = fixture.mint();
@@ -303,7 +303,7 @@ void TestRequestWarnings::whyAnApprovedRequestWaits()
     QCOMPARE(noteOf(), why + u"It is read-only."_s);
 }
 
-void TestRequestWarnings::whatTheAgentHasNoted()
+void TestRequestWarnings::executedRequestShowsAgentNote()
 {
     JobFixture fixture;
     const QUuid agent = fixture.mint();
@@ -322,7 +322,7 @@ void TestRequestWarnings::whatTheAgentHasNoted()
     QCOMPARE(noteAfter({.succeeded = false, .error = u"denied"_s}), QString());
 }
 
-void TestRequestWarnings::untilWhenValuesCanBeRevealed()
+void TestRequestWarnings::showsRevealDeadlineWhileValuesRemain()
 {
     JobFixture fixture;
     fixture.setWorkflow("wrap_ttl_approved_seconds = 600, reveal_ttl_seconds = 7200");
@@ -361,7 +361,7 @@ void TestRequestWarnings::untilWhenValuesCanBeRevealed()
     QCOMPARE(domain::revealTtlSeconds(fixture.stored(request)->snapshot), 600);
 }
 
-void TestRequestWarnings::whatTheCallerCanStillDo()
+void TestRequestWarnings::availableActionsDependOnCallerAndState()
 {
     JobFixture fixture;
     const QUuid agent = fixture.mint();
@@ -388,7 +388,7 @@ void TestRequestWarnings::whatTheCallerCanStillDo()
 }
 
 /// A read must not mix two states of the request.
-void TestRequestWarnings::aDecisionDuringTheRead()
+void TestRequestWarnings::queryReturnsConsistentSnapshotDuringConcurrentDecision()
 {
     JobFixture fixture;
     const QUuid request = fixture.submitted(fixture.dora, JobFixture::aPatch());

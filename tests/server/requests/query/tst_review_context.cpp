@@ -161,7 +161,7 @@ private Q_SLOTS:
         QVERIFY(domain::summaryOf(opened.request, {}).isRoutine);
     }
 
-    void commentOnAnApprovalDoesNotCount()
+    void approvalCommentIsNotShownAsColleagueComment()
     {
         QCOMPARE(m_fixture->post(path() + u"/approve"_s, u"zoe"_s, R"({"comment":"ok"})").status,
                  200);
@@ -240,7 +240,7 @@ private Q_SLOTS:
         QCOMPARE(colleagueCommentFor(u"web"_s), QString());
     }
 
-    void correctionChanges_data()
+    void correctionListsDifferencesFromOriginal_data()
     {
         QTest::addColumn<Request>("before");
         QTest::addColumn<Request>("after");
@@ -269,7 +269,7 @@ private Q_SLOTS:
                        u"Access duration changed from 1 hour to 2 hours."_s});
     }
 
-    void correctionChanges()
+    void correctionListsDifferencesFromOriginal()
     {
         QFETCH(const Request, before);
         QFETCH(const Request, after);
@@ -277,7 +277,7 @@ private Q_SLOTS:
         QTEST(domain::correctionChanges(before, after, kept), "expected");
     }
 
-    void unknownKeptKeysAreNotGuessed()
+    void valueIsReportedAsPossiblyReenteredIfKeptKeysAreUnknown()
     {
         const Request request{.targetKeys = {u"A"_s}};
         QCOMPARE(domain::correctionChanges(request, request, std::nullopt),

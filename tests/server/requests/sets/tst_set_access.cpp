@@ -102,14 +102,14 @@ private Q_SLOTS:
 
     void init() { m_broker->forgetRequests(); }
 
-    void pendingOneTimeReadIsStopped()
+    void endingAccessRejectsPendingOneTimeRead()
     {
         const QStringList ids = mixedSet(u"app/b"_s);
         QCOMPARE(end(ids[0]).status, 200);
         QCOMPARE(m_broker->statuses(ids), u"executed rejected"_s);
     }
 
-    void partlyRevealedOneTimeReadLosesItsOtherValues()
+    void endingAccessErasesUnrevealedValuesOfOneTimeRead()
     {
         const QStringList ids = mixedSet(u"app/b"_s);
         deliver({ids[1]}, {u"K"_s, u"L"_s});
@@ -119,7 +119,7 @@ private Q_SLOTS:
         QCOMPARE(m_broker->statuses(ids), u"executed executed"_s);
     }
 
-    void oneTimeReadRemainsUntilItIsRevealed()
+    void oneTimeReadOutsideCallersScopeRemainsUntilRevealed()
     {
         const QStringList ids = mixedSet(u"other/c"_s);
         deliver({ids[1]}, {u"K"_s, u"L"_s});
@@ -131,7 +131,7 @@ private Q_SLOTS:
         QCOMPARE(end(ids[0], partial).error(), u"wrong_state"_s);
     }
 
-    void unstartedMemberIsStoppedAfterTheOthersRanOut()
+    void unstartedAccessCanBeEndedAfterOthersExpired()
     {
         for (const int named : {0, 1}) {
             const QStringList ids = m_broker->submitSet(twoSecrets, forAnHour, true);
@@ -144,14 +144,14 @@ private Q_SLOTS:
         }
     }
 
-    void setWithoutAnyStartedAccessIsLeftAlone()
+    void endingFailsIfNoAccessHasStarted()
     {
         const QStringList ids = m_broker->submitSet(threeSecrets, forAnHour, true);
         QCOMPARE(end(ids[0], partial).error(), u"wrong_state"_s);
         QCOMPARE(m_broker->statuses(ids), u"pending pending pending"_s);
     }
 
-    void newMemberOfARerunEndsTheOriginalSetToo()
+    void endingAccessOfResubmittedSetAlsoEndsOriginalSet()
     {
         start(m_broker->submitSet(twoSecrets, forAnHour, true));
         const QStringList rerun =
@@ -162,7 +162,7 @@ private Q_SLOTS:
         QCOMPARE(usableCount(), 0);
     }
 
-    void refusalSaysThatNothingWasEnded()
+    void errorStatesThatNoAccessWasEnded()
     {
         const QStringList ids = m_broker->submitSet(threeSecrets, forAnHour, true);
         start(ids);
@@ -185,7 +185,7 @@ private Q_SLOTS:
         }
     }
 
-    void concurrentFirstRevealLeavesNoAccess()
+    void endingDuringFirstRevealLeavesNoAccess()
     {
         for (int round = 0; round < rounds; ++round) {
             const QStringList ids = m_broker->submitSet(twoSecrets, forAnHour, true);

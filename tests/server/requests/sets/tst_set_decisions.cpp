@@ -83,7 +83,7 @@ private Q_SLOTS:
         QCOMPARE(m_broker->statuses(ids), u"approved approved approved"_s);
     }
 
-    void hiddenMembersAreOnlyCounted()
+    void membersOutsideCallersScopeAreCountedButNotShown()
     {
         const QStringList ids = m_broker->submitSet({u"other/hidden"_s, u"app/b"_s});
         const QJsonArray members = m_broker->members(ids[0], partial);
@@ -101,7 +101,7 @@ private Q_SLOTS:
         }
     }
 
-    void listHasWhatEachRequestShows()
+    void memberListMatchesIndividualRequests()
     {
         const QStringList ids = m_broker->submitSet(threeSecrets, SetBroker::removing(u"OLD"_s));
         m_broker->submit(changeOf(u"app/b"_s));
@@ -122,7 +122,7 @@ private Q_SLOTS:
                     .contains(u"other_request_waits"_s));
     }
 
-    void lapsedVoteHoldsTheSetAndReturnsToInboxes()
+    void disabledVoterBlocksSetAndRequestReturnsToInbox()
     {
         const QStringList ids = m_broker->submitSet(twoSecrets);
         QCOMPARE(m_broker->vote(ids[0], colleague).status, 200);
@@ -136,7 +136,7 @@ private Q_SLOTS:
         QCOMPARE(m_broker->jobCount(), 0);
     }
 
-    void lapsedVoteIsCountedWhileOthersAreMissing()
+    void memberNeedsApprovalAgainWhileItsVoterIsDisabled()
     {
         const QStringList ids = m_broker->submitSet(threeSecrets);
         QCOMPARE(m_broker->vote(ids[0], colleague).status, 200);
@@ -147,7 +147,7 @@ private Q_SLOTS:
         QCOMPARE(m_broker->setOf(ids[1]).value(u"needs_approval"), 2);
     }
 
-    void overdueMemberHoldsTheSet()
+    void expiredMemberBlocksSetApproval()
     {
         const QStringList ids = m_broker->submitSet(twoSecrets);
         m_broker->approve(ids[0]);
@@ -164,7 +164,7 @@ private Q_SLOTS:
         QCOMPARE(m_broker->count("access_requests r WHERE sb_is_complete(r)"), 0);
     }
 
-    void failedWriteLeavesTheOthersAndIsCounted()
+    void failedWriteIsReportedAndOtherWritesContinue()
     {
         const QStringList ids = m_broker->submitApprovedSet(threeSecrets);
         QCOMPARE(m_broker->progressOf(ids[0]),
@@ -195,7 +195,7 @@ private Q_SLOTS:
         QCOMPARE(m_broker->progressOf(ids[0]), u"Done. 50 of 50 secrets were written."_s);
     }
 
-    void readsAreNeitherHeldBackNorEndedTogether()
+    void readsInSetAreApprovedAndRejectedIndependently()
     {
         const QStringList ids =
             m_broker->submitSet({u"free/a"_s, u"app/b"_s, u"app/c"_s, u"app/d"_s}, {}, true);
@@ -246,7 +246,7 @@ private Q_SLOTS:
         QCOMPARE(m_broker->jobCount(), 2);
     }
 
-    void emergencyIsRefusedAsAWhole()
+    void invalidEmergencyApprovalIsRejectedForWholeSet()
     {
         const QString who = u"responder"_s;
         m_broker->addUser(who, {u"oncall"_s});

@@ -77,7 +77,7 @@ private Q_SLOTS:
         test::setChannels(*m_broker, chat);
     }
 
-    void everyoneGetsOneQuestionAndOneResult()
+    void setSendsOneApprovalRequestAndOneResultPerRecipient()
     {
         test::setChannels(*m_broker, {chat, u"email:approvers"_s, u"email:requester"_s});
         const QString id = m_broker->submitId(changeOf(u"app/a"_s, ofSize(3)));
@@ -100,7 +100,7 @@ private Q_SLOTS:
                               u"developer: Your changes: 3 of 3 secrets were written"_s}));
     }
 
-    void questionLinksToTheSetAndStatesItsPromise()
+    void approvalMessageLinksToSetAndExplainsThatWritesWait()
     {
         const QStringList ids = m_broker->submitSet(twoSecrets);
         const QString text = onlyText();
@@ -110,7 +110,7 @@ private Q_SLOTS:
                  qPrintable(text));
     }
 
-    void setsAndSingleRequestsShareNoMessage()
+    void setsAndSingleRequestsGetSeparateMessages()
     {
         m_broker->submit(changeOf(u"app/single"_s));
         m_broker->submitSet(twoSecrets);
@@ -135,7 +135,7 @@ private Q_SLOTS:
                  qPrintable(text));
     }
 
-    void earlyFailureDoesNotWaitForTheRest()
+    void failureIsReportedBeforeRemainingWritesFinish()
     {
         const QStringList ids = m_broker->submitApprovedSet(twoSecrets);
         const auto jobs = m_broker->claimAll();
@@ -146,7 +146,7 @@ private Q_SLOTS:
         QVERIFY(onlyText().contains(u"1 of 2 secrets was written. 1 failed."));
     }
 
-    void channelOfOneMemberStillGetsItsResult()
+    void channelUsedByOnlyOneMemberStillGetsResult()
     {
         const QStringList ids = m_broker->submitApprovedSet(twoSecrets);
         m_broker->update(ids[1], "notification_channels = '[]'");
@@ -154,13 +154,13 @@ private Q_SLOTS:
         QVERIFY(onlyText().contains(u"1 of 2 secrets has been written so far."));
     }
 
-    void rejectionIsOneMessage()
+    void rejectingSetSendsOneMessage()
     {
         QCOMPARE(m_broker->reject(m_broker->submitSet(threeSecrets).last()).status, 200);
         QVERIFY(onlyText().contains(u"Set: Rejected. Nothing was written."));
     }
 
-    void correctionAsksOnlyAboutItself()
+    void correctionMessageMentionsOnlyCorrectedSecret()
     {
         const QStringList ids = m_broker->submitSet(twoSecrets);
         deliver();
@@ -168,7 +168,7 @@ private Q_SLOTS:
         QCOMPARE(subjects(), QStringList{u"chat: developer wants to change app/user"_s});
     }
 
-    void emergencyIsOneMessageForEachReceiver()
+    void emergencySendsOneMessagePerRecipient()
     {
         m_broker->addUser(u"oncall"_s, {u"oncall"_s});
         const QStringList ids = m_broker->submitSet({u"other/a"_s, u"other/b"_s});

@@ -60,7 +60,7 @@ private Q_SLOTS:
         QCOMPARE(m_broker->count("access_requests WHERE sb_is_set_approved(set_id)"), 0);
     }
 
-    void lastVotesDoNotMissEachOther()
+    void concurrentFinalVotesQueueAllJobs()
     {
         for (int round = 1; round <= rounds; ++round) {
             const QStringList ids = m_broker->submitSet(threeSecrets);
@@ -88,7 +88,7 @@ private Q_SLOTS:
                  0);
     }
 
-    void correctionEitherHoldsTheSetOrIsTooLate()
+    void correctionRacingFinalVoteEitherBlocksSetOrFails()
     {
         for (int round = 0; round < rounds; ++round) {
             const QStringList ids = m_broker->submitSet(twoSecrets);

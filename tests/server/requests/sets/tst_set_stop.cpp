@@ -49,7 +49,7 @@ private Q_SLOTS:
 
     void init() { m_broker->forgetRequests(); }
 
-    void oneMemberEndsTheSet_data()
+    void endingOneMemberEndsWholeSet_data()
     {
         QTest::addColumn<QString>("status");
         QTest::addColumn<bool>("isApproved");
@@ -59,7 +59,7 @@ private Q_SLOTS:
         }
     }
 
-    void oneMemberEndsTheSet()
+    void endingOneMemberEndsWholeSet()
     {
         QFETCH(const QString, status);
         QFETCH(const bool, isApproved);
@@ -80,7 +80,7 @@ private Q_SLOTS:
         QVERIFY(m_broker->progressOf(ids[0]).endsWith(u". Nothing was written."));
     }
 
-    void reasonStaysWithTheRejectedMember()
+    void rejectionReasonAppearsOnlyOnRejectedMember()
     {
         const QStringList ids = m_broker->submitSet(twoSecrets);
         QCOMPARE(m_broker->reject(ids[0]).object().value(u"set")[u"counts"][u"rejected"], 2);
@@ -102,7 +102,7 @@ private Q_SLOTS:
                  409);
     }
 
-    void startedSetCanOnlyBeRejected_data()
+    void partlyWrittenSetCanBeRejectedButNotWithdrawn_data()
     {
         QTest::addColumn<int>("through");
         QTest::newRow("through a written member") << 0;
@@ -110,7 +110,7 @@ private Q_SLOTS:
         QTest::newRow("through a waiting member") << 3;
     }
 
-    void startedSetCanOnlyBeRejected()
+    void partlyWrittenSetCanBeRejectedButNotWithdrawn()
     {
         QFETCH(const int, through);
         const QStringList ids = m_broker->submitApprovedSet(threeSecrets + QStringList{u"app/d"_s});
@@ -130,7 +130,7 @@ private Q_SLOTS:
         QCOMPARE(m_broker->reject(ids[0]).error(), u"not_pending"_s);
     }
 
-    void lateRejectionIsRecordedWhereItsVoterMayVote()
+    void lateRejectionIsRecordedOnMemberInVotersScope()
     {
         const QStringList ids = m_broker->submitApprovedSet({u"app/a"_s, u"other/b"_s, u"app/c"_s});
         m_broker->write(m_broker->claimAll().value(ids[0]));
@@ -141,7 +141,7 @@ private Q_SLOTS:
         QCOMPARE(m_broker->request(ids[2], partial).value(u"reject_reason"), u"wrong release"_s);
     }
 
-    void expiryOfAStartedSetEndsOnlyItsMember()
+    void expiryInPartlyWrittenSetAffectsOnlyThatMember()
     {
         const QStringList ids = m_broker->submitApprovedSet(threeSecrets);
         const QJsonObject job = m_broker->agent.claim();
@@ -165,14 +165,14 @@ private Q_SLOTS:
                  u"Expired. Another request in the set expired."_s);
     }
 
-    void sweeperReleasesASetOnceItsVotesCountAgain_data()
+    void sweeperApprovesSetAfterUserIsReenabled_data()
     {
         QTest::addColumn<QString>("disabled");
         QTest::newRow("voter") << colleague;
         QTest::newRow("requester") << developer;
     }
 
-    void sweeperReleasesASetOnceItsVotesCountAgain()
+    void sweeperApprovesSetAfterUserIsReenabled()
     {
         QFETCH(const QString, disabled);
         const QStringList ids = m_broker->submitSet(twoSecrets);
@@ -184,7 +184,7 @@ private Q_SLOTS:
         QTRY_COMPARE(m_broker->statuses(ids), u"approved approved"_s);
     }
 
-    void sweeperEndsWhatAnOlderServerHasLeft_data()
+    void sweeperEndsSetPartlyEndedByOlderServer_data()
     {
         QTest::addColumn<QString>("status");
         QTest::addColumn<bool>("isApproved");
@@ -194,7 +194,7 @@ private Q_SLOTS:
         QTest::newRow("withdrawn while scheduled") << u"cancelled"_s << true;
     }
 
-    void sweeperEndsWhatAnOlderServerHasLeft()
+    void sweeperEndsSetPartlyEndedByOlderServer()
     {
         QFETCH(const QString, status);
         QFETCH(const bool, isApproved);
@@ -204,7 +204,7 @@ private Q_SLOTS:
         QTRY_COMPARE(m_broker->statuses({ids[1]}), status);
     }
 
-    void correctionOutsideTheSetEndsIt()
+    void replacingMemberWithOutsideRequestCancelsSet()
     {
         const QStringList ids = m_broker->submitSet(twoSecrets);
         const QString outside = m_broker->submitId(changeOf(twoSecrets[0]));

@@ -24,7 +24,7 @@ private Q_SLOTS:
 
     void init() { m_broker->forgetRequests(); }
 
-    void firstRequestGivesTheSetItsId()
+    void setIdIsIdOfFirstRequest()
     {
         const QJsonObject first = m_broker->submit(changeOf(u"app/a"_s, ofSize(3)));
         const QString id = first.value(u"id").toString();
@@ -42,7 +42,7 @@ private Q_SLOTS:
         QVERIFY(!m_broker->submit(changeOf(u"app/single"_s)).contains(u"set"));
     }
 
-    void invalidStartIsRefused_data()
+    void invalidFirstRequestIsRejected_data()
     {
         QTest::addColumn<QJsonObject>("body");
         const auto with = [](const QString &name, const QJsonValue &value) {
@@ -62,7 +62,7 @@ private Q_SLOTS:
         QTest::newRow("unknown store") << unknown;
     }
 
-    void invalidStartIsRefused()
+    void invalidFirstRequestIsRejected()
     {
         QFETCH(const QJsonObject, body);
         for (const QString &path : {u"/requests"_s, u"/requests/check"_s}) {
@@ -87,7 +87,7 @@ private Q_SLOTS:
             QVERIFY(!domain::checkCanBeInSet(request));
     }
 
-    void checkAcceptsASizeAndStoresNothing()
+    void dryRunAcceptsSetSizeWithoutCreatingRequest()
     {
         QCOMPARE(
             m_broker
@@ -119,7 +119,7 @@ private Q_SLOTS:
         QCOMPARE(m_broker->count("access_requests"), 1);
     }
 
-    void membersShareTheirStoreAndEnvironment()
+    void membersMustShareStoreAndEnvironment()
     {
         SetBroker broker;
         broker.watchShop({});
@@ -135,7 +135,7 @@ private Q_SLOTS:
         QCOMPARE(broker.trySubmit(in(u"eu"_s, u"app/b"_s, inSet(id))).status, 201);
     }
 
-    void onlyTheRequesterCanJoinAndOnlyByTheSetsId()
+    void addingMemberRequiresSameRequesterAndValidSetId()
     {
         const QString id = m_broker->submitId(changeOf(u"app/a"_s, ofSize(3)));
         const QString second = m_broker->submitId(changeOf(u"app/b"_s, inSet(id)));
@@ -149,7 +149,7 @@ private Q_SLOTS:
                         .body.contains("You have no set with this ID."));
     }
 
-    void fullOrEndedSetTakesNoMember()
+    void fullOrEndedSetRejectsNewMembers()
     {
         const QString full = m_broker->submitSet(twoSecrets).first();
         QCOMPARE(m_broker->trySubmit(changeOf(u"app/c"_s, inSet(full))).error(), u"wrong_state"_s);
@@ -159,14 +159,14 @@ private Q_SLOTS:
         QCOMPARE(m_broker->progressOf(ended), u"Withdrawn. Nothing was written."_s);
     }
 
-    void votesWaitUntilTheSetIsFull_data()
+    void votingIsBlockedUntilAllMembersAreSubmitted_data()
     {
         QTest::addColumn<bool>("isRead");
         QTest::newRow("changes") << false;
         QTest::newRow("reads") << true;
     }
 
-    void votesWaitUntilTheSetIsFull()
+    void votingIsBlockedUntilAllMembersAreSubmitted()
     {
         QFETCH(const bool, isRead);
         const auto member = [&](const QString &ref, const QJsonObject &more) {
@@ -187,7 +187,7 @@ private Q_SLOTS:
         QCOMPARE(m_broker->vote(id).status, 200);
     }
 
-    void setWithoutApproversStartsWithItsLastMember()
+    void autoApprovedSetStartsWhenLastMemberIsSubmitted()
     {
         const QString id = m_broker->submitId(changeOf(u"free/a"_s, ofSize(2)));
         QCOMPARE(m_broker->jobCount(), 0);
@@ -196,7 +196,7 @@ private Q_SLOTS:
         QCOMPARE(m_broker->jobCount(), 2);
     }
 
-    void correctionTakesThePlaceOfItsMember()
+    void correctionReplacesOriginalMember()
     {
         const QStringList ids = m_broker->submitSet(threeSecrets);
         m_broker->approve(ids[0]);
@@ -220,7 +220,7 @@ private Q_SLOTS:
         QCOMPARE(m_broker->statuses({id, ids[1], ids[2]}), u"approved approved approved"_s);
     }
 
-    void correctionDoesNotFillTheSet()
+    void correctionDoesNotCountAsAdditionalMember()
     {
         const QString id = m_broker->submitId(changeOf(u"app/a"_s, ofSize(2)));
         const QString correction =
@@ -230,7 +230,7 @@ private Q_SLOTS:
         QCOMPARE(m_broker->inboxOf(approver), QStringList({correction, last}));
     }
 
-    void correctionKeepsSecretTypeTimeAndSet()
+    void correctionCannotChangeSecretTypeTimeOrSet()
     {
         const QJsonObject time = tomorrow();
         const QStringList ids = m_broker->submitSet(twoSecrets, time);

@@ -63,7 +63,7 @@ private Q_SLOTS:
 
     void init() { m_broker->forgetRequests(); }
 
-    void streamReportsWhatOtherMembersCause()
+    void eventStreamReportsTransitionsCausedByHiddenMembers()
     {
         test::EventReader stream(m_broker->application->url(), m_broker->tokenOf(partial));
         QVERIFY(stream.isOpen());
@@ -80,7 +80,7 @@ private Q_SLOTS:
         QVERIFY(types.contains("request.set_submitted"));
     }
 
-    void redactionFindsTheCopiesInOtherMembers()
+    void redactionAlsoAppliesToOtherMembers()
     {
         m_broker->addUser(u"oncall"_s, {u"oncall"_s});
         const QString single = m_broker->submitId(changeOf(u"app/single"_s));
@@ -100,7 +100,7 @@ private Q_SLOTS:
                  single);
     }
 
-    void redactionFindsTheRepeatRevealsOfOtherMembers()
+    void redactionAlsoAppliesToRepeatRevealsOfOtherMembers()
     {
         m_broker->sql(
             "UPDATE workflow_definitions SET max_access_seconds = 3600 WHERE min_approvers > 0");
@@ -144,7 +144,7 @@ private Q_SLOTS:
                  u"Another request in the set failed."_s);
     }
 
-    void archiveTakesASetAsAWhole()
+    void setIsArchivedOnlyAfterAllMembersFinish()
     {
         const QString single = m_broker->submitId(changeOf(u"app/single"_s));
         QCOMPARE(m_broker->cancel(single).status, 200);

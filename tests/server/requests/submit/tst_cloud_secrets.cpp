@@ -43,19 +43,19 @@ class TestCloudSecrets : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void everyCaseOfAnAzureNameIsOneSecret();
-    void valuesCountAsTheAgentWritesThem();
-    void aCustomAgentCanChangeAndUndoInTheTypeOther();
+    void azureNamesAreCaseInsensitive();
+    void sizeLimitAppliesToSerializedValues();
+    void customStoreTypeSupportsChangeAndUndo();
     void prefixesIgnoreCaseOnlyInAzure_data();
     void prefixesIgnoreCaseOnlyInAzure();
-    void aTargetInAzureIsInLowerCase();
-    void whatTheStoreCannotTakeIsRefused_data();
-    void whatTheStoreCannotTakeIsRefused();
-    void approversLearnThatValueIsTheWholeSecret();
-    void aPlainValueInAwsIsReplacedAlthoughItNowHasKeys();
+    void azureTargetPrefixMustBeLowercase();
+    void namesAndValuesUnsupportedByStoreAreRejected_data();
+    void namesAndValuesUnsupportedByStoreAreRejected();
+    void warnsIfValueKeyReplacesWholeSecret();
+    void awsPlainValueOverwrittenWithJsonIsShownAsReplaced();
 };
 
-void TestCloudSecrets::everyCaseOfAnAzureNameIsOneSecret()
+void TestCloudSecrets::azureNamesAreCaseInsensitive()
 {
     SecretFixture fixture;
     PlayedAgent agent(fixture, storeOf(u"azure-kv"_s));
@@ -121,7 +121,7 @@ void TestCloudSecrets::prefixesIgnoreCaseOnlyInAzure()
     QCOMPARE(fixture.listed({}, u"dora"_s).size(), matches ? 1 : 0);
 }
 
-void TestCloudSecrets::aTargetInAzureIsInLowerCase()
+void TestCloudSecrets::azureTargetPrefixMustBeLowercase()
 {
     SecretFixture fixture;
     const QString project =
@@ -145,7 +145,7 @@ void TestCloudSecrets::aTargetInAzureIsInLowerCase()
         u"prod"_s);
 }
 
-void TestCloudSecrets::whatTheStoreCannotTakeIsRefused_data()
+void TestCloudSecrets::namesAndValuesUnsupportedByStoreAreRejected_data()
 {
     QTest::addColumn<QJsonObject>("body");
     QTest::addColumn<QByteArray>("cause");
@@ -172,7 +172,7 @@ void TestCloudSecrets::whatTheStoreCannotTakeIsRefused_data()
                                     << "Azure Key Vault can't store binary data"_ba;
 }
 
-void TestCloudSecrets::whatTheStoreCannotTakeIsRefused()
+void TestCloudSecrets::namesAndValuesUnsupportedByStoreAreRejected()
 {
     QFETCH(const QJsonObject, body);
     QFETCH(const QByteArray, cause);
@@ -182,7 +182,7 @@ void TestCloudSecrets::whatTheStoreCannotTakeIsRefused()
     QVERIFY2(reply.body.contains(cause), reply.body.constData());
 }
 
-void TestCloudSecrets::aCustomAgentCanChangeAndUndoInTheTypeOther()
+void TestCloudSecrets::customStoreTypeSupportsChangeAndUndo()
 {
     SecretFixture fixture;
     PlayedAgent agent(fixture, storeOf(u"other"_s));
@@ -196,7 +196,7 @@ void TestCloudSecrets::aCustomAgentCanChangeAndUndoInTheTypeOther()
     QVERIFY2(undo.status == 201, undo.body.constData());
 }
 
-void TestCloudSecrets::valuesCountAsTheAgentWritesThem()
+void TestCloudSecrets::sizeLimitAppliesToSerializedValues()
 {
     SecretFixture fixture;
     const auto statusOf = [&](const QString &type, const QJsonObject &values) {
@@ -223,7 +223,7 @@ void TestCloudSecrets::valuesCountAsTheAgentWritesThem()
     QCOMPARE(statusOf(u"kubernetes"_s, {{u"A"_s, half}, {u"B"_s, QString(half + u'x')}}), 422);
 }
 
-void TestCloudSecrets::approversLearnThatValueIsTheWholeSecret()
+void TestCloudSecrets::warnsIfValueKeyReplacesWholeSecret()
 {
     SecretFixture fixture;
     PlayedAgent agent(fixture, storeOf(u"azure-kv"_s));
@@ -258,7 +258,7 @@ void TestCloudSecrets::approversLearnThatValueIsTheWholeSecret()
              201);
 }
 
-void TestCloudSecrets::aPlainValueInAwsIsReplacedAlthoughItNowHasKeys()
+void TestCloudSecrets::awsPlainValueOverwrittenWithJsonIsShownAsReplaced()
 {
     SecretFixture fixture;
     PlayedAgent agent(fixture, storeOf(u"aws-sm"_s));

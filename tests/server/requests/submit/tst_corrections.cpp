@@ -101,7 +101,7 @@ private Q_SLOTS:
         m_fixture->kms.available = true;
     }
 
-    void valuesStayAndVotesDoNot()
+    void correctionKeepsValuesButResetsVotes()
     {
         JobFixture &fixture = *m_fixture;
         fixture.setWorkflow("min_approvers = 2");
@@ -131,7 +131,7 @@ private Q_SLOTS:
         QVERIFY(!late && late.error().message.contains(second.id.toString(QUuid::WithoutBraces)));
     }
 
-    void aRefusedCorrectionLeavesTheRequestAsItWas()
+    void failedCorrectionLeavesOriginalUnchanged()
     {
         JobFixture &fixture = *m_fixture;
         Submission asked = JobFixture::aPatch();
@@ -161,7 +161,7 @@ private Q_SLOTS:
         QCOMPARE(storedValue(first, "K"), "v"_ba);
     }
 
-    void keptValuesCountForTheLimitOfTheStore()
+    void keptValuesCountTowardStoreSizeLimit()
     {
         constexpr qsizetype half = qsizetype{32} * 1024;
         const auto inAws = [](const QString &key, qsizetype size) {
@@ -182,14 +182,14 @@ private Q_SLOTS:
     }
 
     /// Otherwise a requester could copy a value without revealing it.
-    void whatAnAgentHasReadCannotBeKept()
+    void correctionCannotKeepValuesFromRead()
     {
         const QUuid read = m_fixture->approvedRead();
         (void)m_fixture->postWrap(read, u"K"_s, "from the store");
         QCOMPARE(tried(keeping(read)), u"invalid_value"_s);
     }
 
-    void anApprovedChangeIsCorrectedUntilAnAgentHasAValue()
+    void approvedChangeCanBeCorrectedUntilAgentFetchesValue()
     {
         JobFixture &fixture = *m_fixture;
         const QUuid first = fixture.approvedPatch();
@@ -205,7 +205,7 @@ private Q_SLOTS:
     }
 
     /// An approval ends nothing: a correction or a rejection may still follow it.
-    void votesCorrectionsAndExpiryHaveOneWinner()
+    void raceOfVotesCorrectionsAndExpiryHasOneWinner()
     {
         JobFixture &fixture = *m_fixture;
         const auto voters = votersOfTwoGroups();
@@ -270,7 +270,7 @@ private Q_SLOTS:
                  0);
     }
 
-    void aTimeLiesWithinThirtyDays()
+    void scheduledTimeMustBeWithinThirtyDays()
     {
         QCOMPARE(tried(patchIn(-1)), u"invalid_value"_s);
         QCOMPARE(tried(patchIn(30 * day + hour)), u"invalid_value"_s);
@@ -280,7 +280,7 @@ private Q_SLOTS:
         QCOMPARE(tried(read), u"invalid_value"_s);
     }
 
-    void aLaterChangeWaitsAndHoldsUpNoOther()
+    void scheduledChangeWaitsWithoutBlockingOthers()
     {
         JobFixture &fixture = *m_fixture;
         const QUuid agent = fixture.mint();
@@ -299,7 +299,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.jobStatus(fixture.jobOf(later)), u"expired"_s);
     }
 
-    void aChangeWithoutApproversWaitsToo()
+    void autoApprovedChangeWaitsForScheduledTime()
     {
         m_fixture->setWorkflow("min_approvers = 0");
         const QUuid later = m_fixture->submitted(m_fixture->dora, patchIn(day));
@@ -307,7 +307,7 @@ private Q_SLOTS:
         QVERIFY(m_fixture->claim(m_fixture->mint()).id.isNull());
     }
 
-    void anApprovalAfterTheTimeWritesAtOnce()
+    void changeApprovedAfterScheduledTimeRunsImmediately()
     {
         JobFixture &fixture = *m_fixture;
         const QUuid later = fixture.submitted(fixture.dora, patchIn(hour));

@@ -65,7 +65,7 @@ private Q_SLOTS:
         QVERIFY(!broker.warningsOf(stricter).contains(u"weaker_rule"_s));
     }
 
-    void noChangeFromBeforeADeleteIsUndoneUntilTheRestore()
+    void earlierChangeCannotBeUndoneUntilSecretIsRestored()
     {
         DeletingBroker broker;
         broker.agent.discover({{oldRef, 6}});
@@ -88,7 +88,7 @@ private Q_SLOTS:
         QCOMPARE(broker.warningsOf(idIn(broker.undo(change))), QStringList{u"undoes_a_change"_s});
     }
 
-    void aRestoreHidesNoNewerValueFromAnUndo()
+    void undoStillWarnsAboutNewerValueAfterRestore()
     {
         DeletingBroker broker;
         broker.agent.discover({{oldRef, 5}});
@@ -100,7 +100,7 @@ private Q_SLOTS:
                  u"changed_since"_s);
     }
 
-    void aWaitingRestoreDoesNotTakeBackALaterDelete()
+    void pendingRestoreDoesNotUndoLaterDelete()
     {
         DeletingBroker broker;
         const QString id = broker.executedDelete();
@@ -112,7 +112,7 @@ private Q_SLOTS:
         QVERIFY(refusalIn(broker.undo(id)).contains(u"only that deletion can be undone"));
     }
 
-    void neitherCorrectsNorIsCorrectedNorWaits()
+    void deleteAndRestoreDoNotSupportCorrectionOrScheduling()
     {
         DeletingBroker broker;
         const QString done = broker.executedDelete();
@@ -133,7 +133,7 @@ private Q_SLOTS:
         }
     }
 
-    void onlyARestoreKnowsEmergencies()
+    void emergencyApprovalIsAllowedForRestoreButNotDelete()
     {
         DeletingBroker broker;
         broker.sql(
@@ -156,7 +156,7 @@ private Q_SLOTS:
         QCOMPARE(hurry(restore).object()[u"status"], u"approved"_s);
     }
 
-    void aDeleteKeepsItsTurnAndItsVersion()
+    void deleteWaitsForEarlierChangeAndKeepsTargetVersion()
     {
         DeletingBroker broker;
         const QString id = idIn(broker.trySubmit(deleteOf()));
@@ -172,7 +172,7 @@ private Q_SLOTS:
         QCOMPARE(broker.agent.claim(u"patch"_s)[u"payload"][u"delete"][u"version"], u"7"_s);
     }
 
-    void noEarlierChangeCreatesTheSecretAgain()
+    void earlierChangeDoesNotRecreateDeletedSecret()
     {
         DeletingBroker broker;
         const QString pending = idIn(broker.trySubmit(changeOfOld()));
@@ -186,7 +186,7 @@ private Q_SLOTS:
         QVERIFY(failureAtClaim(broker, pending).contains(u"was or may have been deleted"));
     }
 
-    void notEvenAChangeThatWasApprovedToCreateIt()
+    void earlierScheduledCreateDoesNotRecreateDeletedSecret()
     {
         DeletingBroker broker;
         broker.agent.discover({});
@@ -199,14 +199,14 @@ private Q_SLOTS:
         QVERIFY(failureAtClaim(broker, id).contains(u"was or may have been deleted"));
     }
 
-    void noEarlierRequestReachesTheNextSecret_data()
+    void requestsFromBeforeDeleteFailOnRecreatedSecret_data()
     {
         QTest::addColumn<bool>("isRestored");
         QTest::newRow("created again") << false;
         QTest::newRow("restored") << true;
     }
 
-    void noEarlierRequestReachesTheNextSecret()
+    void requestsFromBeforeDeleteFailOnRecreatedSecret()
     {
         QFETCH(bool, isRestored);
         DeletingBroker broker;
@@ -232,7 +232,7 @@ private Q_SLOTS:
         QCOMPARE(broker.page()[u"state"], u"present"_s);
     }
 
-    void aDeleteThatComesToLightLaterStopsTheWrite()
+    void deleteDetectedAfterClaimStopsWrite()
     {
         DeletingBroker broker;
         broker.executedDelete();
@@ -251,7 +251,7 @@ private Q_SLOTS:
         QCOMPARE(broker.request(id)[u"outcome"], u"unknown"_s);
     }
 
-    void nobodyIsSentToARestoreThatCannotWork()
+    void undoIsNotOfferedAfterSecretIsRecreated()
     {
         DeletingBroker broker;
         const QString change =
@@ -264,7 +264,7 @@ private Q_SLOTS:
         }
     }
 
-    void aKeyThatTheNextSecretLacksIsNotCurrent_data()
+    void oldKeyIsNotReportedAsCurrentAfterSecretIsRecreated_data()
     {
         QTest::addColumn<QJsonObject>("after");
         QTest::addColumn<QString>("state");
@@ -273,7 +273,7 @@ private Q_SLOTS:
                                       << u"unclear not compared"_s;
     }
 
-    void aKeyThatTheNextSecretLacksIsNotCurrent()
+    void oldKeyIsNotReportedAsCurrentAfterSecretIsRecreated()
     {
         QFETCH(QJsonObject, after);
         DeletingBroker broker;
@@ -283,7 +283,7 @@ private Q_SLOTS:
         QTEST(knownStateOfA(broker), "state");
     }
 
-    void aLaterChangeWarnsThatItEndsTheUndo()
+    void changeAfterDeleteWarnsThatItPreventsRestore()
     {
         DeletingBroker broker;
         const QString id = broker.executedDelete();
@@ -305,7 +305,7 @@ private Q_SLOTS:
         QCOMPARE(broker.request(id)[u"status"], u"executed"_s);
     }
 
-    void aReadOfADeletedSecretPointsToTheUndo()
+    void readOfDeletedSecretWarnsUntilRestore()
     {
         DeletingBroker broker;
         const QString deletion = broker.executedDelete();
@@ -318,7 +318,7 @@ private Q_SLOTS:
             QCOMPARE(broker.warningsOf(id), QStringList());
     }
 
-    void aRestoreAndAChangeWarnOfEachOther()
+    void competingRestoreAndChangeBothShowWarnings()
     {
         DeletingBroker broker;
         const QString deletion = broker.executedDelete();
@@ -333,7 +333,7 @@ private Q_SLOTS:
         QVERIFY(broker.warningText(change, u"newer_change"_s).contains(u"would overwrite"));
     }
 
-    void aRestoreWarnsOnceAnEarlierRequestHasTakenTheName()
+    void restoreWarnsAfterAnotherRequestRecreatesSecret()
     {
         DeletingBroker broker;
         const QString deletion = broker.executedDelete();
@@ -343,7 +343,7 @@ private Q_SLOTS:
         QVERIFY(broker.warningText(restore, u"newer_change"_s).contains(u"this one will fail"));
     }
 
-    void whereTheNameStaysTakenAChangeAdvisesTheUndo()
+    void changeToDeletedAwsSecretAdvisesUndoingDeleteFirst()
     {
         DeletingBroker broker;
         const QJsonObject inAws{{u"target_provider_type"_s, u"aws-sm"_s}};
@@ -360,7 +360,7 @@ private Q_SLOTS:
                     .endsWith(u"Undo the deletion first."));
     }
 
-    void aReadWaitsForTheDeleteAndAnAccessForTheRestore()
+    void readWaitsForDeleteAndTimedAccessResumesAfterRestore()
     {
         DeletingBroker broker;
         broker.sql("UPDATE workflow_definitions SET max_access_seconds = 3600");
@@ -398,14 +398,14 @@ private Q_SLOTS:
         QCOMPARE(statusOfNewRead(), u"approved"_s);
     }
 
-    void anUndoIsOfferedByTodaysPlace_data()
+    void undoPermissionDependsOnSecretsCurrentProject_data()
     {
         QTest::addColumn<bool>("isHersToday");
         QTest::newRow("her project has got the secret") << true;
         QTest::newRow("her project has lost the secret") << false;
     }
 
-    void anUndoIsOfferedByTodaysPlace()
+    void undoPermissionDependsOnSecretsCurrentProject()
     {
         QFETCH(bool, isHersToday);
         DeletingBroker broker;
@@ -429,7 +429,7 @@ private Q_SLOTS:
         QCOMPARE(undo.status, isHersToday ? 201 : 403);
     }
 
-    void aColleaguesUndoSaysThatSheCannotOpenTheDelete()
+    void undoMarksOriginalDeleteAsHiddenIfCallerCannotViewIt()
     {
         DeletingBroker broker;
         const QString pia = u"pia"_s;
@@ -445,7 +445,7 @@ private Q_SLOTS:
         QVERIFY(!broker.request(undo).value(u"undone").toObject().contains(u"is_hidden"));
     }
 
-    void aDeleteIsNotBlamedForTheLossOfALaterSecret()
+    void lossOfRecreatedSecretIsNotAttributedToEarlierDelete()
     {
         DeletingBroker broker;
         const auto text = [&] { return broker.page().value(u"keys_text").toString(); };
@@ -462,7 +462,7 @@ private Q_SLOTS:
                  qPrintable(text()));
     }
 
-    void aKnownValueIsUnclearUntilTheRestore()
+    void knownValueIsReportedAsUnclearUntilRestore()
     {
         DeletingBroker broker;
         broker.agent.discover({{oldRef, 6}});
@@ -474,14 +474,14 @@ private Q_SLOTS:
         QCOMPARE(knownStateOfA(broker), u"current"_s);
     }
 
-    void ageAndDueDateComeBack_data()
+    void restorePreservesAgeAndDueDate_data()
     {
         QTest::addColumn<bool>("hasNamesake");
         QTest::newRow("at once") << false;
         QTest::newRow("after another secret has had the name") << true;
     }
 
-    void ageAndDueDateComeBack()
+    void restorePreservesAgeAndDueDate()
     {
         QFETCH(bool, hasNamesake);
         DeletingBroker broker;
@@ -501,7 +501,7 @@ private Q_SLOTS:
             QVERIFY(before.contains(member) && after[member] == before[member]);
     }
 
-    void neitherJobIsAChangeOutsideOrClearsOne()
+    void deleteAndRestoreNeitherSetNorClearOutsideChangeFlag()
     {
         DeletingBroker broker;
         broker.watchShop({{u"outside_changes"_s, true}});
@@ -528,7 +528,7 @@ private Q_SLOTS:
                     .contains(u"changed_outside"_s));
     }
 
-    void aDeleteFromBeforeARecoveryNeverRuns()
+    void deleteApprovedBeforeDatabaseRecoveryNeverRuns()
     {
         DeletingBroker broker;
         const QString id = broker.approvedDelete();
@@ -544,7 +544,7 @@ private Q_SLOTS:
                  201);
     }
 
-    void neitherJobStartsAnObservation()
+    void deleteAndRestoreDoNotStartGitOpsObservation()
     {
         DeletingBroker broker([](config::ServerConfig &config) { config.gitops.enabled = true; });
         const QByteArray observed = "audit_events WHERE action LIKE 'request.gitops%'";
@@ -554,7 +554,7 @@ private Q_SLOTS:
         QCOMPARE(broker.count(observed), 1);
     }
 
-    void chatsAndWebhooksReportBoth()
+    void notificationsReportDeleteAndRestore()
     {
         const auto &identity = test::receiverIdentity().configuration;
         test::ScriptedHttpServer hook(test::always(204), identity);

@@ -24,7 +24,7 @@ private:
 
 private Q_SLOTS:
 
-    void limits_data()
+    void lengthAndAlphabetAreValidated_data()
     {
         QTest::addColumn<int>("length");
         QTest::addColumn<QString>("alphabet");
@@ -43,7 +43,7 @@ private Q_SLOTS:
         QTest::newRow("not ASCII") << 32 << QString(digits + u'ä') << ofAlphabet;
     }
 
-    void limits()
+    void lengthAndAlphabetAreValidated()
     {
         QFETCH(int, length);
         QFETCH(QString, alphabet);
@@ -54,7 +54,7 @@ private Q_SLOTS:
         QCOMPARE(made ? QString() : made.error().details.front().pointer, fault);
     }
 
-    void onlyAbleAgentsGetThem()
+    void jobRequiresAgentThatCanGenerateValues()
     {
         JobFixture fixture;
         const QUuid agent = fixture.mint();

@@ -20,12 +20,12 @@ private Q_SLOTS:
 
     void cleanupTestCase() { m_fixture.reset(); }
 
-    void everyResponseHasTypeAndLink();
-    void firstRequestForAProjectIsNamed();
-    void nobodyIsNewAfterAThousandRequests();
-    void lastChangeIsTheLastThatEnded();
-    void onlyThoseWhoDecideGetTheHistory();
-    void approversAreNamedForThoseWhoAsk();
+    void everyResponseHasEnvironmentTypeAndUrl();
+    void usersFirstRequestInProjectIsFlagged();
+    void firstRequestFlagIsSkippedAfterAThousandRequests();
+    void lastChangeIsMostRecentlyFinishedChange();
+    void historyIsShownOnlyToOtherApproversWhilePending();
+    void preferHeaderListsPossibleApprovers();
 
 private:
     /// Submits a patch in the project and returns the answer.
@@ -89,7 +89,7 @@ void TestRequestContext::initTestCase()
     QCOMPARE(environment.status, 201);
 }
 
-void TestRequestContext::everyResponseHasTypeAndLink()
+void TestRequestContext::everyResponseHasEnvironmentTypeAndUrl()
 {
     const QJsonObject submitted = submit(u"developer"_s, "a");
     const QString path = pathOf(submitted);
@@ -108,7 +108,7 @@ void TestRequestContext::everyResponseHasTypeAndLink()
     QVERIFY(nowhere[u"target_scope"][u"environment_type"].isUndefined());
 }
 
-void TestRequestContext::firstRequestForAProjectIsNamed()
+void TestRequestContext::usersFirstRequestInProjectIsFlagged()
 {
     m_fixture->addUser(u"sven"_s, {u"developer"_s});
     QVERIFY(!isFirst(submit(u"sven"_s, "b", false)));
@@ -120,7 +120,7 @@ void TestRequestContext::firstRequestForAProjectIsNamed()
     QVERIFY(!isFirst(second));
 }
 
-void TestRequestContext::nobodyIsNewAfterAThousandRequests()
+void TestRequestContext::firstRequestFlagIsSkippedAfterAThousandRequests()
 {
     m_fixture->addUser(u"busy"_s, {u"developer"_s});
     (void)submit(u"busy"_s, "d");
@@ -128,7 +128,7 @@ void TestRequestContext::nobodyIsNewAfterAThousandRequests()
     QVERIFY(!isFirst(submit(u"busy"_s, "d")));
 }
 
-void TestRequestContext::lastChangeIsTheLastThatEnded()
+void TestRequestContext::lastChangeIsMostRecentlyFinishedChange()
 {
     m_fixture->addUser(u"marta"_s, {u"developer"_s});
     const auto execute = [&](const QJsonObject &request, const QByteArray &columns) {
@@ -147,7 +147,7 @@ void TestRequestContext::lastChangeIsTheLastThatEnded()
     QCOMPARE(history[u"last_change_by"], last[u"requester_name"]);
 }
 
-void TestRequestContext::onlyThoseWhoDecideGetTheHistory()
+void TestRequestContext::historyIsShownOnlyToOtherApproversWhilePending()
 {
     const QJsonObject request = submit(u"admin"_s, "f");
     m_fixture->sql("UPDATE access_requests SET allow_self_approval = true WHERE id = '" +
@@ -158,7 +158,7 @@ void TestRequestContext::onlyThoseWhoDecideGetTheHistory()
     QVERIFY(historyOf(request).isUndefined());
 }
 
-void TestRequestContext::approversAreNamedForThoseWhoAsk()
+void TestRequestContext::preferHeaderListsPossibleApprovers()
 {
     m_fixture->sql("INSERT INTO roles (name, permissions) VALUES ('security', '[]')");
     for (const QString &name : {u"sam"_s, u"sue"_s})

@@ -42,7 +42,7 @@ private Q_SLOTS:
         QCOMPARE(listed[u"summary"], summary);
     }
 
-    void aDeleteHasNothingElse_data()
+    void deleteRejectsValuesScheduleAndDueDate_data()
     {
         QTest::addColumn<QString>("member");
         QTest::addColumn<QJsonValue>("value");
@@ -52,7 +52,7 @@ private Q_SLOTS:
         QTest::newRow("due date") << u"due_at"_s << QJsonValue(tomorrow);
     }
 
-    void aDeleteHasNothingElse()
+    void deleteRejectsValuesScheduleAndDueDate()
     {
         QFETCH(QString, member);
         QFETCH(QJsonValue, value);
@@ -63,7 +63,7 @@ private Q_SLOTS:
                  refused.body.constData());
     }
 
-    void onlyTheFlagOfAChangeMakesADelete()
+    void deleteRequiresFlagOnChangeAndRejectsInternalFields()
     {
         DeletingBroker broker;
         QJsonObject body = deleteOf();
@@ -76,7 +76,7 @@ private Q_SLOTS:
         QCOMPARE(broker.count("access_requests"), 0);
     }
 
-    void refusalsNameTheirCause()
+    void errorAndPreviewExplainWhyDeleteIsImpossible()
     {
         DeletingBroker broker;
         const auto isRefused = [&](const QJsonObject &body, const QString &cause) {
@@ -122,7 +122,7 @@ private Q_SLOTS:
                  2);
     }
 
-    void onlyAVoteThatKnowsOfTheDeleteCounts()
+    void approvalMustExplicitlyAcknowledgeDelete()
     {
         DeletingBroker broker;
         const QString id = idIn(broker.trySubmit(deleteOf()));
@@ -147,7 +147,7 @@ private Q_SLOTS:
                  200);
     }
 
-    void aWorkflowWithoutApprovalsNeedsNoneForADelete()
+    void zeroApprovalWorkflowAutoApprovesDeleteAndRestore()
     {
         DeletingBroker broker;
         broker.sql("UPDATE workflow_definitions SET min_approvers = 0");
@@ -157,7 +157,7 @@ private Q_SLOTS:
         QCOMPARE(broker.undo(made[u"id"].toString()).object()[u"status"], u"approved"_s);
     }
 
-    void onlyAbleAgentsGetEitherJob()
+    void deleteAndRestoreRequireCapableAgent()
     {
         DeletingBroker broker;
         const QJsonObject store = test::servedVault(u"eu"_s, u"kv"_s);
@@ -182,7 +182,7 @@ private Q_SLOTS:
         broker.runRestore();
     }
 
-    void aSpecialNameNeedsBothAbilities()
+    void specialNameRequiresAgentSupportingDeleteAndAnyNames()
     {
         DeletingBroker broker;
         const QJsonObject store = test::servedVault(u"eu"_s, u"kv"_s);
@@ -195,7 +195,7 @@ private Q_SLOTS:
         QCOMPARE(broker.agent.claim(u"patch"_s)[u"payload"][u"request_id"], id);
     }
 
-    void bothJobsNameTheVersionThatVotersSaw()
+    void deleteAndRestoreJobsTargetApprovedVersion()
     {
         DeletingBroker broker;
         const QString id = idIn(broker.trySubmit(deleteOf()));
@@ -245,7 +245,7 @@ private Q_SLOTS:
         QVERIFY(refusalIn(broker.undo(id)).contains(u"already been undone"));
     }
 
-    void whoeverMayRequestADeleteFindsTheWayBack()
+    void anyoneAllowedToRequestDeleteCanRequestRestore()
     {
         DeletingBroker broker;
         const QString pia = u"pia"_s;
@@ -296,7 +296,7 @@ private Q_SLOTS:
         QCOMPARE(undoBy(u"far"_s, id).status, 404);
     }
 
-    void aStoreOfFilesRestoresToo()
+    void fileStoreSupportsDeleteAndRestore()
     {
         DeletingBroker broker;
         PlayedAgent files(broker, {{u"provider_type"_s, u"file"_s}, {u"cluster_name"_s, u"disk"_s}},
@@ -309,7 +309,7 @@ private Q_SLOTS:
         QCOMPARE(broker.undo(id).object()[u"target_version"], u"123"_s);
     }
 
-    void aSuccessWithoutProofIsUnknown_data()
+    void unverifiedSuccessFailsWithUnknownOutcome_data()
     {
         QTest::addColumn<bool>("isRestore");
         QTest::addColumn<QJsonObject>("report");
@@ -323,7 +323,7 @@ private Q_SLOTS:
         QTest::newRow("restore, other version") << true << seen(test::secretWith(8, {}));
     }
 
-    void aSuccessWithoutProofIsUnknown()
+    void unverifiedSuccessFailsWithUnknownOutcome()
     {
         QFETCH(bool, isRestore);
         QFETCH(QJsonObject, report);
@@ -361,7 +361,7 @@ private Q_SLOTS:
         QCOMPARE(broker.statusOf(broker.executedRestore(unknown)), u"executed"_s);
     }
 
-    void aStoppedDeleteGetsNoRecord()
+    void deleteCanBeCancelledOnlyBeforeAgentStartsWriting()
     {
         DeletingBroker broker;
         const auto cancel = [&](const QString &id) {
@@ -390,7 +390,7 @@ private Q_SLOTS:
                  QJsonValue(QJsonObject{{u"version"_s, u"8"_s}, {u"request_id"_s, id}}));
     }
 
-    void recordsShowDeleteAndRestore()
+    void historyReportAndTimelineShowDeleteAndRestore()
     {
         DeletingBroker broker;
         const QString id = broker.executedDelete();
@@ -420,7 +420,7 @@ private Q_SLOTS:
         }
     }
 
-    void aDeletedSecretIsNoAlarm()
+    void deletedSecretIsTaggedAsDeletedNotMissing()
     {
         DeletingBroker broker;
         broker.executedDelete();

@@ -31,29 +31,29 @@ class TestRequestSubmission : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void patchIsStoredSealedAndAudited();
-    void theResponseMatchesALaterRead_data();
-    void theResponseMatchesALaterRead();
+    void patchIsStoredEncryptedAndAudited();
+    void submitResponseMatchesLaterGet_data();
+    void submitResponseMatchesLaterGet();
     void readHasNoWraps();
-    void emptyAndBinaryValuesAreValues();
-    void refusalsWriteNothing_data();
-    void refusalsWriteNothing();
-    void tooManyKeysAndTooLongTexts();
-    void justificationFollowsTheSnapshot();
+    void emptyAndBinaryValuesAreAccepted();
+    void invalidSubmissionIsNotStored_data();
+    void invalidSubmissionIsNotStored();
+    void tooManyKeysDuplicateKeysAndLongReasonsAreRejected();
+    void justificationIsOptionalIfWorkflowAllows();
     void projectAndEnvironmentMustBelongTogether();
-    void claimedLocationFillsTheEnvironment();
+    void environmentIsInferredFromSecretLocation();
     void clusterIsFilledFromDiscovery();
-    void oneOfSeveralStoresMustBeNamed_data();
-    void oneOfSeveralStoresMustBeNamed();
-    void grantMustCoverThePlace();
-    void policyAndSnapshotArePinned();
-    void noApproverMeansApprovedAtOnce();
-    void pendingTtlIsTheShorterOne();
-    void withoutKmsNothingIsWritten();
+    void storeNameIsRequiredIfAmbiguous_data();
+    void storeNameIsRequiredIfAmbiguous();
+    void grantScopeMustCoverSecret();
+    void policyAndWorkflowArePinnedAtSubmission();
+    void zeroApprovalWorkflowApprovesImmediately();
+    void pendingPatchExpiresAtShorterOfRequestAndWrapTtl();
+    void kmsOutageFailsSubmissionWithoutStoringRequest();
     void warnsWithoutALiveAgent();
 };
 
-void TestRequestSubmission::patchIsStoredSealedAndAudited()
+void TestRequestSubmission::patchIsStoredEncryptedAndAudited()
 {
     RequestFixture fixture;
     const QUuid user = fixture.addUser(u"Dora"_s, {u"developer"_s});
@@ -84,14 +84,14 @@ void TestRequestSubmission::patchIsStoredSealedAndAudited()
     QCOMPARE(fixture.count("sync_jobs"), 0);
 }
 
-void TestRequestSubmission::theResponseMatchesALaterRead_data()
+void TestRequestSubmission::submitResponseMatchesLaterGet_data()
 {
     QTest::addColumn<QString>("name");
     QTest::newRow("display name") << u"Zoë \ufeffQuinn"_s;
     QTest::newRow("address only") << QString();
 }
 
-void TestRequestSubmission::theResponseMatchesALaterRead()
+void TestRequestSubmission::submitResponseMatchesLaterGet()
 {
     QFETCH(QString, name);
     RequestFixture fixture;
@@ -130,7 +130,7 @@ void TestRequestSubmission::readHasNoWraps()
     QCOMPARE(fixture.count("secret_wraps"), 0);
 }
 
-void TestRequestSubmission::emptyAndBinaryValuesAreValues()
+void TestRequestSubmission::emptyAndBinaryValuesAreAccepted()
 {
     RequestFixture fixture;
     const QUuid user = fixture.addUser(u"Dora"_s, {u"developer"_s});
@@ -142,7 +142,7 @@ void TestRequestSubmission::emptyAndBinaryValuesAreValues()
     QCOMPARE(fixture.value("SELECT byte_length FROM secret_wraps WHERE key_name = 'B'"), u"3"_s);
 }
 
-void TestRequestSubmission::refusalsWriteNothing_data()
+void TestRequestSubmission::invalidSubmissionIsNotStored_data()
 {
     using Change = void (*)(Submission &);
     QTest::addColumn<Change>("change");
@@ -220,7 +220,7 @@ void TestRequestSubmission::refusalsWriteNothing_data()
         ErrorCode::InvalidValue, {});
 }
 
-void TestRequestSubmission::refusalsWriteNothing()
+void TestRequestSubmission::invalidSubmissionIsNotStored()
 {
     using Change = void (*)(Submission &);
     QFETCH(Change, change);
@@ -241,7 +241,7 @@ void TestRequestSubmission::refusalsWriteNothing()
     QCOMPARE(fixture.count("audit_events"), 0);
 }
 
-void TestRequestSubmission::tooManyKeysAndTooLongTexts()
+void TestRequestSubmission::tooManyKeysDuplicateKeysAndLongReasonsAreRejected()
 {
     RequestFixture fixture;
     const QUuid user = fixture.addUser(u"Dora"_s, {u"developer"_s});
@@ -262,7 +262,7 @@ void TestRequestSubmission::tooManyKeysAndTooLongTexts()
     QVERIFY(!fixture.submission.submit(fixture.as(user), RequestFixture::aRead({u"A"_s, u"A"_s})));
 }
 
-void TestRequestSubmission::justificationFollowsTheSnapshot()
+void TestRequestSubmission::justificationIsOptionalIfWorkflowAllows()
 {
     RequestFixture fixture;
     fixture.setWorkflow("require_justification = false");
@@ -292,7 +292,7 @@ void TestRequestSubmission::projectAndEnvironmentMustBelongTogether()
              ErrorCode::InvalidValue);
 }
 
-void TestRequestSubmission::claimedLocationFillsTheEnvironment()
+void TestRequestSubmission::environmentIsInferredFromSecretLocation()
 {
     RequestFixture fixture;
     const QUuid user = fixture.addUser(u"Dora"_s, {u"developer"_s});
@@ -329,7 +329,7 @@ void TestRequestSubmission::clusterIsFilledFromDiscovery()
     QCOMPARE(fixture.submission.submit(fixture.as(user), pinned)->clusterName, u"us"_s);
 }
 
-void TestRequestSubmission::oneOfSeveralStoresMustBeNamed_data()
+void TestRequestSubmission::storeNameIsRequiredIfAmbiguous_data()
 {
     QTest::addColumn<QByteArray>("stores");
     QTest::addColumn<bool>("isRefused");
@@ -339,7 +339,7 @@ void TestRequestSubmission::oneOfSeveralStoresMustBeNamed_data()
     QTest::newRow("two of another type") << "('vault', 'us'), ('vault', 'eu')"_ba << false;
 }
 
-void TestRequestSubmission::oneOfSeveralStoresMustBeNamed()
+void TestRequestSubmission::storeNameIsRequiredIfAmbiguous()
 {
     QFETCH(QByteArray, stores);
     QFETCH(bool, isRefused);
@@ -360,7 +360,7 @@ void TestRequestSubmission::oneOfSeveralStoresMustBeNamed()
     QVERIFY(fixture.submission.submit(fixture.as(user), named));
 }
 
-void TestRequestSubmission::grantMustCoverThePlace()
+void TestRequestSubmission::grantScopeMustCoverSecret()
 {
     RequestFixture fixture;
     const QUuid user = fixture.addUser(u"Dora"_s);
@@ -381,7 +381,7 @@ void TestRequestSubmission::grantMustCoverThePlace()
              ErrorCode::MissingPermission);
 }
 
-void TestRequestSubmission::policyAndSnapshotArePinned()
+void TestRequestSubmission::policyAndWorkflowArePinnedAtSubmission()
 {
     RequestFixture fixture;
     const QUuid user = fixture.addUser(u"Dora"_s, {u"developer"_s});
@@ -411,7 +411,7 @@ void TestRequestSubmission::policyAndSnapshotArePinned()
              ErrorCode::NoWorkflow);
 }
 
-void TestRequestSubmission::noApproverMeansApprovedAtOnce()
+void TestRequestSubmission::zeroApprovalWorkflowApprovesImmediately()
 {
     RequestFixture fixture;
     fixture.setWorkflow("min_approvers = 0, wrap_ttl_approved_seconds = 100");
@@ -434,7 +434,7 @@ void TestRequestSubmission::noApproverMeansApprovedAtOnce()
              1);
 }
 
-void TestRequestSubmission::pendingTtlIsTheShorterOne()
+void TestRequestSubmission::pendingPatchExpiresAtShorterOfRequestAndWrapTtl()
 {
     RequestFixture fixture;
     fixture.setWorkflow("request_ttl_seconds = 1000, wrap_ttl_created_seconds = 500");
@@ -447,7 +447,7 @@ void TestRequestSubmission::pendingTtlIsTheShorterOne()
              u"1000"_s);
 }
 
-void TestRequestSubmission::withoutKmsNothingIsWritten()
+void TestRequestSubmission::kmsOutageFailsSubmissionWithoutStoringRequest()
 {
     RequestFixture fixture;
     const QUuid user = fixture.addUser(u"Dora"_s, {u"developer"_s});

@@ -109,7 +109,7 @@ private Q_SLOTS:
         m_fixture->sql("DELETE FROM access_requests; DELETE FROM sync_jobs; DELETE FROM secrets");
     }
 
-    void aRemovalIsExactlyThat()
+    void keyRemovalMustBeExactlyRemoveTrue()
     {
         for (const char *entry :
              {R"({"remove":false})", R"({"remove":"true"})", R"({"remove":true,"generate":{}})"}) {
@@ -123,7 +123,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->count("secret_wraps"), 1);
     }
 
-    void onlyAbleAgentsGetARemoval()
+    void keyRemovalRequiresCapableAgent()
     {
         const QString id = idOf(submit(R"({"A":"v","B":{"remove":true}})"));
         beat(m_old);
@@ -141,7 +141,7 @@ private Q_SLOTS:
         QCOMPARE(payload[u"wraps"].toArray().size(), 1);
     }
 
-    void anUndoAsksForTheSameKeysAndNeedsApproval()
+    void undoTargetsSameKeysAndNeedsApproval()
     {
         const QString id = executed(u"3"_s, u"4"_s);
         QVERIFY(m_fixture->get(pathOf(id), u"developer"_s).object()[u"may_undo"].toBool());
@@ -183,7 +183,7 @@ private Q_SLOTS:
         failWith(u"Vault denies it."_s, false);
     }
 
-    void anUndoKeepsWhatIsWrittenAfterItsSubmission()
+    void undoKeepsValuesWrittenAfterItsSubmission()
     {
         const QString id = executed(u"3"_s, u"4"_s);
         // The second undo has the warning from the start, but only of the first of these changes.
@@ -200,7 +200,7 @@ private Q_SLOTS:
         QVERIFY(!failUndo());
     }
 
-    void anUndoKeepsAChangeByHandThatIsFoundAfterItsSubmission()
+    void undoKeepsOutsideChangeDetectedAfterItsSubmission()
     {
         const QString back =
             idOf(undo(executed(u"3"_s, u"4"_s), u"developer"_s, R"(,"overwrite_newer":true)"));
@@ -210,7 +210,7 @@ private Q_SLOTS:
         QVERIFY(failUndo());
     }
 
-    void withoutApproversTheRequesterMustHaveSeenTheWarning()
+    void autoApprovedUndoOverwritesOnlyIfRequesterWasWarned()
     {
         const QString id = executed(u"3"_s, u"4"_s);
         const auto overwritesNewer = [&] {
@@ -235,7 +235,7 @@ private Q_SLOTS:
         QVERIFY(failUndo());
     }
 
-    void aWholeValueTouchesEveryKeyAndIsNeverRead()
+    void wholeValueConflictsWithAllKeysAndIsRejectedForReads()
     {
         const QByteArray whole = R"(,"target_provider_config":{"wholeValue":true})";
         const QString other = idOf(submit(R"({"A":"v"})", "aws-sm"));
@@ -251,7 +251,7 @@ private Q_SLOTS:
         QVERIFY2(read.body.contains("is only allowed for changes"), read.body.constData());
     }
 
-    void theCallerChoosesNeitherPlaceNorVersion()
+    void callerCannotOverrideSecretOrVersionOfUndo()
     {
         const QString id = executed(u"3"_s, u"4"_s);
         QCOMPARE(undo(id, u"neighbour"_s).status, 404);
@@ -267,7 +267,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->count("access_requests"), 1);
     }
 
-    void aRefusalSaysWhy()
+    void errorExplainsWhyUndoIsImpossible()
     {
         const QByteArray whole = R"({"value":"v"},"target_provider_config":{"wholeValue":true})";
         const std::pair<QString, const char *> cases[] = {
@@ -288,7 +288,7 @@ private Q_SLOTS:
         }
     }
 
-    void laterChangesAreWarnedAbout()
+    void undoWarnsAboutLaterChanges()
     {
         const QString id = executed(u"3"_s, u"4"_s);
         const QString back = idOf(undo(id));
@@ -309,7 +309,7 @@ private Q_SLOTS:
         expect(true);
     }
 
-    void laterChangesOfOtherKeysAreNotWarnedAbout()
+    void undoDoesNotWarnAboutLaterChangesToOtherKeys()
     {
         const QString undoPath = pathOf(executed(u"3"_s, u"4"_s)) + u"/undo"_s;
         const auto isWarned = [&] { return warns(undoPath, u"changed_since"_s, u"developer"_s); };
@@ -342,7 +342,7 @@ private Q_SLOTS:
     }
 
     /// Comes last, because it spoils the rules of the server.
-    void anUndoIsRefusedLikeAnyChange()
+    void undoIsValidatedLikeAnyChange()
     {
         const QString id = executed(u"3"_s, u"4"_s);
         const auto refusal = [&](const QByteArray &more = {}, const QString &who = u"developer"_s) {

@@ -48,17 +48,17 @@ class TestSecretIdentity : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void everySpellingGivesOneIdAndOneWorkflow();
-    void scopesCoverEverySpellingAndNoOtherMount_data();
-    void scopesCoverEverySpellingAndNoOtherMount();
-    void aDiscoveryAdoptsTheRowOfARequest();
-    void refusalsNameOnlyCoveredStoresAndMakeNoRow();
-    void aProvisionalRowIsMergedAndBothIdsWork();
-    void aProvisionalRowKeepsTheOrderOfWrites();
-    void aProvisionalRowShowsNoChangeOfAnotherMount();
+    void equivalentNamesResolveToSameIdAndWorkflow();
+    void scopesCoverEquivalentNamesButNotOtherMounts_data();
+    void scopesCoverEquivalentNamesButNotOtherMounts();
+    void discoveryReusesSecretIdCreatedByRequest();
+    void failedSubmitListsOnlyPermittedStoresAndCreatesNoSecret();
+    void provisionalSecretIsMergedAndBothIdsWork();
+    void mergingProvisionalSecretPreservesWriteOrder();
+    void provisionalSecretDoesNotShowHistoryOfOtherMount();
 };
 
-void TestSecretIdentity::everySpellingGivesOneIdAndOneWorkflow()
+void TestSecretIdentity::equivalentNamesResolveToSameIdAndWorkflow()
 {
     SecretFixture fixture;
     PlayedAgent agent(fixture, servedVault(u"eu"_s, u"secret"_s));
@@ -94,7 +94,7 @@ void TestSecretIdentity::everySpellingGivesOneIdAndOneWorkflow()
     QVERIFY(!warns(other, u"other_request_waits"_s));
 }
 
-void TestSecretIdentity::scopesCoverEverySpellingAndNoOtherMount_data()
+void TestSecretIdentity::scopesCoverEquivalentNamesButNotOtherMounts_data()
 {
     QTest::addColumn<QByteArray>("scope");
     QTest::addColumn<bool>("coversDefault");
@@ -108,7 +108,7 @@ void TestSecretIdentity::scopesCoverEverySpellingAndNoOtherMount_data()
     QTest::newRow("everything") << "{}"_ba << true << true;
 }
 
-void TestSecretIdentity::scopesCoverEverySpellingAndNoOtherMount()
+void TestSecretIdentity::scopesCoverEquivalentNamesButNotOtherMounts()
 {
     QFETCH(const QByteArray, scope);
     QFETCH(const bool, coversDefault);
@@ -152,7 +152,7 @@ void TestSecretIdentity::scopesCoverEverySpellingAndNoOtherMount()
     QCOMPARE(fixture.listed({}, u"dora"_s).size(), coversDefault ? 1 : 0);
 }
 
-void TestSecretIdentity::aDiscoveryAdoptsTheRowOfARequest()
+void TestSecretIdentity::discoveryReusesSecretIdCreatedByRequest()
 {
     SecretFixture fixture;
     PlayedAgent agent(fixture, servedVault(u"eu"_s, u"secret"_s));
@@ -168,7 +168,7 @@ void TestSecretIdentity::aDiscoveryAdoptsTheRowOfARequest()
     QCOMPARE(fixture.listed(), (QStringList{u"shop/new"_s, u"shop/prod/db"_s}));
 }
 
-void TestSecretIdentity::refusalsNameOnlyCoveredStoresAndMakeNoRow()
+void TestSecretIdentity::failedSubmitListsOnlyPermittedStoresAndCreatesNoSecret()
 {
     SecretFixture fixture;
     const PlayedAgent europe(fixture, servedVault(u"eu"_s, u"secret"_s));
@@ -192,7 +192,7 @@ void TestSecretIdentity::refusalsNameOnlyCoveredStoresAndMakeNoRow()
     QCOMPARE(fixture.trySubmit(body).error(), u"cluster_ambiguous"_s);
 }
 
-void TestSecretIdentity::aProvisionalRowIsMergedAndBothIdsWork()
+void TestSecretIdentity::provisionalSecretIsMergedAndBothIdsWork()
 {
     SecretFixture fixture;
     PlayedAgent agent(fixture, servedVault(u"eu"_s, {}));
@@ -218,7 +218,7 @@ void TestSecretIdentity::aProvisionalRowIsMergedAndBothIdsWork()
     QVERIFY(job["payload"_L1]["target_provider_config"_L1]["kvMount"_L1].isUndefined());
 }
 
-void TestSecretIdentity::aProvisionalRowKeepsTheOrderOfWrites()
+void TestSecretIdentity::mergingProvisionalSecretPreservesWriteOrder()
 {
     SecretFixture fixture;
     PlayedAgent one(fixture, servedVault(u"eu"_s, {}));
@@ -235,7 +235,7 @@ void TestSecretIdentity::aProvisionalRowKeepsTheOrderOfWrites()
     QCOMPARE(QJsonValue(two.claim(u"patch"_s))["payload"_L1]["request_id"_L1].toString(), second);
 }
 
-void TestSecretIdentity::aProvisionalRowShowsNoChangeOfAnotherMount()
+void TestSecretIdentity::provisionalSecretDoesNotShowHistoryOfOtherMount()
 {
     SecretFixture fixture;
     PlayedAgent agent(fixture, servedVault(u"eu"_s, {}));

@@ -90,7 +90,7 @@ class TestSecretNames : public QObject
 
 private Q_SLOTS:
 
-    void everyPrintedNameLeadsToItsSecret_data()
+    void everyDisplayedNameResolvesToItsSecret_data()
     {
         QTest::addColumn<int>("seed");
         QTest::addColumn<int>("storeCount");
@@ -98,7 +98,7 @@ private Q_SLOTS:
             QTest::addRow("seed %d", seed) << seed << count;
     }
 
-    void everyPrintedNameLeadsToItsSecret()
+    void everyDisplayedNameResolvesToItsSecret()
     {
         QFETCH(int, seed);
         QFETCH(int, storeCount);
@@ -119,7 +119,7 @@ private Q_SLOTS:
         }
     }
 
-    void beforeTheFirstStoreTheRefusalSaysSo()
+    void errorExplainsThatNoStoreIsConnected()
     {
         SecretFixture fixture;
         const test::Reply reply = askName(fixture, u"shop/db"_s);
@@ -127,7 +127,7 @@ private Q_SLOTS:
         QVERIFY2(reply.body.contains("No store is connected yet."), reply.body.constData());
     }
 
-    void aTypedNameMeansOneSecretOrIsRefused()
+    void typedNameResolvesToOneSecretOrIsRejected()
     {
         SecretFixture fixture;
         addThreeStores(fixture);
@@ -156,7 +156,7 @@ private Q_SLOTS:
             QCOMPARE(resolvedName(fixture, text), meaning);
     }
 
-    void twoReadingsAreBothShown()
+    void ambiguousNameErrorListsBothCandidates()
     {
         SecretFixture fixture;
         addThreeStores(fixture);
@@ -180,7 +180,7 @@ private Q_SLOTS:
         QCOMPARE(resolvedName(fixture, name), u"eu:secret/only/eu present"_s);
     }
 
-    void noResponseDependsOnSecretsThatTheCallerMayNotSee()
+    void nameLookupDoesNotLeakHiddenSecrets()
     {
         SecretFixture fixture;
         addThreeStores(fixture);
@@ -215,7 +215,7 @@ private Q_SLOTS:
         QCOMPARE(resolvedName(fixture, u"eu:shop/db"_s, u"stranger"_s), u"not_found"_s);
     }
 
-    void theOnlyTargetSaysTheTypeOfANewSecret()
+    void storeTypeOfNewSecretIsInferredFromOnlyMatchingTarget()
     {
         SecretFixture fixture;
         fixture.sql(test::finishedDiscovery("eu", "vault") + test::finishedDiscovery("", "file"));
@@ -231,7 +231,7 @@ private Q_SLOTS:
         QCOMPARE(resolvedName(fixture, u"shop/new"_s), u"cluster_ambiguous"_s);
     }
 
-    void noChangeCreatesASecretWhosePathIsAName()
+    void newPathCannotBeQualifiedNameOfExistingSecret()
     {
         SecretFixture fixture;
         addThreeStores(fixture);
@@ -254,7 +254,7 @@ private Q_SLOTS:
         QCOMPARE(patch(u"secret/shop/db"_s).status, 201);
     }
 
-    void everyObjectHasTheName()
+    void everyApiObjectIncludesSecretName()
     {
         SecretFixture fixture;
         addThreeStores(fixture);
@@ -285,7 +285,7 @@ private Q_SLOTS:
         QCOMPARE(request[u"summary"][u"place"].toString(), name);
     }
 
-    void aSearchOfRequestsTakesNames()
+    void requestSearchAcceptsQualifiedSecretNames()
     {
         SecretFixture fixture;
         addThreeStores(fixture);

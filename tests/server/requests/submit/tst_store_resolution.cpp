@@ -13,7 +13,7 @@ private Q_SLOTS:
 
     /// A store has the secret (h), has never had it (n), or may have it (m). A capital letter is
     /// the oldest store, without a name.
-    void onlyACertainStoreIsChosen_data()
+    void storeIsChosenOnlyIfUnambiguous_data()
     {
         QTest::addColumn<QByteArray>("stores");
         QTest::addColumn<int>("chosen");
@@ -33,7 +33,7 @@ private Q_SLOTS:
         row("the usual store has never had it", "Nh", 1);
     }
 
-    void onlyACertainStoreIsChosen()
+    void storeIsChosenOnlyIfUnambiguous()
     {
         QFETCH(const QByteArray, stores);
         std::vector<sb::domain::StoreCandidate> candidates;

@@ -50,13 +50,13 @@ private Q_SLOTS:
 
     void initTestCase() { m_fixture = std::make_unique<BrokerFixture>(); }
 
-    void refused_data();
-    void refused();
-    void accepted_data();
-    void accepted();
-    void bodyBeyondTheLimit();
-    void valuesOfOneRequester();
-    void environmentsClaimLocations();
+    void invalidInputReturns422AndIsNotStored_data();
+    void invalidInputReturns422AndIsNotStored();
+    void validEdgeCasesAreAccepted_data();
+    void validEdgeCasesAreAccepted();
+    void oversizedBodyReturns413();
+    void storedValueBytesAreLimitedPerRequester();
+    void secretLocationDeterminesEnvironment();
 
     void cleanupTestCase() { m_fixture.reset(); }
 
@@ -64,7 +64,7 @@ private:
     std::unique_ptr<BrokerFixture> m_fixture;
 };
 
-void TestSubmissionLimits::refused_data()
+void TestSubmissionLimits::invalidInputReturns422AndIsNotStored_data()
 {
     QTest::addColumn<QJsonObject>("body");
     QTest::addColumn<QString>("error");
@@ -118,7 +118,7 @@ void TestSubmissionLimits::refused_data()
     value("environment without a project", with(u"environment"_s, u"dev"_s));
 }
 
-void TestSubmissionLimits::refused()
+void TestSubmissionLimits::invalidInputReturns422AndIsNotStored()
 {
     QFETCH(QJsonObject, body);
     QFETCH(QString, error);
@@ -132,7 +132,7 @@ void TestSubmissionLimits::refused()
     QCOMPARE(m_fixture->count("secret_wraps"), wraps);
 }
 
-void TestSubmissionLimits::accepted_data()
+void TestSubmissionLimits::validEdgeCasesAreAccepted_data()
 {
     QTest::addColumn<QJsonObject>("body");
     QTest::newRow("signs of an address") << with(u"target_secret_ref"_s, u"app/db?version=1#x"_s);
@@ -150,14 +150,14 @@ void TestSubmissionLimits::accepted_data()
     QTest::newRow("blank inside") << with(u"target_secret_ref"_s, u"app/my db"_s);
 }
 
-void TestSubmissionLimits::accepted()
+void TestSubmissionLimits::validEdgeCasesAreAccepted()
 {
     QFETCH(QJsonObject, body);
     const Reply reply = m_fixture->post(u"/api/v1/requests"_s, u"developer"_s, textOf(body));
     QVERIFY2(reply.status == 201, reply.body.left(500).constData());
 }
 
-void TestSubmissionLimits::bodyBeyondTheLimit()
+void TestSubmissionLimits::oversizedBodyReturns413()
 {
     const QByteArray body =
         textOf(with(u"key_values"_s, QJsonObject{{u"A"_s, QString(1024 * 1024, u'v')},
@@ -172,7 +172,7 @@ void TestSubmissionLimits::bodyBeyondTheLimit()
 }
 
 /// 64 MiB in open requests are enough for one user. Small requests always go through.
-void TestSubmissionLimits::valuesOfOneRequester()
+void TestSubmissionLimits::storedValueBytesAreLimitedPerRequester()
 {
     BrokerFixture fixture;
     fixture.addUser(u"neighbour"_s, {u"developer"_s});
@@ -197,7 +197,7 @@ void TestSubmissionLimits::valuesOfOneRequester()
 }
 
 /// Users cannot avoid a policy for `prod` by omitting the environment or naming another one.
-void TestSubmissionLimits::environmentsClaimLocations()
+void TestSubmissionLimits::secretLocationDeterminesEnvironment()
 {
     BrokerFixture fixture;
     fixture.sql(

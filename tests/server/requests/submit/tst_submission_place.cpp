@@ -16,15 +16,15 @@ class TestSubmissionPlace : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void clusterThatAnEnvironmentClaimsIsNamed();
-    void whatDiscoveryHasLostKeepsItsCluster();
-    void environmentsAreKnownHoweverTheyAreTyped();
-    void noLabelLeadsOutOfAnEnvironment();
-    void refusalsRevealNothingAboutOthersSecrets();
+    void storeNameIsRequiredIfEnvironmentDependsOnIt();
+    void missingSecretStillResolvesToItsStore();
+    void environmentNamesAreUnicodeNormalized();
+    void namingEnvironmentDoesNotGrantAccessOutsideItsTargets();
+    void errorsDoNotLeakSecretsOutsideCallersScope();
 };
 
 /// Without a cluster, an agent of another cluster could claim the job.
-void TestSubmissionPlace::clusterThatAnEnvironmentClaimsIsNamed()
+void TestSubmissionPlace::storeNameIsRequiredIfEnvironmentDependsOnIt()
 {
     RequestFixture fixture;
     const QUuid user = fixture.addUser(u"Dora"_s, {u"developer"_s});
@@ -47,7 +47,7 @@ void TestSubmissionPlace::clusterThatAnEnvironmentClaimsIsNamed()
 
 /// A secret can be missing for a day because its agent cannot list it. Policies for its cluster
 /// must still match.
-void TestSubmissionPlace::whatDiscoveryHasLostKeepsItsCluster()
+void TestSubmissionPlace::missingSecretStillResolvesToItsStore()
 {
     RequestFixture fixture;
     const QUuid user = fixture.addUser(u"Dora"_s, {u"developer"_s});
@@ -65,7 +65,7 @@ void TestSubmissionPlace::whatDiscoveryHasLostKeepsItsCluster()
 }
 
 /// Some systems send an accent as a separate character. Policies and grants see the stored name.
-void TestSubmissionPlace::environmentsAreKnownHoweverTheyAreTyped()
+void TestSubmissionPlace::environmentNamesAreUnicodeNormalized()
 {
     RequestFixture fixture;
     const QUuid user = fixture.addUser(u"Dora"_s, {u"developer"_s});
@@ -87,7 +87,7 @@ void TestSubmissionPlace::environmentsAreKnownHoweverTheyAreTyped()
 
 /// A permission for one environment does not allow requests for other secrets under the name of
 /// that environment.
-void TestSubmissionPlace::noLabelLeadsOutOfAnEnvironment()
+void TestSubmissionPlace::namingEnvironmentDoesNotGrantAccessOutsideItsTargets()
 {
     RequestFixture fixture;
     const QUuid shop = fixture.addProject(u"shop"_s, {u"dev"_s, u"prod"_s});
@@ -110,7 +110,7 @@ void TestSubmissionPlace::noLabelLeadsOutOfAnEnvironment()
 
 /// Without permission, a caller must not learn whether a secret exists, in which clusters, or in
 /// which project.
-void TestSubmissionPlace::refusalsRevealNothingAboutOthersSecrets()
+void TestSubmissionPlace::errorsDoNotLeakSecretsOutsideCallersScope()
 {
     RequestFixture fixture;
     const QUuid shop = fixture.addProject(u"shop"_s, {u"prod"_s, u"dev"_s});

@@ -110,7 +110,7 @@ private Q_SLOTS:
                  result);
     }
 
-    void aWorkflowKeepsItsRuleUntilItIsEmptied()
+    void workflowKeepsTicketPatternUntilExplicitlyCleared()
     {
         for (const QString &wrong : {u"[A-Z"_s, u"a)|(b"_s, u"(*LIMIT_MATCH=999999999)(a+)+b"_s,
                                      u"a\nb"_s, QString(201, u'a')}) {
@@ -148,7 +148,7 @@ private Q_SLOTS:
                  u"INC-9"_s);
     }
 
-    void explanationsHaveTheRule()
+    void explainAndSimulateReflectTicketPattern()
     {
         const auto simulated = [&](const QString &text) {
             return ask(u"policies/simulate"_s, text, {}, u"admin"_s)
@@ -165,7 +165,7 @@ private Q_SLOTS:
         QCOMPARE(explanation[u"workflow"][u"justification_hint"], u"Name it, such as OPS-1"_s);
     }
 
-    void anEmergencyNeedsNone()
+    void emergencyReasonDoesNotRequireTicket()
     {
         const QString role = m_fixture->value("SELECT id FROM roles WHERE name = 'approver'");
         QCOMPARE(put({{u"emergency_role_id"_s, role}}).status, 204);

@@ -149,7 +149,7 @@ private Q_SLOTS:
         QVERIFY(!again.body.contains("/enter#"));
     }
 
-    void aTokenForOtherThingsEntersNothing()
+    void tokenWithoutPermissionCannotEnterOrDeclineValue()
     {
         QCOMPARE(submit(R"("K":)" + of("admin")).status, 201);
         const QByteArray token = m_fixture->makeToken(u"admin"_s, R"(["agent.list"])");
@@ -162,7 +162,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->count("open_asks"), 1);
     }
 
-    void aColleagueSeesTheWholePlace()
+    void colleagueSeesFullDestinationOfValue()
     {
         QCOMPARE(submit(R"("K":)" + of("carla"), R"(,"cluster_name":"sandbox")").status, 201);
         QCOMPARE(wantedOf(u"carla"_s).at(0)[u"cluster_name"], u"sandbox"_s);
@@ -173,7 +173,7 @@ private Q_SLOTS:
                  u"vault pay, KV mount “kv”, project “toys”"_s);
     }
 
-    void approversAreAskedAfterTheLastValue()
+    void approvalStartsOnlyAfterLastValueIsEntered()
     {
         QCOMPARE(submit(R"("K":)" + of("carla") + R"(,"L":)" + of("admin")).status, 201);
         QCOMPARE(enter(u"carla"_s).status, 204);
@@ -194,7 +194,7 @@ private Q_SLOTS:
                  u"2"_s);
     }
 
-    void anApproverRejectsWhileAValueIsMissing()
+    void approverCanRejectWhileValueIsMissing()
     {
         QCOMPARE(submit(R"("K":)" + byLink).status, 201);
         const QByteArray token = newLink();
@@ -204,7 +204,7 @@ private Q_SLOTS:
         QCOMPARE(use(token, "v").status, 404);
     }
 
-    void aColleagueDeclines()
+    void decliningToEnterValueRejectsRequest()
     {
         QCOMPARE(submit(R"("OTHER":"v","K":)" + of("carla")).status, 201);
         for (const QString &other : {u"developer"_s, u"admin"_s})
@@ -222,7 +222,7 @@ private Q_SLOTS:
         QCOMPARE(decline(u"carla"_s).error(), u"not_pending"_s);
     }
 
-    void notesAndTheReasonOfADeclineCanBeRemoved()
+    void notesAndDeclineReasonCanBeRedacted()
     {
         const auto redact = [&](const QByteArray &part) {
             return m_fixture->post(path(u"/redact"_s), u"admin"_s, R"({"part":")" + part + "\"}")
@@ -242,7 +242,7 @@ private Q_SLOTS:
                  left.constData());
     }
 
-    void anApproverTakesBackTheValueThatSheHasEntered()
+    void approverWhoEnteredValueCanStillReject()
     {
         QCOMPARE(submit(R"("K":)" + of("admin")).status, 201);
         QCOMPARE(enter(u"admin"_s).status, 204);
@@ -256,7 +256,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->count("secret_wraps WHERE shredded_at IS NULL"), 0);
     }
 
-    void aColleagueAsksBackAndReadsOnlyTheReplies()
+    void colleagueCanCommentAndSeesOnlyRequestersReplies()
     {
         QCOMPARE(submit(R"("K":)" + of("carla")).status, 201);
         const auto comment = [&](const QString &who, const QByteArray &text) {
@@ -287,7 +287,7 @@ private Q_SLOTS:
         QVERIFY(warns(u"colleague_disabled"_s));
     }
 
-    void theValueOfADisabledColleagueWarns()
+    void warnsIfValueWasEnteredByNowDisabledColleague()
     {
         m_fixture->addUser(u"sam"_s);
         QCOMPARE(submit(R"("K":)" + of("sam") + R"(,"L":)" + byLink).status, 201);
@@ -296,7 +296,7 @@ private Q_SLOTS:
         QVERIFY(m_fixture->get(path(), u"approver"_s).body.contains("colleague_disabled"));
     }
 
-    void anApprovedAccessToTheKeyIsReported()
+    void warnsIfRequesterHasTimedAccessToKey()
     {
         const QString read = m_fixture->submitRead();
         m_fixture->sql("UPDATE access_requests SET access_seconds = 3600");
@@ -330,7 +330,7 @@ private Q_SLOTS:
         }
     }
 
-    void whoSuppliesDoesNotVoteEvenAfterACorrection()
+    void valueSupplierCannotApproveEvenAfterCorrection()
     {
         QCOMPARE(submit(R"("K":)" + of("approver")).status, 201);
         const auto correct = [&](const QByteArray &value) {
@@ -351,7 +351,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->post(path(u"/approve"_s), u"approver"_s).status, 200);
     }
 
-    void badAsksAreRefused()
+    void invalidValueRequestsAreRejected()
     {
         for (const QByteArray &name : {"stranger"_ba, "gone"_ba, "robot"_ba}) {
             const Reply refused = submit(R"("K":)" + of(name));
@@ -370,7 +370,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->count("access_requests"), 0);
     }
 
-    void aLinkWorksOnceAndRevealsLittle()
+    void linkIsSingleUseAndShowsMinimalDetails()
     {
         QCOMPARE(submit(R"("K":)" + byLink).status, 201);
         QCOMPARE(m_fixture->post(path(u"/links"_s), u"admin"_s, R"({"key_name":"K"})").status, 403);
@@ -388,7 +388,7 @@ private Q_SLOTS:
         QVERIFY(m_fixture->get(path(), u"approver"_s).body.contains("value_from_link"));
     }
 
-    void deadLinksLookAlike()
+    void allInvalidLinksReturnSame404()
     {
         QCOMPARE(submit(R"("K":)" + byLink).status, 201);
         QByteArrayList dead{"unknown", newLink(), newLink()};
@@ -407,7 +407,7 @@ private Q_SLOTS:
         }
     }
 
-    void noLimitRevealsTheLengthOfAnEnteredValue_data()
+    void sizeLimitsDoNotLeakLengthOfEnteredValue_data()
     {
         QTest::addColumn<int>("length");
         QTest::addColumn<int>("counted");
@@ -417,7 +417,7 @@ private Q_SLOTS:
     }
 
     /// Each limit is met exactly, and then missed by the least that counts.
-    void noLimitRevealsTheLengthOfAnEnteredValue()
+    void sizeLimitsDoNotLeakLengthOfEnteredValue()
     {
         QFETCH(const int, length);
         QFETCH(const int, counted);
@@ -454,7 +454,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->count("audit_events WHERE metadata::text ~ 'length|bytes'"), 0);
     }
 
-    void aValueThatCannotMoveMeetsNoLimitOfAnotherStore()
+    void keptValueIsRejectedForOtherStoreBeforeSizeCheck()
     {
         QCOMPARE(submit(R"("K":)" + of("carla")).status, 201);
         QCOMPARE(enter(u"carla"_s, "K", QByteArray(2048, 'v')).status, 204);
@@ -464,7 +464,7 @@ private Q_SLOTS:
         QVERIFY2(refused.body.contains("cannot be carried over"), refused.body.constData());
     }
 
-    void disablingCountsTheLinksThatItEnds()
+    void disablingUserAuditsNumberOfInvalidatedLinks()
     {
         m_fixture->addUser(u"leaver"_s);
         m_fixture->grant(m_fixture->idOf(u"leaver"_s), u"developer"_s, "{}");
@@ -484,7 +484,7 @@ private Q_SLOTS:
     }
 
     /// The last one, because it uses up the attempts of this address.
-    void attemptsAreLimited()
+    void linkGuessesAreRateLimited()
     {
         int attempts = 0;
         while (use("guess").status == 404)

@@ -30,7 +30,7 @@ private Q_SLOTS:
         QCOMPARE(domain::removalRetrySeconds(1000, true), 3600);
     }
 
-    void removalsStartEarlierWithEveryUser()
+    void removalLeadTimeGrowsWithUserCount()
     {
         QCOMPARE(domain::removalLeadSeconds(3590, 0), 15);
         QCOMPARE(domain::removalLeadSeconds(3590, 99), 64);

@@ -91,7 +91,7 @@ private Q_SLOTS:
             "max_access_seconds = 14400, fresh_login_seconds = 0, notification_channels = '[]'");
     }
 
-    void lengthsAreNeverRounded()
+    void durationTextIsNotRounded()
     {
         QCOMPARE(api::accessLengthText(5400), u"1 hour 30 minutes"_s);
         QCOMPARE(api::accessLengthText(172'861), u"2 days 1 minute 1 second"_s);
@@ -114,7 +114,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->count("request_accesses"), 1);
     }
 
-    void withoutARevealItNeverStarts()
+    void accessNeverStartsIfValuesExpireUnrevealed()
     {
         const QUuid id = readyToReveal();
         m_fixture->sql("UPDATE secret_wraps SET expires_at = now()");
@@ -122,7 +122,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->count("request_accesses"), 0);
     }
 
-    void aRepeatRevealIsARequestOfItsOwn()
+    void repeatRevealCreatesSeparateAutoApprovedRequest()
     {
         m_fixture->setWorkflow(
             R"(notification_channels = '["email:approvers", "email:ops@example.org", "webhook:https://localhost/x"]')");
@@ -145,7 +145,7 @@ private Q_SLOTS:
                  1);
     }
 
-    void aPlainReadUsesTheAccessAfterTheWorkflowHasLostIt()
+    void runningAccessStillAppliesAfterWorkflowDisablesIt()
     {
         running();
         m_fixture->setWorkflow("max_access_seconds = 0");
@@ -153,7 +153,7 @@ private Q_SLOTS:
                  u"approved"_s);
     }
 
-    void aRefusalNamesTheOtherWayToStopAnAccess()
+    void errorSuggestsRejectOrEndAccessDependingOnState()
     {
         const QUuid id = readyToReveal();
         const auto abe = m_fixture->as(m_fixture->abe);
@@ -164,7 +164,7 @@ private Q_SLOTS:
         QVERIFY2(late.contains(u"still end access"_s), qPrintable(late));
     }
 
-    void anythingMoreAsksTheApprovers()
+    void requestsNotCoveredByAccessNeedApproval()
     {
         running();
         Submission elsewhere = readFor({});
@@ -184,7 +184,7 @@ private Q_SLOTS:
             QCOMPARE(status, u"pending"_s);
     }
 
-    void theDatabaseApprovesOnlyWhatTheAccessCovers_data()
+    void databaseApprovesOnlyRequestsCoveredByAccess_data()
     {
         QTest::addColumn<QByteArray>("change");
         QTest::addColumn<QString>("status");
@@ -197,7 +197,7 @@ private Q_SLOTS:
             QTest::newRow(change) << QByteArray(change) << u"pending"_s;
     }
 
-    void theDatabaseApprovesOnlyWhatTheAccessCovers()
+    void databaseApprovesOnlyRequestsCoveredByAccess()
     {
         QFETCH(QByteArray, change);
         const QUuid repeatReveal = again(running()).value().id;
@@ -237,7 +237,7 @@ private Q_SLOTS:
                  u"pending"_s);
     }
 
-    void noValueOpensAfterItsTime()
+    void valuesCannotBeRevealedAfterAccessEnds()
     {
         const QUuid first = running();
         const QUuid repeatReveal = executed(again(first).value().id);
@@ -249,7 +249,7 @@ private Q_SLOTS:
         QCOMPARE(codeOf(again(first)), u"wrong_state"_s);
     }
 
-    void disablingTheRequesterEndsIt()
+    void disablingRequesterEndsAccess()
     {
         const QUuid first = running();
         {
@@ -277,7 +277,7 @@ private Q_SLOTS:
         QCOMPARE(old(), 1U);
     }
 
-    void nothingOutlivesAnEndThatRacesWithRepeatReveals()
+    void endingAccessStopsAllConcurrentRepeatReveals()
     {
         std::vector<QUuid> firsts;
         for (int round = 0; round < test::rounds; ++round) {

@@ -50,7 +50,7 @@ private Q_SLOTS:
 
     void cleanupTestCase() { m_fixture.reset(); }
 
-    void theWorkflowSetsTheLimit()
+    void workflowLimitsAccessDuration()
     {
         QVERIFY(ask(3600).body.contains("allows only a single reveal"));
         QVERIFY(!ask(0).object().contains(u"access_seconds"));
@@ -75,7 +75,7 @@ private Q_SLOTS:
         QVERIFY(simulated[u"warnings"].toArray().contains(u"access_not_allowed"_s));
     }
 
-    void onlyThoseInvolvedSeeUseAndEndIt()
+    void onlyInvolvedUsersCanViewUseOrEndAccess()
     {
         m_fixture->sql("UPDATE workflow_definitions SET max_access_seconds = 3600");
         const QString id = ask(3600).object()[u"id"].toString();
@@ -106,7 +106,7 @@ private Q_SLOTS:
         QCOMPARE(runningFor(u"approver"_s), 0);
     }
 
-    void whoMayDisableTheAccountEndsIt()
+    void userEditPermissionAllowsEndingAccess()
     {
         m_fixture->sql(R"(UPDATE workflow_definitions SET max_access_seconds = 3600;
             INSERT INTO roles (name, permissions) VALUES ('helpdesk', '["user.edit"]'))");
@@ -120,7 +120,7 @@ private Q_SLOTS:
     }
 
     /// Comes last, because it spoils the rules of the server.
-    void aRepeatRevealIsRefusedLikeAnyRead()
+    void repeatRevealIsValidatedLikeAnyRead()
     {
         m_fixture->sql(
             "DELETE FROM access_requests;"

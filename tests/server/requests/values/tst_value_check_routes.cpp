@@ -219,7 +219,7 @@ private Q_SLOTS:
 
     void init() { m_fixture->sql("DELETE FROM access_requests"); }
 
-    void eachMistakeIsCaughtHoweverItArrives_data()
+    void mistakesAreDetectedFromRequesterColleagueAndLink_data()
     {
         QTest::addColumn<QByteArray>("value");
         const QByteArray pem = test::expiredCertificate();
@@ -243,7 +243,7 @@ private Q_SLOTS:
             << test::pemOf({.notBefore = now - 89 * day, .notAfter = now + day});
     }
 
-    void eachMistakeIsCaughtHoweverItArrives()
+    void mistakesAreDetectedFromRequesterColleagueAndLink()
     {
         QFETCH(const QByteArray, value);
         const QString encoded = QString::fromLatin1(value.toBase64());
@@ -283,7 +283,7 @@ private Q_SLOTS:
         QVERIFY(!m_fixture->request(id).contains(u"value_checks"));
     }
 
-    void informationIsNotAProblem()
+    void informationalFindingKeepsRequestRoutine()
     {
         const QJsonObject values{{u"K"_s, u"a\r\nb\r\n"_s}};
         const QJsonValue request = m_fixture->request(submit(values, checked));
@@ -291,7 +291,7 @@ private Q_SLOTS:
         QVERIFY(request[u"summary"][u"is_routine"].toBool());
     }
 
-    void uncheckedValuesAreCountedAsSuch()
+    void summaryShowsHowManyValuesWereChecked()
     {
         const QJsonObject generated{{u"generate"_s, QJsonObject()}};
         const QString mixed = submit({{u"A"_s, u"fine"_s},
@@ -334,7 +334,7 @@ private Q_SLOTS:
         QCOMPARE(broker.count("secret_wraps WHERE check_result IS NULL"), 1);
     }
 
-    void resultsChangeNothingForAnyoneButPossibleApprovers()
+    void resultsAreVisibleOnlyToPossibleApprovers()
     {
         const QString id = submit({{u"A"_s, u"changeme"_s}, {u"K"_s, askedOfCarla}}, {}, u"lead"_s);
         QCOMPARE(enterAsCarla(id, {{u"value"_s, u"x\n"_s}}).status, 204);
@@ -391,7 +391,7 @@ private Q_SLOTS:
         QCOMPARE(findingsIn(m_fixture->request(third)), QStringList{u"A: placeholder"_s});
     }
 
-    void checkValuesRefusesASubmissionWithoutATrace()
+    void checkValuesRejectsSubmissionWithoutSideEffects()
     {
         const QJsonObject values{{u"A"_s, u"fine"_s}, {u"B"_s, u"'todo'\n"_s}, {u"C/D"_s, u""_s}};
         const auto post = [&](const QString &path, const QJsonObject &more) {
@@ -414,7 +414,7 @@ private Q_SLOTS:
         QCOMPARE(post(u"/requests"_s, {}).status, 201);
     }
 
-    void checkValuesRefusesAnEnteredValueWithoutATrace()
+    void checkValuesRejectsEnteredValueWithoutSideEffects()
     {
         const QString id = submit({{u"A"_s, u"changeme"_s}, {u"K"_s, askedOfCarla}});
         const QString token = newLink(submit({{u"A"_s, u"changeme"_s}, {u"K"_s, askedByLink}}));
@@ -432,7 +432,7 @@ private Q_SLOTS:
         QCOMPARE(enterByLink(token, entering(u"fine"_s)).status, 204);
     }
 
-    void resultsAreEncryptedAtOneSizeAndDeletedWithTheValue()
+    void resultsAreEncryptedAtFixedSizeAndDeletedWithValue()
     {
         const QString id = submit({{u"A"_s, u"x"_s}, {u"B"_s, u"x"_s}, {u"C"_s, expiredPem()}});
         QCOMPARE(m_fixture->value(
@@ -491,10 +491,10 @@ private Q_SLOTS:
         QVERIFY(!fixture.request(made.json()[u"id"].toString()).contains(u"value_checks"));
     }
 
-    void resultsAppearNowhereElse();
+    void resultsDoNotLeakIntoLogsNotificationsOrDumps();
 };
 
-void TestValueCheckRoutes::resultsAppearNowhereElse()
+void TestValueCheckRoutes::resultsDoNotLeakIntoLogsNotificationsOrDumps()
 {
     test::SmtpServer mail(test::receiverIdentity().configuration);
     test::ScriptedHttpServer hook(test::always(200), test::receiverIdentity().configuration);

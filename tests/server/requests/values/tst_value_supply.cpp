@@ -92,7 +92,7 @@ private Q_SLOTS:
         m_fixture->kms.available = true;
     }
 
-    void noVoteAndNoSweeperApproveWithoutTheValues()
+    void requestCannotBeApprovedWhileValuesAreMissing()
     {
         const QUuid id = ask(m_email);
         QCOMPARE(codeOf(m_fixture->decision.approve(m_fixture->as(m_fixture->abe), id, {})),
@@ -105,7 +105,7 @@ private Q_SLOTS:
         QVERIFY(services::RequestDispatch().dispatchAtQuorum(tx, request).empty());
     }
 
-    void aVoteThatRacesWithTheLastValueQueuesAllValuesOrNothing()
+    void voteRacingLastValueNeverQueuesIncompleteJob()
     {
         std::vector<QUuid> ids;
         for (int round = 0; round < test::rounds; ++round)
@@ -128,7 +128,7 @@ private Q_SLOTS:
                  0);
     }
 
-    void noLinkOutlivesADisablingThatRacesWithIt()
+    void disablingRequesterInvalidatesConcurrentlyCreatedLinks()
     {
         const QUuid id = ask({});
         const auto dora = m_fixture->as(m_fixture->dora);
@@ -153,7 +153,7 @@ private Q_SLOTS:
         }
     }
 
-    void noLinkIsMadeDuringADisablingThatMissedTheRequest()
+    void linkCannotBeCreatedWhileRequesterIsBeingDisabled()
     {
         const QUuid id = ask({});
         const auto dora = m_fixture->as(m_fixture->dora);
@@ -178,7 +178,7 @@ private Q_SLOTS:
         QVERIFY(!hasLink);
     }
 
-    void noEmergencyAndNoReminderComeBeforeTheValues()
+    void emergenciesAndRemindersWaitForMissingValues()
     {
         m_fixture->setWorkflow("remind_after_seconds = 3600, emergency_role_id = (SELECT id FROM "
                                "roles WHERE name = 'approver')");
@@ -208,7 +208,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->count("notification_outbox WHERE event = 'waiting'"), 2);
     }
 
-    void withoutApproversTheLastValueApproves()
+    void lastValueTriggersAutoApproval()
     {
         m_fixture->setWorkflow("min_approvers = 0");
         const QUuid id = ask(m_email);
@@ -244,7 +244,7 @@ private Q_SLOTS:
         QVERIFY2(expired.contains(u"Value: K: not entered by "_s + m_email), qPrintable(expired));
     }
 
-    void noValueIsTakenForARequesterWithoutTheRight()
+    void valueIsRejectedIfRequesterLostPermission()
     {
         const QUuid id = ask(m_email);
         const QUuid linked = ask({});
@@ -262,7 +262,7 @@ private Q_SLOTS:
         QCOMPARE(enter(id), u"none"_s);
     }
 
-    void aCorrectionLosesNoValueThatArrivesMeanwhile()
+    void correctionKeepsConcurrentlyEnteredValue()
     {
         for (int round = 0; round < 10; ++round) {
             m_fixture->sql("DELETE FROM access_requests");
@@ -288,13 +288,13 @@ private Q_SLOTS:
         }
     }
 
-    void aServerWithoutPagesMakesNoLinks()
+    void linksAreRejectedIfServerHasNoWebPages()
     {
         QCOMPARE(codeOf(m_fixture->submission.submit(m_fixture->as(m_fixture->dora), asking({}))),
                  u"invalid_value"_s);
     }
 
-    void theRulesOfTheStoreApply_data()
+    void enteredValueIsValidatedAgainstStoreLimits_data()
     {
         QTest::addColumn<QString>("store");
         QTest::addColumn<QByteArray>("value");
@@ -307,7 +307,7 @@ private Q_SLOTS:
             << u"aws-sm"_s << QByteArray(40'000, 'x') << 40'000 << false;
     }
 
-    void theRulesOfTheStoreApply()
+    void enteredValueIsValidatedAgainstStoreLimits()
     {
         QFETCH(const QString, store);
         QFETCH(const QByteArray, value);
@@ -317,7 +317,7 @@ private Q_SLOTS:
               "isTaken");
     }
 
-    void racersWithOneLinkHaveOneWinner()
+    void exactlyOneConcurrentUseOfLinkSucceeds()
     {
         // Later rounds would only cost time.
         std::vector<core::SecretBytes> tokens;

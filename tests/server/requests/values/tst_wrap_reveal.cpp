@@ -36,24 +36,24 @@ class TestWrapReveal : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void valueComesOnce();
-    void theSameCallGetsItAgainForAMinute();
-    void onlyTheSameCallGetsItAgain();
-    void emptyValueIsAValue();
-    void onlyWhenExecuted_data();
-    void onlyWhenExecuted();
-    void onlyForTheRequester();
-    void onlyWhileTheyMayAsk();
+    void valueCanBeRevealedOnlyOnce();
+    void retryWithSameIdempotencyKeyWorksForOneMinute();
+    void retryRequiresSameIdempotencyKeyAndSession();
+    void emptyValueCanBeRevealed();
+    void revealRequiresExecutedRequest_data();
+    void revealRequiresExecutedRequest();
+    void onlyRequesterCanReveal();
+    void revealRequiresCurrentRequestPermission();
     void patchWrapsAreNeverRevealed();
-    void expiredIsGone();
-    void supersededIsUnknown();
-    void withoutKmsNothingIsConsumed();
-    void movedCiphertextDoesNotOpen();
-    void probeConsumesNothing();
+    void expiredValueCannotBeRevealedAndIsErased();
+    void supersededValueReturnsNotFound();
+    void kmsOutageDoesNotConsumeValue();
+    void swappedCiphertextFailsToDecrypt();
+    void probeDoesNotConsumeValue();
     void listShowsMetadataOnly();
 };
 
-void TestWrapReveal::valueComesOnce()
+void TestWrapReveal::valueCanBeRevealedOnlyOnce()
 {
     ReadFixture fixture;
     fixture.complete(fixture.request);
@@ -85,7 +85,7 @@ void TestWrapReveal::valueComesOnce()
              0);
 }
 
-void TestWrapReveal::theSameCallGetsItAgainForAMinute()
+void TestWrapReveal::retryWithSameIdempotencyKeyWorksForOneMinute()
 {
     ReadFixture fixture;
     fixture.complete(fixture.request);
@@ -117,7 +117,7 @@ void TestWrapReveal::theSameCallGetsItAgainForAMinute()
     QCOMPARE(reveal().error().code, ErrorCode::WrapConsumed);
 }
 
-void TestWrapReveal::onlyTheSameCallGetsItAgain()
+void TestWrapReveal::retryRequiresSameIdempotencyKeyAndSession()
 {
     ReadFixture fixture;
     fixture.complete(fixture.request);
@@ -143,7 +143,7 @@ void TestWrapReveal::onlyTheSameCallGetsItAgain()
     QCOMPARE(reveal(call, "key"), u"missing_permission"_s);
 }
 
-void TestWrapReveal::emptyValueIsAValue()
+void TestWrapReveal::emptyValueCanBeRevealed()
 {
     ReadFixture fixture;
     const QUuid empty = fixture.postWrap(fixture.request, u"E"_s, "");
@@ -153,7 +153,7 @@ void TestWrapReveal::emptyValueIsAValue()
     QVERIFY(revealed->value.isEmpty());
 }
 
-void TestWrapReveal::onlyWhenExecuted_data()
+void TestWrapReveal::revealRequiresExecutedRequest_data()
 {
     QTest::addColumn<QString>("status");
     QTest::addColumn<ErrorCode>("code");
@@ -164,7 +164,7 @@ void TestWrapReveal::onlyWhenExecuted_data()
         QTest::newRow(status) << QString::fromLatin1(status) << ErrorCode::WrapExpired;
 }
 
-void TestWrapReveal::onlyWhenExecuted()
+void TestWrapReveal::revealRequiresExecutedRequest()
 {
     QFETCH(QString, status);
     QFETCH(ErrorCode, code);
@@ -176,7 +176,7 @@ void TestWrapReveal::onlyWhenExecuted()
     QCOMPARE(fixture.count("secret_wraps WHERE consumed_at IS NOT NULL"), 0);
 }
 
-void TestWrapReveal::onlyForTheRequester()
+void TestWrapReveal::onlyRequesterCanReveal()
 {
     ReadFixture fixture;
     fixture.complete(fixture.request);
@@ -208,7 +208,7 @@ void TestWrapReveal::onlyForTheRequester()
 }
 
 /// A user who has lost the role can no longer reveal values requested with it.
-void TestWrapReveal::onlyWhileTheyMayAsk()
+void TestWrapReveal::revealRequiresCurrentRequestPermission()
 {
     ReadFixture fixture;
     fixture.complete(fixture.request);
@@ -235,7 +235,7 @@ void TestWrapReveal::patchWrapsAreNeverRevealed()
     QCOMPARE(fixture.reveal.list(fixture.as(fixture.dora), patch)->size(), 1U);
 }
 
-void TestWrapReveal::expiredIsGone()
+void TestWrapReveal::expiredValueCannotBeRevealedAndIsErased()
 {
     ReadFixture fixture;
     fixture.complete(fixture.request);
@@ -256,7 +256,7 @@ void TestWrapReveal::expiredIsGone()
         1);
 }
 
-void TestWrapReveal::supersededIsUnknown()
+void TestWrapReveal::supersededValueReturnsNotFound()
 {
     ReadFixture fixture;
     storage::Transaction tx(fixture.db.database.connection());
@@ -272,7 +272,7 @@ void TestWrapReveal::supersededIsUnknown()
             "newer");
 }
 
-void TestWrapReveal::withoutKmsNothingIsConsumed()
+void TestWrapReveal::kmsOutageDoesNotConsumeValue()
 {
     ReadFixture fixture;
     fixture.complete(fixture.request);
@@ -284,7 +284,7 @@ void TestWrapReveal::withoutKmsNothingIsConsumed()
     QVERIFY(fixture.reveal.reveal(fixture.as(fixture.dora), fixture.request, fixture.wrap));
 }
 
-void TestWrapReveal::movedCiphertextDoesNotOpen()
+void TestWrapReveal::swappedCiphertextFailsToDecrypt()
 {
     ReadFixture fixture;
     const QUuid other = fixture.postWrap(fixture.request, u"L"_s, "other");
@@ -301,7 +301,7 @@ void TestWrapReveal::movedCiphertextDoesNotOpen()
     QCOMPARE(fixture.count("secret_wraps WHERE consumed_at IS NOT NULL"), 0);
 }
 
-void TestWrapReveal::probeConsumesNothing()
+void TestWrapReveal::probeDoesNotConsumeValue()
 {
     ReadFixture fixture;
     QCOMPARE(

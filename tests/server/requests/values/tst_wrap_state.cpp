@@ -45,7 +45,7 @@ class TestWrapState : public QObject
 
 private Q_SLOTS:
 
-    void letsTheHolderFetch_data()
+    void agentFetchDependsOnWrapStateAndClaim_data()
     {
         QTest::addColumn<SecretWrap>("wrap");
         QTest::addColumn<bool>("claimSent");
@@ -72,7 +72,7 @@ private Q_SLOTS:
         QTest::newRow("taken by a user") << wrap(User) << true << consumed;
     }
 
-    void letsTheHolderFetch()
+    void agentFetchDependsOnWrapStateAndClaim()
     {
         QFETCH(SecretWrap, wrap);
         QFETCH(bool, claimSent);
@@ -84,7 +84,7 @@ private Q_SLOTS:
         QTEST(actual, "expected");
     }
 
-    void letsTheRequesterReveal_data()
+    void revealDependsOnWrapStateStatusAndUser_data()
     {
         QTest::addColumn<SecretWrap>("wrap");
         QTest::addColumn<int>("status");
@@ -133,7 +133,7 @@ private Q_SLOTS:
         row("replaced by a later post", superseded, Executed, requester, notFound);
     }
 
-    void letsTheRequesterReveal()
+    void revealDependsOnWrapStateStatusAndUser()
     {
         QFETCH(SecretWrap, wrap);
         QFETCH(int, status);
@@ -162,7 +162,7 @@ private Q_SLOTS:
         QCOMPARE(result.error().code, core::ErrorCode::NotFound);
     }
 
-    void shredsWhenTheirUseIsOver_data()
+    void wrapsAreErasedOnceNoLongerNeeded_data()
     {
         QTest::addColumn<int>("status");
         QTest::addColumn<bool>("patch");
@@ -180,7 +180,7 @@ private Q_SLOTS:
         row(Expired, true, true);
     }
 
-    void shredsWhenTheirUseIsOver()
+    void wrapsAreErasedOnceNoLongerNeeded()
     {
         QFETCH(int, status);
         QTEST(shredsWraps(RequestType::Patch, RequestStatus(status)), "patch");
