@@ -17,7 +17,7 @@ sb_add_python_test(test_first_start DEBIAN_PYTHON NO_SANITIZERS TIMEOUT 600)
 sb_add_python_test(test_console_keys DEBIAN_PYTHON NO_SANITIZERS LABELS long TIMEOUT 600)
 
 sb_add_python_test(test_nginx DEBIAN_PYTHON NO_SANITIZERS LABELS long TIMEOUT 600)
-foreach(test test_foreign_responses test_haproxy test_spoiled_calls)
+foreach(test test_foreign_responses test_haproxy test_gateway_failures)
     sb_add_python_test(gateways/${test} NO_SANITIZERS LABELS long e2e/gateways TIMEOUT 1200)
 endforeach()
 
@@ -35,7 +35,7 @@ foreach(file IN LISTS page_tests)
 endforeach()
 
 # Sanitizers take more memory than it allows.
-sb_add_python_test(test_small_files NO_SANITIZERS TIMEOUT 600)
+sb_add_python_test(test_parser_memory_limits NO_SANITIZERS TIMEOUT 600)
 
 sb_add_python_test(test_spreadsheets LABELS all-only TIMEOUT 1200)
 sb_add_python_test(benchmarks/test_benchmarks IMPORTS benchmarks LABELS all-only TIMEOUT 1800)
@@ -46,9 +46,9 @@ get_test_property(tst_kill_runs ENVIRONMENT environment)
 set_tests_properties(tst_kill_runs_300 PROPERTIES LABELS all-only TIMEOUT 5400
     ENVIRONMENT "${environment};QTEST_FUNCTION_TIMEOUT=5400000;SB_TEST_KILL_RUNS=300")
 
-add_test(NAME tst_moody_stores_300 COMMAND ${SB_TESTS_DIR}/tst_moody_stores)
-get_test_property(tst_moody_stores ENVIRONMENT environment)
-set_tests_properties(tst_moody_stores_300 PROPERTIES LABELS all-only TIMEOUT 1800
+add_test(NAME tst_flaky_stores_300 COMMAND ${SB_TESTS_DIR}/tst_flaky_stores)
+get_test_property(tst_flaky_stores ENVIRONMENT environment)
+set_tests_properties(tst_flaky_stores_300 PROPERTIES LABELS all-only TIMEOUT 1800
     ENVIRONMENT "${environment};QTEST_FUNCTION_TIMEOUT=1800000;SB_TEST_MOODY_REQUESTS=300")
 
 # The first command of the README. It builds a preset itself, so only the builds of these presets have the test.
@@ -63,7 +63,7 @@ endif()
 # Migrations, with a database and sb-server.
 sb_add_python_test(test_schema_dump POSTGRES NO_SANITIZERS TIMEOUT 600)
 sb_add_python_test(test_settings_file POSTGRES NO_SANITIZERS TIMEOUT 600)
-foreach(test test_role_deletion test_upgraded_stores test_waiting_work)
+foreach(test test_role_deletion test_upgraded_stores test_upgrade_with_pending_work)
     sb_add_python_test(${test} POSTGRES NO_SANITIZERS LABELS long TIMEOUT 600)
 endforeach()
 
@@ -73,14 +73,14 @@ foreach(file IN LISTS edge_tests)
     cmake_path(GET file STEM test)
     sb_add_python_test(edge/${test} POSTGRES DEBIAN_PYTHON LABELS e2e/edge TIMEOUT 1200)
 endforeach()
-set_property(TEST test_leaving_clients APPEND PROPERTY LABELS threads)
+set_property(TEST test_client_disconnects APPEND PROPERTY LABELS threads)
 add_dependencies(sb_thread_tests sb-server)
 add_custom_target(test_shell_settings)
 add_dependencies(test_shell_settings sb-server tst_run_sql)
 
 sb_add_python_test(keys/test_key_file POSTGRES NO_SANITIZERS LABELS long TIMEOUT 900)
 
-# test_mixed_servers and test_script_promise build the last release first.
-foreach(test test_rolling_upgrade test_mixed_servers test_script_promise)
+# test_mixed_servers and test_script_compatibility build the last release first.
+foreach(test test_rolling_upgrade test_mixed_servers test_script_compatibility)
     sb_add_python_test(${test} NO_SANITIZERS MAY_SKIP LABELS all-only TIMEOUT 3600)
 endforeach()

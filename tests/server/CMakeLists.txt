@@ -4,7 +4,7 @@ set(server LIBS sb_test_server)
 foreach(test commands/tst_restore gitops/tst_gitops_rollout identity/login/tst_auth_routes notifications/tst_notifications)
     sb_add_test(${test} ${server} LABELS long)
 endforeach()
-foreach(test execution/tst_fetch_racers requests/tst_request_racers requests/tst_stop_racers)
+foreach(test execution/tst_fetch_races requests/tst_request_races requests/tst_stop_races)
     sb_add_test(${test} ${server} TIMEOUT 900)
 endforeach()
 foreach(test execution/tst_job_claim kms/tst_pkcs11_kms maintenance/tst_sweepers platform/http/tst_http_load platform/http/tst_http_server
@@ -47,7 +47,7 @@ get_test_property(tst_audit_export_size ENVIRONMENT environment)
 set_tests_properties(tst_audit_export_million PROPERTIES LABELS all-only TIMEOUT 3600
     ENVIRONMENT "${environment};QTEST_FUNCTION_TIMEOUT=3600000;SB_TEST_EXPORT_ROWS=1000000")
 # 64 threads, 1,000 rounds.
-foreach(test tst_request_racers tst_fetch_racers)
+foreach(test tst_request_races tst_fetch_races)
     add_test(NAME ${test}_1000 COMMAND ${SB_TESTS_DIR}/${test})
     get_test_property(${test} ENVIRONMENT environment)
     set_tests_properties(${test}_1000 PROPERTIES LABELS all-only TIMEOUT 1800

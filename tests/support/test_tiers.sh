@@ -51,7 +51,7 @@ add_sample guard 'core;full;shared'
 add_sample slowish 'full;server;server/audit'
 add_sample lengthy 'full;long;cli'
 add_sample fuzz_http 'all-only;fuzz'
-all_only=(tst_racers_1000 test_rolling_upgrade test_image test_trial test_released_packages test_bundle test_equal_bytes test_debian13
+all_only=(tst_racers_1000 test_rolling_upgrade test_image test_trial test_released_packages test_bundle test_reproducible_build test_debian13
     test_debian_testing test_macos test_windows test_windows_new)
 for name in "${all_only[@]}"; do
     add_sample "$name" all-only
@@ -180,7 +180,7 @@ change tests/web/tst_page.cpp
 check "--all ports" 0 release:{test_debian13,test_debian_testing}
 check "--all code" 0 {release,asan}:{plain,guard,slowish,lengthy} tsan:plain release:{tst_racers_1000,test_windows_new}
 change shared/core/text.cpp
-check "--all ports" 0 release:{test_released_packages,test_bundle,test_equal_bytes,test_debian13,test_debian_testing,test_macos,test_windows}
+check "--all ports" 0 release:{test_released_packages,test_bundle,test_reproducible_build,test_debian13,test_debian_testing,test_macos,test_windows}
 
 echo "a note counts only for a clean tree and all tests of the stage"
 change server/main.cpp

@@ -1,4 +1,4 @@
-// The life of a delete and of its restore. tst_delete_meetings.cpp has the other features.
+// The life of a delete and of its restore. tst_delete_interactions.cpp has the other features.
 #include "tests/server/requests/submit/deleting_broker.h"
 
 #include <QTest>

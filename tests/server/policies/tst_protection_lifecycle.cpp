@@ -56,7 +56,7 @@ void forgetRecords(const Shop &shop)
                  checkedReply.body.constData());                                                   \
     } while (false)
 
-class TestProtectionLife : public QObject
+class TestProtectionLifecycle : public QObject
 {
     Q_OBJECT
 
@@ -348,5 +348,5 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestProtectionLife)
-#include "tst_protection_life.moc"
+QTEST_GUILESS_MAIN(TestProtectionLifecycle)
+#include "tst_protection_lifecycle.moc"

@@ -21,7 +21,7 @@ RacingCall voteOn(const QString &id, const QString &who = approver)
 
 } // namespace
 
-class TestSetRacers : public QObject
+class TestSetRaces : public QObject
 {
     Q_OBJECT
 
@@ -131,5 +131,5 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestSetRacers)
-#include "tst_set_racers.moc"
+QTEST_GUILESS_MAIN(TestSetRaces)
+#include "tst_set_races.moc"

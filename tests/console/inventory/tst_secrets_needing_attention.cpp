@@ -51,7 +51,7 @@ test::PlayedVault overdueShopIn(ConsoleFixture &fixture)
 
 } // namespace
 
-class TestSecretWork : public QObject
+class TestSecretsNeedingAttention : public QObject
 {
     Q_OBJECT
 
@@ -230,5 +230,5 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(TestSecretWork)
-#include "tst_secret_work.moc"
+QTEST_MAIN(TestSecretsNeedingAttention)
+#include "tst_secrets_needing_attention.moc"

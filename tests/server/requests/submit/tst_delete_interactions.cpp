@@ -40,7 +40,7 @@ QString knownStateOfA(DeletingBroker &broker)
 
 } // namespace
 
-class TestDeleteMeetings : public QObject
+class TestDeleteInteractions : public QObject
 {
     Q_OBJECT
 
@@ -581,5 +581,5 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestDeleteMeetings)
-#include "tst_delete_meetings.moc"
+QTEST_GUILESS_MAIN(TestDeleteInteractions)
+#include "tst_delete_interactions.moc"

@@ -44,7 +44,7 @@ void multiply(RequestFixture &fixture, const QUuid &request)
 
 } // namespace
 
-class TestRequestRacers : public QObject
+class TestRequestRaces : public QObject
 {
     Q_OBJECT
 
@@ -56,7 +56,7 @@ private Q_SLOTS:
     void racingEmergenciesVotesAndReviewsTakeEffectOnce();
 };
 
-void TestRequestRacers::exactlyOneConcurrentRevealSucceeds()
+void TestRequestRaces::exactlyOneConcurrentRevealSucceeds()
 {
     RequestFixture fixture;
     const QUuid dora = fixture.addUser(u"Dora"_s, {u"developer"_s});
@@ -91,7 +91,7 @@ void TestRequestRacers::exactlyOneConcurrentRevealSucceeds()
 }
 
 /// Half of the racers repeat one call, the other half another one.
-void TestRequestRacers::concurrentRevealsSucceedForOnlyOneIdempotencyKey()
+void TestRequestRaces::concurrentRevealsSucceedForOnlyOneIdempotencyKey()
 {
     RequestFixture fixture;
     const QUuid dora = fixture.addUser(u"Dora"_s, {u"developer"_s});
@@ -123,7 +123,7 @@ void TestRequestRacers::concurrentRevealsSucceedForOnlyOneIdempotencyKey()
              rounds);
 }
 
-void TestRequestRacers::concurrentVotesApproveRequestExactlyOnce()
+void TestRequestRaces::concurrentVotesApproveRequestExactlyOnce()
 {
     RequestFixture fixture;
     fixture.setWorkflow("min_approvers = 2");
@@ -160,7 +160,7 @@ void TestRequestRacers::concurrentVotesApproveRequestExactlyOnce()
 }
 
 /// Most voters are in the first group only, so their votes must not be enough.
-void TestRequestRacers::concurrentVotesCompleteGroupQuorumExactlyOnce()
+void TestRequestRaces::concurrentVotesCompleteGroupQuorumExactlyOnce()
 {
     RequestFixture fixture;
     const QByteArray security =
@@ -206,7 +206,7 @@ void TestRequestRacers::concurrentVotesCompleteGroupQuorumExactlyOnce()
         used);
 }
 
-void TestRequestRacers::racingEmergenciesVotesAndReviewsTakeEffectOnce()
+void TestRequestRaces::racingEmergenciesVotesAndReviewsTakeEffectOnce()
 {
     RequestFixture fixture;
     const services::RequestEmergency emergency(fixture.unitOfWork, fixture.query);
@@ -242,5 +242,5 @@ void TestRequestRacers::racingEmergenciesVotesAndReviewsTakeEffectOnce()
     QCOMPARE(fixture.count("access_requests WHERE is_emergency"), reviewed.load());
 }
 
-QTEST_GUILESS_MAIN(TestRequestRacers)
-#include "tst_request_racers.moc"
+QTEST_GUILESS_MAIN(TestRequestRaces)
+#include "tst_request_races.moc"

@@ -35,7 +35,7 @@ void confirmEmptyValues(ConsoleFixture &fixture, bool isIntended)
 
 } // namespace
 
-class TestCarefulDialogs : public QObject
+class TestLossConfirmations : public QObject
 {
     Q_OBJECT
 
@@ -134,5 +134,5 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(TestCarefulDialogs)
-#include "tst_careful_dialogs.moc"
+QTEST_MAIN(TestLossConfirmations)
+#include "tst_loss_confirmations.moc"

@@ -15,7 +15,7 @@ using test::JobFixture;
 using test::race;
 using test::rounds;
 
-class TestStopRacers : public QObject
+class TestStopRaces : public QObject
 {
     Q_OBJECT
 
@@ -24,7 +24,7 @@ private Q_SLOTS:
     void exactlyOneOfConcurrentStopAndRevealSucceeds();
 };
 
-void TestStopRacers::exactlyOneOfConcurrentStopAndFetchSucceeds()
+void TestStopRaces::exactlyOneOfConcurrentStopAndFetchSucceeds()
 {
     // On a busy machine, a usual lease could end during the rounds, and free its job again.
     JobFixture fixture(services::JobLimits{.leaseSeconds = 900});
@@ -69,7 +69,7 @@ void TestStopRacers::exactlyOneOfConcurrentStopAndFetchSucceeds()
     QCOMPARE(fixture.count("sync_jobs WHERE status = 'expired'"), stopped.load());
 }
 
-void TestStopRacers::exactlyOneOfConcurrentStopAndRevealSucceeds()
+void TestStopRaces::exactlyOneOfConcurrentStopAndRevealSucceeds()
 {
     JobFixture fixture;
     std::vector<QUuid> requests;
@@ -104,5 +104,5 @@ void TestStopRacers::exactlyOneOfConcurrentStopAndRevealSucceeds()
              0);
 }
 
-QTEST_GUILESS_MAIN(TestStopRacers)
-#include "tst_stop_racers.moc"
+QTEST_GUILESS_MAIN(TestStopRaces)
+#include "tst_stop_races.moc"

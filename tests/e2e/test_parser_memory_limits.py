@@ -66,7 +66,7 @@ def measure(command, environment, last_words):
         return output, os.wait4(process.pid, 0)[2].ru_maxrss * 1024
 
 
-class SmallFiles(ProgramTest):
+class ParserMemoryLimits(ProgramTest):
     def setUp(self):
         super().setUp()
         # It refuses every connection.

@@ -21,7 +21,7 @@ constexpr int rounds = 5;
 
 } // namespace
 
-class TestEditRacers : public QObject
+class TestEditRaces : public QObject
 {
     Q_OBJECT
 
@@ -64,7 +64,7 @@ private:
     std::unique_ptr<BrokerFixture> m_fixture;
 };
 
-void TestEditRacers::onlyOneConcurrentEditWinsPerRevision()
+void TestEditRaces::onlyOneConcurrentEditWinsPerRevision()
 {
     EditedCollection workflows(*m_fixture, u"/api/v1/workflows"_s);
     const QJsonObject made = workflows.create({{u"name"_s, u"x"_s}});
@@ -79,7 +79,7 @@ void TestEditRacers::onlyOneConcurrentEditWinsPerRevision()
     QCOMPARE(m_fixture->count("audit_events WHERE action = 'workflow.update'"), rounds);
 }
 
-void TestEditRacers::concurrentCreatesYieldOneDefaultWorkflow()
+void TestEditRaces::concurrentCreatesYieldOneDefaultWorkflow()
 {
     m_fixture->sql("UPDATE workflow_definitions SET is_default = false");
     std::vector<test::Call> calls;
@@ -90,7 +90,7 @@ void TestEditRacers::concurrentCreatesYieldOneDefaultWorkflow()
     QCOMPARE(m_fixture->count("workflow_definitions WHERE is_default"), 1);
 }
 
-void TestEditRacers::onlyOneConcurrentCreateWinsPerName()
+void TestEditRaces::onlyOneConcurrentCreateWinsPerName()
 {
     const QString workflow = m_fixture->value("SELECT id FROM workflow_definitions");
     for (const QString &path :
@@ -103,7 +103,7 @@ void TestEditRacers::onlyOneConcurrentCreateWinsPerName()
     }
 }
 
-void TestEditRacers::onlyOneEnvironmentWinsContestedTarget()
+void TestEditRaces::onlyOneEnvironmentWinsContestedTarget()
 {
     const QString project = EditedCollection(*m_fixture, u"/api/v1/projects"_s)
                                 .create({{u"name"_s, u"shop"_s}})
@@ -123,7 +123,7 @@ void TestEditRacers::onlyOneEnvironmentWinsContestedTarget()
 }
 
 /// A workflow cannot be deleted while a new policy starts to use it.
-void TestEditRacers::workflowDeleteAndPolicyCreateCannotBothSucceed()
+void TestEditRaces::workflowDeleteAndPolicyCreateCannotBothSucceed()
 {
     EditedCollection workflows(*m_fixture, u"/api/v1/workflows"_s);
     for (int round = 0; round < rounds; ++round) {
@@ -140,5 +140,5 @@ void TestEditRacers::workflowDeleteAndPolicyCreateCannotBothSucceed()
     }
 }
 
-QTEST_GUILESS_MAIN(TestEditRacers)
-#include "tst_edit_racers.moc"
+QTEST_GUILESS_MAIN(TestEditRaces)
+#include "tst_edit_races.moc"

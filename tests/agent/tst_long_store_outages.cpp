@@ -44,7 +44,7 @@ std::future<QString> listingOf(Provider &provider)
 
 } // namespace
 
-class TestLongFaults : public QObject
+class TestLongStoreOutages : public QObject
 {
     Q_OBJECT
 
@@ -130,5 +130,5 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestLongFaults)
-#include "tst_long_faults.moc"
+QTEST_GUILESS_MAIN(TestLongStoreOutages)
+#include "tst_long_store_outages.moc"

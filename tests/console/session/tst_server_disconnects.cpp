@@ -14,7 +14,7 @@
 using namespace Qt::StringLiterals;
 using namespace sb;
 
-class TestLeavingServers : public QObject
+class TestServerDisconnects : public QObject
 {
     Q_OBJECT
 
@@ -58,5 +58,5 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(TestLeavingServers)
-#include "tst_leaving_servers.moc"
+QTEST_MAIN(TestServerDisconnects)
+#include "tst_server_disconnects.moc"

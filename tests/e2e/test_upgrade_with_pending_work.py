@@ -33,7 +33,7 @@ class SmtpHandler(socketserver.StreamRequestHandler):
             self.wfile.write(b"221 bye\r\n" if line.startswith(b"QUIT") else b"250 ok\r\n")
 
 
-class WaitingWork(DatabaseTest):
+class UpgradeWithPendingWork(DatabaseTest):
     def restore(self, name):
         """Loads a dump, as if it had just been made."""
         self.sql(released_file(name))

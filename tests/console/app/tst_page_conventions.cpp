@@ -12,7 +12,7 @@ using namespace sb;
 using console::TablePage;
 using test::ConsoleFixture;
 
-class TestPageHabits : public QObject
+class TestPageConventions : public QObject
 {
     Q_OBJECT
 
@@ -104,5 +104,5 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(TestPageHabits)
-#include "tst_page_habits.moc"
+QTEST_MAIN(TestPageConventions)
+#include "tst_page_conventions.moc"

@@ -25,7 +25,7 @@ def in_seconds(seconds):
     return (datetime.datetime.now(datetime.timezone.utc) + datetime.timedelta(seconds=seconds)).strftime("%Y-%m-%dT%H:%M:%SZ")
 
 
-class Life:
+class SecretLifecycle:
     """The tests. A class for a store adds `start_store`, which returns the agent's settings, and `put`, `values` and `delete`."""
 
     name = "day"
@@ -162,7 +162,7 @@ class Life:
         self.assertEqual(self.details(request["secret_id"])["state"], "present")
 
 
-class BusyLife(Life):
+class BusyLife(SecretLifecycle):
     """Adds the test that takes longest."""
 
     def test_changes_during_discovery_are_not_flagged_as_outside_changes(self):
@@ -198,7 +198,7 @@ class BusyLife(Life):
         self.assertEqual(self.changed_outside(f"{self.shop}busy"), [changes[0][0]])
 
 
-class InFiles(Life, unittest.TestCase):
+class InFiles(SecretLifecycle, unittest.TestCase):
     provider = "file"
     name = ""
 

@@ -21,7 +21,7 @@ CARL, ANA = "developer", "approver"
 REPLIES = {"passphrase": "", "[y/N]": "y", "Value for PASSWORD": "the-new-one", "Repeat": "the-new-one"}
 
 
-class LockedLife(unittest.TestCase):
+class LockedSecretsManual(unittest.TestCase):
     def setUp(self):
         place = tempfile.TemporaryDirectory(prefix="locked-")
         self.addCleanup(place.cleanup)

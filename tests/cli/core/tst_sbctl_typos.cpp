@@ -304,7 +304,7 @@ std::vector<Habit> habitsOf(Kind kind)
 
 } // namespace
 
-class TestSbctlHabits : public QObject
+class TestSbctlTypos : public QObject
 {
     Q_OBJECT
 
@@ -617,5 +617,5 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestSbctlHabits)
-#include "tst_sbctl_habits.moc"
+QTEST_GUILESS_MAIN(TestSbctlTypos)
+#include "tst_sbctl_typos.moc"

@@ -12,7 +12,7 @@ using test::BrokerFixture;
 using test::PostgresFixture;
 using test::Reply;
 
-class TestDatabaseAway : public QObject
+class TestDatabaseRestart : public QObject
 {
     Q_OBJECT
 
@@ -27,12 +27,12 @@ private:
     static void waitUntilReady(BrokerFixture &fixture);
 };
 
-void TestDatabaseAway::waitUntilReady(BrokerFixture &fixture)
+void TestDatabaseRestart::waitUntilReady(BrokerFixture &fixture)
 {
     QVERIFY(test::waitUntil([&] { return fixture.get(u"/readyz"_s, {}).status == 200; }));
 }
 
-void TestDatabaseAway::serverRecoversAfterDatabaseRestart()
+void TestDatabaseRestart::serverRecoversAfterDatabaseRestart()
 {
     BrokerFixture fixture(test::withPeriodicWork);
     const auto agent = fixture.mintAgent();
@@ -81,7 +81,7 @@ void TestDatabaseAway::serverRecoversAfterDatabaseRestart()
     QCOMPARE(fixture.asAgent(agent, "POST", u"/jobs/claim"_s).status, 200);
 }
 
-void TestDatabaseAway::serverRecoversAfterDatabaseCrash()
+void TestDatabaseRestart::serverRecoversAfterDatabaseCrash()
 {
     BrokerFixture fixture(test::withPeriodicWork);
     const QString request = fixture.submitPatch();
@@ -93,7 +93,7 @@ void TestDatabaseAway::serverRecoversAfterDatabaseCrash()
 }
 
 /// A failover or an administrator ends connections like this. Few calls fail.
-void TestDatabaseAway::serverReconnectsAfterConnectionsAreTerminated()
+void TestDatabaseRestart::serverReconnectsAfterConnectionsAreTerminated()
 {
     BrokerFixture fixture(test::withPeriodicWork);
     const QString request = fixture.submitPatch();
@@ -116,5 +116,5 @@ void TestDatabaseAway::serverReconnectsAfterConnectionsAreTerminated()
     QVERIFY2(refused <= 20, qPrintable(QString::number(refused)));
 }
 
-QTEST_GUILESS_MAIN(TestDatabaseAway)
-#include "tst_database_away.moc"
+QTEST_GUILESS_MAIN(TestDatabaseRestart)
+#include "tst_database_restart.moc"

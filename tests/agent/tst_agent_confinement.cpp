@@ -10,7 +10,7 @@ using namespace Qt::StringLiterals;
 using namespace sb;
 using namespace sb::agent;
 
-class TestOtherPlaces : public QObject
+class TestAgentConfinement : public QObject
 {
     Q_OBJECT
 
@@ -86,5 +86,5 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestOtherPlaces)
-#include "tst_other_places.moc"
+QTEST_GUILESS_MAIN(TestAgentConfinement)
+#include "tst_agent_confinement.moc"

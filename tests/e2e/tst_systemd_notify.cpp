@@ -18,7 +18,7 @@ using test::NotifyInbox;
 using test::PostgresFixture;
 using test::ServeProcess;
 
-class TestServiceNotices : public QObject
+class TestSystemdNotify : public QObject
 {
     Q_OBJECT
 
@@ -116,5 +116,5 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestServiceNotices)
-#include "tst_service_notices.moc"
+QTEST_GUILESS_MAIN(TestSystemdNotify)
+#include "tst_systemd_notify.moc"

@@ -103,7 +103,7 @@ class Installation(DatabaseTest):
                    start_new_session=True)
 
 
-class ScriptPromise(unittest.TestCase):
+class ScriptCompatibility(unittest.TestCase):
     maxDiff = None
 
     def test_every_released_command_is_covered(self):

@@ -15,7 +15,7 @@ using test::quoted;
 using test::race;
 using test::rounds;
 
-class TestFetchRacers : public QObject
+class TestFetchRaces : public QObject
 {
     Q_OBJECT
 
@@ -23,7 +23,7 @@ private Q_SLOTS:
     void exactlyOneConcurrentFetchSucceeds();
 };
 
-void TestFetchRacers::exactlyOneConcurrentFetchSucceeds()
+void TestFetchRaces::exactlyOneConcurrentFetchSucceeds()
 {
     JobFixture fixture;
     const QUuid agent = fixture.mint();
@@ -66,5 +66,5 @@ void TestFetchRacers::exactlyOneConcurrentFetchSucceeds()
     QCOMPARE(fixture.count("secret_wraps WHERE consumed_by_agent = " + quoted(agent)), rounds);
 }
 
-QTEST_GUILESS_MAIN(TestFetchRacers)
-#include "tst_fetch_racers.moc"
+QTEST_GUILESS_MAIN(TestFetchRaces)
+#include "tst_fetch_races.moc"

@@ -59,7 +59,7 @@ void useStore(AgentFixture &fixture, FaultyStore &store, int jobsAtOnce)
 
 } // namespace
 
-class TestAgentEffects : public QObject
+class TestAgentExactlyOnce : public QObject
 {
     Q_OBJECT
 
@@ -319,5 +319,5 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestAgentEffects)
-#include "tst_agent_effects.moc"
+QTEST_GUILESS_MAIN(TestAgentExactlyOnce)
+#include "tst_agent_exactly_once.moc"

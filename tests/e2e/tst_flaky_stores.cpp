@@ -76,7 +76,7 @@ unsigned seedOfThisRun()
 
 } // namespace
 
-class TestMoodyStores : public QObject
+class TestFlakyStores : public QObject
 {
     Q_OBJECT
 
@@ -237,7 +237,7 @@ private:
 };
 
 // Defined after the class, because moc stops reading at the first raw string.
-std::unique_ptr<AgentProcess> TestMoodyStores::startAgent(std::map<QString, QString> variables,
+std::unique_ptr<AgentProcess> TestFlakyStores::startAgent(std::map<QString, QString> variables,
                                                           const QStringList &providers)
 {
     const QByteArray body =
@@ -261,7 +261,7 @@ std::unique_ptr<AgentProcess> TestMoodyStores::startAgent(std::map<QString, QStr
     return std::make_unique<AgentProcess>(variables);
 }
 
-Asked TestMoodyStores::ask(const QString &ref, bool isOfVault)
+Asked TestFlakyStores::ask(const QString &ref, bool isOfVault)
 {
     const QByteArray body = R"({"target_provider_type":")" +
                             QByteArray(isOfVault ? "vault" : "file") +
@@ -273,5 +273,5 @@ Asked TestMoodyStores::ask(const QString &ref, bool isOfVault)
     return {.id = made.object().value("id"_L1).toString(), .ref = ref, .isOfVault = isOfVault};
 }
 
-QTEST_GUILESS_MAIN(TestMoodyStores)
-#include "tst_moody_stores.moc"
+QTEST_GUILESS_MAIN(TestFlakyStores)
+#include "tst_flaky_stores.moc"

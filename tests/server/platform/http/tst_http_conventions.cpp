@@ -23,7 +23,7 @@ QByteArray textOf(const QJsonObject &object)
 
 } // namespace
 
-class TestHttpManners : public QObject
+class TestHttpConventions : public QObject
 {
     Q_OBJECT
 
@@ -53,14 +53,14 @@ private:
     std::unique_ptr<BrokerFixture> m_fixture;
 };
 
-void TestHttpManners::initTestCase()
+void TestHttpConventions::initTestCase()
 {
     m_fixture = std::make_unique<BrokerFixture>(
         [](config::ServerConfig &config) { config.gitops.enabled = true; });
 }
 
 /// Creates an object as `admin`. Aborts the test if the server does not return the object's id.
-Reply TestHttpManners::created(const QString &path, const QByteArray &body)
+Reply TestHttpConventions::created(const QString &path, const QByteArray &body)
 {
     Reply made = m_fixture->post(path, u"admin"_s, body);
     const QString id = made.object().value("id"_L1).toString();
@@ -69,7 +69,7 @@ Reply TestHttpManners::created(const QString &path, const QByteArray &body)
     return made;
 }
 
-void TestHttpManners::bearerSchemeIsCaseInsensitive()
+void TestHttpConventions::bearerSchemeIsCaseInsensitive()
 {
     const QByteArray token = m_fixture->tokenOf(u"developer"_s);
     const auto statusWith = [&](const QByteArray &value) {
@@ -82,7 +82,7 @@ void TestHttpManners::bearerSchemeIsCaseInsensitive()
         QCOMPARE(statusWith(wrong), 401);
 }
 
-void TestHttpManners::aRefusedTokenIsReportedAsInvalid()
+void TestHttpConventions::aRefusedTokenIsReportedAsInvalid()
 {
     const auto challenge = [&](const QString &path, const client::HttpHeaders &headers) {
         const Reply reply = m_fixture->call("GET", path, {}, {}, headers);
@@ -100,7 +100,7 @@ void TestHttpManners::aRefusedTokenIsReportedAsInvalid()
 
 /// A proxy applies its access rules to the path as sent. The server therefore redirects to the
 /// normalized path, so that the proxy checks that, too.
-void TestHttpManners::doubleSlashesAreRedirectedBehindProxy()
+void TestHttpConventions::doubleSlashesAreRedirectedBehindProxy()
 {
     QCOMPARE(m_fixture->get(u"/api//v1/users/me"_s, u"developer"_s).status, 200);
     const Reply proxied = m_fixture->call("GET", u"//api/v1//users?limit=5&cursor="_s, u"admin"_s,
@@ -116,7 +116,7 @@ void TestHttpManners::doubleSlashesAreRedirectedBehindProxy()
 }
 
 /// Some proxies add no header. SB_TLS_TERMINATED declares them.
-void TestHttpManners::tlsTerminatedSettingEnablesProxyRedirects()
+void TestHttpConventions::tlsTerminatedSettingEnablesProxyRedirects()
 {
     m_fixture.reset();
     {
@@ -128,7 +128,7 @@ void TestHttpManners::tlsTerminatedSettingEnablesProxyRedirects()
     initTestCase();
 }
 
-void TestHttpManners::unchangedResourcesAreNotSentAgain()
+void TestHttpConventions::unchangedResourcesAreNotSentAgain()
 {
     const QString project =
         created(u"/api/v1/projects"_s, R"({"name":"known"})").object().value("id"_L1).toString();
@@ -160,7 +160,7 @@ void TestHttpManners::unchangedResourcesAreNotSentAgain()
     }
 }
 
-void TestHttpManners::ifMatchAcceptsWeakEtagFromCompressingProxy()
+void TestHttpConventions::ifMatchAcceptsWeakEtagFromCompressingProxy()
 {
     const Reply made = created(u"/api/v1/workflows"_s, R"({"name":"compressed"})");
     const QString path = QString::fromLatin1(made.header("location"));
@@ -173,7 +173,7 @@ void TestHttpManners::ifMatchAcceptsWeakEtagFromCompressingProxy()
     QCOMPARE(late.status, 412);
 }
 
-void TestHttpManners::jsonBodyIsAcceptedWithWrongContentType()
+void TestHttpConventions::jsonBodyIsAcceptedWithWrongContentType()
 {
     for (const QByteArray &type :
          {"application/json"_ba, "application/x-www-form-urlencoded"_ba, "text/plain"_ba}) {
@@ -183,7 +183,7 @@ void TestHttpManners::jsonBodyIsAcceptedWithWrongContentType()
     }
 }
 
-void TestHttpManners::nonJsonBodyErrorExplainsCause()
+void TestHttpConventions::nonJsonBodyErrorExplainsCause()
 {
     const auto refusal = [&](const QByteArray &body, const client::HttpHeaders &headers) {
         return m_fixture->call("POST", u"/api/v1/requests"_s, u"developer"_s, body, headers);
@@ -204,7 +204,7 @@ void TestHttpManners::nonJsonBodyErrorExplainsCause()
     QCOMPARE(slip.status, 400);
 }
 
-void TestHttpManners::createReturnsLocationHeader()
+void TestHttpConventions::createReturnsLocationHeader()
 {
     const std::vector<std::pair<QString, QByteArray>> things{
         {u"/api/v1/users"_s, R"({"email":"placed@example.org"})"},
@@ -233,7 +233,7 @@ void TestHttpManners::createReturnsLocationHeader()
 }
 
 /// Many clients send `null` for an absent value.
-void TestHttpManners::nullMeansAbsent()
+void TestHttpConventions::nullMeansAbsent()
 {
     const Reply made = m_fixture->post(
         u"/api/v1/requests"_s, u"developer"_s,
@@ -261,7 +261,7 @@ void TestHttpManners::nullMeansAbsent()
              422);
 }
 
-void TestHttpManners::responseBodyIsAcceptedAsRequestBody()
+void TestHttpConventions::responseBodyIsAcceptedAsRequestBody()
 {
     const Reply project = created(u"/api/v1/projects"_s, R"({"name":"back"})");
     const QString id = project.object().value("id"_L1).toString();
@@ -296,7 +296,7 @@ void TestHttpManners::responseBodyIsAcceptedAsRequestBody()
     QVERIFY(copied.object().value("id"_L1) != copy.value("id"_L1));
 }
 
-void TestHttpManners::usersAndAgentsCanBeFetchedIndividually()
+void TestHttpConventions::usersAndAgentsCanBeFetchedIndividually()
 {
     const QString approver = m_fixture->idOf(u"approver"_s).toString(QUuid::WithoutBraces);
     const Reply one = m_fixture->get(u"/api/v1/users/"_s + approver, u"admin"_s);
@@ -321,5 +321,5 @@ void TestHttpManners::usersAndAgentsCanBeFetchedIndividually()
     QCOMPARE(m_fixture->get(u"/api/v1/users/"_s + approver, u"approver"_s).status, 403);
 }
 
-QTEST_GUILESS_MAIN(TestHttpManners)
-#include "tst_http_manners.moc"
+QTEST_GUILESS_MAIN(TestHttpConventions)
+#include "tst_http_conventions.moc"

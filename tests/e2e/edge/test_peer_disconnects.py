@@ -1,6 +1,6 @@
 """A peer ends the connection of sbctl, the agent or the server. Each reports an error, and none crashes or hangs.
 
-tst_leaving_servers does the same with the console.
+tst_server_disconnects does the same with the console.
 """
 
 import concurrent.futures
@@ -15,7 +15,7 @@ from released_server import NEW
 from watched_server import WatchedServerTest
 
 
-class LeavingPeers(WatchedServerTest):
+class PeerDisconnects(WatchedServerTest):
     def setUp(self):
         super().setUp()
         self.certificate, self.key = make_certificate(self.folder)

@@ -29,7 +29,7 @@ def request(line, headers, body=b""):
     return (f"{line} HTTP/1.1\r\nHost: test\r\n" + "".join(f"{name}: {value}\r\n" for name, value in headers.items()) + "\r\n").encode() + body
 
 
-class LeavingClients(WatchedServerTest):
+class ClientDisconnects(WatchedServerTest):
     def setUp(self):
         super().setUp()
         self.install(NEW, ["admin"])

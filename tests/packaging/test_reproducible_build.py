@@ -21,7 +21,7 @@ def differences(directory, one, other):
     return run("diff", "--recursive", "--brief", "one", "other", cwd=directory, check=False) or "only the archives differ"
 
 
-class EqualBytes(unittest.TestCase):
+class ReproducibleBuild(unittest.TestCase):
     def test_two_builds_produce_identical_packages(self):
         # As in scripts/package.
         os.umask(0o022)
