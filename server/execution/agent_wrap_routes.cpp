@@ -116,7 +116,7 @@ void addAgentWrapRoutes(Routes &routes, const services::WrapExchange &exchange)
         return Response::json(json.take(), 201);
     });
 
-    // Consumes the wrap, except for HEAD.
+    // GET consumes the wrap. HEAD only checks that it could be fetched.
     routes.get(paths::agentWrap, agentWork, [&](const Request &request) -> Response {
         const QUuid wrapId = orRefuse(request.pathUuid(u"wrap_id"));
         const auto claimId = orRefuse(claimIdOf(request));

@@ -46,7 +46,8 @@ QByteArray claimJson(const api::Job &job)
     return json.take();
 }
 
-/// The names of keys are as the store has them. Too many of them count as none.
+/// Parses the optional secret state in `member`. Key names are kept exactly as they appear in the
+/// store. A list of more than `maxReportedKeys` keys is treated as if none had been reported.
 std::optional<domain::SecretState> stateAt(ObjectReader &outer, QStringView member)
 {
     const auto object = outer.object(member);

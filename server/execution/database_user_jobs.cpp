@@ -36,7 +36,7 @@ Result<MaybeAudited<bool>> recordNewUser(Transaction &tx, const api::Job &job,
     if (lease.username.isEmpty() || lease.seconds < 1)
         return failure(ErrorCode::InvalidField,
                        u"A read must report “username”, and at least 1 in “seconds”."_s);
-    // No job could be routed to the lease otherwise.
+    // Without a store, the job that later revokes the lease couldn't be routed to an agent.
     if (!job.storeId)
         return failure(ErrorCode::WrongState,
                        u"An agent must report its stores before it creates database users."_s);
@@ -65,7 +65,7 @@ Result<MaybeAudited<bool>> recordNewUser(Transaction &tx, const api::Job &job,
              .seconds = lease.seconds,
              .leadSeconds = domain::removalLeadSeconds(lease.seconds, otherUsers)});
     storage::jobs::markUsed(tx, job.id);
-    // The values of an earlier claim belong to another user.
+    // Discard any values from an earlier claim, since they belong to a different database user.
     for (const QString &key : api::databaseUserKeys())
         (void)storage::wraps::supersede(tx, requestId, key);
     return MaybeAudited<bool>{
@@ -148,7 +148,7 @@ JobOutcome withDatabaseUserChecked(Transaction &tx, const api::Job &job, const J
 std::vector<AuditEvent> endRemoval(Transaction &tx, const api::Job &job, const JobOutcome &outcome)
 {
     const QUuid id = userToRemoveIn(job);
-    // A job that has returned to the queue no longer has the time of its claim.
+    // A requeued job has lost its claim time, so fall back to its creation time.
     const auto user = storage::database_users::lockForRemoval(
         tx, id, job.claimId, job.claimedAt.value_or(job.createdAt));
     if (!user)
@@ -166,7 +166,8 @@ std::vector<AuditEvent> endRemoval(Transaction &tx, const api::Job &job, const J
             tx, id,
             {.error = outcome.error,
              .retrySeconds = domain::removalRetrySeconds(user->failures + 1, user->isConfirmed)});
-        // The job's own events record every attempt. The request only shows new causes.
+        // The job's own events already record every attempt, so only add an event to the request if
+        // the cause is new.
         if (user->isConfirmed || (user->failures > 0 && outcome.error == user->error))
             return {};
         return unconfirmed(outcome.error);

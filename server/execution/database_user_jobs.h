@@ -9,23 +9,25 @@ namespace sb::services {
 /// True for a read that creates a temporary database user.
 [[nodiscard]] bool isDatabaseUserRead(const api::Job &job);
 
-/// Adds the user's name and duration to the payload of such a read, which has just been claimed.
+/// Adds the database user's name and lifetime to the payload of a job that was just claimed. Does
+/// nothing unless the job is a read that creates a database user.
 void addDatabaseUserToPayload(storage::Transaction &tx, api::Job &job);
 
 /// Returns whether this claim has already recorded this lease.
 [[nodiscard]] bool isLeaseRecorded(storage::Transaction &tx, const api::Job &job,
                                    const QUuid &claimId, const QString &leaseId);
-/// Records the user that the live claim of a read has created, or the lease that the live claim of
-/// a removal has found. Has the errors of JobQueue::recordDatabaseUser.
+/// Records the user that a read has created, or the lease that a removal has found. The job's claim
+/// must be live. See JobQueue::recordDatabaseUser for the errors.
 [[nodiscard]] core::Result<MaybeAudited<bool>>
 recordLease(storage::Transaction &tx, const api::Job &job, const ReportedLease &lease);
 
-/// Returns WrongState if a read tries to post a value of a user that the server couldn't remove.
-/// `claimId` is the one that the agent has sent.
+/// Returns WrongState if a read posts a database user's values before it has recorded that user,
+/// because the server would be unable to remove the user. `claimId` is the ID that the agent sent.
 [[nodiscard]] core::Result<void> checkUserIsRecorded(storage::Transaction &tx, const api::Job &job,
                                                      const std::optional<QUuid> &claimId);
 
-/// Turns a success into a failure unless the read has recorded a user and posted both values.
+/// Returns `outcome`, but turns the success of a database user read into a failure unless the read
+/// has recorded a user and posted both values.
 [[nodiscard]] JobOutcome withDatabaseUserChecked(storage::Transaction &tx, const api::Job &job,
                                                  const JobOutcome &outcome);
 

@@ -15,10 +15,11 @@ class IdleAgents
 public:
     using Clock = std::chrono::steady_clock;
 
-    /// An agent that asks again within this time waits at least as long.
+    /// An agent that polls again within this interval is delayed by at least this long.
     static constexpr std::chrono::milliseconds soon{1'000};
-    /// Time between two responses. It applies across all agents, because in a long queue no agent
-    /// appears to ask again soon. It also keeps the agents from coming back all at once.
+    /// Minimum time between two responses, across all agents. The per-agent delay isn't enough,
+    /// because once the queue of responses is long, no agent appears to poll again soon. The
+    /// spacing also keeps the agents from coming back all at once.
     static constexpr std::chrono::milliseconds spacing{5};
     static constexpr std::chrono::milliseconds maxPause{5'000};
 

@@ -30,8 +30,8 @@ public:
     /// scope or payload.
     [[nodiscard]] core::Result<api::Job> enqueue(const domain::CallContext &call,
                                                  const DiscoverJob &job) const;
-    /// Queues a discovery of the target, unless one is queued, running or was created within
-    /// `recent`. Returns whether it queued a job.
+    /// Queues a discovery of the target, unless one is already queued or running, or was created
+    /// within the last `recent`. Returns whether it queued a job.
     [[nodiscard]] core::Result<bool> enqueueScheduled(const domain::CallContext &call,
                                                       const domain::DiscoverTarget &target,
                                                       std::chrono::milliseconds recent) const;
@@ -42,7 +42,7 @@ public:
                                                             const domain::PageRequest &page) const;
 
 private:
-    /// Sets the secret and the requester of jobs whose access request the caller may see.
+    /// Fills in the secret and the requester of each job whose access request the caller may see.
     void addSubjects(storage::Transaction &tx, const domain::CallContext &call,
                      std::vector<api::Job> &jobs) const;
 

@@ -33,12 +33,13 @@ using storage::Transaction;
 
 namespace {
 
-/// Attempts of one call. An attempt fails when another agent claims a patch of the same secret at
-/// the same time.
+/// How often one call tries to claim a job. A try fails if another agent claims a patch of the same
+/// secret at the same time.
 constexpr int claimTries = 3;
 constexpr int recoveryBatch = 100;
 
-/// Returns the ID of the access request, if the job has one.
+/// Returns the ID of the job's access request, or the job's own correlation ID if it has no
+/// request.
 QUuid correlationOf(const api::Job &job)
 {
     return job.requestId.value_or(job.correlationId);
@@ -73,8 +74,8 @@ bool isOfVault(const api::JobPayload &payload)
     return payload.providerType == "vault"_L1;
 }
 
-/// Agents of version 0.2.0 do not say whether the secret exists. Those for Vault also have versions
-/// of deleted secrets.
+/// Infers `exists` from the version for 0.2.0 agents, which don't report it. In Vault, deleted
+/// secrets have versions too, so a version there leaves `exists` unset.
 storage::WriteRecord withExistence(const api::Job &job, storage::WriteRecord record)
 {
     if (!record.exists && (record.version.isEmpty() || !isOfVault(payloadOf(job))))
@@ -82,8 +83,9 @@ storage::WriteRecord withExistence(const api::Job &job, storage::WriteRecord rec
     return record;
 }
 
-/// Returns the outcome as the server keeps it. A delete has succeeded only if the agent has then
-/// seen no secret, and a restore only if it has seen the deleted version.
+/// Returns the sanitized outcome that the server stores. A delete only counts as successful if the
+/// agent then saw that the secret was gone, and a restore only if it then saw the version that had
+/// been deleted.
 JobOutcome believedOutcome(const api::Job &job, JobOutcome outcome)
 {
     for (QString *text :
@@ -105,7 +107,8 @@ JobOutcome believedOutcome(const api::Job &job, JobOutcome outcome)
     return outcome;
 }
 
-/// Older agents tell only the versions of a patch. In Vault, the version 0 is no secret.
+/// Builds the job's report. Older agents only send the versions for a patch, so the secret's states
+/// are derived from those. In Vault, version 0 means that the secret doesn't exist.
 JobReport reportOf(const api::Job &job, const api::JobPayload &payload, const JobOutcome &outcome)
 {
     JobReport report{.hasSucceeded = outcome.succeeded,
@@ -133,7 +136,8 @@ std::optional<api::KeyChanges> keyResultsOf(const api::Job &job, const api::JobP
         payload.toRestore)
         return std::nullopt;
     const QStringList keys = payload.keys.value_or(QStringList());
-    // Such a patch sets one value, even if a read finds other keys before or after it.
+    // The secret is treated as a single value here, even if a read before or after the patch finds
+    // other keys.
     if (api::isOfWholeSecret(payload.providerType, payload.providerConfig, keys) ||
         (isPatch && (before->form == "text"_L1 || before->form == "binary"_L1))) {
         const QStringList only{api::keyOfPlainSecret.toString()};
@@ -144,7 +148,8 @@ std::optional<api::KeyChanges> keyResultsOf(const api::Job &job, const api::JobP
                                isPatch ? outcome.secret->keys : std::nullopt);
 }
 
-/// An agent must not tell them of a locked secret. If one does, the server does not keep them.
+/// Stores which keys a successful patch left unchanged. Agents must not report this for a locked
+/// secret, and if one does, the list is ignored.
 void keepUnchangedKeys(Transaction &tx, const api::Job &job, const api::JobPayload &payload,
                        const JobOutcome &outcome)
 {
@@ -153,8 +158,9 @@ void keepUnchangedKeys(Transaction &tx, const api::Job &job, const api::JobPaylo
         storage::known_values::addUnchangedKeys(tx, job.requestId.value(), *outcome.unchangedKeys);
 }
 
-/// An undo may overwrite the newer values of which it has warned from its submission on. Its
-/// approvers may not have seen what was written or found after that.
+/// Sets `keep_newer` on an undo if a newer write has happened or been detected since it was
+/// submitted. An undo may overwrite the newer values that it warned about from the start, but its
+/// approvers may not have seen later ones.
 void protectLaterChanges(Transaction &tx, api::Job &job)
 {
     if (job.requestId && job.payload.contains("undo"_L1) &&
@@ -162,8 +168,8 @@ void protectLaterChanges(Transaction &tx, api::Job &job)
         job.payload.insert("keep_newer"_L1, true);
 }
 
-/// Nobody waits for an automatic job. Its lost claim has an action of its own, which no alert
-/// counts.
+/// Returns the audit action for a lost claim. Nobody is waiting for an automatic job, so those use
+/// a separate action that no alert counts.
 QString lostClaimAction(const api::Job &job, const QString &action)
 {
     return job.isAutomatic ? u"discovery.lapse"_s : action;
@@ -176,7 +182,8 @@ core::Failure claimLost(const api::Job &job, const QString &action)
                     .message = u"This job is no longer assigned to this agent."_s});
 }
 
-/// Does not say that nothing was written, because an earlier claim may have written.
+/// Returns the failure reason for a job that predates a deletion of its secret. It avoids stating
+/// that nothing was written, because an earlier claim may have written.
 QString overtakenText(const api::Job &job)
 {
     if (job.payload.contains("restore"_L1))
@@ -211,8 +218,9 @@ AuditEvent transitionEventOf(const api::Job &job, RequestStatus to,
 
 } // namespace
 
-/// A claim reports stores like a heartbeat, and may come first. Requests that have waited for a
-/// store get it now, so that no later change passes them.
+/// Records the stores that a claim reports, since the claim may arrive before the first heartbeat.
+/// Requests that were waiting for a store are assigned to it right away, so that no later change
+/// can overtake them.
 Result<void> JobQueue::prepareClaim(const domain::CallContext &call,
                                     const ClaimFilter &filter) const
 {
@@ -228,7 +236,8 @@ Result<void> JobQueue::prepareClaim(const domain::CallContext &call,
         if (!taken)
             return failure(taken);
     }
-    // Pending requests get their store, too, or their voters would not be warned of this job.
+    // Assign a store to pending requests too. Otherwise, their voters wouldn't be warned about this
+    // job.
     if (state.hasRequestWithoutStore)
         placeWaitingRequests(m_unitOfWork, call);
     return {};
@@ -278,8 +287,9 @@ Result<std::optional<api::Job>> JobQueue::claim(const domain::CallContext &call,
     }
 }
 
-/// A request is locked before its job, so the transaction of the claim cannot do this. If the
-/// server dies in between, the claim lapses, and the next one ends here again.
+/// This needs its own transaction, because a request must be locked before its job and the claim
+/// has already locked the job. If the server dies in between, the claim lapses and the next claim
+/// ends up here again.
 Result<bool> JobQueue::failOvertaken(const domain::CallContext &call, const api::Job &claimed) const
 {
     return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<bool>> {
@@ -319,7 +329,8 @@ Result<Lease> JobQueue::renew(const domain::CallContext &call, const QUuid &jobI
 Result<void> JobQueue::recordWrite(const domain::CallContext &call, const QUuid &jobId,
                                    const QUuid &claimId, const storage::WriteRecord &record) const
 {
-    // A refusal is committed, with what it has shown about the secret.
+    // A refusal is returned as a value, so that the transaction commits along with what it revealed
+    // about the secret.
     const auto refusal = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<QString>> {
         const auto job = storage::jobs::find(tx, jobId);
         if (!job)
@@ -340,7 +351,8 @@ Result<void> JobQueue::recordWrite(const domain::CallContext &call, const QUuid 
         case storage::jobs::Recorded::Deleted: {
             std::vector<AuditEvent> events = takeLoss(tx, *job);
             events.insert(events.begin(), denied(u"secret_missing"_s));
-            // With the new keys alone, it would lack all others.
+            // Writing would recreate the secret with only the new keys, and all others would be
+            // missing.
             return Audited<QString>(u"The secret was deleted, so nothing was written. To recreate "
                                     u"it, request the change again."_s,
                                     std::move(events));
@@ -413,7 +425,8 @@ Result<void> JobQueue::complete(const domain::CallContext &call, const QUuid &jo
             if (!locked)
                 return notFound(u"job");
             const api::Job &job = *locked;
-            // The user of a claim that has returned to the queue is already being removed.
+            // Once the job is requeued, the database user from its earlier claim is already being
+            // removed, so it's too late to complete the job.
             if (job.status == JobStatus::Queued && isDatabaseUserRead(job))
                 return claimLost(job, u"job.complete"_s);
             const JobOutcome believed =
@@ -446,9 +459,9 @@ Result<void> JobQueue::complete(const domain::CallContext &call, const QUuid &jo
     return completed ? Result<void>() : Result<void>(failure(completed));
 }
 
-/// Returns what the request keeps of the job's result. A patch whose values were handed out has
-/// failed for certain only if the agent says that it wrote nothing, and no agent before it could
-/// have written without a record.
+/// Returns the parts of the job's result that are stored on the request. Once a patch's values have
+/// been handed out, a failure is only certain if the agent reports that it wrote nothing and no
+/// earlier agent could have made an unrecorded write.
 storage::TransitionFields JobQueue::endingOf(Transaction &tx, const api::Job &job,
                                              const JobOutcome &outcome) const
 {

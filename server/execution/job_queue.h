@@ -22,7 +22,7 @@ struct JobLimits
     int maxAttempts = 3;
     /// Limit for claims in which the agent neither fetched nor posted a value.
     int maxIdleClaims = 10;
-    /// Longest total duration of one claim, including all renewals.
+    /// Maximum total duration of one claim, including all renewals.
     int maxLeaseSeconds = 900;
 };
 
@@ -39,9 +39,9 @@ struct ClaimFilter
     QStringList exceptProviders = {};
     /// Providers whose patches the agent does not want.
     QStringList exceptPatchesOf = {};
-    /// The agent's stores. Unset: those of its last heartbeat, if it has any.
+    /// The agent's stores. If unset, the stores from its last heartbeat are used, if there are any.
     std::optional<QJsonArray> stores = {};
-    /// Words of docs/agent-protocol.md.
+    /// The abilities that the agent declares, as listed in docs/agent-protocol.md.
     QStringList abilities = {};
 };
 
@@ -50,34 +50,35 @@ struct JobReturn
 {
     /// The agent's description of a problem with the secret store.
     std::optional<QString> storeTrouble = {};
-    /// No write of this job has taken effect.
+    /// True if none of this job's writes took effect.
     bool wroteNothing = false;
 };
 
 struct JobOutcome
 {
     bool succeeded = false;
-    /// Error text of the agent. It is sanitised before it is stored.
+    /// The agent's error message. It is sanitized before it is stored.
     QString error = {};
-    /// Note of the agent about a successful job. It is sanitised too.
+    /// The agent's note about a successful job. Sanitized like `error`.
     QString note = {};
-    /// Versions of the secret before and after a patch. They are sanitised like the texts.
+    /// The secret's versions before and after a patch. Sanitized like `error`.
     QString versionBefore = {};
     QString versionAfter = {};
-    /// No write of this job has taken effect. A failed patch without this word may have been
-    /// written.
+    /// True if none of this job's writes took effect. Without this flag, a failed patch may still
+    /// have been written.
     bool wroteNothing = false;
-    /// The secret before the write of a patch, and when the job has ended.
+    /// The state of the secret before a patch was written, and at the end of the job.
     std::optional<domain::SecretState> secretBefore = {};
     std::optional<domain::SecretState> secret = {};
-    /// The keys to which a patch has given the value that they had. Only the report of known values
-    /// may use them.
+    /// The keys that a patch set to the value they already had. Only the known values report may
+    /// use this.
     std::optional<QStringList> unchangedKeys = {};
-    /// For a patch by an order, in base64. Only its requester can check it.
+    /// The base64 receipt for a patch with a signed order. Only the requester can verify it.
     QString receipt = {};
     /// Value of the X-Claim-Id header, if sent.
     std::optional<QUuid> claimId = {};
-    /// The server has turned a success into a failure, because the report does not prove it.
+    /// True if the server turned a reported success into a failure because the agent's report
+    /// doesn't prove it.
     bool isUnproven = false;
 };
 
@@ -85,7 +86,7 @@ struct JobOutcome
 struct ReportedLease
 {
     QString leaseId = {};
-    /// The rest is only for a user that the job has created.
+    /// This and the following members are only set if the job created the user.
     QString username = {};
     /// The lease expires within this time.
     qint64 seconds = 0;
@@ -103,7 +104,8 @@ public:
 
     /// Claims the oldest job that the calling agent may run and wants. Returns nullopt when no job
     /// is left. Extends the expiry of the request's values to the time that its workflow allows for
-    /// claimed jobs. A job from before a delete of its secret fails here, and no agent gets it.
+    /// claimed jobs. A job that predates a deletion of its secret is failed here instead of being
+    /// handed out.
     [[nodiscard]] core::Result<std::optional<api::Job>> claim(const domain::CallContext &call,
                                                               const ClaimFilter &filter = {}) const;
 
@@ -111,16 +113,17 @@ public:
     [[nodiscard]] core::Result<Lease> renew(const domain::CallContext &call, const QUuid &jobId,
                                             const QUuid &claimId) const;
 
-    /// Stores the version that the agent has read, before it writes. Later claims of the job get
-    /// it. Returns ClaimLost when the caller no longer holds the claim. It must not write then.
+    /// Records the version that the agent read, before the agent writes. Later claims of the job
+    /// receive this version. Returns ClaimLost if the caller no longer holds the claim, in which
+    /// case the agent must not write.
     [[nodiscard]] core::Result<void> recordWrite(const domain::CallContext &call,
                                                  const QUuid &jobId, const QUuid &claimId,
                                                  const storage::WriteRecord &record) const;
 
-    /// Records the database user that a read has created, or the lease that a revoke has found. A
-    /// recorded user is the server's to remove, so repeating that call succeeds even after the
-    /// claim has ended. Returns NotFound, ClaimLost, InvalidValue if the user would outlive its
-    /// access, and WrongState if the job can't have this user.
+    /// Records the database user that a read has created, or the lease that a revoke has found.
+    /// Once a user is recorded, the server is responsible for removing it, so repeating the call
+    /// succeeds even after the claim has ended. Returns NotFound, ClaimLost, InvalidValue if the
+    /// user would outlive its access, and WrongState if the job can't have this user.
     [[nodiscard]] core::Result<void> recordDatabaseUser(const domain::CallContext &call,
                                                         const QUuid &jobId, const QUuid &claimId,
                                                         const ReportedLease &lease) const;
@@ -151,11 +154,12 @@ private:
     [[nodiscard]] core::Result<void> prepareClaim(const domain::CallContext &call,
                                                   const ClaimFilter &filter) const;
 
-    /// Fails a job that the caller has just claimed.
+    /// Fails a job that the caller has just claimed, because its secret was or may have been
+    /// deleted since the request was created.
     [[nodiscard]] core::Result<bool> failOvertaken(const domain::CallContext &call,
                                                    const api::Job &claimed) const;
 
-    /// These four take a job that is locked with its request.
+    /// For the next four functions, the caller must have locked the job and its request.
     [[nodiscard]] core::Result<std::vector<AuditEvent>>
     end(storage::Transaction &tx, const api::Job &job, const JobOutcome &outcome) const;
     [[nodiscard]] storage::TransitionFields endingOf(storage::Transaction &tx, const api::Job &job,

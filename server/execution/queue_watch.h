@@ -1,5 +1,5 @@
-// Tells the claims that wait whether there may be work for their agent. One read of
-// the database serves all of them. Each would otherwise search the queue after every commit.
+// Lets long-polling claims check whether there may be work for their agent. A single database read
+// serves all of them. Otherwise, each one would search the queue after every commit.
 #pragma once
 
 #include "server/platform/transactions/unit_of_work.h"
@@ -21,8 +21,8 @@ public:
     /// Reports a commit on this server or another one. Safe from any thread and never blocks.
     void noteChange() { ++m_changes; }
 
-    /// Only the claim decides whether the agent gets a job. Safe from any thread. Throws
-    /// StorageError.
+    /// Returns whether a claim is worth trying. This is only a hint: the claim itself decides
+    /// whether the agent gets a job. Safe from any thread. Throws StorageError.
     [[nodiscard]] bool mayHaveWork(const QUuid &agentId);
 
 private:

@@ -18,7 +18,8 @@ void addDiscoverSchedule(Sweepers &sweepers, const services::JobAdmin &jobs,
     if (targets.empty())
         return;
     sweepers.add(u"discover-scheduler"_s, interval, [&jobs, targets, interval] {
-        // Runs start up to 10 % early. A target that any server queued within this time is skipped.
+        // A run can start up to 10% early, so this window is shorter than the interval. Targets
+        // that any server queued within the window are skipped.
         const auto recent = interval * 4 / 5;
         Swept swept;
         for (const domain::DiscoverTarget &target : targets) {

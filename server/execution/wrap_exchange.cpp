@@ -27,7 +27,7 @@ namespace {
 
 /// An issued data key can be used for this long.
 constexpr int dekValidSeconds = 600;
-/// Largest number of keys that an agent may post for a read without a key list.
+/// Maximum number of keys that an agent may post for a read without a key list.
 constexpr int maxKeysOfOpenRead = 1000;
 
 crypto::WrapBinding bindingOf(const domain::SecretWrap &wrap)
@@ -243,7 +243,7 @@ Result<SecretBytes> WrapExchange::openPosted(Transaction &tx, const QUuid &agent
     const auto key = m_kms.decryptDataKey(envelope.dekCiphertext, spending.kmsKeyId.isEmpty()
                                                                       ? m_kms.currentKeyId()
                                                                       : spending.kmsKeyId);
-    // This server issued the data key, so an error here is a problem of the KMS.
+    // This server issued the data key, so failing to decrypt it points to a KMS problem.
     const auto kmsFault = [](const core::Error &fault) {
         return failure(core::Error{
             .code = ErrorCode::Unavailable,

@@ -67,7 +67,7 @@ public:
                                                   const QUuid &wrapId,
                                                   const std::optional<QUuid> &claimId) const;
 
-    /// Returns the errors that `fetch` would return, without any change.
+    /// Returns the error that `fetch` would return, if any, without changing anything.
     [[nodiscard]] core::Result<void> probe(const domain::CallContext &call, const QUuid &wrapId,
                                            const std::optional<QUuid> &claimId) const;
 

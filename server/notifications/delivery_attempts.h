@@ -34,8 +34,8 @@ public:
     explicit DeliveryAttempts(Deliver deliver) : m_deliver(std::move(deliver)) {}
 
     void start(const QUuid &claimId, const domain::Notification &notification);
-    /// Returns the ended attempts in the order in which they ended. Waits up to `timeout` for the
-    /// first one.
+    /// Removes and returns the finished attempts, in the order in which they finished. Waits up to
+    /// `timeout` for the first one.
     [[nodiscard]] std::vector<DeliveryAttempt> takeEnded(std::chrono::milliseconds timeout);
 
     [[nodiscard]] int count() const { return static_cast<int>(m_running.size()); }

@@ -1,4 +1,4 @@
-// The mail that invites a colleague.
+// The email that invites a colleague.
 #pragma once
 
 #include "server/notifications/mail_client.h"

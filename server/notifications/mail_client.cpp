@@ -27,16 +27,16 @@ using Clock = std::chrono::steady_clock;
 constexpr qsizetype lineLength = 76;
 constexpr qsizetype maxReasonLength = 300;
 
-/// State of one mail, shared with the libcurl callbacks.
+/// The state of one email, shared with the libcurl callbacks.
 struct Upload
 {
-    /// Empty in a session that sends no mail.
+    /// The message. Empty if the session sends no email.
     QByteArray bytes = {};
     qsizetype sent = 0;
-    /// The server's decisive reply: a rejection at any step, or the reply to the complete mail.
+    /// The server's decisive reply: a rejection at any step, or its reply to the complete email.
     QByteArray verdict = {};
     Clock::time_point judgedAt = {};
-    /// Longest wait for the server to close the session after that reply.
+    /// How long to wait for the server to close the session after `verdict` has arrived.
     std::chrono::milliseconds farewell{0};
     std::stop_token stop = {};
 };
@@ -142,7 +142,8 @@ QByteArray headerField(const QByteArray &name, const QString &text)
 bool isAboutRecipient(const QByteArray &refusal)
 {
     static const QByteArrayList codes{"5.1.1", "5.1.2", "5.1.3", "5.1.6", "5.1.10", "5.2.1"};
-    // Exchange Online uses 5.4.1 for an unknown mailbox, and with other words for a refused relay.
+    // Exchange Online uses 5.4.1 for both an unknown mailbox and a refused relay, so the wording
+    // has to match too.
     return refusal.startsWith("550 5.4.1 Recipient address rejected") ||
            (refusal.startsWith('5') && codes.contains(refusal.mid(4).split(' ').first()));
 }
@@ -163,8 +164,8 @@ core::Failure errorTextOf(CURLcode code, const char *detail, const QByteArray &v
     std::replace_if(
         reason.begin(), reason.end(),
         [](QChar character) { return character.category() == QChar::Other_Control; }, u' ');
-    // Only a nonexistent mailbox is permanent. The operator can fix every other error, so the mail
-    // is retried.
+    // Only a nonexistent mailbox is a permanent error. The operator can fix all others, so the
+    // email is retried.
     const bool isForGood = QByteArrayView(detail).startsWith("RCPT") && isAboutRecipient(verdict);
     return failure(isForGood ? ErrorCode::InvalidValue : ErrorCode::Unavailable, reason);
 }
@@ -174,7 +175,7 @@ void boundTimes(CURL *curl, std::chrono::milliseconds connectTimeout,
 {
     curl_easy_setopt(curl, CURLOPT_CONNECTTIMEOUT_MS, static_cast<long>(connectTimeout.count()));
     curl_easy_setopt(curl, CURLOPT_TIMEOUT_MS, static_cast<long>(timeout.count()));
-    // libcurl's default is two minutes.
+    // Override libcurl's default of two minutes per reply.
     const auto maxReply = std::chrono::ceil<std::chrono::seconds>(timeout);
     curl_easy_setopt(curl, CURLOPT_SERVER_RESPONSE_TIMEOUT, static_cast<long>(maxReply.count()));
     // A reusable connection would be closed during cleanup, where no timeout limits the wait for
@@ -182,7 +183,7 @@ void boundTimes(CURL *curl, std::chrono::milliseconds connectTimeout,
     curl_easy_setopt(curl, CURLOPT_FORBID_REUSE, 1L);
 }
 
-/// Base64 has no hyphen and no underscore, so no part can contain this.
+/// The MIME boundary. Base64 has no hyphens or underscores, so it can't occur inside a part.
 const QByteArray boundary = "next_part";
 
 QByteArray partOf(const QByteArray &type, const QString &content)
@@ -198,7 +199,7 @@ QByteArray partOf(const QByteArray &type, const QString &content)
 
 QByteArray mailBytes(const Mail &mail, const QString &from, const QByteArray &date)
 {
-    // Mail programs show the last part that they can (RFC 2046 5.1.4).
+    // Mail clients show the last part that they can display (RFC 2046 5.1.4), so HTML comes last.
     return "Date: " + date + "\r\nFrom: Secret Broker <" + from.toLatin1() + ">\r\nTo: <" +
            mail.to.toLatin1() + ">\r\n" + headerField("Subject: ", mail.subject) +
            "\r\nMessage-ID: <" + mail.messageId.toLatin1() +
@@ -225,8 +226,9 @@ Result<void> MailClient::check() const
 
 Result<void> MailClient::talk(const Mail *mail, const std::stop_token &stop) const
 {
-    // libcurl tries only the method that it ranks highest. That would be Kerberos, which uses no
-    // password, or NTLM, which many domains refuse. The plain methods come first only within TLS.
+    // libcurl only tries the login method that it ranks highest. Left to itself, it would pick
+    // Kerberos, which uses no password, or NTLM, which many domains refuse. So we restrict the
+    // methods, and try the plaintext ones first if TLS is required.
     auto sent =
         m_settings.requireTls ? talkWith("AUTH=PLAIN;AUTH=LOGIN", mail, stop) : std::nullopt;
     if (!sent)
@@ -277,7 +279,8 @@ std::optional<Result<void>> MailClient::talkWith(const char *methods, const Mail
         curl_easy_setopt(curl, CURLOPT_READDATA, &upload);
         curl_easy_setopt(curl, CURLOPT_UPLOAD, 1L);
     } else {
-        // libcurl decodes a command like a URL, and would print the reply as a body.
+        // libcurl URL-decodes a custom command, so it must be encoded. NOBODY stops libcurl from
+        // printing the reply as a body.
         const QByteArray command = QByteArray("MAIL FROM:" + from).toPercentEncoding();
         curl_easy_setopt(curl, CURLOPT_CUSTOMREQUEST, command.constData());
         curl_easy_setopt(curl, CURLOPT_NOBODY, 1L);
@@ -288,7 +291,7 @@ std::optional<Result<void>> MailClient::talkWith(const char *methods, const Mail
     curl_easy_setopt(curl, CURLOPT_XFERINFODATA, &upload);
     curl_easy_setopt(curl, CURLOPT_NOPROGRESS, 0L);
     const CURLcode code = curl_easy_perform(curl);
-    // Once the server has accepted the mail, it counts as sent, even if the call was aborted.
+    // Once the server has accepted the email, it counts as sent, even if the call was aborted.
     if (code == CURLE_OK || upload.verdict.startsWith("250"))
         return Result<void>();
     if (code == CURLE_LOGIN_DENIED && upload.verdict.isEmpty())

@@ -1,4 +1,4 @@
-// Sends mail over SMTP to the operator's mail server (SB_SMTP_*).
+// Sends email over SMTP through the operator's mail server (SB_SMTP_*).
 #pragma once
 
 #include "shared/core/result.h"
@@ -16,22 +16,24 @@ namespace sb::notify {
 
 struct MailSettings
 {
-    /// `smtp://host:port` or `smtps://host:port`. A path is the name with which the client greets.
+    /// `smtp://host:port` or `smtps://host:port`. An optional path sets the name that the client
+    /// uses in its greeting.
     QUrl url = {};
     QString from = {};
     /// When empty, the client does not log in.
     QString username = {};
     core::SecretBytes password = {};
-    /// Requires STARTTLS for `smtp` URLs. When false, mail is sent unencrypted if the server offers
-    /// no TLS.
+    /// Requires STARTTLS for `smtp` URLs. When false, email is sent unencrypted if the server
+    /// offers no TLS.
     bool requireTls = true;
-    /// PEM certificates that replace the system's root certificates. Empty means the system's.
+    /// PEM certificates that replace the system's root certificates. If empty, the system's are
+    /// used.
     QByteArray caPem = {};
-    /// Limit for the connection, the greeting and the login, and again for the end of the session.
+    /// Timeout for connecting, greeting and logging in. It applies again to closing the session.
     std::chrono::milliseconds connectTimeout{20'000};
-    /// Limit for the whole delivery. A server may check a mail for minutes before it accepts it
-    /// (RFC 5321 4.5.3.2.6). A client that gives up earlier retries a mail that still arrives, and
-    /// so delivers it twice.
+    /// Timeout for the whole delivery. A server may check an email for minutes before accepting it
+    /// (RFC 5321 4.5.3.2.6). If the client gives up too early, it retries an email that still
+    /// arrives, so the recipient gets it twice.
     std::chrono::milliseconds timeout{300'000};
 };
 
@@ -42,7 +44,7 @@ struct Mail
     QString subject = {};
     /// Plain text. Its lines end with LF or CRLF.
     QString text = {};
-    /// The same as an HTML document.
+    /// The same content as `text`, as an HTML document.
     QString html = {};
     /// Without angle brackets. All attempts use the same ID, so that mail programs can drop
     /// duplicates.
@@ -60,14 +62,16 @@ public:
     /// does not exist. Returns Unavailable with the reason for errors that are temporary or that
     /// the operator can fix. Returns within seconds after `stop` is requested.
     [[nodiscard]] core::Result<void> send(const Mail &mail, const std::stop_token &stop = {}) const;
-    /// Connects, logs in and names the sender, but sends no mail. Returns Unavailable with the
-    /// reason if the server refuses one of these steps.
+    /// Connects, logs in and submits the sender address, but sends no email. Returns Unavailable
+    /// with the reason if the server refuses one of these steps.
     [[nodiscard]] core::Result<void> check() const;
 
 private:
-    /// Without a `mail`, the session ends after the sender.
+    /// Runs one SMTP session. If `mail` is null, the session ends after submitting the sender
+    /// address.
     [[nodiscard]] core::Result<void> talk(const Mail *mail, const std::stop_token &stop) const;
-    /// Returns nullopt if the server offers none of the `methods` for a login.
+    /// Runs the session with the given login `methods`. Returns nullopt if the server offers none
+    /// of them.
     [[nodiscard]] std::optional<core::Result<void>> talkWith(const char *methods, const Mail *mail,
                                                              const std::stop_token &stop) const;
 

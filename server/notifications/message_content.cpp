@@ -60,7 +60,7 @@ QString outcomeOfWrite(const NotifiedRequest &request)
     return request.outcome == domain::unknownOutcome ? u"Outcome unknown"_s : u"Failed"_s;
 }
 
-/// A request can have a hundred keys.
+/// Joins the key names, truncating the list because a request can have a hundred keys.
 QString keysText(const QStringList &keys)
 {
     constexpr qsizetype most = 20;
@@ -129,7 +129,8 @@ private:
         return m_quote(domain::shortName(m_notification.actorName, m_notification.actorEmail));
     }
 
-    /// Returns the secret, or e.g. `10 secrets in shop/staging`.
+    /// Returns the secret's name, or for several secrets a summary such as `10 secrets in
+    /// shop/staging`.
     [[nodiscard]] QString secrets() const
     {
         QSet<QString> places;
@@ -187,7 +188,8 @@ private:
                     .next = u"You can give emergency approval without waiting for votes."_s};
         if (m_notification.event == NotificationEvent::Waiting && !isOne())
             return {.headline = u"%1 requests are waiting for your decision"_s.arg(count())};
-        // The workflow names the address of a team. The server finds those of approvers.
+        // An address that the workflow lists explicitly is a team's. Any other address is one that
+        // the server resolved for an individual approver.
         const bool isPersonal =
             m_isMail && !m_first.snapshot.notificationChannels.contains(m_notification.channel);
         const QString approval = isPersonal ? u"your approval"_s : u"approval"_s;
@@ -231,7 +233,8 @@ private:
         const api::RequestSet &set = *m_first.set;
         if (set.counts.pending > 0)
             return domain::holdText(set);
-        // That text may contain a time, which the message has among its other facts.
+        // For a fully approved set, the progress text may contain a time that the message already
+        // lists among its facts, so leave it out.
         return set.counts.approved == set.size ? QString() : set.progressText;
     }
 
@@ -331,7 +334,8 @@ private:
         return warnings;
     }
 
-    /// Adds what must not get lost in a list, either.
+    /// Adds the facts that are important enough to show even when the request is only one entry in
+    /// a list.
     void addUnusual(const NotifiedRequest &request, std::vector<Line> &lines) const
     {
         if (!hasWarningsOnTop()) {
@@ -348,7 +352,7 @@ private:
         if (request.isPending() || request.status == api::RequestStatus::Approved)
             lines.push_back({u"Not before"_s, utcText(request.notBefore)});
         lines.push_back({u"Available until"_s, utcText(request.valuesExpireAt)});
-        // It can name keys.
+        // The note can contain key names, so only emails include it.
         if (m_isMail && m_notification.event == NotificationEvent::Executed && request.isPatch())
             lines.push_back({u"Note"_s, request.note});
     }
@@ -425,7 +429,7 @@ private:
         if (m_notification.event != NotificationEvent::Waiting && !isForRequester())
             lines.push_back(
                 {u"Requested by"_s, person(m_first.requesterName, m_first.requesterEmail)});
-        // The list may be cut, so what needs a closer look comes first.
+        // The list may be truncated, so put the requests that need closer attention first.
         std::vector<NotifiedRequest> listed = m_notification.requests;
         std::ranges::stable_partition(listed, [&](const NotifiedRequest &request) {
             return !domain::summaryOf(request, m_notification.at).isRoutine ||

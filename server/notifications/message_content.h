@@ -6,7 +6,7 @@
 
 namespace sb::notify {
 
-/// Gets each text that a user has chosen, and returns it as the format needs it.
+/// Called with each user-supplied string, to quote it as the output format requires.
 using Quoting = QString (*)(QString);
 
 struct MessageWarning
@@ -17,25 +17,26 @@ struct MessageWarning
 
 struct MessageContent
 {
-    /// Without a full stop.
+    /// Has no trailing period.
     QString headline = {};
-    /// Why the message needs the reader, or what is next.
+    /// What the reader is asked to do, or what happens next.
     QString next = {};
     bool isProduction = false;
     std::vector<Line> facts = {};
-    /// Warnings that a mail about one request shows above its link. Other messages have their
-    /// warnings among `facts`.
+    /// Warnings that an email about a single request shows above its link. Other messages list
+    /// their warnings in `facts`.
     std::vector<MessageWarning> warnings = {};
 };
 
-/// Only mails name keys and approvers. A chat has more readers.
+/// Only emails name keys and approvers, because a chat has a wider audience.
 enum class Medium { Mail, Chat };
 
 /// The notification must have a request.
 [[nodiscard]] MessageContent messageContentOf(const domain::Notification &notification,
                                               Medium medium, Quoting quote);
 
-/// Such a reader may see nothing else of the request.
+/// Returns whether the message goes to a colleague who was asked for a value. That reader may not
+/// be allowed to see anything else about the request.
 [[nodiscard]] bool isForSupplier(const domain::Notification &notification);
 
 } // namespace sb::notify

@@ -1,4 +1,4 @@
-// Parts of mails and chat messages that every kind of message uses.
+// Building blocks shared by all kinds of emails and chat messages.
 #pragma once
 
 #include "shared/core/timestamp.h"
@@ -22,24 +22,25 @@ struct Line
 /// Leaves out the lines without a value.
 [[nodiscard]] std::vector<Line> withValues(std::vector<Line> lines);
 [[nodiscard]] QString plainLines(const std::vector<Line> &lines);
-/// Readers are in any time zone.
+/// Formats the time in UTC, because readers can be in any time zone.
 [[nodiscard]] QString utcText(const std::optional<core::Timestamp> &time);
 
-/// Returns a document that loads nothing. `body` is HTML.
+/// Returns an HTML document that loads no external resources. `body` is HTML.
 [[nodiscard]] QString htmlMail(const QString &headline, bool isProduction, const QString &body);
-/// Mail programs drop style sheets, so each element has its own style.
+/// Renders the lines as a table. The styles are inline, because mail clients drop style sheets.
 [[nodiscard]] QString htmlTable(const std::vector<Line> &lines, const QString &styleOfValues);
-/// The value of the line is the address.
+/// Renders a link as a button. `link.title` is the label and `link.value` is the URL.
 [[nodiscard]] QString htmlButton(const Line &link);
-/// Returns an entry of a list. `link` may be empty.
+/// Returns the HTML for one list entry. `link` may be empty.
 [[nodiscard]] QString htmlEntry(const QString &title, const QString &details, const QString &link);
 
 [[nodiscard]] QString escapedForSlack(QString text);
-/// In code, Slack and Mattermost read no markup, emoji or mention. Slack cannot escape a backquote,
-/// so a similar character stands for it.
+/// Formats the name as inline code, in which Slack and Mattermost don't interpret markup, emoji or
+/// mentions. Slack can't escape a backtick, so a lookalike character replaces it.
 [[nodiscard]] QString asCode(QString name);
 
-/// Unlike a TextBlock or a FactSet, a TextRun has no Markdown. It still formats `{{DATE(…)}}`.
+/// Returns a TextRun, which unlike a TextBlock or a FactSet doesn't render Markdown. It would still
+/// expand `{{DATE(…)}}`, so double braces are broken up.
 [[nodiscard]] QJsonObject textRun(QString text, bool isBold);
 [[nodiscard]] QJsonObject textBlock(const QJsonArray &runs);
 [[nodiscard]] QJsonObject openUrlAction(const QString &title, const QString &link);

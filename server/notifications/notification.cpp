@@ -41,7 +41,7 @@ bool isOutdated(const Notification &notification, const NotifiedRequest &request
 {
     if (notification.channel.startsWith(u"webhook:"))
         return false;
-    // A failure is reported right away.
+    // Skip a successful write if a later message will cover it. Failures are reported right away.
     if (reportsWritesOfSet(notification.event, request))
         return request.status == RequestStatus::Executed && notification.isFollowedUp;
     const bool waits =

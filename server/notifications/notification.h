@@ -26,13 +26,14 @@ struct NotifiedRequest : AccessRequest
 
 struct Notification
 {
-    /// The same for all attempts.
+    /// Stays the same across delivery attempts.
     QUuid id = {};
     NotificationEvent event = NotificationEvent::Submitted;
     /// The channel in the workflow's format. `email:requester` and `email:approvers` are already
     /// replaced by a user's address.
     QString channel = {};
-    /// The host of the URL, or the mail server. One slow receiver delays only its own messages.
+    /// The URL's host, or the mail server. Deliveries are limited per receiver, so that a slow one
+    /// only delays its own messages.
     QString receiver = {};
     /// Includes the current attempt.
     int attempts = 0;
@@ -40,21 +41,23 @@ struct Notification
     core::Timestamp at = {};
     std::chrono::seconds age{0};
 
-    /// Several for a burst of one requester, and for a list of what waits for a person.
+    /// Has several IDs for a burst of requests from one requester, and for a list of the requests
+    /// that are waiting for a person.
     QList<QUuid> requestIds = {};
     /// The requests in `requestIds` that still have something to report.
     std::vector<NotifiedRequest> requests = {};
-    /// Number of further requests that wait for the person.
+    /// The number of additional requests that are waiting for the person but don't fit in the
+    /// message.
     qsizetype moreCount = 0;
-    /// For a message about the writes of a set: a later message to this channel will have its
-    /// result.
+    /// For a message about a set's writes: true if a later message to this channel will report the
+    /// set's result.
     bool isFollowedUp = false;
-    /// Whoever has caused the message, such as the author of a comment.
+    /// The user who triggered the message, such as the author of a comment.
     QString actorName = {};
     QString actorEmail = {};
-    /// For a list of what waits, this is whom it is for.
+    /// For a list of waiting requests, this is the recipient.
     std::optional<QUuid> actorId = {};
-    /// Set for a message about a watched environment. It has no requests then.
+    /// Set for a message about a watched environment, which has no requests.
     std::optional<WatchReport> report = {};
     /// Set for an invitation, which has no requests either.
     std::optional<InvitationMail> invitation = {};
@@ -65,23 +68,23 @@ struct Notification
     }
 };
 
-/// Most requests in one message.
+/// The maximum number of requests in one message.
 inline constexpr int maxRequestsPerMessage = 100;
 
 [[nodiscard]] bool asksForDecision(NotificationEvent event);
 /// Returns whether the message reports which secrets of a set of changes were written.
 [[nodiscard]] bool reportsWritesOfSet(NotificationEvent event, const api::AccessRequest &request);
-/// Returns the keys whose values the receiver of a mail has still to enter.
+/// Returns the keys whose values the email's recipient still has to enter.
 QStringList keysAskedOf(const Notification &notification, const NotifiedRequest &request);
 /// Returns whether the message would ask a person for something that is no longer needed, or is
 /// superseded by a later message. Webhooks get all events.
 bool isOutdated(const Notification &notification, const NotifiedRequest &request);
 
 /// Returns the delay before the next attempt after `attempts` failed ones. It doubles from 5 s up
-/// to one hour. `draw` (0 to 1) varies it by up to 20 %.
-/// `asked` is the receiver's Retry-After. It replaces the delay for the first attempts, and later
-/// is its minimum.
-/// Returns nullopt when the message would then be `maxAge` old or older: the server gives up.
+/// to one hour. `draw` (0 to 1) adds up to 20% of jitter.
+/// `asked` is the receiver's Retry-After. It replaces the delay for the first attempts, and acts as
+/// a minimum after that.
+/// Returns nullopt, which means giving up, if the message would have reached `maxAge` by then.
 std::optional<std::chrono::seconds> retryPause(int attempts, double draw, std::chrono::seconds age,
                                                std::chrono::seconds maxAge,
                                                std::chrono::seconds asked = {});

@@ -16,7 +16,8 @@ Q_LOGGING_CATEGORY(notificationsLog, "sb.notifications")
 /// from blocking the others.
 constexpr int maxAtOnce = 32;
 constexpr int maxPerReceiver = 4;
-/// Usually 6 s, which is enough for a script to send its next request.
+/// The pause that ends a burst, in sweep intervals. That's usually 6 s, which is enough for a
+/// script to send its next request.
 constexpr int intervalsOfBurstPause = 3;
 
 /// Start of each log line about an attempt. The channel is redacted, because a reader of the log
@@ -42,7 +43,8 @@ core::Result<void> deliverWithLink(const notify::Notifier &notifier,
                              QStringLiteral("its link or address was changed in the database"));
     invitation.link = core::toText(*link);
     auto outcome = notifier.deliver(notification, stop);
-    // A spam filter may quote the link in its refusal, which is stored and logged.
+    // A spam filter may quote the link in its rejection, which is stored and logged, so redact the
+    // link's secret.
     static const QRegularExpression secret(QStringLiteral("(#|%23)[\\w-]{8,}"));
     if (!outcome)
         outcome.error().message.replace(secret, QStringLiteral("#…"));
@@ -87,7 +89,7 @@ Swept NotificationDelivery::sweep()
 void NotificationDelivery::finish()
 {
     while (m_attempts.count() > 0) {
-        // A result that cannot be stored is logged there.
+        // `record` already logs any result that it can't store.
         for (DeliveryAttempt &attempt : m_attempts.takeEnded(m_interval))
             (void)record(attempt, attempt.outcome.get());
     }

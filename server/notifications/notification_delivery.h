@@ -30,7 +30,8 @@ public:
     [[nodiscard]] bool isShared() const override { return true; }
 
     [[nodiscard]] Swept sweep() override;
-    /// Records the running attempts. Those that `stop` has aborted are free for other servers then.
+    /// Waits for the running attempts and records their outcomes. Messages whose attempt `stop`
+    /// aborted are released to other servers.
     void finish() override;
 
 private:

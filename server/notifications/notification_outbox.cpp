@@ -18,12 +18,12 @@ using core::Result;
 using storage::Transaction;
 
 namespace {
-/// Longer than notify::MailSettings::timeout, which allows 5 min for a mail.
+/// The email lease must be longer than notify::MailSettings::timeout, which is 5 min.
 constexpr storage::DeliveryLease lease{.call = std::chrono::minutes(1),
                                        .mail = std::chrono::minutes(6)};
 
-/// The requests of the last message. A new request has a message for each approver, and these come
-/// up together.
+/// Caches the requests of the previous message. A new request produces one message per approver,
+/// and those messages come up together.
 struct LastOpened
 {
     QList<QUuid> ids = {};
@@ -44,7 +44,8 @@ void openRequests(Transaction &tx, const QList<QUuid> &ids, bool withQuorum, Las
     addSetStates(tx, requests);
 }
 
-/// The members of a set can have different workflows, and so different channels.
+/// Returns whether a later message about the set's writes will go to the same channel. That isn't a
+/// given, because the members of a set can have different workflows, and so different channels.
 bool isFollowedUp(Transaction &tx, const domain::Notification &message,
                   const QHash<QUuid, storage::OpenedRequest> &opened)
 {
@@ -64,7 +65,8 @@ void addRequests(Transaction &tx, domain::Notification &message, LastOpened &las
     }
     const QList<QUuid> ids = message.requestIds.mid(0, domain::maxRequestsPerMessage);
     message.moreCount = message.requestIds.size() - ids.size();
-    // The other messages are about a comment or an end, or go to an asked colleague.
+    // The other messages need no warnings. They report a comment or the end of a request, or go to
+    // a colleague who was asked for a value.
     const bool warns = domain::asksForDecision(message.event) ||
                        message.event == domain::NotificationEvent::Approved ||
                        message.event == domain::NotificationEvent::Emergency;
@@ -75,7 +77,7 @@ void addRequests(Transaction &tx, domain::Notification &message, LastOpened &las
                            ? storage::requests::findWithVotes(tx, {ids.begin(), ids.end()})
                            : QHash<QUuid, domain::AccessRequest>();
     for (const QUuid &id : ids) {
-        // A burst can name a request twice, or one that has been archived since.
+        // A burst can list a request twice, or list one that has since been archived.
         if (!found.contains(id))
             continue;
         storage::OpenedRequest opened = found.take(id);
@@ -141,7 +143,8 @@ std::vector<domain::Notification>
 NotificationOutbox::claimCurrent(Transaction &tx, const QUuid &claimId,
                                  const storage::DeliveryRoom &room) const
 {
-    // A claim has one message of each channel. Outdated ones must not hold up those behind them.
+    // Each claim takes one message per channel. If they were all outdated, claim again so that they
+    // don't hold up the messages behind them.
     while (true) {
         auto claimed = storage::deliveries::claimDue(tx, claimId, room, lease);
         LastOpened last;

@@ -18,19 +18,20 @@ struct ClaimedNotifications
 class NotificationOutbox
 {
 public:
-    /// Messages older than `maxAge` are discarded after a failed attempt.
+    /// A message older than `maxAge` is discarded after a failed attempt.
     NotificationOutbox(const UnitOfWork &unitOfWork, std::chrono::seconds maxAge)
         : m_unitOfWork(unitOfWork), m_maxAge(maxAge)
     {}
 
-    /// Queues the reminders of up to `limit` requests, and returns the number of these requests.
+    /// Queues reminders for up to `limit` requests, and returns how many requests it processed.
     int remindApprovers(const domain::CallContext &system, int limit) const;
-    /// Queues the lists of due secrets, and returns the number of their environments.
+    /// Queues the lists of due secrets, and returns the number of environments that got one.
     int notifyAboutDueSecrets(const domain::CallContext &system) const;
-    /// Queues the changes outside that one job has noticed. Returns false if no job is left.
+    /// Queues messages about the outside changes that one job detected. Returns false if no such
+    /// job is left.
     bool notifyAboutOutsideChanges(const domain::CallContext &system) const;
-    /// Claims due messages within the limits in `room`. A claim lasts 6 min for mails and 1 min for
-    /// others, so deliver them within that time.
+    /// Claims due messages within the limits in `room`. A claim lasts 6 min for emails and 1 min
+    /// for other messages, so deliver them within that time.
     [[nodiscard]] ClaimedNotifications claimDue(const domain::CallContext &system,
                                                 const storage::DeliveryRoom &room) const;
     void markDelivered(const domain::CallContext &system, const QUuid &claimId,
@@ -50,7 +51,8 @@ public:
                  const domain::Notification &notification) const;
 
 private:
-    /// Claims due messages, and gives each its requests. Finishes outdated ones unsent.
+    /// Claims due messages and loads their requests. Outdated messages are marked as finished
+    /// without being sent.
     [[nodiscard]] std::vector<domain::Notification>
     claimCurrent(storage::Transaction &tx, const QUuid &claimId,
                  const storage::DeliveryRoom &room) const;

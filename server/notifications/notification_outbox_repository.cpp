@@ -13,8 +13,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// SQL condition for a row `o`: it has not been tried, and can share a message with others of its
-/// requester.
+/// SQL condition for a row `o`: it hasn't been attempted yet, and can be merged into one message
+/// with other rows from the same requester.
 const QString joinsBursts = uR"(
     (o.attempts = 0 AND NOT starts_with(o.channel, 'webhook:')
      AND (o.event IN ('submitted', 'approved', 'rejected', 'executed', 'failed', 'expired', 'cancelled', 'expiring', 'reminded')
@@ -45,13 +45,14 @@ std::vector<domain::Notification> deliveries::claimDue(Transaction &tx, const QU
                                                        const DeliveryRoom &room,
                                                        const DeliveryLease &lease)
 {
-    // Finds each receiver with waiting messages by one step in the index. Reads no more rows per
-    // receiver than may be delivered. `turn_at` puts the requesters in turns (sb_take_turn). A
-    // message of a later version waits for a server that knows it.
+    // Finds each receiver with waiting messages in a single index step, and reads no more rows per
+    // receiver than may be delivered. `turn_at` makes requesters take turns (sb_take_turn). A
+    // message queued by a later version waits for a server that knows its event.
     //
-    // The first message of a burst waits until its requester pauses, but at most a minute. It then
-    // takes the others in, in the statement that claims it. So no crash loses or repeats one. A
-    // burst is about one set or none. The writes and failures of a set share a message.
+    // The first message of a burst waits until its requester pauses, but for at most a minute. The
+    // statement that claims it also merges the other messages into it, so a crash can't lose or
+    // repeat any. A burst covers either a single set or only requests outside sets. A set's writes
+    // and failures share one message.
     static const QString claim = uR"(
         WITH RECURSIVE waiting (receiver) AS (
             (SELECT receiver FROM notification_outbox WHERE finished_at IS NULL ORDER BY receiver LIMIT 1)

@@ -17,15 +17,15 @@ namespace sb::storage {
 struct DeliveryRoom
 {
     int overall = 0;
-    /// Limit per receiver. Deliveries in `running` count towards it.
+    /// The limit per receiver. Deliveries in `running` count towards it.
     int each = 0;
     QHash<QString, int> running = {};
     /// Channels with a delivery in progress, or whose receiver requested a pause.
     QStringList busyChannels = {};
-    /// Kinds of channels that this server cannot deliver to. For five minutes their messages are
-    /// left to other servers.
+    /// Kinds of channels that this server can't deliver to. Their messages are left to other
+    /// servers for the first five minutes.
     QStringList lackingKinds = {};
-    /// A burst has ended when its requester has caused no message for this time.
+    /// A burst ends once its requester hasn't triggered a message for this long.
     std::chrono::milliseconds burstPause{0};
 };
 
@@ -40,7 +40,7 @@ namespace deliveries {
 
 /// Claims due messages within `room` for the duration of `lease`, and counts the attempt. Other
 /// servers skip them. Messages with the fewest attempts come first, then the longest overdue.
-/// Claims one message per channel. Of its requests, it has only the IDs.
+/// Claims one message per channel. Only `requestIds` is filled in, not `requests`.
 [[nodiscard]] std::vector<domain::Notification> claimDue(Transaction &tx, const QUuid &claimId,
                                                          const DeliveryRoom &room,
                                                          const DeliveryLease &lease);
@@ -50,7 +50,8 @@ bool postpone(Transaction &tx, const QUuid &id, const QUuid &claimId, std::chron
               const QString &fault);
 bool giveUp(Transaction &tx, const QUuid &id, const QUuid &claimId, const QString &fault);
 
-/// The receiver accepts no more messages. Gives up the waiting ones and prevents new ones.
+/// Disables a channel whose receiver no longer accepts messages: gives up on its waiting messages
+/// and prevents new ones.
 void leaveOut(Transaction &tx, const QString &channel);
 
 } // namespace deliveries

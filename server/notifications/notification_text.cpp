@@ -29,8 +29,8 @@ QString asTyped(QString name)
     return name;
 }
 
-/// Keeps both ends, because they identify a secret better than its beginning alone:
-/// `team/…/db-password`.
+/// Shortens a long name in the middle, because both ends together identify a secret better than its
+/// beginning alone: `team/…/db-password`.
 QString shortened(QString name)
 {
     constexpr qsizetype maxLength = 60;
@@ -38,7 +38,7 @@ QString shortened(QString name)
         return name;
     qsizetype head = maxLength / 2;
     qsizetype tail = maxLength - head - 1;
-    // A surrogate pair stays whole.
+    // Don't split a surrogate pair.
     head -= name[head - 1].isHighSurrogate() ? 1 : 0;
     tail -= name[name.size() - tail].isLowSurrogate() ? 1 : 0;
     return name.replace(head, name.size() - head - tail, u'…');
@@ -57,13 +57,13 @@ bool isAboutOneSet(const Notification &notification)
            });
 }
 
-/// Returns the query of the page that has all requests of a burst as one batch, or an empty text if
-/// they must be decided one by one.
+/// Returns the query string for the page that shows all requests of a burst as one batch, or an
+/// empty string if they must be decided one by one.
 QString queryOfBatch(const Notification &notification)
 {
     const domain::NotifiedRequest &first = notification.requests.at(0);
     const auto isAlike = [&](api::AccessRequest request) {
-        // The page finds out what its reader may decide.
+        // Assume that the reader may decide. The page checks that itself.
         request.mayDecide = true;
         return api::whyNotTogether(first, request).isEmpty();
     };
@@ -75,18 +75,22 @@ QString queryOfBatch(const Notification &notification)
         QString::fromLatin1(QUrl::toPercentEncoding(first.environment.value())));
 }
 
-/// Returns the one link of a message with its label. Its value is empty if there is no such page.
+/// Returns the message's single link, with its label. The value is empty if there is no page to
+/// link to.
 Line linkOf(const Notification &notification, const OwnAddresses &own)
 {
     const QString start = own.pages.isEmpty() ? QString() : own.pages + u'/';
-    // A colleague may not see the request. The start page has what is asked of them.
+    // A colleague who is asked for a value may not be allowed to see the request, so link to the
+    // start page, which shows what they are asked for.
     if (isForSupplier(notification))
         return {u"Open Secret Broker"_s,
                 notification.event == NotificationEvent::ValueAsked ? start : QString()};
-    // The start page of a requester is the list of secrets, or what waits for their own vote.
+    // A requester's start page shows the list of secrets, or the requests awaiting their vote, so a
+    // link to their own requests has to select that view.
     const bool areOwn = !domain::asksForDecision(notification.event) &&
                         notification.goesTo(notification.requests.at(0).requesterEmail);
-    // Each member's page shows the whole set. The reader may not be allowed to see the first one.
+    // Every member's page shows the whole set, so link to a member from this message. The reader
+    // may not be allowed to see the set's first member.
     if (isAboutOneSet(notification))
         return {u"Open set"_s, api::requestUrl(own.pages, notification.requests.at(0).id)};
     if (notification.requests.size() > 1) {
@@ -96,7 +100,7 @@ Line linkOf(const Notification &notification, const OwnAddresses &own)
     return {u"Open request"_s, api::requestUrl(own.pages, notification.requests.at(0).id)};
 }
 
-/// Returns the command that takes the place of the link.
+/// Returns the sbctl command to show when there is no link.
 Line commandOf(const Notification &notification, const OwnAddresses &own)
 {
     if (!linkOf(notification, own).value.isEmpty() ||

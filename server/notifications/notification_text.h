@@ -1,5 +1,5 @@
-// Text of a notification for each kind of channel. It never contains a secret value, a
-// justification or a reason. Names that users chose stay text in every format.
+// The text of a notification for each kind of channel. It never contains a secret value, a
+// justification or a reason. User-supplied names are never interpreted as markup, in any format.
 #pragma once
 
 #include "server/notifications/notification.h"
@@ -22,16 +22,16 @@ struct OwnAddresses
 
 [[nodiscard]] QString mailTextOf(const domain::Notification &notification,
                                  const OwnAddresses &own = {});
-/// Returns a document that loads nothing.
+/// Returns an HTML document that loads no external resources.
 [[nodiscard]] QString mailHtmlOf(const domain::Notification &notification,
                                  const OwnAddresses &own = {});
 /// Returns `{type, timestamp, data}` (Standard Webhooks).
 [[nodiscard]] QByteArray webhookBodyOf(const domain::Notification &notification,
                                        const OwnAddresses &own = {});
-/// Returns `{text}` (Slack incoming webhooks), with names set as code.
+/// Returns `{text}` (Slack incoming webhooks), with names formatted as code.
 [[nodiscard]] QByteArray slackBodyOf(const domain::Notification &notification,
                                      const OwnAddresses &own = {});
-/// Returns a message with one Adaptive Card, as the workflows of Microsoft Teams take it.
+/// Returns a message with one Adaptive Card, in the format that Microsoft Teams workflows accept.
 [[nodiscard]] QByteArray teamsBodyOf(const domain::Notification &notification,
                                      const OwnAddresses &own = {});
 

@@ -48,8 +48,8 @@ int retryAfterOf(const outbound::HttpsResponse &response)
     return static_cast<int>(std::clamp<qint64>(seconds, 0, maxRetryAfter));
 }
 
-/// Returns Slack's word for an error, such as `channel_not_found`. Other bodies may come from a
-/// proxy, and may quote the URL.
+/// Returns the body if it is a Slack error code, such as `channel_not_found`. Any other body is
+/// dropped, because it may come from a proxy and quote the URL.
 QString slacksReasonIn(const QByteArray &body)
 {
     static const QRegularExpression word(uR"(\A[a-z]{1,20}(_[a-z]{1,20}){1,6}\z)"_s);
@@ -83,7 +83,8 @@ QByteArray textOf(const QUuid &id)
     return id.toByteArray(QUuid::WithoutBraces);
 }
 
-/// Strict relays want a full domain name. libcurl would greet with the machine's short one.
+/// Returns the host name for the SMTP greeting. Strict relays require a fully qualified name, and
+/// libcurl would use the machine's short name.
 QString mailHostOf(const MailSettings &mail, const OwnAddresses &own)
 {
     if (QString chosen = mail.url.path(QUrl::FullyEncoded).mid(1); !chosen.isEmpty())

@@ -1,4 +1,4 @@
-// Delivers one notification to its channel: a webhook, Slack, Teams or mail.
+// Delivers one notification to its channel: a webhook, Slack, Teams or email.
 #pragma once
 
 #include "server/notifications/mail_client.h"
@@ -19,14 +19,14 @@ struct NotifierSettings
     outbound::NetworkRules networks = {};
     /// Signs webhooks. When empty, no webhooks are sent.
     core::SecretBytes webhookSecret = {};
-    /// Second signature while receivers change to the new secret. Empty when no rotation is
-    /// running.
+    /// Adds a second signature while receivers switch to the new secret. Empty unless a rotation is
+    /// in progress.
     core::SecretBytes previousWebhookSecret = {};
     OwnAddresses addresses = {};
-    /// PEM certificates for all but mails that replace the system's root certificates. Empty
-    /// means the system's.
+    /// PEM certificates that replace the system's root certificates for everything but email. If
+    /// empty, the system's are used.
     QByteArray caPem = {};
-    /// When absent, no mail is sent.
+    /// When absent, no email is sent.
     std::optional<MailSettings> mail = {};
 };
 
@@ -35,14 +35,14 @@ class Notifier
 public:
     explicit Notifier(NotifierSettings settings);
 
-    /// Returns the kinds of channels (domain::ChannelKind) that lack their settings.
+    /// Returns the kinds of channels (domain::ChannelKind) that aren't configured.
     [[nodiscard]] QStringList lackingKinds() const;
 
-    /// Tests the mail server without sending a mail. Blocks for at most a minute.
+    /// Tests the mail server without sending an email. Blocks for at most a minute.
     [[nodiscard]] core::Result<void> checkMailServer() const;
 
-    /// Blocks for at most 20 s, or for the timeout of MailSettings when it sends a mail. Safe on
-    /// any thread.
+    /// Delivers the notification. Blocks for at most 20 s, or for MailSettings::timeout if it sends
+    /// an email. Safe on any thread.
     ///
     /// Returns InvalidValue when a retry cannot help: the channel is malformed, the mailbox does
     /// not exist, or Slack refuses the message. Returns NotFound when the receiver is gone.
@@ -69,7 +69,7 @@ private:
     core::SecretBytes m_previousWebhookSecret;
     OwnAddresses m_addresses;
     QByteArray m_caPem;
-    /// This server's name in EHLO and in the IDs of mails.
+    /// This server's name in EHLO and in message IDs.
     QString m_mailHost;
     std::unique_ptr<MailClient> m_mail;
 };

@@ -9,17 +9,18 @@ namespace sb::storage {
 using namespace Qt::StringLiterals;
 
 namespace {
-/// Whoever changes several rows holds this lock.
+/// The advisory lock to hold while changing several reminder rows.
 const QString remindersLock = u"(hashtextextended('secret-broker: reminders', 0))"_s;
 } // namespace
 
 int reminders::queueDue(Transaction &tx, int limit)
 {
-    // Two servers with different requests would each write to the same person.
+    // Only one server at a time. Otherwise, two servers that took different requests would both
+    // email the same person.
     static const QString takeTurn =
         u"SELECT pg_try_advisory_xact_lock"_s + remindersLock + u" AS has_turn"_s;
-    // A message gets its list when it is delivered. So one that has not left yet covers every
-    // request.
+    // A message's list is filled in at delivery, so a message that is still queued covers every
+    // request and the person doesn't need a second one.
     static const QString queue = uR"(
         WITH due AS (
             SELECT r.id, r.status = 'pending' AS is_pending,
@@ -58,7 +59,8 @@ QList<QUuid> reminders::takeList(Transaction &tx, const RequestViewer &person)
         SELECT id FROM waiting ORDER BY expires_at, id)"_s;
 
     tx.query(awaitTurn);
-    // The inbox also has the requests whose group of this person is complete.
+    // The inbox also contains requests for which this person's group already has enough approvals,
+    // so `listWaiting` filters it further.
     constexpr int maxInbox = 1'000'000;
     const auto found = searchRequests(tx, person, {.mayDecide = true}, {.limit = maxInbox});
     QStringList inbox;

@@ -11,13 +11,13 @@ namespace sb::storage {
 
 namespace reminders {
 
-/// Takes up to `limit` due rows, and queues one message for each person for whom one of their
-/// requests waits. Nobody gets one for a request that an earlier reminder has listed. A pending
-/// request is due again in a minute, for people who can decide it by then. Returns the number
-/// of rows.
+/// Takes up to `limit` due rows, and queues one message for each person that one of those requests
+/// is waiting for. A request doesn't trigger a reminder for anyone who already had it listed in an
+/// earlier one. A pending request becomes due again in a minute, to catch people who can decide it
+/// by then. Returns the number of rows.
 [[nodiscard]] int queueDue(Transaction &tx, int limit);
-/// Returns what waits for the person now, the first to expire first, and notes that they are
-/// reminded of it.
+/// Returns the requests that are currently waiting for the person, soonest to expire first, and
+/// records that the person was reminded of them.
 [[nodiscard]] QList<QUuid> takeList(Transaction &tx, const RequestViewer &person);
 
 } // namespace reminders

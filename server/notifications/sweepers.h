@@ -7,7 +7,8 @@ namespace sb::sweepers {
 
 void addApproverReminders(Sweepers &sweepers, const services::NotificationOutbox &outbox,
                           std::chrono::milliseconds interval);
-/// The look for due secrets reads all secrets. That for changes outside is cheap.
+/// The intervals are separate because checking for due secrets reads all secrets, while checking
+/// for outside changes is cheap.
 void addWatchMessages(Sweepers &sweepers, const services::NotificationOutbox &outbox,
                       std::chrono::milliseconds dueInterval,
                       std::chrono::milliseconds outsideInterval);

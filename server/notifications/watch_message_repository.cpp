@@ -5,16 +5,17 @@ namespace sb::storage {
 using namespace Qt::StringLiterals;
 
 namespace {
-/// Teams accepts 28 KB.
+/// The lists are limited because Teams only accepts messages of up to 28 KB.
 constexpr int maxWatchedSecrets = 20;
 constexpr int maxWatchGaps = 5;
 } // namespace
 
 int watch_messages::queueDueLists(Transaction &tx)
 {
-    // Urgency 3 is overdue or a gap, 2 within 7 days, 1 within 30. A gap has no date. A list that
-    // is cut keeps the news. Old and new are compared by grouping, because PostgreSQL cannot
-    // estimate these rows and might join each with each.
+    // Urgency is 3 for an overdue secret or a gap, 2 if due within 7 days, and 1 if due within 30.
+    // Gaps have no date. New items sort first, so that they survive truncation. Old and new items
+    // are compared by grouping, because PostgreSQL can't estimate these rows and might join every
+    // row with every other.
     static const QString queue = uR"(
         WITH watched AS (
             SELECT w.environment_id, w.notification_channels, w.told, w.told_at
@@ -60,10 +61,11 @@ int watch_messages::queueDueLists(Transaction &tx)
 
 bool watch_messages::queueOutsideChanges(Transaction &tx)
 {
-    // Two servers could each take a part of a job's changes.
+    // Only one server at a time. Otherwise, two servers could each take part of a job's changes.
     static const QString takeTurn =
         u"SELECT pg_try_advisory_xact_lock(hashtextextended('secret-broker: outside changes', 0)) AS has_turn"_s;
-    // A discovery reports in parts, so its message waits for its end. But its agent may be gone.
+    // A discovery reports its results in parts, so the message waits until the job has ended. It
+    // waits for at most an hour, in case the agent is gone.
     static const QString queue = uR"(
         WITH ended AS (
             SELECT c.job_id FROM outside_changes c WHERE NOT c.is_told GROUP BY c.job_id

@@ -1,5 +1,5 @@
-// Queues the messages about watched environments. One statement adds a message and notes that it is
-// told, so that neither a crash nor a second server loses or repeats it.
+// Queues the messages about watched environments. A single statement both adds a message and
+// records that it was queued, so that neither a crash nor a second server can lose or repeat it.
 #pragma once
 
 #include "server/platform/database/transaction.h"
@@ -12,8 +12,8 @@ namespace watch_messages {
 /// become more urgent, at most once a day. Repeats it weekly while a secret is overdue or a gap
 /// remains. Returns the number of these environments.
 [[nodiscard]] int queueDueLists(Transaction &tx);
-/// Queues the changes outside that one job has noticed, in one message for each environment. They
-/// can be many thousands. Returns false if no job is left.
+/// Queues one message per environment for the outside changes that one job detected. There can be
+/// many thousands of changes. Returns false if no such job is left.
 [[nodiscard]] bool queueOutsideChanges(Transaction &tx);
 
 } // namespace watch_messages

@@ -1,4 +1,4 @@
-// The content of a message about a watched environment. It names no key and no person.
+// The content of a message about a watched environment. It never names a key or a person.
 #pragma once
 
 #include "server/projects/watch_gap.h"
@@ -19,14 +19,16 @@ struct WatchedSecret
     QString clusterName = {};
     QString kvMount = {};
     QString secretRef = {};
-    /// `overdue`, `within_7_days` or `within_30_days`. For a change outside: `changed`, `appeared`
+    /// `overdue`, `within_7_days` or `within_30_days`. For an outside change: `changed`, `appeared`
     /// or `gone`.
     QString state = {};
-    /// When it is due, or when the change was noticed.
+    /// When the secret is due, or when the change was detected.
     core::Timestamp at = {};
-    /// Set if it is due by its age, and its value was written at this time or earlier.
+    /// Set if the secret is due because of its age, and its value is only known to have been
+    /// written at or before this time.
     std::optional<core::Timestamp> leastAgeSince = {};
-    /// It is not stored, because a store may be added before the message is sent.
+    /// Resolved at delivery rather than stored, because a store may be added before the message is
+    /// sent.
     QString secretName = {};
 
     static constexpr auto fields()
@@ -44,7 +46,7 @@ struct WatchedSecret
     }
 };
 
-/// The lists are cut. The counts include what they leave out.
+/// The lists may be truncated. The counts include the omitted entries.
 struct WatchReport
 {
     QUuid environmentId = {};
@@ -54,7 +56,7 @@ struct WatchReport
     std::vector<WatchedSecret> secrets = {};
     int secretCount = 0;
     int overdueCount = 0;
-    /// Due within 7 days, and not overdue.
+    /// The number of secrets that are due within 7 days but not overdue.
     int soonCount = 0;
     std::vector<WatchGap> gaps = {};
     int gapCount = 0;

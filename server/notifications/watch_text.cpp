@@ -18,7 +18,7 @@ using domain::WatchReport;
 
 namespace {
 
-/// A secret or a gap. Only `place` has names that users chose.
+/// A list entry for a secret or a gap. Only `place` contains user-supplied names.
 struct WatchEntry
 {
     QString place = {};

@@ -1,4 +1,5 @@
-// The texts of notification_text.h for a message about a watched environment.
+// The counterparts of the functions in notification_text.h, for a message about a watched
+// environment.
 #pragma once
 
 #include "server/notifications/notification_text.h"

@@ -26,7 +26,7 @@ namespace {
 const QString requesterName = u"coalesce(nullif(u.display_name, ''), u.email) AS requester_name"_s;
 const QString requesterColumns = requesterName + u", u.email AS requester_email"_s;
 
-/// CASE skips the functions for requests without timed access or undo.
+/// The CASE expressions skip the function calls for requests without timed access or an undo.
 const QString accessColumns = uR"(
     CASE WHEN r.access_seconds IS NOT NULL OR r.access_request_id IS NOT NULL
          THEN sb_us(sb_access_end(coalesce(r.access_request_id, r.id))) END AS access_ends_at,
@@ -34,7 +34,7 @@ const QString accessColumns = uR"(
          THEN sb_access_runs(coalesce(r.access_request_id, r.id)) END AS access_is_running,
     CASE WHEN r.undone_by_id IS NOT NULL THEN sb_undo(r.undone_by_id) END AS undo)"_s;
 
-/// For `requestFrom`.
+/// The columns that `requestFrom` reads.
 const QString requestColumns = columnsOf<api::AccessRequest>(u"r"_s) + u", "_s + requesterColumns +
                                u", r.policy_id, r.workflow_id, r.min_approvers, "_s +
                                accessColumns + u", "_s + emergencyColumn;
@@ -49,7 +49,7 @@ const QString laterStateColumns = uR"(
     CASE WHEN r.deletes_secret THEN (SELECT CASE WHEN s.status = 'present' THEN s.version END
                                      FROM secrets s WHERE s.id = (SELECT sb_secret_id(r.secret_id))) END AS live_version)"_s;
 
-/// For `storedRequestFrom`. The snapshot has the rules.
+/// The columns that `storedRequestFrom` reads. The rule's columns come with the snapshot.
 const QString allColumns = columnsOf<api::AccessRequest>(u"r"_s) + u", "_s + requesterColumns +
                            u", "_s + columnsOf<domain::Snapshot>(u"r"_s) +
                            u", r.decided_at, r.finished_at, "_s + accessColumns + u", "_s +
@@ -58,16 +58,17 @@ const QString allColumns = columnsOf<api::AccessRequest>(u"r"_s) + u", "_s + req
 const QString fromRequests = uR"(
     FROM access_requests r JOIN users u ON u.id = r.requester_id )"_s;
 
-/// For `requestWithStoreFrom`.
+/// The columns that `requestWithStoreFrom` reads.
 const QString columnsWithStore = allColumns + u", sb_store_names(r.store_id) AS store_names"_s;
 
 const QString selectRequest = u"SELECT "_s + columnsWithStore + fromRequests;
 
-/// SQL condition for the requests `r` of the parameter %1. The subquery hides their number from
-/// PostgreSQL, which would otherwise plan the statement anew for each short list.
+/// SQL condition: the ID of request `r` is in the array parameter %1. The subquery hides the
+/// array's length from PostgreSQL, which would otherwise replan the statement for each short list.
 const QString isAmongIds = u"r.id = ANY ((SELECT %1::uuid[])::uuid[])"_s;
 
-/// SQL condition: the request `r` isn't in a set of changes, which is locked as a whole.
+/// SQL condition: request `r` can be locked on its own, because it isn't in a set of changes. Those
+/// sets are locked as a whole.
 const QString isLockedAlone = u"(r.set_id IS NULL OR r.type = 'read')"_s;
 
 template <typename Request> Request requestFrom(const Row &row)
@@ -93,7 +94,7 @@ void setStoreNames(api::AccessRequest &request, QStringList names)
         request.unnamedStore = true;
 }
 
-/// Gives requests the names of their store and their secret, from secret_names::column.
+/// Fills in the store names and the secret name of requests, using secret_names::column.
 class RequestNames
 {
 public:
@@ -115,7 +116,7 @@ private:
     api::SecretNames m_names;
 };
 
-/// Adds what `quorumColumn` says about a request with several groups.
+/// Sets the quorum of a request with several groups from `quorumColumn`.
 void addQuorum(const Row &row, api::AccessRequest &request)
 {
     if (auto quorum = quorumFrom(row, request.isPending()))
@@ -146,7 +147,7 @@ std::optional<domain::AccessRequest> requestWithStoreFrom(const std::optional<Ro
     return row ? std::optional(requestWithStoreFrom(*row)) : std::nullopt;
 }
 
-/// Oldest vote first.
+/// SQL column: the request's votes, oldest first.
 const QString votesColumn = uR"(
     to_json(ARRAY(
         SELECT json_build_object('id', a.id, 'approver_id', a.approver_id, 'decision', a.decision, 'comment', a.comment,
@@ -188,8 +189,8 @@ void addRolloutFailure(const Row &row, api::AccessRequest &request)
 const QString projectNameOfRequest =
     u"(SELECT p.name FROM projects p WHERE p.id = r.project_id) AS project_name"_s;
 
-/// Returns a statement without its condition. One subquery has all that `r` lacks, because each
-/// join hands on every column of `r`.
+/// Returns a SELECT without its WHERE clause. A single subquery supplies everything that isn't in
+/// `r`, because each additional join would pass along every column of `r`.
 QString openStatement(RequestExtras extras, const QStringList &columns)
 {
     return u"SELECT "_s + (QStringList{allColumns} + columns).join(u", "_s) +
@@ -212,7 +213,8 @@ QString openOneStatement(RequestExtras extras)
     const QString votes = extras == RequestExtras::ForRequester
                               ? u"NULL AS votes, NULL AS vote_groups"_s
                               : votesColumn + u", "_s + voteGroupsColumn;
-    // EXECUTE copies the outermost list of columns at each run, with all its subqueries.
+    // EXECUTE copies the outermost column list on every run, including its subqueries, so we wrap
+    // the statement in a trivial outer SELECT.
     return u"SELECT * FROM ("_s +
            openStatement(extras, {quorumColumn, u"r.key_results"_s, votes,
                                   hasFailedRollout + u" AS rollout_failed"_s,
@@ -227,7 +229,8 @@ OpenedRequest openedFrom(Transaction &tx, const Row &row, RequestExtras extras)
                          .isRequesterEnabled = row.flag("requester_enabled"_L1)};
     opened.warnings = request_warnings::from(row, opened.request, extras);
     opened.request.note = opened.warnings.jobNote;
-    // Few requests are undos, and this is a large part of a statement.
+    // This is a separate query because few requests are undos, and it would make the main statement
+    // much larger.
     opened.warnings.isWrittenAfterUndo =
         opened.request.undoesId && request_warnings::isWrittenAfterUndo(tx, opened.request.id);
     return opened;
@@ -282,7 +285,8 @@ bool requests::insert(Transaction &tx, const domain::AccessRequest &request, qin
         [&](const auto &field) { row.push_back(sqlValueOf(request.snapshot.*field.member)); });
     QSet<QUuid> roles;
     for (const api::ApproverGroup &group : api::groupsOf(request.snapshot)) {
-        // A repeat reveal has the rules of its first request, whose roles may be long gone.
+        // Don't lock roles for a repeat reveal. It inherits the rules of the original request,
+        // whose roles may be long gone.
         if (!group.roleId.isNull() && !request.accessRequestId)
             roles.insert(group.roleId);
     }
@@ -517,7 +521,7 @@ domain::Page<api::AccessRequest> requests::list(Transaction &tx, const RequestVi
                                                 const RequestFilter &filter,
                                                 const domain::PageRequest &page, bool withRollouts)
 {
-    // Rows found with the filter `may_decide` need no second check.
+    // Rows that the `may_decide` filter found skip the second check of that condition.
     static const QString listRequests =
         u"SELECT "_s + requestColumns + u", "_s + approveCount + u", "_s + quorumColumn + u", "_s +
         valuesExpireAt + u" AS values_expire_at, (?::boolean OR "_s + mayDecideCondition +

@@ -83,9 +83,9 @@ struct RequestFilter
     bool awaitsMe = false;
     /// Only requests that the viewer can approve in an emergency now.
     bool mayUseEmergency = false;
-    /// Every word must appear in the place, a key, the justification, a database user's name, or
-    /// the requester's name or email address. A search scans a limited number of requests per page,
-    /// so a short page may not be the last one.
+    /// Every word must appear in the secret's location, a key, the justification, a database user's
+    /// name, or the requester's name or email address. A search scans a limited number of requests
+    /// per page, so a short page may not be the last one.
     QStringList words = {};
     /// The words as typed, if decoding changed them in `words`. Either list may match.
     QStringList typedWords = {};
@@ -125,7 +125,7 @@ namespace requests {
 [[nodiscard]] bool insert(Transaction &tx, const domain::AccessRequest &request, qint64 ttlSeconds,
                           std::span<const domain::SecretWrap> values, qint64 valuesTtlSeconds);
 
-// These don't fill in the request's approval count.
+// The `find` functions don't fill in the request's approval count.
 
 [[nodiscard]] std::optional<domain::AccessRequest> find(Transaction &tx, const QUuid &id);
 /// Takes the same locks as `lock`.

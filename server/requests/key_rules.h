@@ -31,7 +31,7 @@ core::Result<void> checkPostedKeyName(const QString &name);
 /// the list, and errors point to the offending element.
 core::Result<void> checkTargetKeys(const QStringList &names, const QString &pointer);
 
-/// Also applies the rules of the request's type of store.
+/// Checks the keys of a read, including the rules that are specific to its store type.
 [[nodiscard]] core::Result<void> checkKeysToRead(const api::AccessRequest &request);
 
 /// Checks the options for a random value: 8 to 1,024 characters, from an alphabet of 10 to 94

@@ -20,7 +20,8 @@ QJsonObject withDeleteFlag(QJsonObject metadata, const api::AccessRequest &reque
 /// exported event identifies the secret without the database.
 QJsonObject withSecretLocation(QJsonObject metadata, const api::AccessRequest &request);
 
-/// The event records what was decided, so an auditor doesn't have to open the request.
+/// Returns an event that also records what was decided, so that an auditor doesn't have to open the
+/// request.
 AuditEvent decisionEvent(const QString &action, const domain::AccessRequest &request,
                          QJsonObject metadata);
 

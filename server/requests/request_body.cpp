@@ -18,7 +18,7 @@ using services::SubmittedValue;
 
 namespace {
 
-/// An empty text counts as absent.
+/// Reads the project ID. An empty project, cluster name or environment is treated as absent.
 void readProjectEnvironment(ObjectReader &reader, Submission &submission)
 {
     for (std::optional<QString> *text : {&submission.clusterName, &submission.environment}) {
@@ -59,8 +59,8 @@ bool isOnly(const JsonNode &node, const QString &flag)
     return isSet && reader.finish();
 }
 
-/// Reads `{"ask": {"email": "…", "note": "…"}}`, or the same with `"link": true` for the address.
-/// Returns nothing for another kind of object.
+/// Reads `{"ask": {"email": "…", "note": "…"}}`, where `"link": true` may replace the email
+/// address. Returns nullopt for any other kind of object.
 std::optional<api::ValueAsk> askFrom(ObjectReader &outer, const JsonNode &node)
 {
     ObjectReader reader(node);
@@ -73,7 +73,8 @@ std::optional<api::ValueAsk> askFrom(ObjectReader &outer, const JsonNode &node)
     api::readValue(members, u"email"_s, ask.email);
     api::readValue(members, u"link"_s, isLink);
     api::readValue(members, u"note"_s, ask.note);
-    // An address that a script has left empty must not become a link.
+    // Require an explicit `link`, so that an address that a script accidentally left empty doesn't
+    // create a link.
     if (isLink != ask.email.isEmpty())
         members.fault(node.pointer(), u"must specify either “email” or “link”"_s);
     for (const core::Result<void> &read : {reader.finish(), members.finish()}) {
@@ -103,7 +104,7 @@ SubmittedValue valueFromObject(ObjectReader &reader, const QString &name, const 
     return {.keyName = name, .generate = generate, .pointer = node.pointer()};
 }
 
-/// Values never pass through QString.
+/// Reads `key_values` and `key_values_b64`. The secret values never pass through QString.
 void readValues(ObjectReader &reader, Submission &submission)
 {
     const auto each = [&](const std::optional<JsonNode> &object, const QString &rule,

@@ -56,7 +56,7 @@ Result<QJsonObject> RequestStop::end(Transaction &tx, const AccessRequest &reque
 std::vector<AuditEvent> RequestStop::endAccess(Transaction &tx, const AccessRequest &first,
                                                AccessEnder by) const
 {
-    // Takes turns with disabling the requester, which can lock an access after its requests.
+    // Serialize with disabling the requester, which can lock an access after locking its requests.
     storage::users::holdUnchanged(tx, first.requesterId);
     if (!storage::timed_access::stop(tx, first.id))
         return {};
@@ -82,7 +82,7 @@ std::vector<AuditEvent> RequestStop::endAccess(Transaction &tx, const AccessRequ
     if (by == AccessEnder::Disabling)
         metadata.insert(u"cause"_s, u"requester disabled"_s);
     events.insert(events.begin(), decisionEvent(u"request.end_access"_s, first, metadata));
-    // After the jobs have ended, so that this sees every user that they have recorded.
+    // Do this after the jobs have ended, so that it sees every database user that they recorded.
     if (domain::createsDatabaseUser(first))
         std::ranges::move(queueRemovalsOfAccess(tx, first.id), std::back_inserter(events));
     return events;
@@ -99,7 +99,7 @@ EndedRequests endRequestsOfDisabled(Transaction &tx, const QUuid &userId)
                 accessEvents.push_back(std::move(event));
         }
     };
-    // First, because accesses are locked before requests.
+    // End the accesses first, because they must be locked before requests.
     endAccesses();
     for (const QUuid &id : storage::requests::lockOpenOf(tx, userId)) {
         const auto request = storage::requests::find(tx, id);
@@ -116,14 +116,15 @@ EndedRequests endRequestsOfDisabled(Transaction &tx, const QUuid &userId)
         metadata->insert(u"cause"_s, u"requester disabled"_s);
         ended.events.push_back(requestEvent(u"request.transition"_s, id, *metadata));
     }
-    // A reveal that the loop has waited for can have started an access. The order of locks is
-    // reversed here, but cannot deadlock: whoever locks a running access has locked its requester
-    // first.
+    // Repeat this, because a reveal that the loop waited for may have started an access. That
+    // reverses the lock order but can't deadlock: anyone who locks a running access has locked its
+    // requester first.
     endAccesses();
     ended.stopped = static_cast<int>(ended.events.size());
     ended.events.insert(ended.events.end(), accessEvents.begin(), accessEvents.end());
-    // After the locks of the requests, so that this sees a link that was being created. A link that
-    // was made with a stolen login must not work again when the account is enabled.
+    // End the links after locking the requests, so that this also catches a link that was being
+    // created. A link that was made with a stolen login must not work again when the account is
+    // re-enabled.
     ended.links = storage::open_asks::endLinksOf(tx, userId);
     return ended;
 }

@@ -82,14 +82,15 @@ void requests::nameUndo(Transaction &tx, const QUuid &undoId)
 bool requests::approveAtQuorum(Transaction &tx, const domain::RequestJob &job,
                                qint64 expiresInSeconds)
 {
-    // The parts of a WITH do not see each other's changes in the tables, so both read `approved`.
-    // The job's created_at is its place in the queue. With today's time, a change for next week
-    // would hold up every change of its secret until then. `shredded_at IS NULL` would let
-    // PostgreSQL read the index of all stored values, which its statistics often show as empty.
+    // The parts of a WITH don't see each other's table changes, so both read from `approved`. The
+    // job's created_at determines its position in the queue, so it is set to the due time.
+    // Otherwise, a change scheduled for next week would hold up every other change to its secret
+    // until then. `kept` avoids `shredded_at IS NULL`, which would let PostgreSQL scan the index of
+    // all stored values, because its statistics often show that index as empty.
     //
-    // If the secret was known to exist at any time since the submission, an approver may have seen
-    // that, and the job must not create it. Older agents list AWS secrets that have no value yet,
-    // and take these for absent when they write.
+    // `found_secret`: if the secret was known to exist at any time since submission, an approver
+    // may have seen that, so the job must not create it. AWS secrets without a value are exempt,
+    // because older agents list them but treat them as absent when writing.
     static const QString approveRequest = uR"(
         WITH approved AS (
             UPDATE access_requests r

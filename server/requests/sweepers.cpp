@@ -51,7 +51,7 @@ void addDatabaseUserSweeper(Sweepers &sweepers, const services::UnitOfWork &unit
 void addPlacementSweeper(Sweepers &sweepers, const services::UnitOfWork &unitOfWork,
                          std::optional<std::chrono::milliseconds> discoverInterval)
 {
-    // The longest time until voters see the store of a request that has waited for it.
+    // The maximum delay before voters see the store of a request that was waiting for one.
     constexpr std::chrono::milliseconds interval{5000};
     sweepers.add(u"requests-placed"_s, std::min(interval, discoverInterval.value_or(interval)),
                  [&unitOfWork] {

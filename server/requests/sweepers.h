@@ -17,7 +17,8 @@ void addRequestSweepers(Sweepers &sweepers, const services::RequestExpiry &expir
 void addSetSweeper(Sweepers &sweepers, const services::UnitOfWork &unitOfWork,
                    std::chrono::milliseconds requestInterval);
 
-/// Runs at the same interval as the store sweeper.
+/// Assigns a store to requests that are waiting for one. Runs at the same interval as the store
+/// sweeper.
 void addPlacementSweeper(Sweepers &sweepers, const services::UnitOfWork &unitOfWork,
                          std::optional<std::chrono::milliseconds> discoverInterval);
 /// Queues removal jobs for temporary database users that have ended, and requeues failed ones.

@@ -15,9 +15,9 @@ inline const QString voteCounts = QStringLiteral(
 
 namespace approvals {
 
-/// A rejection replaces the same user's approval. Returns false and writes nothing for any other
-/// second vote, or for an approval whose `knowsOfDelete` doesn't match whether the request is a
-/// delete.
+/// Stores a vote. A rejection replaces the same user's approval. Returns false and writes nothing
+/// for any other second vote, or for an approval whose `knowsOfDelete` doesn't match whether the
+/// request is a delete.
 [[nodiscard]] bool insert(Transaction &tx, const domain::Approval &vote,
                           bool knowsOfDelete = false);
 

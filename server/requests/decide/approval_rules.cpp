@@ -13,7 +13,7 @@ namespace sb::domain {
 
 namespace {
 
-/// A null role is that of everybody.
+/// A null role ID matches everyone.
 bool holdsRole(const std::vector<Grant> &grants, const QUuid &roleId, const ScopeTarget &place)
 {
     return roleId.isNull() || std::any_of(grants.begin(), grants.end(), [&](const Grant &grant) {

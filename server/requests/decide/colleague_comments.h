@@ -11,8 +11,8 @@
 namespace sb::services {
 
 /// Sets `colleagueComments` and `colleagueComment` of each pending request. Correcting a request
-/// must not shed an objection, so this includes comments on the requests that it replaces, if the
-/// caller may see them.
+/// must not make an objection disappear, so this includes comments on the requests that it
+/// replaces, if the caller may see them.
 void addColleagueComments(storage::Transaction &tx, const domain::Caller &caller,
                           std::span<api::AccessRequest> requests);
 

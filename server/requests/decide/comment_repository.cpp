@@ -66,8 +66,8 @@ std::vector<api::Comment> comments::listByRequest(Transaction &tx, const QUuid &
 QHash<QUuid, std::vector<api::Comment>>
 comments::newestByColleagues(Transaction &tx, const QSet<QUuid> &requestIds, const QUuid &viewerId)
 {
-    // The subquery hides the number of IDs. Otherwise PostgreSQL would expect a huge recursion for
-    // a long list, and compile the statement first.
+    // The subquery hides the number of IDs. Otherwise, PostgreSQL would expect a huge recursion for
+    // a long list, and JIT-compile the statement first.
     static const QString findNewest = uR"(
         WITH RECURSIVE chain (wanted_id, id, depth) AS (
             SELECT id, id, 0 FROM unnest((SELECT ?::uuid[])) AS wanted (id)
@@ -113,9 +113,10 @@ std::optional<QUuid> comments::overwrite(Transaction &tx, const QUuid &requestId
     using enum domain::TextPart;
     static const QString given =
         u"WITH given (request, comment_id, remark) AS (VALUES (?::uuid, ?::uuid, ?::text)) "_s;
-    // The request has a copy of the reason of a rejecting vote. Repeat reveals may have copies of
-    // its justification and ticket. An order has one too, and its job has the order. The members
-    // of a set usually share their justification, and the reason of an emergency.
+    // The copies of a text must be overwritten too. The request stores a copy of a rejecting vote's
+    // reason. Repeat reveals may have copies of the request's justification and ticket. So does a
+    // signed order, which is in turn copied into its job. The members of a set usually share their
+    // justification and their emergency reason.
     static const std::map<domain::TextPart, QString> statements{
         {Justification, uR"(,
             sharing AS (
@@ -186,8 +187,8 @@ QStringList comments::askingSuppliers(Transaction &tx, const QUuid &requestId)
 
 QStringList comments::channelsToNotify(Transaction &tx, const api::Comment &comment)
 {
-    // Approvers who have commented or voted follow the conversation. If there are none, the
-    // requester's comment goes to those who were asked.
+    // Approvers who have commented or voted follow the conversation. If there are none, the comment
+    // goes to the approvers who were asked to decide.
     static const QString listChannels = uR"(
         WITH new AS (SELECT r AS request, author.id AS author_id, author.email AS author_email
                      FROM access_requests r, users author WHERE r.id = ? AND author.id = ?),

@@ -56,7 +56,7 @@ std::vector<api::Comment> commentsForSupplier(std::vector<api::Comment> comments
 
 bool showsValue(const QString &text, const core::SecretBytes &value)
 {
-    // A shorter one is often an ordinary word, such as a user name.
+    // Shorter values are often ordinary words, such as a user name.
     constexpr qsizetype minSecretLength = 8;
     const QByteArrayView typed = QByteArrayView(value.view()).trimmed();
     return typed.size() >= minSecretLength && text.toUtf8().contains(typed);

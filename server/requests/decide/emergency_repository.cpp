@@ -30,8 +30,8 @@ bool emergencies::insert(Transaction &tx, const QUuid &requestId, const QUuid &u
 
 void emergencies::notify(Transaction &tx, const QUuid &requestId)
 {
-    // Webhooks are for programs, which know a closed list of events. Their `request.approved` names
-    // the emergency.
+    // Webhooks are skipped, because the programs that receive them expect a fixed list of events.
+    // Their `request.approved` event mentions the emergency instead.
     static const QString addMessages = uR"(
         WITH added AS (
             INSERT INTO notification_outbox (request_id, event, actor_id, channel)

@@ -9,7 +9,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Returns why such a message would be of no use, whatever the time. Empty if it would be of use.
+/// Returns why the notification would be pointless, ignoring the hourly limit. Returns an empty
+/// string if it is worth sending.
 QString whyNoMessage(const AccessRequest &request, const ReminderFacts &facts,
                      NotificationEvent event)
 {

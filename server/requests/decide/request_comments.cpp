@@ -57,7 +57,8 @@ Result<api::Comment> RequestComments::add(const domain::CallContext &call, const
         const QStringList channels = storage::comments::channelsToNotify(tx, comment);
         storage::outbox::add(tx, requestId, domain::NotificationEvent::Commented, channels,
                              author.id);
-        // Like the email that asked the suppliers for values, this ignores the workflow's channels.
+        // Like the email that asked the suppliers for values, this reply is sent regardless of the
+        // workflow's channels.
         const bool isReplyToSuppliers =
             author.id == request->requesterId && !request->askedValues.empty();
         const QStringList suppliers = isReplyToSuppliers && m_hasMailServer
@@ -67,7 +68,7 @@ Result<api::Comment> RequestComments::add(const domain::CallContext &call, const
                              author.id);
         if (channels.isEmpty() && suppliers.isEmpty())
             comment.nobodyIsTold = true;
-        // The audit trail leaves the server and cannot be changed, so it gets no free text.
+        // The audit trail is exported and can't be changed, so free text stays out of it.
         AuditEvent event =
             requestEvent(action, requestId, {{u"comment_id"_s, core::toText(comment.id)}});
         return Audited<api::Comment>(std::move(comment), std::move(event));
@@ -104,7 +105,8 @@ Result<void> RequestComments::redact(const domain::CallContext &call, const QUui
             return commentId ? notFound(u"comment")
                              : failure(core::ErrorCode::NotFound,
                                        u"That text was not found in this request."_s);
-        // A refusal rolls the change back.
+        // The author is only known after the overwrite. If this check fails, the overwrite is
+        // rolled back.
         if (const auto may = domain::checkMayRedact(*request, *author, call.actor); !may)
             return auditedRefusal(may.error(), action, requestResource(requestId), requestId);
         QJsonObject metadata{{u"text"_s, domain::toName(part)}};

@@ -42,7 +42,8 @@ std::vector<AuditEvent> releaseSetOf(storage::Transaction &tx, const domain::Acc
                 requestEvent(u"request.transition"_s, id,
                              {{u"target"_s, domain::toName(domain::RequestStatus::Approved)},
                               {u"set_id"_s, core::toText(*request.setId)}}));
-            // The caller may have had no say in this member.
+            // Attribute this to the system, because the caller may not have been a voter for this
+            // member.
             events.back().actor = u"system"_s;
         }
         // This can't fail for a released member. If it did, the exception would roll them all back.

@@ -51,7 +51,8 @@ int approvalsOf(Transaction &tx, const QUuid &id)
     return request.quorum ? request.approveCount : domain::countApprovals(*request.approvals);
 }
 
-/// The audit trail leaves the server and cannot be changed, so it gets no free text.
+/// The audit trail is exported and can't be changed, so free text such as the reason stays out of
+/// it.
 AuditEvent emergencyEvent(const AccessRequest &request, int approvals)
 {
     return decisionEvent(emergencyAction, request,
@@ -60,7 +61,8 @@ AuditEvent emergencyEvent(const AccessRequest &request, int approvals)
                           {u"required"_s, request.requiredApprovals}});
 }
 
-/// Returns the comments in all lists of the call, or nullopt if it has no list.
+/// Combines the seen comments of the request and of all set members. Returns nullopt if the call
+/// didn't include any such list.
 std::optional<QStringList> allSeenComments(std::optional<QStringList> seen,
                                            const std::vector<SeenMember> &setMembers)
 {

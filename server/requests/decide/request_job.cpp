@@ -37,7 +37,8 @@ void addChange(api::JobPayload &payload, const AccessRequest &request, const Job
         payload.keepsNewer = true;
 }
 
-/// A read without keys reads all values, so no other kind of request may ever become one.
+/// A read without keys reads all values, so no other request type may ever fall through to a read
+/// job.
 api::JobType jobTypeOf(RequestType type)
 {
     switch (type) {
@@ -63,8 +64,8 @@ api::JobPayload payloadOf(const AccessRequest &request, const JobInputs &inputs)
         payload.providerConfig.insert(u"kvMount"_s, *request.kvMount);
     if (request.isPatch())
         addChange(payload, request, inputs);
-    // Without a secret's name, an agent that knows no orders fails the job. It would write sealed
-    // bytes.
+    // Omit the secret's name for a signed order. That makes an agent without support for orders
+    // fail the job, instead of writing the sealed bytes as the value.
     if (request.isSigned()) {
         payload.order = request.order;
         payload.signatures = request.signatures;
@@ -84,7 +85,7 @@ std::optional<QString> abilityFor(const AccessRequest &request, const api::JobPa
     if (request.deletesOrRestores())
         return api::withAbilityForName(api::deleteAbility.toString(), request.targetProviderType,
                                        request.effectiveRef);
-    // This ability includes those for removals and undos.
+    // This ability implies the abilities for removals and undos.
     if (api::needsAnyNames(request.targetProviderType, request.effectiveRef))
         return api::anyNamesAbility.toString();
     if (payload.undo)

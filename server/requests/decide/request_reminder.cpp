@@ -40,8 +40,8 @@ std::vector<AccessRequest> othersToApprove(storage::Transaction &tx, const domai
     return others;
 }
 
-/// Queues the messages about each request that allows one, and returns their audit events. If none
-/// does, returns the last one's refusal.
+/// Queues notifications for each request that allows one, and returns their audit events. If no
+/// request does, returns the error for the last one.
 Result<std::vector<AuditEvent>> queueReminders(storage::Transaction &tx, const RequestQuery &query,
                                                const domain::Caller &caller,
                                                const std::vector<AccessRequest> &requests,
@@ -75,7 +75,8 @@ Result<AccessRequest> remindOfRequest(const UnitOfWork &unitOfWork, const Reques
                                ? u"request.remind"_s
                                : u"request.call_emergency"_s;
     return unitOfWork.write(call, [&](storage::Transaction &tx) -> Result<Audited<AccessRequest>> {
-        // Of two calls at once, the second waits here, and then sees the messages of the first.
+        // If two calls arrive at once, the second one waits for this lock and then sees the first
+        // one's messages.
         auto opened =
             storage::requests::lock(tx, id) ? storage::requests::open(tx, id) : std::nullopt;
         if (!opened || !domain::maySee(call.actor, opened->request))

@@ -29,7 +29,8 @@ domain::JobInputs jobInputsFrom(const Row &row)
 std::optional<LockedRequest> requests::lockToDecide(Transaction &tx, const QUuid &id,
                                                     const QUuid &voterId)
 {
-    // The approval of an order also needs a signature. Its own check says what is wrong with that.
+    // Approving a signed order also requires a signature. `eligible` ignores that, so that the
+    // signature check can report the specific problem.
     static const QString readRequest =
         u"SELECT "_s +
         QStringList{columnsOf<api::AccessRequest>(u"r"_s), columnsOf<domain::Snapshot>(u"r"_s),
@@ -42,7 +43,8 @@ std::optional<LockedRequest> requests::lockToDecide(Transaction &tx, const QUuid
             sb_store_names(r.store_id) AS store_names
         FROM access_requests r WHERE r.id = ?)"_s;
 
-    // Two statements: one that waits for the lock does not see votes that commit during the wait.
+    // Lock and read in separate statements, because a statement that waits for the lock doesn't see
+    // votes that commit while it waits.
     if (!lock(tx, id))
         return std::nullopt;
     const Row row = tx.queryRow(readRequest, {voterId, id}).value();

@@ -16,8 +16,8 @@ const QString selectEligible = uR"(
     SELECT u.id AS user_id, coalesce(nullif(u.display_name, ''), u.email) AS display_name, min(ro.name) AS via_role
     FROM )"_s;
 
-/// PostgreSQL uses its statistics for `@>`. With jsonb_exists, it expects many roles and reads all
-/// grants.
+/// Uses `@>` because PostgreSQL has statistics for it. With jsonb_exists, it would expect many
+/// roles and read all grants.
 const QString whoMayVote = uR"( r
     CROSS JOIN sb_role_holders(r, NULL) h
     JOIN users u ON u.id = h.user_id
@@ -31,8 +31,8 @@ const QString byName = uR"(
     ORDER BY display_name, u.id
     LIMIT ?)"_s;
 
-/// %1 gives the people who may get a mail, and %2 limits their number. The subquery hides :mails
-/// from the planner, which would otherwise plan each call anew.
+/// %1 yields the people who may get an email, and %2 limits their number. The subquery hides :mails
+/// from the planner, which would otherwise replan every call.
 const QString findAddressees = uR"(
     SELECT to_jsonb(ARRAY(
                SELECT channel FROM (
@@ -54,7 +54,7 @@ QString idText(const QUuid &id)
     return id.toString(QUuid::WithoutBraces);
 }
 
-/// Returns the columns of access_requests that sb_may_vote and sb_quorum read.
+/// Returns the access_requests columns that sb_may_vote and sb_quorum read, as a JSON object.
 QString rowText(const domain::AccessRequest &request)
 {
     QJsonObject row{

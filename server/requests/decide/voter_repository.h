@@ -31,7 +31,7 @@ eligibleFor(Transaction &tx, const domain::AccessRequest &request, int limit);
 [[nodiscard]] QStringList emergencyApprovers(Transaction &tx, const domain::AccessRequest &request,
                                              int limit);
 
-/// Finding one approver is enough to show that a reminder would reach someone.
+/// How many approvers to look up. One is enough to show that a reminder would reach someone.
 enum class Approvers { One, All };
 
 /// Returns the people the requester could remind or alert now. Emails are sent regardless of the

@@ -18,8 +18,8 @@ std::vector<CalendarDay> lastDays(core::Timestamp now, int count, const QTimeZon
 
 QTimeZone timeZoneFrom(const QString &name)
 {
-    // Qt opens the name as a path below the system's zones, while it holds a lock for all threads.
-    // With “..”, that could be any file, even a pipe that never ends.
+    // Qt opens the name as a path under the system's zone directory, while holding a global lock.
+    // With “..”, that could be any file, even a pipe that blocks forever.
     return name.contains(u"..") || name.startsWith(u'/') ? QTimeZone() : QTimeZone(name.toUtf8());
 }
 

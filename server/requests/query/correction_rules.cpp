@@ -18,7 +18,8 @@ QString quotedInSentence(const QString &name)
     return u"“%1”"_s.arg(withDoubledBraces(name));
 }
 
-/// An empty text stands for a setting that the request doesn't have.
+/// Adds a sentence if the setting changed. An empty string means that the request doesn't have the
+/// setting.
 void addSettingChange(QStringList &changes, const QString &label, const QString &before,
                       const QString &after)
 {
@@ -95,7 +96,8 @@ const api::AskedValue *findAskedValue(const api::AccessRequest &request, const Q
     return found == request.askedValues.end() ? nullptr : &*found;
 }
 
-/// Says where the values of the keys in both requests now come from. Values are never compared.
+/// For keys that are in both requests, describes how the source of the value has changed. The
+/// values themselves are never compared.
 void addValueSourceChanges(QStringList &changes, const api::AccessRequest &before,
                            const api::AccessRequest &after,
                            const std::optional<QStringList> &keptKeys)
@@ -149,7 +151,7 @@ QStringList correctionChanges(const api::AccessRequest &before, const api::Acces
     addKeyListChanges(changes, before, after);
     if (before.isPatch() && after.isPatch() && !before.undoesId && !after.undoesId)
         addValueSourceChanges(changes, before, after, keptKeys);
-    // People correct a reason because it contains a secret, so the old one is not quoted.
+    // The reason may have been corrected because it contained a secret, so don't quote the old one.
     if (before.justification != after.justification)
         changes.append(u"Reason changed."_s);
     addSettingChange(changes, u"Scheduled time"_s, time(before.notBefore), time(after.notBefore));

@@ -24,7 +24,7 @@ using api::KeyState;
 
 namespace {
 
-/// Names that people mix up are equal in this form.
+/// Normalizes a key name, so that easily confused names compare equal.
 QString plainName(const QString &key)
 {
     // Normalization takes quadratic time on combining marks, and a store's keys can be any length.
@@ -34,8 +34,9 @@ QString plainName(const QString &key)
     return key.normalized(QString::NormalizationForm_C).toCaseFolded().replace(u'-', u'_');
 }
 
-/// Returns whether one letter was added, left out, replaced, or swapped with the next. People
-/// number keys on purpose, and very short names all resemble each other.
+/// Returns whether the names differ by one letter that was added, omitted, replaced or swapped with
+/// the next. Added or changed digits don't count, because people number keys on purpose. Neither do
+/// very short names, which all resemble each other.
 bool isOneSlipApart(QStringView one, QStringView other)
 {
     constexpr qsizetype minLength = 3;
@@ -54,11 +55,12 @@ bool isOneSlipApart(QStringView one, QStringView other)
             one.sliced(at + 2) == other.sliced(at + 2));
 }
 
-/// Returns the states of the request's keys in a secret that has `existing`.
+/// Returns the state of each of the request's keys in a secret whose keys are `existing`.
 template <typename StateOf>
 KeyChanges compare(const QStringList &targetKeys, const QStringList &existing, StateOf stateOf)
 {
-    // A key that the request names too is not the one that it has missed.
+    // Only look for similar names among keys that the request doesn't name. A key that it also
+    // names can't be the one that was misspelled.
     std::vector<std::pair<QString, QString>> others;
     const QSet<QString> named(targetKeys.begin(), targetKeys.end());
     for (const QString &key : existing) {
@@ -97,7 +99,7 @@ QString agoText(core::Timestamp time, core::Timestamp now)
            u" ago"_s;
 }
 
-/// Names the similar key only for callers who may list it.
+/// Adds a note about the similar key, but only names that key for callers who may list it.
 void describeSimilar(KeyChange &change, KeyVisibility visibility)
 {
     const QString similar = std::exchange(change.similarKey, {});
@@ -109,7 +111,7 @@ void describeSimilar(KeyChange &change, KeyVisibility visibility)
         change.similarKey = similar;
     const QString name =
         visibility == KeyVisibility::AllKeys ? core::quoted(similar) : u"another key"_s;
-    // sbctl continues a sentence with the note, so it cannot be a question.
+    // sbctl appends the note to a sentence, so it can't be phrased as a question.
     change.note = plainName(similar) == plainName(change.keyName)
                       ? u"the same as %1, apart from case or “-” vs. “_”"_s.arg(name)
                       : u"one letter away from %1"_s.arg(name);
@@ -118,7 +120,7 @@ void describeSimilar(KeyChange &change, KeyVisibility visibility)
 QString otherKeysText(const api::AccessRequest &request, const std::optional<int> &count,
                       bool isDone)
 {
-    // Released clients show no keys without a sentence.
+    // Released clients don't show the keys at all unless there is a summary sentence.
     if (!count && request.isPatch())
         return isDone ? u"Other keys were not changed. "_s : u"Other keys unchanged. "_s;
     if (!count)
@@ -136,7 +138,7 @@ QString absenceText(const api::AccessRequest &request, const SecretFacts &facts)
 {
     if (!request.isPatch() || request.removedKeys.size() == request.targetKeys.size())
         return u"The secret does not exist. "_s;
-    // As the job of the request does it (requests::approveAtQuorum).
+    // This mirrors how the request's job behaves (see requests::approveAtQuorum).
     if (facts.goneAt && *facts.goneAt > request.createdAt)
         return u"The secret no longer exists, so this change will fail. A new request can recreate "
                u"it. "_s;
@@ -147,7 +149,8 @@ QString absenceText(const api::AccessRequest &request, const SecretFacts &facts)
 
 QString oneValueText(const api::AccessRequest &request)
 {
-    // A form that has just been opened previews a change without keys.
+    // A freshly opened form previews a change that has no keys yet, which shouldn't be reported as
+    // failing.
     return request.isPatch() && !request.targetKeys.isEmpty() && !targetsOnlyValue(request)
                ? u"This change will fail because the secret holds a single value. Only the key "
                  u"“value” can be set. "_s
@@ -156,14 +159,15 @@ QString oneValueText(const api::AccessRequest &request)
 
 const QString meaningOfValueKey = u"The key “value” represents the whole secret. "_s;
 
-/// `sentence` ends with a space.
+/// Appends “As of …” unless the information is fresh. `sentence` must end with a space.
 QString withTimeOfKnowledge(const QString &sentence, core::Timestamp knownAt, core::Timestamp now)
 {
     return isFresh(knownAt, now) ? sentence.trimmed()
                                  : QString(sentence + u"As of %1."_s.arg(timePlaceholder(knownAt)));
 }
 
-/// For a request whose only key is `value`, in a store where that is the whole secret.
+/// Returns the expected changes for a request whose only key is `value`, in a store where that key
+/// stands for the whole secret.
 KeyChanges changeOfWholeSecret(const api::AccessRequest &request, const SecretFacts &facts,
                                core::Timestamp now)
 {
@@ -198,12 +202,13 @@ KeyState expectedStateOf(const api::AccessRequest &request, const SecretFacts &f
         return exists ? KeyState::Removed : KeyState::Absent;
     if (exists)
         return KeyState::Replaced;
-    // A secret that is one value takes no new key.
+    // Keys can't be added to a secret that holds a single value.
     return facts.isOneValue ? KeyState::Absent : KeyState::New;
 }
 
-/// Spelling is not the problem, but a read's keys are still marked as suspicious: in a script,
-/// `sbctl read` and `sbctl run` print those keys and skip most of the request's warnings.
+/// Returns the expected changes for a secret that contains malformed JSON. Spelling is not the
+/// problem, but a read's keys are still marked as suspicious: in a script, `sbctl read` and `sbctl
+/// run` print those keys and skip most of the request's warnings.
 KeyChanges changesToMalformedJson(const api::AccessRequest &request, const SecretFacts &facts,
                                   core::Timestamp now)
 {
@@ -246,7 +251,7 @@ KeyVisibility keyVisibilityOf(const Caller &caller, const AccessRequest &request
 {
     if (mayListSecret(caller, placeOf(request)))
         return KeyVisibility::AllKeys;
-    // Requesters could otherwise try out names.
+    // Exclude the requester, who could otherwise probe for key names.
     const bool isVoter = checkIsVoter(caller, request) || holdsEmergencyRole(caller, request);
     return isVoter && caller.id != request.requesterId ? KeyVisibility::OwnKeys
                                                        : KeyVisibility::Result;
@@ -289,7 +294,7 @@ std::optional<KeyChanges> expectedChanges(const api::AccessRequest &request,
         changes.otherKeyCount.reset();
     for (KeyChange &change : changes.keys) {
         describeSimilar(change, visibility);
-        // The read warns of the delete, and the spelling is not at fault.
+        // The read already warns that the secret was deleted, so don't suggest a misspelling.
         if (facts.isDeleted && !request.isPatch())
             change.isSuspicious = false;
         if (facts.keys.contains(change.keyName) && facts.setAt.contains(change.keyName)) {
@@ -362,7 +367,7 @@ KeyChanges doneChanges(const QStringList &targetKeys, const QStringList &before,
 
 KeyChanges shownResult(KeyChanges done, const AccessRequest &request, KeyVisibility visibility)
 {
-    // A whole value has left none of the other keys.
+    // Writing the whole value leaves no other keys to count.
     if (visibility != KeyVisibility::AllKeys || api::isOfWholeSecret(request))
         done.otherKeyCount.reset();
     for (KeyChange &change : done.keys)

@@ -10,17 +10,17 @@ namespace sb::domain {
 
 /// How much a caller learns about the keys of a request's secret.
 enum class KeyVisibility {
-    /// What an agent did with the request's keys.
+    /// Only what an agent did with the request's keys.
     Result,
-    /// Also what the request would do with them, and whether a key resembles another one. For
-    /// voters.
+    /// In addition, what the request would do with its keys, and whether a key resembles another
+    /// one. Voters get this level.
     OwnKeys,
-    /// Also the names and the number of other keys.
+    /// In addition, the names and number of the secret's other keys.
     AllKeys
 };
 
-/// Ignores a project or environment that the requester merely specified, since that doesn't prove
-/// the secret belongs to it.
+/// Returns whether the caller may list the secret at `place`. Ignores a project or environment that
+/// the requester merely specified, since that doesn't prove the secret belongs to it.
 bool mayListSecret(const Caller &caller, ScopeTarget place);
 KeyVisibility keyVisibilityOf(const Caller &caller, const AccessRequest &request);
 

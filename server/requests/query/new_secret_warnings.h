@@ -9,7 +9,7 @@
 
 namespace sb::services {
 
-/// Extends the `unseen_secret` warning of a change if the name is also a folder.
+/// Extends a change's `unseen_secret` warning if a folder has the same name as the secret.
 void addFolderNote(storage::Transaction &tx, const domain::Caller &caller,
                    api::AccessRequest &request);
 
@@ -21,8 +21,9 @@ struct PreviewedSecret
     bool wasSeen = false;
 };
 
-/// The same for a preview. This also warns where no agent has looked for the secret yet, because
-/// the requester must learn of a mistake before entering values.
+/// Adds the folder note and the `creates_json` warning to a preview. This also warns if no agent
+/// has checked for the secret yet, because the requester needs to find out about a mistake before
+/// entering values.
 void addNewSecretWarnings(storage::Transaction &tx, const domain::Caller &caller,
                           const PreviewedSecret &secret, api::RequestPreview &preview);
 

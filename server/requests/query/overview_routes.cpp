@@ -12,7 +12,7 @@ using core::ErrorCode;
 namespace {
 
 constexpr int usualDays = 14;
-/// The time of a call grows with the number of requests in these days.
+/// Limited because the call gets slower with the number of requests in the period.
 constexpr int maxDays = 31;
 
 int daysOf(const Request &request)

@@ -71,7 +71,8 @@ void addRequestQueryRoutes(Routes &routes, const services::RequestQuery &query,
         });
 
     routes.get(paths::request, [&](const Request &request) {
-        // Older servers ignore a preference, but would refuse a query parameter.
+        // This is a Prefer header because older servers ignore unknown preferences, but would
+        // reject an unknown query parameter.
         const bool withApprovers = preferenceOf(request, "approvers").has_value();
         auto found = orRefuse(query.getWithValueChecks(request.call, idOf(request), withApprovers));
         found.url = api::requestUrl(pagesUrl, found.id);
@@ -86,7 +87,7 @@ void addRequestQueryRoutes(Routes &routes, const services::RequestQuery &query,
         const QUuid id = idOf(request);
         auto wanted = orRefuse(
             keyPageRequestOf(request, {domain::KeyKind::Integer, domain::KeyKind::Integer}));
-        // Almost every request's timeline fits one page of the largest size.
+        // Default to the largest page size, which fits almost every request's whole timeline.
         if (!request.queryText(names::limit))
             wanted.limit = maxPageSize;
         return respondWithPage(request, wanted, [&](const auto &page) {

@@ -79,7 +79,7 @@ api::Explanation explanationOf(const domain::AccessRequest &request,
 domain::Resolution explainRules(Transaction &tx, const domain::ScopeTarget &place,
                                 api::RequestType type)
 {
-    // The workflow of a policy matters only if its selector matches.
+    // A policy's workflow only matters if its selector matches, so only those workflows are loaded.
     return domain::resolvePolicy(storage::policies::listInOrder(tx),
                                  storage::workflows::listWithPoliciesFor(tx, place).workflows,
                                  place, type);

@@ -30,11 +30,11 @@ public:
         : m_unitOfWork(unitOfWork), m_query(query)
     {}
 
-    /// Adds two warnings to those of RequestQuery. `rules_changed` means that different rules would
-    /// apply if the request were submitted today. `quorum_unreachable` means that too few eligible
-    /// users remain.
+    /// Explains the request, with two warnings on top of RequestQuery's. `rules_changed` means that
+    /// different rules would apply if the request were submitted today. `quorum_unreachable` means
+    /// that too few eligible users remain.
     ///
-    /// Also returns NotFound for requests that the caller may not see.
+    /// Returns NotFound if the request doesn't exist or the caller may not see it.
     [[nodiscard]] core::Result<api::Explanation> explain(const domain::CallContext &call,
                                                          const QUuid &id) const;
 

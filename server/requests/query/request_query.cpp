@@ -76,7 +76,7 @@ std::optional<QUuid> otherRequestIdFor(const domain::Caller &caller,
 {
     const auto &other =
         opened.warnings.newerChange ? opened.warnings.newerChange : opened.warnings.rival;
-    // Both requests are for one secret, so the same scopes cover them.
+    // Both requests are for the same secret, so a scope that covers one also covers the other.
     const bool maySee = other && (other->requesterId == caller.id ||
                                   caller.holdsGlobally(model::permissions::requestReadAll) ||
                                   domain::holdsFor(caller, model::permissions::secretApprove,
@@ -118,7 +118,8 @@ void addSummaries(Transaction &tx, const domain::Caller &caller, const ValueChec
     }
 }
 
-/// Even the list of changes reveals parts of the corrected request, so it needs access to that.
+/// Describes how the request differs from the one it corrects. Even the list of differences reveals
+/// parts of that request, so the caller must be allowed to read it.
 void addCorrection(Transaction &tx, const domain::Caller &caller, AccessRequest &request)
 {
     if (!request.correctsId)
@@ -134,7 +135,8 @@ void addCorrection(Transaction &tx, const domain::Caller &caller, AccessRequest 
         request.correction->comments = storage::comments::listByRequest(tx, before.id);
 }
 
-/// Returns whether an agent was asked. Without that, the voter still gets the request.
+/// Asks an agent for the secret's keys on a voter's behalf, and returns whether one was asked.
+/// Errors are ignored, so that the voter still gets the request.
 bool askAgentForVoter(const UnitOfWork &unitOfWork, const domain::CallContext &call,
                       const QUuid &secretId)
 {
@@ -158,7 +160,8 @@ storage::RequestFilter withSecretNamesRead(Transaction &tx, storage::RequestFilt
     return filter;
 }
 
-/// People can undo a delete that they may not see. Clients then offer no link to it.
+/// Marks the undone request as hidden if the caller may not see it, so that clients don't link to
+/// it. People can undo a delete that they may not see.
 void markHiddenUndone(Transaction &tx, const domain::Caller &caller, AccessRequest &request)
 {
     if (!request.undoesId)
@@ -177,7 +180,8 @@ void addDatabaseUsers(Transaction &tx, const domain::Caller &caller, AccessReque
                                   caller);
 }
 
-/// Such an access still counts as running, so that people can end it before an undo revives it.
+/// Marks a timed access as paused if its secret was deleted. The access still counts as running, so
+/// that people can end it before an undo revives it.
 void markPausedAccess(Transaction &tx, AccessRequest &request)
 {
     if (!request.accessIsRunning.value_or(false) ||
@@ -211,7 +215,8 @@ Result<AccessRequest> RequestQuery::get(const domain::CallContext &call, const Q
             return storage::request_warnings::isChangedAfterRead(tx, id);
         }))
         domain::addWarning(*request, u"changed_after_read"_s);
-    // The history tells of requests that the caller may not see. Only a decision needs it.
+    // The history reveals requests that the caller may not see, so only include it when they need
+    // it to decide.
     if (!request->mayDecide || request->requesterId == call.actor.id)
         request->history.reset();
     if (request->isPending() && request->requesterId == call.actor.id &&
@@ -303,7 +308,8 @@ AccessRequest RequestQuery::describe(Transaction &tx, const domain::Caller &call
     AccessRequest request = complete(std::move(opened), caller);
     if (set)
         domain::adjustActions(request, *set, caller);
-    // During the submission, the audit event that lists the kept keys is not written yet.
+    // Skip this during submission, when the audit event that lists the kept keys hasn't been
+    // written yet.
     if (extras != storage::RequestExtras::ForRequester)
         addCorrection(tx, caller, request);
     request.mayUndo = offersUndo(tx, caller, request);
@@ -317,7 +323,8 @@ AccessRequest RequestQuery::describe(Transaction &tx, const domain::Caller &call
 Result<AccessRequest> RequestQuery::afterSubmit(Transaction &tx, const domain::CallContext &call,
                                                 AccessRequest request, ResponseDetail detail) const
 {
-    // Only the database knows whether an automatic approval succeeded.
+    // A minimal response needs no query, except after an automatic approval: only the database
+    // knows whether that succeeded.
     if (detail == ResponseDetail::Minimal && !domain::approvesItself(request.snapshot)) {
         request.status = RequestStatus::Pending;
         return request;
@@ -355,7 +362,7 @@ AccessRequest RequestQuery::complete(storage::OpenedRequest opened, const domain
     request.mayDecide = mayDecide(caller, opened);
     request.whatToCheck = domain::whatToCheck(request);
     request.valuesExpireAt = opened.warnings.valuesExpireAt;
-    // While the job waits, its note says why the last agent has returned it.
+    // While the job is waiting, its note explains why the last agent released it.
     if (request.status == RequestStatus::Approved) {
         const QString trouble =
             request.note.isEmpty() ? opened.warnings.storeTrouble : request.note;

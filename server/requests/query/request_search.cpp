@@ -18,40 +18,42 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// One reason why a viewer may see requests: they may see all, made them, or hold a scope that
-/// covers them. Each is a separate search with plain conditions, which indexes support. A single
-/// statement that checks every scope for every row would read the requests of all users.
+/// One reason why a viewer may see requests: they may see all requests, created them, or hold a
+/// scope that covers them. Each reach is a separate search with simple conditions that can use
+/// indexes. A single statement that checked every scope for every row would read all users'
+/// requests.
 struct Reach
 {
-    /// Combination of the filter and the conditions of this reason.
+    /// The caller's filter, narrowed by this reach's conditions.
     RequestFilter filter = {};
     std::optional<QString> environmentType = {};
     std::optional<QString> providerType = {};
     std::optional<QString> refPrefix = {};
     std::optional<QString> clusterName = {};
-    /// Unless `anyMount` is set, the mount must equal `kvMount`. An absent one matches only an
-    /// unset or default mount, and any mount of requests that `ownedMounts` allows.
+    /// Unless `anyMount` is set, the mount must equal `kvMount`. If `kvMount` is absent, only an
+    /// unset or default mount matches, or with `ownedMounts` any mount of an owned request.
     bool anyMount = true;
     std::optional<QString> kvMount = {};
     bool ownedMounts = false;
     /// Only requests whose review the viewer can close.
     bool mayReview = false;
-    /// Each row is checked against all scopes of the viewer. For filters that leave few rows.
+    /// Checks each row against all of the viewer's scopes. Used for filters that leave few rows.
     bool checksEachRow = false;
 
     [[nodiscard]] bool isNarrow() const { return filter.projectId || refPrefix || clusterName; }
 };
 
-/// A request that a search has looked at.
+/// A request that a search has scanned.
 struct Candidate
 {
     domain::PageCursor place = {};
     bool isMatch = false;
-    /// The search has not looked further.
+    /// The search stopped scanning at this request.
     bool isLast = false;
 };
 
-/// Number of requests that one page looks at for words. No index helps with those.
+/// The number of requests that a word search scans per page. It is limited because no index helps
+/// with words.
 constexpr int maxSearched = 2000;
 
 /// Restricts a member of the filter. Returns false if no row can match both values.
@@ -111,7 +113,8 @@ std::vector<Reach> reachesOf(const RequestViewer &viewer, RequestFilter filter)
         return {{.filter = filter, .checksEachRow = true}};
 
     std::vector<Reach> reaches;
-    // So that the beginning of an ID is enough in an emergency.
+    // Include the requests that the viewer can approve in an emergency, so that an ID prefix is
+    // enough to find one.
     if (Reach urgent{.filter = filter}; filter.ids && viewer.canUseEmergency) {
         urgent.filter.mayUseEmergency = true;
         reaches.push_back(urgent);
@@ -131,7 +134,8 @@ std::vector<Reach> reachesOf(const RequestViewer &viewer, RequestFilter filter)
 std::vector<Reach> reachesInEmergency(Transaction &tx, const RequestViewer &viewer,
                                       RequestFilter filter)
 {
-    // With `=`, PostgreSQL may expect an early match, and read all requests if there is none.
+    // Uses `>=` with ORDER BY. With `=`, PostgreSQL may expect an early match, and then read all
+    // requests if there is none.
     static const QString listScopes = uR"(
         SELECT DISTINCT g.scope FROM held_roles g
         WHERE g.user_id = ? AND (SELECT r.emergency_role_id = g.role_id FROM access_requests r
@@ -160,8 +164,8 @@ Conditions conditionsOf(const Reach &reach)
     if (filter.ids)
         all.add(u"r.id BETWEEN ? AND ?"_s, {filter.ids->first, filter.ids->last});
     all.addIfSet(u"r.requester_id = ?"_s, filter.requesterId);
-    // A plan for all values can use the indexes of pending requests only if the statement has the
-    // word.
+    // Spell out 'pending', because a generic plan can only use the indexes on pending requests if
+    // the statement contains the literal.
     if (filter.status == u"pending"_s)
         all.add(u"r.status = 'pending'"_s);
     else
@@ -185,7 +189,8 @@ Conditions conditionsOf(const Reach &reach)
     return all;
 }
 
-/// No store answers to the name of a request that has none yet, so the text has that name.
+/// The text that a word search matches against. If a request has no store yet, its secret name
+/// can't be resolved to one, so the text includes that name itself.
 const QString textOfRequest = searchedText(u"?"_s, u"?"_s, uR"(
     lower(concat_ws(' ', concat_ws('/', r.kv_mount, r.effective_ref), r.cluster_name, r.target_keys, r.justification,
                     CASE WHEN r.store_id IS NULL THEN concat(r.target_provider_type, '/', r.cluster_name, ':', r.kv_mount || '//',
@@ -194,8 +199,8 @@ const QString textOfRequest = searchedText(u"?"_s, u"?"_s, uR"(
                         SELECT string_agg(d.username, ' ') FROM database_users d WHERE d.request_id = r.id OR d.access_id = r.id) END,
                     (SELECT u.display_name || ' ' || u.email FROM users u WHERE u.id = r.requester_id))))"_s);
 
-/// `mayDecideCondition` implies this condition, which has an index. An inbox therefore does not
-/// read the requests that wait for a role which the viewer lacks.
+/// An indexed condition that `mayDecideCondition` implies. It keeps an inbox from reading the
+/// requests that wait for a role the viewer doesn't have.
 const QString mayWaitForViewer = uR"(
     sb_group_roles(r.approver_role_id, r.further_groups) && ARRAY(SELECT role_id::text FROM held_roles WHERE user_id = ? UNION ALL SELECT ''))"_s;
 
@@ -216,19 +221,20 @@ const QString viewerMayUseEmergency = uR"(
         AND (r.order_agent_id IS NULL OR sb_may_use_emergency(r, ?))
         AND (r.set_id IS NULL OR sb_member_needs_votes(r)) END)"_s;
 
-/// Returns the conditions for the requests that a search looks at.
+/// Returns the conditions that select which requests a search scans.
 Conditions candidatesOf(const RequestViewer &viewer, const Reach &reach)
 {
     const RequestFilter &filter = reach.filter;
     Conditions all = conditionsOf(reach);
     if (filter.decidedByMe)
         all.add(u"own.request_id = r.id AND own.approver_id = ?"_s, {viewer.userId});
-    // PostgreSQL does not know the roles when it plans. IS TRUE makes it begin with the scope,
-    // since the role may be that of all approvers.
+    // PostgreSQL doesn't know the roles at planning time, and the role may be one that all
+    // approvers share. For a narrow scope, IS TRUE makes it start with the scope instead.
     if (filter.mayDecide)
         all.add((reach.isNarrow() ? u"(%1) IS TRUE"_s : u"%1"_s).arg(mayWaitForViewer),
                 {viewer.userId});
-    // A plan for all prefixes needs their range, which starts_with() gives only for a known prefix.
+    // Add the prefix's range explicitly for generic plans. PostgreSQL only derives it from
+    // starts_with() if the prefix is known at planning time.
     if (QString end = reach.refPrefix.value_or(QString());
         filter.mayDecide && !end.isEmpty() && end.back() < u'~') {
         ++end.back().unicode();
@@ -258,8 +264,8 @@ Conditions candidatesOf(const RequestViewer &viewer, const Reach &reach)
     return all;
 }
 
-/// Returns the conditions that PostgreSQL checks after sorting. So it stops when the page is full,
-/// instead of checking all pending requests.
+/// Returns the conditions that PostgreSQL checks after sorting. That lets it stop when the page is
+/// full, instead of checking all pending requests.
 Conditions matchesOf(const RequestViewer &viewer, const RequestFilter &filter)
 {
     static const QString hasWords =
@@ -286,7 +292,7 @@ Conditions matchesOf(const RequestViewer &viewer, const RequestFilter &filter)
     return all;
 }
 
-/// Looks at `most` requests at most.
+/// Searches one reach, scanning no more than `most` requests.
 std::vector<Candidate> search(Transaction &tx, const RequestViewer &viewer, const Reach &reach,
                               const domain::PageRequest &page, int most)
 {
@@ -303,12 +309,12 @@ std::vector<Candidate> search(Transaction &tx, const RequestViewer &viewer, cons
         filter.decidedByMe ? u"own.created_at, own.request_id"_s : u"r.created_at, r.id"_s;
     QString tables =
         filter.decidedByMe ? u"access_requests r, approvals own"_s : u"access_requests r"_s;
-    // The subquery hides from the planner that an inbox has no limit. It would sort all pending
-    // requests instead of following an index.
+    // The subquery hides from the planner that an inbox has no limit. Otherwise, it would sort all
+    // pending requests instead of following an index.
     const QString limit = filter.mayDecide ? u"(SELECT ?::bigint)"_s : u"?"_s;
     Conditions matches = matchesOf(viewer, filter);
-    // Such an inbox may have thousands of requests. Reading the few of a page twice costs less than
-    // sorting whole rows.
+    // An inbox with a broad scope may have thousands of requests. Reading one page's rows twice is
+    // cheaper than sorting the full rows.
     if (filter.mayDecide && !reach.isNarrow()) {
         tables += u", LATERAL (SELECT r.id AS sorted_id) AS sorted"_s;
         matches.sql =
@@ -331,8 +337,8 @@ std::vector<Candidate> search(Transaction &tx, const RequestViewer &viewer, cons
     return found;
 }
 
-/// Returns the reaches once for each row that the secret may be. Only for a single ID can an index
-/// give the newest requests without reading all.
+/// Returns a copy of the reaches for each row that may represent the secret. An index can only
+/// return the newest requests without reading them all if the search is for a single ID.
 std::vector<Reach> forEachRowOf(Transaction &tx, const QUuid &secretId,
                                 const std::vector<Reach> &reaches)
 {
@@ -346,7 +352,7 @@ std::vector<Reach> forEachRowOf(Transaction &tx, const QUuid &secretId,
     return narrowed;
 }
 
-/// PostgreSQL sorts UUIDs by their bytes.
+/// Matches PostgreSQL's order, which compares UUIDs bytewise.
 bool isNewer(const domain::PageCursor &left, const domain::PageCursor &right)
 {
     if (left.time != right.time)
@@ -354,7 +360,8 @@ bool isNewer(const domain::PageCursor &left, const domain::PageCursor &right)
     return left.id.toRfc4122() > right.id.toRfc4122();
 }
 
-/// The page ends when it is full, or where one of the searches has stopped.
+/// Merges the searches' results into a page. It ends when it is full, or at the point where one of
+/// the searches stopped scanning.
 domain::Page<QUuid> pageOfCandidates(std::vector<Candidate> found, int limit)
 {
     std::ranges::sort(found, isNewer, &Candidate::place);
@@ -390,21 +397,23 @@ domain::Page<QUuid> searchRequests(Transaction &tx, const RequestViewer &viewer,
         reaches = forEachRowOf(tx, *filter.secretId, reaches);
     if (reaches.empty())
         return {};
-    // Each open inbox repeats its search, and planning takes longer than the search. PostgreSQL
-    // keeps a plan if that is no worse.
+    // An inbox skips this, because every open inbox repeats its search, and planning takes longer
+    // than the search itself. PostgreSQL then reuses a plan as long as that is no worse.
     if (!filter.mayDecide)
         tx.planForTheseValues();
     for (const Reach &reach : reaches) {
-        // One row more than requested shows that there is a next page.
+        // A word search splits its scan limit evenly among the reaches.
         const int share =
             filter.words.isEmpty() ? 0 : maxSearched / static_cast<int>(reaches.size());
-        // Released clients assume that a short page of the inbox is the last one.
+        // Scan at least one row more than requested, to detect a next page. An inbox has no scan
+        // limit, because released clients assume that a short inbox page is the last one.
         const int most = reach.filter.mayDecide ? std::numeric_limits<int>::max()
                                                 : std::max(share, page.limit + 1);
         const auto more = search(tx, viewer, reach, page, most);
         found.insert(found.end(), more.begin(), more.end());
     }
-    // Planning the statements that read the rows would take as long as running them.
+    // Reuse plans from here on: planning the statements that read the rows would take as long as
+    // running them.
     tx.planOnce();
     return pageOfCandidates(std::move(found), page.limit);
 }
@@ -428,7 +437,8 @@ std::vector<RequestCount> countRequests(Transaction &tx, const RequestViewer &vi
         durations.append(u"%1 s"_s.arg(seconds));
     std::vector<SqlValue> values{QString(u'{' + periods.join(u',') + u'}'),
                                  QString(u'{' + durations.join(u',') + u'}')};
-    // Unlike a search, one statement checks every reach, so that no request counts twice.
+    // Unlike in a search, a single statement checks every reach, so that no request is counted
+    // twice.
     QStringList reaches;
     for (const Reach &reach : reachesOf(viewer, filter)) {
         const Conditions conditions = conditionsOf(reach);

@@ -103,7 +103,7 @@ QString missingApprovalsText(const api::AccessRequest &request)
            withDoubledBraces(api::fromOpenGroups(request.quorum)) + u'.';
 }
 
-/// True if a correction would keep a value that somebody has entered.
+/// True if the change includes a value that someone has entered, which a correction could keep.
 bool hasEnteredValues(const api::AccessRequest &request)
 {
     const auto isEntered = [&](const QString &key) {
@@ -117,19 +117,21 @@ bool hasEnteredValues(const api::AccessRequest &request)
            std::ranges::any_of(request.targetKeys, isEntered);
 }
 
-/// Returns advice for a request that no agent may take. The text is empty, or begins with a space.
+/// Returns advice for a request whose store no agent serves. The result is empty or starts with a
+/// space.
 QString wrongStoreAdvice(const api::AccessRequest &request, SentenceReader reader)
 {
     if (!request.clusterName)
         return {};
     const QString doubt =
         u"If the name %1 is wrong"_s.arg(withDoubledBraces(core::quoted(*request.clusterName)));
-    // An undo and a repeat reveal stay in the store of their first request. Nobody can correct a
-    // delete.
+    // A correction won't help in these cases: an undo and a repeat reveal stay in the store of the
+    // original request, and a delete can't be corrected.
     const QString step = request.undoesId || request.accessRequestId || request.deletesSecret
                              ? u"create a new request"_s
                              : u"correct the request"_s;
-    // A kept value cannot move to another secret.
+    // A correction can't keep values when it moves to another secret, so they must be entered
+    // again.
     const QString details =
         hasEnteredValues(request)
             ? u", specify the store, and enter the values again (--key KEY in sbctl)"_s
@@ -169,7 +171,7 @@ bool lacksCapableAgent(const api::AccessRequest &request)
         [&](QLatin1StringView code) { return request.warnings.contains(code); });
 }
 
-/// Says what an agent does after the last approval, or why none can.
+/// Describes what an agent will do now that the request is approved, or why no agent can.
 QString executionText(const api::AccessRequest &request, SentenceReader reader)
 {
     const auto warns = [&](QLatin1StringView code) { return request.warnings.contains(code); };
@@ -188,7 +190,7 @@ QString executionText(const api::AccessRequest &request, SentenceReader reader)
                u"comes online."_s.arg(work);
     if (warns("no_live_agent"_L1))
         return u"No agent is online. %1 once an agent connects."_s.arg(work);
-    // The note of an approved request says what is wrong with the store.
+    // On an approved request, the note describes a problem with the store.
     if (!request.note.isEmpty())
         return u"%1 once the secret store is working again."_s.arg(work);
     if (reader.delay.isUntaken)
@@ -208,7 +210,8 @@ QString undoneText(const api::AccessRequest &request)
            (name.isEmpty() ? QString() : u" by "_s + withDoubledBraces(name)) + u'.';
 }
 
-/// Returns a sentence to append about revealing the user, or nothing if that's no longer possible.
+/// Returns a sentence to append about revealing the database user, or an empty string if that's no
+/// longer possible.
 QString revealOfUserText(const api::AccessRequest &request, SentenceReader reader)
 {
     if (!request.valuesExpireAt)
@@ -263,7 +266,7 @@ QString expiredText(const api::AccessRequest &request)
     if (request.lacksValues())
         return u"Expired while waiting for a value from %1."_s.arg(
             withDoubledBraces(api::missingSuppliers(request.askedValues)));
-    // A request has a job as soon as it is approved.
+    // A request gets a job as soon as it is approved, so one without a job was never approved.
     if (!request.jobId)
         return u"Expired before a decision was made."_s;
     if (request.outcome == unknownOutcome && request.deletesOrRestores())
@@ -337,7 +340,8 @@ QString approvalEffect(const api::AccessRequest &request, SentenceReader reader)
             : u"Nothing will be %1 until then."_s.arg(participleOf(request)));
 }
 
-/// Returns what the path is without a habit of typing, or an empty text if it has none.
+/// Suggests the intended path if this one shows a common typing mistake. Returns an empty string
+/// otherwise.
 QString adviceForPath(const api::AccessRequest &request)
 {
     const auto guesses = api::readTypedPath({.path = request.effectiveRef}).guesses;
@@ -347,7 +351,7 @@ QString adviceForPath(const api::AccessRequest &request)
             ? QString()
             : u"No agent has reported this secret. Did you mean %1?"_s.arg(core::quoted(plain));
     for (const api::NameParts &guess : guesses) {
-        // The paths of Vault's API have this part after the mount.
+        // Vault's API paths have “data/” after the mount.
         if (guess.mount == u"data"_s && api::hasMounts(request.targetProviderType))
             advice = u"No agent has reported this secret, and its name starts with “data/”. Did "
                      u"you mean %1?"_s.arg(core::quoted(guess.path));
@@ -378,7 +382,7 @@ void warnAboutMalformedJson(api::AccessRequest &request, const QString &jsonErro
 
 void warnOfUnseenSecret(api::AccessRequest &request)
 {
-    // Whoever has approved the request has accepted the name.
+    // Don't warn after an approval, since the approvers have accepted the name.
     if ((!request.isPending() && request.requiredApprovals > 0) || request.deletesOrRestores())
         return;
     const QString advice = adviceForPath(request);
@@ -387,7 +391,8 @@ void warnOfUnseenSecret(api::AccessRequest &request)
         addWarningText(request, code, advice.isEmpty() ? model::warningText(code) : advice);
 }
 
-/// Forms show this warning of a preview before they send the request.
+/// Warns about a key name that seems to contain a value. Forms show this warning from the preview
+/// before they submit the request.
 void warnOfValueInKey(api::AccessRequest &request, const QStringList &known)
 {
     for (const QString &key : std::as_const(request.targetKeys)) {
@@ -448,12 +453,14 @@ void addSecretWarnings(api::AccessRequest &request, const SecretFacts &facts,
     const bool isMalformed = changes && !changes->isResult && !facts.jsonError.isEmpty();
     for (const QString &code : changes && !isMalformed ? keyWarnings(*changes) : QStringList())
         addWarning(request, code);
-    // Without `changes`, the reader may not learn which keys the secret has.
+    // Without `changes`, the reader isn't allowed to know the secret's keys, and this warning
+    // depends on them.
     if (changes && !changes->isResult)
         warnOfValueInKey(request, facts.keys);
     if (isMalformed)
         warnAboutMalformedJson(request, facts.jsonError);
-    // A change from before the delete fails, and so does an undo.
+    // Undos and changes that predate the delete don't get this warning, because they will fail
+    // anyway.
     if (facts.isDeleted && request.isPatch() && !request.undoesId &&
         request.targetKeys.size() > request.removedKeys.size() && facts.goneAt <= request.createdAt)
         addWarning(request, u"ends_undo"_s);

@@ -13,8 +13,8 @@ public:
     explicit RequestTimeline(const UnitOfWork &unitOfWork) : m_unitOfWork(unitOfWork) {}
 
     /// Lists events, oldest first, without rejected calls. Only the requester sees events about
-    /// rollouts, so pages for other users can be shorter. Also returns NotFound for requests that
-    /// the caller may not see.
+    /// rollouts, so pages for other users can be shorter. Returns NotFound if the request doesn't
+    /// exist or the caller may not see it.
     [[nodiscard]] core::Result<domain::KeyPage<api::TimelineEvent>>
     page(const domain::CallContext &call, const QUuid &requestId,
          const domain::KeyPageRequest &page) const;

@@ -15,8 +15,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// SQL condition: the secret has a request `n` that meets %1. With `= ANY (same_ids)`, the planner
-/// would expect ten secrets, and read all of a table with some thousand requests.
+/// SQL condition: the secret has a request `n` that matches %1. With `= ANY (same_ids)`, the
+/// planner would expect ten secrets, and scan the whole table if it has a few thousand requests.
 const QString secretHasRequest = uR"(
     EXISTS (SELECT FROM unnest(same_ids) AS one (id)
             WHERE EXISTS (SELECT FROM access_requests n WHERE n.secret_id = one.id AND %1 OFFSET 0)))"_s;
@@ -26,7 +26,8 @@ const QString writesSameKey = uR"(
         OR n.deletes_secret OR r.deletes_secret OR n.restores_secret OR r.restores_secret
         OR n.target_provider_config @> '{"wholeValue": true}' OR r.target_provider_config @> '{"wholeValue": true}'))"_s;
 
-/// SQL for `otherRequestIn`: a request `n` that writes a key of the patch `r`, and meets %1.
+/// SQL expression that `otherRequestIn` parses: a request `n` that writes one of the keys of patch
+/// `r` and matches %1.
 const QString otherWriter = uR"(
     CASE WHEN r.type = 'patch' THEN (
         SELECT found.other FROM unnest(same_ids) AS one (id) CROSS JOIN LATERAL (
@@ -39,8 +40,8 @@ const QString isStillOpen = u"n.status IN ('pending', 'approved') AND n.expires_
 
 const QString rival = otherWriter.arg(isStillOpen + u" AND n.id <> r.id"_s) + u" AS rival"_s;
 
-/// SQL column: whether the requester of the new read `r` has another one for one of its keys that
-/// is open or has values to reveal.
+/// SQL column: whether the requester of the new read `r` has another read of one of its keys that
+/// is still open or has values to reveal.
 const QString askedTwice =
     u"r.type = 'read' AND %1 AS asked_twice"_s.arg(secretHasRequest.arg(uR"(
           n.type = 'read' AND n.requester_id = r.requester_id AND n.id <> r.id
@@ -50,8 +51,8 @@ const QString askedTwice =
                OR n.status = 'executed' AND n.id IN (SELECT w.request_id FROM secret_wraps w WHERE )"_s +
                                                                         isRevealable + u"))"_s));
 
-/// SQL column: whether as many people can vote on the new request `r` as it needs. Null for an
-/// order, whose `signers` tell that.
+/// SQL column: whether the new request `r` has enough eligible voters. Null for a signed order,
+/// where `signers` is used instead.
 const QString quorumReachable = uR"(
     CASE WHEN r.order_agent_id IS NULL THEN r.min_approvers <= (
         SELECT count(*) FROM (
@@ -67,7 +68,8 @@ const QString writtenAfterUndo = uR"(r.undoes_id IS NOT NULL AND (%1
                                      .arg(secretHasRequest.arg(writesSameKey + uR"(
     AND (n.status = 'executed' OR n.outcome = 'unknown') AND n.finished_at > r.created_at)"_s));
 
-/// SQL column. The server cannot look into the sealed values of an order.
+/// SQL column: whether the request would write binary data to AWS. Signed orders are skipped,
+/// because the server can't inspect their sealed values.
 const QString binaryValue = uR"(
     CASE WHEN r.target_provider_type = 'aws-sm' AND r.type = 'patch' AND r.status IN ('pending', 'approved') AND r.order_agent_id IS NULL
          THEN sb_has_binary_value(r.id) END AS binary_value)"_s;
@@ -80,8 +82,9 @@ const QString agentsWanted = uR"(r.store_id, r.target_provider_type, r.cluster_n
     r.status = 'approved' OR r.generated_values <> '{}' OR r.removed_keys <> '[]' OR r.undoes_id IS NOT NULL
     OR r.deletes_secret OR r.effective_ref ~ '[%?#!\\]')"_s;
 
-/// SQL columns that cost a call only for the requests that need them. Nobody can have used a value
-/// of a pending request. %1 gives the agents, and %2 the facts of the secret.
+/// SQL columns that only call their function for the requests that need it. For example, no value
+/// of a pending request can have been used yet. %1 is the expression for the agents, and %2 for the
+/// secret's facts.
 const QString called = uR"(
     CASE WHEN r.status IN ('pending', 'approved') THEN %1 END AS agents,
     CASE WHEN r.status IN ('pending', 'approved') THEN %2 END AS secret_facts,
@@ -101,8 +104,9 @@ const QString ownerGone = uR"(
     r.project_id IS NOT NULL AND r.environment <> ''
         AND NOT EXISTS (SELECT FROM environments e WHERE e.project_id = r.project_id AND e.name = r.environment) AS environment_gone)"_s;
 
-/// The undo of a change has warnings of its own about earlier requests. No change overwrites a
-/// delete.
+/// SQL column for RequestWarnings::newerChange. An undo of a change ignores requests that were
+/// submitted before it, because it has its own warnings for those. A delete only counts against
+/// another delete, because a change never overwrites one.
 const QString newerChange = otherWriter.arg(uR"(
     n.status = 'executed' AND n.finished_at > r.created_at AND (r.undoes_id IS NULL OR r.restores_secret OR n.created_at > r.created_at)
     AND (r.deletes_secret OR NOT n.deletes_secret))"_s) +
@@ -113,13 +117,14 @@ const QString deletedSince = secretHasRequest.arg(uR"(
     AND n.id IS DISTINCT FROM r.undoes_id)"_s) +
                              u" AS deleted_since"_s;
 
-/// The outbox keeps a message for 30 days.
+/// SQL column: whether the requester has alerted the emergency approvers. Relies on the outbox,
+/// which keeps messages for 30 days.
 const QString urgentCall = uR"(
     CASE WHEN r.status = 'pending' AND r.emergency_role_id IS NOT NULL
          THEN EXISTS (SELECT FROM notification_outbox o WHERE o.request_id = r.id AND o.event = 'emergency_called' OFFSET 0) END AS is_urgent)"_s;
 
-/// No index has both requester and project. So this reads at most the requester's last thousand
-/// requests, and calls nobody new who has that many.
+/// SQL columns for the request's history. No index covers both requester and project, so `is_first`
+/// reads at most the requester's last thousand requests, and is false for anyone who has that many.
 const QString history = uR"(
     r.status = 'pending' AND r.project_id IS NOT NULL AND NOT EXISTS (
         SELECT FROM (SELECT n.project_id, n.status, row_number() OVER (ORDER BY n.created_at DESC) AS place
@@ -136,7 +141,8 @@ const QString history = uR"(
         ORDER BY newest.finished_at DESC
         LIMIT 1) END AS last_change)"_s;
 
-/// Returns the key of sb_agents_for that the request needs, or an empty text.
+/// Returns the ability that the request needs, as a key in the result of sb_agents_for, or an empty
+/// string if it needs none.
 QString abilityFor(const api::AccessRequest &request)
 {
     if (request.deletesOrRestores())
@@ -172,7 +178,8 @@ QList<QUuid> signerIdsIn(const QJsonValue &list)
 
 QString request_warnings::sameIds(RequestExtras extras)
 {
-    // A function would set up its statement again for each row of a list.
+    // Lists use the view directly, because the function would set up its statement again for each
+    // row.
     return u"CASE WHEN r.status IN ('pending', 'approved') THEN %1 END AS same_ids"_s.arg(
         extras == RequestExtras::ForMany
             ? u"ARRAY(SELECT same_id FROM same_secrets WHERE secret_id = r.secret_id)"_s
@@ -195,7 +202,8 @@ QString request_warnings::columns(RequestExtras extras)
         isMany
             ? u"(SELECT agents FROM served WHERE (store, provider, name, in_detail) IS NOT DISTINCT FROM (%1))"_s
             : u"sb_agents_for(%1)"_s;
-    // Lists show neither the times of keys nor whether an agent is asked for the keys.
+    // Lists use a cheaper query, because they show neither the keys' timestamps nor whether an
+    // agent is being asked for the keys.
     const QString facts = isMany
                               ? u"(SELECT CASE WHEN s.merged_into IS NULL THEN sb_known_facts(s, "
                                 u"same_ids, '[]') ELSE sb_secret_facts(s.id, '[]') END "
@@ -304,8 +312,8 @@ bool request_warnings::hasForeignRival(Transaction &tx, const QUuid &secretId,
 
 bool request_warnings::isChangedAfterRead(Transaction &tx, const QUuid &readId)
 {
-    // Requests count beside the version, because not every agent reports one, and an unknown
-    // outcome has none.
+    // Check later requests as well as the version, because not every agent reports a version, and
+    // an unknown outcome doesn't have one.
     static const QString findChange = uR"(
         SELECT (SELECT s.missing_at > r.decided_at OR s.known_until > r.decided_at AND s.version <> r.version_read
                 FROM secrets s WHERE s.id = (SELECT sb_secret_id(r.secret_id))) OR %1 AS is_changed

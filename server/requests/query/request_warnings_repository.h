@@ -21,7 +21,7 @@ namespace sb::storage {
 struct OrderSigners
 {
     QList<QUuid> approve = {};
-    /// Regardless of their roles.
+    /// The users who can sign an emergency approval, regardless of their roles.
     QList<QUuid> emergency = {};
 };
 
@@ -39,26 +39,28 @@ struct RequestWarnings
     bool isEnvironmentGone = false;
     /// For a patch: another request that wrote one of its keys after the patch was submitted.
     std::optional<OtherRequest> newerChange = {};
-    /// Its job will fail (jobs::isOvertaken).
+    /// The secret was or may have been deleted since submission, so the job will fail
+    /// (jobs::isOvertaken).
     bool isDeletedSince = false;
     /// For a patch: another pending or approved request that would write one of its keys.
     std::optional<OtherRequest> rival = {};
     /// For a queued patch: an earlier change to its secret has been due for over a minute. For a
     /// queued read: it is waiting for an earlier change.
     bool isHeldUp = false;
-    /// Its job has been due for 30 seconds, and no agent has claimed the job.
+    /// The request's job has been due for 30 seconds, and no agent has claimed it.
     bool isUntaken = false;
-    /// The claim on its job has expired.
+    /// The claim on the request's job has expired.
     bool isAbandoned = false;
     /// For an executed read: it ran ahead of an earlier change that no agent could claim.
     bool hasPassedChange = false;
     /// An agent's note about the queued or successful job.
     QString jobNote = {};
-    /// It would write binary data to AWS.
+    /// The request would write binary data to AWS.
     bool hasBinaryValue = false;
     /// A live agent can generate the random values that the request asks for.
     bool hasGeneratingAgent = false;
-    /// It removes keys or is an undo, and no live agent can do that.
+    /// The request needs a special ability, such as removing keys or undoing, that no live agent
+    /// has.
     bool lacksAbleAgent = false;
     /// For an undo: the secret has changed since the undone request.
     bool isChangedSince = false;
@@ -67,20 +69,20 @@ struct RequestWarnings
     bool isWrittenAfterUndo = false;
     /// The requester has been granted access to a key whose value they are not meant to know.
     bool hasRequesterAccess = false;
-    /// It is waiting for a value from someone whose account is disabled.
+    /// The request is waiting for a value from someone whose account is disabled.
     bool isColleagueDisabled = false;
-    /// Only while the request is open.
+    /// Only set while the request is open.
     domain::SecretFacts secret = {};
-    /// While it is waiting for an agent: why no agent can use the store. Empty if one can.
+    /// While the request is waiting for an agent: why no agent can use the store. Empty if one can.
     QString storeTrouble = {};
     /// For an executed read: when the next unrevealed value will be deleted.
     std::optional<core::Timestamp> valuesExpireAt = {};
     /// The requester still has permission to request this secret. Ignores whether their account is
     /// disabled.
     bool mayRequesterRequest = true;
-    /// An agent that could run its job was seen within the last five minutes.
+    /// An agent that could run the request's job was seen within the last five minutes.
     bool hasLiveAgent = false;
-    /// Agents exist, but none of them, online or offline, is allowed to run its job.
+    /// Agents exist, but none of them, online or offline, is allowed to run the request's job.
     bool isUnserved = false;
     /// False if no online agent can list a secret's keys. Only checked with
     /// RequestExtras::ForVoter.
@@ -112,8 +114,8 @@ enum class RequestExtras {
 
 namespace request_warnings {
 
-/// Returns the column `same_ids` for the request `r`, which a subquery must provide for `columns`.
-/// Only open requests have warnings.
+/// Returns the SQL column `same_ids` for the request `r`. `columns` expects a subquery to provide
+/// it. It is only computed for open requests, since only those have warnings.
 [[nodiscard]] QString sameIds(RequestExtras extras);
 
 /// Returns the WITH clause that RequestExtras::ForMany needs. It looks up agents once per store for

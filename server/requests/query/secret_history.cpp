@@ -104,7 +104,7 @@ QString describeAction(const AccessRequest &request, HistoryKind kind,
     QStringList phrases =
         kind == HistoryKind::Read ? phrasesOfRead(values) : phrasesOfPatch(request);
     const QStringList notFound = api::keysNotFound(request);
-    // A phrase may contain an “and” of its own.
+    // Always put a comma before the final “and”, because a phrase may contain an “and” of its own.
     const QString last = phrases.isEmpty() ? u"changed the secret"_s : phrases.takeLast();
     return (phrases.isEmpty() ? last : u"%1, and %2"_s.arg(phrases.join(u", "_s), last)) + u'.' +
            (notFound.isEmpty() ? QString()

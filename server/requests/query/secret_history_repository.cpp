@@ -11,9 +11,9 @@ domain::Page<HistoryItem> listSecretHistory(Transaction &tx, const RequestViewer
                                             const HistoryFilter &filter,
                                             const domain::PageRequest &page)
 {
-    // Reads each row of the secret in the order of an index, until it has a page of each. The
-    // viewer may not list the other rows that a provisional secret may be, so their changes outside
-    // stay out.
+    // For each row that may represent the secret, reads up to one page in index order. A
+    // provisional secret may turn out to be another row that the viewer isn't allowed to list, so
+    // the outside changes of such rows are left out.
     static const QString listItems = uR"(
         WITH wanted AS (SELECT coalesce(sb_ts(:since), '-infinity') AS since, coalesce(sb_ts(:after_time), 'infinity') AS after_time, :after_id::uuid AS after_id),
         page AS (
@@ -46,7 +46,8 @@ domain::Page<HistoryItem> listSecretHistory(Transaction &tx, const RequestViewer
                   FROM secret_wraps w WHERE page.request_type = 'read' AND w.request_id = page.id AND w.superseded_at IS NULL) AS kept) AS fates
         ORDER BY page.at DESC, page.id DESC)"_s;
 
-    // Spares most requesters the costly check of scopes for each request of a busy secret.
+    // Most requesters only see their own requests. This shortcut saves them the costly scope check
+    // on every request of a busy secret.
     const bool seesOthers = viewer.readAll || !viewer.approveScopes.isEmpty();
     const auto afterTime = page.after ? std::optional(page.after->time) : std::nullopt;
     const auto afterId = page.after ? std::optional(page.after->id) : std::nullopt;

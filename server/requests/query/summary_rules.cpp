@@ -29,7 +29,8 @@ struct ShortWarning
     QStringView text;
 };
 
-/// The other warnings repeat what the request does, or only answer its submission.
+/// The warnings that get a tag. The others only repeat what the request does, or only appear in the
+/// response to its submission.
 constexpr auto shortWarnings = std::to_array<ShortWarning>({
     {.code = u"similar_key", .text = u"similar key"},
     {.code = u"absent_key", .text = u"missing key"},
@@ -120,7 +121,8 @@ std::vector<api::RequestTag> tagsOf(const api::AccessRequest &request, core::Tim
     return tags;
 }
 
-/// Somebody sits and waits for a read. Nobody waits for a change at a later time.
+/// Returns the request's urgency, where higher is more urgent. Reads rank above changes because
+/// someone is actively waiting for them. Nobody is waiting for a scheduled change.
 int urgencyOf(const api::AccessRequest &request, core::Timestamp now)
 {
     if (request.isUrgent)
@@ -142,7 +144,7 @@ QString requestedAction(const api::AccessRequest &request)
     if (!request.deletesOrRestores())
         return u"to "_s + actionBeforeName(request) + u' ' + request.shownName();
     const bool showsVersion = api::factsOf(request.targetProviderType).hasReadableVersions;
-    // Released consoles find the secret's name by the words `with all`.
+    // Keep the words `with all`: released consoles rely on them to find the secret's name.
     return u"to %1 %2 with all its keys%3"_s.arg(
         request.deletesSecret ? u"DELETE"_s : u"restore"_s, request.shownName(),
         showsVersion ? QString(u", version "_s + request.targetVersion) : QString());
@@ -152,7 +154,8 @@ QString requestedAction(const api::AccessRequest &request)
 
 QString shortName(const QString &name, const QString &email)
 {
-    // personText shortens a long name, and drops one that looks like an address.
+    // Go through personText, which shortens a long name and drops one that looks like an email
+    // address, and then strip the address that it appends.
     const QString whole = core::personText(name, email);
     return whole == email || email.isEmpty() ? whole : whole.chopped(email.size() + 3);
 }
@@ -216,7 +219,7 @@ api::RequestSummary summaryOf(const api::AccessRequest &request, core::Timestamp
         summary.tags.insert(
             summary.tags.begin(),
             {.text = u"Production"_s, .level = warningLevel, .code = u"production"_s});
-    // Clients that run out of room hide the last tags.
+    // Put the most severe tags first, because clients that run out of room hide the last ones.
     std::ranges::stable_sort(summary.tags, {}, [](const api::RequestTag &tag) {
         return tag.level == dangerLevel ? 0 : tag.level == warningLevel ? 1 : 2;
     });

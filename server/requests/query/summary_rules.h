@@ -9,7 +9,8 @@ namespace sb::domain {
 QString shortName(const QString &name, const QString &email);
 /// Returns e.g. `change 2 keys`.
 QString actionText(const api::AccessRequest &request);
-/// Returns the action with the word that leads to the secret's name, e.g. `change 2 keys in`.
+/// Returns the action with the preposition that precedes the secret's name, e.g. `change 2 keys
+/// in`.
 QString actionBeforeName(const api::AccessRequest &request);
 /// Returns `delete`, `restore` or `change`. Each also works as a verb.
 QString nounOfPatch(const api::AccessRequest &request);

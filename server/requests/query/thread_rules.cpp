@@ -46,7 +46,8 @@ ThreadLine approvalLine(const AuditEvent &event, const AccessRequest &request)
                                                 : u"The workflow does not require approval."_s};
     ThreadLine line{.text = nameIn(event) + u" approved."_s};
     for (const Approval &vote : request.approvals.value_or(std::vector<Approval>())) {
-        // A later rejection has replaced the approval and its comment.
+        // Skip this user's vote if it is a rejection, which has replaced the approval and its
+        // comment.
         if (event.actor != u"user:"_s + core::toText(vote.approverId) ||
             vote.decision != Decision::Approve)
             continue;
@@ -76,7 +77,8 @@ ThreadLine resultLine(const AuditEvent &event, const AccessRequest &request)
             work = u"create the database user"_s;
         return {.text = u"%1 could not %2."_s.arg(agent, work), .quote = request.failureReason};
     }
-    // The first request of the access has the event database_user.create, which names the user.
+    // The first request of an access needs no line here, because its database_user.create event
+    // names the user.
     if (api::createsDatabaseUser(request))
         return {.text = request.accessRequestId ? u"%1 created the database user."_s.arg(agent)
                                                 : QString()};
@@ -88,7 +90,8 @@ ThreadLine resultLine(const AuditEvent &event, const AccessRequest &request)
     return {.text = u"%1 %2."_s.arg(agent, done), .quote = textIn(event, "note"_L1)};
 }
 
-/// The server has done this by itself. `job.complete` tells of the other transitions.
+/// Returns the line for a status change that the server made on its own. The other transitions are
+/// covered by `job.complete`.
 ThreadLine transitionLine(const AuditEvent &event, const AccessRequest &request)
 {
     if (textIn(event, "target"_L1) == "approved"_L1)
@@ -135,7 +138,7 @@ ThreadLine databaseUserLine(const AuditEvent &event)
                     .arg(user)};
 }
 
-/// Returns what a person has done, to follow their name.
+/// Returns the text that follows a person's name and describes what they did.
 ThreadLine actionLineOf(const AuditEvent &event, const AccessRequest &request)
 {
     const QString key = core::quoted(textIn(event, "key_name"_L1));
@@ -180,7 +183,7 @@ ThreadLine lineOf(const AuditEvent &event, const AccessRequest &request,
         return rolloutLine(event);
     if (action.startsWith("database_user."_L1))
         return databaseUserLine(event);
-    // Clients hide an event without a sentence.
+    // A failure always needs a sentence, because clients hide events that don't have one.
     if (event.status == api::AuditStatus::Failure)
         return {.text = u"The step %1 failed."_s.arg(core::quoted(model::auditActionName(action)))};
     if (event.status != api::AuditStatus::Success || action.startsWith("wrap."_L1))
@@ -204,8 +207,8 @@ ThreadLine lineOf(const AuditEvent &event, const AccessRequest &request,
     return line;
 }
 
-/// Each value has its own event, and a secret can have a thousand. `run` has those that follow each
-/// other.
+/// Summarizes a `run` of consecutive value events in one sentence. Each value has its own event,
+/// and a secret can have a thousand values.
 QString valuesText(const QString &person, std::span<const AuditEvent> run)
 {
     constexpr std::size_t mostNamed = 3;
@@ -227,8 +230,9 @@ bool isAboutShownValue(const AuditEvent &event, const AccessRequest &request)
             (event.action == "wrap.retrieve"_L1 && event.actor.startsWith("user:"_L1)));
 }
 
-/// Returns the people of a request by their actor. Some can give themselves the name of a
-/// colleague, so they have their address. That of the requester stands beside the justification.
+/// Returns the display names of the people involved in a request, keyed by actor. They include the
+/// email address, because some users can give themselves a colleague's name. The requester's
+/// doesn't, since that address is shown next to the justification.
 QHash<QString, QString> peopleOf(const AccessRequest &request,
                                  const std::vector<api::Comment> &comments)
 {
@@ -265,7 +269,7 @@ void foldDatabaseUserLines(std::vector<api::TimelineEvent> &thread)
             if (event.type == type && event.status == "success"_L1)
                 similar.push_back(&event);
         }
-        // A count would take as much room as a single event.
+        // Folding a single event isn't worth it, because the summary would take just as much room.
         if (similar.size() <= maxListed + 1)
             continue;
         for (api::TimelineEvent *event : std::span(similar).subspan(maxListed))

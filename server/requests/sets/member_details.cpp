@@ -8,7 +8,7 @@ namespace sb::services {
 
 namespace {
 
-/// Copies what lists omit, but a confirmation or a report of the result needs.
+/// Copies the fields that lists omit but that a confirmation or a result report needs.
 void copyDetails(const api::AccessRequest &from, api::AccessRequest &to)
 {
     to.keyChanges = from.keyChanges;

@@ -78,7 +78,7 @@ bool canStillReveal(Transaction &tx, const AccessRequest &request)
            storage::requests::find(tx, request.id).value().accessIsRunning.value_or(false);
 }
 
-/// Stops a locked read that had no running access when the call began.
+/// Stops a read that had no running access when the call began. The read must be locked.
 std::vector<AuditEvent> stopRead(Transaction &tx, const AccessRequest &request, AccessEnder by)
 {
     const auto to =

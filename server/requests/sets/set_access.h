@@ -1,4 +1,4 @@
-// Ends timed access. Access that was approved as a set also ends as one.
+// Ends timed access. Accesses that were approved as a set also end together.
 #pragma once
 
 #include "server/platform/common/caller.h"

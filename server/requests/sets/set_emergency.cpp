@@ -38,7 +38,7 @@ core::Result<std::vector<AccessRequest>> requestsInEmergency(storage::Transactio
     auto found = storage::requests::findMany(tx, {neededIds.begin(), neededIds.end()});
     std::vector<AccessRequest> covered;
     for (const QUuid &id : std::as_const(neededIds)) {
-        // The caller may not be allowed to see this member, so the error says nothing about it.
+        // The caller may not be allowed to see this member, so the error reveals nothing about it.
         if (!domain::checkMayUseEmergency(caller, covered.emplace_back(found.take(id))))
             return failure(ErrorCode::NotEligible,
                            u"Emergency approval must cover every request in this set that still "

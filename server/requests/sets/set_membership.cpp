@@ -79,7 +79,8 @@ std::vector<AuditEvent> openSetIfFull(Transaction &tx, const AccessRequest &requ
         if (!member.needsApproval())
             continue;
         storage::open_asks::notifyApprovers(tx, member.id);
-        // Someone who can't see the last member gets no other event.
+        // Add an event to each earlier member, because someone who can't see the last member
+        // wouldn't get any event otherwise.
         if (member.id != request.id)
             events.push_back(requestEvent(u"request.set_submitted"_s, member.id,
                                           {{u"set_id"_s, core::toText(*request.setId)}}));

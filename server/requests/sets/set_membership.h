@@ -9,12 +9,12 @@
 
 namespace sb::services {
 
-/// Gives a new request the ID and size of its set, and locks that set. Does nothing for a request
-/// that names no set, or for a correction. Returns InvalidValue, or WrongState if the set is full
-/// or has ended.
+/// Sets the set ID and size of a new request, and locks that set. Does nothing for a request that
+/// names no set, or for a correction. Returns InvalidValue, or WrongState if the set is full or has
+/// ended.
 [[nodiscard]] core::Result<void> joinSet(storage::Transaction &tx, domain::AccessRequest &request);
 
-/// Gives a correction the place of the locked request that it replaces, even if the client knows
+/// Puts a correction into the set of the locked request that it replaces, even if the client knows
 /// nothing about sets. Returns InvalidValue or NotPending.
 [[nodiscard]] core::Result<void> inheritSet(storage::Transaction &tx,
                                             const domain::AccessRequest &corrected,

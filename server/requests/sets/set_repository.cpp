@@ -23,7 +23,7 @@ const QString takeTurnOnSet =
 
 void lockOpenChanges(Transaction &tx, const QUuid &setId)
 {
-    // In the order of their IDs, like a store merge or the disabling of a user.
+    // Lock in ID order, which is the order that merging stores and disabling a user also use.
     static const QString lockMembers = uR"(
         SELECT count(*) FROM (
             SELECT FROM access_requests WHERE set_id = ? AND (type = 'patch' AND status IN ('pending', 'approved')) IS TRUE
@@ -70,7 +70,7 @@ void sets::lockJobsAndValues(Transaction &tx, const QUuid &setId)
 QHash<QUuid, domain::StoredSet> sets::findMany(Transaction &tx, const QSet<QUuid> &setIds,
                                                const std::optional<QUuid> &onlyChecked)
 {
-    // The first CASE spares most members the check of their voters.
+    // The first CASE skips the voter check for most members.
     static const QString listMembers = uR"(
         SELECT m.set_id, m.set_size, m.type, m.not_before, m.id, m.status, m.corrects_id IS NOT NULL AS is_correction,
                m.undoes_id IS NOT NULL AS is_undo, m.outcome = 'unknown' AS is_unknown,
@@ -141,7 +141,8 @@ bool sets::willReportTo(Transaction &tx, const QUuid &setId, const QString &chan
 
 std::vector<QUuid> sets::release(Transaction &tx, const QUuid &setId)
 {
-    // One statement decides for all members, so they're all judged by the same votes and grants.
+    // A single statement decides for all members, so they're all evaluated against the same votes
+    // and grants.
     static const QString releaseMembers = uR"(
         WITH released AS (
             UPDATE access_requests SET is_released = true

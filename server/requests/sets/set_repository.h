@@ -11,8 +11,8 @@ namespace sb::storage {
 
 namespace sets {
 
-/// Makes all changes to the set take turns, and locks the open members of a set of changes. Read
-/// the set afterwards, because a statement that waits for a lock misses new members.
+/// Serializes all changes to the set, and locks the open members of a set of changes. Read the set
+/// afterwards, because a statement that waits for a lock misses new members.
 void lock(Transaction &tx, const QUuid &setId);
 /// Locks the set of this request like `lock`. Returns false if the request doesn't exist or isn't
 /// in a set.
@@ -20,8 +20,9 @@ void lock(Transaction &tx, const QUuid &setId);
 /// Keeps agents from fetching any member until the transaction ends. Lock the set first.
 void lockJobsAndValues(Transaction &tx, const QUuid &setId);
 
-/// With `onlyChecked`, only that member's voters are checked against their current grants. The
-/// votes on other members are just counted, unless their rule has several groups.
+/// Returns the sets by ID. With `onlyChecked`, only that member's voters are checked against their
+/// current grants. The votes on other members are just counted, unless their rule has several
+/// groups.
 [[nodiscard]] QHash<QUuid, domain::StoredSet>
 findMany(Transaction &tx, const QSet<QUuid> &setIds, const std::optional<QUuid> &onlyChecked = {});
 /// The set must exist.

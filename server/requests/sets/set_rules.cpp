@@ -14,7 +14,7 @@ using core::failure;
 
 namespace {
 
-/// Points at the member of the body that puts the request into a set.
+/// Returns an InvalidValue error that points at the body field that put the request into a set.
 core::Failure unfitForSet(const api::AccessRequest &request, const QString &why)
 {
     const QString pointer = request.correctsId                                 ? u"/corrects_id"_s
@@ -70,7 +70,8 @@ core::Result<void> checkMatchesMember(const api::AccessRequest &request,
     if (request.projectId != member.projectId || request.environment != member.environment ||
         request.environmentType != member.environmentType)
         return unfitForSet(request, u"All secrets in a set must be in the same environment."_s);
-    // A time that has passed can't be sent again.
+    // The time may be omitted once the set's scheduled time has passed, because a past time can't
+    // be submitted again.
     if (request.notBefore != member.notBefore &&
         (request.notBefore || api::waitsUntil(member, now)))
         return unfitForSet(request, u"All changes in a set must be scheduled for the same time."_s);
@@ -79,7 +80,8 @@ core::Result<void> checkMatchesMember(const api::AccessRequest &request,
 
 core::Result<void> checkHasRoom(const StoredSet &set)
 {
-    // A read that needs no approval can finish or fail before the next one is submitted.
+    // A read that needs no approval can finish or fail before the next one is submitted, so that
+    // doesn't end a set of reads.
     const auto endsSet = [&](const SetMember &member) {
         return set.isOfChanges ? !member.isPending()
                                : member.status == RequestStatus::Rejected ||

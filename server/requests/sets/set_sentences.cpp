@@ -60,7 +60,7 @@ QString stillNeededText(int count)
     return (count == 1 ? u"%1 still needs approval."_s : u"%1 still need approval."_s).arg(count);
 }
 
-/// Returns e.g. `, starting on {time:…}`, or nothing if the set isn't scheduled for later.
+/// Returns e.g. `, starting on {time:…}`, or an empty string if the set isn't scheduled for later.
 QString startOfWrites(const StoredSet &set, core::Timestamp now)
 {
     return set.notBefore && *set.notBefore > now
@@ -85,7 +85,8 @@ QString pendingChangesText(const StoredSet &stored, const api::RequestSet &set)
                : u"This set is on hold until the requester's account is re-enabled."_s;
 }
 
-/// Returns how a set has ended if all its members ended that way, or else nothing.
+/// Returns how the set ended if its members were all rejected, all withdrawn or all expired.
+/// Returns an empty string otherwise.
 QString commonEnding(const api::SetCounts &counts)
 {
     if (counts.rejected == counts.total())

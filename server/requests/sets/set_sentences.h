@@ -1,6 +1,6 @@
-// The state of a set as clients and notifications show it. No text names a secret, because the
-// reader may not be allowed to see every member. The secrets are written one by one, so no text may
-// suggest otherwise.
+// The state of a set as clients and notifications show it. None of the texts names a secret,
+// because the reader may not be allowed to see every member. The secrets are written one by one, so
+// the texts must not suggest otherwise.
 #pragma once
 
 #include "server/requests/sets/stored_set.h"
@@ -14,9 +14,10 @@ void addSet(api::AccessRequest &member, const StoredSet &set, const api::Request
 
 /// Returns e.g. `Nothing is written until both secrets are approved.`
 [[nodiscard]] QString holdText(const api::RequestSet &set);
-/// Returns e.g. `11 of 12 secrets were written`, without a full stop.
+/// Returns e.g. `11 of 12 secrets were written`, without a trailing period.
 [[nodiscard]] QString writtenText(const api::RequestSet &set);
-/// Returns e.g. `1 failed. 2 were rejected.`, or nothing if no member has ended that way.
+/// Returns e.g. `1 failed. 2 were rejected.`, or an empty string if no member has ended
+/// unsuccessfully.
 [[nodiscard]] QString unsuccessfulText(const api::SetCounts &counts);
 
 } // namespace sb::domain

@@ -1,4 +1,4 @@
-// Adds the state of their sets to requests. Requests without a set cost no statement.
+// Adds the set state to requests. Requests without a set need no query.
 #pragma once
 
 #include "server/platform/database/transaction.h"

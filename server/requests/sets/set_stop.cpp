@@ -17,7 +17,8 @@ using storage::Transaction;
 
 namespace {
 
-/// Returns the set in a state that agents can't change until the transaction ends.
+/// Locks the set's jobs and values and returns the set. Agents can't change it until the
+/// transaction ends.
 domain::StoredSet frozenSetOf(Transaction &tx, const AccessRequest &member)
 {
     storage::sets::lockJobsAndValues(tx, member.setId.value());
@@ -48,7 +49,8 @@ Result<AccessRequest> requestToStop(Transaction &tx, const domain::Caller &calle
                              u"may have written it. An approver can still reject the rest."_s);
     if (std::ranges::find(set.members, request.id, &SetMember::id)->canBeStopped())
         return request;
-    // The rejection and its reason belong where the voter and their team can read them.
+    // Prefer a member that the caller can vote on, so that the voter and their team can read the
+    // rejection and its reason.
     for (const SetMember &member : set.members) {
         if (to != RequestStatus::Rejected || !member.canBeStopped())
             continue;

@@ -16,9 +16,9 @@ namespace sb::services {
 requestToStop(storage::Transaction &tx, const domain::Caller &caller,
               const domain::AccessRequest &request, domain::RequestStatus to);
 
-/// Gives the status `to` to the remaining members of the set of changes in which the locked request
-/// `ended` has just ended. Once an agent has fetched any member, an expiry or a failure no longer
-/// affects the others. Returns an audit event for each stopped member.
+/// Call this when the locked request `ended` has just ended. If it is in a set of changes, moves
+/// the remaining members to the status `to`. Once an agent has fetched any member, an expiry or a
+/// failure no longer affects the others. Returns an audit event for each stopped member.
 [[nodiscard]] std::vector<AuditEvent> stopRestOfSet(storage::Transaction &tx,
                                                     const domain::AccessRequest &ended,
                                                     domain::RequestStatus to);

@@ -19,7 +19,7 @@ struct SetMember
     QUuid id = {};
     RequestStatus status = RequestStatus::Pending;
     bool isUndo = false;
-    /// It's pending, and has all that its own rule needs.
+    /// The member is pending and has all the approvals that its own rule requires.
     bool hasApprovals = false;
     /// For a change: an agent has fetched one of its values, or has started to write.
     bool isFetched = false;
@@ -29,7 +29,7 @@ struct SetMember
 
     [[nodiscard]] bool needsApproval() const { return isPending() && !hasApprovals; }
 
-    /// For a change.
+    /// Only meaningful for a change.
     [[nodiscard]] bool canBeStopped() const
     {
         return isPending() || (status == RequestStatus::Approved && !isFetched);

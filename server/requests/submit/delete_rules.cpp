@@ -101,8 +101,8 @@ void bindRestore(AccessRequest &restore, const AccessRequest &deletion)
     restore.hasWeakerRule =
         !lossesOf(requirementsIn(deletion.snapshot), requirementsIn(today), RequestType::Patch)
              .isEmpty();
-    // Rules are often removed together with a retired service. The service's secret must not come
-    // back without an approval.
+    // Require at least one approval. Rules are often removed when a service is retired, and its
+    // secret must not come back unapproved.
     if (restore.hasWeakerRule && approvesItself(today)) {
         today.minApprovers = 1;
         today.allowSelfApproval = deletion.snapshot.allowSelfApproval;

@@ -44,16 +44,17 @@ bool hasSameOwner(const AccessRequest &request, const ScopeTarget &place,
                   const storage::SecretContext &context)
 {
     const auto *claim = domain::winningClaim(context.claims, place.location);
-    // A target has today's name of its store, which a merge may have changed. So comparing the
-    // claims of both places is enough only if the winning target names no store.
+    // Targets use their store's current name, which a merge may have changed. Comparing the claims
+    // on the old and new place is therefore only enough if the winning target doesn't name a store.
     if ((!claim || !claim->target.clusterName) &&
         claim == domain::winningClaim(context.claims, domain::placeOf(request).location))
         return true;
     return isOwnerOfRequest(claim, request);
 }
 
-/// A request keeps the workflow of its submission. So the place may have another workflow today,
-/// but only if the former place has that workflow too, and no rule names the new store.
+/// Returns whether the request's workflow is still valid for `place`. A request keeps the workflow
+/// that it was submitted with, so `place` may have a different one today, but only if the former
+/// place has that workflow too and no rule names the new store.
 bool hasSameWorkflow(Transaction &tx, const AccessRequest &request, const ScopeTarget &place)
 {
     const auto rules = storage::workflows::listWithPolicies(tx);
@@ -83,10 +84,10 @@ bool fitsTodaysRules(Transaction &tx, const AccessRequest &request, const ScopeT
            domain::checkMayRequest(*requester, place).has_value();
 }
 
-/// Returns the place of the request in its store, or the reason why the request must fail. If the
-/// request names that store or no store, grants need no new check: each grant that has covered the
-/// former place also covers the new place. `isStoreOfSecret`: the store comes from the secret's
-/// row, not from the name in the request.
+/// Returns the request's place in its store, or the reason why the request must fail. If the
+/// request names that store or no store, grants don't need to be checked again, because any grant
+/// that covered the former place also covers the new one. `isStoreOfSecret` is true if the store
+/// comes from the secret's row rather than from the name in the request.
 Result<ScopeTarget> latePlaceOf(Transaction &tx, const AccessRequest &request,
                                 const storage::SecretContext &context, bool isStoreOfSecret)
 {
@@ -118,9 +119,9 @@ Result<ScopeTarget> latePlaceOf(Transaction &tx, const AccessRequest &request,
     if (!hasSameWorkflow(tx, request, place))
         return unplaceable(request, u"This request's store has now been identified, and a "
                                     u"different workflow applies to it."_s);
-    // The name in a request can mean a store with another name, but only while no rule uses the
-    // request's name (sb_store_called). Such a rule may have existed at the submission, and have
-    // given the request its environment, workflow or grant.
+    // A request's store name can resolve to a store with a different name, but only while no rule
+    // uses the request's name (sb_store_called). Such a rule may still have existed at submission
+    // and determined the request's environment, workflow or grant, so check the current rules.
     if (!isStoreOfSecret && request.clusterName &&
         !place.storeNames.contains(*request.clusterName) &&
         !fitsTodaysRules(tx, request, place, context))
@@ -143,11 +144,12 @@ AuditEvent placeAt(Transaction &tx, AccessRequest request, const ScopeTarget &pl
                         {{u"store_id"_s, core::toText(place.storeId.value())}});
 }
 
-/// Returns no events if the request or the stores have changed since the request was listed, or if
-/// the request can no longer be stopped.
+/// Assigns the request to its store, or fails it, and returns the audit events. Returns none if the
+/// request or the stores have changed since the request was listed, or if it can no longer be
+/// stopped.
 std::vector<AuditEvent> placeOrFail(Transaction &tx, const QUuid &id)
 {
-    // A rename or merge would not see the place that the request gets here.
+    // Block store renames and merges, which wouldn't see the place that the request gets here.
     storage::store_links::holdNames(tx);
     const auto request = storage::requests::findForUpdate(tx, id);
     if (!request || request->storeId ||

@@ -21,7 +21,8 @@ using storage::Transaction;
 
 namespace {
 
-/// Lists show this many characters of an ID. A shorter text is more likely a word, such as `cafe`.
+/// Lists show this many characters of an ID. Anything shorter is more likely a word, such as
+/// `cafe`.
 constexpr qsizetype minSecretIdLength = 8;
 
 std::vector<PlacedSecret> listableAmong(Transaction &tx, const domain::Caller &caller,
@@ -49,7 +50,7 @@ std::vector<PlacedSecret> secretsNamedByPath(Transaction &tx, const domain::Call
         return listableAmong(tx, caller, storage::secret_names::findPresent(tx, readings));
     };
     std::vector<PlacedSecret> secrets;
-    // Vault prints `MOUNT/PATH` without any escaping, so the path is read as it stands.
+    // Vault prints `MOUNT/PATH` without any escaping, so take the path literally.
     if (api::hasMounts(target.providerType))
         secrets = present(api::readTypedPath({.path = target.effectiveRef}).withMount);
     const auto parts = api::readSecretName(target.effectiveRef);
@@ -65,7 +66,7 @@ std::vector<PlacedSecret> secretsNamedByPath(Transaction &tx, const domain::Call
     return secrets;
 }
 
-/// One name, as one caller has typed it.
+/// Resolves a secret name that a caller has typed.
 class TypedName
 {
 public:
@@ -176,8 +177,8 @@ private:
         return severalReadings(others);
     }
 
-    /// For a path at which the caller may list no present secret. The path may then begin with a
-    /// mount, as names in Vault do.
+    /// Tries to interpret the start of the path as a mount, the way Vault writes names. Used when
+    /// the literal path matches no present secret that the caller may list.
     Result<api::ResolvedSecret> withVaultReadings(const api::NameParts &parts,
                                                   const std::vector<api::NamedStore> &stores,
                                                   const std::vector<PlaceInStore> &literal) const
@@ -186,7 +187,8 @@ private:
         std::vector<std::vector<PlaceInStore>> fitting;
         bool isCertain = true;
         for (const api::NameParts &reading : api::readTypedPath(parts).withMount) {
-            // A secret in a folder `data` wins over the same path without that folder.
+            // A secret in a folder named `data` takes precedence over the same path without that
+            // folder.
             if (isCertain && !readings.empty() && readings.back().kvMount == reading.mount)
                 continue;
             std::vector<PlaceInStore> places = placesOf(reading, stores);
@@ -219,8 +221,8 @@ private:
 
     Result<api::ResolvedSecret> chosenAmong(const std::vector<PlaceInStore> &places) const
     {
-        // With one possible place, the answer follows from the name alone, and tells nothing about
-        // the store's content.
+        // With only one possible place, the result follows from the name alone, so it reveals
+        // nothing about the store's contents.
         if (places.size() == 1)
             return resolvedIn(places.front());
         std::vector<const PlaceInStore *> usable;

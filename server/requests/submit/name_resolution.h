@@ -7,8 +7,9 @@
 
 namespace sb::services {
 
-/// `text` may also be the secret's name in Vault, or at least 8 characters of its ID. Returns
-/// InvalidTarget, NotFound, or ClusterAmbiguous if more than one interpretation matches.
+/// Resolves `text` to a secret. Besides a secret name, it may be the secret's name in Vault, or at
+/// least 8 characters of its ID. Returns InvalidTarget, NotFound, or ClusterAmbiguous if more than
+/// one interpretation matches.
 ///
 /// Like a submission, this function chooses among the stores in which the caller may request or
 /// list the secret. Apart from that, the result depends only on secrets that the caller may list.

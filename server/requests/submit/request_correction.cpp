@@ -28,7 +28,7 @@ using storage::Transaction;
 
 namespace {
 
-/// For the audit trail, a correction is a withdrawal and a submission.
+/// The audit trail records a correction as a withdrawal followed by a submission.
 const QString withdrawalAction = u"request.cancel"_s;
 
 /// Whether somebody has yet to enter the value of the key. A correction that keeps such a key asks
@@ -135,8 +135,8 @@ Result<AuditEvent> RequestCorrection::withdraw(Transaction &tx, const domain::Ca
     for (const SubmittedValue &value : submission.values) {
         if (!value.isKept || waitsForKey(*corrected, value.keyName))
             continue;
-        // Somebody with the requester's login may not know the kept value. Without this check, that
-        // person could send the value to a secret that they can read.
+        // Someone using the requester's login might not know the kept value. Without this check,
+        // they could copy it to a secret that they can read.
         if (keptKeys.isEmpty() && storage::secret_identity::mainIdOf(
                                       tx, corrected->secretId.value()) != correction.secretId)
             return failure(

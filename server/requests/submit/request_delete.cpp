@@ -29,13 +29,14 @@ Result<void> completeDelete(storage::Transaction &tx, const domain::Caller &call
         const auto deletion = storage::requests::find(tx, request.undoesId.value());
         if (!deletion)
             return notVisible(u"request");
-        // Another restore or delete may have ended since the undo was checked.
+        // Check again, because another restore or delete may have finished since the undo was
+        // checked.
         auto may = domain::checkCanBeUndone(*deletion);
         if (may)
             domain::bindRestore(request, *deletion);
         return may;
     }
-    // The answer to a delete reveals whether the secret exists, and its version. So the caller
+    // The response to a delete reveals whether the secret exists and its version, so the caller
     // needs secret.list.
     if (!domain::mayListSecret(caller, found.place))
         return auditedRefusal(

@@ -69,7 +69,7 @@ api::RequestPreview previewOf(const api::RequestDraft &draft, const domain::Loca
             .warningLevels = request.warningLevels};
 }
 
-/// Returns why the submission would refuse the path, or nothing.
+/// Returns why a submission would reject the path, or an empty string if it wouldn't.
 QString refusalOfPath(Transaction &tx, const domain::Caller &caller, const SecretPlace &found,
                       const api::RequestDraft &draft)
 {
@@ -83,7 +83,7 @@ QString refusalOfPath(Transaction &tx, const domain::Caller &caller, const Secre
     return api::validateNameToChange(where.providerType, where.effectiveRef);
 }
 
-/// Returns why the submission would refuse the delete, or nothing.
+/// Returns why a submission would reject the delete, or an empty string if it wouldn't.
 QString refusalOfDelete(Transaction &tx, const SecretPlace &found, const api::RequestDraft &draft)
 {
     if (!draft.deletesSecret.value_or(false))
@@ -100,8 +100,8 @@ void warnOfRefusal(const QString &code, const QString &refusal, api::RequestPrev
             {.code = code, .level = u"danger"_s, .text = domain::withDoubledBraces(refusal)}, 0);
 }
 
-/// Warns if the lock files allow no such request. Otherwise the requester would learn that only
-/// after entering and sending the values.
+/// Warns if the lock files don't allow this type of request. Otherwise, the requester would only
+/// find out after entering and sending the values.
 void warnOfLocks(const SecretPlace &found, api::RequestType type, api::RequestPreview &preview)
 {
     const auto allowed = domain::checkIsInLocks(found.locks, found.place.location, type);

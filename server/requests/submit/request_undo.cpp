@@ -23,7 +23,8 @@ Result<AccessRequest> RequestUndo::findUndoable(Transaction &tx, const domain::C
     const bool mayRestore = mayRepeatDelete(tx, call.actor, *request);
     if (!mayRestore && !domain::maySee(call.actor, *request))
         return notVisible(u"request");
-    // The refusal below would advise an undo of the later delete.
+    // The error below would advise undoing the later delete, so first check that its secret hasn't
+    // been recreated.
     if (request->laterDeleteId) {
         const auto later = storage::requests::find(tx, *request->laterDeleteId);
         if (const auto isFree = later ? domain::checkNameIsFree(*later) : Result<void>(); !isFree)
@@ -73,7 +74,7 @@ Result<Submission> RequestUndo::submissionFor(const domain::CallContext &call, c
         undo.overwriteNewer = wanted.overwriteNewer;
         undo.undoesId = id;
         undo.restoresSecret = undone->deletesSecret;
-        // Only this query also returns what the change did to each key.
+        // Load the request again, because only this query returns what the change did to each key.
         undo.undone =
             domain::undoneOf(storage::requests::findWithVotes(tx, {id}).value(id, *undone));
         undo.targetProviderType = undone->targetProviderType;

@@ -46,8 +46,8 @@ core::Result<void> refuseProblemValues(const ValueChecker &checker, const Submis
 bool hasRoomFor(storage::Transaction &tx, const QUuid &requesterId, qint64 bytes)
 {
     constexpr qint64 maxBytesStored = 64LL * 1024 * 1024;
-    // Small requests have no limit, so that a script can rotate any number of usual secrets at
-    // once.
+    // Small requests are exempt from the limit, so that a script can rotate any number of typical
+    // secrets at once.
     constexpr qint64 smallRequestBytes = 64LL * 1024;
     return bytes <= smallRequestBytes ||
            bytes + storage::wraps::bytesStoredFor(tx, requesterId) <= maxBytesStored;

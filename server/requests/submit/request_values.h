@@ -32,7 +32,7 @@ inline constexpr int secondsUntilRoom = 60;
 
 [[nodiscard]] AuditEvent wrapCreated(const domain::SecretWrap &wrap, qint64 ttlSeconds);
 
-/// For a request whose workflow needs no approver.
+/// Returns the `request.approve` event for a request whose workflow needs no approver.
 [[nodiscard]] AuditEvent approvedWithoutVotes(const api::AccessRequest &request);
 
 } // namespace sb::services

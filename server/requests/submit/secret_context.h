@@ -25,7 +25,7 @@ struct EnvironmentFacts
 struct ProjectFacts
 {
     std::optional<api::Project> project = {};
-    /// By name.
+    /// Keyed by name.
     QMap<QString, EnvironmentFacts> environments = {};
 };
 
@@ -77,7 +77,8 @@ struct SecretContext
     QHash<QUuid, ProjectFacts> projects = {};
 };
 
-/// With `storeId`, the store's name in `location` is ignored.
+/// Loads the stores, secret rows, claims and projects that are relevant to `location`. If `storeId`
+/// is set, the store name in `location` is ignored.
 [[nodiscard]] SecretContext findSecretContext(Transaction &tx, const domain::Location &location,
                                               const std::optional<QUuid> &storeId,
                                               const std::optional<QUuid> &namedProject);

@@ -61,7 +61,8 @@ Result<ScopeTarget> withOwner(const NamedSecret &named, ScopeTarget place,
     return place;
 }
 
-/// Returns the places that a request for `bare` may mean, and for which `isCovered` holds.
+/// Returns the places that a request for `bare` could refer to, and for which `isCovered` returns
+/// true.
 std::vector<ScopeTarget> coveredAt(const NamedSecret &named, const ScopeTarget &bare,
                                    const SecretContext &context, const Coverage &isCovered)
 {
@@ -83,8 +84,8 @@ std::vector<ScopeTarget> coveredAt(const NamedSecret &named, const ScopeTarget &
     return places;
 }
 
-/// Like coveredAt, but ignores the project and environment of the request if `withOwner` refuses
-/// the request at `bare`.
+/// Like coveredAt, but ignores the request's project and environment if `withOwner` rejects them
+/// for `bare`.
 std::vector<ScopeTarget> requestableAt(const NamedSecret &named, const ScopeTarget &bare,
                                        const SecretContext &context, const Coverage &isCovered)
 {
@@ -141,8 +142,9 @@ domain::StoreCandidate candidateOf(const StoreFacts &store, const Location &sent
             .isUsual = &store == &context.stores.front() && store.name.isEmpty()};
 }
 
-/// Chooses the store of a request that names none. Among several stores, only those count in which
-/// the caller may request the secret. So the answer tells nothing about the other stores.
+/// Chooses the store for a request that doesn't specify one. If there are several, only those in
+/// which the caller may request the secret are considered, so the result reveals nothing about the
+/// others.
 Result<ScopeTarget> chosenPlace(const NamedSecret &named, const Location &sent,
                                 const SecretContext &context, const Coverage &isCovered)
 {
@@ -205,7 +207,7 @@ core::Failure withCandidates(core::Error error, const std::vector<ScopeTarget> &
     return failure(std::move(error));
 }
 
-/// The store and mount that an earlier request or an order has decided.
+/// The store and mount as determined by an earlier request or a signed order.
 struct Given
 {
     Location sent = {};
@@ -265,10 +267,10 @@ Result<ScopeTarget> barePlace(const NamedSecret &named, const Given &given,
     return chosenPlace(named, given.sent, context, isCovered);
 }
 
-/// Whether the request asks for the store without a name, and must be refused because there is
-/// none. Scripts pass an empty variable as the store's name. So an empty name may mean a named
-/// store, but only if that store is the only one of its type, and the type has never had a store
-/// without a name.
+/// Whether the request asks for the unnamed store and must be refused because there is none.
+/// Scripts may pass an empty variable as the store name, so an empty name can still resolve to a
+/// named store. That only happens if it is the only store of its type, and the type has never had
+/// an unnamed store.
 bool missesUnnamedStore(storage::Transaction &tx, const NamedSecret &named,
                         const SecretContext &context)
 {
@@ -378,7 +380,7 @@ Result<SecretPlace> findPlace(storage::Transaction &tx, const NamedSecret &named
 
 QUuid secretAt(storage::Transaction &tx, const SecretPlace &found)
 {
-    // A limit for `completePlaces` that the rows of one path never reach.
+    // A limit for `completePlaces` that is higher than the number of rows any one path has.
     constexpr int allRows = 1000;
     const Location &location = found.place.location;
     const bool hasMoved = found.hasProvisionalRows && storage::secret_identity::completePlaces(

@@ -71,7 +71,7 @@ struct PlaceInStore
     domain::ScopeTarget place = {};
     domain::StoreCandidate candidate = {};
     bool isOnlyOfType = false;
-    /// As in SecretPlace.
+    /// The next two members have the same meaning as in SecretPlace.
     std::optional<QUuid> secretId = {};
     bool wasSeen = false;
 };

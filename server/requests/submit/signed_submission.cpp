@@ -19,7 +19,7 @@ namespace {
 
 const QString orderPointer = u"/order"_s;
 
-/// Returns the values in the sequence of the order's keys.
+/// Returns the values in the same sequence as the keys in the signed order.
 Result<std::vector<SubmittedValue>> valuesOfOrder(const lock::Order &order,
                                                   std::vector<SubmittedValue> sealed)
 {
@@ -41,8 +41,8 @@ Result<std::vector<SubmittedValue>> valuesOfOrder(const lock::Order &order,
     return sealed;
 }
 
-/// Refuses an order that has ended or is from the future. The agent would refuse such an order, or
-/// keep it waiting.
+/// Rejects an order that has expired or is dated in the future, because the agent would refuse it
+/// or leave it waiting.
 Result<void> checkOrderTime(const lock::Order &order, core::Timestamp now)
 {
     constexpr std::int64_t maxSkewSeconds = 300;

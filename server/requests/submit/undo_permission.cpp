@@ -9,8 +9,9 @@ namespace sb::services {
 
 namespace {
 
-/// Finds the place as RequestUndo::submissionFor does: with the environment of the undone request
-/// while that still fits, or else without.
+/// Returns whether the caller may request the undo. Resolves the place like
+/// RequestUndo::submissionFor: with the undone request's environment if that is still valid, and
+/// without it otherwise.
 bool maySubmitUndo(storage::Transaction &tx, const domain::Caller &caller,
                    const domain::AccessRequest &undone)
 {

@@ -56,8 +56,8 @@ QString whyNoUndo(const AccessRequest &request)
         return u"Stores of type “%1” do not keep earlier versions, so the change cannot be undone. "
                u"Request a change back to the previous values instead."_s.arg(
                    request.targetProviderType);
-    // In a cloud store, an empty `versionBefore` means that the secret did not exist. Vault has the
-    // version 0 for that, so there an empty text means that no version was recorded.
+    // In a cloud store, an empty `versionBefore` means that the secret didn't exist. Vault uses
+    // version 0 for that, so there an empty string means that no version was recorded.
     if (request.versionAfter.isEmpty() ||
         (request.versionBefore.isEmpty() && request.targetProviderType == "vault"_L1))
         return u"The agent did not record a version for this change, so it cannot be undone. "
@@ -135,8 +135,9 @@ bool mayOverwriteNewer(const AccessRequest &undo, NewerValues newer)
     // that.
     if (newer == NewerValues::Unknown || undo.isSigned())
         return false;
-    // Clients up to version 0.4.0 do not send `overwrite_newer`. Their undo overwrites only if
-    // somebody is warned: the requester by a failed undo, or the approvers.
+    // Clients up to version 0.4.0 don't send `overwrite_newer`. Their undos only overwrite if
+    // someone gets a warning: either the requester, through an earlier failed undo, or the
+    // approvers.
     return undo.overwriteNewer.value_or(newer == NewerValues::Reported ||
                                         !approvesItself(undo.snapshot));
 }

@@ -62,7 +62,8 @@ core::Result<void> checkEntered(const api::AccessRequest &request, const QString
                                 const core::SecretBytes &value, qint64 bytesStored)
 {
     const QString pointer = u"/value"_s;
-    // It cannot be corrected afterwards, and nobody would see that it is empty.
+    // Reject an empty value, because it can't be corrected afterwards and nobody would notice that
+    // it's empty.
     if (value.isEmpty())
         return failure(ErrorCode::InvalidValue, u"The value is empty."_s, pointer);
     if (auto sized = checkValueSize(value.size(), pointer); !sized)
@@ -72,7 +73,7 @@ core::Result<void> checkEntered(const api::AccessRequest &request, const QString
             api::validateStoreValue(store, keyName, value, request.targetKeys.size());
         !fault.isEmpty())
         return failure(ErrorCode::InvalidValue, fault, pointer);
-    // Only the sum of the stored values matters, so all count for this key.
+    // Only the total size of the stored values matters, so attribute all of it to this key.
     const qint64 entered = bytesStored + countedBytes(request, keyName, std::ssize(value.view()));
     std::vector<api::NewValue> values{
         {.key = keyName, .unseenBytes = static_cast<std::size_t>(entered)}};
@@ -81,7 +82,7 @@ core::Result<void> checkEntered(const api::AccessRequest &request, const QString
         if (key != keyName && !request.removedKeys.contains(key))
             values.push_back({.key = key, .unseenBytes = static_cast<std::size_t>(generated)});
     }
-    // Numbers would tell the size of the other values.
+    // The message contains no numbers, because they would reveal the size of the other values.
     if (!api::validateStoreSize(store, values).isEmpty())
         return failure(ErrorCode::InvalidValue,
                        u"The value is too large for the secret. Let the requester know."_s,

@@ -28,7 +28,8 @@ api::Job removalJobFor(const storage::UserToRemove &user)
                                                         .leaseId = user.leaseId,
                                                         .issuer = user.issuer}),
                  .correlationId = user.accessId};
-    // Further attempts must not fill the request's timeline.
+    // Once the removal is confirmed, use a separate correlation ID so that further attempts don't
+    // clutter the request's timeline.
     if (user.isConfirmed)
         job.correlationId = job.id;
     if (!user.storeName.isEmpty()) {

@@ -1,5 +1,5 @@
-// Removes temporary database users. A removal job belongs to the store and not to a request, so it
-// runs whatever has become of the request and its requester.
+// Removes temporary database users. A removal job belongs to the store rather than to a request, so
+// it runs no matter what has happened to the request and its requester.
 #pragma once
 
 #include "server/platform/transactions/unit_of_work.h"
@@ -24,8 +24,8 @@ struct RemovalConfirmation
 /// was lost. Returns their number.
 int queueDueRemovals(const UnitOfWork &unitOfWork, const domain::CallContext &system, int limit);
 
-/// Records that the caller has checked that these users are gone, and returns the request. Leases
-/// that Vault may still know are revoked regardless. Fails with NotFound, InvalidValue or
+/// Records the caller's confirmation that these users are gone, and returns the request. Leases
+/// that may still exist in Vault are revoked regardless. Fails with NotFound, InvalidValue or
 /// WrongState.
 [[nodiscard]] core::Result<domain::AccessRequest>
 confirmRemoval(const UnitOfWork &unitOfWork, const RequestQuery &query,

@@ -8,7 +8,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The end of a SELECT for the live removal job `j` of the user `u`.
+/// The FROM and WHERE clauses that select the live removal job `j` of user `u`.
 const QString fromLiveRemoval = uR"(
     FROM sync_jobs j WHERE j.discover_target = 'database_user:' || u.id AND j.status IN ('queued', 'claimed'))"_s;
 
@@ -33,7 +33,8 @@ ClaimedAccess database_users::accessOfJob(Transaction &tx, const QUuid &jobId)
 
 void database_users::lockAccess(Transaction &tx, const QUuid &accessId)
 {
-    // Not the row of the access, because that must be locked before the request.
+    // Use an advisory lock rather than the access's row, because that row would have to be locked
+    // before the request.
     static const QString takeTurn =
         u"SELECT FROM pg_advisory_xact_lock(hashtextextended('sb-database-users ' || ?::text, 0))"_s;
 
@@ -60,8 +61,9 @@ int database_users::countUpcoming(Transaction &tx, const QUuid &accessId)
 
 core::Timestamp database_users::insert(Transaction &tx, const NewDatabaseUser &user)
 {
-    // The transaction began after the agent measured the remaining time, and before the server
-    // checked it. So this end is neither before that of the lease nor after that of the access.
+    // now() is the start of the transaction, which is after the agent measured the remaining time
+    // and before the server checked it. So `ends_at` is neither earlier than the end of the lease
+    // nor later than the end of the access.
     static const QString insertUser = uR"(
         INSERT INTO database_users (request_id, access_id, claim_id, store_id, username, lease_id, issuer, ends_at, lead_seconds)
         VALUES (?, ?, ?, ?, ?, ?, coalesce(?, ''), now() + ?::bigint * interval '1 second', ?::bigint)
@@ -98,7 +100,8 @@ void database_users::limitValues(Transaction &tx, const QUuid &claimId)
 std::vector<domain::DatabaseUser> database_users::listByAccess(Transaction &tx,
                                                                const QUuid &accessId)
 {
-    // The note of a waiting job says what is wrong with the store.
+    // The note on a waiting job describes the problem with the store, so it takes precedence as the
+    // removal error.
     static const QString listUsers = uR"(
         SELECT %1, u.id, sb_us(%3) AS works_until, u.ends_at <= now() AS is_past_end, u.is_expired_unconfirmed, u.awaits_revocation,
                CASE WHEN u.removed_at IS NULL THEN sb_database_user_has_ended(u) END AS has_ended,
@@ -208,8 +211,8 @@ void database_users::markExpired(Transaction &tx, const QUuid &id)
 
 void database_users::markLeaseLost(Transaction &tx, const QUuid &id, const QString &error)
 {
-    // Without `retry_at`, a 0.9 server would try again during an upgrade, and could count the user
-    // as removed.
+    // Set `retry_at` for the sake of 0.9 servers during an upgrade. They would otherwise try again,
+    // and could count the user as removed.
     static const QString mark = uR"(
         UPDATE database_users SET is_lease_lost = true, failed_removals = failed_removals + 1, removal_error = ?, retry_at = 'infinity'
         WHERE id = ?)"_s;

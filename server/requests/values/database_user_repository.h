@@ -13,11 +13,11 @@ namespace sb::storage {
 /// The timed access of a claimed read.
 struct ClaimedAccess
 {
-    /// The ID of its first request.
+    /// The ID of the access's first request.
     QUuid id = {};
     QString requesterEmail = {};
-    /// Time until the user must have ended. An access that hasn't started counts from the claim,
-    /// because it can only start later.
+    /// The time left until the database user must expire. If the access hasn't started yet, this
+    /// counts from the claim, since the access can only start later than that.
     qint64 secondsLeft = 0;
 };
 
@@ -76,7 +76,7 @@ void lockAccess(Transaction &tx, const QUuid &accessId);
 [[nodiscard]] int countUnremoved(Transaction &tx, const QUuid &accessId);
 /// Counts the repeat reveals of the access that are still going to create a user.
 [[nodiscard]] int countUpcoming(Transaction &tx, const QUuid &accessId);
-/// Returns when the lease ends.
+/// Stores the user, and returns when its lease ends.
 core::Timestamp insert(Transaction &tx, const NewDatabaseUser &user);
 /// Returns the lease ID of the user that this claim of the request's job has recorded.
 [[nodiscard]] std::optional<QString> leaseOfClaim(Transaction &tx, const QUuid &requestId,
@@ -93,8 +93,9 @@ void limitValues(Transaction &tx, const QUuid &claimId);
 [[nodiscard]] std::vector<UserToRemove>
 startRemovals(Transaction &tx, const std::optional<QUuid> &accessId, int limit);
 void markLeaseFound(Transaction &tx, const QUuid &id, const QUuid &claimId);
-/// Returns nullopt if the user no longer needs a revocation, or is archived. `attemptStart` is not
-/// later than the claim's lookup of the lease.
+/// Locks the user and returns its removal state. Returns nullopt if the user no longer needs a
+/// revocation, or has been archived. `attemptStart` must not be later than the time when the claim
+/// looked up the lease.
 [[nodiscard]] std::optional<RemovalState> lockForRemoval(Transaction &tx, const QUuid &id,
                                                          const std::optional<QUuid> &claimId,
                                                          core::Timestamp attemptStart);
@@ -104,7 +105,7 @@ void markExpired(Transaction &tx, const QUuid &id);
 void markLeaseLost(Transaction &tx, const QUuid &id, const QString &error);
 void markRemovalFailed(Transaction &tx, const QUuid &id, const RemovalFailure &failure);
 
-/// Locks the users of the access that are not removed.
+/// Locks the access's users that haven't been removed yet.
 void lockUnremoved(Transaction &tx, const QUuid &accessId);
 void confirmRemoval(Transaction &tx, const QUuid &id, const QUuid &confirmerId);
 

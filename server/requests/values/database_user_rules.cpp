@@ -27,7 +27,7 @@ core::Result<void> checkCanBeConfirmed(const DatabaseUser &user)
         return refuse(u"%1 has already been removed."_s);
     if (!user.hasEnded)
         return refuse(u"%1 is still active. To remove it, end the access."_s);
-    // In a forgotten store, no agent will ever try.
+    // A forgotten store needs no prior attempt, because no agent will ever make one.
     if (!user.hasFailedRemoval && user.removalError.isEmpty() && !user.isExpiredUnconfirmed &&
         !user.isStoreForgotten)
         return refuse(
@@ -85,11 +85,12 @@ api::DatabaseUser describeDatabaseUser(const DatabaseUser &user)
     return shown;
 }
 
-/// Keeps the request's own user in view, then those that weren't removed, then the newest.
+/// Folds all but a few users into a summary. The request's own user stays visible first, then those
+/// whose removal is outstanding, then the newest.
 void foldDatabaseUsers(api::AccessRequest &request)
 {
     constexpr std::size_t maxListed = 3;
-    // A count would take as much room as a single user.
+    // Folding a single user isn't worth it, because the summary would take just as much room.
     if (request.databaseUsers.size() <= maxListed + 1)
         return;
     std::vector<api::DatabaseUser *> ranked;
@@ -168,7 +169,7 @@ qint64 leaseSecondsWithin(qint64 accessSecondsLeft)
 
 bool isTooLateForDatabaseUser(const api::AccessRequest &first, core::Timestamp now)
 {
-    // An agent still has to claim the job.
+    // Allow time for an agent to claim the job.
     constexpr qint64 claimSeconds = 2;
     return createsDatabaseUser(first) && first.accessEndsAt &&
            leaseSecondsWithin(first.accessEndsAt->seconds() - now.seconds() - claimSeconds) == 0;

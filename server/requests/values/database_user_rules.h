@@ -7,7 +7,7 @@
 
 namespace sb::domain {
 
-/// Limit for the users of one access that are not removed.
+/// The maximum number of unremoved users per access.
 inline constexpr int maxDatabaseUsers = 100;
 
 struct DatabaseUser : api::DatabaseUser
@@ -17,7 +17,7 @@ struct DatabaseUser : api::DatabaseUser
     bool hasEnded = false;
     bool isPastEnd = false;
     bool hasFailedRemoval = false;
-    /// The server no longer tries to remove it.
+    /// The store has been forgotten, so the server no longer tries to remove the user.
     bool isStoreForgotten = false;
     /// A person has confirmed the removal, but Vault may still know the lease.
     bool awaitsRevocation = false;
@@ -40,7 +40,8 @@ struct RemovalEvidence
 
 using api::createsDatabaseUser;
 
-/// Refuses a signed order, and keys other than both or none. Accepts reads of other stores.
+/// Checks that a read for a database user is unsigned, and names either no keys or exactly
+/// `username` and `password`. Other requests always pass.
 [[nodiscard]] core::Result<void> checkDatabaseUserRead(const api::AccessRequest &request);
 
 /// Fails with WrongState if an access that has `count` users can't get another.
@@ -50,26 +51,28 @@ using api::createsDatabaseUser;
 /// into SQL statements, so it only has lowercase ASCII letters, digits and hyphens.
 [[nodiscard]] QString databaseUserLabel(const QString &email, const QUuid &accessId);
 
-/// Returns the longest lease for a new user of an access with this much time left. Returns 0 if
-/// that leaves no time to use the user and remove it.
+/// Returns the longest possible lease for a new user, given the time that its access has left.
+/// Returns 0 if there isn't enough time to use the database user and then remove it.
 [[nodiscard]] qint64 leaseSecondsWithin(qint64 accessSecondsLeft);
 
 /// True if this running access is for database users, and ends too soon to create another.
 [[nodiscard]] bool isTooLateForDatabaseUser(const api::AccessRequest &first, core::Timestamp now);
 
-/// Returns how long before its lease expires the removal of a new user starts. The more users its
-/// access already has, the earlier, so that agents can remove them all in time.
+/// Returns how many seconds before the lease expires the removal of a new user should start. The
+/// more users the access already has, the earlier it starts, so that agents can remove them all in
+/// time.
 [[nodiscard]] qint64 removalLeadSeconds(qint64 leaseSeconds, int otherUsers);
 
-/// The last two are final, and only a person can then confirm the removal. `Expired` is what
-/// happens normally if no agent is online when the user ends.
+/// `Expired` and `LeaseLost` are final, and only a person can then confirm the removal. `Expired`
+/// is the normal result if no agent is online when the user ends.
 enum class RemovalVerdict { Removed, Expired, LeaseLost };
 
-/// Vault also accepts the revocation of a lease that it doesn't know, so that alone proves nothing.
+/// Decides whether a revocation really removed the user. Vault also accepts the revocation of an
+/// unknown lease, so success alone proves nothing.
 [[nodiscard]] RemovalVerdict verdictOnRemoval(const RemovalEvidence &evidence);
 
-/// Returns the seconds until the next attempt, after this many have failed. Attempts are rarer once
-/// a person has confirmed the removal.
+/// Returns the seconds until the next attempt, after `failures` failed ones. Attempts are less
+/// frequent once a person has confirmed the removal.
 [[nodiscard]] int removalRetrySeconds(int failures, bool isConfirmed);
 
 /// Returns the users with these names, or all that can be confirmed if `usernames` is empty. Fails

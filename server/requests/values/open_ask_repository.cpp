@@ -9,8 +9,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// SQL condition: ask `a` belongs to request `r`, which still takes values. Its requester must
-/// still be allowed to make it, because without approvers, the last value has it written.
+/// SQL condition: ask `a` belongs to request `r`, which still accepts values. The requester must
+/// still be allowed to make the request, because if it needs no approvers, entering the last value
+/// triggers the write.
 const QString takesValues = uR"(
     r.id = a.request_id AND r.status = 'pending' AND r.expires_at > clock_timestamp()
     AND EXISTS (SELECT FROM users asker JOIN held_roles g ON g.user_id = asker.id JOIN roles o ON o.id = g.role_id
@@ -109,7 +110,7 @@ void open_asks::noteEntered(Transaction &tx, const api::AccessRequest &request)
 
 void open_asks::notifyApprovers(Transaction &tx, const QUuid &requestId)
 {
-    // As sb_notify_of_request does for other requests.
+    // Queues the same messages that sb_notify_of_request queues for other requests.
     static const QString addMessages = uR"(
         INSERT INTO notification_outbox (request_id, event, channel)
         SELECT r.id, 'submitted', told.channel

@@ -12,7 +12,8 @@ namespace open_asks {
 void insert(Transaction &tx, const api::AccessRequest &request);
 /// Returns the values that pending requests need from this user, oldest first.
 [[nodiscard]] std::vector<api::WantedValue> listFor(Transaction &tx, const QUuid &userId);
-/// Returns nothing if the link is unknown, used, replaced or expired, or its request has ended.
+/// Returns the value that the link asks for. Returns nullopt if the link is unknown, used, replaced
+/// or expired, or its request has ended.
 [[nodiscard]] std::optional<api::WantedValue> findByLink(Transaction &tx,
                                                          const QByteArray &linkHash);
 /// Replaces the link for a key and returns the new link's expiry. Returns nullopt unless the

@@ -40,7 +40,7 @@ core::Result<AccessRequest> RepeatReveals::underAccess(storage::Transaction &tx,
                                                        AccessRequest wanted) const
 {
     if (const auto first = findCovering(tx, wanted)) {
-        // No agent reads values that the caller could not reveal.
+        // Check this up front, so that no agent reads values that the caller couldn't reveal.
         if (const auto fresh = domain::checkFreshLogin(call, first->snapshot.freshLoginSeconds);
             !fresh)
             return failure(fresh);
@@ -56,7 +56,7 @@ core::Result<AccessRequest> RepeatReveals::underAccess(storage::Transaction &tx,
         return failure(core::ErrorCode::WrongState,
                        u"Access has ended, or the secret was deleted or now belongs to a different "
                        u"environment. Create a new request."_s);
-    // Only the advice for database users depends on this.
+    // This only affects the advice in an error about database users, so skip the query otherwise.
     const bool hasDefaultWorkflow = domain::createsDatabaseUser(wanted) &&
                                     storage::workflows::find(tx, wanted.snapshot.workflowId)
                                         .value_or(api::Workflow())

@@ -42,7 +42,8 @@ Result<api::AskedValue> RequestAsks::askedOf(Transaction &tx, const domain::Acce
         return asked;
     }
     const auto found = storage::users::findByEmail(tx, asked.email);
-    // One answer for all three, and a row in the audit trail against the guessing of addresses.
+    // Unknown, disabled and service accounts all get the same error, which is audited to discourage
+    // guessing addresses.
     const QString pasted = api::validateTypedAddress(asked.email);
     if (!found || !found->user.enabled || found->user.isService())
         return auditedRefusal(
@@ -66,7 +67,7 @@ Result<api::AskedValue> RequestAsks::askedOf(Transaction &tx, const domain::Acce
 Result<api::AskedValues> RequestAsks::resolve(Transaction &tx, const domain::AccessRequest &request,
                                               const Submission &submission) const
 {
-    // With the lock, no value arrives between this look and the withdrawal.
+    // Lock the corrected request, so that no value can arrive between this read and its withdrawal.
     const auto corrected = submission.correctsId
                                ? storage::requests::findForUpdate(tx, *submission.correctsId)
                                : std::nullopt;
@@ -108,7 +109,8 @@ std::vector<AuditEvent> RequestAsks::open(Transaction &tx,
         if (value.enteredAt || value.isByLink() || channels.contains(channel))
             continue;
         channels.append(channel);
-        // Colleagues hear no event of a request that they may not see, but this one.
+        // The event's resource is the colleague, which makes it the only event that they receive
+        // about a request that they may not see.
         events.push_back({.action = u"value.ask"_s,
                           .resource = userResource(value.userId),
                           .metadata = {{u"access_request_id"_s, core::toText(request.id)}}});

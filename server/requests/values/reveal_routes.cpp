@@ -1,4 +1,4 @@
-// Values that a read returned, for its requester.
+// Routes that give the requester the values that a read returned.
 #include "server/platform/rest/claimed_identity.h"
 #include "server/platform/rest/query_values.h"
 #include "server/platform/rest/routes.h"
@@ -60,7 +60,7 @@ void addRevealRoutes(Routes &routes, const services::WrapReveal &reveal)
                    return respondWith(wraps);
                });
 
-    // Consumes the wrap, except for HEAD.
+    // GET consumes the wrap. HEAD only checks that it could be revealed.
     routes.get(paths::requestWrap, {.query = {names::userId}, .takesUserId = true},
                [&](const Request &request) -> Response {
                    const QUuid id = idOf(request);

@@ -93,7 +93,7 @@ std::vector<Row> wraps::insertWith(Transaction &tx, std::span<const domain::Secr
 
 qint64 wraps::bytesStoredFor(Transaction &tx, const QUuid &requesterId)
 {
-    // Each value counts as in domain::countedBytes().
+    // Sizes are counted the same way as in domain::countedBytes().
     static const QString sum = uR"(
         SELECT coalesce(sum(CASE WHEN r.asked_values @> jsonb_build_array(jsonb_build_object('key_name', w.key_name))
                                  THEN w.byte_length / 1024 * 1024 ELSE w.byte_length END), 0)::bigint AS bytes
@@ -116,7 +116,7 @@ std::optional<domain::SecretWrap> wraps::findForUpdate(Transaction &tx, const QU
 
 domain::ValueTraces wraps::lockTraces(Transaction &tx, const QUuid &requestId)
 {
-    // Locks first, so that each row is read as the last writer left it.
+    // Lock the rows before reading them, so that the result includes the last writer's changes.
     static const QString lockThenCount = uR"(
         SELECT sb_value_traces(:id) AS traces
         FROM (SELECT count(*) FROM (SELECT FROM secret_wraps WHERE request_id = :id ORDER BY id FOR UPDATE) w) locked)"_s;
@@ -203,8 +203,8 @@ bool wraps::consumeByCall(Transaction &tx, const QUuid &id, const QUuid &userId,
 
 void wraps::extendExpiry(Transaction &tx, const QUuid &requestId, qint64 atLeastSeconds)
 {
-    // `shredded_at IS NULL` means the same, but would let PostgreSQL read the index of all stored
-    // values.
+    // Checks `encrypted_value` rather than the equivalent `shredded_at IS NULL`, which would let
+    // PostgreSQL scan the index of all stored values.
     static const QString liftExpiry = uR"(
         UPDATE secret_wraps
         SET expires_at = greatest(expires_at, now() + ?::bigint * interval '1 second')
@@ -215,7 +215,7 @@ void wraps::extendExpiry(Transaction &tx, const QUuid &requestId, qint64 atLeast
 
 int wraps::shredByRequest(Transaction &tx, const QUuid &requestId)
 {
-    // The condition is that of extendExpiry, for the same reason.
+    // Checks `encrypted_value` rather than `shredded_at`, for the same reason as in extendExpiry.
     static const QString shredWraps = uR"(
         UPDATE secret_wraps
         SET encrypted_value = NULL, nonce = NULL, data_key_ciphertext = NULL, shredded_at = now()
@@ -226,7 +226,8 @@ int wraps::shredByRequest(Transaction &tx, const QUuid &requestId)
 
 int wraps::remindOfValues(Transaction &tx, int limit)
 {
-    // Another value of the request may have caused the reminder already.
+    // ON CONFLICT covers the case where another value of the request has already triggered the
+    // reminder.
     static const QString remind = uR"(
         WITH due AS (
             SELECT w.id FROM secret_wraps w JOIN access_requests r ON r.id = w.request_id
@@ -255,8 +256,8 @@ int wraps::remindOfValues(Transaction &tx, int limit)
 
 std::vector<domain::SecretWrap> wraps::shredExpired(Transaction &tx, int limit)
 {
-    // Wraps of an open request are shredded with it. Its expiry locks the request first, so that no
-    // approval finds its values deleted.
+    // Skips open requests, whose wraps are shredded when the request itself expires. That expiry
+    // locks the request first, so an approval never finds its values deleted.
     static const QString shredExpiredWraps = u"UPDATE secret_wraps w "_s + uR"(
         SET encrypted_value = NULL, nonce = NULL, data_key_ciphertext = NULL, shredded_at = now()
         WHERE w.id IN (

@@ -58,8 +58,8 @@ std::vector<Row> insertWith(Transaction &tx, std::span<const domain::SecretWrap>
 /// Lists wraps in order of creation, without superseded ones. Leaves out the ciphertext.
 [[nodiscard]] std::vector<domain::SecretWrap> listByRequest(Transaction &tx,
                                                             const QUuid &requestId);
-/// Lists the wraps of these requests that have a result of the value checks. Sets only their IDs,
-/// key name and result.
+/// Lists the wraps of these requests that have a value check result. Only their IDs, key name and
+/// result are filled in.
 [[nodiscard]] std::vector<domain::SecretWrap> listCheckResults(Transaction &tx,
                                                                const QList<QUuid> &requestIds);
 

@@ -84,7 +84,7 @@ Result<AccessRequest> TimedAccess::end(const domain::CallContext &call, const QU
         auto details = m_query.details(tx, call, id);
         if (!details)
             return failure(details);
-        // An error would roll back the accesses that were ended.
+        // Report this as a warning, because an error would roll back the accesses that were ended.
         if (ended.remaining > 0)
             api::addWarning(*details, {.code = u"access_remains"_s,
                                        .level = u"danger"_s,

@@ -21,8 +21,8 @@ public:
     revealAgain(const domain::CallContext &call, const QUuid &id,
                 const QStringList &keys = {}) const;
 
-    /// Returns request `id` after ending the access, or NotFound, Forbidden or WrongState. In a
-    /// set, it ends every access that the caller may end, and adds a warning if others remain.
+    /// Ends the access and returns request `id`, or fails with NotFound, Forbidden or WrongState.
+    /// In a set, it ends every access that the caller may end, and adds a warning if others remain.
     [[nodiscard]] core::Result<domain::AccessRequest> end(const domain::CallContext &call,
                                                           const QUuid &id) const;
 

@@ -7,7 +7,8 @@ using namespace Qt::StringLiterals;
 std::vector<QUuid> timed_access::listRunning(Transaction &tx, const QUuid &requesterId,
                                              const std::optional<QUuid> &secretId)
 {
-    // Begins with the running accesses, which are few. A user can have any number of requests.
+    // Start from the running accesses, because there are few of them, whereas a user can have any
+    // number of requests.
     static const QString listAccesses = uR"(
         SELECT a.request_id FROM running_accesses a
         WHERE (SELECT r.requester_id = ?::uuid AND (:secret::uuid IS NULL OR sb_secret_id(r.secret_id) = :secret)

@@ -75,7 +75,8 @@ AccessRequest asRepeatReveal(const AccessRequest &first, AccessRequest wanted)
     wanted.snapshot = first.snapshot;
     wanted.snapshot.minApprovers = 0;
     wanted.snapshot.furtherGroups.clear();
-    // People were told once. Programs keep a record of every read.
+    // Keep only the webhooks. People were already notified about the first request, but programs
+    // keep a record of every read.
     wanted.snapshot.notificationChannels.removeIf(
         [](const QString &channel) { return !channel.startsWith("webhook:"_L1); });
     return wanted;
@@ -108,7 +109,8 @@ core::Result<void> checkMayRevealAgain(const AccessRequest &request, const Calle
 
 core::Result<void> checkMayEndAccess(const AccessRequest &request, const Caller &actor)
 {
-    // Disabling the account would end the access, too.
+    // Anyone who can manage users may end the access, since disabling the requester's account would
+    // end it too.
     if ((actor.id == request.requesterId && checkActsAsRequester(actor)) ||
         checkIsVoter(actor, request) || actor.holdsGlobally(model::permissions::userEdit))
         return {};

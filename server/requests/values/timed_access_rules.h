@@ -25,7 +25,7 @@ core::Result<void> checkAccessRuns(const AccessRequest &request);
 /// The next two fail with 403. They don't check whether the access is active.
 core::Result<void> checkMayRevealAgain(const AccessRequest &request, const Caller &actor);
 core::Result<void> checkMayEndAccess(const AccessRequest &request, const Caller &actor);
-/// Returns the sentences about a set with `remaining` accesses that the caller isn't allowed to
+/// Returns the warning for a set that has `remaining` accesses that the caller isn't allowed to
 /// end.
 [[nodiscard]] QString remainingAccessText(int remaining);
 /// Returns the error for a call that found no running access that the caller may end.

@@ -15,8 +15,8 @@ namespace sb::domain {
 [[nodiscard]] bool maySeeValueChecks(const Caller &caller, const AccessRequest &request,
                                      core::Timestamp now);
 
-/// Describes the results, given by key name. The summary counts the values without a result, so
-/// that they don't appear to have passed.
+/// Builds the display form of `results`, which is keyed by key name. The summary accounts for
+/// values without a result, so that they don't appear to have passed.
 [[nodiscard]] api::ValueChecks valueChecksOf(const api::AccessRequest &request,
                                              const QHash<QString, checks::CheckResult> &results,
                                              core::Timestamp now);

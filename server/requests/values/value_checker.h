@@ -17,7 +17,7 @@ namespace sb::services {
 
 class FingerprintKey;
 
-/// A value in the body of a call.
+/// A value from the request body.
 struct SentValue
 {
     const core::SecretBytes &value;

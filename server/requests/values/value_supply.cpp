@@ -47,7 +47,7 @@ core::Failure notAsked()
 
 Result<std::vector<api::WantedValue>> ValueSupply::listWanted(const domain::CallContext &call) const
 {
-    // A token that is limited to other things shows none.
+    // An API token without secret.request gets an empty list.
     if (!domain::checkActsAsRequester(call.actor))
         return std::vector<api::WantedValue>();
     return m_unitOfWork.readOnce([&](Transaction &tx) -> Result<std::vector<api::WantedValue>> {
@@ -60,7 +60,7 @@ Result<void> ValueSupply::enter(const domain::CallContext &call, const QUuid &re
 {
     if (auto carried = domain::checkActsAsRequester(call.actor); !carried)
         return carried;
-    // Others must neither occupy the KMS nor lock the request.
+    // Check this first, so that users who weren't asked can't tie up the KMS or lock the request.
     const auto asked = m_unitOfWork.read([&](Transaction &tx) -> Result<void> {
         const auto request = storage::requests::find(tx, requestId);
         if (!request || !domain::isSupplier(*request, call.actor.id))
@@ -82,7 +82,8 @@ Result<CreatedLink> ValueSupply::createLink(const domain::CallContext &call, con
     auto url = core::SecretBytes::takeFrom(address);
 
     auto link = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<api::ValueLink>> {
-        // A disabling that began before the request was submitted has not locked the request.
+        // Serialize with disabling the requester. If that began before the request was submitted,
+        // it hasn't locked the request.
         storage::users::holdUnchanged(tx, call.actor.id);
         const auto request = ifVisible(storage::requests::findForUpdate(tx, requestId), call.actor);
         if (!request)
@@ -167,8 +168,8 @@ Result<void> ValueSupply::accept(const domain::CallContext &call, const Offer &o
         auto request = claim(tx, call, offer, value);
         if (!request)
             return failure(request);
-        // This comes last, so that nobody confirms a value that is then refused for another reason.
-        // The rollback restores the link.
+        // Report value problems last, so that nobody confirms a value that is then refused for
+        // another reason. The rollback restores the link.
         if (!clean)
             return failure(clean);
         return Audited<bool>(true, store(tx, call, std::move(*request), *wrap));
@@ -212,7 +213,7 @@ std::vector<AuditEvent> ValueSupply::store(Transaction &tx, const domain::CallCo
     asked.enteredAt = now;
     asked.name = call.actor.name;
     storage::open_asks::noteEntered(tx, request);
-    // As long as the request, like its other values.
+    // Keep the value for as long as the request lives, like its other values.
     const qint64 ttl = std::max<qint64>(request.expiresAt.seconds() - now.seconds(), 0) + 1;
     storage::wraps::insert(tx, {&wrap, 1}, ttl);
     std::vector<AuditEvent> events{

@@ -46,15 +46,17 @@ public:
                                            const QString &keyName,
                                            const SuppliedValue &supplied) const;
 
-    /// For the requester. Replaces an earlier link for the key. Returns NotFound, Forbidden,
-    /// InvalidValue or WrongState.
+    /// Creates a link for entering the key's value, replacing any earlier one. Only the requester
+    /// may call this. Returns NotFound, Forbidden, InvalidValue or WrongState.
     [[nodiscard]] core::Result<CreatedLink> createLink(const domain::CallContext &call,
                                                        const QUuid &requestId,
                                                        const QString &keyName) const;
-    /// Read-only. Returns RateLimited, or an identical NotFound for every unusable link.
+    /// Returns what the link asks for, without changing anything. Fails with RateLimited, or with
+    /// an identical NotFound for every unusable link.
     [[nodiscard]] core::Result<api::WantedValue> openLink(const domain::CallContext &call,
                                                           const core::SecretBytes &token) const;
-    /// Returns the errors of `openLink` and `enter`. The link is consumed only on success.
+    /// Enters a value through a link, which is consumed only on success. Returns the errors of
+    /// `openLink` and `enter`.
     [[nodiscard]] core::Result<void> enterByLink(const domain::CallContext &call,
                                                  const core::SecretBytes &token,
                                                  const SuppliedValue &supplied) const;

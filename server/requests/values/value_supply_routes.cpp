@@ -17,7 +17,8 @@ core::SecretBytes linkTokenFrom(ObjectReader &reader)
     return token ? std::move(*token) : core::SecretBytes();
 }
 
-/// Reads the last members of a body, and ends the call if any member is invalid.
+/// Reads the entered value and finishes `reader`, which aborts the call if any member of the body
+/// is invalid.
 services::SuppliedValue enteredValueFrom(ObjectReader &reader)
 {
     auto text = reader.secret(u"value");
@@ -36,7 +37,7 @@ services::SuppliedValue enteredValueFrom(ObjectReader &reader)
 
 void addValueSupplyRoutes(Routes &routes, const services::ValueSupply &supply)
 {
-    // These two need no permission: the request says who may enter a value.
+    // These two routes require no permission, because the request determines who may enter a value.
     routes.get(paths::wantedValues, [&](const Request &request) {
         return respondWith(orRefuse(supply.listWanted(request.call)));
     });
@@ -60,7 +61,7 @@ void addValueSupplyRoutes(Routes &routes, const services::ValueSupply &supply)
                     return respondWithSecret(made.link, made.url);
                 });
 
-    // The secret of a link is in the body, which no log has.
+    // A link's token is sent in the body, which is never logged.
     routes.post(paths::linkOpen, {.auth = AuthClass::Public, .bodyLimit = smallBodyLimit},
                 [&](const Request &request) {
                     const auto body = orRefuse(request.jsonObject());

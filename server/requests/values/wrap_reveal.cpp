@@ -25,7 +25,7 @@ namespace {
 
 const QString retrieve = u"wrap.retrieve"_s;
 
-/// Returns the digest of the login and the key of a call. Empty if the call cannot be repeated.
+/// Returns a digest of the call's login and idempotency key. Empty if the call can't be retried.
 QByteArray markOf(const domain::CallContext &call, const QByteArray &key)
 {
     const auto login = call.actor.sessionId ? call.actor.sessionId : call.actor.tokenId;
@@ -135,7 +135,8 @@ Result<RevealedWrap> WrapReveal::reveal(const domain::CallContext &call, const Q
                                   retrieve, wrapResource(wrapId), requestId);
 
         QJsonObject metadata = withSecretLocation({{u"key_name"_s, wrap->keyName}}, found->request);
-        // The database has started the access with the first reveal.
+        // The database starts the access on the first reveal, so read the request again to get its
+        // end time.
         const auto end = found->request.accessSeconds
                              ? storage::requests::find(tx, requestId).value().accessEndsAt
                              : std::nullopt;

@@ -50,7 +50,7 @@ public:
                                                     const QByteArray &key = {},
                                                     bool isSealed = false) const;
 
-    /// Returns the errors that `reveal` would return, without consuming the value.
+    /// Returns the error that `reveal` would return, if any, without consuming the value.
     [[nodiscard]] core::Result<void> probe(const domain::CallContext &call, const QUuid &requestId,
                                            const QUuid &wrapId) const;
 

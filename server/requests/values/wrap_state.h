@@ -15,7 +15,7 @@ namespace sb::domain {
 
 enum class FetchKind {
     First,
-    /// The same claim fetches again and sends its claim id as proof.
+    /// The same claim fetches the value again, and sends its claim ID as proof.
     Refetch,
     /// A later claim of the same job fetches the value.
     Rearm,
