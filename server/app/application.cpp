@@ -53,8 +53,8 @@ using core::Result;
 
 namespace {
 
-/// Database connections outside the request workers: two for password hashing, two for streams, and
-/// one each for sweepers, deliveries, the change channel, metrics and the start.
+/// Database connections that aren't used by request workers: two for password hashing, two for
+/// streams, and one each for sweepers, deliveries, the change channel, metrics and startup.
 constexpr int otherConnections = 9;
 constexpr int maxWorkers = 16;
 
@@ -121,11 +121,11 @@ private:
     services::UnitOfWork m_unitOfWork;
     services::UserService m_users;
     std::unique_ptr<crypto::Kms> m_kms;
-    /// Part of m_kms. Null with another key service.
+    /// Points into m_kms. Null if the key service isn't Vault.
     kms::VaultTransitKms *m_vault = nullptr;
     std::unique_ptr<ServiceSet> m_services;
     handlers::Routes m_routes;
-    /// The same routes, also at their paths of earlier versions.
+    /// The routes in m_routes, plus copies at the paths that they had in earlier versions.
     handlers::Routes m_servedRoutes;
     handlers::Routes m_metricsRoutes;
     MetricsCollector m_figures;
@@ -133,9 +133,9 @@ private:
     std::optional<QSslConfiguration> m_tls;
     notify::Notifier m_notifier;
     services::NotificationOutbox m_outbox;
-    /// Aborts running calls to receivers.
+    /// Aborts notification deliveries that are in progress.
     std::stop_source m_deliveryStop;
-    /// Each has a thread.
+    /// Each runner has its own thread.
     std::vector<std::unique_ptr<sweepers::SweeperRunner>> m_runners;
     std::unique_ptr<http::Server> m_server;
     std::unique_ptr<http::Server> m_metricsServer;
@@ -158,7 +158,8 @@ Application::Parts::~Parts()
     m_deliveryStop.request_stop();
     if (m_services)
         m_services->gitopsPolling.stop();
-    // Deliveries come last and stop first, so that other servers can take over their messages.
+    // The delivery runner is added last, so it stops first. That lets other servers take over its
+    // messages.
     while (!m_runners.empty())
         m_runners.pop_back();
     m_figures.stop();
@@ -170,8 +171,8 @@ Application::Parts::~Parts()
     m_server.reset();
 }
 
-/// Returns RateLimited while Vault refuses the secret ID. It may then be called again, and keeps
-/// the session that times the logins.
+/// Returns RateLimited while Vault rejects the secret ID. In that case it can be called again, and
+/// reuses the Vault session, which paces the login attempts.
 Result<void> Application::Parts::start()
 {
     if (!m_kms) {
@@ -187,8 +188,8 @@ Result<void> Application::Parts::start()
         return failure(ErrorCode::RateLimited, cause);
     auto fingerprints =
         services::FingerprintKey::open(m_unitOfWork, *m_kms, sweepers::systemCall());
-    // An HSM with a fault may reject any key. The error is only final when the key service can open
-    // a key of its own.
+    // A faulty HSM may reject every key, so we only blame the configured key if the key service can
+    // decrypt a key that it has just generated.
     if (!fingerprints && fingerprints.error().code == ErrorCode::InvalidValue) {
         if (const auto works = crypto::tryKms(*m_kms); !works)
             return failure(ErrorCode::Unavailable,
@@ -317,8 +318,8 @@ http::ServerOptions Application::Parts::serverOptions(const process::ListenAddre
     options.senderOf = [&admission = m_services->admission](const http::Request &request) {
         return admission.senderOf(request);
     };
-    // Exceptions of handlers are caught in the pipeline. This translates those of the pipeline
-    // itself.
+    // The pipeline catches exceptions from handlers. This translates exceptions thrown by the
+    // pipeline itself.
     options.translate = [](const std::exception &fault, const QString &requestId) {
         domain::CallContext call = sweepers::systemCall();
         call.requestId = requestId;
@@ -412,7 +413,7 @@ void Application::Parts::startSweepers()
     run(std::move(all));
 }
 
-/// Each of these has a thread of its own, because it waits for other servers.
+/// Starts the sweepers that wait for other servers. Each one gets its own thread.
 void Application::Parts::startSlowSweepers()
 {
     if (m_services->oidcLogin.isOn() && m_config.providerLogin.sessionCheck.count() != 0) {

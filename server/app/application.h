@@ -1,5 +1,5 @@
 // The running server. This class creates and connects all its components. Most tests include this
-// file, so it includes no service.
+// header, so it avoids including any service headers.
 #pragma once
 
 #include "server/config/server_config.h"
@@ -34,7 +34,7 @@ public:
 
     [[nodiscard]] const services::UserService &users() const;
 
-    /// Only valid after start(). For tests that visit every route.
+    /// Only valid after start(). Used by tests that visit every route.
     [[nodiscard]] const http::RouteTable &routes() const;
 
     /// Starts the shutdown. /readyz reports not ready for SB_DRAIN_DELAY. Then the listener closes,

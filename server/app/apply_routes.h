@@ -11,16 +11,17 @@ namespace sb::handlers {
 struct ApplyParts
 {
     const services::UnitOfWork &unitOfWork;
-    /// Fails if the caller may not use the route of a call. Must not use the database.
+    /// Checks that the caller may use the route of an inner call. Must not use the database.
     std::function<core::Result<void>(const Request &)> check = {};
     /// Admits and handles one call of the series.
     std::function<core::Result<Response>(Request &)> perform = {};
-    /// Edits by others wait for a series, so it fails after this time. The time is longer than that
-    /// of a dry run, so that calls which have passed one also fit.
+    /// A series blocks other users' edits, so it fails after this time. This is longer than the dry
+    /// run's timeout, so that a series that passed a dry run also finishes in time.
     std::chrono::milliseconds timeout = std::chrono::seconds(10);
 };
 
-/// Copies `parts`. The route looks up its calls in `routes`, which must stay where it is.
+/// Copies `parts`. The handler looks up inner calls in `routes`, so `routes` must not be moved or
+/// destroyed.
 void addApplyRoute(Routes &routes, const ApplyParts &parts);
 
 } // namespace sb::handlers

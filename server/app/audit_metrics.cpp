@@ -34,8 +34,8 @@ const char *lostLease(const WrittenRow &row)
     return isOfAgent && row.status == AuditStatus::Denied ? "refused" : nullptr;
 }
 
-/// With each of these, a user can get into another account, become an approver or act as an agent.
-/// Every role counts, because a workflow can name a role that has no permissions.
+/// Each of these actions could let a user get into another account, become an approver or act as an
+/// agent. Any role counts, because a workflow can name a role that has no permissions.
 const QStringList accessActions{
     u"agent.rotate"_s,      u"group_role.create"_s,   u"role.set_permissions"_s,
     u"scim_token.create"_s, u"second_factor.reset"_s, u"token.create"_s,
@@ -43,7 +43,7 @@ const QStringList accessActions{
     u"user.link"_s,         u"user.set_password"_s,   u"user.unlink"_s,
     u"user.update"_s,       u"user_role.grant"_s};
 
-/// False for changes to the actor's own account, and for new accounts.
+/// Returns false for changes to the actor's own account, and for new accounts.
 bool affectsSomeoneElse(const WrittenRow &row)
 {
     if (row.action == "token.create"_L1)
@@ -54,8 +54,9 @@ bool affectsSomeoneElse(const WrittenRow &row)
     return row.actor != row.resource;
 }
 
-/// Agents renew their own secrets, and logins link and update the own account. Groups of the
-/// identity provider give roles without a user as the actor.
+/// Returns whether a user changed someone else's access. This excludes routine events: agents
+/// renewing their own secrets, logins that link or update the user's own account, and roles that
+/// come from identity provider groups, where the actor isn't a user.
 bool changesAccessByHand(const WrittenRow &row)
 {
     return row.status == AuditStatus::Success && row.actor.startsWith("user:"_L1) &&
@@ -66,7 +67,7 @@ bool changesAccessByHand(const WrittenRow &row)
 
 AuditMetrics::AuditMetrics(metrics::Metrics &metrics) : m_metrics(metrics)
 {
-    // An alert sees the first change only if the series was there before.
+    // Initialize each series to zero. Otherwise, alerts would miss the first change.
     for (const QString &action : accessActions)
         m_metrics.countAccessChanges(action, 0);
 }

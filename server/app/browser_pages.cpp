@@ -12,7 +12,7 @@
 #include <QMap>
 #include <QUrl>
 
-// Qt wants this outside of all namespaces.
+// Q_INIT_RESOURCE must be used outside any namespace.
 static void initWebFiles()
 {
     Q_INIT_RESOURCE(web);
@@ -24,7 +24,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// With trusted types, the browser refuses every text that a script passes as HTML.
+/// Requiring trusted types makes the browser reject any string that a script tries to insert as
+/// HTML.
 constexpr char pagePolicy[] =
     "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; "
     "base-uri 'none'; form-action 'none'; frame-ancestors 'none'; "
@@ -38,12 +39,13 @@ QByteArray contentOfWebFile(const QString &name)
     return file.readAll();
 }
 
-/// A file below its version never changes, so browsers keep it without asking again.
+/// A file at a versioned path never changes, so browsers can cache it without revalidating.
 constexpr char versionedFile[] = "/web/{version}/{file}";
 
 http::Response webResponse(const QByteArray &body, const QByteArray &type)
 {
-    // A 304 does not renew the policy that a browser has stored.
+    // The ETag also covers the content security policy, because a 304 doesn't update the policy
+    // that the browser has cached.
     const QByteArray tag = crypto::sha256(QByteArray(pagePolicy + body)).toHex().first(32);
     return {.body = body,
             .contentType = type + "; charset=utf-8",
@@ -60,7 +62,7 @@ struct WebFile
 
 WebFile webFile(const QByteArray &content, const QByteArray &type)
 {
-    // Qt puts four bytes of its own before the format of RFC 1950.
+    // qCompress() puts a four-byte header before the RFC 1950 data, so we strip it.
     WebFile file{.plain = webResponse(content, type),
                  .deflated = webResponse(qCompress(content).sliced(4), type)};
     file.deflated.headers.emplace_back("Content-Encoding", "deflate");
@@ -81,7 +83,8 @@ QMap<QString, WebFile> webFiles()
     return files;
 }
 
-/// A digest, because two builds with one version number may have different files.
+/// Returns a digest of the files. The version number isn't enough, because two builds of the same
+/// version may have different files.
 QString versionOf(const QMap<QString, WebFile> &files)
 {
     QByteArray all;
@@ -96,15 +99,17 @@ core::Result<http::Response> fileFor(const http::Request &request,
     const auto found = files.constFind(request.pathText(u"file"));
     if (found == files.constEnd())
         return core::failure(core::ErrorCode::NotFound, u"File not found."_s);
-    // Browsers give no weights. Whoever does gets the plain file, which is always right.
+    // Browsers don't send quality values, so we don't parse them. A client that does gets the
+    // uncompressed file, which is always acceptable.
     QByteArray codings = request.header("accept-encoding").value_or(QByteArray());
     return codings.replace(' ', "").split(',').contains("deflate") ? found->deflated : found->plain;
 }
 
-/// All pages are one document. Its script shows what the address names.
+/// Returns the HTML document that all pages share. Its script picks the page based on the URL.
 QByteArray webDocument(const QString &version)
 {
-    // Otherwise the browser learns of each module only from the one that imports it.
+    // Preload all modules. Otherwise, the browser only discovers each one after loading the module
+    // that imports it.
     QByteArray modules;
     for (const QString &name : QDir(u":/web"_s).entryList({u"*.js"_s}))
         modules += R"(<link rel="modulepreload" href="@files@)" + name.toLatin1() + "\">\n";
@@ -132,12 +137,12 @@ void addPages(handlers::Routes &routes)
     const http::Route anyone{.auth = http::AuthClass::Public,
                              .workerPool = http::WorkerPool::Loop,
                              .bodyLimit = 0,
-                             // Mail programs add parameters of their own to links.
+                             // Email clients add their own query parameters to links.
                              .anyQuery = true,
                              .cacheControl = "no-cache"};
 
     const auto page = [](const http::Request &request) {
-        // Relative addresses also work behind a proxy that removes the path of SB_PUBLIC_URL.
+        // Use relative URLs, which also work behind a proxy that strips the path of SB_PUBLIC_URL.
         const QByteArray root = "../"_ba.repeated(request.path.count('/') - 1);
         return webResponse(QByteArray(document).replace("@root@", root), "text/html"_ba);
     };
@@ -152,8 +157,8 @@ void addPages(handlers::Routes &routes)
     kept.cacheControl = "public, max-age=31536000, immutable";
     routes.get(versionedFile, kept,
                [](const http::Request &request) -> core::Result<http::Response> {
-                   // During an upgrade, the page may come from another server. A file of this one
-                   // would stay in caches under the wrong version.
+                   // During an upgrade, the page may have come from a server with another version.
+                   // If we served our own file, it would be cached under the wrong version.
                    if (request.pathText(u"version") != version)
                        return core::failure(core::ErrorCode::NotFound,
                                             u"The web app has been updated. Reload the page."_s);
@@ -166,10 +171,10 @@ std::optional<http::Response> pageForUnknownPath(const http::Request &request)
     if (request.method != http::Method::Get || request.path.startsWith("/api/") ||
         !request.header("accept").value_or(QByteArray()).contains("text/html"))
         return std::nullopt;
-    // Relative, because a proxy may have removed the path of SB_PUBLIC_URL.
+    // Use a relative URL, because a proxy may have stripped the path of SB_PUBLIC_URL.
     const QString start = u"./"_s + u"../"_s.repeated(request.path.count('/') - 1);
-    // Some mail gateways escape the # of a link. Logs of proxies then have its secret, which a new
-    // link makes useless.
+    // Some email gateways escape the # in a link, so the link's secret ends up in proxy logs. We
+    // advise getting a new link, which invalidates that secret.
     const bool isLink = request.path.startsWith(contract::routes::enterPage) ||
                         request.path.startsWith(contract::routes::invitationPage);
     http::Response page =

@@ -1,4 +1,5 @@
-// The pages for browsers: the files of resources/web. They hold no data, so everybody gets them.
+// Serves the web app from the files in resources/web. They contain no data, so they don't require a
+// login.
 #pragma once
 
 #include "server/config/server_config.h"
@@ -8,9 +9,9 @@
 namespace sb::app {
 
 [[nodiscard]] http::SessionCookie sessionCookieFrom(const config::ServerConfig &config);
-/// Adds the pages and their files. They are not part of the API's description.
+/// Adds the routes for the pages and their files. These aren't part of the API description.
 void addPages(handlers::Routes &routes);
-/// Returns nothing for calls of programs.
+/// Returns a 404 page for browsers, or std::nullopt if the request comes from an API client.
 [[nodiscard]] std::optional<http::Response> pageForUnknownPath(const http::Request &request);
 
 } // namespace sb::app

@@ -18,7 +18,7 @@ public:
         : m_channel(options, [this] { wake(); })
     {}
 
-    /// All three must live until stop().
+    /// All three arguments must stay alive until stop().
     void start(services::EventFeed &feed, services::QueueWatch &queue, http::Server &server)
     {
         m_feed = &feed;
@@ -44,7 +44,7 @@ public:
 private:
     void wake()
     {
-        // In this order, so that a woken call finds the change.
+        // Wake the server last, so that a woken call sees the change.
         if (services::EventFeed *feed = m_feed)
             feed->noteChange();
         if (services::QueueWatch *queue = m_queue)

@@ -26,7 +26,8 @@ void addFindings(const DryRunParts &parts, const Request &outer, api::DryRunWith
         result.policyTies = orRefuse(parts.policies.ties());
 }
 
-/// Returns false if the time is over before the last call.
+/// Runs the calls and adds their responses to `result`. Returns false if the timeout expires before
+/// the last call starts.
 bool collectResponses(const DryRunParts &parts, InnerCalls calls, api::DryRun &result)
 {
     const auto end = std::chrono::steady_clock::now() + parts.timeout;
@@ -41,21 +42,24 @@ bool collectResponses(const DryRunParts &parts, InnerCalls calls, api::DryRun &r
     return true;
 }
 
-/// Projects are archived instead of deleted, and an edited role can lose permissions.
+/// Besides deletes, this covers status changes, because projects are archived instead of deleted,
+/// and role edits, which can remove permissions.
 bool mayRemoveSomething(const api::DryRunCall &call)
 {
     return call.method == api::DryRunMethod::Delete || call.path.endsWith(u"/status") ||
            call.path.contains(u"/roles/");
 }
 
-/// No grant depends on a policy or a workflow.
+/// Returns whether the call could take access away from someone. Removing a policy or workflow
+/// can't, because no grant depends on them.
 bool mayTakeAccess(const api::DryRunCall &call)
 {
     return mayRemoveSomething(call) && !call.path.contains(u"/policies/") &&
            !call.path.contains(u"/workflows/");
 }
 
-/// The losses need all grants twice, which is too much for each preview of a form.
+/// Runs the calls and computes their effect. Losses are optional, because computing them evaluates
+/// all grants twice, which is too expensive for every form preview.
 api::DryRunWithLosses responsesTo(const DryRunParts &parts, const Request &outer,
                                   const InnerCalls &calls, bool withLosses)
 {
@@ -76,20 +80,22 @@ api::DryRunWithLosses responsesTo(const DryRunParts &parts, const Request &outer
 
 void addDryRunRoute(Routes &routes, const DryRunParts &parts)
 {
-    // Each call of a dry run is checked like a call of its own, so the route needs no permission.
+    // Each inner call is authorized as if it were sent separately, so this route needs no
+    // permission.
     routes.post(paths::dryRun, [parts, &table = routes.table](const Request &request) {
         const http::Router router(table);
         const auto input = seriesFrom<api::DryRunInput>(request);
         const InnerCalls calls(router, request, input.calls);
         const bool takesAccess = std::ranges::any_of(input.calls, mayTakeAccess);
-        // Rejects calls to other routes before the first change.
+        // Check all calls up front, so that a route that isn't allowed in a series is rejected
+        // before anything changes.
         api::DryRunWithLosses result;
         for (std::size_t at = 0; at < calls.size(); ++at) {
             if (const auto refusal = parts.refusal(calls.requestAt(at)))
                 result.responses.push_back(dryRunResponseFrom(*refusal));
         }
-        // Without a permitted call, nothing can change. Such a dry run must not delay those of
-        // others.
+        // If no call is permitted, nothing can change. Skip the dry run, so that it doesn't delay
+        // those of other users.
         if (result.responses.size() == calls.size())
             addFindings(parts, request, result);
         else

@@ -16,15 +16,17 @@ struct DryRunParts
     const services::DryRun &dryRun;
     const services::PolicyAdmin &policies;
     const services::CoverageQuery &coverage;
-    /// Returns the response to a call if the caller may not make it. Must not use the database.
+    /// Returns the error response if the caller may not make an inner call. Must not use the
+    /// database.
     std::function<std::optional<Response>(const Request &)> refusal = {};
     /// Handles one call of the dry run.
     http::Pipeline pipeline = {};
-    /// No further call starts after this time, because edits by others wait for a dry run.
+    /// A dry run blocks other users' edits, so no more calls are started after this time.
     std::chrono::milliseconds timeout = std::chrono::seconds(5);
 };
 
-/// Copies `parts`. A dry run looks up its calls in `routes`, which must stay where it is.
+/// Copies `parts`. The handler looks up inner calls in `routes`, so `routes` must not be moved or
+/// destroyed.
 void addDryRunRoute(Routes &routes, const DryRunParts &parts);
 
 } // namespace sb::handlers

@@ -17,7 +17,7 @@ core::Error faultResponse(const std::exception &fault, const domain::CallContext
                 .message = u"The server is low on memory. Try again."_s,
                 .retryAfterSeconds = 2};
     const auto *storage = dynamic_cast<const storage::StorageError *>(&fault);
-    // An operator must fix these two errors, so a quick retry does not help.
+    // A full disk or a read-only database needs an operator, so a quick retry won't help.
     if (storage && storage->sqlState() == "53100"_L1)
         return {.code = core::ErrorCode::Unavailable,
                 .message = u"The database cannot save changes because its disk is full. An "

@@ -6,7 +6,7 @@
 namespace sb::app {
 
 namespace {
-/// Files for the database, listeners, timers and libraries.
+/// File descriptors reserved for the database, listeners, timers and libraries.
 constexpr rlim_t otherFiles = 256;
 } // namespace
 

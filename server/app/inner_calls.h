@@ -1,4 +1,4 @@
-// The calls to other routes that the body of one call lists.
+// Inner calls: calls to other routes that are listed in the body of a single outer call.
 #pragma once
 
 #include "server/platform/http/router.h"
@@ -11,10 +11,10 @@
 
 namespace sb::handlers {
 
-/// Reads a body with such calls, or ends the call.
+/// Parses a request body that lists inner calls. Rejects the request if the body is invalid.
 template <typename Input> Input seriesFrom(const Request &request)
 {
-    // Enough for a thousand changes of a configuration.
+    // Enough for a thousand configuration changes.
     constexpr qsizetype maxValues = 200'000;
     const auto body = orRefuse(codec::JsonDocument::parseObject(request.body, maxValues));
     auto input = orRefuse(api::newObjectFrom<Input>(body.root()));
@@ -22,14 +22,15 @@ template <typename Input> Input seriesFrom(const Request &request)
     return input;
 }
 
-/// Ids of new objects by the ids that the client made up for them.
+/// Maps the client's placeholder IDs to the real IDs of newly created objects.
 using NewIds = QHash<QString, QString>;
 
-/// Each attempt to make the calls needs its own copy.
+/// Builds the requests for a series of inner calls. It tracks the IDs of new objects, so each
+/// attempt to run the series needs its own copy.
 class InnerCalls
 {
 public:
-    /// All three must outlive this object.
+    /// All three arguments must outlive this object.
     InnerCalls(const http::Router &router, const Request &outer,
                const std::vector<api::DryRunCall> &calls)
         : m_router(router), m_outer(outer), m_calls(calls)
@@ -37,17 +38,19 @@ public:
 
     [[nodiscard]] std::size_t size() const { return m_calls.size(); }
 
-    /// The request has the credential of the outer one, so that the same checks apply. Ends the
-    /// outer call if the route has effects outside the database.
+    /// Builds the request for the call at index `at`. It carries the outer request's credential, so
+    /// the same checks apply. Rejects the outer call if the route has effects outside the database.
     [[nodiscard]] Request requestAt(std::size_t at) const;
-    /// Ends the outer call in the same cases as `requestAt`.
+    /// Returns whether the calls write only policies and workflows, or possibly more. Rejects the
+    /// outer call in the same cases as `requestAt`.
     [[nodiscard]] services::RuleWrites writes() const;
-    /// Later requests then have the real id of the object that this call has created.
+    /// Records the ID of the object that the call created, so that later requests use it instead of
+    /// the placeholder.
     void noteResponse(std::size_t at, const Response &response);
 
     [[nodiscard]] const NewIds &newIds() const { return m_newIds; }
 
-    /// Returns the place of a call in the outer body.
+    /// Returns the JSON pointer to a call in the outer body.
     [[nodiscard]] static QString pointerTo(std::size_t at);
 
 private:

@@ -24,7 +24,8 @@ kms::CallTimes timesOf(const config::KmsSettings &settings)
     return {.oneTry = settings.timeout * 3 / 5, .deadline = settings.timeout};
 }
 
-/// Checks the PIN at start. In later calls, a wrong PIN would look like an unavailable key service.
+/// Checks the PIN at startup, because in later calls a wrong PIN would look like an unavailable key
+/// service.
 Result<MadeKms> makePkcs11Kms(const config::KmsSettings &settings, crypto::RandomSource &random)
 {
     auto token =

@@ -10,16 +10,17 @@
 
 namespace sb::app {
 
-/// Makes no call to the key service, except to check the PIN of an HSM. Returns Forbidden when the
-/// token rejects the PIN, and Unavailable when it does not answer. `random` must outlive the
-/// result. The settings are copied.
+/// Doesn't call the key service, except to check the PIN of an HSM. Returns Forbidden if the token
+/// rejects the PIN, and Unavailable if it doesn't respond. `random` must outlive the result. The
+/// settings are copied.
 [[nodiscard]] core::Result<std::unique_ptr<crypto::Kms>> makeKms(const config::ServerConfig &config,
                                                                  crypto::RandomSource &random);
 
-/// Returns the error message for settings that name another key than the one of the database.
+/// Returns the error message to show when the configured key isn't the one that the database uses.
 [[nodiscard]] QString anotherKeyFault(const config::ServerConfig &config);
-/// Returns the error message if some rows need a master key that the settings lack, as after half a
-/// rotation. Otherwise it is empty. A server without that key would fail their requests for good.
+/// Returns an error message if some rows need a master key that isn't configured, for example after
+/// an unfinished rotation. Otherwise returns an empty string. A server without that key would
+/// permanently fail the affected requests.
 [[nodiscard]] QString missingKeyFault(const config::ServerConfig &config,
                                       const storage::Database &database);
 

@@ -22,7 +22,8 @@ void writeCall(JsonWriter &line, const domain::CallContext &call)
         .fieldIfPresent(u"address", call.peerAddress);
 }
 
-/// Returns whether programs repeat this call all day and nothing has happened.
+/// Returns whether this is an uneventful call that programs repeat all day, such as a health check
+/// or a claim that found no job.
 bool isRoutine(const http::AccessRecord &record)
 {
     static const std::vector<QByteArray> probes{contract::routes::healthz, contract::routes::readyz,

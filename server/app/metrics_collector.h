@@ -19,8 +19,8 @@ namespace sb::app {
 class MetricsCollector
 {
 public:
-    /// `database` and `metrics` must outlive this object. The totals of whole tables are read again
-    /// only once they are as old as `totalsInterval`.
+    /// `database` and `metrics` must outlive this object. Totals over whole tables are refreshed
+    /// only once every `totalsInterval`.
     MetricsCollector(const storage::Database &database, metrics::Metrics &metrics,
                      std::chrono::milliseconds interval, std::chrono::milliseconds totalsInterval)
         : m_database(database), m_metrics(metrics), m_interval(interval),
@@ -31,8 +31,9 @@ public:
     MetricsCollector &operator=(const MetricsCollector &) = delete;
     ~MetricsCollector();
 
-    /// Collects for the first time immediately. `readiness` returns the failed checks. It runs at
-    /// every interval, so that an alert lasts as long as its cause even if no client calls /readyz.
+    /// Starts the thread and collects the first values immediately. `readiness` returns the failed
+    /// checks. It runs at every interval, so that an alert lasts as long as its cause even if no
+    /// client calls /readyz.
     void start(std::function<std::map<QString, QString>()> readiness);
     void stop();
 

@@ -30,7 +30,7 @@ namespace {
 
 void addOpenApiRoute(handlers::Routes &routes)
 {
-    // Written when somebody first asks, so that the start of the server does not wait for it.
+    // The document is generated on first use, so that it doesn't delay startup.
     const std::shared_future<http::Response> document =
         std::async(std::launch::deferred, [&table = routes.table] {
             auto response = http::Response::json(
@@ -89,8 +89,8 @@ void addRequestRoutes(handlers::Routes &routes, const ServiceSet &set)
     addSimulationRoutes(routes, set.policySimulation);
 }
 
-/// Every edit with a permission that decides who may do what needs a fresh login. This is set here
-/// so that a new route cannot forget it.
+/// Requires a fresh login for every edit whose permission controls who can do what. This is done
+/// centrally so that a new route can't miss it.
 void markAdministration(http::RouteTable &table)
 {
     namespace permissions = model::permissions;

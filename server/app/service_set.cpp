@@ -50,7 +50,8 @@ services::JobLimits jobLimitsFrom(const config::ServerConfig &config)
     return {.leaseSeconds = static_cast<int>(lease.count()), .maxAttempts = config.jobMaxAttempts};
 }
 
-/// Browsers bind security keys to the host of this address. Without a host there are none.
+/// Returns the URL of the security key page. Browsers bind security keys to its host, so without a
+/// public URL the result is empty and security keys are unavailable.
 QString securityKeyPageOf(const config::ServerConfig &config)
 {
     return config.publicUrl.isEmpty()
@@ -58,7 +59,8 @@ QString securityKeyPageOf(const config::ServerConfig &config)
                : config.publicUrl + QString::fromLatin1(contract::routes::securityKeyPage);
 }
 
-/// People can have entries for several servers in one authenticator app.
+/// The issuer includes the host, because people can have entries for several servers in one
+/// authenticator app.
 services::SecondFactorRules secondFactorRulesFrom(const config::ServerConfig &config)
 {
     const QString host = QUrl(config.publicUrl).host();

@@ -113,11 +113,11 @@ struct Foundation
     std::function<QByteArray()> metricsText;
 };
 
-/// Returns the address to which the identity provider sends browsers back.
+/// Returns the URL that the identity provider redirects browsers back to.
 [[nodiscard]] QString callbackUrlFrom(const config::ServerConfig &config);
 
-/// Members are constructed in this order, and later ones use earlier ones. The constructor creates
-/// those whose settings need more than a line.
+/// Members are constructed in declaration order, and later ones depend on earlier ones. Those with
+/// more elaborate settings are initialized in the constructor.
 struct ServiceSet
 {
     ServiceSet(const Foundation &base, services::FingerprintKey fingerprintKey);

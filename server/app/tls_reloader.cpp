@@ -63,7 +63,8 @@ void TlsReloader::reload()
 
 void TlsReloader::reloadIfNeeded()
 {
-    // Retry without a file change: a certificate that was not valid yet becomes valid with time.
+    // After a failure, retry even if the files are unchanged, because a certificate that wasn't
+    // valid yet may have become valid.
     if (stamps() != m_stamps || (m_isFailing && config::loadTls(m_settings)))
         reload();
 }

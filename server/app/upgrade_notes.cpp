@@ -21,7 +21,8 @@ QString placeOf(const storage::WidenedGrants &gain)
     return parts.join(u", "_s);
 }
 
-/// Agents choose the names of stores, and people copy the command.
+/// Quotes `text` for the shell. Store names are chosen by agents, and people paste the command that
+/// we print.
 QString shellWord(QString text)
 {
     return u'\'' + text.replace(u'\'', u"'\\''"_s) + u'\'';
@@ -40,7 +41,7 @@ QString decisionText(const storage::NameAfterUpgrade &name)
     if (name.isAlias)
         return u"%1 is now an alias of %2, whose agents previously used that name."_s.arg(
             core::quoted(name.name), storeInWords(name));
-    // The store without a name can only be the one that is renamed.
+    // The unnamed store can only be the source of a rename, never the target.
     const QString &from = name.name.isEmpty() ? name.name : name.store;
     const QString &to = name.name.isEmpty() ? name.store : name.name;
     return u"Requests for the %1 store %2 are waiting because no agent reports that store. If it "

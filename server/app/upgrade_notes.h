@@ -1,4 +1,4 @@
-// What an upgrade changes in existing data, for the person who runs it.
+// Describes how an upgrade changes existing data, for the operator who runs it.
 #pragma once
 
 #include "server/platform/database/database.h"
@@ -14,11 +14,11 @@ namespace sb::app {
 /// migration, once a request without a mount gets the default mount of its store.
 [[nodiscard]] QStringList rulesThatGainByDefaultMounts(const storage::Database &database);
 
-/// Whether the database is past the migration that has given each request its store.
+/// Returns whether the database has had the migration that assigns each request to a store.
 [[nodiscard]] bool hasStoresAsRows(const storage::Database &database);
-/// Returns what that migration has decided, and what is left to an administrator.
+/// Returns the decisions that the store migration made, and those that it left to an administrator.
 [[nodiscard]] QStringList storeDecisions(const storage::Database &database);
-/// Returns one line for each agent from which a migration has taken a store.
+/// Returns one line for each agent that lost a store in a migration.
 [[nodiscard]] QStringList agentsThatLostStores(const storage::Database &database);
 
 } // namespace sb::app

@@ -18,7 +18,8 @@ namespace {
 
 storage::DatabaseOptions archiveOptions(const QString &url)
 {
-    // Root logs in as another user, which it no longer is when a connection would be renewed.
+    // Keep the connection for the whole run. Root switches to another system user only to log in,
+    // so it couldn't reconnect later.
     return {.url = url,
             .statementTimeout = std::chrono::minutes(10),
             .connectionLifetime = std::chrono::years(1),
@@ -31,7 +32,7 @@ bool ownsTables(const storage::Database &database)
     return storage::ArchiveRepository::mayDelete(tx);
 }
 
-/// Returns the exit code.
+/// Checks that the schema is current and that the role owns the tables. Returns the exit code.
 int checkArchiveAccess(const storage::Database &database)
 {
     const auto state = storage::Migrator(database, storage::embeddedMigrations()).state();
@@ -93,7 +94,7 @@ int runArchive(const CommandLine &line)
         return exit_codes::usage;
     }
     ServiceSettings settings(line);
-    // Only the login needs another system user. The file belongs to the one who runs this.
+    // Switch system users only to log in, so that the file belongs to whoever runs this command.
     std::optional<storage::Database> database;
     const int access = asOwner(
         settings,

@@ -1,5 +1,5 @@
-// `sb-server backup` and `sb-server restore`: run the scripts of the same names with the database
-// that the service uses.
+// `sb-server backup` and `sb-server restore`: run the scripts of the same name against the
+// service's database.
 #include "server/commands/commands.h"
 #include "server/commands/owner_login.h"
 #include "server/commands/settings_file.h"
@@ -17,13 +17,15 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Returns the exit code. The script opens the file as the user who has started this program. It
-/// logs in as the current effective user, whom PostgreSQL's `peer` authentication sees.
+/// Runs the script `name` and returns the exit code. The script opens the file as the user who
+/// started this program. It logs in as the current effective user, which is what PostgreSQL's
+/// `peer` authentication checks.
 int runBackupScript(const QString &name, const CommandLine &line, const QString &url)
 {
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
     for (const QString &variable : environment.keys()) {
-        // They include secrets, which the user of the login could read there.
+        // The settings include secrets, which the system user used for the login could read from
+        // the environment.
         if (isSetting(variable))
             environment.remove(variable);
     }
@@ -44,7 +46,7 @@ int runBackupScript(const QString &name, const CommandLine &line, const QString 
         arguments << u"--replace"_s;
     if (line.keepsOpen)
         arguments << u"--keep-open"_s;
-    // The script would take a name that begins with a dash for an option.
+    // The script would mistake a name that starts with a dash for an option.
     arguments << (line.backupFile.startsWith(u'-') ? u"./"_s + line.backupFile : line.backupFile);
     script.start(u"/bin/bash"_s, arguments);
     if (!script.waitForFinished(-1) || script.exitStatus() != QProcess::NormalExit) {

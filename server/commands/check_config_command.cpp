@@ -23,7 +23,8 @@ void checkStorageSettings(CheckReport &report, const config::ServerConfig &confi
     checkKeyService(report, config, isCurrent ? &database : nullptr);
 }
 
-/// The systemd unit runs this as root before each start, because the service can't read the file.
+/// Checks the syntax of the settings file. The systemd unit runs this as root before each start,
+/// because the service can't read the file.
 int checkSyntax(ServiceSettings &settings)
 {
     const core::Result<QByteArray> &content = settings.content();

@@ -17,14 +17,14 @@ public:
 
     void warn(const QString &what, const QString &detail) { printFinding(u"warn", what, detail); }
 
-    /// `code` is the exit code of `serve` for the same fault.
+    /// `code` is the exit code that `serve` would return for the same problem.
     void bad(const QString &what, const QString &detail, int code = exit_codes::failed)
     {
         m_exitCode = std::max(m_exitCode, code);
         printFinding(u"FAIL", what, detail);
     }
 
-    /// Returns the highest exit code of all faults, or `done` without a fault.
+    /// Returns the highest exit code of all failed checks, or `done` if none failed.
     [[nodiscard]] int exitCode() const { return m_exitCode; }
 
 private:

@@ -29,7 +29,7 @@ struct Syntax
     QStringList required = {};
 };
 
-/// Adds the options of all commands that read the settings of the service.
+/// Adds the options shared by all commands that read the service's settings.
 Options withServiceOptions(Options options)
 {
     options.emplace(u"--env-file"_s, &CommandLine::envFile);
@@ -145,7 +145,8 @@ QString validateOption(const Syntax &syntax, const QString &name)
     return core::unknownWord(u"option", name, known);
 }
 
-/// `seen` has the options that were given with a value.
+/// Checks for missing and conflicting options. `seen` lists the options that were given with a
+/// value.
 Result<void> checkCombination(const Syntax &syntax, const CommandLine &line,
                               const QStringList &seen)
 {

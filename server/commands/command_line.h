@@ -37,8 +37,8 @@ struct CommandLine
     QString dataDirectory = {};
     QString listen = {};
     QString readyFile = {};
-    /// migrate, restore, init: role that the server connects as. When it is empty, migrate grants
-    /// rights only to the roles that servers already use.
+    /// migrate, restore, init: role that the server connects as. If empty, migrate only grants
+    /// privileges to the roles that servers already use.
     QString appRole = {};
     /// user add
     QString email = {};
@@ -47,9 +47,9 @@ struct CommandLine
     bool passwordFromStdin = false;
     /// Path of the service's settings file, for all commands that read it.
     QString envFile = {};
-    /// `envFile` comes from --env-file, and is not just the default.
+    /// True if `envFile` was given with --env-file, rather than being the default.
     bool namesEnvFile = false;
-    /// check-config: only checks how the lines of `envFile` are written.
+    /// check-config: only checks the syntax of `envFile`.
     bool checksSyntaxOnly = false;
     /// System user that runs the service. Empty means `secret-broker`, the user that the packages
     /// create.
@@ -60,18 +60,18 @@ struct CommandLine
     QString ownerRole = QStringLiteral("sb_owner");
     /// init: allows a new password for a server role that already exists.
     bool takesOver = false;
-    /// init: administrator of a trial. Empty means production.
+    /// init: email address of a trial's administrator. Empty means production.
     QString trialEmail = {};
-    /// archive: the first day that stays, and the path of the file.
+    /// archive: the first day to keep in the database, and the path of the archive file.
     QString before = {};
     QString archiveFile = {};
     /// backup, restore
     QString backupFile = {};
-    /// restore: sets a database with tables aside, instead of refusing it.
+    /// restore: if the database already has tables, renames it instead of failing.
     bool replacesDatabase = false;
-    /// restore: nothing has happened since the backup, so open requests and logins go on.
+    /// restore: keeps open requests and logins, for when nothing has happened since the backup.
     bool keepsOpen = false;
-    /// recover: gives up the key of the database, and does so without a question.
+    /// recover: --new-key abandons the database's key, and --yes skips the confirmation prompt.
     bool takesNewKey = false;
     bool isConfirmed = false;
     /// openapi: prints the Markdown page instead of the JSON document.
@@ -84,8 +84,8 @@ struct CommandLine
     QString helpOf = {};
 };
 
-/// Parses the arguments, which exclude the program name. Returns InvalidValue with a message of one
-/// sentence when they are invalid.
+/// Parses the arguments, which exclude the program name. Returns InvalidValue with a one-sentence
+/// message if they are invalid.
 [[nodiscard]] core::Result<CommandLine> commandLineFrom(const QStringList &arguments);
 
 /// Returns the full help text, or only the part about `command`.

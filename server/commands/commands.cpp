@@ -30,9 +30,11 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Time for the steps after the last request: sweepers, deliveries and database connections end.
+/// Time allowed after the last request for stopping sweepers and deliveries and closing database
+/// connections.
 constexpr std::chrono::seconds lastStepsTime{30};
-/// Time for the rest of a start that has waited, as TimeoutStartSec= in the unit.
+/// Time allowed for the rest of startup after waiting for the key service. Matches TimeoutStartSec=
+/// in the systemd unit.
 constexpr std::chrono::minutes restOfStartTime{10};
 /// Longer than the longest valid password.
 constexpr qint64 maxPasswordLineLength = 4096;
@@ -45,8 +47,9 @@ bool isRefusedForGood(core::ErrorCode code)
            code == core::ErrorCode::NotFound;
 }
 
-/// Waits while Vault refuses the secret ID. After an exit, each restart would send it again, and
-/// soon lock the role for all servers. Returns nothing if a signal has ended the wait.
+/// Starts the application, and keeps retrying while Vault rejects the secret ID. If we exited
+/// instead, each restart would send the ID again and soon lock the role for all servers. Returns
+/// std::nullopt if a signal interrupts the wait.
 std::optional<core::Result<void>> startPatiently(Application &application,
                                                  const process::ProcessSignals &signals_,
                                                  process::ServiceNotifier &notifier)
@@ -204,8 +207,8 @@ int runServe(const CommandLine &line)
     if (!started)
         return exit_codes::done;
     if (!*started) {
-        // The operator sees the internal cause. The second sentence ("Try again.") is only for API
-        // clients.
+        // Show the operator the internal cause, and drop the second sentence ("Try again."), which
+        // is only for API clients.
         const core::Error &error = started->error();
         printError(error.internal.isEmpty()
                        ? error.message

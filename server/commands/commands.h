@@ -22,9 +22,9 @@ inline constexpr int usage = 2;
 inline constexpr int refused = 78;
 } // namespace exit_codes
 
-/// Reads the configuration from the environment and prints its problems. Returns Unavailable when a
-/// problem lies in a file that a setting names, because that can be temporary. Returns InvalidValue
-/// for all other problems.
+/// Reads the configuration from the environment and prints any problems. Returns Unavailable if the
+/// problem is in a file that a setting refers to, because that can be temporary. Returns
+/// InvalidValue for all other problems.
 [[nodiscard]] core::Result<config::ServerConfig> readConfiguration();
 /// Reads the configuration for `serve`. When some settings are malformed, it also prints the other
 /// reasons why the server would not start.
@@ -32,17 +32,17 @@ inline constexpr int refused = 78;
 /// Returns whether DATABASE_URL is a valid connection string, and prints the error if it is not.
 /// The URL itself is never printed, because it may contain a password.
 [[nodiscard]] bool hasDatabase(const config::ServerConfig &config);
-/// Prints why a server with this configuration would not start. Returns its exit code, or `done` if
-/// it would start. Problems with files return `failed`, because a restart may succeed: a
-/// certificate is renewed, or a secret is only written after the machine has booted.
+/// Prints why a server with this configuration wouldn't start and returns its exit code, or returns
+/// `done` if it would start. Problems with files return `failed`, because a restart may succeed: a
+/// certificate may get renewed, or a secret may only be written after the machine has booted.
 [[nodiscard]] int exitCodeBeforeServing(const core::Result<config::ServerConfig> &config);
-/// Returns whether the connected owner of the database lacks the right to create tables, and prints
-/// how to grant it.
+/// Returns true if we're connected as the database owner but aren't allowed to create tables, and
+/// prints how to grant that privilege.
 [[nodiscard]] bool lacksSchemaGrant(const storage::Database &database);
 /// Does the work of `migrate` with this URL, and returns its exit code.
 [[nodiscard]] int migrateDatabase(const QString &url, const QString &appRole);
-/// Ends what was open in a migrated backup, and prints the counts. Does nothing unless
-/// scripts/restore has left its mark.
+/// Closes all open items in a restored and migrated backup, and prints the counts. Does nothing
+/// unless scripts/restore has marked the database.
 void finishRestore(const storage::Database &database);
 /// Returns the first line of standard input.
 [[nodiscard]] core::SecretBytes passwordFromStdin();

@@ -53,8 +53,9 @@ bool checkSchema(CheckReport &report, const storage::Database &database, Missing
     return false;
 }
 
-/// Watches the oldest waiting commit. With `track_activities = off`, PostgreSQL doesn't report how
-/// long it has been waiting.
+/// Returns whether the oldest commit that is waiting for a standby stays blocked for too long. We
+/// have to poll it, because with `track_activities = off`, PostgreSQL doesn't report how long it
+/// has been waiting.
 bool isCommitStuck(const storage::Database &database)
 {
     static const QString sql = uR"(
@@ -74,7 +75,8 @@ bool isCommitStuck(const storage::Database &database)
     return false;
 }
 
-/// A replica that is cut off has only its slot, or its place in DATABASE_URL.
+/// Checks that replication is synchronous and isn't blocking commits. A disconnected replica can
+/// only be detected by its slot, or as an additional host in DATABASE_URL.
 void checkReplication(CheckReport &report, const storage::Database &database)
 {
     static const QString sql = uR"(

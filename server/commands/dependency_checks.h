@@ -1,4 +1,4 @@
-// Checks of the database, the key service and the listener, done as the server would use them.
+// Checks the database, the key service and the listener by using them as the server would.
 #pragma once
 
 #include "server/commands/check_report.h"
@@ -13,8 +13,8 @@
 
 namespace sb::app {
 
-/// How to report missing migrations that the server's role may apply itself. `serve` applies them
-/// at start, so they are a fault only for a database already in use.
+/// How to report pending migrations that the server's role may apply itself. `serve` applies them
+/// at startup, so they're only an error for a database that is already in use.
 enum class MissingMigrations { Fault, Awaited };
 
 /// Checks that the database is reachable, accepts writes and has the schema of this version.
@@ -22,8 +22,8 @@ enum class MissingMigrations { Fault, Awaited };
 [[nodiscard]] bool checkDatabase(CheckReport &report, const storage::Database &database,
                                  MissingMigrations missing);
 
-/// Checks that the key service wraps and unwraps keys. Also checks that it opens the keys stored in
-/// `database`, unless that is nullptr. Throws StorageError.
+/// Checks that the key service wraps and unwraps keys. Also checks that it can decrypt the keys
+/// stored in `database`, unless that is nullptr. Throws StorageError.
 void checkKeyService(CheckReport &report, const config::ServerConfig &config,
                      const storage::Database *database);
 
@@ -37,8 +37,8 @@ void reportListener(CheckReport &report, const process::ListenAddress &address,
                     std::optional<QAbstractSocket::SocketError> refusal,
                     const std::optional<ServiceState> &service);
 
-/// Reports if the environment overrides the database in a named settings file. Returns whether the
-/// database at `url` may be checked further.
+/// Reports whether the environment overrides the database in the file given with --env-file.
+/// Returns whether to go on checking the database at `url`.
 [[nodiscard]] bool checkDatabaseChoice(CheckReport &report, ServiceSettings &settings,
                                        const QString &url);
 

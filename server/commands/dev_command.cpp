@@ -36,7 +36,7 @@ std::optional<config::ServerConfig> devConfiguration(const CommandLine &line)
         }
         config->listen = *address;
     }
-    // Invitations need it for their links. With port 0, the address is not known yet.
+    // Invitation links need a public URL, so derive one. With port 0, the address isn't known yet.
     if (config->publicUrl.isEmpty() && config->listen.isLoopback() && config->listen.port != 0) {
         config->publicUrl = (config->tls ? u"https://"_s : u"http://"_s) + config->listen.toText();
         config->pagesUrl = config->hasPages ? config->publicUrl : QString();
@@ -60,7 +60,8 @@ Result<void> prepare(DevInstance &instance, config::ServerConfig &config, const 
 {
     if (const auto opened = instance.open(); !opened)
         return opened;
-    // A process that waits for this file must not read the one of an earlier run.
+    // Remove the ready file of an earlier run, so that a process waiting for it doesn't read stale
+    // data.
     if (QFile::exists(readyFile) && !QFile::remove(readyFile))
         return core::failure(
             core::ErrorCode::WrongState,
@@ -76,7 +77,7 @@ Result<void> prepare(DevInstance &instance, config::ServerConfig &config, const 
 
 int runDev(const CommandLine &line)
 {
-    // With too few files, PostgreSQL would retry for a minute without an error message.
+    // If the open file limit is too low, PostgreSQL retries for a minute without an error message.
     if (!raiseFileLimit(0)) {
         printError(u"The open file limit (ulimit -n) must be at least 256."_s);
         return exit_codes::failed;

@@ -21,7 +21,8 @@ namespace {
 
 bool askToAddTables()
 {
-    // main() has blocked Ctrl+C for the event loop, which does not run yet.
+    // Unblock signals while prompting. main() blocked Ctrl+C for the event loop, which isn't
+    // running yet.
     sigset_t none;
     sigset_t blocked;
     ::sigemptyset(&none);

@@ -1,16 +1,18 @@
-// Keeps `sb-server dev` from using, unnoticed, a database that the shell happens to name.
+// Keeps `sb-server dev` from silently using a database that happens to be set in the shell's
+// environment.
 #pragma once
 
 #include <QString>
 
 namespace sb::app {
 
-/// Names the database of DATABASE_URL. If it has only tables of another application, asks at a
-/// terminal, and otherwise warns. Returns false if the user declines. Throws StorageError.
+/// Prints which database DATABASE_URL refers to. If it only contains another application's tables,
+/// asks for confirmation, or just warns if there is no terminal. Returns false if the user
+/// declines. Throws StorageError.
 [[nodiscard]] bool confirmDevDatabase(const QString &url);
 
-/// Removes the variables of libpq, with which a connection to the private PostgreSQL would fail or
-/// reach another one. Keeps PGOPTIONS, which only sets up the session.
+/// Unsets libpq's environment variables, which could make a connection to the private PostgreSQL
+/// fail or reach another server. Keeps PGOPTIONS, which only configures the session.
 void unsetPostgresVariables();
 
 } // namespace sb::app

@@ -110,7 +110,7 @@ Result<SecretBytes> DevInstance::passwordFile(const QString &role, const SecretB
     return made;
 }
 
-/// Returns nullopt for a user who has got another address since an earlier run.
+/// Returns std::nullopt if the user's email address has changed since an earlier run.
 Result<std::optional<SeededUser>> DevInstance::seedUser(const services::UserService &users,
                                                         const QString &role,
                                                         const SecretBytes &wanted,

@@ -46,7 +46,8 @@ public:
     /// Throws ClusterError and StorageError.
     [[nodiscard]] QString startDatabase();
     /// Creates one user for each of the roles admin, approver and developer on the first run. A
-    /// non-empty `password` applies to all of them. Returns those that still have their address.
+    /// non-empty `password` applies to all of them. Returns the seeded users that still have their
+    /// original email address.
     [[nodiscard]] core::Result<std::vector<SeededUser>>
     seedUsers(const services::UserService &users, const core::SecretBytes &password);
 

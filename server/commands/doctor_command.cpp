@@ -66,7 +66,8 @@ void checkTls(CheckReport &report, const config::ServerConfig &config)
         report.good(u"certificate"_s, until);
 }
 
-/// Fetches what the login with the identity provider needs, and begins a login that cannot succeed.
+/// Fetches the identity provider's keys, then tests the client by starting a login that can never
+/// succeed.
 void checkIdentityProvider(CheckReport &report, const config::ServerConfig &config)
 {
     if (config.providerLogin.client.issuer.isEmpty())
@@ -313,8 +314,8 @@ void checkDisks(CheckReport &report, const QString &databaseFiles)
     }
 }
 
-/// The settings file contains secrets. It may be missing, because settings can come from the
-/// environment alone.
+/// Checks the permissions and syntax of the settings file, which contains secrets. A missing file
+/// is fine, because all settings can come from the environment.
 void checkSettingsFile(CheckReport &report, ServiceSettings &settings)
 {
     const QString &path = settings.path();
@@ -342,7 +343,7 @@ void checkSettingsFile(CheckReport &report, ServiceSettings &settings)
                        u"it as UTF-8 without a byte order mark."_s.arg(path));
             continue;
         }
-        // Any other text before the `=` could be part of a secret.
+        // Only quote `export NAME`. Any other text before the `=` could be part of a secret.
         static const QRegularExpression exported(u"\\Aexport\\s+[A-Z0-9_]+\\z"_s);
         const QString which =
             name.contains(exported) ? u"the line “%1=…”"_s.arg(name) : u"line %1"_s.arg(number);

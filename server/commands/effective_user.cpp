@@ -7,11 +7,13 @@ namespace sb::app {
 
 bool becomeEffective(uid_t user, gid_t group)
 {
-    // The group can only change while the process is root.
+    // Only root can change the group, so switch the user first when returning to root, and last
+    // otherwise.
     const bool isBack = user == 0;
     const bool isDone = isBack ? ::seteuid(user) == 0 && ::setegid(group) == 0
                                : ::setegid(group) == 0 && ::seteuid(user) == 0;
-    // A change of user or group can enable core dumps, even when the other change failed.
+    // Disable core dumps even on failure, because one of the two changes may have succeeded and
+    // enabled them.
     return ::prctl(PR_SET_DUMPABLE, 0) == 0 && isDone;
 }
 

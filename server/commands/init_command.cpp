@@ -41,12 +41,13 @@ constexpr qint64 maxLineSize = 4096;
 
 const QString startOfTrial =
     u"To start an existing trial, run: systemctl enable --now sb-server sb-agent"_s;
-/// What init finds may be in production, and the end of a trial deletes it.
+/// Advice for when a trial finds existing data. That data may be in production use, and ending a
+/// trial would delete it.
 const QString besideEarlierData =
     u"If that server is in use, run the trial on another machine. If it is an earlier "
     u"trial,\nfollow “Ending the trial” in docs/install.md to delete its data."_s;
 
-/// Asks at the terminal. Returns an empty string without one.
+/// Prompts for the administrator's email address. Returns an empty string if there is no terminal.
 QString askForEmail()
 {
     if (::isatty(STDIN_FILENO) == 0)
@@ -119,7 +120,8 @@ QByteArray envFile(const QByteArray &before, const QString &databaseUrl)
     names.sort();
     for (const QString &name : names) {
         const bool isMadeHere = name == "DATABASE_URL"_L1 || name == "DATABASE_URL_FILE"_L1;
-        // The administrator uses these AWS credentials for something else.
+        // Unless the key service is AWS KMS, these are the administrator's AWS credentials for
+        // something else.
         const bool isForeign = name.startsWith("AWS_"_L1) && !usesAws;
         // An empty variable counts as unset.
         if (isSetting(name) && !isMadeHere && !isForeign && !given.value(name).isEmpty() &&
@@ -144,9 +146,9 @@ Result<void> checkKeys(const config::ServerConfig &config)
     return {};
 }
 
-/// Returns whether a server would start with these settings and the generated ones. Listener
-/// settings may follow later. The key service must be final, because it wraps the first keys in the
-/// database.
+/// Returns whether a server would start with these settings plus the generated ones. Listener
+/// settings can be added later. The key service must already be the final one, because it wraps the
+/// first keys in the database.
 bool isFit(const config::ServerConfig &config)
 {
     bool isFit = true;
@@ -207,7 +209,7 @@ Result<void> checkCluster(const QString &maintenanceUrl, const CommandLine &line
         print(u"Resuming an interrupted run."_s);
         return {};
     }
-    // The database may be a real one, which must not get the accounts of a trial.
+    // An existing database may be a production one, so it must not get trial accounts.
     if (!line.trialEmail.isEmpty() && (storage::hasRole(maintenance, line.appRole) ||
                                        storage::hasDatabase(maintenance, line.databaseName)))
         return failure(
@@ -237,8 +239,7 @@ Result<QString> findServerLoginUrl(const QString &maintenanceUrl, const CommandL
     std::vector<std::pair<QString, QString>> changes{{u"dbname"_s, line.databaseName},
                                                      {u"user"_s, line.appRole},
                                                      {u"password"_s, toText(password)}};
-    // The server does not inherit libpq's variables (PGHOST, …), so their values become part of the
-    // URL.
+    // The server doesn't inherit libpq's variables (PGHOST, …), so copy their values into the URL.
     for (const QString &place :
          {u"host"_s, u"hostaddr"_s, u"port"_s, u"sslmode"_s, u"sslrootcert"_s}) {
         if (const QString value = storage::conninfoValue(maintenanceUrl, place); !value.isEmpty())
@@ -277,7 +278,7 @@ void makeSchema(const QString &maintenanceUrl, const CommandLine &line)
     print(u"ok: the schema is up to date"_s);
 }
 
-/// Creates roles, database, schema and rights. Returns the URL for the server's role.
+/// Creates the roles, database, schema and privileges. Returns the URL for the server's role.
 Result<QString> prepareDatabase(const QString &maintenanceUrl, const CommandLine &line,
                                 const SecretBytes &password)
 {
@@ -335,7 +336,7 @@ Result<QString> makeAdmin(const QString &databaseUrl, const QString &email)
     return toText(admin.password);
 }
 
-/// Must be the last step that can fail: the password is shown only once.
+/// Call this after every step that can fail, because the password is shown only once.
 void printAdmin(const QString &email, const QString &password)
 {
     if (password.isEmpty())
@@ -397,7 +398,8 @@ Result<void> checkAdminEmail(const QString &email)
     return {};
 }
 
-/// With its settings, the database is in use, and no trial may continue in it.
+/// Removes the database's trial marker. Once the settings are written, the database is in use, so
+/// no trial may resume in it.
 void noteInUse(const CommandLine &line)
 {
     const PeerUser administrator(line.maintenanceUrl);
@@ -406,7 +408,7 @@ void noteInUse(const CommandLine &line)
         line.appRole);
 }
 
-/// The steps that change something. `trial` is empty for production.
+/// Runs the steps that make changes. `trial` is std::nullopt for production.
 int install(const CommandLine &line, const QByteArray &before, const std::optional<Trial> &trial)
 {
     crypto::SystemRandom random;
@@ -442,7 +444,8 @@ int install(const CommandLine &line, const QByteArray &before, const std::option
 int runInit(const CommandLine &given)
 {
     CommandLine line = given;
-    // Without this user the settings would be tested as root, which has access to other files.
+    // A named service user must exist. Otherwise, the settings would be tested as root, which can
+    // access other files.
     const auto serviceUser = serviceUserFrom(line.serviceUser);
     if (!serviceUser)
         return endInit(serviceUser.error());
@@ -462,7 +465,8 @@ int runInit(const CommandLine &given)
             return endInit(prepared.error());
         trial = std::move(*prepared);
     }
-    // Check before asking for more input, because missing settings cannot be entered here.
+    // Check the settings before prompting for more input, because missing settings can't be entered
+    // at a prompt.
     if (const int checked = checkSettings(*serviceUser); checked != exit_codes::done)
         return checked;
     if (line.maintenanceUrl.isEmpty())

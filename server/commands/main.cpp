@@ -60,9 +60,9 @@ int run(const CommandLine &line)
     return exit_codes::done;
 }
 
-/// Each malloc arena reserves 64 MiB of address space. Under a limit (LimitAS=, ulimit -v) one
-/// arena per thread would exhaust it. An arena that cannot grow never recovers. Two arenas avoid
-/// this.
+/// Uses only two malloc arenas if the address space is limited (LimitAS=, ulimit -v). Each arena
+/// reserves 64 MiB, so one per thread would exhaust the limit, and an arena that fails to grow
+/// never recovers.
 void fitAddressSpace()
 {
     rlimit addresses = {};
@@ -70,8 +70,9 @@ void fitAddressSpace()
         ::mallopt(M_ARENA_MAX, 2);
 }
 
-/// The database driver copies a large value several times. The C library would keep that memory for
-/// each thread, far above the limit of invariant S11.
+/// Makes malloc return large blocks to the system. The database driver copies a large value several
+/// times, and the C library would keep that memory for each thread, far exceeding the limit of
+/// invariant S11.
 void returnLargeBlocks()
 {
     ::mallopt(M_MMAP_THRESHOLD, 512 * 1024);
@@ -84,11 +85,12 @@ int main(int argc, char *argv[])
 {
     fitAddressSpace();
     returnLargeBlocks();
-    // Memory contains secret values and keys. This disables core dumps and debuggers of the same
-    // user.
+    // Our memory contains secret values and keys, so disable core dumps and keep debuggers run by
+    // the same user from attaching.
     ::prctl(PR_SET_DUMPABLE, 0);
     sb::core::chooseUtf8();
-    // For the other threads. The GLib event loop costs more per wakeup than Qt's own.
+    // Keep the other threads from using the GLib event loop, which costs more per wakeup than Qt's
+    // own.
     qputenv("QT_NO_GLIB", "1");
     sb::process::ignoreBrokenPipes();
     QCoreApplication::setEventDispatcher(new sb::http::EpollLoop);
@@ -99,13 +101,13 @@ int main(int argc, char *argv[])
         printError(line.error().message + u" See sb-server --help."_s);
         return exit_codes::usage;
     }
-    // These two commands shut down in order. Ctrl+C ends all others immediately.
+    // These two commands shut down gracefully. Ctrl+C ends all others immediately.
     if (line->command == Command::Serve || line->command == Command::Dev)
         sb::process::blockStopSignals();
     try {
         const int code = run(*line);
-        // If the library of a key service hangs, the process can end before the log is flushed at
-        // exit.
+        // Flush now, because if a key service's library hangs, the process can end before the log
+        // is flushed at exit.
         sb::process::flushLog();
         // The output may contain a password that is shown only once, so a failed write is an error.
         if (code != exit_codes::done || (std::fflush(stdout) == 0 && std::ferror(stdout) == 0))

@@ -17,8 +17,8 @@ namespace {
 
 const QString applicationName = QStringLiteral("sb-server migrate");
 
-/// Grants rights to `named` and to all roles that servers already use. Without this, only the owner
-/// has access to new tables.
+/// Grants privileges to `named` and to all roles that servers already use. Without this, only the
+/// owner has access to new tables.
 void giveRights(const Migrator &migrator, const QString &named)
 {
     if (named.isEmpty() && !migrator.mayMigrate())
@@ -52,7 +52,8 @@ void printWhoGainsReach(const Database &database)
               rules.join(u"\n  "_s));
 }
 
-/// Returns whether the service's role may migrate, or finds nothing to do.
+/// Returns whether the service's role is sufficient: either it may migrate, or there is nothing to
+/// do.
 bool mayServiceMigrate(const QString &url)
 {
     const Database database({.url = url, .applicationName = applicationName});
@@ -61,8 +62,9 @@ bool mayServiceMigrate(const QString &url)
                                      services::unfinishedRestoreFault(database).isEmpty());
 }
 
-/// Returns why the first migration must not run, or an empty string. sql/grants.sql opens only the
-/// schema `public` to the server. Tables that an earlier version has put elsewhere stay there.
+/// Returns why the first migration must not run, or an empty string. The tables must be in
+/// `public`, the only schema that sql/grants.sql lets the server access. Tables that an earlier
+/// version created elsewhere stay there.
 QString refusalToCreateTables(const Database &database, const Migrator &migrator)
 {
     const storage::ConnectedRole role = storage::connectedRole(database);
@@ -82,7 +84,7 @@ QString refusalToCreateTables(const Database &database, const Migrator &migrator
 
 bool lacksSchemaGrant(const Database &database)
 {
-    // The server's role must not get this advice: it is meant to own nothing.
+    // Only give this advice to the owner. The server's role isn't supposed to own anything.
     const storage::ConnectedRole role = storage::connectedRole(database);
     const QString grant =
         role.isOwner ? storage::missingSchemaGrant(database, role.name) : QString();
@@ -95,7 +97,8 @@ bool lacksSchemaGrant(const Database &database)
 int migrateDatabase(const QString &url, const QString &appRole)
 {
     const Database database({.url = url, .applicationName = applicationName});
-    // Check this first: the server could not use a migrated schema without rights to it.
+    // Check the role first, because the server couldn't use a migrated schema that it has no
+    // privileges on.
     if (!appRole.isEmpty() && !storage::hasRole(database, appRole)) {
         printError(u"The role “%1” does not exist. Nothing was changed."_s.arg(appRole));
         return exit_codes::failed;

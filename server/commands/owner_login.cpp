@@ -81,8 +81,9 @@ int asOwner(ServiceSettings &settings, const std::function<bool(const QString &u
         if (!config || !hasDatabase(*config))
             return exit_codes::usage;
         served = config->databaseUrl;
-        // A failed connection throws the cause. pg_dump would print a part of the password, and
-        // `administratorsUrl` would take that part for another machine.
+        // If the URL could leak part of its password, connect first, so that a failure throws with
+        // the real cause. Otherwise, pg_dump would print that part, and `administratorsUrl` would
+        // mistake it for a remote host.
         if (storage::mayShowPassword(served))
             (void)ownerOfTables(served);
         if (!settings.confirmDatabase(served))

@@ -1,4 +1,4 @@
-// Finds the way to the database for commands that need the owner of its tables.
+// Finds a database login for commands that must run as the table owner.
 #pragma once
 
 #include "server/commands/service_settings.h"
@@ -10,13 +10,13 @@ namespace sb::app {
 /// Returns a URL whose connections switch to `role` after the login.
 [[nodiscard]] QString urlWithRole(const QString &url, QString role);
 
-/// Calls `work` with a URL, as the system user who may log in with it. Returns its exit code, or
-/// prints why there is no URL and returns another one.
+/// Calls `work` with a database URL, as the system user who can log in with it, and returns its
+/// exit code. If there is no usable URL, prints why and returns an error code.
 ///
-/// DATABASE_URL of the environment comes first. Without it, the URL in the settings file is used if
-/// `isEnough` accepts it. Users other than root only get a file that they name. If that URL isn't
-/// enough, root logs in to the same database as the administrator of PostgreSQL on this machine,
-/// and switches to the owner.
+/// DATABASE_URL in the environment takes precedence. Otherwise, the URL in the settings file is
+/// used if `isEnough` accepts it. For users other than root, the file is only read if it's given
+/// with --env-file. If that URL isn't enough, root logs in to the same database as the local
+/// PostgreSQL administrator, and switches to the owner role.
 [[nodiscard]] int asOwner(ServiceSettings &settings,
                           const std::function<bool(const QString &url)> &isEnough,
                           const std::function<int(const QString &url)> &work);

@@ -6,10 +6,10 @@
 
 namespace sb::app {
 
-/// While this object lives, a root process runs as the system user named like the role in `url`.
-/// Without a role in `url`, that is `postgres`. It has no effect for other users, for network
-/// connections, or when no such system user exists. Only for single-threaded programs, and only
-/// during database calls.
+/// While this object exists, a root process runs as the system user with the same name as the role
+/// in `url`, or as `postgres` if `url` has no role. It has no effect for non-root users, for
+/// network connections, or if that system user doesn't exist. Only use it in single-threaded
+/// programs, and only around database calls.
 class PeerUser
 {
 public:

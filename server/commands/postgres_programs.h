@@ -18,8 +18,9 @@ struct SystemUser
     gid_t gid = 0;
 };
 
-/// PostgreSQL refuses to run as root. Returns the user `postgres`, or else `nobody`, if the current
-/// user is root. Otherwise returns nullopt. Throws ClusterError if neither user exists.
+/// Returns the user to run PostgreSQL as, because it refuses to run as root: `postgres`, or else
+/// `nobody`. Returns std::nullopt if the current user isn't root. Throws ClusterError if neither
+/// user exists.
 [[nodiscard]] std::optional<SystemUser> unprivilegedUser();
 
 } // namespace sb::cluster

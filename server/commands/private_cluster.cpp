@@ -31,7 +31,7 @@ namespace {
 
 /// The child process has the cluster directory open under this descriptor.
 constexpr int childDescriptor = 64;
-/// A socket path may have 107 bytes, and the socket's file name needs 16.
+/// A socket path is limited to 107 bytes, and the socket's file name needs 16 of them.
 constexpr qsizetype maxSocketDirectoryLength = 88;
 constexpr auto startDeadline = 60s;
 constexpr auto restartPause = 1s;
@@ -75,7 +75,7 @@ void PrivateCluster::start()
         initialise();
     chooseSocketPath();
 
-    // After a crash of the server, the old PostgreSQL process needs a moment to exit.
+    // Retry, because after a server crash, the old PostgreSQL process needs a moment to exit.
     const QDeadlineTimer deadline(startDeadline);
     do {
         launch();
@@ -143,8 +143,8 @@ void PrivateCluster::launch()
 {
     if (m_server.state() != QProcess::NotRunning)
         return;
-    // PostgreSQL replaces the lock files of a dead process, but not those that it had no time to
-    // fill.
+    // PostgreSQL replaces a dead process's lock files, unless the process died before writing to
+    // them. So we remove empty ones ourselves.
     for (const char *name : {"data/postmaster.pid", "socket/.s.PGSQL.5432.lock"}) {
         struct stat status = {};
         if (::fstatat(m_descriptor, name, &status, AT_SYMLINK_NOFOLLOW) == 0 &&
@@ -169,8 +169,8 @@ bool PrivateCluster::waitUntilReady()
     while (m_server.state() != QProcess::NotRunning && !deadline.hasExpired()) {
         const std::unique_ptr<PGconn, decltype(&PQfinish)> connection(
             PQconnectdb(target.constData()), &PQfinish);
-        // An older postmaster may still answer on the socket while the new one fails to get its
-        // lock.
+        // An old postmaster may still accept connections on the socket while the new one fails to
+        // get its lock, so also check that our process keeps running.
         if (PQstatus(connection.get()) == CONNECTION_OK && !m_server.waitForFinished(100))
             return true;
         m_server.waitForFinished(50);

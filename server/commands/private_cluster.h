@@ -56,7 +56,7 @@ private:
 
     QString m_directory;
     /// Open descriptor of the cluster directory. PostgreSQL's user may lack access to the parent
-    /// directories, so it opens the directory through this.
+    /// directories, so PostgreSQL reaches the directory through this descriptor.
     int m_descriptor = -1;
     /// Contains a short link to the socket directory if that path is too long for a socket or
     /// contains a comma.

@@ -1,4 +1,4 @@
-// `sb-server recover`, and the same step at the end of a restore.
+// `sb-server recover`, which is also the last step of a restore.
 #include "server/app/kms_factory.h"
 #include "server/commands/commands.h"
 #include "server/commands/owner_login.h"
@@ -28,7 +28,8 @@ namespace {
 
 storage::DatabaseOptions recoverOptions(const QString &url)
 {
-    // Root logs in as another user, which it no longer is when a connection would be renewed.
+    // Keep the connection for the whole run. Root switches to another system user only to log in,
+    // so it couldn't reconnect later.
     return {.url = url,
             .connectionLifetime = std::chrono::years(1),
             .applicationName = u"sb-server recover"_s};
@@ -39,6 +40,7 @@ bool mayRecover(const Database &database)
     return storage::Migrator(database, storage::embeddedMigrations()).mayMigrate();
 }
 
+/// Prints an error and returns true if a server is using the database. Retries briefly, because
 /// PostgreSQL can take a moment to notice that a server has stopped.
 bool refusesRunningServer(const Database &database)
 {
@@ -52,6 +54,7 @@ bool refusesRunningServer(const Database &database)
     return true;
 }
 
+/// Checks that the schema is current, that the role owns the tables, and that no server is running.
 /// Returns the exit code.
 int checkRecoverable(const Database &database)
 {
@@ -94,8 +97,8 @@ void printRecovered(const services::Recovered &recovered)
                   QString::fromLatin1(core::toTextTs(*recovered.lastEventAt))));
 }
 
-/// Returns which key the settings lack, and how to do without a new one. The error says why no key
-/// counts as lost.
+/// Returns a message that explains which key is missing from the settings, and how to avoid needing
+/// a new one. If no key is known to be lost, returns an error that explains why.
 core::Result<QString> findLostKey(const Database &database, const config::ServerConfig &config)
 {
     const auto notLost = [](const QString &why) {
@@ -124,7 +127,7 @@ core::Result<QString> findLostKey(const Database &database, const config::Server
                u"SB_WRAP_MASTER_KEY_PREVIOUS_FILE to it instead."_s;
     if (key.error().code != core::ErrorCode::InvalidValue)
         return causeOf(key.error());
-    // An HSM with a fault may reject any key.
+    // A faulty HSM may reject every key, so check that the key service works at all.
     if (const auto works = crypto::tryKms(**kms); !works)
         return causeOf(works.error());
     return u"The configured key cannot decrypt this database. If the cause is a typo in a setting, "
@@ -157,8 +160,8 @@ bool isNewKeyConfirmed()
     return isYes;
 }
 
-/// Without `hasOwnSettings`, DATABASE_URL is only the way to the owner, and the key service is that
-/// of the service.
+/// Implements --new-key. If `hasOwnSettings` is false, DATABASE_URL only serves to connect as the
+/// owner, and the key service comes from the service's settings file.
 int takeNewKey(const CommandLine &line, ServiceSettings &settings, const Database &database,
                bool hasOwnSettings)
 {
@@ -201,7 +204,8 @@ int runRecover(const CommandLine &line)
 {
     const bool hasOwnSettings = isInEnvironment(u"SB_JWT_SECRET"_s);
     ServiceSettings settings(line);
-    // Only the login needs PostgreSQL's system user. The key service needs that of the server.
+    // Switch to PostgreSQL's system user only to log in, because the key service must be used as
+    // the server's user.
     std::optional<Database> database;
     const int access = asOwner(
         settings, [](const QString &url) { return mayRecover(Database(recoverOptions(url))); },

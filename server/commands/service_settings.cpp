@@ -31,7 +31,7 @@ QStringList replaceSettings(const QByteArray &content)
     const auto settings = settingsIn(content);
     QStringList replaced;
     for (const QString &name : before.keys()) {
-        // libpq's variables too (PGHOST, …), because the service does not inherit them.
+        // Also unset libpq's variables (PGHOST, …), because the service doesn't inherit them.
         if (!isSetting(name) && !name.startsWith("PG"_L1))
             continue;
         qunsetenv(name.toUtf8().constData());
@@ -46,7 +46,8 @@ QStringList replaceSettings(const QByteArray &content)
 /// Returns nullopt if the settings have no usable URL.
 std::optional<storage::DatabaseAddress> databaseIn(const QProcessEnvironment &settings)
 {
-    // Reading a pipe could block, or take the URL away from the server that it is meant for.
+    // Only read regular files. Reading a pipe could block, or consume a URL that is meant for the
+    // server.
     if (const QString path = settings.value(databaseFileVariable);
         !path.isEmpty() && !QFileInfo(path).isFile())
         return std::nullopt;
@@ -66,7 +67,8 @@ bool isInEnvironment(const QString &name)
 
 ServiceSettings::ServiceSettings(const CommandLine &line)
     : m_path(line.envFile), m_serviceUser(line.serviceUser),
-      // These two commands take a secret or a key from the file, and their database from elsewhere.
+      // webhook-secret and recover --new-key take only a secret or key from the file. Their
+      // database comes from elsewhere, so the file doesn't count as named.
       m_isNamed(line.namesEnvFile && line.command != Command::WebhookSecret && !line.takesNewKey),
       m_environmentHasDatabase(isInEnvironment(databaseVariable))
 {}

@@ -13,8 +13,8 @@ namespace sb::app {
 /// Returns whether the environment sets `name` or `name`_FILE.
 [[nodiscard]] bool isInEnvironment(const QString &name);
 
-/// Decides between the environment and the settings file of a command line. Reads the file at most
-/// once, because password managers provide it as a pipe.
+/// Chooses between the environment and the settings file given on the command line. Reads the file
+/// at most once, because password managers provide it as a pipe.
 class ServiceSettings
 {
 public:
@@ -28,17 +28,18 @@ public:
     /// Fails like readSettingsFile().
     [[nodiscard]] const core::Result<QByteArray> &content();
 
-    /// Replaces the settings in this environment with those of the file, without switching users.
-    /// Returns the names of the settings that lost their value. Fails with Unavailable if the file
-    /// can't be read, and with InvalidValue if it is malformed.
+    /// Replaces the settings in this process's environment with those in the file, without
+    /// switching users. Returns the names of the settings that were removed or changed. Fails with
+    /// Unavailable if the file can't be read, and with InvalidValue if it is malformed.
     [[nodiscard]] core::Result<QStringList> load();
 
-    /// Replaces the settings in this environment with those of the file, as systemd passes them to
-    /// the service. While the result lives, a root process runs as the service's user.
+    /// Replaces the settings in this process's environment with those in the file, as systemd
+    /// passes them to the service. While the returned object exists, a root process runs as the
+    /// service's user.
     ///
     /// Returns nullptr and changes nothing if the environment already sets `needed` or
-    /// `needed`_FILE, as in a container. A missing file has the same result, unless it is named:
-    /// that fails with NotFound. Throws like ServiceUser.
+    /// `needed`_FILE, as in a container. The same goes for a missing file, unless it was given with
+    /// --env-file, which fails with NotFound. Throws the same exceptions as ServiceUser.
     [[nodiscard]] core::Result<std::unique_ptr<ServiceUser>> becomeService(const QString &needed);
 
     struct Comparison
@@ -48,8 +49,8 @@ public:
         bool isOtherDatabase = false;
     };
 
-    /// Compares the database in use, at `url`, with the one in a named file that the environment
-    /// overrides.
+    /// Compares the database in use, at `url`, with the one in the file given with --env-file. This
+    /// only matters if the environment overrides that file.
     [[nodiscard]] Comparison compareDatabases(const QString &url);
 
     /// Prints the warning of compareDatabases() and the error of foreignDatabaseError(), if any.

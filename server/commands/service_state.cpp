@@ -14,8 +14,8 @@ namespace {
 const QString serverUnit = QStringLiteral("sb-server.service");
 constexpr int timeoutMilliseconds = 5'000;
 
-/// Returns the standard output of the program, or nothing when it is missing or runs longer than 5
-/// s.
+/// Returns the program's standard output, or an empty array if the program is missing or runs
+/// longer than 5 s.
 QByteArray standardOutputOf(const QString &program, const QStringList &arguments)
 {
     QProcess process;

@@ -15,9 +15,10 @@ namespace sb::app {
 /// InvalidValue when the named user does not exist.
 [[nodiscard]] core::Result<QString> serviceUserFrom(const QString &named);
 
-/// While this object lives, a root process runs as the named system user, with its groups and its
-/// home directory. It has no effect for other users, or when the named user does not exist. Throws
-/// std::system_error when root may not switch. Only for single-threaded programs.
+/// While this object exists, a root process runs as the named system user, with that user's groups
+/// and home directory. It has no effect for non-root users, or if the named user doesn't exist.
+/// Throws std::system_error if root isn't allowed to switch. Only use it in single-threaded
+/// programs.
 class ServiceUser
 {
 public:

@@ -94,7 +94,8 @@ private:
     }
 
     QByteArray m_bytes;
-    /// End of the value. Trailing blanks are only included when more text follows them.
+    /// Length of the value, without trailing whitespace. Whitespace is only included once more text
+    /// follows it.
     qsizetype m_end = 0;
     char m_quote = '\0';
     bool m_isPlain = false;

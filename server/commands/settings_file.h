@@ -19,8 +19,8 @@ namespace sb::app {
 /// Returns the line `NAME="value"`, quoted for both systemd and a shell.
 [[nodiscard]] QByteArray settingLine(const QString &name, const QString &value);
 
-/// Returns the settings in the file by name, as systemd reads them. The last one of a name counts.
-/// A shell would interpret an unquoted `&`, `$` or blank.
+/// Returns the settings in the file by name, as systemd reads them. If a name is repeated, the last
+/// value wins. Unlike a shell, this doesn't interpret an unquoted `&`, `$` or space.
 [[nodiscard]] std::map<QString, QString> settingsIn(const QByteArray &content);
 
 struct NamedLine

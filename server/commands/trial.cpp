@@ -55,7 +55,7 @@ Result<void> checkTrialPassword(const core::SecretBytes &password, const QString
     return {};
 }
 
-/// Returns whether the services of the packages read these settings.
+/// Returns whether the settings file is the one that the packaged services read.
 bool isPackaged(const CommandLine &line)
 {
     return line.envFile == packagedEnvFile;
@@ -71,13 +71,14 @@ QString programBeside(const QString &name)
     return QDir(QCoreApplication::applicationDirPath()).filePath(name);
 }
 
-/// Without the packages, the agent runs as the user of this command.
+/// Returns the system user that runs the agent. Without the packages, it's empty, and the agent
+/// runs as the current user.
 QString agentUserOf(const CommandLine &line)
 {
     return isPackaged(line) ? u"secret-broker-agent"_s : QString();
 }
 
-/// Does nothing for an empty `user`.
+/// Changes the owner of `path` to `user`. Does nothing if `user` is empty.
 Result<void> handOver(const QString &path, const QString &user)
 {
     const passwd *account = user.isEmpty() ? nullptr : ::getpwnam(user.toUtf8().constData());
@@ -99,7 +100,8 @@ Result<QString> makeFileRoot(const QString &state, const QString &user)
         if (const auto given = handOver(state, user); !given)
             return failure(given);
     }
-    // As root, this would follow links that the agent's user has put there.
+    // Switch to the agent's user, so that root doesn't follow symlinks that this user has placed
+    // there.
     const ServiceUser agent(user);
     const QString root = state + u"/secrets"_s;
     if (const auto made = core::makePrivateDirectory(root); !made)
@@ -130,7 +132,7 @@ Result<void> makeIdentity(const services::UnitOfWork &unitOfWork, const QString 
     return written ? handOver(path, user) : written;
 }
 
-/// Returns false if there is no agent for the trial, and prints why.
+/// Sets up the trial's agent. If there can't be one, prints why and returns false.
 Result<bool> makeTrialAgent(const services::UnitOfWork &unitOfWork, const CommandLine &line,
                             const QString &url)
 {
@@ -145,7 +147,8 @@ Result<bool> makeTrialAgent(const services::UnitOfWork &unitOfWork, const Comman
         return failure(ErrorCode::Unavailable, file.fileName() + u": "_s + file.errorString());
     const QByteArray before = file.readAll();
     const auto known = settingsIn(before);
-    // The package sets only the key. An agent with more may have access to real secrets.
+    // The package only sets the key file. An agent with more settings may have access to real
+    // secrets, so leave it alone.
     const auto key = known.find(agentKeySetting);
     if (key == known.end() || known.size() > 1 || QFileInfo::exists(identity)) {
         print(
@@ -173,7 +176,7 @@ Result<bool> makeTrialAgent(const services::UnitOfWork &unitOfWork, const Comman
     return true;
 }
 
-/// Returns when the service is ready.
+/// Enables and starts the unit, and waits until it's ready.
 Result<void> startUnit(const QString &unit)
 {
     if (QProcess::execute(u"systemctl"_s, {u"enable"_s, u"--now"_s, u"--quiet"_s, unit}) != 0)

@@ -1,5 +1,5 @@
-// The part of `sb-server init` that only a trial has: settings that production refuses, two
-// accounts with a chosen password, an agent, and the start of the services.
+// The trial-only part of `sb-server init`: it adds settings that aren't allowed in production,
+// creates two accounts with a chosen password and an agent, and starts the services.
 #pragma once
 
 #include "server/commands/command_line.h"
@@ -11,16 +11,19 @@ namespace sb::app {
 class Trial
 {
 public:
-    /// Adds the settings of a trial to the environment of this process, unless it has its own.
-    /// Returns InvalidValue if those do not suit a trial, and Conflict if the port is in use.
+    /// Adds the trial settings to this process's environment, keeping any that are already set.
+    /// Returns InvalidValue if the existing settings are unsuitable for a trial, and Conflict if
+    /// the port is in use.
     [[nodiscard]] static core::Result<Trial> prepare(const CommandLine &line);
 
-    /// Reads the password of both accounts. At a terminal, it asks again for one that is refused.
+    /// Reads the password for both accounts. At a terminal, prompts again if the password is
+    /// rejected.
     [[nodiscard]] core::Result<void> readPassword();
-    /// Creates the accounts that an interrupted run has not created. Throws StorageError.
+    /// Creates the accounts, skipping any that an interrupted run already created. Throws
+    /// StorageError.
     [[nodiscard]] core::Result<void> addAccounts(const QString &databaseUrl) const;
-    /// Creates the agent, starts the services and prints the next commands. The
-    /// database and the settings file must exist. Throws StorageError.
+    /// Creates the agent, starts the services and prints the commands to run next. The database and
+    /// the settings file must exist. Throws StorageError.
     [[nodiscard]] core::Result<void> finish(const QString &databaseUrl) const;
 
 private:

@@ -10,7 +10,8 @@ namespace {
 
 const QString trialMark = u"Secret Broker: unfinished trial in "_s;
 
-/// Runs `pattern` in one transaction. PostgreSQL quotes the role and the comment into it.
+/// Runs the SQL in `pattern` in one transaction. PostgreSQL's format() quotes the role and the
+/// comment and inserts them.
 void runOnRole(const Database &maintenance, const QString &pattern, const QString &role,
                const QString &comment = {})
 {

@@ -1,14 +1,14 @@
-// A comment on the server's role says that `init --trial` has created it and has not finished. It
-// exists from the first change on, and ends with the role.
+// An unfinished `init --trial` is marked by a comment on the server's role. The mark is created
+// with the trial's first change, and disappears if the role is dropped.
 #pragma once
 
 #include "server/platform/database/database.h"
 
 namespace sb::storage {
 
-// These throw StorageError.
+// All functions here throw StorageError.
 
-/// Returns the database of the unfinished trial that has created the role, or an empty string.
+/// Returns the database of the unfinished trial that created the role, or an empty string.
 [[nodiscard]] QString unfinishedTrialOf(const Database &maintenance, const QString &role);
 /// Creates the role together with the mark, unless the mark exists.
 void markTrial(const Database &maintenance, const QString &role, const QString &database);

@@ -129,7 +129,7 @@ std::vector<domain::DiscoverTarget> discoverTargets(SettingSource &settings)
     return std::move(*targets);
 }
 
-/// Removes trailing slashes.
+/// Reads and validates SB_PUBLIC_URL, and removes trailing slashes.
 QString publicUrl(SettingSource &settings)
 {
     const QString name = u"SB_PUBLIC_URL"_s;
@@ -190,8 +190,9 @@ void readIdentity(SettingSource &settings, ServerConfig &config)
 {
     config.jwtSecret = jwtSecret(settings, u"SB_JWT_SECRET"_s);
     config.jwtSecretPrevious = jwtSecret(settings, u"SB_JWT_SECRET_PREVIOUS"_s);
-    // Logins from before the upgrade were signed with this reading. It stays the key for signing,
-    // because SB_JWT_SECRET_PREVIOUS may already hold another one.
+    // Older versions read a byte order mark or line break as part of the secret, and signed logins
+    // with that key. Keep signing with it, because SB_JWT_SECRET_PREVIOUS may already hold another
+    // key.
     if (core::SecretBytes earlier = settings.earlierSecret(u"SB_JWT_SECRET"_s);
         !earlier.isEmpty()) {
         std::swap(earlier, config.jwtSecret);
@@ -227,7 +228,8 @@ void readIdentity(SettingSource &settings, ServerConfig &config)
     config.devSeedPassword = settings.secret(u"SB_DEV_SEED_PASSWORD"_s);
 }
 
-/// Accepts the format of Standard Webhooks (`whsec_` and base64). Otherwise uses the text itself.
+/// Reads a webhook secret. Decodes the Standard Webhooks format (`whsec_` followed by base64), and
+/// uses any other string as is.
 core::SecretBytes webhookSecret(SettingSource &settings, const QString &name)
 {
     core::SecretBytes text = settings.secret(name);
@@ -245,11 +247,11 @@ core::SecretBytes webhookSecret(SettingSource &settings, const QString &name)
     return text;
 }
 
-/// Returns the sender address in the form that mail servers accept. Returns an empty text for
-/// anything but a single address, such as one with a display name.
+/// Returns the sender address in the form that mail servers accept. Returns an empty string unless
+/// `text` is a single plain address, with no display name.
 QString senderFrom(const QString &text)
 {
-    // Some servers distinguish upper and lower case before the @, so the case is kept.
+    // Preserve the case, because some servers treat the part before the @ as case-sensitive.
     const QString address = text.trimmed();
     return domain::checkExistingEmail(address, {}) ? domain::mailboxOf(address).value_or(QString())
                                                    : QString();

@@ -12,12 +12,12 @@ namespace sb::config {
 struct EnvironmentReading
 {
     ServerConfig config = {};
-    /// For outbound::useProxy().
+    /// Pass this to outbound::useProxy().
     std::shared_ptr<const outbound::Proxy> proxy = {};
     /// One sentence per problem. The program must not start if there are any.
     QStringList problems = {};
-    /// True if a file that a setting names is missing or unusable. That can change without a change
-    /// of the settings, so a later attempt may succeed. Other problems may be consequences of it.
+    /// True if a setting refers to a file that is missing or unusable. That can be fixed without
+    /// changing the settings, so a later attempt may succeed. Other problems may follow from it.
     bool hasProblemInFile = false;
     QStringList warnings = {};
 };

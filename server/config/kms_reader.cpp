@@ -89,7 +89,7 @@ void readPkcs11(SettingSource &settings, Pkcs11Settings &pkcs11)
         settings.addProblem(u"SB_KMS_PKCS11_MODULE"_s, u"must point to an existing file"_s);
 }
 
-/// Adds one problem for each missing value.
+/// Adds a problem for each required setting that is missing.
 void need(SettingSource &settings, const QString &backend,
           const std::vector<std::pair<QString, bool>> &isThere)
 {

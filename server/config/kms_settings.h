@@ -23,7 +23,7 @@ struct VaultTransitSettings
     QString key = {};
     QString mount = QStringLiteral("transit");
     QString nameSpace = {};
-    /// PEM. Empty: the system's root certificates are used.
+    /// CA certificates in PEM format. If empty, the system's root certificates are used.
     QByteArray caPem = {};
 
     [[nodiscard]] VaultTransitSettings clone() const
@@ -37,9 +37,9 @@ struct AwsKmsSettings
 {
     QString region = {};
     QString keyId = {};
-    /// Empty: AWS's endpoint of the region.
+    /// If empty, the region's default AWS endpoint is used.
     QUrl endpoint = {};
-    /// PEM. Empty: the system's root certificates are used.
+    /// CA certificates in PEM format. If empty, the system's root certificates are used.
     QByteArray caPem = {};
     aws::CredentialSettings credentials = {};
 
@@ -67,7 +67,7 @@ struct Pkcs11Settings
 struct KmsSettings
 {
     KmsBackend backend = KmsBackend::Local;
-    /// An operator has set SB_KMS_BACKEND. Production takes no default.
+    /// True if SB_KMS_BACKEND is set explicitly, which production requires.
     bool isBackendChosen = false;
     VaultTransitSettings vault = {};
     AwsKmsSettings aws = {};

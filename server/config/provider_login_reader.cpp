@@ -11,7 +11,8 @@ using process::SettingSource;
 
 namespace {
 
-/// Keeps the text as it is, because the provider's tokens contain the same.
+/// Reads the issuer without normalizing it, because it must match the string in the provider's
+/// tokens.
 QString issuerIn(SettingSource &settings)
 {
     const QString name = u"SB_OIDC_ISSUER"_s;
@@ -39,7 +40,8 @@ QString scopesIn(SettingSource &settings)
 
 QString externalIdClaimIn(SettingSource &settings, const QString &usual)
 {
-    // People can change these, or get those of somebody else.
+    // These claims aren't stable: people can change them, or be given a value that belonged to
+    // someone else.
     static const QStringList labels{
         u"email"_s, u"preferred_username"_s, u"upn"_s, u"unique_name"_s, u"name"_s, u"nickname"_s};
     const QString name = u"SB_OIDC_EXTERNAL_ID_CLAIM"_s;

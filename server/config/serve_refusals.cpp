@@ -8,7 +8,8 @@ namespace sb::config {
 
 namespace {
 
-/// Plain HTTP is allowed only to a process on the same machine.
+/// Returns whether `url` uses plain HTTP to another machine. Plain HTTP is only allowed on the same
+/// machine.
 bool isPlainToOthers(const QUrl &url)
 {
     return url.scheme() == "http"_L1 && url.host() != "localhost"_L1 &&

@@ -7,10 +7,11 @@
 
 namespace sb::config {
 
-/// Returns one sentence per unsafe setting, each with the variable to change. Empty: the server may
-/// start.
+/// Returns one sentence per unsafe setting, naming the variable to change. The server may start if
+/// the list is empty.
 [[nodiscard]] QStringList refusalsToServe(const ServerConfig &config);
-/// Returns those that SB_ENV=dev lifts, whatever SB_ENV is.
+/// Returns the reasons not to start that only apply in production (SB_ENV=dev waives them),
+/// regardless of the current SB_ENV.
 [[nodiscard]] QStringList refusalsOfProduction(const ServerConfig &config);
 
 } // namespace sb::config

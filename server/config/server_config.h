@@ -34,17 +34,17 @@ struct TlsSettings
     /// RSA or EC, not encrypted, readable by the owner only.
     QString keyFile = {};
     AgentMtls agents = AgentMtls::Off;
-    /// CA certificates that issue the agents' client certificates. If empty, the server asks for
-    /// none.
+    /// CA certificates that issue the agents' client certificates. If empty, the server doesn't
+    /// request client certificates.
     QString agentIssuersFile = {};
 };
 
 struct BootstrapAdmin
 {
-    /// Empty: no administrator is created.
+    /// If empty, no administrator is created.
     QString email = {};
     core::SecretBytes password = {};
-    /// This user is granted `admin` if no user has it.
+    /// This user is granted `admin` if no one has that role.
     std::optional<QUuid> userId = {};
 };
 
@@ -56,7 +56,7 @@ struct SweepTimes
     std::chrono::milliseconds agentsStale{60'000};
     std::chrono::milliseconds jobsRecovery{30'000};
     std::chrono::milliseconds secretsStale{300'000};
-    /// Unset: see domain::discoveryInterval().
+    /// Time between automatic discoveries. If unset, domain::discoveryInterval() chooses it.
     std::optional<std::chrono::milliseconds> discover = {};
     std::chrono::seconds agentsStaleAfter{300};
     std::chrono::seconds secretsStaleAfter{24 * 3600};
@@ -70,14 +70,14 @@ struct GitopsSettings
     std::chrono::milliseconds timeoutInterval{60'000};
     /// Limit for one call to ArgoCD.
     std::chrono::milliseconds httpTimeout{15'000};
-    /// Time after a patch from which a stable application counts as evidence that it uses the new
-    /// value. Unset: it never does.
+    /// How long after a patch a stable application starts to count as evidence that it uses the new
+    /// value. If unset, it never counts.
     std::optional<std::chrono::seconds> soak = {};
     /// Observations per poll.
     int batchSize = 20;
 };
 
-/// The mail server. Without a URL the server sends no mail.
+/// The mail server. Without a URL, the server sends no email.
 struct MailServer
 {
     /// `smtp` or `smtps`.
@@ -91,13 +91,14 @@ struct MailServer
 /// Delivery settings for workflow notifications.
 struct NotificationSettings
 {
-    /// Signs webhooks. Without it the server sends none.
+    /// Signs webhooks. Without it, the server sends no webhooks.
     core::SecretBytes webhookSecret = {};
-    /// A second signature during secret rotation, so that receivers may still use the old secret.
+    /// Adds a second signature during secret rotation, so that receivers can still use the old
+    /// secret.
     core::SecretBytes previousWebhookSecret = {};
     MailServer mail = {};
-    /// PEM. Replaces the system's root certificates for webhooks and mail. Empty: the system's are
-    /// used.
+    /// CA certificates in PEM format. If not empty, they replace the system's root certificates for
+    /// webhooks and email.
     QByteArray caPem = {};
     std::chrono::milliseconds interval{2'000};
     /// The server gives up on messages older than this.
@@ -108,21 +109,22 @@ struct NotificationSettings
 struct ProviderLoginSettings
 {
     oidc::ClientSettings client = {};
-    /// Name of the provider for people.
+    /// The provider's display name.
     QString name = {};
     /// Separated by spaces.
     QString scopes = {};
-    /// Claim with the person's groups.
+    /// The claim that lists the user's groups.
     QString groupsClaim = QStringLiteral("groups");
-    /// Claim that is the externalId of the person in SCIM.
+    /// The claim that matches the user's SCIM externalId.
     QString externalIdClaim = QStringLiteral("sub");
-    /// The first login of a person creates the account.
+    /// Whether a user's first login creates their account.
     bool createsUsers = true;
-    /// Links an account with the same e-mail address if the provider has verified the address.
+    /// Whether to link an existing account with the same email address, if the provider has
+    /// verified that address.
     bool linksVerifiedEmail = false;
-    /// Lifetime of these sessions, unless that of all sessions is shorter.
+    /// Maximum lifetime of these sessions. The general session lifetime applies if it is shorter.
     std::chrono::seconds maxSessionAge{31 * 24 * 3600};
-    /// How often the server asks whether a person may still log in there. 0: never.
+    /// How often the server checks that a user can still log in at the provider. 0 means never.
     std::chrono::seconds sessionCheck{300};
 };
 
@@ -132,30 +134,30 @@ struct ServerConfig
     std::chrono::milliseconds shutdownGrace{15'000};
     /// On shutdown, readiness fails for this long before the listener closes.
     std::chrono::milliseconds drainDelay{3'000};
-    /// Serves /metrics on a separate listener.
+    /// If set, /metrics is served on a separate listener at this address.
     std::optional<process::ListenAddress> metricsListen = {};
-    /// Unset: plain HTTP.
+    /// If unset, the server uses plain HTTP.
     std::optional<TlsSettings> tls = {};
     /// Interval at which metrics are read from the database.
     std::chrono::milliseconds metricsRefresh{15'000};
-    /// The same for the metrics that count whole tables. Only tests change it.
+    /// Interval for the metrics that count whole tables. Only tests change it.
     std::chrono::milliseconds metricsTotalsRefresh{600'000};
-    /// Whether the server reads these metrics, runs the sweepers of `sweeps` and delivers
+    /// Whether the server collects database metrics, runs the sweepers in `sweeps` and delivers
     /// notifications. Only tests turn this off.
     bool hasPeriodicWork = true;
-    /// Interval at which waiting calls are checked without a wake-up. Only tests set it.
+    /// Interval at which waiting calls are rechecked even if nothing wakes them. Only tests set it.
     std::optional<std::chrono::milliseconds> waitingCallsRetry = {};
     bool tlsTerminated = false;
     /// The API's URL as users see it, without a trailing slash. Empty if not configured.
     QString publicUrl = {};
-    /// Where the pages for browsers are, for links to them. Empty: no links.
+    /// Base URL for links to the web app. If empty, no links are generated.
     QString pagesUrl = {};
-    /// Whether the server has pages for browsers, and logins in a cookie.
+    /// Whether the server serves the web app and supports cookie sessions.
     bool hasPages = true;
-    /// Connections to the API listener. Each `GET /events` client holds one; the default allows for
-    /// a thousand of them.
+    /// Maximum number of connections to the API listener. Each `GET /events` client holds one, and
+    /// the default allows for a thousand of them.
     int maxConnections = 1500;
-    /// Concurrent `GET /events` connections of one user.
+    /// Maximum number of concurrent `GET /events` connections per user.
     int listenersPerUser = 20;
     std::vector<std::pair<QHostAddress, int>> trustedProxies = {};
     ProxyHeader proxyHeader = ProxyHeader::XForwardedFor;
@@ -176,14 +178,15 @@ struct ServerConfig
     /// Tokens signed with this secret stay valid during secret rotation.
     core::SecretBytes jwtSecretPrevious = {};
     std::chrono::seconds tokenLifetime{8 * 3600};
-    /// Normalised e-mail addresses that may log in with a password. nullopt: all.
+    /// Normalized email addresses that may log in with a password, or std::nullopt if everyone may.
     std::optional<QStringList> passwordLoginOnlyFor = {};
     /// Everybody who logs in with a password needs a second factor.
     bool requiresSecondFactor = false;
-    /// For acts of administrators. 0: every login is enough.
+    /// How recent a login must be for administrative actions. 0 means that any login will do.
     std::chrono::seconds adminFreshLogin{0};
     int loginsPerMinute = 30;
-    /// Wrong passwords for one e-mail address within an hour, counted over all client addresses.
+    /// Maximum number of wrong passwords per email address and hour, counted across all client
+    /// addresses.
     int loginFailureLimit = 100;
     /// Rate limit for each identity. 0: no limit.
     int requestsPerMinute = 6'000;
@@ -196,9 +199,10 @@ struct ServerConfig
     KmsSettings kms = {};
     /// Master key of the `local` KMS: 32 bytes, or empty if not set.
     core::SecretBytes wrapMasterKey = {};
-    /// It comes from SB_WRAP_MASTER_KEY_FILE, as production demands.
+    /// Whether the master key comes from SB_WRAP_MASTER_KEY_FILE, as production requires.
     bool hasMasterKeyFile = false;
-    /// A master key that only decrypts, beside any back end: 32 bytes, or empty if not set.
+    /// A previous master key that is only used for decryption, alongside any backend: 32 bytes, or
+    /// empty if not set.
     core::SecretBytes wrapMasterKeyPrevious = {};
 
     std::chrono::milliseconds jobLease{120'000};

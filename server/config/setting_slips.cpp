@@ -9,8 +9,9 @@ namespace sb::config {
 
 namespace {
 
-/// Kubernetes creates variables such as DATABASE_PORT for a service named `database`. They are not
-/// typing errors.
+/// Returns whether `name` looks like a misspelled database setting. The pattern is narrow, because
+/// Kubernetes creates variables such as DATABASE_PORT for a service named `database`, and those
+/// aren't typos.
 bool isLikeDatabaseSetting(const QString &name)
 {
     static const QRegularExpression like(u"\\ADATABASE_(URL|MAX|CONN)"_s);
@@ -19,7 +20,8 @@ bool isLikeDatabaseSetting(const QString &name)
     return like.match(name).hasMatch() && !known.contains(name);
 }
 
-/// Qt parses `10.0.0` as a network. The operator may have meant an address.
+/// Warns about entries such as `10.0.0`. Qt parses them as networks, but the operator may have
+/// meant a single address.
 QStringList shortNetworks(const QString &name, const QString &value)
 {
     QStringList found;

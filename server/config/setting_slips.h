@@ -1,4 +1,4 @@
-// Finds settings that are valid but probably typing errors.
+// Finds settings that are valid but are probably typos.
 #pragma once
 
 #include <QProcessEnvironment>
@@ -6,8 +6,8 @@
 
 namespace sb::config {
 
-/// Returns one warning each for an unknown name that resembles DATABASE_… and for a network that
-/// may be an incomplete address.
+/// Returns a warning for each unknown name that resembles a DATABASE_… setting, and for each
+/// network that may be an incomplete address.
 [[nodiscard]] QStringList slipsIn(const QProcessEnvironment &environment);
 
 } // namespace sb::config

@@ -113,8 +113,8 @@ Result<LoadedTls> loadTls(const TlsSettings &files, const QDateTime &now)
         if (!certificates)
             return failure(certificates);
         tls.setCaCertificates(*certificates);
-        // Requested from all clients, because users and agents share the port. Only agent routes
-        // can require it.
+        // Ask every client for a certificate, because users and agents share the port. Only agent
+        // routes can require one.
         tls.setPeerVerifyMode(QSslSocket::QueryPeer);
     }
     return LoadedTls{.configuration = tls, .notAfter = chain->first().expiryDate().toUTC()};

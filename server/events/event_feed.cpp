@@ -51,8 +51,9 @@ EventBatch readEvents(Transaction &tx, EventPosition after, int limit)
 
 } // namespace
 
-/// Runs with the mutex held, so that concurrent callers share one read. It therefore reads at most
-/// as many events as stay in memory, even after a long time without listeners.
+/// Loads new events. Runs with the mutex held, so that concurrent callers share one read. To keep
+/// that short, it reads no more events than fit in the cache, even after a long time without
+/// listeners.
 void EventFeed::refresh()
 {
     const quint64 changes = m_changes;
@@ -69,7 +70,7 @@ void EventFeed::refresh()
     m_seenChanges = changes;
 }
 
-/// Returns whether there may be more events.
+/// Reads the next page into the cache. Returns whether there may be more events.
 bool EventFeed::readPage()
 {
     const EventBatch page =
@@ -83,10 +84,11 @@ bool EventFeed::readPage()
     return std::ssize(page.events) == pageOfRefresh;
 }
 
-/// Restarts with an empty memory. Clients with an older position are served by separate reads.
+/// Clears the cache and restarts at the newest position. Clients with an older position are served
+/// by separate reads.
 void EventFeed::beginAnew()
 {
-    // If the read fails, the memory stays as it is.
+    // Read first, so that the cache stays intact if the read fails.
     const EventPosition now = m_unitOfWork.readOnce(storage::audit_stream::horizon);
     m_events.clear();
     m_begin = m_end = now;
@@ -110,7 +112,8 @@ EventBatch EventFeed::listAfter(EventPosition after, int limit)
             return batch;
         }
     }
-    // This client resumes at an old position. Read for it separately, without blocking the others.
+    // This client's position is older than the cache. Query for it separately, without blocking
+    // other listeners.
     return m_unitOfWork.read([&](Transaction &tx) { return readEvents(tx, after, limit); });
 }
 

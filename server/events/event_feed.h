@@ -17,10 +17,10 @@ namespace sb::services {
 
 struct FeedEvent : domain::ChangeEvent
 {
-    /// Of `accessRequest`, when the event was read. Listeners skip the events of other teams with
-    /// it.
+    /// Who could see `accessRequest` when the event was read. Listeners use this to skip other
+    /// teams' events.
     std::optional<domain::RequestAudience> audience = {};
-    /// Of that request, too.
+    /// These two are also copied from `accessRequest`.
     QString effectiveRef = {};
     std::optional<QUuid> setId = {};
 };
@@ -40,7 +40,8 @@ class EventFeed
 public:
     explicit EventFeed(const UnitOfWork &unitOfWork) : m_unitOfWork(unitOfWork) {}
 
-    /// Reports a commit on this server or another one. Safe from any thread and never blocks.
+    /// Signals that this server or another one has committed a change. Thread-safe, and never
+    /// blocks.
     void noteChange() { ++m_changes; }
 
     /// Returns at most `limit` events after the given position. Safe from any thread. Throws
@@ -49,8 +50,8 @@ public:
     /// Returns the start position for a new listener. Throws StorageError.
     [[nodiscard]] domain::EventPosition newest();
     /// Returns whether a client can resume at this position without missing events. Returns false
-    /// when too many events came since, or when the position lies ahead, as after a change of
-    /// database.
+    /// if too many events have happened since, or if the position is in the future, for example
+    /// after switching databases.
     [[nodiscard]] bool canResume(domain::EventPosition position);
 
 private:

@@ -18,8 +18,9 @@ namespace {
 constexpr int batchSize = 200;
 constexpr std::chrono::seconds checkInterval{12};
 
-/// Returns whether the event can be visible to the identity, or can have changed its rights. A
-/// request without a store can get one, and with it further viewers.
+/// Returns whether the event might be visible to the identity, or might have changed its
+/// permissions. A request without a store always counts, because it can still be assigned one and
+/// gain more viewers.
 bool mayConcern(const domain::Caller &identity, const FeedEvent &event)
 {
     if (event.audience)
@@ -42,7 +43,7 @@ Result<std::vector<SharedEvent>> EventListener::listNew()
 {
     const EventBatch batch = m_parts.feed.listAfter(m_position, batchSize);
     const auto now = std::chrono::steady_clock::now();
-    // Most events are about the requests of other teams. They cost no call to the database.
+    // Most events are about other teams' requests, so skip those without querying the database.
     const bool isConcerned = std::ranges::any_of(
         batch.events, [&](const SharedEvent &event) { return mayConcern(m_identity, *event); });
     std::vector<SharedEvent> visible;
@@ -61,8 +62,8 @@ Result<std::vector<SharedEvent>> EventListener::listNew()
 
 std::optional<QUuid> EventListener::visibleSecretId(const FeedEvent &event) const
 {
-    // An inspection belongs to no request, but its secret would reveal what somebody just
-    // requested.
+    // Events without a request, such as inspections, only show their secret to privileged users,
+    // because it would reveal what someone has just requested.
     const bool isVisible = event.accessRequest ||
                            m_identity.holdsGlobally(model::permissions::requestReadAll) ||
                            m_identity.holdsGlobally(model::permissions::secretApprove);

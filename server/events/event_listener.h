@@ -24,14 +24,14 @@ struct ListenerParts
 class EventListener
 {
 public:
-    /// Starts after the given position, or with new events when there is none.
+    /// Starts after the given position, or with the next new event if no position is given.
     EventListener(ListenerParts parts, domain::Caller identity,
                   std::optional<domain::EventPosition> after);
 
     /// Returns the new events that the client may see, oldest first. The list can be empty. The
     /// identity is checked again before events are returned, after each event that may have changed
-    /// its rights, and at least every 12 s. Returns Unauthenticated when the identity is no longer
-    /// valid.
+    /// its permissions, and at least every 12 s. Returns Unauthenticated if the identity is no
+    /// longer valid.
     [[nodiscard]] core::Result<std::vector<SharedEvent>> listNew();
 
     /// Returns the secret ID of an event from `listNew`, if the client may see it.
@@ -52,8 +52,8 @@ private:
     domain::Caller m_identity;
     domain::EventPosition m_position;
     bool m_isBehind = false;
-    /// Unset at first: the rights may have changed between the login's check and the first
-    /// position.
+    /// When the identity was last checked. Initially unset to force a check, because permissions
+    /// may have changed between authentication and the first position.
     std::optional<std::chrono::steady_clock::time_point> m_checked;
 };
 

@@ -18,7 +18,7 @@ namespace {
 
 constexpr int retryAfterSeconds = 10;
 
-/// The stream is never silent for more than 15 s. A wake-up may be 2 s late.
+/// The stream must never be silent for more than 15 s, and a wake-up may be 2 s late.
 constexpr std::chrono::seconds heartbeat{12};
 
 QByteArray dataOf(const services::FeedEvent &event, const std::optional<QUuid> &secretId)
@@ -51,7 +51,8 @@ QByteArray framed(const QString &id, const QString &type, const QByteArray &data
     return "id: " + id.toLatin1() + "\nevent: " + type.toUtf8() + "\ndata: " + data + "\n\n";
 }
 
-/// Without `data` this is no event, but a client that reconnects resumes at this position.
+/// Returns a bare `id` line. Without `data` it isn't an event, but a client that reconnects resumes
+/// at this position.
 QByteArray positionLine(domain::EventPosition position)
 {
     return "id: " + domain::toText(position).toLatin1() + "\n\n";
@@ -61,8 +62,8 @@ QByteArray positionLine(domain::EventPosition position)
 class EventStream final : public http::StreamSource
 {
 public:
-    /// `place` is released when the stream ends for any reason. `mustReset`: the server cannot
-    /// resume at the position that the client requested.
+    /// `place` is released when the stream ends for any reason. `mustReset` means that the server
+    /// can't resume at the position that the client requested.
     EventStream(services::EventListener listener, services::Slot place, bool mustReset);
 
     [[nodiscard]] http::Piece next() override;
@@ -109,7 +110,8 @@ http::Piece EventStream::next()
         return {.bytes = opening()};
     }
     const auto events = m_listener.listNew();
-    // The caller may no longer listen. The status of the next attempt shows the reason.
+    // The caller is no longer allowed to listen, so end the stream. The client learns the reason
+    // from the HTTP status when it reconnects.
     if (!events)
         return {.isLast = true};
     http::Piece piece;

@@ -109,7 +109,7 @@ Result<SecretBytes> AwsKms::decryptDataKey(const QByteArray &wrapped, const QStr
         return failure(response);
     if (response->status != 200) {
         const QString fault = aws::errorTextOf(*response);
-        // The last means that the key is deleted for good.
+        // NotFoundException means that the key has been permanently deleted.
         if (fault == "InvalidCiphertextException"_L1 || fault == "IncorrectKeyException"_L1 ||
             fault == "NotFoundException"_L1)
             return notOurs();

@@ -18,8 +18,8 @@ using Clock = std::chrono::steady_clock;
 
 namespace {
 
-/// More than the number of concurrent callers. Above it, the delay grows with the square of the
-/// number of hanging calls.
+/// Higher than the number of concurrent callers. With more hanging calls than this, the retry delay
+/// grows quadratically.
 constexpr int manyHanging = 32;
 
 } // namespace
@@ -33,8 +33,8 @@ struct BoundedCalls::State
     bool isHung = false;
     /// While `isHung` is set, the earliest time for another call.
     Clock::time_point nextTry = {};
-    /// A reference to itself. It keeps the state alive from the destruction of its owner until the
-    /// program exits.
+    /// A self-reference that keeps the state alive after its owner is destroyed, until the program
+    /// exits.
     std::shared_ptr<State> kept = {};
 };
 
@@ -85,8 +85,8 @@ Result<void> BoundedCalls::perform(std::function<void()> work, const CallTerms &
     const auto call = std::make_shared<Call>();
     std::thread thread([call, state = m_state, work = std::move(work)]() mutable {
         work();
-        // This may release the last reference to a token. The token then calls the library to close
-        // itself, which can hang too.
+        // Destroy the closure on this thread, because it may hold the last reference to a token.
+        // The token then calls the library to close itself, which can also hang.
         work = nullptr;
         const std::lock_guard lock(state->mutex);
         call->isBack = true;

@@ -1,5 +1,5 @@
-// Limits calls into a library that may hang, such as an HSM's PKCS#11 module. Each call runs in a
-// separate thread, and the caller waits only until the deadline.
+// Puts a deadline on calls into a library that may hang, such as an HSM's PKCS#11 module. Each call
+// runs in a separate thread, and the caller waits only until the deadline.
 #pragma once
 
 #include "server/kms/kms_channel.h"
@@ -22,8 +22,8 @@ struct CallTerms
     std::function<void()> whenGivenUp = {};
 };
 
-/// Returns the result of `call`, or Unavailable if it throws. A library that reports impossible
-/// sizes can cause that.
+/// Returns the result of `call`, or Unavailable if it throws. That can happen if a library reports
+/// impossible sizes.
 template <typename Call>
 [[nodiscard]] auto resultOrUnavailable(Call &&call) -> std::invoke_result_t<Call>
 {
@@ -46,7 +46,8 @@ public:
 
     /// Returns the result of `call`, or Unavailable after a timeout. The call then continues in its
     /// thread, so it must own all data that it uses.
-    /// While the library hangs, one call at a time tests it. All others fail at once. Thread-safe.
+    /// While the library is hanging, one call at a time is let through to probe it, and all others
+    /// fail immediately. Thread-safe.
     template <typename Call>
     [[nodiscard]] auto run(Call call, const CallTerms &terms = {}) -> std::invoke_result_t<Call>
     {

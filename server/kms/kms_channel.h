@@ -1,5 +1,5 @@
 // Calls to a remote KMS with retries, a deadline and a circuit breaker. After repeated failures,
-// calls fail at once for a short time. So an unreachable KMS does not block all workers.
+// calls fail immediately for a short time, so that an unreachable KMS doesn't block all workers.
 #pragma once
 
 #include "shared/core/result.h"
@@ -20,7 +20,7 @@ struct CallTimes
     /// Limit for all attempts and the delays between them.
     std::chrono::milliseconds deadline{5'000};
     std::chrono::milliseconds firstPause{100};
-    /// Calls fail at once for this long after `failuresBeforeRest` consecutive failures.
+    /// After `failuresBeforeRest` consecutive failures, calls fail immediately for this long.
     std::chrono::milliseconds rest{2'000};
     int failuresBeforeRest = 3;
 };

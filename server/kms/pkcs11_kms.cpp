@@ -28,23 +28,25 @@ constexpr qsizetype wrappedBytes =
 class Pkcs11Kms::TokenKeeper
 {
 public:
-    /// `closingTimeout` limits how long a call waits until other calls have left a faulty token.
+    /// `closingTimeout` limits how long a call waits for other calls to finish using a faulty
+    /// token.
     TokenKeeper(config::Pkcs11Settings settings, std::chrono::milliseconds closingTimeout)
         : m_settings(std::move(settings)), m_closingTimeout(closingTimeout),
           m_module(std::make_shared<Pkcs11Module>(m_settings.module))
     {}
 
-    /// Replaces a keeper in which a call hangs. That call may hold the old keeper's lock forever.
+    /// Replaces a keeper that has a hanging call, because that call may hold the old keeper's lock
+    /// forever.
     explicit TokenKeeper(std::shared_ptr<TokenKeeper> before)
         : m_settings(before->m_settings.clone()), m_closingTimeout(before->m_closingTimeout),
           m_module(before->m_module), m_before(std::move(before))
     {}
 
-    /// Returns the result of `use`. After an error of the token, tries once more.
+    /// Returns the result of `use`. Retries once after a token error.
     template <typename Use>
     auto withToken(const QString &keyLabel, Use &&use)
         -> decltype(use(std::declval<Pkcs11Token &>()));
-    /// Closes the token now, or when the last call leaves it.
+    /// Closes the token now, or when the last call that uses it finishes.
     void close();
 
 private:
@@ -55,14 +57,14 @@ private:
     std::chrono::milliseconds m_closingTimeout;
     std::shared_ptr<Pkcs11Module> m_module;
     std::mutex m_mutex;
-    /// The replaced keeper. The first call in the new one releases it. That may close a token,
-    /// which can hang too.
+    /// The keeper that this one replaced. The first call releases it, because doing so may close a
+    /// token, which can also hang.
     std::shared_ptr<TokenKeeper> m_before;
     std::condition_variable m_closed;
     std::unique_ptr<Pkcs11Token> m_token;
     /// Number of calls that use the token.
     int m_users = 0;
-    /// If true, the last call to leave closes the token.
+    /// If true, the last call to finish closes the token.
     bool m_isFaulty = false;
 };
 
@@ -70,8 +72,8 @@ Result<Pkcs11Token *> Pkcs11Kms::TokenKeeper::enter()
 {
     std::unique_lock lock(m_mutex);
     m_before.reset();
-    // A hanging call prevents the token from being closed. After the wait, other calls use it as it
-    // is.
+    // A hanging call prevents a faulty token from being closed. If the wait times out, keep using
+    // the token as it is.
     if (!m_closed.wait_for(lock, m_closingTimeout, [this] { return !m_isFaulty; }))
         m_isFaulty = false;
     if (!m_token) {
@@ -114,8 +116,8 @@ auto Pkcs11Kms::TokenKeeper::withToken(const QString &keyLabel, Use &&use)
             return failure(token);
         auto used = resultOrUnavailable([&] { return use(**token); });
         const ErrorCode fault = used ? ErrorCode::InvalidValue : used.error().code;
-        // A key named in a database row may never have existed in this token. The configured key
-        // must exist.
+        // A missing key only means a faulty token if it's the configured key. A key named in a
+        // database row may never have existed in this token.
         const bool isFaulty = fault == ErrorCode::Unavailable ||
                               (fault == ErrorCode::NotFound && keyLabel == m_settings.keyLabel);
         leave(isFaulty);
@@ -133,7 +135,7 @@ Pkcs11Kms::Pkcs11Kms(config::Pkcs11Settings settings, crypto::RandomSource &rand
 
 Pkcs11Kms::~Pkcs11Kms()
 {
-    // Closing the token calls the module, which may hang. Such a call is abandoned.
+    // Closing the token calls the module, which may hang. If it does, we abandon the call.
     const auto closed = m_calls.run([keeper = m_keeper]() -> Result<void> {
         keeper->close();
         return {};

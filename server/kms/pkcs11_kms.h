@@ -19,18 +19,18 @@ class Pkcs11Token;
 class Pkcs11Kms final : public crypto::Kms
 {
 public:
-    /// The first call opens the token. After an error the token is opened again. Some modules find
-    /// a reconnected token only after the module was restarted.
-    /// A call that hangs in the module fails after the deadline of `times`. `random` must outlive
+    /// The token is opened on the first call, and reopened after an error. Some modules only find a
+    /// reconnected token after they have been restarted.
+    /// A call that hangs in the module fails after the deadline in `times`. `random` must outlive
     /// this object.
     Pkcs11Kms(config::Pkcs11Settings settings, crypto::RandomSource &random, CallTimes times = {});
     ~Pkcs11Kms() override;
 
     /// Fails with Forbidden if the token rejects the PIN. A rejected PIN is not tried again,
     /// because tokens lock after a few wrong attempts.
-    /// Fails with Unavailable if the token does not respond within `timeout`. The first use of an
-    /// HSM may take far longer than later calls. Other errors are ignored here; later calls report
-    /// them.
+    /// Fails with Unavailable if the token doesn't respond within `timeout`, which is long because
+    /// the first use of an HSM may take far longer than later calls. Other errors are ignored here,
+    /// and later calls report them.
     [[nodiscard]] core::Result<void>
     checkPin(std::chrono::milliseconds timeout = std::chrono::minutes(1));
 

@@ -1,5 +1,5 @@
-// The PKCS#11 library of an HSM. Its initialisation applies to the whole process. So the module is
-// finalised only when the last token is closed.
+// The PKCS#11 library of an HSM. Initialization applies to the whole process, so the module is only
+// finalized when the last token is closed.
 #pragma once
 
 #include "shared/core/result.h"
@@ -32,8 +32,8 @@ public:
     /// Valid between enter() and leave().
     [[nodiscard]] CK_FUNCTION_LIST &call() const { return *m_functions; }
 
-    /// The token rejected the PIN. There are no further logins, because tokens lock after a few
-    /// wrong attempts.
+    /// True once the token has rejected the PIN. No more logins are attempted, because tokens lock
+    /// after a few wrong attempts.
     std::atomic<bool> isPinRefused = false;
 
 private:
@@ -45,7 +45,7 @@ private:
     void *m_library = nullptr;
     CK_FUNCTION_LIST *m_functions = nullptr;
     int m_users = 0;
-    /// This object initialised the module, so it must finalise it.
+    /// True if this object initialized the module, and therefore must finalize it.
     bool m_isStarted = false;
 };
 

@@ -145,7 +145,8 @@ Result<unsigned long> Pkcs11Token::takeSession()
     CK_FUNCTION_LIST &call = m_module->call();
     CK_SESSION_HANDLE session = 0;
     CK_RV code = call.C_OpenSession(m_slot, CKF_SERIAL_SESSION, nullptr, nullptr, &session);
-    // AWS CloudHSM has no read-only sessions. Write-protected tokens have no others.
+    // Fall back to a read-write session. AWS CloudHSM has no read-only sessions, while
+    // write-protected tokens only have read-only ones.
     if (code != CKR_OK && call.C_OpenSession(m_slot, CKF_SERIAL_SESSION | CKF_RW_SESSION, nullptr,
                                              nullptr, &session) == CKR_OK)
         code = CKR_OK;
@@ -171,7 +172,7 @@ void Pkcs11Token::putBack(unsigned long session, bool isGood)
         m_idle.push_back(session);
         return;
     }
-    // The token may have been removed. So all sessions opened before the error are closed.
+    // After an error, the token may have been removed, so close all idle sessions too.
     m_module->call().C_CloseSession(session);
     if (isGood)
         return;

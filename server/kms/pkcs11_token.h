@@ -27,7 +27,8 @@ public:
     Pkcs11Token &operator=(const Pkcs11Token &) = delete;
     ~Pkcs11Token();
 
-    /// Fails with Forbidden if the token rejects the PIN, else with Unavailable. Thread-safe.
+    /// Fails with Forbidden if the token rejects the PIN, and with Unavailable for any other error.
+    /// Thread-safe.
     [[nodiscard]] core::Result<void> logIn();
     /// Returns the IV, the ciphertext and the tag. The IV is `iv`, unless the HSM generates its
     /// own. Both functions are thread-safe and fail with:

@@ -25,19 +25,20 @@ public:
     /// Returns when a configured token expires. Unset for other login methods, which log in again.
     [[nodiscard]] std::optional<core::Timestamp> accessEnd() const override;
 
-    /// Asks Vault whether the token from the settings has the policy `root`. A login never gives
-    /// it. Returns false if Vault does not say so.
+    /// Asks Vault whether the configured token has the `root` policy. Tokens obtained by logging in
+    /// never have it. Returns false unless Vault confirms it.
     [[nodiscard]] bool hasRootToken() const;
 
-    /// Logs in if a login is due. Returns the cause while the secret ID is refused. Otherwise it is
-    /// empty, and the next use of a key reports any other fault.
+    /// Logs in if a login is due. Returns the error message while Vault rejects the secret ID, and
+    /// otherwise an empty string. Any other error is reported the next time a key is used.
     [[nodiscard]] QString trySecretId();
 
 private:
     [[nodiscard]] outbound::HttpsRequest requestFor(const QString &path,
                                                     const core::SecretBytes &token) const;
     [[nodiscard]] vault::Send sender() const;
-    /// Fails with Unavailable and the cause if Vault accepts no token of this server.
+    /// Sends an authenticated PUT. Fails with Unavailable and the cause if Vault accepts none of
+    /// this server's tokens.
     [[nodiscard]] core::Result<outbound::HttpsResponse> put(const QString &path,
                                                             const QByteArray &body);
 

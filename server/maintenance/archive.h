@@ -1,4 +1,4 @@
-// What an archive of old data holds.
+// The kinds of records in an archive of old data.
 #pragma once
 
 #include <array>
@@ -9,12 +9,13 @@ namespace sb::domain {
 
 enum class ArchiveKind { Request, Job, AuditEvent };
 
-/// In the order of the file. Requests come first, because their audit events stay as long as they
-/// do.
+/// The order of the kinds in the file. Requests come first, because their audit events can't be
+/// deleted while they exist.
 inline constexpr std::array archiveKinds{ArchiveKind::Request, ArchiveKind::Job,
                                          ArchiveKind::AuditEvent};
 
-/// Numbers of records. Jobs of requests are parts of these, and do not count as jobs.
+/// Record counts. Jobs that belong to a request are archived as part of it, and don't count as
+/// jobs.
 struct ArchiveCounts
 {
     qint64 requests = 0;

@@ -17,7 +17,8 @@ using domain::ArchiveKind;
 
 namespace {
 
-/// Far more than a request with all its parts can have. Other files may have no line breaks at all.
+/// Far longer than any request with all its parts. We need a limit, because a file that isn't an
+/// archive may have no line breaks at all.
 constexpr qint64 maxArchiveLineLength = 64 * 1024 * 1024;
 
 const QByteArray archiveOpening = R"({"type":"archive","format":1,"before":")";
@@ -52,7 +53,7 @@ std::optional<ArchiveKind> kindOfLine(const QByteArray &line)
 /// Returns an empty array at the end of the file and after an error.
 QByteArray nextArchiveLine(QFile &file)
 {
-    // QIODevice reserves the whole limit for each call.
+    // Read in pieces, because QIODevice allocates the full size limit on each call.
     constexpr qint64 piece = 16 * 1024;
     QByteArray line;
     while (!line.endsWith('\n') && line.size() < maxArchiveLineLength) {
@@ -81,14 +82,14 @@ ArchiveWriter::ArchiveWriter(QString path) : m_path(std::move(path)), m_file(m_p
 
 ArchiveWriter::~ArchiveWriter()
 {
-    // QFile::remove() would keep a file whose last bytes cannot be written.
+    // Use unlink(), because QFile::remove() would keep the file if its last bytes can't be flushed.
     if (m_file.isOpen())
         ::unlink(QFile::encodeName(m_file.fileName()).constData());
 }
 
 core::Failure ArchiveWriter::fault() const
 {
-    // After a write of which only a part has fitted, QFile knows no reason.
+    // QFile has no error message after a partial write, so use errno.
     const QString reason =
         m_file.error() == QFile::RenameError ? m_file.errorString() : qt_error_string(errno);
     return failure(ErrorCode::Unavailable,
@@ -140,7 +141,7 @@ Result<void> ArchiveReader::open()
         return fault(m_file.errorString());
     if (::fsync(m_file.handle()) != 0 || !syncDirectoryOf(m_file.fileName()))
         return fault(qt_error_string(errno));
-    // Otherwise the bytes would come from the system's cache.
+    // Drop the cached pages, so that we verify what is actually on disk.
     (void)::posix_fadvise(m_file.handle(), 0, 0, POSIX_FADV_DONTNEED);
     return {};
 }

@@ -1,5 +1,5 @@
-// The file of an archive: one JSON object in each line. The first line has the date. The last one
-// has the SHA-256 of all lines before it, so that damage shows without the database.
+// An archive file has one JSON object per line. The first line contains the date. The last contains
+// the SHA-256 of all preceding lines, so that corruption can be detected without the database.
 #pragma once
 
 #include "server/maintenance/archive.h"
@@ -14,8 +14,8 @@
 
 namespace sb::services {
 
-/// Writes to `path`.partial, which gets its name only when it is complete and on the disk. All
-/// errors are Unavailable, with the system's reason.
+/// Writes to `path`.partial, and only renames it to `path` once it's complete and flushed to disk.
+/// All errors are Unavailable, with the system's error message.
 class ArchiveWriter
 {
 public:
@@ -25,12 +25,12 @@ public:
     /// Removes an unfinished file.
     ~ArchiveWriter();
 
-    /// Creates the file with mode 0600, in place of one that an interrupted run has left.
+    /// Creates the file with mode 0600, replacing any partial file left by an interrupted run.
     [[nodiscard]] core::Result<void> begin(QDate before);
     /// `record` and `names` are JSON objects without line breaks.
     [[nodiscard]] core::Result<void> add(domain::ArchiveKind kind, const QByteArray &record,
                                          const QByteArray &names);
-    /// Never replaces a file.
+    /// Writes the last line, syncs the file and renames it. Never overwrites an existing file.
     [[nodiscard]] core::Result<void> finish();
 
 private:
@@ -46,7 +46,7 @@ struct ArchiveFacts
 {
     QDate before = {};
     domain::ArchiveCounts counts = {};
-    /// Of the whole file, as sha256sum prints it.
+    /// Checksum of the whole file, as sha256sum prints it.
     QString sha256 = {};
 };
 
@@ -58,8 +58,8 @@ public:
 
     explicit ArchiveReader(const QString &path) : m_file(path) {}
 
-    /// Makes sure that the file is on the disk, and reads all of it from there. Returns
-    /// InvalidValue if it is no complete archive, and Unavailable if it cannot be read.
+    /// Syncs the file to disk, then reads all of it back from there. Returns InvalidValue if it
+    /// isn't a complete archive, and Unavailable if it can't be read.
     [[nodiscard]] core::Result<ArchiveFacts> verify();
     /// Calls `visit` with up to `most` lines of one kind at a time. Requires verify().
     [[nodiscard]] core::Result<void> read(qsizetype most, const Visit &visit);

@@ -12,26 +12,27 @@ using domain::ArchiveKind;
 
 namespace {
 
-/// The trigger of the audit trail reads the same setting.
+/// The trigger on the audit table reads the same setting.
 const QString archiveDate = u"current_setting('sb.archive_before')::timestamptz"_s;
 
-/// SQL about the row `x` of one kind.
+/// SQL fragments for one kind of record. They refer to its row as `x`.
 struct ArchiveSql
 {
     QString table = {};
-    /// Column of the table's index by time.
+    /// The time column that the table is indexed by.
     QString time = {};
     QString isOld = {};
     QString record = {};
     QString names = {};
-    /// What must hold besides `isOld` to delete the row. May read the file's `lines`.
+    /// An additional condition for deleting the row, besides `isOld`. It may refer to the file's
+    /// `lines`.
     QString isFree = u"true"_s;
-    /// The set of the row's request. The row is only old if the whole set is.
+    /// The set that the row's request belongs to. The row is only old if the whole set is.
     QString setId = u"NULL::uuid"_s;
 };
 
-/// The database user `d` may still work, or has a lease that an agent must still revoke.
-/// Nobody can use an expired user whose password was never revealed.
+/// True if the database user `d` may still work, or has a lease that an agent must still revoke.
+/// An expired user whose password was never revealed doesn't count, because no one can use it.
 const QString blocksArchiving = uR"(
     CASE WHEN d.removed_at IS NOT NULL THEN d.awaits_revocation AND NOT (SELECT s.is_forgotten FROM stores s WHERE s.id = d.store_id)
          WHEN d.is_expired_unconfirmed THEN (
@@ -39,7 +40,8 @@ const QString blocksArchiving = uR"(
              WHERE p.request_id = d.request_id AND p.key_name = 'password' AND p.consumed_by_user IS NOT NULL LIMIT 1)
          ELSE true END)"_s;
 
-/// No EXISTS here and below: PostgreSQL may answer that by reading a whole table, for every page.
+/// Avoid EXISTS here and below, because PostgreSQL may evaluate it by scanning a whole table for
+/// every page.
 QString isOldByItself(const QString &row)
 {
     return uR"(%1.status NOT IN ('pending', 'approved') AND %1.created_at < %2 AND coalesce(%1.finished_at, %1.updated_at) < %2
@@ -57,7 +59,7 @@ QString isOldByItself(const QString &row)
 }
 
 /// Selects the IDs of the old sets from the relation `wanted (id)`. A set is archived as a whole,
-/// because its result is counted from its members.
+/// because its result is computed from its members.
 QString selectOldSets(const QString &wanted)
 {
     return uR"(SELECT wanted.id FROM %1 AS wanted (id)
@@ -65,7 +67,8 @@ QString selectOldSets(const QString &wanted)
         .arg(wanted, isOldByItself(u"member"_s));
 }
 
-/// A mark is an agent's own text about a write, and could tell something about the value.
+/// Omits the write mark, because it's an agent's own text about a write and could reveal something
+/// about the value.
 QString jobRecord(const QString &row)
 {
     return u"(to_jsonb(%1) - 'write_mark')"_s.arg(row);
@@ -73,9 +76,11 @@ QString jobRecord(const QString &row)
 
 ArchiveSql sqlOfRequests()
 {
-    // The columns of wraps are named one by one, so that no later one with a secret gets in.
-    // A request that uses no column of version 0.6.0 must equal its line in a file of 0.5.0. The
-    // same goes for database users, sets and 0.9.0.
+    // The columns of wraps are listed explicitly, so that a future column with a secret can't end
+    // up in the archive.
+    // Unused columns from version 0.6.0 are omitted, so that a request still equals its line in a
+    // file written by 0.5.0. The newer columns for database users and sets are handled the same
+    // way, for files written by 0.9.0.
     const QString record = uR"((to_jsonb(x) - 'notification_channels' - CASE
             WHEN x.deletes_secret OR x.restores_secret OR x.has_weaker_rule
               OR x.target_version <> '' OR x.target_version_created_at IS NOT NULL THEN ARRAY[]::text[]
@@ -132,8 +137,9 @@ ArchiveSql sqlOfAuditEvents()
             u"x.occurred_at < %1 AND x.action <> '%2' "
             "AND coalesce((SELECT %3 FROM access_requests r WHERE r.id = x.correlation_id), true)"_s
                 .arg(archiveDate, archiveAction, isOldByItself(u"r"_s)),
-        // A restore changes `xid`. `request_id` and `call_id` are the names in the API. An event
-        // without a call must equal its line in a file that version 0.5.0 has begun.
+        // `xid` is omitted, because a restore changes it. `request_id` and `call_id` are the names
+        // that the API uses. A null `call_id` is omitted, so that the event still equals its line
+        // in a file written by version 0.5.0.
         .record = u"to_jsonb(x) - 'xid' - 'api_request_id' - 'call_uuid' "
                   "|| jsonb_build_object('request_id', x.api_request_id) "
                   "|| jsonb_strip_nulls(jsonb_build_object('call_id', x.call_uuid))"_s,
@@ -196,7 +202,8 @@ bool ArchiveRepository::mayDelete(Transaction &tx)
 
 void ArchiveRepository::nameDate(Transaction &tx) const
 {
-    // The time zone decides how times look in JSON, and DATABASE_URL may choose another one.
+    // Also fix the time zone, because it determines how times are formatted in JSON, and
+    // DATABASE_URL may set a different one.
     static const QString setDate =
         u"SELECT set_config('sb.archive_before', ?, true), set_config('timezone', 'UTC', true)"_s;
 
@@ -253,7 +260,8 @@ QByteArrayList ArchiveRepository::takeSplitSets(Transaction &tx, QByteArrayList 
 
 int ArchiveRepository::remove(Transaction &tx, ArchiveKind kind, const QByteArrayList &lines) const
 {
-    // No row can be added to a locked request, and the next statement sees all that were before.
+    // Lock the requests first. No related rows can be added to a locked request, and the next
+    // statement sees all that were added before.
     static const QString lockRequests =
         u"SELECT 1 FROM access_requests WHERE id = ANY (%1) ORDER BY id FOR UPDATE"_s.arg(
             idsOfLines);

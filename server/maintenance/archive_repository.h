@@ -17,10 +17,10 @@ namespace sb::storage {
 struct OldRecord
 {
     domain::PageCursor position = {};
-    /// A JSON object with the columns, and for a request with the rows that belong to it. It has no
-    /// encrypted values, and no addresses of webhooks, which may be secrets.
+    /// A JSON object with the row's columns and, for a request, its related rows. It excludes
+    /// encrypted values and webhook URLs, which may be secrets.
     QByteArray record = {};
-    /// A JSON object with the e-mail addresses or names of those whom the record names by ID.
+    /// A JSON object that maps the IDs in the record to email addresses or names.
     QByteArray names = {};
 };
 
@@ -32,18 +32,19 @@ public:
 
     /// Returns whether the role owns the tables, which `remove` requires.
     [[nodiscard]] static bool mayDelete(Transaction &tx);
-    /// Lists old records after `after`, oldest first. A request and its audit events are old only
-    /// together, and only when nothing can happen to the request any more. The same goes for
-    /// the members of a set. Only an empty result means that there are no more records.
+    /// Lists old records after `after`, oldest first. A request and its audit events only count as
+    /// old together, and only once nothing more can happen to the request. The same goes for the
+    /// members of a set. A short page doesn't mean the end: only an empty result does.
     [[nodiscard]] std::vector<OldRecord> list(Transaction &tx, domain::ArchiveKind kind,
                                               const std::optional<domain::PageCursor> &after,
                                               int limit) const;
-    /// Removes the lines of each set that also has members outside `lines`, and returns them.
+    /// Removes and returns the lines whose set also has members outside `lines`.
     [[nodiscard]] static QByteArrayList takeSplitSets(Transaction &tx, QByteArrayList &lines);
-    /// Deletes the old records that are equal to the member `record` of one of `lines`, which are
-    /// JSON objects. Returns their number.
+    /// Deletes each old record that is identical to the `record` member of one of `lines`, which
+    /// are JSON objects. Returns the number of deleted records.
     int remove(Transaction &tx, domain::ArchiveKind kind, const QByteArrayList &lines) const;
-    /// Counts the records of `lines` that exist, changed or not.
+    /// Counts the records in `lines` that still exist in the database, whether or not they have
+    /// changed.
     [[nodiscard]] static qint64 countPresent(Transaction &tx, domain::ArchiveKind kind,
                                              const QByteArrayList &lines);
     /// Returns whether an audit event names this archive.

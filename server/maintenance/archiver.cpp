@@ -15,7 +15,8 @@ using storage::Transaction;
 
 namespace {
 
-/// Readers of events get nothing new while an older transaction writes, so each one must be short.
+/// Keeps each transaction short, because event readers receive nothing new while an older write
+/// transaction is open.
 constexpr int recordsAtOnce = 500;
 
 AuditEvent eventOfArchive(const ArchiveFacts &facts, const QString &path,
@@ -36,7 +37,8 @@ AuditEvent eventOfArchive(const ArchiveFacts &facts, const QString &path,
 
 Result<Archived> Archiver::moveTo(const domain::CallContext &call, const QString &path) const
 {
-    // QFile::rename() would copy through a link that leads nowhere, with the rights of root.
+    // Treat a dangling symlink as an existing file. Otherwise, QFile::rename() would copy through
+    // it with root's privileges.
     const QFileInfo place(path);
     Archived archived{.isResumed = place.exists() || place.isSymLink()};
     if (!archived.isResumed) {
@@ -58,7 +60,8 @@ Result<Archived> Archiver::moveTo(const domain::CallContext &call, const QString
     archived.file = *facts;
     const AuditEvent event = eventOfArchive(
         *facts, path, m_unitOfWork.read([&](Transaction &tx) { return m_rows.lastPosition(tx); }));
-    // The members of a set are deleted together, so the first ones wait for the page of the last.
+    // The members of a set are deleted together, so earlier members are held back until the page
+    // with the last one.
     QByteArrayList waiting;
     const auto removed =
         reader.read(recordsAtOnce, [&](domain::ArchiveKind kind, QByteArrayList lines) {
@@ -106,7 +109,8 @@ Result<void> Archiver::remove(const domain::CallContext &call, const AuditEvent 
             MaybeAudited<int> outcome{.value = m_rows.remove(tx, kind, lines)};
             kept = outcome.value == lines.size() ? 0
                                                  : ArchiveRepository::countPresent(tx, kind, lines);
-            // The one event commits with the first deletion, and stands for the later ones, too.
+            // A single audit event covers the whole archive. It's committed with the first
+            // deletion.
             if (outcome.value > 0 && !ArchiveRepository::isRecorded(tx, event.resource))
                 outcome.events.push_back(event);
             return outcome;

@@ -1,8 +1,8 @@
 // Moves old requests, jobs and audit events into a file.
 //
-// The file is complete and verified before the first row is deleted, and a row is deleted only if
-// the file has it as it is. So every step can be interrupted, and the next run with the same file
-// goes on.
+// The file is complete and verified before the first row is deleted, and a row is only deleted if
+// it's identical to its copy in the file. So any step can be interrupted, and the next run with the
+// same file resumes the work.
 #pragma once
 
 #include "server/maintenance/archive_file.h"
@@ -13,12 +13,13 @@ namespace sb::services {
 
 struct Archived
 {
-    /// Empty if nothing is old enough. There is no file then.
+    /// Unset if nothing is old enough, in which case no file is written.
     std::optional<ArchiveFacts> file = {};
-    /// Whether an earlier run has written the file.
+    /// Whether the file was written by an earlier run.
     bool isResumed = false;
     domain::ArchiveCounts deleted = {};
-    /// Records of the file that stay in the database, because they have changed since.
+    /// Number of archived records that stay in the database, because they changed after the file
+    /// was written.
     qint64 kept = 0;
 };
 
@@ -30,8 +31,8 @@ public:
         : m_unitOfWork(unitOfWork), m_before(before), m_rows(before)
     {}
 
-    /// Returns InvalidValue if `path` is another file than an archive for this date, and
-    /// Unavailable if it cannot be written or read. Throws StorageError.
+    /// Returns InvalidValue if `path` exists but isn't an archive for this date, and Unavailable if
+    /// it can't be written or read. Throws StorageError.
     [[nodiscard]] core::Result<Archived> moveTo(const domain::CallContext &call,
                                                 const QString &path) const;
 

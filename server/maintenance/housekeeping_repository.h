@@ -24,10 +24,10 @@ struct Forgotten
 
 namespace housekeeping {
 
-/// Deletes at most `limit` rows of each table. Stored responses and call rates go when they
-/// expire. Data keys go a day after their expiry and sessions a week after it. Login counters
-/// go a day after the last attempt, or 90 days after a successful login. Messages go a month
-/// after delivery or after the server gave up.
+/// Deletes at most `limit` rows from each table. Stored responses and call rates are deleted when
+/// they expire, data keys a day after they expire, and sessions a week after. Login counters are
+/// deleted a day after the last attempt, or 90 days after a successful login. Messages are deleted
+/// a month after they were delivered or abandoned.
 [[nodiscard]] Forgotten forgetOld(Transaction &tx, int limit);
 
 } // namespace housekeeping

@@ -12,7 +12,7 @@ using storage::Transaction;
 
 namespace {
 
-/// The order of PostgreSQL.
+/// Returns whether `one` sorts after `other` in PostgreSQL's UUID order.
 bool isBehind(const QUuid &one, const QUuid &other)
 {
     return one.toRfc4122() > other.toRfc4122();
@@ -25,7 +25,8 @@ bool isCurrent(const storage::WrappedKey &stored, const storage::CurrentKey &key
 
 } // namespace
 
-/// Generates a data key, because aliases and key versions only show in a wrapped key.
+/// Identifies the current key by generating a data key, because that's the only way to resolve
+/// aliases and key versions.
 Result<storage::CurrentKey> KmsRewrap::currentKey() const
 {
     const auto probe = m_kms.generateDataKey();
@@ -33,7 +34,8 @@ Result<storage::CurrentKey> KmsRewrap::currentKey() const
         return failure(probe);
     const storage::CurrentKey key{.keyId = probe->keyId,
                                   .mark = m_kms.generationMark(probe->wrapped)};
-    // A key that was deleted and created again has the name and the version of the lost one.
+    // A key that was deleted and recreated has the same name and version as the lost one, so check
+    // that it can decrypt the stored key.
     const auto stored = m_unitOfWork.readOnce(storage::fingerprint_keys::find);
     if (!stored || !isCurrent(*stored, key))
         return key;
@@ -131,7 +133,7 @@ Result<KmsRewrap::Outdated> KmsRewrap::findOutdated(const storage::CurrentKey &k
         Outdated found{.wraps = storage::stored_keys::nextWraps(tx, key, after, limit),
                        .secondFactors =
                            storage::stored_keys::nextSecondFactors(tx, key, after, limit)};
-        // The next batch begins behind the same ID in both tables.
+        // Both tables share one cursor, so end the batch at the lower of their last IDs.
         const auto limitTo = [&](const auto &rows) {
             if (static_cast<int>(rows.size()) == limit &&
                 (!found.next || isBehind(*found.next, rows.back().id)))

@@ -20,13 +20,13 @@ public:
     KmsRewrap(const UnitOfWork &unitOfWork, crypto::Kms &kms) : m_unitOfWork(unitOfWork), m_kms(kms)
     {}
 
-    /// Returns Unavailable when the key service is unavailable. Like `rewrap`, returns WrongState
-    /// when the key was replaced by another of the same name.
+    /// Returns Unavailable if the key service is unavailable. Like `rewrap`, returns WrongState if
+    /// the key was replaced by another with the same name.
     [[nodiscard]] core::Result<api::KmsStatus> status() const;
-    /// Re-encrypts at most `limit` values and as many secrets of second factors after the given ID.
-    /// The last batch also includes the endpoint tokens and the fingerprint key. Rows that others
-    /// change or lock at the same time are skipped. Returns Unavailable when the key service is
-    /// unavailable, without any change.
+    /// Re-encrypts up to `limit` values and up to `limit` second-factor secrets after the given ID.
+    /// The last batch also includes the endpoint tokens and the fingerprint key. Rows that are
+    /// concurrently changed or locked are skipped. Returns Unavailable and changes nothing if the
+    /// key service is unavailable.
     [[nodiscard]] core::Result<api::Rewrapped> rewrap(const domain::CallContext &call,
                                                       const QUuid &after, int limit) const;
 
@@ -47,8 +47,8 @@ private:
         std::optional<QUuid> next = {};
     };
 
-    /// Contains the wrapped data key that was read. The row is only replaced if it still contains
-    /// this key.
+    /// `keyBefore` is the wrapped data key that we read. The row is only replaced if it still
+    /// contains this key.
     struct MovedWrap
     {
         domain::SecretWrap now = {};
@@ -87,8 +87,8 @@ private:
                                                 SealedAnew &all) const;
     [[nodiscard]] core::Result<void> sealFingerprintKey(const Outdated &outdated,
                                                         SealedAnew &all) const;
-    /// Returns whether the key service is unavailable, as opposed to a single row that it cannot
-    /// decrypt.
+    /// Returns whether the key service itself is unavailable, rather than just unable to decrypt
+    /// one row.
     [[nodiscard]] bool isAway(const core::Error &error) const;
     [[nodiscard]] api::KmsStatus lookedUp(storage::Transaction &tx,
                                           const storage::CurrentKey &key) const;

@@ -18,7 +18,8 @@ void addKmsRoutes(Routes &routes, const services::KmsRewrap &rewrap)
 {
     const Route integrationEdit{.permission = permissions::integrationEdit};
 
-    // The key service is an integration, so these routes need the same permission as the others.
+    // The key service is an integration, so these routes need the same permission as other
+    // integrations.
     routes.get(paths::kms, integrationEdit,
                [&](const Request &) { return respondWith(orRefuse(rewrap.status())); });
 

@@ -18,12 +18,12 @@ struct LabelCount
     std::int64_t count = 0;
 };
 
-/// The cost of these figures does not grow with the history or the number of secrets.
+/// Metrics whose cost doesn't grow with the history or the number of secrets.
 struct DatabaseMetrics
 {
     /// By status.
     std::vector<LabelCount> openRequests = {};
-    /// By type and status. This and the next leave out automatic jobs.
+    /// By type and status. This and `oldestJobs` exclude automatic jobs.
     std::vector<LabelCount> openJobs = {};
     /// By type. The count is the age in seconds of the oldest queued job.
     std::vector<LabelCount> oldestJobs = {};
@@ -42,7 +42,7 @@ struct DatabaseMetrics
     std::int64_t overdueDatabaseUsers = 0;
 };
 
-/// These figures take a scan of whole tables.
+/// Metrics that require full table scans.
 struct TableTotals
 {
     /// By status.

@@ -6,7 +6,8 @@ using namespace Qt::StringLiterals;
 
 OverdueWork overdue_work::count(Transaction &tx, std::chrono::seconds tolerance)
 {
-    // A request with a running job does not expire. Wraps of an open request are shredded with it.
+    // Skip requests with a running job, which don't expire, and the wraps of open requests, which
+    // are shredded when the request ends.
     static const QString count = uR"(
         WITH line AS (SELECT now() - ?::bigint * interval '1 second' AS at)
         SELECT (SELECT count(*) FROM access_requests r, line
@@ -27,7 +28,8 @@ OverdueWork overdue_work::count(Transaction &tx, std::chrono::seconds tolerance)
 
 std::vector<FailedMessages> overdue_work::failedMessages(Transaction &tx)
 {
-    // A message that was given up together with its channel has no error of its own.
+    // Prefer the error of a message that was attempted. One that was abandoned along with its
+    // channel has no error of its own.
     static const QString list = uR"(
         SELECT receiver, finished_at IS NOT NULL AS are_given_up, count(*) AS count,
                (array_agg(fault ORDER BY attempts = 0, created_at DESC))[1] AS fault

@@ -1,4 +1,5 @@
-// Overdue work of the sweepers. Shows monitoring that no sweeper is running.
+// Work that the sweepers should already have done. Lets monitoring detect that no sweeper is
+// running.
 #pragma once
 
 #include "server/platform/database/transaction.h"
@@ -20,15 +21,15 @@ struct OverdueWork
     [[nodiscard]] qint64 total() const { return requests + wraps + notifications; }
 };
 
-/// Messages for one receiver whose last attempt has failed.
+/// Messages for one receiver whose last delivery attempt failed.
 struct FailedMessages
 {
     /// `email`, or the host of a URL.
     QString receiver = {};
-    /// Otherwise, they wait for another attempt.
+    /// True if delivery was abandoned. Otherwise, the messages are waiting for a retry.
     bool areGivenUp = false;
     qint64 count = 0;
-    /// Why the newest of them has failed.
+    /// Why the newest message failed.
     QString fault = {};
 };
 
@@ -37,7 +38,7 @@ namespace overdue_work {
 /// Counts work that is overdue by more than `tolerance`.
 [[nodiscard]] OverdueWork count(Transaction &tx, std::chrono::seconds tolerance);
 
-/// Returns the messages that wait for another attempt, and those given up in the last day.
+/// Returns the messages that are waiting for a retry, and those abandoned in the last day.
 [[nodiscard]] std::vector<FailedMessages> failedMessages(Transaction &tx);
 
 } // namespace overdue_work

@@ -87,7 +87,7 @@ Readiness::Failures Readiness::runChecks(Probe &probe)
         const QString schema = schemaFault(m_migrator.state());
         if (!schema.isEmpty())
             failures[u"schema"_s] = schema;
-        // The attempt also finds a database that is read-only or full.
+        // Attempt the write even for routing, because it also detects a read-only or full database.
         else if (!canAppendAudit() && !probe.isForRouting)
             failures[u"audit"_s] = u"cannot be written"_s;
     } catch (const storage::StorageError &error) {
@@ -119,7 +119,8 @@ bool Readiness::canAppendAudit() const
     }
 }
 
-/// A KMS with another key can wrap and unwrap new keys but cannot open the stored ones.
+/// Returns whether the KMS can decrypt the stored fingerprint key. A KMS with the wrong key can
+/// still wrap and unwrap new keys, so that test isn't enough.
 bool Readiness::opensWhatIsStored()
 {
     try {

@@ -27,12 +27,12 @@ public:
     Readiness(const storage::Database &database, const storage::Migrator &migrator,
               crypto::Kms &kms, std::chrono::milliseconds kmsCheckLifetime);
 
-    /// Checks postgres, schema, audit and kms, and caches the result for 1 s. One caller runs the
-    /// checks. Concurrent callers get the last result, or the name of a check that hangs. Before
-    /// the first result they wait for it, for at most 5 s.
+    /// Checks postgres, schema, audit and kms, and caches the result for 1 s. Only one caller runs
+    /// the checks. Concurrent callers get the last result, or the name of a check that is hanging.
+    /// If there is no result yet, they wait up to 5 s for it.
     [[nodiscard]] Failures check() { return checked(m_whole); }
 
-    /// The same for postgres and schema only. It never waits for the key service.
+    /// Like check(), but only for postgres and schema. It never waits for the key service.
     [[nodiscard]] Failures checkForRouting() { return checked(m_routing); }
 
     /// From now on, both checks report that the server is draining. Safe from any thread.

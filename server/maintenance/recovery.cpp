@@ -20,7 +20,8 @@ namespace {
 const QString restoredReason = QStringLiteral("The database was restored to an earlier state.");
 const QString lostKeyReason = QStringLiteral("The encryption key in the key service was lost.");
 
-/// Returns `summary` with the counts, followed by the events of the requests.
+/// Returns `summary` with the counts added, followed by an event for each closed request, value and
+/// access.
 std::vector<AuditEvent> eventsOfEnded(AuditEvent summary, const EndedWork &ended,
                                       const QString &reason)
 {

@@ -1,6 +1,6 @@
-// Makes a database safe to use after a restore, or after the loss of its key. A restored row may
-// say “not yet used” although its effect has happened outside the database. So nothing that is open
-// survives.
+// Makes a database safe to use after a restore, or after its key was lost. A restored row may be
+// marked as unused even though it has already had its effect outside the database, so everything
+// that is open gets closed.
 #pragma once
 
 #include "server/maintenance/recovery_repository.h"
@@ -15,7 +15,7 @@ struct Recovered
     std::optional<core::Timestamp> lastEventAt = {};
 };
 
-/// What goes with the key, apart from the open work.
+/// What is lost along with the key, in addition to the open work.
 struct KeyLosses
 {
     std::vector<storage::KeyUser> secondFactors = {};
@@ -25,7 +25,7 @@ struct KeyLosses
 /// Returns why no server may use this database yet, or an empty string.
 [[nodiscard]] QString unfinishedRestoreFault(const storage::Database &database);
 
-/// Needs the owner of the tables, and a current schema.
+/// Requires a connection as the table owner, and a current schema.
 class Recovery
 {
 public:
@@ -33,13 +33,15 @@ public:
         : m_database(database), m_unitOfWork(database, m_auditLog)
     {}
 
-    /// Returns nullopt unless scripts/restore has left its mark.
+    /// Completes a restore. Returns std::nullopt unless scripts/restore has marked the database.
     [[nodiscard]] std::optional<Recovered> finishRestore(const domain::CallContext &system) const;
-    /// For a database that was put back in another way, such as a snapshot of its machine.
+    /// Closes all open work in a database that was restored some other way, such as from a snapshot
+    /// of its machine.
     [[nodiscard]] Recovered recover(const domain::CallContext &system) const;
 
     [[nodiscard]] KeyLosses keyLosses() const;
-    /// Deletes all that needs the key. The next server starts with the key of its settings.
+    /// Deletes everything that depends on the lost key. The next server to start uses its
+    /// configured key.
     [[nodiscard]] storage::EndedWork giveUpKey(const domain::CallContext &system) const;
 
 private:

@@ -18,7 +18,7 @@ std::vector<KeyUser> keyUsersFrom(const std::vector<Row> &rows)
     return found;
 }
 
-/// Returns the number of logins of people and of pipelines.
+/// Ends all logins, and returns how many there were for users and pipelines combined.
 int endAllLogins(Transaction &tx)
 {
     static const QString endSessions = uR"(
@@ -54,7 +54,8 @@ void recovery::begin(Transaction &tx)
 
 std::optional<RestoreMark> recovery::takeMark(Transaction &tx, Connection &connection)
 {
-    // There are two rows if the backup itself was made of a database with a mark.
+    // Aggregate, because there are two rows if the backup was taken from a database that already
+    // had a mark.
     static const QString readMark = uR"(
         SELECT coalesce(bool_and(keeps_open), false) AS keeps_open, sb_us(min(last_event_at)) AS last_event_at FROM unfinished_restore)"_s;
     static const QString dropMark = u"DROP TABLE unfinished_restore"_s;

@@ -1,4 +1,4 @@
-// Ends all that is open in a database, and deletes what a lost key has encrypted.
+// Closes everything that is open in a database, and deletes what was encrypted with a lost key.
 #pragma once
 
 #include "server/platform/database/transaction.h"
@@ -11,7 +11,7 @@
 
 namespace sb::storage {
 
-/// What scripts/restore leaves in the table unfinished_restore, together with the backup.
+/// The mark that scripts/restore writes to the unfinished_restore table when it restores a backup.
 struct RestoreMark
 {
     bool keepsOpen = false;
@@ -34,7 +34,7 @@ struct DeletedValue
 struct EndedWork
 {
     std::vector<EndedRequest> requests = {};
-    /// Without the copies of values that were revealed.
+    /// Excludes the copies of values that were already revealed.
     std::vector<DeletedValue> values = {};
     /// The first request of each timed access.
     std::vector<QUuid> accesses = {};
@@ -52,19 +52,22 @@ struct KeyUser
 
 namespace recovery {
 
-/// Works with the schema of every release, and needs no right to a table.
+/// Returns whether a restore is unfinished. Works with every release's schema, and needs no table
+/// privileges.
 [[nodiscard]] bool hasMark(Transaction &tx);
-/// Lets the transaction take its time. No other program migrates or recovers until it ends.
+/// Disables the statement timeout and takes the migration lock, so that no other program can
+/// migrate or recover until the transaction ends.
 void begin(Transaction &tx);
-/// Removes the mark, and returns it. Only the owner of the tables may do that. `connection` is that
-/// of `tx`.
+/// Removes and returns the mark. Only the table owner may do this. `connection` must be the
+/// connection of `tx`.
 [[nodiscard]] std::optional<RestoreMark> takeMark(Transaction &tx, Connection &connection);
 
 [[nodiscard]] std::optional<core::Timestamp> lastEventTime(Transaction &tx);
 [[nodiscard]] bool isServerConnected(Transaction &tx);
 
-/// Each open request expires with `reason`. If `hasLostWrites`, the outcome of each change is
-/// unknown. Otherwise it is unknown only if an agent has taken the values.
+/// Closes all open work, and expires each open request with `reason`. If `hasLostWrites` is true,
+/// every change's outcome is recorded as unknown. Otherwise, it's only unknown if an agent has
+/// fetched the values.
 [[nodiscard]] EndedWork endOpenWork(Transaction &tx, const QString &reason, bool hasLostWrites);
 
 [[nodiscard]] std::vector<KeyUser> listSecondFactors(Transaction &tx);

@@ -40,7 +40,7 @@ api::KeyCounts stored_keys::countSecondFactors(Transaction &tx, const CurrentKey
 
 api::KeyCounts stored_keys::countIssuedKeys(Transaction &tx, const CurrentKey &key)
 {
-    // The key of some issued data keys was not recorded. They count as outdated.
+    // For some issued data keys, the wrapping key wasn't recorded. They count as outdated.
     static const QString count = uR"(
         SELECT count(*) FILTER (WHERE is_current) AS current, count(*) FILTER (WHERE NOT is_current) AS outdated
         FROM (SELECT coalesce(kms_key_id = ? AND kms_mark = ?, false) AS is_current

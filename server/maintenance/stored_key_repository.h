@@ -1,5 +1,5 @@
-// Data that is encrypted under data keys of the key service, by key. Used to move it to the current
-// key. A row is outdated if another key, or another version of the key, wrapped its data key.
+// Queries the data encrypted under the key service's data keys, in order to move it to the current
+// key. A row is outdated if its data key was wrapped by another key or another version of the key.
 #pragma once
 
 #include "server/gitops/argocd_endpoint_repository.h"
@@ -36,24 +36,24 @@ namespace stored_keys {
 [[nodiscard]] api::KeyCounts countIssuedKeys(Transaction &tx, const CurrentKey &key);
 /// Returns the IDs of the master keys (`local:…`) that wraps, tokens and second factors need.
 [[nodiscard]] QStringList listLocalKeyIds(Transaction &tx);
-/// Returns the next `limit` outdated wraps after `after`, in order of id. The rows are not
-/// locked.
+/// Returns the next `limit` outdated wraps after `after`, ordered by ID. The rows are not locked.
 [[nodiscard]] std::vector<domain::SecretWrap> nextWraps(Transaction &tx, const CurrentKey &key,
                                                         const QUuid &after, int limit);
-/// The same for the secrets of authenticator apps.
+/// Like nextWraps(), but for the secrets of authenticator apps.
 [[nodiscard]] std::vector<SealedTotpSecret>
 nextSecondFactors(Transaction &tx, const CurrentKey &key, const QUuid &after, int limit);
 /// Lists live endpoints with an outdated token.
 [[nodiscard]] std::vector<QUuid> outdatedTokens(Transaction &tx, const CurrentKey &key);
-/// Stores the same value under another data key. `wrap` holds the new ciphertext. `before` is
-/// the wrapped data key that it was read with. Returns false without waiting if another
+/// Stores the same value under another data key. `wrap` holds the new ciphertext, and `before` is
+/// the wrapped data key that the row had when it was read. Returns false without waiting if another
 /// transaction has changed or locked the wrap.
 [[nodiscard]] bool replaceWrap(Transaction &tx, const domain::SecretWrap &wrap,
                                const QByteArray &before);
-/// Same for the secret of an authenticator app.
+/// Like replaceWrap(), but for the secret of an authenticator app.
 [[nodiscard]] bool replaceSecondFactor(Transaction &tx, const SealedTotpSecret &secret,
                                        const QByteArray &before);
-/// Same for a token. This is no edit, so the revision stays the same.
+/// Like replaceWrap(), but for an endpoint's token. This doesn't count as an edit, so the revision
+/// stays the same.
 [[nodiscard]] bool replaceToken(Transaction &tx, const QUuid &endpointId, const SealedToken &token,
                                 const QByteArray &before);
 

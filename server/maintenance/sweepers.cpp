@@ -12,8 +12,8 @@ namespace {
 
 constexpr int rowsAtOnce = 1000;
 
-/// Attempts are audited once a minute, with the count of the attempts before. The count of the last
-/// minute has no later attempt to report it, so it is written here.
+/// Failed attempts are audited once a minute, and each event includes the count of earlier
+/// attempts. The final minute has no later attempt to report its count, so we write it here.
 Swept auditRemainingAttempts(const services::UnitOfWork &unitOfWork)
 {
     const auto minutes = unitOfWork.write(

@@ -95,7 +95,8 @@ void mergeInto(QJsonObject &all, const QJsonObject &more)
     }
 }
 
-/// Replaces the names by which the files refer to the table of provider types.
+/// Expands the placeholders `$providerTypes` and `$providerOptions` from the table of provider
+/// types.
 QJsonValue resolved(const QJsonValue &value)
 {
     static const QJsonObject named = [] {
@@ -130,8 +131,8 @@ QJsonObject patched(QJsonObject schema, const QJsonObject &patch)
     return schema;
 }
 
-/// Returns the generated schema `name`, changed by its entry in the file. An entry with `extends`
-/// changes a copy of that schema instead, and its `required` adds names to those of the copy.
+/// Returns the generated schema `name`, patched with its entry in the file. An entry with `extends`
+/// patches a copy of the named schema instead, and its `required` list is appended to the copy's.
 QJsonObject described(const QString &name, const QJsonObject &generated, const QJsonObject &file)
 {
     QJsonObject patch = file.value(name).toObject();

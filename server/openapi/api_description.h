@@ -25,8 +25,8 @@ struct Operation
     std::map<int, QString> responses = {};
     /// One-line descriptions of 200 responses in other formats, by media type.
     std::map<QString, QString> otherMedia = {};
-    /// Error codes specific to this route (docs/errors.md). Codes that follow from its row in the
-    /// route table are not repeated.
+    /// Error codes specific to this route (docs/errors.md). Codes implied by its entry in the route
+    /// table aren't repeated.
     QStringList errors = {};
     /// Responses have an ETag header.
     bool hasEntityTag = false;
@@ -44,7 +44,7 @@ struct ApiDescription
     QJsonObject schemas = {};
     /// Shared descriptions of query parameters by name: objects with `description` and `schema`.
     QJsonObject query = {};
-    /// Same for request headers.
+    /// Shared descriptions of request headers, in the same format as `query`.
     QJsonObject headers = {};
     /// Name and description of each group, in the order of the page.
     std::vector<std::pair<QString, QString>> groups = {};

@@ -28,8 +28,8 @@ QString linkTo(const QString &schema)
     return u"[%1](#%2)"_s.arg(schema, schema.toLower());
 }
 
-/// Returns a text such as `, 1 to 200`, or an empty string without limits. Omits the length of
-/// values with a format, such as ids.
+/// Returns a string such as `, 1 to 200`, or an empty string if there are no limits. Omits the
+/// length of values with a format, such as IDs.
 QString limitsOf(const QJsonObject &schema)
 {
     const auto number = [&](QLatin1StringView name) {
@@ -170,8 +170,8 @@ void addGroup(QString &page, const QJsonObject &tag, const QJsonObject &paths)
     }
 }
 
-/// False for members that keep older clients working, or that clients only send back as they read
-/// them.
+/// Returns whether the page lists this member. It omits members that only keep older clients
+/// working, and those that clients just send back unchanged.
 bool isForReaders(const QJsonObject &member)
 {
     return !member.value("deprecated"_L1).toBool() && member != ignoredMember();

@@ -5,8 +5,8 @@
 
 namespace sb::openapi {
 
-/// Assigns a schema to each row of `table` that reads a body. Schemas are compiled once per
-/// process. Throws std::logic_error if a row has no description.
+/// Assigns a schema to each route in `table` that reads a body. Schemas are compiled once per
+/// process. Throws std::logic_error if a route has no description.
 void holdBodiesToSchemas(http::RouteTable &table);
 
 } // namespace sb::openapi

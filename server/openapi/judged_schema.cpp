@@ -28,8 +28,8 @@ QJsonObject judgedMembers(const QJsonObject &properties, const QJsonArray &requi
 QJsonObject judgedSchema(const QJsonObject &schema)
 {
     QJsonObject judged = schema;
-    // Generated clients read a type with an alternative as no type at all. The service checks such
-    // an object.
+    // Generated clients treat a union type as untyped, so the description uses `x-or-object`
+    // instead. The service validates the object's content.
     if (judged.take("x-or-object"_L1).toBool())
         judged.insert(u"type"_s, QJsonArray{schema.value("type"_L1), u"object"_s});
     for (const QString &limit : {u"enum"_s, u"minimum"_s, u"maximum"_s, u"maxItems"_s, u"pattern"_s,
@@ -44,7 +44,7 @@ QJsonObject judgedSchema(const QJsonObject &schema)
         if (schema.value(inner).isObject())
             judged.insert(inner, judgedSchema(schema.value(inner).toObject()));
     }
-    // These are not published as properties, because generated code cannot have their names.
+    // These members aren't published as properties, because generated code can't use their names.
     QJsonObject members = schema.value("properties"_L1).toObject();
     for (const QJsonValue name : judged.take("x-ignored"_L1).toArray())
         members.insert(name.toString(), QJsonObject());

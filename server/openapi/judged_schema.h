@@ -1,6 +1,6 @@
-// The published schema of a body states all requirements, for forms and generated types. The server
-// checks bodies against a part of it: the type of each member. The services check the values and
-// return 422 with an explanation.
+// A body's published schema states all requirements, for use by forms and generated types. The
+// server only validates bodies against part of it: the type of each member. The services check the
+// values and return 422 with an explanation.
 #pragma once
 
 #include <QJsonObject>

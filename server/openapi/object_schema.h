@@ -1,5 +1,5 @@
-// JSON Schemas of API objects, from their list of fields (shared/api/field.h). A struct with a
-// `schemaName` is described once under that name, and other schemas refer to it.
+// Generates JSON Schemas for API objects from their field lists (shared/api/field.h). A struct with
+// a `schemaName` is described once under that name, and other schemas refer to it.
 #pragma once
 
 #include "shared/api/enum_names.h"
@@ -10,7 +10,7 @@
 
 namespace sb::openapi {
 
-/// Returns a reference to a schema of the description by name.
+/// Returns a `$ref` to the named schema in the API description.
 [[nodiscard]] QJsonObject schemaRef(const QString &name);
 [[nodiscard]] QJsonObject textSchema(api::Limits limits = {});
 [[nodiscard]] QJsonObject typeSchema(const QString &type);
@@ -88,8 +88,8 @@ template <api::HasFields Object> QJsonObject responseSchema()
     return schemaOfParts(Object::fields());
 }
 
-/// Returns the schema of the body that creates the object. Fields that only answers have are
-/// accepted and ignored.
+/// Returns the schema of the body that creates the object. Response-only fields are accepted and
+/// ignored.
 template <api::HasFields Object> [[nodiscard]] QJsonObject creationSchema()
 {
     using namespace Qt::StringLiterals;
@@ -111,7 +111,7 @@ template <api::HasFields Object> [[nodiscard]] QJsonObject creationSchema()
             {u"additionalProperties"_s, false}};
 }
 
-/// Returns the schema of the body that changes a part of the object.
+/// Returns the schema of the body that partially updates the object.
 template <api::HasFields Object> [[nodiscard]] QJsonObject changeSchema()
 {
     using namespace Qt::StringLiterals;

@@ -1,11 +1,12 @@
-// The schemas of the description that come from lists of fields.
+// The schemas in the API description that are generated from field lists.
 #pragma once
 
 #include <QJsonObject>
 
 namespace sb::openapi {
 
-/// Returns them by name. The description's files add examples, and descriptions of members.
+/// Returns the generated schemas by name. The description files add examples and member
+/// descriptions.
 [[nodiscard]] QJsonObject objectSchemas();
 
 } // namespace sb::openapi

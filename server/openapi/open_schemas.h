@@ -7,8 +7,8 @@
 
 namespace sb::openapi {
 
-/// Returns the schemas with `additionalProperties: true` in every object that lists its members and
-/// does not mention others.
+/// Returns the schemas with `additionalProperties: true` added to every object that has
+/// `properties` but no `additionalProperties`.
 [[nodiscard]] QJsonObject openSchemas(const QJsonObject &schemas);
 
 } // namespace sb::openapi

@@ -190,7 +190,8 @@ QJsonObject responsesOf(const Route &route, const Operation &operation)
     QJsonObject responses;
     for (const auto &[status, codes] : errorsOf(route, operation))
         responses.insert(QString::number(status), failureOf(status, codes, route));
-    // A status that the route describes itself, such as readiness with 503, is no problem document.
+    // If the route describes a status itself, such as 503 for readiness, that replaces the problem
+    // document.
     for (const auto &[status, schema] : operation.responses)
         responses.insert(QString::number(status), successOf(status, schema, route, operation));
     return responses;

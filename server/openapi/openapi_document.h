@@ -6,8 +6,8 @@
 
 namespace sb::openapi {
 
-/// Paths, permissions, query parameters and limits come from `table`, all other content from
-/// `description`. Throws std::logic_error if a row or one of its parameters has no description.
+/// Paths, permissions, query parameters and limits come from `table`, and everything else from
+/// `description`. Throws std::logic_error if a route or one of its parameters has no description.
 [[nodiscard]] QJsonObject openApiDocument(const http::RouteTable &table,
                                           const ApiDescription &description);
 

@@ -17,8 +17,8 @@ namespace {
 
 using Codes = std::set<ErrorCode>;
 
-/// Probes and the OpenAPI document come from the server's memory. Readiness reports database errors
-/// in its own response.
+/// Public GET routes have no database errors: probes and the OpenAPI document are served from
+/// memory, and readiness reports database errors in its own response.
 bool needsDatabase(const http::Route &route)
 {
     return route.auth != AuthClass::Public || route.method != Method::Get;
@@ -53,7 +53,7 @@ void addInput(Codes &codes, const http::Route &route, const Operation &operation
 {
     if (!route.anyQuery)
         codes.insert(ErrorCode::InvalidQuery);
-    // For SCIM, such an ID is only unknown.
+    // SCIM reports a malformed ID as not found.
     if (route.path.contains('{') && route.auth != AuthClass::Scim)
         codes.insert(ErrorCode::InvalidId);
     // Malformed values in other headers are ignored, because those only express preferences.
@@ -108,7 +108,7 @@ std::map<int, QStringList> edgeErrors()
         byStatus({ErrorCode::BadRequest, ErrorCode::NotFound, ErrorCode::MethodNotAllowed,
                   ErrorCode::PayloadTooLarge, ErrorCode::UriTooLong, ErrorCode::HeaderTooLarge,
                   ErrorCode::NotImplemented, ErrorCode::Unavailable});
-    // Body in a format other than JSON (http::problem).
+    // 415 is for a body that isn't JSON (see http::problem).
     errors.emplace(415, QStringList{core::errorCodeName(ErrorCode::InvalidJson).toString()});
     return errors;
 }

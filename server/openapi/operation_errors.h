@@ -1,4 +1,4 @@
-// Errors that a route may return: its own, and those that follow from its row in the route table.
+// Errors that a route may return: its own, and those implied by its entry in the route table.
 #pragma once
 
 #include "server/openapi/api_description.h"
@@ -13,7 +13,7 @@ namespace sb::openapi {
 [[nodiscard]] std::map<int, QStringList> errorsOf(const http::Route &route,
                                                   const Operation &operation);
 
-/// Returns the errors that are possible at any path, before a route is found.
+/// Returns the errors that can occur at any path, before a route is matched.
 [[nodiscard]] std::map<int, QStringList> edgeErrors();
 
 } // namespace sb::openapi

@@ -1,4 +1,4 @@
-// Table gone_channels: channels whose receiver wants no more messages.
+// The gone_channels table: channels whose receiver no longer accepts messages.
 #pragma once
 
 #include "server/platform/database/transaction.h"
@@ -9,7 +9,7 @@ namespace sb::storage {
 
 namespace goneChannels {
 
-/// Lets these channels receive messages again. Returns those that were gone.
+/// Lets these channels receive messages again. Returns the ones that were marked as gone.
 [[nodiscard]] QStringList resume(Transaction &tx, const QStringList &channels);
 
 } // namespace goneChannels

@@ -28,7 +28,7 @@ constexpr EnumNames<ChannelKind, 4> channelKindNames{{{ChannelKind::Webhook, u"w
                                                       {ChannelKind::Teams, u"teams"},
                                                       {ChannelKind::Email, u"email"}}};
 
-/// Returns the error in a webhook URL. Empty: no error.
+/// Returns what is wrong with a webhook URL, or an empty string.
 QString validateUrl(const QString &text)
 {
     if (text.toUtf8().size() > maxUrlBytes)

@@ -1,4 +1,4 @@
-// Channels of a workflow or of a watch: `webhook:<url>`, `slack:<url>`, `teams:<url>` or
+// Notification channels of a workflow or a watch: `webhook:<url>`, `slack:<url>`, `teams:<url>` or
 // `email:<address>`. `email:requester` and `email:approvers` stand for the users involved in a
 // request.
 #pragma once
@@ -47,13 +47,14 @@ struct ChannelCapabilities
 
 /// Returns one sentence for each channel that the server cannot deliver to. URLs are redacted.
 QStringList validateChannels(const QStringList &texts, const ChannelCapabilities &means);
-/// Returns the sentence for a channel that was gone and is used again.
+/// Returns the notice for a channel that was marked as gone and is being resumed.
 QString resumedText(const QString &channel);
 
 /// Returns the channel as `<kind>:<address>`.
 QString textOf(const NotificationChannel &channel);
-/// Returns the text with only the scheme and host of a URL. Used for the audit trail and for users
-/// who may not edit the channel: the path of an incoming webhook allows posting to it.
+/// Returns the channel with its URL reduced to the scheme and host, because anyone who knows the
+/// path of an incoming webhook can post to it. Used for the audit trail and for users who may not
+/// edit the channel.
 QString redactedText(const NotificationChannel &channel);
 /// Returns `?` for an invalid channel.
 QString redactedText(const QString &text);

@@ -14,18 +14,19 @@ namespace sb::domain {
 /// check it.
 QString normalisedEmail(QStringView text);
 
-/// Returns the normalised address. Fails with 422 invalid_value at `pointer` unless it is
-/// plausible. It has one @ with 1 to 64 bytes before it and a host after it. It has at most 254
-/// bytes in all. White space, control characters, invisible characters and the marks of a pasted
-/// list are rejected. Whether the mailbox exists is not checked.
+/// Returns the normalized address. Fails with 422 invalid_value at `pointer` unless it's plausible:
+/// exactly one @, with 1 to 64 bytes before it and a host after it, and at most 254 bytes in total.
+/// Whitespace, control characters, invisible characters and the punctuation of a pasted address
+/// list are rejected. Doesn't check whether the mailbox exists.
 core::Result<QString> checkEmail(QStringView text, const QString &pointer);
 
-/// The same, but accepts the marks of a list. For what an earlier version may have accepted: an
-/// account, a saved channel, a setting, or an address from an identity provider.
+/// Like checkEmail(), but accepts the punctuation of an address list. Use it for addresses that an
+/// earlier version may have accepted: in an account, a saved channel or a setting, or from an
+/// identity provider.
 core::Result<QString> checkExistingEmail(QStringView text, const QString &pointer);
 
-/// Returns 409 conflict for an address that another user has. Says what to do if that user has
-/// left.
+/// Returns 409 conflict for an address that belongs to another user. The message explains what to
+/// do if that user has left.
 core::Failure addressTaken(const QString &email);
 
 /// Converts a normalised address to the ASCII form that every mail server accepts (RFC 5321).

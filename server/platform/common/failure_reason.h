@@ -4,8 +4,8 @@
 
 namespace sb::domain {
 
-/// Makes an agent's error text fit to store and display: one line of at most 512 characters.
-/// Control characters and runs of white space become one space.
+/// Sanitizes an agent's error message for storage and display: one line of at most 512 characters.
+/// Control characters and runs of whitespace become a single space.
 QString failureReason(const QString &agentsText);
 
 } // namespace sb::domain

@@ -1,4 +1,4 @@
-// Keyset pagination for lists sorted by other keys than time, such as the name.
+// Keyset pagination for lists sorted by something other than time, such as the name.
 #pragma once
 
 #include <optional>
@@ -30,7 +30,7 @@ template <typename T> struct KeyPage
 
 /// Returns opaque text for clients: a JSON array in base64url without padding.
 QString encodeSortKeys(const QStringList &keys);
-/// Returns nullopt when the text is malformed or the keys have other types.
+/// Returns std::nullopt if the text is malformed or the keys don't match `kinds`.
 std::optional<QStringList> decodeSortKeys(QStringView text, const std::vector<KeyKind> &kinds);
 
 } // namespace sb::domain

@@ -44,7 +44,7 @@ QString validateCharacters(const QString &path, qsizetype maxBytes)
     return {};
 }
 
-/// Returns the error in a path of segments joined by slashes. Empty: no error.
+/// Returns what is wrong with a slash-separated path, or an empty string.
 QString validatePath(const QString &path, qsizetype maxBytes)
 {
     const QString fault = validateCharacters(path, maxBytes);
@@ -64,8 +64,8 @@ QString validateName(const QString &providerType, const QString &secretRef)
     return fault.isEmpty() ? validatePath(secretRef.sliced(isRooted ? 1 : 0), maxRefBytes) : fault;
 }
 
-/// AWS accepts ARNs and other spellings in place of a name. Then one secret would have two refs,
-/// and access rules could match only one of them.
+/// Requires the canonical spelling of a name. AWS also accepts ARNs and other spellings, which
+/// would give one secret two refs, and access rules might match only one of them.
 QString validateSpelling(const QString &providerType, const QString &secretRef)
 {
     if (api::factsOf(providerType).hasFolders && secretRef.trimmed().endsWith(u'/'))
@@ -107,8 +107,8 @@ QString validateOption(const QString &providerType, const QString &key, const QJ
                                                   : validatePath(value.toString(), maxRefBytes);
 }
 
-/// An invisible character could make a location look like another one. Approvers would then approve
-/// the wrong location.
+/// Returns `fault`, or if that is empty, checks `text` for invisible characters. They could make
+/// one location look like another, so that approvers approve the wrong one.
 QString validateVisibleText(const QString &fault, const QString &text)
 {
     return fault.isEmpty() ? validateVisible(text) : fault;

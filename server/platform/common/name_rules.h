@@ -11,8 +11,8 @@ namespace sb::domain {
 /// Counts Unicode characters, not UTF-16 units.
 qsizetype characterCount(QStringView text);
 
-/// Includes C0, DEL, C1, line and paragraph separators, and bidirectional controls. The last can
-/// make a text look like another.
+/// Includes C0, DEL, C1, line and paragraph separators, and bidirectional controls, which can make
+/// one string look like another.
 bool isControlCharacter(QChar character);
 bool containsControlCharacter(QStringView text);
 
@@ -20,8 +20,8 @@ bool containsControlCharacter(QStringView text);
 /// the name is blank, invisible or longer than 200 characters. Control characters and unneeded
 /// invisible characters are rejected too.
 core::Result<QString> checkName(QStringView name, const QString &pointer);
-/// Same as `checkName`, but accepts the current name `kept` without a check. Names stored under
-/// older rules stay valid.
+/// Like `checkName`, but accepts the current name, `kept`, without checking it, so that names
+/// stored under older rules stay valid.
 core::Result<QString> checkChangedName(QStringView name, const QString &kept,
                                        const QString &pointer);
 

@@ -1,4 +1,4 @@
-// Errors for ids that name nothing.
+// Errors for IDs that don't match any object.
 #pragma once
 
 #include "shared/core/result.h"
@@ -12,7 +12,8 @@ namespace sb::services {
                          QStringLiteral("There is no %1 with this ID.").arg(what));
 }
 
-/// For objects that only some callers may see. The answer does not show whether there is one.
+/// For objects that only some callers may see. The response doesn't reveal whether the object
+/// exists.
 [[nodiscard]] inline core::Failure notVisible(QStringView what)
 {
     return core::failure(

@@ -1,4 +1,5 @@
-// Permission checks for routes, for granting, and for power over accounts (invariant S9).
+// Permission checks for routes, for granting roles, and for taking control of accounts (invariant
+// S9).
 #pragma once
 
 #include "server/platform/common/caller.h"
@@ -17,7 +18,8 @@ bool hasRoutePermission(const Caller &user, const QString &permission);
 /// Returns whether the user may see which roles others hold.
 bool maySeeGrants(const Caller &user);
 
-/// The permission to grant roles does not show who the users are, or which groups they are in.
+/// Returns whether the user may see who the users are and which groups they are in. The permission
+/// to grant roles isn't enough for that.
 bool maySeePeople(const Caller &user);
 
 /// Returns 403 missing_permission for a caller who lacks the permission, or holds it only within a
@@ -32,35 +34,36 @@ core::Result<void> checkPermissionList(const QStringList &permissions, const QSt
 /// grants a role, edits a role or creates a token.
 core::Result<void> checkNoEscalation(const Caller &granter, const QStringList &permissions);
 
-/// Fails with 403 escalation if the user holds one of the permissions globally, but only until a
-/// time before `until`. nullopt is for ever. Otherwise a stand-in could make their own power last.
+/// Fails with 403 escalation if the user holds one of the permissions globally, but loses it before
+/// `until` (std::nullopt means forever). This keeps a temporary stand-in from extending their own
+/// power.
 core::Result<void> checkLasts(const Caller &user, const QStringList &permissions,
                               const std::optional<core::Timestamp> &until = {});
 
-/// Fails with 403 escalation unless the user holds every permission globally and without an end.
-/// For power over accounts that can get any role later.
+/// Fails with 403 escalation unless the user holds every permission globally and with no end date.
+/// Required for control over accounts that can later be given any role.
 core::Result<void> checkHoldsAll(const Caller &user);
 
-/// What an account can do for somebody who gets into it.
+/// What someone who gains access to an account can do with it.
 struct AccountPower
 {
     /// The permissions of all its roles, whatever their scope.
     QStringList permissions = {};
-    /// Groups of the identity provider can give it any role at any time.
+    /// True if identity provider groups can give the account any role at any time.
     bool followsGroups = false;
 };
 
-/// The rule for every change that can open an account to the caller: its password, second factor,
-/// address, identity at the provider, tokens, and enabling it. Fails with 403 escalation if the
-/// caller lacks a permission that the account has or can get without an administrator.
+/// Checks any change that could give the caller access to an account: changing its password, second
+/// factor, email address, provider identity or tokens, or enabling it. Fails with 403 escalation if
+/// the caller lacks a permission that the account has, or can get without an administrator.
 /// It also fails if the caller could then act twice in one request: as requester and voter, or as
 /// two voters. Holders of a global user_role.edit are exempt, because they can create such accounts
-/// anyway. The way into the account stays open, so grants with an end are not enough.
+/// anyway. Access to the account doesn't expire, so grants with an end date aren't enough.
 core::Result<void> checkMayTakeOver(const Caller &taker, const AccountPower &account);
 
-/// Checks that the caller may take these permissions from the users of a role. It needs the same as
-/// taking over an account that has them. Otherwise, the caller could take over the weaker accounts
-/// and wait until somebody repairs the role.
+/// Checks that the caller may remove these permissions from a role that has users. The requirements
+/// are the same as for taking over an account with these permissions. Otherwise, the caller could
+/// take over the weakened accounts and wait for someone to repair the role.
 core::Result<void> checkMayWeaken(const Caller &taker, const QStringList &permissions);
 
 } // namespace sb::domain

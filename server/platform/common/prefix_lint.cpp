@@ -38,7 +38,8 @@ std::vector<api::LintFinding> lintGrant(const Grant &grant)
 {
     const api::Scope &scope = grant.scope;
     std::vector<api::LintFinding> findings = lintPrefix(scope);
-    // An environment with targets accepts no other secrets. A project alone accepts any.
+    // An environment with targets only accepts its own secrets, but a project on its own accepts
+    // any secret.
     if (grant.permissions.contains(model::permissions::secretRequest) &&
         scope.contains(projectKey) && !scope.contains(environmentKey) &&
         !scope.contains(environmentTypeKey) && !scope.contains(refPrefixKey))

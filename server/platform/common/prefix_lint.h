@@ -1,5 +1,5 @@
-// Finds prefixes of references that match no secret, or probably more than intended: `shop` also
-// matches `shopping/cards`.
+// Finds ref prefixes that match no secret, or probably more than intended: `shop` also matches
+// `shopping/cards`.
 #pragma once
 
 #include "server/platform/common/caller.h"
@@ -9,15 +9,15 @@
 
 namespace sb::domain {
 
-/// Returns a finding if no name can begin with the prefix of the scope or selector, or if the
-/// prefix lacks a slash that its type of store allows.
+/// Returns a finding if no secret name can start with the prefix of the scope or selector, or if
+/// the prefix lacks a trailing slash although its store type allows one.
 std::vector<api::LintFinding> lintPrefix(const api::Scope &scope);
 
-/// The same for a grant. Also finds one that lets people request within a project, but has no
-/// prefix.
+/// Like lintPrefix(), but for a grant. Also reports a grant that lets people request secrets within
+/// a project but has no prefix.
 std::vector<api::LintFinding> lintGrant(const Grant &grant);
 
-/// Returns one finding for each such target.
+/// Like lintPrefix(), but returns one finding for each affected target.
 std::vector<api::LintFinding> lintPrefixes(const std::vector<api::EnvironmentTarget> &targets);
 
 } // namespace sb::domain

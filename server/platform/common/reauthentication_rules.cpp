@@ -8,7 +8,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Difference between the clocks of the servers and the database.
+/// Allows for clock skew between the servers and the database.
 constexpr std::int64_t futureLeewaySeconds = 60;
 
 } // namespace
@@ -20,7 +20,7 @@ core::Result<void> checkFreshLogin(const CallContext &call, std::int64_t seconds
     const auto &proven = call.actor.provenAt;
     const std::int64_t age = proven ? call.startedAt.seconds() - proven->seconds()
                                     : std::numeric_limits<std::int64_t>::max();
-    // A proof in the future means that a clock has jumped.
+    // A login time further in the future means that a clock has jumped, so we don't trust it.
     if (age <= seconds && age >= -futureLeewaySeconds)
         return {};
     const QString message =

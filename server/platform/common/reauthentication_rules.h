@@ -8,7 +8,7 @@
 namespace sb::domain {
 
 /// Fails with FreshLoginRequired unless the caller has proven their identity in this session within
-/// the last `seconds`. An API token never proves who uses it. 0 accepts every caller.
+/// the last `seconds`. An API token never counts as proof. If `seconds` is 0, every caller passes.
 [[nodiscard]] core::Result<void> checkFreshLogin(const CallContext &call, std::int64_t seconds);
 
 } // namespace sb::domain

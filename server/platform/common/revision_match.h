@@ -14,8 +14,8 @@ namespace sb::domain {
 /// The condition of an If-Match header.
 struct RevisionMatch
 {
-    /// The accepted revisions. nullopt: any. An empty list accepts none: the client sent only
-    /// unknown ETags.
+    /// The accepted revisions, or std::nullopt to accept any. An empty list accepts none, and means
+    /// that the client sent only unknown ETags.
     std::optional<std::vector<qint64>> wanted = {};
 
     bool operator==(const RevisionMatch &) const = default;

@@ -17,7 +17,8 @@ namespace sb::domain {
 
 namespace {
 
-/// Returns the 36-character form in lower case. nullopt for any other text.
+/// Returns the UUID in its lowercase 36-character form, or std::nullopt if `text` isn't a UUID in
+/// that form (ignoring case).
 std::optional<QString> canonicalUuid(const QString &text)
 {
     const QString lower = text.toLower();
@@ -161,8 +162,8 @@ std::vector<core::ErrorDetail> validateVisibleScope(const Scope &scope, const Sc
         // A longer value could never match.
         if (value.toUtf8().size() > api::maxRefBytes)
             fault = u"must be at most %1 bytes"_s.arg(api::maxRefBytes);
-        // Environments named under older rules may contain invisible characters. A scope must use
-        // the same name.
+        // Skip environment names. Those created under older rules may contain invisible characters,
+        // and a scope must be able to name them exactly.
         else if (key != u"environment"_s)
             fault = validateVisible(value);
         if (!fault.isEmpty())

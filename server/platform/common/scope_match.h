@@ -24,13 +24,14 @@ struct ScopeTarget
     std::optional<QUuid> projectId = {};
     std::optional<QString> environment = {};
     Location location = {};
-    /// A target of the environment claims the location. Otherwise, project and environment are only
-    /// what the requester has named, and prove nothing about the location.
+    /// True if one of the environment's targets claims the location. Otherwise, the project and
+    /// environment are only what the requester named, and prove nothing about the location.
     bool isOwned = false;
     std::optional<api::OpenEnum<api::EnvironmentType>> environmentType = {};
-    /// The mount of the location is the default mount of its store.
+    /// True if the location's mount is its store's default mount.
     bool isDefaultMount = false;
-    /// Unset while the place has no store. Rules then see the name in the location.
+    /// Unset while the place has no store. In that case, rules match against the store name in the
+    /// location.
     std::optional<QUuid> storeId = {};
     /// The name and the aliases of that store. A rule may use any of them.
     QStringList storeNames = {};
@@ -46,27 +47,29 @@ const QStringList &scopeKeys();
 /// nullopt if the value is unset or the key is unknown.
 std::optional<QString> placeValue(const ScopeTarget &place, const QString &key);
 
-/// Returns whether the place matches one rule: equal, or for secret_ref_prefix a prefix. An unset
-/// value, an unknown key and an empty rule never match. A prefix ignores case if the store does.
+/// Returns whether the place matches one rule: by equality, or by prefix for secret_ref_prefix. An
+/// unset value, an unknown key and an empty rule never match. Prefixes are case-insensitive if the
+/// store is.
 bool ruleMatches(const ScopeTarget &place, const QString &key, const QString &rule);
 
-/// Returns scopes that cover the same as `scope` in SQL that compares prefixes exactly: the scope,
-/// and a copy in lower case for stores that ignore case. Such SQL can use an index.
+/// Returns scopes that are equivalent to `scope` in SQL that compares prefixes exactly, and can
+/// therefore use an index. These are the scope itself, plus a lowercase copy for each
+/// case-insensitive store type.
 QJsonArray scopesForQuery(const Scope &scope);
 
-/// Returns whether the scope names a project, an environment or a type of environments.
+/// Returns whether the scope names a project, an environment or an environment type.
 bool namesOwner(const Scope &scope);
 
 /// Returns whether the scope names a path, a store or a mount.
 bool namesPlace(const Scope &scope);
 
 /// Returns whether a grant's scope covers the place. An empty scope covers everything. Any other
-/// scope without kv_mount covers the default mount of a store. It covers places in another mount
-/// only if it names a project or environment that owns them.
+/// scope without kv_mount covers only a store's default mount, unless it names a project or
+/// environment that owns the place.
 bool scopeCovers(const Scope &scope, const ScopeTarget &place);
 
-/// Returns whether a grant of the identity has the permission and covers the place. An API token
-/// must include the permission.
+/// Returns whether one of the identity's grants has the permission and covers the place. If the
+/// caller uses an API token, the token must also include the permission.
 bool holdsFor(const Caller &identity, const QString &permission, const ScopeTarget &place);
 
 /// Checks a submitted scope. Fails with 422 invalid_value and one detail per unknown key and per
@@ -75,13 +78,14 @@ bool holdsFor(const Caller &identity, const QString &permission, const ScopeTarg
 core::Result<Scope> checkScope(const Scope &scope, const QString &pointer,
                                const QStringList &namedKeys = scopeKeys());
 
-/// Returns one detail per value that is too long or has an invisible character that no script
-/// needs. No request can match such a value. Values that `kept` already contains are not checked.
+/// Returns one detail per value that is too long or has an invisible character that no writing
+/// system needs, because no request can match such a value. Values that `kept` already contains are
+/// not checked.
 std::vector<core::ErrorDetail> validateVisibleScope(const Scope &scope, const Scope &kept,
                                                     const QString &pointer);
 
-/// Reads a stored scope. A value that is not a string becomes an empty value, which never matches.
-/// So a damaged scope cannot widen a grant.
+/// Reads a stored scope. A value that isn't a string becomes an empty value, which never matches,
+/// so a corrupted scope can't widen a grant.
 Scope scopeFromStored(const QJsonObject &scope);
 
 } // namespace sb::domain

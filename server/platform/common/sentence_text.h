@@ -1,4 +1,5 @@
-// Parts of the sentences that the server writes for all clients. api::withLocalTimes reads them.
+// Helpers for the sentences that the server writes for all clients. Clients expand their
+// placeholders with api::withLocalTimes.
 #pragma once
 
 #include "shared/core/timestamp_text.h"
@@ -7,7 +8,8 @@
 
 namespace sb::domain {
 
-/// Every text of a user passes through here, so that no client takes it for a placeholder.
+/// Escapes braces. All user-supplied text must pass through here, so that no client mistakes it for
+/// a placeholder.
 inline QString withDoubledBraces(QString text)
 {
     return text.replace(u'{', QLatin1StringView("{{"));
@@ -24,7 +26,7 @@ inline QString countText(qint64 count, const QString &noun)
     return QString::number(count) + u' ' + noun + (count == 1 ? QString() : QStringLiteral("s"));
 }
 
-/// For a value that has last changed at this time or earlier.
+/// Describes the minimum age of a value that last changed at or before `changedAt`.
 inline QString leastAgeSentence(core::Timestamp changedAt, core::Timestamp now)
 {
     constexpr std::int64_t daySeconds = 24LL * 3600;

@@ -7,8 +7,8 @@
 namespace sb::services {
 
 namespace {
-/// From this number of buckets on, full ones are deleted. A full bucket is the same as a missing
-/// one.
+/// Once there are this many buckets, full ones are deleted. A full bucket is equivalent to a
+/// missing one.
 constexpr qsizetype manyKeys = 10'000;
 constexpr double secondsPerMinute = 60;
 

@@ -1,5 +1,5 @@
-// Token buckets for rate limits, one per key. A bucket holds the calls of one minute and refills
-// within one minute.
+// Token buckets for rate limits, one per key. A bucket holds one minute's worth of calls and
+// refills within a minute.
 #pragma once
 
 #include <chrono>
@@ -31,14 +31,14 @@ public:
         /// Seconds until the bucket is full again.
         int secondsToFull = 0;
         /// Number of calls to report to the shared counter. It stays 0 until the calls since the
-        /// last report reach the allowance of one second.
+        /// last report add up to one second's allowance.
         int toShare = 0;
     };
 
-    /// Uses one call of the key, if any is left. Safe from any thread.
+    /// Consumes one of the key's calls, if any are left. Thread-safe.
     [[nodiscard]] Taken take(const QString &key);
-    /// Sets the number of calls that the key has used on all servers, which may exceed the limit.
-    /// Calls that are not yet reported are added. Safe from any thread.
+    /// Sets the number of calls that the key has used across all servers, which may exceed the
+    /// limit. Local calls that haven't been reported yet are added to it. Thread-safe.
     [[nodiscard]] Taken adopt(const QString &key, double used);
 
     [[nodiscard]] int perMinute() const { return m_perMinute; }

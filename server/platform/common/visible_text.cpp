@@ -78,8 +78,9 @@ bool isPicture(char32_t character)
            category == QChar::Symbol_Modifier;
 }
 
-/// A variation selector selects a colour drawing of a symbol or digit, or an older form of a
-/// Chinese character. Letters of most alphabets have no variants.
+/// Returns whether a variation selector can apply to the character. Selectors choose the color
+/// version of a symbol or digit, or an older form of a Chinese character. Letters of most alphabets
+/// have no variants.
 bool hasVariants(char32_t character)
 {
     const QChar::Script script = QChar::script(character);
@@ -88,7 +89,7 @@ bool hasVariants(char32_t character)
 }
 
 /// Returns whether the invisible character at `at` has an effect. `base` is the last visible
-/// character before it, ignoring accents. 0: none.
+/// character before it, ignoring accents, or 0 if there is none.
 bool isWritten(const QList<uint> &text, qsizetype at, char32_t base)
 {
     const char32_t character = text[at];

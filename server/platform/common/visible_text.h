@@ -1,5 +1,5 @@
 // Detects invisible characters (Unicode property Default_Ignorable_Code_Point). Some scripts and
-// emoji need them. Elsewhere they only make two different texts look the same.
+// emoji need them. Anywhere else, they only make two different strings look the same.
 #pragma once
 
 #include <QString>
@@ -11,9 +11,9 @@ namespace sb::domain {
 /// characters.
 bool isVisible(QStringView text);
 
-/// Returns an error that names the first invisible character without effect, or an empty string.
-/// Joiners in scripts and emoji that need them are allowed. So are variation selectors after
-/// characters that have variants.
+/// Returns an error that names the first invisible character that has no effect, or an empty
+/// string. Joiners are allowed in the scripts and emoji that need them, and variation selectors
+/// after characters that have variants.
 QString validateVisible(QStringView text);
 
 } // namespace sb::domain

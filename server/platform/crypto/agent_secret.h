@@ -1,5 +1,5 @@
 // Agent secrets, API tokens, SCIM tokens and enrollment tokens: 32 random bytes as 43 base64url
-// characters. The server stores only the SHA-256. 256 random bits need no slow hash.
+// characters. The server stores only the SHA-256, because 256 random bits don't need a slow hash.
 #pragma once
 
 #include "shared/core/secret_bytes.h"
@@ -15,7 +15,7 @@ namespace sb::crypto {
 [[nodiscard]] QByteArray hashAgentSecret(const core::SecretBytes &secret);
 [[nodiscard]] QByteArray hashAgentSecret(QByteArrayView secret);
 
-/// Returns `sbe_` and 43 characters. hashApiToken() hashes both kinds of token.
+/// Returns `sbe_` and 43 characters. Hash it with hashApiToken().
 [[nodiscard]] core::SecretBytes makeEnrollmentToken(RandomSource &random);
 
 /// Returns `sbt_` and 43 characters. The prefix is part of the hashed text.
@@ -24,7 +24,7 @@ namespace sb::crypto {
 /// Returns whether a bearer credential has the format of an API token.
 [[nodiscard]] bool isApiToken(QByteArrayView bearer);
 
-/// Returns `sbs_` and 43 characters. `hashApiToken` hashes it, too.
+/// Returns `sbs_` and 43 characters. Hash it with hashApiToken().
 [[nodiscard]] core::SecretBytes makeScimToken(RandomSource &random);
 /// Returns whether a bearer credential has the format of a SCIM token.
 [[nodiscard]] bool isScimToken(QByteArrayView bearer);

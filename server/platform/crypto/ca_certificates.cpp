@@ -27,8 +27,8 @@ struct CertificateDeleter
     void operator()(X509 *certificate) const { X509_free(certificate); }
 };
 
-/// For a block that claims to be encrypted, OpenSSL would wait for a passphrase at the server's
-/// terminal or standard input.
+/// Without this callback, OpenSSL would wait for a passphrase on the server's terminal or standard
+/// input if a block claims to be encrypted.
 int refusePassphrase(char *, int, int, void *)
 {
     return -1;

@@ -14,17 +14,17 @@ enum class FingerprintUse {
     DataKey = 1,
     IdempotentBody = 2,
     FailedAttempt = 3,
-    /// Fingerprint of an empty text. It identifies the fingerprint key.
+    /// Fingerprint of an empty string, which identifies the fingerprint key.
     KeyItself = 4,
     SigningSecret = 5,
-    /// Secrets of one login with the identity provider, derived from its state.
+    /// The secrets for one login with the identity provider, derived from that login's `state`.
     ProviderNonce = 6,
     ProviderVerifier = 7,
     RecoveryCode = 8,
     SecurityKeyChallenge = 9,
     /// Key that encrypts the refresh tokens of a user.
     RefreshTokenKey = 10,
-    /// Key that encrypts the link in the mail to one address.
+    /// Key that encrypts the invitation link in the email to one address.
     InvitationLinkKey = 11,
     /// Key that encrypts the result of the value checks for one value.
     CheckResultKey = 12,

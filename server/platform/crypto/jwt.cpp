@@ -113,7 +113,7 @@ core::Result<JwtClaims> Jwt::verify(QByteArrayView token, core::Timestamp now) c
     if (!isOurs)
         return invalid(u"invalid signature"_s);
 
-    // The claims are no secret, so they need no locked memory, which costs two system calls.
+    // The claims aren't secret, so we skip locked memory, which costs two system calls.
     const QByteArray encoded = signedPart.sliced(prefix.size() + 1).toByteArray();
     const auto payload = QByteArray::fromBase64Encoding(
         encoded, QByteArray::Base64UrlEncoding | QByteArray::AbortOnBase64DecodingErrors);

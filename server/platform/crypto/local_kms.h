@@ -1,4 +1,4 @@
-// The KMS without a key service (`SB_KMS_BACKEND=local`). The settings give it its master key.
+// A KMS that needs no key service (`SB_KMS_BACKEND=local`). Its master key comes from the settings.
 #pragma once
 
 #include "server/platform/crypto/kms.h"

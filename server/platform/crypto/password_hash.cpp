@@ -16,8 +16,9 @@ namespace {
 constexpr unsigned long long passes = 3;
 constexpr std::size_t memoryBytes = 64ULL * 1024 * 1024;
 
-/// Salt and digest are random bytes, so no password is known to match. The hash is a constant:
-/// creating it at run time would make the first unknown account slower than others.
+/// The dummy hash for unknown accounts. Its salt and digest are random bytes, so no password is
+/// known to match. It's a constant, because creating it at run time would make the first unknown
+/// account slower than others.
 const QByteArray nobodysHash = "$argon2id$v=19$m=65536,t=3,p=1$cWGOnbrWkTkGv3z2gl6Uug"
                                "$uyF130W3YruguT4tOqURWzFg+wOfII1z7KNOXC3tZsY"_ba;
 
@@ -58,7 +59,8 @@ bool verifyPassword(const QString &hash, const core::SecretBytes &typed)
     const QByteArray text = hash.isEmpty() ? nobodysHash : hash.toLatin1();
     const core::SecretBytes password = inForm(UnicodeForm::Composed, typed);
     bool isRight = matches(text, password);
-    // Version 0.2.0 stored passwords as they were typed.
+    // Also try the other Unicode form, because version 0.2.0 hashed passwords without normalizing
+    // them.
     const core::SecretBytes other =
         typed.equals(password) ? inForm(UnicodeForm::Decomposed, typed) : typed.clone();
     if (!isRight && !other.equals(password))

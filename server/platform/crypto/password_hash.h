@@ -1,5 +1,6 @@
-// Password hashes: Argon2id with three passes over 64 MiB, in libsodium's text format. Keyboards
-// write some characters, such as “é”, as one or as two code points. Both are the same password.
+// Password hashes: Argon2id with three passes over 64 MiB, in libsodium's text format. Passwords
+// are normalized, because keyboards produce some characters, such as “é”, as either one or two code
+// points.
 #pragma once
 
 #include "shared/core/secret_bytes.h"
@@ -11,8 +12,8 @@ namespace sb::crypto {
 /// Returns `$argon2id$v=19$m=65536,t=3,p=1$…`. Throws std::bad_alloc if 64 MiB are not available.
 [[nodiscard]] QString hashPassword(const core::SecretBytes &password);
 
-/// Returns false for an empty `hash`, but first checks the password against a dummy hash. So an
-/// unknown account takes as long as an existing one (invariant S10).
+/// Returns whether the password matches `hash`. For an empty `hash`, it checks a dummy hash and
+/// returns false, so that an unknown account takes as long as an existing one (invariant S10).
 [[nodiscard]] bool verifyPassword(const QString &hash, const core::SecretBytes &password);
 
 } // namespace sb::crypto

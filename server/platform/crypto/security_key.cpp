@@ -56,8 +56,8 @@ QByteArray copied(const unsigned char *start, std::size_t size)
     return {reinterpret_cast<const char *>(start), static_cast<qsizetype>(size)};
 }
 
-/// libfido2 checks this only together with a certificate of the key's maker, which we do not ask
-/// for.
+/// Checks the host and the user-present flag. libfido2 only checks them together with the
+/// manufacturer's attestation certificate, which we don't request.
 bool isTouchedFor(const QByteArray &host, const QByteArray &authenticatorData)
 {
     constexpr unsigned userPresent = 1;
@@ -66,8 +66,9 @@ bool isTouchedFor(const QByteArray &host, const QByteArray &authenticatorData)
            (static_cast<unsigned char>(authenticatorData.at(hostHash.size())) & userPresent) != 0;
 }
 
-/// Returns the position after the CBOR map at `start`, or nullopt if the map is not whole. libfido2
-/// must get only whole ones: its libcbor reserves memory for all items that a list announces.
+/// Returns the position after the CBOR map at `start`, or std::nullopt if the map is incomplete.
+/// Only pass complete maps to libfido2, because its libcbor allocates memory for as many items as a
+/// list claims to have.
 std::optional<qsizetype> endOfCborMap(const QByteArray &bytes, qsizetype start)
 {
     constexpr int maxDepth = 8;
@@ -77,7 +78,8 @@ std::optional<qsizetype> endOfCborMap(const QByteArray &bytes, qsizetype start)
     return start + reader.currentOffset();
 }
 
-/// Returns true also if the flags announce no extensions.
+/// Returns whether the extensions at `start` are complete, or the flags indicate that there are
+/// none.
 bool hasWholeExtensions(const QByteArray &authenticatorData, qsizetype start)
 {
     constexpr unsigned hasExtensions = 0x80;

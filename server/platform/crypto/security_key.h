@@ -1,4 +1,4 @@
-// Checks what a browser brings from a security key (WebAuthn level 2).
+// Verifies the responses that a browser relays from a security key (WebAuthn level 2).
 #pragma once
 
 #include <cstdint>
@@ -12,14 +12,14 @@ struct SecurityKey
 {
     /// Chosen by the key.
     QByteArray id = {};
-    /// Coordinates of a point on P-256 (ES256), or a longer RSA key (RS256), as Windows Hello has
-    /// it.
+    /// Either the coordinates of a P-256 point (ES256), or a longer RSA key (RS256), as used by
+    /// Windows Hello.
     QByteArray publicKey = {};
 };
 
-/// Reads the new key in `authenticatorData`. Returns nullopt if the data is malformed, of another
-/// algorithm than these two, for another host, or made while nobody touched the key, or if the id
-/// is longer than the standard allows.
+/// Extracts the new key from `authenticatorData`. Returns std::nullopt if the data is malformed,
+/// uses an algorithm other than ES256 or RS256, is for another host, or was created without the
+/// user touching the key, or if the ID is longer than the standard allows.
 [[nodiscard]] std::optional<SecurityKey> newSecurityKeyFrom(const QByteArray &authenticatorData,
                                                             const QByteArray &host);
 
@@ -30,8 +30,8 @@ struct KeySignature
     QByteArray signature = {};
 };
 
-/// Returns how many signatures the key has made so far, which some keys always tell as 0. Returns
-/// nullopt if the key has not signed this for the host while somebody touched it.
+/// Verifies the signature and returns the key's signature counter, which some keys always report as
+/// 0. Returns std::nullopt unless the key signed this data for `host` while the user touched it.
 [[nodiscard]] std::optional<std::int64_t> signatureCountOf(const QByteArray &publicKey,
                                                            const KeySignature &signature,
                                                            const QByteArray &host);

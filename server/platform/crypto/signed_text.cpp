@@ -81,7 +81,8 @@ bool isFor(const QJsonObject &key, const SignatureAlgorithm &algorithm)
            (algorithm.curve.isEmpty() || key.value("crv"_L1).toString() == algorithm.curve);
 }
 
-/// Without a key ID in the header, every key that fits the algorithm may be the one.
+/// Returns the keys that may have signed the token. If the header has no key ID, that's every key
+/// that matches the algorithm.
 std::vector<QJsonObject> candidatesIn(const QByteArray &keys, const QJsonObject &head,
                                       const SignatureAlgorithm &algorithm)
 {
@@ -99,7 +100,7 @@ std::vector<QJsonObject> candidatesIn(const QByteArray &keys, const QJsonObject 
 /// Returns null for a key that is incomplete or damaged.
 PublicKey joseKeyFrom(const QJsonObject &key)
 {
-    // cjose aborts on a misplaced `=`, in any member that it decodes. So it gets only the public
+    // cjose aborts on a misplaced `=` in any member that it decodes, so we pass it only the public
     // members, without the padding that some providers add.
     static const QRegularExpression base64Url(uR"(\A([A-Za-z0-9_-]+)={0,2}\z)"_s);
     QJsonObject checked;
@@ -136,7 +137,7 @@ bool hasGoodJoseSignature(QByteArrayView text, const QJsonObject &key)
     return imported && part && cjose_jws_verify(part.get(), imported.get(), nullptr);
 }
 
-/// cjose has no Ed25519 keys in Debian 12 and 13.
+/// Verifies with libsodium, because the cjose in Debian 12 and 13 doesn't support Ed25519 keys.
 bool hasGoodEdSignature(QByteArrayView signedPart, QByteArrayView signature, const QJsonObject &key)
 {
     const auto point = decodedPart(key.value("x"_L1).toString().toLatin1());
@@ -173,7 +174,8 @@ Result<QJsonObject> verifySigned(QByteArrayView text, const QByteArray &keys)
         return signatureFault(
             u"The token is signed with %1. Configure the provider to use RS256, PS256, ES256 or "
             u"EdDSA."_s.arg(core::quoted(head->value("alg"_L1).toString())));
-    // RFC 7515, section 4.1.11: extensions that must be understood. None are.
+    // `crit` lists extensions that we must understand (RFC 7515, section 4.1.11), and we support
+    // none.
     if (head->contains("crit"_L1))
         return signatureFault(u"The token has an unknown critical header."_s);
     const auto candidates = candidatesIn(keys, *head, *algorithm);

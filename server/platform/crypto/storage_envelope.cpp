@@ -93,7 +93,8 @@ core::Result<core::SecretBytes> open(Kms &kms, const QByteArray &associatedData,
     const auto key = kms.decryptDataKey(envelope.wrappedKey, envelope.kmsKeyId);
     if (!key && key.error().code == core::ErrorCode::Unavailable)
         return core::failure(key);
-    // Usually the KMS has lost the key or has a different one. An operator can fix that.
+    // This usually means that the KMS has lost the key or has a different one. An operator can fix
+    // that, so we report a temporary error.
     if (!key)
         return unopenable(u"the data key belongs to another KMS"_s);
     auto value = aesGcmOpen(key->span(), envelope.nonce, associatedData, envelope.ciphertext);

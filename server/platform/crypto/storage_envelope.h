@@ -11,8 +11,9 @@
 
 namespace sb::crypto {
 
-/// Associated data of a secret value: version byte 1, wrap id, request id and key name. The ids are
-/// 36-character texts, the name is UTF-8. Each part follows its length as 4 bytes big-endian.
+/// Associated data of a secret value: version byte 1, wrap ID, request ID and key name. The IDs are
+/// 36-character strings, and the name is UTF-8. Each part is prefixed with its length as 4
+/// big-endian bytes.
 struct WrapBinding
 {
     QUuid wrapId = {};
@@ -20,9 +21,9 @@ struct WrapBinding
     QString keyName = {};
 };
 
-/// Associated data of an ArgoCD token: version byte 2, `argocd_endpoint.token`, the endpoint's id
-/// and the three texts. Each part follows its length as 4 bytes big-endian. An attacker with write
-/// access to the database cannot redirect the token to another host.
+/// Associated data of an ArgoCD token: version byte 2, `argocd_endpoint.token`, the endpoint's ID
+/// and the three strings below. Each part is prefixed with its length as 4 big-endian bytes. This
+/// keeps an attacker with write access to the database from redirecting the token to another host.
 struct EndpointTokenBinding
 {
     QUuid endpointId = {};
@@ -31,14 +32,14 @@ struct EndpointTokenBinding
     QString tlsCaPem = {};
 };
 
-/// Associated data of the fingerprint key: version byte 3 and `fingerprint_key`, which follows its
-/// length as 4 bytes big-endian.
+/// Associated data of the fingerprint key: version byte 3, then `fingerprint_key`, prefixed with
+/// its length as 4 big-endian bytes.
 struct FingerprintKeyBinding
 {};
 
-/// Associated data of the secret of an authenticator app: version byte 4, `totp_secret` and the
-/// user's id. Each part follows its length as 4 bytes big-endian. An attacker with write access to
-/// the database cannot give a user the secret of another one.
+/// Associated data of an authenticator app's secret: version byte 4, `totp_secret` and the user's
+/// ID. Each part is prefixed with its length as 4 big-endian bytes. This keeps an attacker with
+/// write access to the database from giving one user another user's secret.
 struct TotpSecretBinding
 {
     QUuid userId = {};

@@ -15,14 +15,15 @@ namespace sb::crypto {
 /// RFC 4226, section 4, recommends this size.
 inline constexpr std::size_t totpSecretBytes = 20;
 
-/// Returns the number of the 30 seconds since 1970 to which `time` belongs.
+/// Returns the index of the 30-second step that contains `time`, counted from 1970.
 [[nodiscard]] std::int64_t totpStepAt(core::Timestamp time);
 [[nodiscard]] QByteArray totpCode(const core::SecretBytes &secret, std::int64_t step);
 /// Returns the time step whose code this is, or nullopt for a wrong code. Accepts the step of
 /// `now`, the one before and the one after, because clocks differ and people need time to type.
 [[nodiscard]] std::optional<std::int64_t>
 findTotpStep(const core::SecretBytes &secret, const core::SecretBytes &code, core::Timestamp now);
-/// Returns the secret in base32, as apps read it. Only for sizes that need no padding.
+/// Returns the secret in base32, the form that apps expect. Only use it for sizes that need no
+/// padding.
 [[nodiscard]] core::SecretBytes totpSecretText(const core::SecretBytes &secret);
 
 } // namespace sb::crypto

@@ -6,7 +6,7 @@ namespace sb::crypto {
 
 core::SecretBytes inForm(UnicodeForm form, const core::SecretBytes &text)
 {
-    // A text grows to three times its size at most (Unicode Standard Annex #15).
+    // Normalization can at most triple the size (Unicode Standard Annex #15).
     core::SecretBytes room(text.size() * 3 + 1);
     std::size_t size = room.size();
     const bool isText = u8_normalize(form == UnicodeForm::Composed ? UNINORM_NFC : UNINORM_NFD,

@@ -1,4 +1,4 @@
-// Unicode normalization of a secret text, which must stay out of QString's memory.
+// Unicode normalization for secrets, which must never be copied into a QString.
 #pragma once
 
 #include "shared/core/secret_bytes.h"

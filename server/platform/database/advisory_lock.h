@@ -1,4 +1,4 @@
-// Lock that only one session of all servers can hold.
+// A lock that only one session can hold, across all servers.
 #pragma once
 
 #include "server/platform/database/database.h"
@@ -10,7 +10,7 @@
 namespace sb::storage {
 
 /// Held by the calling thread's connection until this object is destroyed or the connection ends.
-/// It only avoids duplicate work. Guarded statements protect the data.
+/// It only avoids duplicate work: the statements' own conditions are what protects the data.
 class AdvisoryLock
 {
 public:

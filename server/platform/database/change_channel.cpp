@@ -17,7 +17,7 @@ namespace {
 
 Q_LOGGING_CATEGORY(channelLog, "sb.storage.channel")
 
-/// Announcements within this time cause one notification.
+/// Announcements within this time are merged into one notification.
 constexpr int gatherMilliseconds = 5;
 /// Interval of the check that detects a dead connection.
 constexpr int aliveCheckMilliseconds = 15'000;
@@ -67,7 +67,7 @@ void ChangeChannel::ring()
     (void)::eventfd_write(m_bell, once);
 }
 
-/// Waits until `ring` is called or the socket has data. Returns false if the time is over first.
+/// Waits until `ring` is called or the socket has data. Returns false on timeout.
 bool ChangeChannel::waitFor(int socket, int milliseconds)
 {
     pollfd watched[] = {{.fd = m_bell, .events = POLLIN, .revents = 0},
@@ -97,7 +97,8 @@ void ChangeChannel::run()
 
 void ChangeChannel::serve()
 {
-    // The name of a connection is unique per process, and tests run several servers in one process.
+    // Connection names must be unique within the process, and tests run several servers in one
+    // process, so we number them.
     static std::atomic<quint64> made = 0;
     Connection connection(m_options, QStringLiteral("sb_channel_%1").arg(++made));
     connection.ensureOpen();

@@ -1,5 +1,6 @@
-// Notifications between the servers of one database that data has changed. Uses LISTEN and NOTIFY
-// on a separate connection. NOTIFY within the changing transactions would serialize their commits.
+// Notifies the other servers on the same database that data has changed. Uses LISTEN and NOTIFY on
+// a separate connection, because NOTIFY inside the writing transactions would serialize their
+// commits.
 #pragma once
 
 #include "server/platform/database/database.h"

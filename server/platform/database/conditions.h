@@ -10,8 +10,8 @@
 
 namespace sb::storage {
 
-/// SQL conditions that all must hold, and the values of their `?` in order. A filter that is not
-/// set adds nothing, so it costs PostgreSQL nothing.
+/// SQL conditions joined with AND, and the values for their `?` placeholders, in order. An unset
+/// filter adds nothing, so it costs PostgreSQL nothing.
 struct Conditions
 {
     QString sql = QStringLiteral("true");

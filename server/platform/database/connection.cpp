@@ -39,8 +39,8 @@ void removeDatabase(const QString &name)
     QSqlDatabase::removeDatabase(name);
 }
 
-/// libpq would print notices on standard error, between the lines of the JSON log. The details of a
-/// notice may quote values.
+/// Sends notices to our log, because libpq would print them on standard error, between the JSON log
+/// lines. The details are omitted, because they may quote values.
 void logNotice(void * /*context*/, const PGresult *notice)
 {
     const char *text = PQresultErrorField(notice, PG_DIAG_MESSAGE_PRIMARY);
@@ -50,8 +50,8 @@ void logNotice(void * /*context*/, const PGresult *notice)
         qCDebug(noticeLog, "PostgreSQL: %s", text);
 }
 
-/// Our statements need backslashes to be ordinary characters. SET cannot repair a session: QtSql
-/// decides at the login whether it doubles the backslashes of values, and would go on doing so.
+/// Our statements require backslashes to be ordinary characters. SET can't repair a session,
+/// because QtSql decides once at login whether to double the backslashes in values.
 void requireStandardStrings(const PGconn *connection)
 {
     if (qstrcmp(PQparameterStatus(connection, "standard_conforming_strings"), "off") == 0)
@@ -60,8 +60,8 @@ void requireStandardStrings(const PGconn *connection)
                            "DATABASE name SET standard_conforming_strings = on"_s);
 }
 
-/// Returns the rows of a query. QSqlQuery::value() would drop the microseconds of a time and a
-/// U+FEFF at the start of a text. The driver's result has them.
+/// Returns the rows of a query, copied from the driver's result. QSqlQuery::value() would drop the
+/// microseconds of a timestamp and a leading U+FEFF in a string.
 std::vector<Row> rowsOf(const QSqlQuery &query)
 {
     const auto *result =
@@ -71,7 +71,7 @@ std::vector<Row> rowsOf(const QSqlQuery &query)
     if (!copy)
         throw std::bad_alloc();
     std::vector<Row> rows;
-    // The copy has no rows if they have no columns.
+    // Count the rows in the original, because the copy has none if there are no columns.
     const int count = PQntuples(result);
     rows.reserve(static_cast<std::size_t>(count));
     for (int index = 0; index < count; ++index)
@@ -79,8 +79,9 @@ std::vector<Row> rowsOf(const QSqlQuery &query)
     return rows;
 }
 
-/// Returns the statement with `$1`, `$2`, … for its placeholders, and lists their names. QtSql
-/// would make a parameter of each occurrence of a name, and bind a misspelt name as NULL.
+/// Replaces the statement's placeholders with `$1`, `$2`, … and appends their names to
+/// `parameters`. QtSql would turn each occurrence of a name into a separate parameter, and bind a
+/// misspelled name as NULL.
 QString numbered(const QString &sql, QStringList &parameters)
 {
     static const QRegularExpression token(uR"('[^']*'|--.*|::|(\?|:([a-z_]+)))"_s);
@@ -168,7 +169,8 @@ void Connection::drop()
 {
     m_database = QSqlDatabase();
     removeDatabase(m_name);
-    // After the driver. Before, each query would ask PostgreSQL to forget its statement.
+    // Clear these after removing the driver. Otherwise, each query would ask PostgreSQL to
+    // deallocate its statement.
     m_prepared.clear();
 }
 
@@ -207,7 +209,8 @@ int Connection::announcedBackend() const
 void Connection::ensureOpen()
 {
     const auto age = std::chrono::steady_clock::now() - m_openedAt;
-    // Each combination of a list's filters is a statement of its own.
+    // Limit the number of prepared statements, because each combination of a list's filters adds
+    // another one.
     constexpr std::size_t maxPrepared = 1000;
     if (!isLost() && !m_isReadOnly && age < m_options.connectionLifetime &&
         m_prepared.size() < maxPrepared)
@@ -231,7 +234,8 @@ void Connection::open()
         requireStandardStrings(handle());
         m_openedAt = std::chrono::steady_clock::now();
         m_isReadOnly = false;
-        // A connection without its limits must not be used.
+        // If these settings fail, drop the connection, because it must not be used without its
+        // limits.
         if (const QByteArray settings = sessionStatements(m_options); !settings.isEmpty())
             run(QString::fromUtf8(settings));
     } catch (const StorageError &) {
@@ -247,11 +251,12 @@ StorageError Connection::errorOf(const QSqlError &error)
 {
     const QString state = error.nativeErrorCode();
     m_isReadOnly = m_isReadOnly || state == "25006"_L1;
-    // Only the first line, without `ERROR:  ` in the server's language. The others may quote
-    // values.
+    // Keep only the first line, because the others may quote values. Strip the `ERROR:  ` prefix,
+    // which is in the server's language.
     const QString line = error.databaseText().section(u'\n', 0, 0);
     const QString text = line.section(u":  "_s, 1);
-    // A prepared statement is missing, or is another client's.
+    // A prepared statement is missing or belongs to another client, which points to a pooler that
+    // shares sessions.
     if (state == "26000"_L1 || state == "42P05"_L1)
         return {state, text + u". "_s + sharedSessionFault};
     if (!text.isEmpty())
@@ -276,7 +281,8 @@ Connection::Prepared &Connection::prepared(const QString &sql)
     const auto known = m_prepared.find(sql);
     if (known != m_prepared.end())
         return known->second;
-    // Belongs to the connection, so it does not count as a round trip of the first call.
+    // Preparing is a one-time cost of the connection, so it isn't counted as a round trip of the
+    // first call.
     Prepared statement{.query = QSqlQuery(m_database)};
     if (!statement.query.prepare(numbered(sql, statement.parameters)))
         throw errorOf(statement.query.lastError());
@@ -289,7 +295,7 @@ QueryResult Connection::run(const QString &sql, std::span<const SqlValue> values
     const std::vector<const SqlValue *> ordered = inOrder(parameters, values);
     for (int place = 0; const SqlValue *value : ordered) {
         const QVariant &bound = value->variant();
-        // The statement would end there.
+        // U+0000 would truncate the statement.
         if (bound.typeId() == QMetaType::QString && bound.toString().contains(QChar::Null))
             throw StorageError(u"22021"_s, u"U+0000 in a bound text"_s);
         query.bindValue(place++, bound);
@@ -298,10 +304,10 @@ QueryResult Connection::run(const QString &sql, std::span<const SqlValue> values
     if (!query.exec())
         throw errorOf(query.lastError());
     QueryResult result{.rows = rowsOf(query), .changed = query.numRowsAffected()};
-    // Otherwise the query keeps its result and its values until it runs again.
+    // Release the result and the bound values. Otherwise, the query keeps them until it runs again.
     (void)query.nextResult();
     for (int place = 0; const SqlValue *value : ordered) {
-        // Binding takes long, and other values are small.
+        // Only clear strings and byte arrays, because binding is slow and other values are small.
         if (const int type = value->variant().typeId();
             type == QMetaType::QString || type == QMetaType::QByteArray)
             query.bindValue(place, QVariant());
@@ -310,9 +316,10 @@ QueryResult Connection::run(const QString &sql, std::span<const SqlValue> values
     return result;
 }
 
-/// PostgreSQL may have been restarted or crashed since the last use. `work` has had no effect then,
-/// so it can begin again. After a crash, libpq reads the server's last message first and still
-/// reports the connection as good. That error has no SQLSTATE.
+/// Runs `work`, and retries once on a new connection if PostgreSQL has restarted or crashed since
+/// the last use. That is safe, because `work` had no effect. After a crash, libpq reads the
+/// server's last message first and still reports the connection as good, so we recognize that case
+/// by the missing SQLSTATE.
 template <typename Work> auto Connection::onLiveConnection(const Work &work)
 {
     ensureOpen();

@@ -41,8 +41,8 @@ public:
     /// Runs a statement with placeholders. It is prepared on first use. Throws StorageError.
     QueryResult run(const QString &sql, std::span<const SqlValue> values);
 
-    // These connect if needed. A connection that was lost since its last use is replaced without an
-    // error. They throw StorageError.
+    // begin() and runAlone() connect if needed, and silently replace a connection that was lost
+    // since its last use. Both throw StorageError.
 
     /// Begins a transaction with `statement`.
     void begin(const QString &statement);
@@ -53,9 +53,10 @@ public:
     void commit();
 
     [[nodiscard]] bool isLost() const;
-    /// Asks which process of PostgreSQL answers, without a prepared statement. Throws StorageError.
+    /// Queries the ID of the PostgreSQL process that serves this connection, without using a
+    /// prepared statement. Throws StorageError.
     [[nodiscard]] int askForBackend();
-    /// Returns the process that was named at the login. A pooler invents this number.
+    /// Returns the process ID that the server reported at login. A pooler makes this number up.
     [[nodiscard]] int announcedBackend() const;
     /// Returns the SCRAM verifier that PostgreSQL stores for a password. Computed locally, so that
     /// the password is not sent.
@@ -96,11 +97,11 @@ private:
     QString m_name;
     std::shared_ptr<ConnectionCounters> m_counters;
     QSqlDatabase m_database;
-    /// By their SQL.
+    /// Prepared statements, keyed by their SQL.
     std::unordered_map<QString, Prepared> m_prepared;
     EnclosingTransaction *m_enclosing = nullptr;
-    /// The server rejected a write. A new connection may reach the primary, or find the server
-    /// writable.
+    /// True if the server rejected a write. This triggers a reconnect, which may reach the primary
+    /// or find the server writable again.
     bool m_isReadOnly = false;
     std::chrono::steady_clock::time_point m_openedAt;
 };

@@ -23,7 +23,7 @@ Conninfo parse(const QString &url)
 {
     char *fault = nullptr;
     Conninfo parsed(PQconninfoParse(url.toUtf8().constData(), &fault), &PQconninfoFree);
-    // The parser's message may quote the text that it could not parse.
+    // Discard the parser's message, because it may quote part of the URL.
     PQfreemem(fault);
     return parsed;
 }
@@ -83,7 +83,8 @@ QString validateConninfo(const QString &url)
         return u"must be a PostgreSQL connection string, such as postgresql://HOST/DATABASE."_s +
                (isUrl(url) ? u' ' + encodingAdvice : QString());
     for (const PQconninfoOption *option = parsed.get(); option->keyword; ++option) {
-        // QtSql separates its options with semicolons. These three are not among its options.
+        // QtSql separates connect options with semicolons, so values can't contain one. These three
+        // are exempt, because they are passed separately.
         const QByteArrayView keyword(option->keyword);
         const bool isApart = keyword == "dbname" || keyword == "user" || keyword == "password";
         if (option->val && !isApart && QByteArrayView(option->val).contains(';'))
@@ -93,8 +94,9 @@ QString validateConninfo(const QString &url)
     return {};
 }
 
-/// libpq ends the password at the first `@`, and finds none after a `/`. It reads the remaining
-/// text as host, port and database. The query after them may contain both characters.
+/// libpq ends the password at the first `@`, and doesn't look for one after a `/`. It parses the
+/// remaining text as host, port and database. The query string after them may contain both
+/// characters.
 bool mayShowPassword(const QString &url)
 {
     if (!isUrl(url))
@@ -128,7 +130,8 @@ QByteArray sessionStatements(const DatabaseOptions &options)
 {
     const std::vector<std::pair<QByteArray, QByteArray>> settings{
         {"timezone", "UTC"},
-        // Compiling a statement takes longer than any page of a list may take.
+        // JIT-compiling a statement takes longer than loading a page of any list is allowed to
+        // take.
         {"jit", "off"},
         {"statement_timeout", QByteArray::number(qint64{options.statementTimeout.count()})}};
     const QString chosen = conninfoValue(options.url, u"options"_s);
@@ -148,8 +151,8 @@ void applyConninfo(const DatabaseOptions &options, QSqlDatabase &database)
     QStringList rest;
     for (const PQconninfoOption *option = parsed.get(); option->keyword; ++option) {
         const QByteArrayView keyword(option->keyword);
-        // Earlier versions ignored connect_timeout, so a value that libpq refuses must still work.
-        // With 0, a shutdown could wait forever.
+        // Use our default for an unusable connect_timeout. Earlier versions ignored this setting,
+        // so a value that libpq rejects must still work. With 0, a shutdown could wait forever.
         const bool isUnusable =
             option->val && keyword == "connect_timeout" && QByteArrayView(option->val).toInt() <= 0;
         if (!option->val || isUnusable) {

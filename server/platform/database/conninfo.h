@@ -12,21 +12,21 @@
 
 namespace sb::storage {
 
-/// Returns the reason why `url` is no connection string, or an empty string. Never quotes the URL,
-/// because it may contain a password.
+/// Returns why `url` isn't a valid connection string, or an empty string if it is. Never quotes the
+/// URL, because it may contain a password.
 [[nodiscard]] QString validateConninfo(const QString &url);
 
-/// Returns whether libpq may read a part of the password as host, port or database. Such a URL can
-/// still be right, because the name of a database may contain `@`.
+/// Returns whether libpq might parse part of the password as the host, port or database. The URL
+/// can still be correct, because a database name may contain `@`.
 [[nodiscard]] bool mayShowPassword(const QString &url);
 
 /// Returns the reason for a failed connection in one line. Leaves out `libpqMessage` if it might
 /// quote part of the password that libpq read as the host, port or database.
 [[nodiscard]] QString connectErrorOf(const QString &url, const QString &libpqMessage);
 
-/// Returns the statements that give a new session its settings, such as UTC and the statement
-/// timeout. Leaves out settings that the URL's `options` contain. Poolers reject or silently drop
-/// settings that come with the connection.
+/// Returns the statements that configure a new session, such as UTC and the statement timeout.
+/// Omits settings that are in the URL's `options`. We use statements because poolers reject or
+/// silently drop settings that are sent when connecting.
 [[nodiscard]] QByteArray sessionStatements(const DatabaseOptions &options);
 
 /// Sets host, database, user, password and options of `database` from `options.url` (URI or keyword
@@ -52,7 +52,7 @@ struct DatabaseAddress
 
     /// A socket and a loopback address with the same port count as the same PostgreSQL instance.
     [[nodiscard]] bool isSameAs(const DatabaseAddress &other) const;
-    /// Returns a text such as `the database “broker” at db.example.org:5432`.
+    /// Returns a description such as `the database “broker” at db.example.org:5432`.
     [[nodiscard]] QString text() const;
 };
 

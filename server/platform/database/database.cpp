@@ -43,8 +43,8 @@ void Database::refuseSharedSessions() const
     if (backend == first.announcedBackend())
         return;
     Connection second(m_options, u"sb_"_s + QString::number(++connectionCount), m_counters);
-    // In a busy pool, both may get a process of their own by chance. The questions do not simply
-    // alternate, because a pool may hand out its sessions in turns.
+    // Ask repeatedly, because in a busy pool, each connection may get its own process by chance.
+    // Don't simply alternate between them, because a pool may hand out its sessions round-robin.
     constexpr int questions = 30;
     for (int question = 0; question < questions; ++question) {
         const bool isFirst = question % 3 != 0;

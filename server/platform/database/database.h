@@ -18,7 +18,7 @@ struct DatabaseOptions
 {
     QString url = {};
     std::chrono::milliseconds statementTimeout{8000};
-    /// An older connection is reopened between transactions (DATABASE_CONN_LIFETIME).
+    /// A connection older than this is reopened between transactions (DATABASE_CONN_LIFETIME).
     std::chrono::seconds connectionLifetime{1800};
     QString applicationName = QStringLiteral("sb-server");
 };
@@ -26,13 +26,13 @@ struct DatabaseOptions
 /// Connection counts of all threads.
 struct ConnectionStats
 {
-    /// Connections open now, and those of them in a transaction.
+    /// Currently open connections, and how many of them are in a transaction.
     int open = 0;
     int busy = 0;
     /// Since the start of the process.
     quint64 opened = 0;
     quint64 failed = 0;
-    /// Times that a thread waited for an answer.
+    /// Number of times that a thread waited for a response.
     quint64 roundTrips = 0;
 };
 
@@ -57,8 +57,9 @@ public:
     /// Returns the calling thread's connection. It is created on first use and closed when the
     /// thread ends. Throws StorageError.
     Connection &connection() const;
-    /// Throws StorageError if a pooler gives the session of a connection to others between
-    /// transactions. Prepared statements, notifications and advisory locks belong to a session.
+    /// Throws StorageError if a pooler hands a connection's session to other clients between
+    /// transactions. That would break prepared statements, notifications and advisory locks, which
+    /// all belong to a session.
     void refuseSharedSessions() const;
     /// Returns whether the calling thread works within an EnclosingTransaction.
     [[nodiscard]] bool isEnclosed() const;

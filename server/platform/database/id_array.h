@@ -6,7 +6,7 @@
 
 namespace sb::storage {
 
-/// Returns the ids as an array of PostgreSQL.
+/// Returns the IDs as a PostgreSQL array literal.
 QString arrayOf(const auto &ids)
 {
     QStringList texts;

@@ -1,4 +1,4 @@
-// Values of jsonb columns as the text that a statement binds.
+// Converts values to JSON strings that statements can bind to jsonb columns.
 #pragma once
 
 #include "shared/api/value_kinds.h"
@@ -15,7 +15,8 @@ namespace sb::storage {
 [[nodiscard]] QString jsonText(const QJsonObject &object);
 [[nodiscard]] QString jsonText(const api::Scope &scope);
 [[nodiscard]] QString jsonText(const QJsonArray &array);
-/// A jsonb array of texts. Statements turn it into text[], because the driver has no array type.
+/// Returns a JSON array of strings. Statements convert it to text[], because the driver has no
+/// array type.
 [[nodiscard]] QString jsonText(const QStringList &list);
 [[nodiscard]] std::optional<QString> jsonText(const std::optional<QStringList> &list);
 

@@ -43,8 +43,8 @@ std::vector<Row> appliedIn(Transaction &tx)
     return tx.query(hasTable(tx, u"schema_additions"_s) ? listAll : listApplied);
 }
 
-/// Returns why the table cannot be read, or an empty string. Other programs also use a table with
-/// this name, and a new role has no access yet.
+/// Returns why schema_migrations can't be read, or an empty string. The table may belong to another
+/// application that uses the same name, or a new role may not have access yet.
 QString validateTable(Transaction &tx)
 {
     static const QString findColumns = uR"(
@@ -89,9 +89,10 @@ bool isMoved(Transaction &tx)
     return tx.queryRow(checkAccess).value().flag("may"_L1) && isAuditTrailAheadOfCluster(tx);
 }
 
-/// Lets new audit rows follow those from the cluster before. The clock in microseconds runs faster
-/// than transaction IDs, so they also follow every position that a reader got after the dump.
-/// Rows that were written since the move have too low a position, and get a new one.
+/// Makes new audit rows sort after those from the previous cluster. The offset is based on the
+/// clock in microseconds, which advances faster than transaction IDs, so new rows also sort after
+/// every position that a reader received after the dump.
+/// Rows written since the move have a position that is too low, so they get a new one.
 const QString continueAuditTrail = uR"(
     DO $$
     DECLARE
@@ -107,9 +108,10 @@ const QString continueAuditTrail = uR"(
         ALTER TABLE audit_events ENABLE TRIGGER audit_events_no_change;
     END $$)"_s;
 
-/// Prepares the transaction of a migrating program. No other program migrates until it ends. A
-/// migration may run longer than a request's statement. But while it waits for a table, all later
-/// calls wait behind it, so it soon gives up.
+/// Prepares a migration's transaction, and keeps other programs from migrating until it ends. There
+/// is no statement timeout, because a migration may run longer than a request's statement. The lock
+/// timeout is short, because while the migration waits for a table, all later calls queue behind
+/// it.
 void beginMigrating(Connection &connection)
 {
     connection.run(u"SET LOCAL statement_timeout = 0"_s);
@@ -117,7 +119,8 @@ void beginMigrating(Connection &connection)
     connection.run(u"SET LOCAL lock_timeout = '2s'"_s);
 }
 
-/// Returns whether PostgreSQL has rolled a migration back in favour of a call.
+/// Returns whether the migration was rolled back because of a lock conflict with a call, and can be
+/// retried.
 bool hasGivenWay(const StorageError &error)
 {
     return error.isRetryable() || error.sqlState() == "55P03"_L1;
@@ -269,7 +272,8 @@ void Migrator::applyOne(Transaction &tx, const Migration &migration) const
             u"CREATE TABLE schema_migrations (number integer PRIMARY KEY, name text NOT NULL, "
             "sha256 text NOT NULL, applied_at timestamptz NOT NULL DEFAULT now())"_s);
     }
-    // Recorded first, so that a migration which moves the additions also moves its own row.
+    // Record the migration before running it, so that a migration that moves the rows of
+    // schema_additions also moves its own row.
     tx.execute(hasTable(tx, u"schema_additions"_s) ? rememberAddition : rememberForAll,
                {migration.number, migration.name, checksumOf(migration)});
     try {

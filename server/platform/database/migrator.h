@@ -1,8 +1,9 @@
-// Updates a database to the schema of this program. Migrations are numbered files without a way
+// Updates a database to this program's schema. Migrations are numbered files and can't be rolled
 // back. Each runs in one transaction and is recorded with its checksum.
 //
-// The record has two tables. Every server must know the migrations in schema_migrations. Those in
-// schema_additions may be newer than a server: it goes on working while others are upgraded.
+// They are recorded in two tables. Every server must know all migrations in schema_migrations.
+// Those in schema_additions may be newer than a server, so that it keeps working while other
+// servers are upgraded.
 #pragma once
 
 #include "server/platform/database/database.h"
@@ -32,15 +33,16 @@ enum class SchemaFit {
     Current,
     /// Migrations are missing, or the database was moved and its audit trail must be continued.
     Behind,
-    /// The database has a migration that this program has with other content or must know, or it
-    /// lacks one in between. Or migrations are missing, and PostgreSQL is too old for them.
+    /// This program can't use or migrate the schema. Either an applied migration differs from this
+    /// program's copy, or is unknown but must be known, or there is a gap in the applied
+    /// migrations. Also used if migrations are pending but PostgreSQL is too old for them.
     Foreign,
 };
 
 struct SchemaState
 {
     SchemaFit fit = SchemaFit::Behind;
-    /// Number of this program's migrations that are applied, from the first on without a gap.
+    /// How many of this program's migrations are applied, counting from the first up to any gap.
     int applied = 0;
     /// Reason for `Foreign`, and for `Behind` after a move, written for an operator.
     QString fault = {};
@@ -49,8 +51,8 @@ struct SchemaState
 class Migrator
 {
 public:
-    /// `migrations` are in order of number: embeddedMigrations() except in tests. `database` must
-    /// outlive this object. Throws std::logic_error if the numbers have gaps.
+    /// `migrations` must be ordered by number. Except in tests, pass embeddedMigrations().
+    /// `database` must outlive this object. Throws std::logic_error if the numbers have gaps.
     Migrator(const Database &database, std::vector<Migration> migrations);
 
     /// Reads the state for the readiness check and changes nothing. Works for any role that may
@@ -58,10 +60,10 @@ public:
     [[nodiscard]] SchemaState state() const;
     /// Returns whether the connected role may create tables in this database.
     [[nodiscard]] bool mayMigrate() const;
-    /// Applies missing migrations and returns their number. If several programs call this at once,
-    /// one works and the others wait. Throws StorageError, with SQLSTATE 55000 and the reason if
-    /// the schema is Foreign. Migrations that were applied before an error remain.
-    /// Then continues the audit trail if the database was moved, and calls `onMoved` in that case.
+    /// Applies pending migrations and returns how many. If several programs call this at once, one
+    /// does the work and the others wait. Throws StorageError, with SQLSTATE 55000 and the reason
+    /// if the schema is Foreign. Migrations applied before an error remain applied.
+    /// If the database was moved, it then continues the audit trail and calls `onMoved`.
     int apply(const std::function<void()> &onMoved = {}) const;
     /// Returns the roles that servers connect as: those that may write the audit trail but do not
     /// own it.
@@ -81,8 +83,8 @@ private:
     std::vector<Migration> m_migrations;
 };
 
-/// Returns whether audit rows come from a cluster with higher transaction IDs. Readers would miss
-/// them, and new rows would get positions before them.
+/// Returns whether the audit rows come from a cluster with higher transaction IDs. In that case,
+/// readers would miss them, and new rows would be positioned before them.
 [[nodiscard]] bool isAuditTrailAheadOfCluster(Transaction &tx);
 
 } // namespace sb::storage

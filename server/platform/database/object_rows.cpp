@@ -7,7 +7,7 @@ void readColumn(const Row &row, QLatin1StringView name, QString &value)
     value = row.text(name);
 }
 
-/// NULL gives the null ID, which `readableIfSet` leaves out.
+/// NULL reads as the null ID, which `readableIfSet` omits.
 void readColumn(const Row &row, QLatin1StringView name, QUuid &value)
 {
     value = row.optionalUuid(name).value_or(QUuid());

@@ -37,7 +37,7 @@ void readColumn(const Row &row, QLatin1StringView name, api::OpenEnum<Enum> &val
     value = api::fromName<Enum>(row.text(name)).value();
 }
 
-/// An empty text counts as absent.
+/// An empty string counts as absent.
 template <typename Enum>
 void readColumn(const Row &row, QLatin1StringView name, std::optional<api::OpenEnum<Enum>> &value)
 {
@@ -52,14 +52,15 @@ void readColumn(const Row &row, QLatin1StringView name, std::optional<Value> &va
         readColumn(row, name, value.emplace());
 }
 
-/// A jsonb array of objects. NULL is an empty one.
+/// Reads a jsonb array of objects. NULL reads as an empty list.
 template <api::HasFields Object>
 void readColumn(const Row &row, QLatin1StringView name, std::vector<Object> &value)
 {
     const QByteArray text = row.text(name).toUtf8();
     if (text.isEmpty() || text == "[]")
         return;
-    // The limits of request bodies do not apply. Each value has at least one byte.
+    // The limit on values in request bodies doesn't apply here. The text size is a safe upper
+    // bound, because each value takes at least one byte.
     const auto stored = codec::JsonDocument::parse(text, text.size()).value();
     for (const codec::JsonNode &node : stored.root().elements())
         value.push_back(api::objectFrom<Object>(node).value());
@@ -69,7 +70,7 @@ template <typename Value> inline constexpr bool isOptionalObject = false;
 template <api::HasFields Object>
 inline constexpr bool isOptionalObject<std::optional<Object>> = true;
 
-/// A jsonb object.
+/// Reads a jsonb object.
 template <api::HasFields Object>
 void readColumn(const Row &row, QLatin1StringView name, std::optional<Object> &value)
 {
@@ -80,7 +81,8 @@ void readColumn(const Row &row, QLatin1StringView name, std::optional<Object> &v
     value = api::objectFrom<Object>(stored.root()).value();
 }
 
-/// Other lists of objects are rows of another table.
+/// True for lists of objects that are stored in a JSON column. Other lists of objects are stored as
+/// rows of another table.
 template <typename Value> inline constexpr bool isListInColumn = false;
 template <api::HasFields Object>
 inline constexpr bool isListInColumn<std::vector<Object>> = requires
@@ -132,8 +134,8 @@ template <api::HasFields Object> std::vector<Object> objectsFrom(const std::vect
     return objects;
 }
 
-/// Returns the page that `items` begin. One more than `limit` means that another page follows,
-/// after the keys of the last item.
+/// Builds a page from up to `limit` + 1 items. The extra item is dropped, and means that another
+/// page follows, starting after the keys of the last remaining item.
 template <typename Item, typename KeysOf>
 domain::KeyPage<Item> keyPageOf(std::vector<Item> items, int limit, KeysOf keysOf)
 {
@@ -145,8 +147,8 @@ domain::KeyPage<Item> keyPageOf(std::vector<Item> items, int limit, KeysOf keysO
     return page;
 }
 
-/// Returns the page that `rows` begin. One row more than `limit` means that another page follows,
-/// after the last item by `time` and id.
+/// Builds a page from up to `limit` + 1 rows. The extra row means that another page follows,
+/// starting after the `time` and ID of the last item.
 template <api::HasFields Object>
 domain::Page<Object> pageOf(const std::vector<Row> &rows, int limit, core::Timestamp Object::*time)
 {
@@ -170,8 +172,8 @@ inline constexpr bool isJsonColumn =
     std::is_same_v<Value, QStringList> || std::is_same_v<Value, QJsonObject> ||
     std::is_same_v<Value, api::Scope> || isListInColumn<Value>;
 
-/// Returns all columns as a SELECT list. `table` is the alias of the table where a query has
-/// several.
+/// Returns all columns as a SELECT list. `table` is the table's alias, for queries with several
+/// tables.
 template <api::HasFields Object> QString columnsOf(const QString &table = {})
 {
     const QString prefix = table.isEmpty() ? table : table + u'.';
@@ -205,7 +207,7 @@ template <typename Enum> SqlValue sqlValueOf(const std::optional<api::OpenEnum<E
     return value ? std::optional(value->text()) : std::nullopt;
 }
 
-/// Calls `visit` with the fields that a new row has: the id, and what its creator sets.
+/// Calls `visit` with the fields of a new row: the ID and the fields that its creator sets.
 template <api::HasFields Object, typename Visit> void forEachNewColumn(Visit visit)
 {
     forEachColumn<Object>([&](const auto &field) {
@@ -214,7 +216,7 @@ template <api::HasFields Object, typename Visit> void forEachNewColumn(Visit vis
     });
 }
 
-/// Returns `INSERT INTO table (…) VALUES (…)` for `newRowOf`.
+/// Returns `INSERT INTO table (…) VALUES (…)`, with placeholders for the values from `newRowOf`.
 template <api::HasFields Object> QString insertInto(const QString &table)
 {
     QStringList columns;
@@ -235,7 +237,8 @@ template <api::HasFields Object> std::vector<SqlValue> newRowOf(const Object &ob
     return values;
 }
 
-/// Returns `column = ?, …` with the changeable fields, for `changesOf`.
+/// Returns `column = ?, …` for the changeable fields, with placeholders for the values from
+/// `changesOf`.
 template <api::HasFields Object> QString changedColumns()
 {
     QStringList columns;

@@ -41,7 +41,9 @@ bool isSuperuser(Connection &connection)
 const QString createDatabase =
     QStringLiteral("CREATE DATABASE %1 ENCODING 'UTF8' TEMPLATE template0");
 
-/// CREATE DATABASE cannot run in a transaction, and neither statement accepts bound values.
+/// Runs `statement` with the quoted name, unless the object exists. The name is inserted as text
+/// outside a transaction, because CREATE DATABASE can't run in one, and neither it nor CREATE ROLE
+/// accepts bound values.
 void makeUnlessThere(Connection &connection, const QString &findStatement, const QString &name,
                      const QString &statement)
 {
@@ -61,7 +63,7 @@ void provision(const Database &maintenance, const QString &databaseName, const Q
 
 QString validateVersion(std::int64_t number)
 {
-    // The schema has unique constraints with NULLS NOT DISTINCT.
+    // Version 15 is required because the schema has unique constraints with NULLS NOT DISTINCT.
     constexpr int oldest = 15;
     const std::int64_t version = number / 10'000;
     return version >= oldest
@@ -101,7 +103,8 @@ void provision(const Database &maintenance, const ProvisionNames &names,
     const QString owner = find(connection, findDatabaseRole, names.owner).quoted;
     const QString app = find(connection, findDatabaseRole, names.app).quoted;
     const QString database = find(connection, findDatabase, names.database).quoted;
-    // A role that is no superuser must belong to the owner role to transfer the database to it.
+    // Unless we're a superuser, we must be a member of the owner role to transfer the database to
+    // it.
     if (!isSuperuser(connection))
         connection.run(u"GRANT %1 TO CURRENT_USER"_s.arg(owner));
     connection.run(u"ALTER DATABASE %1 OWNER TO %2"_s.arg(database, owner));
@@ -111,7 +114,7 @@ void provision(const Database &maintenance, const ProvisionNames &names,
 
 QString missingSchemaGrant(const Database &database, const QString &role)
 {
-    // The owner passes USAGE on to the server's role.
+    // WITH GRANT OPTION lets the owner pass USAGE on to the server's role.
     static const QString sql = uR"(
         SELECT format('GRANT USAGE, CREATE ON SCHEMA public TO %I WITH GRANT OPTION', r.rolname) AS statement
         FROM pg_roles r, pg_namespace n
@@ -143,7 +146,7 @@ ConnectedRole connectedRole(const Database &database)
 
 DatabaseSummary summaryOf(const Database &database)
 {
-    // Rails and others also have a table schema_migrations, but without this column.
+    // Rails and others also have a schema_migrations table, but without a sha256 column.
     static const QString sql = uR"(
         SELECT current_database() AS name,
                EXISTS (SELECT FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace

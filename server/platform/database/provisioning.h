@@ -6,16 +6,16 @@
 
 namespace sb::storage {
 
-/// Creates the login role and the database if they do not exist. `maintenance` connects to another
-/// database of the cluster, as a role that may create both. The program chooses both names. Throws
-/// StorageError.
+/// Creates the login role and the database if they don't exist. `maintenance` connects to another
+/// database in the cluster, as a role that may create both. Both names are chosen by this program.
+/// Throws StorageError.
 void provision(const Database &maintenance, const QString &databaseName, const QString &roleName);
 
-/// Returns why this program cannot use PostgreSQL in the version `number` (150004 for 15.4), or an
-/// empty string.
+/// Returns why this program can't use PostgreSQL version `number` (150004 for 15.4), or an empty
+/// string.
 [[nodiscard]] QString validateVersion(std::int64_t number);
 
-/// Same for the version of this cluster. Throws StorageError.
+/// Validates the version of the cluster that `database` connects to. Throws StorageError.
 [[nodiscard]] QString validateVersion(const Database &database);
 
 /// Returns whether the role exists in the cluster. Throws StorageError.
@@ -38,19 +38,20 @@ struct ProvisionNames
 void provision(const Database &maintenance, const ProvisionNames &names,
                const core::SecretBytes &appPassword);
 
-/// Returns the statement without which `role` cannot create tables in this database, or an empty
-/// string. On Azure, the schema `public` does not belong to the owner of the database.
+/// Returns the GRANT statement that `role` needs to create tables in this database, or an empty
+/// string if it already can. This is needed on Azure, where the `public` schema doesn't belong to
+/// the database owner.
 [[nodiscard]] QString missingSchemaGrant(const Database &database, const QString &role);
 
-/// Runs that statement, if it is needed. Throws StorageError.
+/// Runs the statement from missingSchemaGrant(), if any. Throws StorageError.
 void openSchemaTo(const Database &database, const QString &role);
 
 struct ConnectedRole
 {
     QString name = {};
-    /// Whether it has the rights of the database's owner.
+    /// Whether the role has the privileges of the database's owner.
     bool isOwner = false;
-    /// Where its new tables go. Empty if its search_path has no usable schema.
+    /// The schema in which the role creates tables. Empty if its search_path has no usable schema.
     QString schema = {};
 };
 
@@ -60,7 +61,8 @@ struct ConnectedRole
 struct DatabaseSummary
 {
     QString name = {};
-    /// It has tables, and none of this product. Tables that belong to extensions don't count.
+    /// True if the database has tables, but none of Secret Broker's. Tables that belong to
+    /// extensions don't count.
     bool hasOnlyForeignTables = false;
 };
 

@@ -29,10 +29,11 @@ std::string nameOf(QLatin1StringView column)
     throw std::logic_error("column " + nameOf(column) + " is no " + wanted);
 }
 
-/// Qt's own parser is faster, but drops a U+FEFF at the start of a text.
+/// Parses stored JSON. Qt's parser is faster, but drops a leading U+FEFF in a string, so we only
+/// use it if the text contains none.
 QJsonValue jsonIn(QByteArrayView stored)
 {
-    // Most columns are empty.
+    // Fast path, because most JSON columns are empty.
     if (stored == "{}")
         return QJsonObject();
     if (stored == "[]")
@@ -48,13 +49,13 @@ QJsonValue jsonIn(QByteArrayView stored)
     return document ? document->root().toQJson() : QJsonValue(QJsonValue::Undefined);
 }
 
-/// Reads the numbers of a text one after the other.
+/// Reads the numbers in a string one after another.
 class NumberReader
 {
 public:
     explicit NumberReader(QByteArrayView text) : m_text(text) {}
 
-    /// Reads digits, and skips the character behind them.
+    /// Reads a run of digits, and skips the character after it.
     int next()
     {
         int number = 0;
@@ -65,7 +66,7 @@ public:
         return number;
     }
 
-    /// The character behind the last number. NUL at the end of the text.
+    /// The character after the last number, or NUL at the end of the string.
     [[nodiscard]] char skipped() const { return m_skipped; }
 
     /// The number of digits of the last number.
@@ -79,13 +80,14 @@ private:
     char m_skipped = '\0';
 };
 
-/// Reads `2026-01-31 12:00:00.123456+00`, PostgreSQL's form of a timestamptz with DateStyle ISO.
-/// Returns nullopt for another text.
+/// Parses `2026-01-31 12:00:00.123456+00`, PostgreSQL's format for a timestamptz with DateStyle
+/// ISO. Returns std::nullopt for any other string.
 std::optional<std::int64_t> microsFrom(QByteArrayView text)
 {
     using namespace std::chrono;
     constexpr qsizetype fractionDigits = 6;
-    // A bigint has no date, and too many digits for a part of one.
+    // Rule out a bigint first: it has no dash after a year, and too many digits to parse as part of
+    // a date.
     if (const qsizetype dash = text.indexOf('-'); dash < 4 || dash > 6)
         return std::nullopt;
     NumberReader reader(text);
@@ -107,7 +109,8 @@ std::optional<std::int64_t> microsFrom(QByteArrayView text)
     const char sign = reader.skipped();
     if (!date.ok() || (sign != '+' && sign != '-'))
         return std::nullopt;
-    // Usually `00`. A time zone can have minutes, and in the past seconds.
+    // The UTC offset is usually `00`, but it can include minutes, and even seconds for historical
+    // dates.
     seconds offset = hours(reader.next());
     for (const seconds unit : {seconds(60), seconds(1)}) {
         if (reader.skipped() == ':')
@@ -123,14 +126,15 @@ std::optional<std::int64_t> microsFrom(QByteArrayView text)
 
 int Row::indexOf(QLatin1StringView column) const
 {
-    // Most columns are read in the order of the statement, often after a check for NULL. The last
-    // column and the next one are therefore tried first.
+    // Try the previous column and the next one first, because most columns are read in statement
+    // order, often right after a NULL check.
     const int columns = PQnfields(m_result.get());
     for (int near = m_column; near < columns && near <= m_column + 1; ++near) {
         if (column == QLatin1StringView(PQfname(m_result.get(), near)))
             return m_column = near;
     }
-    // All rows of a list are read alike, so a name is usually where the row before has had it.
+    // All rows of a result are read the same way, so try the index that this name had in the
+    // previous row.
     thread_local std::array<int, 1021> lastIndexes{};
     int &index = lastIndexes.at(std::hash<const char *>()(column.data()) % lastIndexes.size());
     if (m_index == 0 || index < 0 || index >= columns ||

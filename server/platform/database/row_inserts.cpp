@@ -11,7 +11,8 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr qsizetype maxRowsTogether = 8;
-/// For a moment, the driver needs about ten times the size of a statement's values.
+/// Limits the size of a statement's values, because the driver briefly needs about ten times as
+/// much memory.
 constexpr qsizetype maxBytesTogether = 256 * 1024;
 
 qsizetype bytesIn(std::span<const SqlValue> values)

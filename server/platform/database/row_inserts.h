@@ -1,4 +1,5 @@
-// Inserts several rows with one statement, because a statement costs PostgreSQL more than a row.
+// Inserts several rows with one statement, because each statement costs PostgreSQL more than an
+// extra row does.
 #pragma once
 
 #include "server/platform/database/transaction.h"
@@ -13,14 +14,14 @@ namespace sb::storage {
 class RowInserts
 {
 public:
-    /// `into` is the text before the rows, and `row` is one row of placeholders with parentheses
-    /// around it.
+    /// `into` is the SQL before the rows, and `row` is one parenthesized row of placeholders.
     RowInserts(const QString &into, const QString &row);
 
     /// `values` has the values of all rows, one row after the other.
     void run(Transaction &tx, std::span<const SqlValue> values) const;
-    /// Like `run`, and runs `statement` together with the first rows. Returns the result of
-    /// `statement`, which does not see the new rows. They may refer to a row that it inserts.
+    /// Like `run`, but also runs `statement` as part of the same SQL statement as the first rows,
+    /// and returns its result. `statement` can't see the new rows, but they may refer to a row that
+    /// it inserts.
     std::vector<Row> runWith(Transaction &tx, std::span<const SqlValue> values,
                              const QString &statement,
                              std::span<const SqlValue> statementValues) const;

@@ -18,11 +18,12 @@ bool hasOnlyAscii(const QString &text)
     return std::ranges::all_of(text, [](QChar unit) { return unit.unicode() < 0x80; });
 }
 
-/// Has `ü` → `Ü`, and `σ` → `Σ` and `ς`. A to Z are left to lower().
+/// Maps each case-folded letter to its other forms, such as `ü` → `Ü`, and `σ` → `Σ` and `ς`. A to
+/// Z are left to lower().
 const QMultiHash<char32_t, char32_t> &otherCases()
 {
     static const QMultiHash<char32_t, char32_t> all = [] {
-        // No later plane of Unicode has letters with a case.
+        // Higher Unicode planes have no cased letters.
         constexpr char32_t end = 0x20000;
         QMultiHash<char32_t, char32_t> found;
         for (char32_t letter = 0x80; letter < end; ++letter) {
@@ -65,9 +66,9 @@ CaseTable caseTableFor(const QString &text)
 WordSearch wordSearchFor(const QStringList &words)
 {
     WordSearch search{.letters = caseTableFor(words.join(u' '))};
-    // Turkish pairs I with ı, and İ with i, so a search takes all four for one letter. ICU's
-    // lower() leaves the dot of İ as a character, which translate() drops for lack of a
-    // counterpart.
+    // Turkish pairs I with ı, and İ with i, so a search treats all four as the same letter. ICU's
+    // lower() turns the dot of İ into a separate character, which translate() drops because it has
+    // no counterpart in `to`.
     constexpr QChar dotAbove = u'\u0307';
     search.letters.from += u"ıİ"_s + dotAbove;
     search.letters.to += u"ii"_s;
@@ -75,7 +76,8 @@ WordSearch wordSearchFor(const QStringList &words)
         QString pattern = word.toCaseFolded();
         pattern.replace(u'ı', u'i').replace(u'İ', u'i').remove(dotAbove);
         pattern.replace(u'\\', u"\\\\"_s).replace(u'%', u"\\%"_s).replace(u'_', u"\\_"_s);
-        // So a search with very many letters may find too much, but misses nothing.
+        // Letters that didn't fit in the table become wildcards, so a search with very many letters
+        // may match too much, but never misses anything.
         for (const QString &letter : std::as_const(search.letters.leftOut))
             pattern.replace(letter, u"_"_s);
         search.patterns.append(u'%' + pattern + u'%');
@@ -89,8 +91,8 @@ WordSearch wordSearchFor(const QStringList &words)
 
 QString searchedText(const QString &from, const QString &to, const QString &lowered)
 {
-    // translate() would take most of the time of a search, and changes no row that has only ASCII.
-    // With OFFSET, the text is computed once.
+    // Skip translate() for ASCII-only rows, because it wouldn't change them and would take most of
+    // the search time. OFFSET 0 ensures that the text is computed only once.
     return uR"((
         SELECT CASE WHEN octet_length(lowered) = length(lowered) THEN lowered ELSE translate(lowered, %1, %2) END
         FROM (SELECT %3 AS lowered OFFSET 0) AS searched))"_s.arg(from, to, lowered);

@@ -1,38 +1,40 @@
-// Comparisons that ignore the case. lower() follows the locale of the database, and in the locale C
-// it knows only A to Z. So statements also pass a text through translate().
+// Case-insensitive comparisons. lower() follows the database's locale, and only handles A to Z in
+// the C locale, so statements also pass the text through translate().
 #pragma once
 
 #include <QStringList>
 
 namespace sb::storage {
 
-/// The arguments with which translate() gives each letter of some text in one case.
+/// The arguments that make translate() map each letter of a given string to a single case.
 struct CaseTable
 {
     QString from = {};
     QString to = {};
-    /// The folded letters for which the table had no room.
+    /// The case-folded letters that didn't fit in the table.
     QStringList leftOut = {};
 };
 
-/// The table is empty if the text has only ASCII. Its size is limited, because translate() compares
-/// each character of a row with all of it.
+/// Returns the table for the letters in `text`, which is empty if `text` is all ASCII. Its size is
+/// limited, because translate() compares each character of a row with the entire table.
 [[nodiscard]] CaseTable caseTableFor(const QString &text);
 
 struct WordSearch
 {
-    /// For LIKE, one for each word.
+    /// LIKE patterns, one for each word.
     QStringList patterns = {};
-    /// Patterns that match a result of lower() wherever `patterns` match its searchedText(), and
-    /// some other texts. They cost a third as much, so a search of a whole table tries them first.
+    /// Cheaper prefilter patterns that are matched directly against the result of lower(). They
+    /// match whenever `patterns` match its searchedText(), plus some false positives. They cost a
+    /// third as much, so a full table search tries them first.
     QStringList roughPatterns = {};
     CaseTable letters = {};
 };
 
 [[nodiscard]] WordSearch wordSearchFor(const QStringList &words);
 
-/// Returns the SQL that the patterns of a WordSearch match. `from` and `to` are placeholders for
-/// its letters. `lowered` is a result of lower(). The SQL has each once, in this order.
+/// Returns the SQL expression to match a WordSearch's patterns against. `from` and `to` are the
+/// placeholders for its `letters`, and `lowered` is an expression that calls lower(). Each appears
+/// exactly once in the SQL, in this order.
 [[nodiscard]] QString searchedText(const QString &from, const QString &to, const QString &lowered);
 
 } // namespace sb::storage

@@ -1,6 +1,6 @@
-// The only type that can be bound to a statement. QtSql runs a bound QVariant of an unusual type
-// (QJsonValue, QUrl, …) as SQL text. Each permitted type therefore has a constructor here, and
-// other types do not compile.
+// The only type that can be bound to a statement. QtSql inserts a bound QVariant of an unusual type
+// (QJsonValue, QUrl, …) as raw SQL, so each permitted type has a constructor here, and other types
+// don't compile.
 #pragma once
 
 #include "shared/core/timestamp.h"
@@ -19,7 +19,7 @@ namespace sb::storage {
 class SqlValue
 {
 public:
-    // QtSql binds a null text as NULL.
+    // Null strings become empty ones, because QtSql would bind them as NULL.
     SqlValue(const QString &text) : m_value(text.isNull() ? QStringLiteral("") : text) {}
 
     SqlValue(const QByteArray &bytes) : m_value(bytes.isNull() ? QByteArray("") : bytes) {}
@@ -47,7 +47,7 @@ public:
 
     SqlValue(std::nullopt_t) {}
 
-    /// The value for each `:name` of a statement. `name` must be a literal.
+    /// A named value, bound to every `:name` in a statement. `name` must be a string literal.
     SqlValue(const char *name, const SqlValue &value) : m_value(value.m_value), m_name(name) {}
 
     SqlValue(const char *) = delete;

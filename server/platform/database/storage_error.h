@@ -1,4 +1,5 @@
-// Error of PostgreSQL or of the connection to it. Its cause concerns the operator, not the client.
+// An error from PostgreSQL or the connection to it. Its details are for the operator, not the
+// client.
 #pragma once
 
 #include <stdexcept>
@@ -18,9 +19,9 @@ public:
     /// Returns PostgreSQL's message, without the SQLSTATE at the start of what().
     [[nodiscard]] const QString &text() const { return m_text; }
 
-    /// Returns whether a later retry may succeed, so that the client gets a 503 (08, 57P, 53;
-    /// 57014, 25006, 58030). Reasons are a lost connection and a statement timeout. Others are a
-    /// server that is starting, stopping, read-only, or out of connections or disk space.
+    /// Returns whether a later retry may succeed, in which case the client gets a 503 (08, 57P, 53;
+    /// 57014, 25006, 58030). Causes include a lost connection, a statement timeout, and a server
+    /// that is starting, stopping, read-only, or out of connections or disk space.
     [[nodiscard]] bool isUnavailable() const;
     /// SQLSTATE 23505.
     [[nodiscard]] bool isUniqueViolation() const;

@@ -26,8 +26,8 @@ Transaction::Transaction(Connection &connection, Access access)
             m_connection.enclosing()->beginPart();
         return;
     }
-    // Writers take a lock and then read. With a stricter default of the cluster, a writer would
-    // read the state from before its wait for the lock.
+    // Set the isolation level explicitly, because writers take a lock and then read. With a
+    // stricter cluster default, a writer would see the state from before it waited for the lock.
     if (m_access == Access::ReadWrite)
         m_connection.begin(u"BEGIN ISOLATION LEVEL READ COMMITTED"_s);
     else if (m_access == Access::ReadOnly)
@@ -149,7 +149,7 @@ void EnclosingTransaction::keepPart()
 void EnclosingTransaction::undoPart()
 {
     m_isUndone = m_failedPart == FailedPart::UndoesAll;
-    // AND CHAIN begins a new transaction, so that nothing which follows is committed by itself.
+    // AND CHAIN begins a new transaction, so that later statements aren't autocommitted.
     m_connection.run(m_isUndone ? u"ROLLBACK AND CHAIN"_s : u"ROLLBACK TO SAVEPOINT sb_part"_s);
 }
 

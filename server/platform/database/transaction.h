@@ -1,9 +1,9 @@
 // One transaction on one connection. Rolls back unless committed. Repositories require it as a
 // parameter, so that no statement can run outside a transaction.
 //
-// Within an EnclosingTransaction on the same connection it becomes a part of that one. `commit`
-// then keeps its changes for the common commit. Destruction without `commit` undoes them, and with
-// FailedPart::UndoesAll all other parts too.
+// Inside an EnclosingTransaction on the same connection, it becomes a part of that transaction.
+// `commit` then keeps its changes for the final commit. Destroying it without `commit` undoes them,
+// and with FailedPart::UndoesAll, all other parts too.
 #pragma once
 
 #include "server/platform/database/row.h"
@@ -30,15 +30,15 @@ enum class Access {
     ReadWrite,
     /// All statements see the same state.
     ReadOnly,
-    /// For one SELECT. PostgreSQL needs no separate beginning and end for it.
+    /// For a single SELECT, which needs no BEGIN or COMMIT.
     OneSelect
 };
 
 /// What a part of an EnclosingTransaction undoes if it ends without a commit.
 enum class FailedPart {
-    /// Each part costs two more round trips, for its savepoint.
+    /// Undoes only its own changes. Each part costs two extra round trips for its savepoint.
     UndoesItself,
-    /// The enclosing transaction cannot be committed any more.
+    /// Undoes everything, and the enclosing transaction can no longer be committed.
     UndoesAll
 };
 
@@ -59,10 +59,10 @@ public:
     /// Rolls back if not committed. Never throws.
     ~Transaction();
 
-    /// Runs one statement and returns all rows. Each `?` takes the next value without a name. A
-    /// value that occurs twice is written `:status`, and given as `{"status", value}`.
-    /// Throws StorageError. `sql` must contain no values, because its prepared form is cached by
-    /// text.
+    /// Runs one statement and returns all rows. Each `?` takes the next unnamed value. To use a
+    /// value twice, write `:status` in the SQL and pass `{"status", value}`.
+    /// Throws StorageError. `sql` must not contain literal values, because prepared statements are
+    /// cached by their text.
     std::vector<Row> query(const QString &sql, std::initializer_list<SqlValue> values = {});
     std::vector<Row> query(const QString &sql, std::span<const SqlValue> values);
     /// Returns the first row, if there is one.
@@ -71,23 +71,23 @@ public:
     int execute(const QString &sql, std::initializer_list<SqlValue> values = {});
     int execute(const QString &sql, std::span<const SqlValue> values);
 
-    /// Plans every further statement of this transaction for its actual values. For lists with
-    /// optional filters: a plan for all values could use no index.
+    /// Plans every later statement in this transaction for its actual values. Use this for lists
+    /// with optional filters, where a generic plan couldn't use an index.
     void planForTheseValues();
-    /// The opposite: each further statement keeps one plan for all values. PostgreSQL would plan a
-    /// statement for a short list of IDs anew each time.
+    /// The opposite of planForTheseValues(): every later statement uses one generic plan.
+    /// Otherwise, PostgreSQL would replan a statement with a short list of IDs each time.
     void planOnce();
 
     /// Throws StorageError. No statement may run afterwards.
     void commit();
 
-    /// Tells for which call the transaction runs. `call` must outlive it.
+    /// Sets the call that the transaction runs for. `call` must outlive the transaction.
     void serve(const domain::CallContext &call) { m_call = &call; }
 
     /// Returns the call for which the transaction runs, or an empty one if there is none.
     [[nodiscard]] const domain::CallContext &call() const;
 
-    /// Notes that the change has read its caller again
+    /// Records that the caller has been reloaded in this transaction
     /// (server/platform/transactions/current_actor.h).
     void noteCallerRead() { m_isCallerRead = true; }
 
@@ -107,7 +107,7 @@ private:
     bool m_isOpen = true;
 };
 
-/// Combines all transactions that this thread runs in its lifetime into one commit.
+/// While this object exists, all transactions on this thread are combined into one commit.
 class EnclosingTransaction
 {
 public:
@@ -121,7 +121,7 @@ public:
 
     [[nodiscard]] Transaction &transaction() { return m_transaction; }
 
-    /// Throws StorageError, or std::logic_error if a failed part has undone all.
+    /// Throws StorageError, or std::logic_error if a failed part has rolled everything back.
     void commit();
 
 private:

@@ -28,12 +28,12 @@ ApiServer::ApiServer([[maybe_unused]] std::chrono::milliseconds idle)
 {
 #if QT_VERSION >= QT_VERSION_CHECK(6, 10, 0)
     QHttpServerConfiguration settings;
-    // By default, Qt closes an idle connection after 15 s. It tells clients this time in a header.
-    // Qt also counts a refused connection as idle, so this time cuts `maxLinger` short.
+    // By default, Qt closes an idle connection after 15 s, and announces that time to clients in a
+    // header. Qt also counts a rejected connection as idle, so this timeout cuts `maxLinger` short.
     settings.setKeepAliveTimeout(std::chrono::ceil<std::chrono::seconds>(idle));
 #if QT_VERSION >= QT_VERSION_CHECK(6, 11, 0)
-    // ClientConnection limits a body by its route, and explains the refusal. Qt's limits for a head
-    // are above those in limits.h.
+    // Disable Qt's body limit, because ClientConnection enforces a limit per route, with a helpful
+    // error. Qt's limits for the head are higher than those in limits.h.
     settings.setMaximumBodySize(-1);
 #endif
     setConfiguration(settings);
@@ -51,8 +51,9 @@ bool ApiServer::handleRequest(const QHttpServerRequest &request, QHttpServerResp
 void ApiServer::write(QHttpServerResponder &responder, QIODevice &socket, int status,
                       Headers headers, const QByteArray &body)
 {
-    // Newer versions of Qt go by the request alone. They would contradict this header with
-    // `Connection: keep-alive`, or close the socket before the client has stopped sending.
+    // Write `Connection: close` responses ourselves, because newer Qt versions only consider the
+    // request. They would contradict this header with `Connection: keep-alive`, or close the socket
+    // before the client has stopped sending.
     if (std::ranges::count(headers, Headers::value_type("Connection", "close")) > 0) {
         headers.emplace_back("Content-Length", QByteArray::number(body.size()));
         socket.write(headBytes(status, headers));
@@ -65,7 +66,8 @@ void ApiServer::write(QHttpServerResponder &responder, QIODevice &socket, int st
     responder.write(body, qtHeaders, QHttpServerResponder::StatusCode(status));
 }
 
-// Each function of the responder also frames a body, with a length or with chunks.
+// Writes directly to the socket, because every responder function also frames a body, with a length
+// or chunks.
 void ApiServer::writeHead(QHttpServerResponder &, QIODevice &socket, int status,
                           const Headers &headers)
 {

@@ -31,7 +31,8 @@ std::size_t BodyBudget::shareOf(const Route &route, qint64 bytes) const
         return users;
     if (route.bodyLimit <= m_limits[agents])
         return agents;
-    // A report of this size fills a share alone. Smaller reports must not wait for it.
+    // A report this large would take up the share by itself, so it gets a separate one, and smaller
+    // reports don't have to wait for it.
     return bytes > m_limits[reports] / 2 ? largeReports : reports;
 }
 
@@ -71,8 +72,7 @@ void BodyBudget::serve(std::size_t share)
         if (claim.share != share || !claim.granted)
             continue;
         qint64 &has = takenBy[claim.identity];
-        // This entry waits for other bodies of its own identity. The entries behind it need not
-        // wait.
+        // This claim has to wait for its own identity's other bodies, but later claims don't.
         if (has > 0 && has + claim.bytes > m_limits[share] / identitiesInShare)
             continue;
         if (all + claim.bytes > m_limits[share])
@@ -81,7 +81,7 @@ void BodyBudget::serve(std::size_t share)
         has += claim.bytes;
         served.push_back(std::exchange(claim.granted, {}));
     }
-    // After the loop, because they may change the claims.
+    // Run the callbacks after the loop, because they may modify the claims.
     for (const Granted &granted : served)
         granted();
 }

@@ -22,12 +22,13 @@ using core::ErrorCode;
 
 namespace {
 
-/// ClientConnections exist only in the thread of the event loop.
+/// Needs no synchronization, because ClientConnections only exist on the event loop's thread.
 ClientConnection *latestConnection = nullptr;
 
 constexpr qsizetype maxIdLength = 128;
 
-/// Returns a header's value if it consists of visible ASCII characters, otherwise an empty text.
+/// Returns a header's value if it consists of visible ASCII characters, and otherwise an empty
+/// string.
 QString idIn(const Request &request, QByteArrayView header)
 {
     const QByteArray value = request.header(header).value_or(QByteArray());
@@ -36,8 +37,8 @@ QString idIn(const Request &request, QByteArrayView header)
     return isVisible && value.size() <= maxIdLength ? QString::fromLatin1(value) : QString();
 }
 
-/// Returns the ids of a call, which it has before its caller is known. The correlation id is the
-/// request id if that is a UUID (dashed or 32 digits), otherwise random.
+/// Returns a call's context with the IDs that it has before authentication. The correlation ID is
+/// the request ID if that is a UUID (with dashes, or as 32 digits), and random otherwise.
 domain::CallContext callContextOf(const Request &request, const QString &peer)
 {
     domain::CallContext call;
@@ -54,7 +55,7 @@ domain::CallContext callContextOf(const Request &request, const QString &peer)
     return call;
 }
 
-/// Without an IPv4-in-IPv6 mapping.
+/// Returns the address as a string, with IPv4-mapped IPv6 addresses in plain IPv4 form.
 QString addressText(const QHostAddress &peer)
 {
     bool isMapped = false;
@@ -62,8 +63,8 @@ QString addressText(const QHostAddress &peer)
     return (isMapped ? QHostAddress(v4) : peer).toString();
 }
 
-/// Returns `path` with its literal segments spelled as in `routePath`, the template of its route.
-/// Some clients escape letters (`/%61pi/v1`), others begin a path with two slashes.
+/// Returns `path` with its literal segments spelled as in `routePath`, the route's template. Some
+/// clients escape letters (`/%61pi/v1`), and others start a path with two slashes.
 QByteArray spelledAs(const QByteArray &routePath, const QByteArray &path)
 {
     if (!path.contains('%'))
@@ -77,8 +78,9 @@ QByteArray spelledAs(const QByteArray &routePath, const QByteArray &path)
     return parts.join('/');
 }
 
-/// A proxy's access rules saw the path as it was sent, so the client must send the usual spelling.
-/// Status 308 preserves method and body.
+/// Redirects to the canonical spelling of a path. A proxy's access rules saw the path as it was
+/// sent, so the client must send it again in canonical form. Status 308 preserves the method and
+/// body.
 Response movedTo(const QByteArray &target)
 {
     return {.status = 308,
@@ -106,7 +108,8 @@ core::Error tooLarge(qint64 limit)
                 u"The body is too large. This call accepts up to %1 KiB."_s.arg(limit / 1024)};
 }
 
-/// Returns the most bytes that a chunked body of `size` may have. Chunks of 100 bytes fit.
+/// Returns the maximum encoded size of a chunked body of `size` bytes. The allowance is enough for
+/// 100-byte chunks.
 qint64 chunkedSize(qint64 size)
 {
     return size + size / 4 + 1024;
@@ -124,11 +127,11 @@ ClientConnection::ClientConnection(Server &server, QTcpSocket &socket)
       m_peerAddress(addressText(socket.peerAddress()))
 {
     socket.setReadBufferSize(server.m_options.limits.headBytes);
-    // Without it, the kernel would delay the last part of a long response.
+    // Without TCP_NODELAY, the kernel would delay the last part of a long response.
     socket.setSocketOption(QAbstractSocket::LowDelayOption, 1);
     connect(&socket, &QAbstractSocket::disconnected, this, &ClientConnection::end);
-    // A TLS socket emits `bytesWritten` in the middle of encrypting. Closing it then would free
-    // buffers that Qt goes on to read.
+    // Use `encryptedBytesWritten` for TLS sockets, which emit `bytesWritten` in the middle of
+    // encrypting. Closing the socket at that point would free buffers that Qt still reads.
     if (auto *tls = qobject_cast<QSslSocket *>(&socket))
         connect(tls, &QSslSocket::encryptedBytesWritten, this, &ClientConnection::written);
     else
@@ -169,8 +172,8 @@ void ClientConnection::inspectInput()
     } else if (!m_call.isComplete) {
         inspectBody(fresh);
     } else {
-        // The client did not wait for its response. It repeats such requests on another connection
-        // (RFC 9112, section 9.3.2).
+        // The client sent another request without waiting for its response. We close the
+        // connection, and the client retries such requests on a new one (RFC 9112, section 9.3.2).
         m_keepAlive = false;
         m_isUnread = true;
         keepQtOut();
@@ -228,8 +231,8 @@ void ClientConnection::inspectHead()
         makeRoom(m_peerAddress);
 }
 
-/// Evaluates the head: target, route and announced body size. Returns the response to a request
-/// that no handler gets.
+/// Evaluates the head: target, route and declared body size. Returns a response if the request must
+/// not reach a handler.
 std::optional<Response> ClientConnection::prepare()
 {
     const Head &head = m_call.head;
@@ -296,7 +299,8 @@ bool ClientConnection::hasProxyHeader() const
 void ClientConnection::refuse(const core::Error &error)
 {
     if (!m_call.request) {
-        // No header of a malformed head is trusted. The refusal gets a new request id for the log.
+        // We don't trust any header in a malformed head, so the error gets a new request ID for the
+        // log.
         m_call.request = std::make_shared<Request>();
         m_call.request->call = callContextOf(*m_call.request, m_peerAddress);
     }
@@ -315,12 +319,12 @@ void ClientConnection::inspectBody(qint64 fresh)
                 .message = u"The body's chunked encoding is not valid."_s});
     else if (head.chunked && m_call.bodyReceived > chunkedSize(maxOfBody()))
         refuse(tooLarge(maxOfBody()));
-    // The start of another request. See `inspectInput`.
+    // The remaining bytes are the start of another request. See `inspectInput`.
     if (own < fresh)
         m_keepAlive = false;
 }
 
-/// Returns the largest size that the body can have. A chunked body counts with the route's limit.
+/// Returns the body's maximum size. For a chunked body, that's the route's limit.
 qint64 ClientConnection::maxOfBody() const
 {
     return m_call.head.chunked ? m_call.request->route->bodyLimit : *m_call.head.contentLength;
@@ -331,15 +335,15 @@ bool ClientConnection::isBodyLarge() const
     return maxOfBody() > m_server.m_options.limits.uncheckedBodyBytes;
 }
 
-/// Checks the credential from the head alone. Until then, Qt's server gets no more than fits into
-/// the buffer for a head.
+/// Checks the credential using only the head. Until the check is done, Qt's server receives no more
+/// than fits in the head buffer.
 void ClientConnection::checkCredential()
 {
     enter(State::Checking);
     const auto identity = std::make_shared<QString>();
     dispatch(
         m_call.request->route->workerPool,
-        // A copy, because a small body can arrive meanwhile.
+        // Copy the request, because a small body can arrive while the check runs.
         [request = *m_call.request, identity, &check = m_server.m_options.headCheck] {
             const auto passed = check(request);
             if (!passed)
@@ -348,7 +352,7 @@ void ClientConnection::checkCredential()
             return Response::noContent();
         },
         [this, identity](const Response &response) {
-            // The start of the body was refused meanwhile.
+            // The request may have been rejected in the meantime because of the start of its body.
             if (m_state != State::Checking)
                 return;
             if (response.status == 204)
@@ -370,8 +374,8 @@ void ClientConnection::makeRoom(const QString &identity)
                           [this] { letBodyIn(); });
 }
 
-/// Qt keeps an unfinished request in the socket's buffer, so the size of this buffer decides how
-/// much the client can send.
+/// Lets the client send the body by enlarging the socket's read buffer. Qt keeps an unfinished
+/// request in that buffer, so its size determines how much the client can send.
 void ClientConnection::letBodyIn()
 {
     enter(State::Body);
@@ -395,14 +399,14 @@ void ClientConnection::take(QHttpServerResponder responder, const QByteArray &bo
     m_responder.emplace(std::move(responder));
     m_call.isComplete = true;
     m_call.request->body = body;
-    // Takes the last block out of the socket's buffer, which would keep the body otherwise.
+    // Flush the last block from the socket's buffer, which would otherwise retain the body.
     m_socket.ungetChar('\0');
     (void)m_socket.read(1);
     if (m_call.head.chunked && body.size() > maxOfBody())
         m_call.refusal = problem(tooLarge(maxOfBody()), *m_call.request);
     if (body.size() !=
         (m_call.head.chunked ? m_call.chunks.bodySize() : m_call.head.contentLength)) {
-        // Qt's server has found another end of the call than our check.
+        // Qt's server disagrees with our check about where the request ends.
         m_keepAlive = false;
         m_call.refusal =
             problem({.code = ErrorCode::BadRequest, .message = u"The request is not valid HTTP."_s},
@@ -483,11 +487,13 @@ void ClientConnection::checkDeadlines(Clock::time_point now)
         giveUp();
 }
 
-/// Returns whether the client is sending the rest of a refused request, within the limits for that.
+/// Returns whether the client is still sending the rest of a rejected request, and is within the
+/// lingering limits.
 bool ClientConnection::isStillSending(Clock::time_point now) const
 {
     const Limits &limits = m_server.m_options.limits;
-    // What Qt's server has read of a body stays in memory until the connection ends.
+    // Don't linger if Qt's server has read much of the body, because that stays in memory until the
+    // connection ends.
     if (m_call.isComplete || m_call.bodyReceived > limits.uncheckedBodyBytes ||
         m_server.m_isDraining)
         return false;
@@ -512,7 +518,7 @@ void ClientConnection::end()
     m_stream.reset();
     m_state = State::Gone;
     *m_isGone = true;
-    // Qt 6.8 needs it back before it deletes the socket.
+    // Qt 6.8 requires the responder to be destroyed before it deletes the socket.
     m_responder.reset();
     m_server.m_bodies.leave(this);
     m_server.forget(this);

@@ -135,7 +135,7 @@ private:
     std::optional<QHttpServerResponder> m_responder;
     std::optional<RunningStream> m_stream;
     bool m_keepAlive = true;
-    /// The client may still be sending something that nobody will read.
+    /// True if the client may still be sending data that we won't read.
     bool m_isUnread = false;
     /// Bytes received since Qt's server was stopped from reading, and when the last ones arrived.
     qint64 m_skipped = 0;

@@ -1,4 +1,5 @@
-// Second half of a request: the response, and the connection's next state.
+// The second half of handling a request: sending the response and moving the connection to its next
+// state.
 #include "server/platform/http/api_server.h"
 #include "server/platform/http/client_connection.h"
 #include "server/platform/http/error_mapping.h"
@@ -19,10 +20,11 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The next piece of a stream is fetched when fewer bytes than this wait in the socket.
+/// The next piece of a stream is fetched when the socket has fewer unsent bytes than this.
 constexpr qint64 lowWater = 32 * 1024;
-/// The socket copies smaller responses into a block that it keeps. It shares larger ones, so that
-/// the memory of a secret is freed and overwritten once it is sent. JSON may end with blanks.
+/// Responses with a secret are padded to this size with spaces, which JSON allows. The socket
+/// copies smaller responses into a block that it keeps, but shares larger ones, so a secret's
+/// memory can be wiped and freed once it's sent.
 constexpr qsizetype minShared = 4096;
 
 QByteArray cacheControlOf(const Response &response, const Request &request)
@@ -32,8 +34,8 @@ QByteArray cacheControlOf(const Response &response, const Request &request)
     return usesRouteValue ? request.route->cacheControl : QByteArray("no-store");
 }
 
-/// Returns the value of the Date header (RFC 9110, section 5.6.7). Agents measure their lease by
-/// it.
+/// Returns the value of the Date header (RFC 9110, section 5.6.7). Agents use it to measure their
+/// lease.
 QByteArray httpDate()
 {
     return QLocale::c()
@@ -53,7 +55,8 @@ Headers headersOf(const Response &response, const Request &request, bool keepAli
         headers.emplace_back("Cache-Control", cacheControlOf(response, request));
     headers.insert(headers.end(), response.headers.begin(), response.headers.end());
     headers.emplace_back("X-Content-Type-Options", "nosniff");
-    // Pages bring their own policy. On a 304, this one would replace it in the browser's cache.
+    // Pages set their own policy. Don't send the default with a 304, because it would replace the
+    // page's policy in the browser's cache.
     if (response.status != 304 &&
         std::ranges::count(headers, "Content-Security-Policy"_ba, &Headers::value_type::first) == 0)
         headers.emplace_back("Content-Security-Policy", "frame-ancestors 'none'");
@@ -72,7 +75,8 @@ QByteArray refusalBytes(const Response &response, const Request &request, bool i
     return headBytes(response.status, headers) + response.body;
 }
 
-/// Chooses whether closing the socket resets the connection, also if the process is killed.
+/// Sets whether closing the socket resets the connection. This also applies if the process is
+/// killed.
 void setResetOnClose(const QTcpSocket &socket, bool resets)
 {
     const linger option{.l_onoff = resets ? 1 : 0, .l_linger = 0};
@@ -82,7 +86,7 @@ void setResetOnClose(const QTcpSocket &socket, bool resets)
 
 } // namespace
 
-/// Answers a request that Qt's server has not read completely, and reads no more of it.
+/// Responds to a request that Qt's server hasn't read completely, and stops reading it.
 void ClientConnection::refuse(const Response &response)
 {
     keepQtOut();
@@ -99,10 +103,11 @@ void ClientConnection::refuse(const Response &response)
 void ClientConnection::respond(Response response)
 {
     const Request &request = *m_call.request;
-    // HTTP/1.0 has no chunked coding. The end of the connection marks the end of the stream. But
-    // nginx, which asks with HTTP/1.0 by default, takes every end of a TLS connection for a proper
-    // one, even a reset. It reads chunks, so a proxy gets them against RFC 9112, section 6.1. Any
-    // other caller may be nginx, too, or a client that would save the chunks' sizes as data.
+    // HTTP/1.0 has no chunked encoding, so closing the connection marks the end of a stream. But
+    // nginx, which uses HTTP/1.0 by default, treats any end of a TLS connection as a clean one,
+    // even a reset. It does understand chunks, so we send them to proxies despite RFC 9112, section
+    // 6.1. Any other HTTP/1.0 caller over TLS can't get an export: it may also be nginx, or a
+    // client that would save the chunk sizes as data.
     const bool readsChunks =
         !m_call.head.isOldVersion || (m_server.m_options.tls && hasProxyHeader());
     if (response.stream && !response.stream.isEndless && m_server.m_options.tls && !readsChunks) {
@@ -142,7 +147,7 @@ void ClientConnection::respond(Response response)
         enter(State::Writing);
         return;
     }
-    // Without chunks, only a reset tells the client that it has a part.
+    // Without chunks, only a reset can signal to the client that the response is incomplete.
     if (!isChunked)
         setResetOnClose(m_socket, true);
     enter(State::Streaming);
@@ -154,8 +159,8 @@ void ClientConnection::respond(Response response)
         pull();
 }
 
-/// Fetches the next piece when the client has received most of the previous ones. So a slow client
-/// holds a bounded number of bytes and no thread.
+/// Fetches the next piece once the client has received most of the previous ones, so that a slow
+/// client ties up only a bounded number of bytes and no thread.
 void ClientConnection::pull()
 {
     if (m_stream->isPulling || unsent() > lowWater)
@@ -172,7 +177,8 @@ void ClientConnection::pull()
         [this, piece](const Response &response) {
             if (!m_stream)
                 return;
-            // The client must not treat a part as the whole.
+            // Abort the connection, so that the client doesn't mistake a partial response for a
+            // complete one.
             if (response.status != 200 || piece->isBroken)
                 giveUp();
             else
@@ -183,7 +189,7 @@ void ClientConnection::pull()
 void ClientConnection::send(const Piece &piece)
 {
     m_stream->isPulling = false;
-    // RFC 9112, section 7.1.
+    // Chunk framing as in RFC 9112, section 7.1.
     if (!piece.bytes.isEmpty())
         writeStream(m_stream->isChunked
                         ? QByteArray::number(piece.bytes.size(), 16) + "\r\n" + piece.bytes + "\r\n"
@@ -202,7 +208,7 @@ void ClientConnection::writeStream(const QByteArray &bytes)
     m_socket.write(bytes);
 }
 
-/// Writes one access log entry for the whole stream.
+/// Ends the stream, and writes one access log entry for all of it.
 void ClientConnection::finishStream()
 {
     if (m_stream->isChunked)
@@ -240,13 +246,13 @@ void ClientConnection::nextRequest()
     enter(State::Head);
     m_socket.setReadBufferSize(m_server.m_options.limits.headBytes);
     m_responder.reset();
-    // Without new bytes, Qt's server only forgets the last request.
+    // Emit readyRead without any new bytes, which only makes Qt's server discard the last request.
     static const QMetaMethod readyRead = QMetaMethod::fromSignal(&QIODevice::readyRead);
     readyRead.invoke(&m_socket, Qt::DirectConnection);
 }
 
-/// From here on, Qt's server sees nothing of this connection. The rest is read and forgotten,
-/// because unread bytes would cost the client its response (TCP reset).
+/// Stops Qt's server from reading this connection. Any further input is read and discarded, because
+/// unread bytes would cause a TCP reset, and the client would lose its response.
 void ClientConnection::keepQtOut()
 {
     disconnect(&m_socket, &QIODevice::readyRead, nullptr, nullptr);
@@ -257,14 +263,14 @@ void ClientConnection::keepQtOut()
     if (m_socket.isTransactionStarted())
         m_socket.commitTransaction();
     m_socket.skip(m_socket.bytesAvailable());
-    // A socket whose buffer was full reads on only when its size changes.
+    // A socket whose buffer was full only resumes reading when the buffer size changes.
     m_socket.setReadBufferSize(0);
     m_socket.setReadBufferSize(m_server.m_options.limits.headBytes);
 }
 
 void ClientConnection::leave()
 {
-    // The kernel has the whole response.
+    // The kernel has the whole response, so there's no more need to reset the connection.
     setResetOnClose(m_socket, false);
     keepQtOut();
     enter(State::Lingering);

@@ -12,18 +12,19 @@
 namespace sb::http {
 
 namespace {
-/// Wake-ups within this time cause a single run of the parked calls.
+/// Wake-ups within this time are merged into a single run of the parked calls.
 constexpr Milliseconds wakeGathering{10};
 /// Longer for streams: there may be a thousand of them, and they are not urgent.
 constexpr Milliseconds streamWakeGathering{60};
-/// Number of checks for overdue calls within the longest wait.
+/// How many times we check for overdue calls per `maxWait`.
 constexpr int shedChecks = 16;
 /// Parked calls are retried in this many groups, so that they do not all fill the queue at once.
 constexpr int retryChecks = 16;
-/// Users' calls that may come before an agent that asks for work.
+/// Maximum number of consecutive user calls that may run ahead of an agent that is polling for
+/// work.
 constexpr int maxPeopleInARow = 8;
 
-/// Whether the pool's queue has a limit, so that senders must take turns in it.
+/// Returns whether the pool's queue is bounded, in which case senders take turns.
 bool takesTurns(WorkerPool workerPool)
 {
     return workerPool == WorkerPool::Normal || workerPool == WorkerPool::Password ||
@@ -70,8 +71,9 @@ Dispatcher::Calls &Dispatcher::Pool::queueOf(WorkerPool workerPool)
     return workerPool == WorkerPool::Asking ? asking : normal;
 }
 
-/// A running call can't be interrupted, so a worker must be kept free before anyone knows that a
-/// sender's calls are slow. A credential leaves one more free, for others at the same address.
+/// Returns whether the sender already occupies as many workers as it may. A running call can't be
+/// interrupted, so we must keep a worker free before we know that a sender's calls are slow. A
+/// single credential must leave one more free, for others at the same address.
 bool Dispatcher::Pool::isAtLimit(const Sender &sender) const
 {
     const auto leavesOnly = [&](std::ptrdiff_t spare, auto member) {
@@ -144,8 +146,9 @@ qsizetype Dispatcher::queued(WorkerPool workerPool) const
     return static_cast<qsizetype>(pool.queueOf(workerPool).size());
 }
 
-/// A sender's first call comes soon, and each further one a turn later. The more credentials
-/// share an address, the more turns lie between their calls.
+/// Inserts the call so that senders take turns: a sender's first call goes near the front, and each
+/// further one a turn later. The more credentials share an address, the more turns there are
+/// between their calls.
 void Dispatcher::insertInTurn(Calls &queue, const std::shared_ptr<Call> &call)
 {
     const Sender &sender = call->task.sender;
@@ -185,7 +188,8 @@ void Dispatcher::enqueue(const std::shared_ptr<Call> &call)
         pool.wakeWorker();
 }
 
-/// Answers from the event loop, because another connection may be in the middle of reading.
+/// Rejects the call. The response is sent later from the event loop, because another connection may
+/// be in the middle of reading.
 void Dispatcher::turnAway(const std::shared_ptr<Call> &call)
 {
     shed(*call);
@@ -217,13 +221,14 @@ void Dispatcher::loop(Pool &pool)
         lock.unlock();
         perform(*call);
         lock.lock();
-        // This can release two calls: one from the same address, and one with the same credential.
+        // Finishing this call can unblock two others, one from the same address and one with the
+        // same credential, so wake a second worker.
         if (sender.claimed != 0 && pool.isAtLimit(sender))
             pool.wakeWorker();
         std::erase(pool.running, &sender);
         const std::lock_guard finishing(m_finishedMutex);
         m_finished.push_back(std::move(call));
-        // The event loop collects all results at once.
+        // Only notify for the first result, because the event loop collects them all at once.
         if (m_finished.size() == 1)
             notifyFinished();
     }
@@ -258,12 +263,13 @@ bool Dispatcher::isOverdue(const Call &call) const
 
 bool Dispatcher::isRetryDue(const Call &call) const
 {
-    // Waiting for the next check would make the retry late.
+    // Retry up to one check interval early, because waiting for the next check would be too late.
     return Milliseconds(call.ranSince.elapsed()) >=
            m_settings.parkedRetry - m_settings.parkedRetry / retryChecks;
 }
 
-/// A call that was parked or is between two steps keeps its last response. Any other gets a 503.
+/// Gives up on a call. One that was parked or is between two steps keeps its last response, and any
+/// other gets a 503.
 void Dispatcher::shed(Call &call) const
 {
     const bool hadNextStep = std::exchange(call.response.next, {}).work != nullptr;
@@ -273,7 +279,8 @@ void Dispatcher::shed(Call &call) const
 
 void Dispatcher::perform(Call &call) const
 {
-    // A job claimed for a disconnected agent would stay leased without being worked on.
+    // Skip the call if the client has disconnected. A job claimed for a disconnected agent would
+    // stay leased without being worked on.
     if (call.task.isGone()) {
         call.response = {.status = clientClosed};
         return;
@@ -295,7 +302,7 @@ void Dispatcher::perform(Call &call) const
     }
 }
 
-/// Answers overdue calls from the event loop. The workers cannot do it when all of them hang, for
+/// Responds to overdue calls from the event loop. The workers can't do that if they all hang, for
 /// example on an unresponsive database.
 void Dispatcher::shedOverdue()
 {
@@ -303,7 +310,7 @@ void Dispatcher::shedOverdue()
     for (Pool *pool : {&m_pool, &m_passwordPool, &m_identityProviderPool}) {
         const std::lock_guard lock(pool->mutex);
         for (Calls *queue : {&pool->reserved, &pool->normal, &pool->asking}) {
-            // Turns put newer calls before older ones.
+            // Scan the whole queue, because taking turns can put newer calls ahead of older ones.
             const auto late = std::stable_partition(
                 queue->begin(), queue->end(),
                 [this](const std::shared_ptr<Call> &call) { return !isOverdue(*call); });
@@ -333,7 +340,8 @@ void Dispatcher::finish(const std::shared_ptr<Call> &call)
             call->deadline = now + wait;
         if (now < *call->deadline) {
             Parked &parked = parkedOf(*call);
-            // A call that ran during a wake-up may have missed its reason.
+            // If there was a wake-up while the call was running, it may have missed the change, so
+            // run it again.
             if (call->wakeUps == parked.wakeUps)
                 parked.calls.push_back(call);
             else
@@ -391,15 +399,15 @@ void Dispatcher::runParked(Parked &parked, bool isWakeUp)
         runThoseWithResult(parked);
 }
 
-/// One task asks for all parked calls, and only one such task waits at a time. More would fill the
-/// queue of a busy server.
+/// Runs the `mayHaveResult` checks of all parked calls in a single task, and queues the calls that
+/// pass. Only one such task is pending at a time, because more would fill a busy server's queue.
 void Dispatcher::runThoseWithResult(Parked &parked)
 {
     if (std::exchange(parked.isAsking, true)) {
         parked.asksAgain = true;
         return;
     }
-    // The calls stay parked, and may end meanwhile. So the worker gets copies of their tests.
+    // The calls stay parked and may end in the meantime, so the worker gets copies of their checks.
     using Question = std::pair<std::shared_ptr<Call>, std::function<bool()>>;
     const auto questions = std::make_shared<std::vector<Question>>();
     for (const std::shared_ptr<Call> &call : parked.calls) {
@@ -432,7 +440,8 @@ void Dispatcher::runThoseWithResult(Parked &parked)
 
 void Dispatcher::releaseParked()
 {
-    // Streams may still park: their connections end them.
+    // Streams can still be parked after this, because their connections are responsible for ending
+    // them.
     m_parksNoMore = true;
     for (Calls *calls : {&m_parked.calls, &m_parkedStreams.calls}) {
         for (const std::shared_ptr<Call> &call : std::exchange(*calls, {}))

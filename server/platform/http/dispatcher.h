@@ -28,7 +28,7 @@ struct WorkerSettings
     /// Threads that produce stream pieces. They are a separate pool so that even a thousand streams
     /// don't delay other calls.
     int streamWorkers = 2;
-    /// They spend their time waiting, and need no database connection, so there can be many.
+    /// These workers mostly wait and need no database connection, so there can be many of them.
     int identityProviderWorkers = 16;
     /// Queue limit for user calls, and for calls to the identity provider. The queue for agents'
     /// in-flight work has room for every connection.

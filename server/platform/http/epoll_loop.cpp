@@ -16,9 +16,10 @@ namespace sb::http {
 
 namespace {
 
-/// What each QSocketNotifier::Type waits for. All of them also hear of errors and hang-ups.
+/// The events that each QSocketNotifier::Type waits for. All types are also notified of errors and
+/// hang-ups.
 constexpr std::array<quint32, 3> eventsOfType{EPOLLIN, EPOLLOUT, EPOLLPRI};
-/// Further sockets that are ready come first in the next round.
+/// If more sockets are ready, the rest come first in the next iteration.
 constexpr int maxReady = 256;
 
 int checked(int result, const char *call)
@@ -62,8 +63,8 @@ bool EpollLoop::processEvents(QEventLoop::ProcessEventsFlags flags)
 {
     m_isInterrupted = false;
     Q_EMIT awake();
-    // Each event that is posted from now on rings the bell. An inner loop may take that ring and
-    // leave the event.
+    // Each event posted from here on signals `m_bell`. A nested loop may consume that signal
+    // without handling the event, so we don't block if any signal has been consumed since.
     const quint64 ringsTaken = m_ringsTaken;
     QCoreApplication::sendPostedEvents();
     const bool waits = flags.testFlag(QEventLoop::WaitForMoreEvents) && !m_isInterrupted &&
@@ -80,7 +81,7 @@ bool EpollLoop::processEvents(QEventLoop::ProcessEventsFlags flags)
         if (event.data.fd != m_bell) {
             notify(event.data.fd, event.events);
         } else if (eventfd_t rings = 0; ::eventfd_read(m_bell, &rings) == 0) {
-            // The read fails if an inner loop has taken the ring.
+            // The read fails if a nested loop has already consumed the signal.
             m_hasRung = false;
             ++m_ringsTaken;
         }
@@ -112,7 +113,8 @@ void EpollLoop::registerSocketNotifier(QSocketNotifier *notifier)
     const bool isKnown = m_notifiers.contains(descriptor);
     Notifiers &notifiers = m_notifiers[descriptor];
     notifiers.at(notifier->type()) = notifier;
-    // epoll forgets a descriptor that is closed, and another one may have its number now.
+    // Fall back to adding the descriptor, because epoll drops closed descriptors, and the number
+    // may have been reused.
     if (!isKnown || control(EPOLL_CTL_MOD, descriptor, eventsFor(notifiers)) < 0)
         checked(control(EPOLL_CTL_ADD, descriptor, eventsFor(notifiers)), "epoll_ctl");
 }
@@ -127,14 +129,15 @@ void EpollLoop::unregisterSocketNotifier(QSocketNotifier *notifier)
     const quint32 events = eventsFor(*found);
     if (events == 0)
         m_notifiers.erase(found);
-    // It fails only for a descriptor that is closed, which epoll has forgotten by itself.
+    // This only fails for a closed descriptor, which epoll has already dropped.
     (void)control(events == 0 ? EPOLL_CTL_DEL : EPOLL_CTL_MOD, descriptor, events);
 }
 
 void EpollLoop::notify(int descriptor, quint32 events)
 {
     for (std::size_t type = 0; type < eventsOfType.size(); ++type) {
-        // A handler may have deleted any notifier since the wait.
+        // Look the notifier up each time, because a handler may have deleted it since epoll_wait()
+        // returned.
         QSocketNotifier *notifier = m_notifiers.value(descriptor).at(type);
         if (notifier && (events & (eventsOfType.at(type) | EPOLLERR | EPOLLHUP)) != 0) {
             QEvent activation(QEvent::SockAct);
@@ -188,19 +191,19 @@ int EpollLoop::timeoutMs() const
     return m_schedule.empty() ? -1 : millisecondsUntil(m_schedule.begin()->first);
 }
 
-/// Fires only the timers that are due at the start, so that one without an interval leaves time for
-/// the sockets.
+/// Fires only the timers that are due on entry, so that a zero-interval timer can't starve the
+/// sockets.
 bool EpollLoop::fireTimers()
 {
     const Clock::time_point now = Clock::now();
     const std::vector due(m_schedule.begin(),
                           m_schedule.upper_bound({now, std::numeric_limits<int>::max()}));
     for (const auto &[time, id] : due) {
-        // A handler may have stopped it, or started another timer with its ID.
+        // An earlier handler may have stopped this timer, or started another one with its ID.
         if (m_schedule.erase({time, id}) == 0)
             continue;
         Timer &timer = m_timers.at(id);
-        // Rounds that were missed are left out.
+        // Missed intervals are skipped.
         timer.due = time + timer.interval < now ? now + timer.interval : time + timer.interval;
         QTimerEvent event(id);
         QCoreApplication::sendEvent(timer.object, &event);

@@ -24,7 +24,7 @@ struct KnownStatus
     std::vector<ErrorCode> codes = {};
 };
 
-/// Returns the first status that `isWanted`. All other errors are internal.
+/// Returns the first status for which `isWanted` returns true, or 500 if there is none.
 KnownStatus statusThat(const std::function<bool(const KnownStatus &)> &isWanted)
 {
     using enum ErrorCode;
@@ -100,7 +100,8 @@ QString publicMessage(const core::Error &error, int status)
     return message.isEmpty() ? QString::fromLatin1(reasonPhrase(status)) : message;
 }
 
-/// RFC 9470, section 3: the client learns that the person must prove their identity again.
+/// Returns the WWW-Authenticate parameters that ask the client to reauthenticate the user (RFC
+/// 9470, section 3).
 QByteArray missingProof(const core::Error &error)
 {
     if (error.code != ErrorCode::FreshLoginRequired)
@@ -163,9 +164,9 @@ bool showsRefusedToken(const core::Error &error, const Request &request)
            request.route->auth != AuthClass::Agent && bearerTokenOf(request);
 }
 
-/// Returns the response for a body in another format than JSON. Malformed JSON is better reported
-/// with the position of the error. Content-Type alone is no reason to reject a body: `curl -d`
-/// labels JSON as a form, and scripts rely on that.
+/// Returns a 415 response if the body is in a format other than JSON. Malformed JSON returns
+/// std::nullopt, because it's better reported with the position of the error. Content-Type alone
+/// isn't a reason to reject a body: `curl -d` labels JSON as a form, and scripts rely on that.
 std::optional<Response> refusalOfFormat(const Request &request)
 {
     const QByteArrayView text = QByteArrayView(request.body).trimmed();
@@ -175,7 +176,7 @@ std::optional<Response> refusalOfFormat(const Request &request)
                              const QByteArray &accepted) {
         Response response = written({.code = ErrorCode::InvalidJson, .message = message}, 415,
                                     request.call.requestId, request.route);
-        // RFC 9110, section 15.5.16.
+        // List what we accept instead (RFC 9110, section 15.5.16).
         response.headers.emplace_back(header, accepted);
         return response;
     };
@@ -210,7 +211,7 @@ Response problem(const core::Error &error, const Request &request)
     Response response = written(error, statusOf(error.code), request.call.requestId, request.route);
     if (showsRefusedToken(error, request)) {
         for (auto &[name, value] : response.headers) {
-            // RFC 6750, section 3.1: the client learns that it needs another token.
+            // Signal to the client that it needs a different token (RFC 6750, section 3.1).
             if (name == "WWW-Authenticate")
                 value += ", error=\"invalid_token\"";
         }

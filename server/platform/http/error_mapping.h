@@ -17,8 +17,8 @@ namespace sb::http {
 /// Retry-After.
 [[nodiscard]] Response problem(const core::Error &error, const QString &requestId);
 
-/// Same, for a request whose head has been read. Marks a rejected bearer token as invalid (RFC
-/// 6750). Returns 415 if the body is in a format other than JSON.
+/// Like the overload above, but for a request whose head has been read. Marks a rejected bearer
+/// token as invalid (RFC 6750). Returns 415 if the body is in a format other than JSON.
 [[nodiscard]] Response problem(const core::Error &error, const Request &request);
 
 /// Returns the 503 for a call that didn't get a worker.

@@ -31,7 +31,8 @@ Method methodOf(QByteArrayView name)
     return known == methodNames.end() ? Method::Other : known->second;
 }
 
-/// Accepts a target in origin form, and in absolute form without its scheme and authority.
+/// Accepts a target in origin form or absolute form. In the latter, the scheme and authority are
+/// dropped.
 Result<void> parseRequestLine(const QString &line, const Limits &limits, Head &head)
 {
     static const QRegularExpression grammar(
@@ -87,7 +88,7 @@ Result<void> readFramingField(Head &head, const QByteArray &name, const QByteArr
             return malformed(u"The Expect header must be 100-continue."_s);
         head.expectsContinue = true;
     } else if (name == "upgrade" && listsToken(value, "websocket")) {
-        // Qt's server would close the connection without a response.
+        // Reject this ourselves, because Qt's server would close the connection without a response.
         return failure(ErrorCode::NotImplemented, u"The server does not support WebSockets."_s);
     }
     return {};
@@ -148,7 +149,7 @@ Result<Head> parseHead(QByteArrayView text, const Limits &limits)
         return malformed(u"Header lines must end with CR LF."_s);
     Head head;
     bool isFirst = true;
-    // The grammars below allow no other CR or LF.
+    // The request line and header grammars reject any other CR or LF.
     for (const QString &line : lines.chopped(4).split(u"\r\n"_s)) {
         if (const auto read =
                 isFirst ? parseRequestLine(line, limits, head) : parseField(line, head);

@@ -77,7 +77,7 @@ struct Route
     /// Accepted query parameters. Any other returns 400, except where `anyQuery` is set.
     QStringList query = {};
     Handler handler = {};
-    /// Empty: errors are problem documents (RFC 9457).
+    /// If not set, errors are problem documents (RFC 9457).
     ErrorFormat errorFormat = {};
     WorkerPool workerPool = WorkerPool::Normal;
     OverRate overRate = OverRate::Refuse;

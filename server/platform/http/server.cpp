@@ -47,7 +47,7 @@ core::Result<quint16> Server::listen()
     if (!QTcpServer::listen(m_options.address, m_options.port))
         return core::failure(core::ErrorCode::Unavailable, errorString());
     m_qtServer.bind(this);
-    // `bind` has made a member the parent of this object.
+    // `bind` made `m_qtServer`, our own member, the parent of this object, so undo that.
     setParent(nullptr);
     return serverPort();
 }

@@ -9,7 +9,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Some browsers refuse a cookie with `Secure` over HTTP, even from their own machine.
+/// Returns whether the request is plain HTTP to this machine. Such cookies can't be `Secure`,
+/// because some browsers reject that over HTTP, even for localhost.
 bool isPlainLoopback(const SessionCookie &cookie, const Request &request)
 {
     if (cookie.isHttps)
@@ -19,7 +20,8 @@ bool isPlainLoopback(const SessionCookie &cookie, const Request &request)
     return host == "localhost"_L1 || QHostAddress(host).isLoopback();
 }
 
-/// With the prefix, no other host of the domain can set the cookie.
+/// Returns the cookie's name and `=`. The `__Host-` prefix keeps other hosts in the domain from
+/// setting the cookie.
 QByteArray cookieStart(bool isPlain)
 {
     return isPlain ? "sb="_ba : "__Host-sb="_ba;
@@ -31,7 +33,7 @@ std::optional<QByteArray> SessionCookie::tokenIn(const Request &request) const
 {
     if (!isOn)
         return std::nullopt;
-    // A proxy may pass on each cookie of HTTP/2 in a header of its own.
+    // Check every Cookie header, because a proxy may forward each HTTP/2 cookie in a separate one.
     for (const auto &[name, value] : request.headers) {
         if (name != "cookie")
             continue;
@@ -48,7 +50,7 @@ bool SessionCookie::isFromOwnPage(const Request &request) const
 {
     if (request.header("x-secret-broker") != "1"_ba)
         return false;
-    // The browser knows best, because a proxy may have changed the header Host.
+    // Prefer the browser's own verdict, because a proxy may have changed the Host header.
     if (const auto site = request.header("sec-fetch-site"))
         return *site == "same-origin";
     const auto origin = request.header("origin");

@@ -14,8 +14,8 @@ using core::Result;
 
 namespace {
 
-/// Returns nullopt for invalid escapes, invalid UTF-8 and control characters. With `hadControls`,
-/// control characters become blanks.
+/// Percent-decodes `text`. Returns std::nullopt for invalid escapes, invalid UTF-8 and control
+/// characters. If `hadControls` is given, control characters are replaced with spaces instead.
 std::optional<QString> decoded(const QByteArray &text, bool *hadControls = nullptr)
 {
     static const QRegularExpression badEscape(u"%(?![0-9A-Fa-f]{2})"_s);

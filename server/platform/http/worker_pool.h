@@ -14,8 +14,8 @@ enum class WorkerPool {
     Asking,
     /// Password hashing, two calls at a time.
     Password,
-    /// Waits for the identity provider. Must never access the database, because these workers
-    /// don't count toward DATABASE_MAX_CONNS.
+    /// Waits for the identity provider. Must never access the database, because these workers don't
+    /// count toward DATABASE_MAX_CONNS.
     IdentityProvider,
     /// Pieces of streamed responses, and probes. Never waits behind other calls.
     Stream,

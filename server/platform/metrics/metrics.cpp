@@ -150,7 +150,8 @@ struct Metrics::Series
         "sb_log_lines_dropped_total", "Log lines that could not be written to standard error.");
     std::mutex scrape;
 
-    /// The series of a kind of request. Looking them up by their labels takes longer than counting.
+    /// Caches the series for each method, route and status, because looking them up by label takes
+    /// longer than counting.
     struct RequestSeries
     {
         prometheus::Counter *count = nullptr;

@@ -79,7 +79,8 @@ public:
 
     /// Sets the expiry of the certificate for new connections, as Unix time.
     void setCertificateEnd(double unixTime);
-    /// Counts an attempt to reload certificate and key. `isGood`: the new files are in use.
+    /// Counts an attempt to reload the certificate and key. `isGood` means that the new files are
+    /// now in use.
     void countTlsReload(bool isGood);
     void countAuditEvent(const QString &action, const QString &status);
     void countAccessChanges(const QString &action, int count);
@@ -87,7 +88,7 @@ public:
     void countWrap(const char *outcome);
     /// `how` is `lapsed` (the lease expired) or `refused` (the agent called after it lost the job).
     void countLostLease(const char *how);
-    /// `outcome` is `approved` or `rejected`. `after` is the time since submit.
+    /// `outcome` is `approved` or `rejected`. `after` is the time since the request was submitted.
     void observeDecision(const char *outcome, std::chrono::duration<double> after);
     /// `operation` is `generate` or `decrypt`.
     void countKmsCall(const char *operation, bool hasSucceeded, std::chrono::duration<double> took);

@@ -52,9 +52,9 @@ std::optional<QByteArray> takeTag(QByteArrayView &rest)
     return text;
 }
 
-/// Returns the revision, if the number is spelled as in `addEntityTag`. Weak tags count, although
-/// RFC 9110 never matches them here. A proxy that compresses a response makes its tag weak, and the
-/// version of the row remains the same.
+/// Returns the revision, if the number is formatted as in `addEntityTag`. We accept weak tags,
+/// although RFC 9110 never matches them here, because a proxy that compresses a response makes its
+/// tag weak while the row's version stays the same.
 std::optional<qint64> revisionOf(const QByteArray &opaque)
 {
     const QByteArray text = http::tagAsWritten(opaque);

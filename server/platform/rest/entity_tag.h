@@ -1,4 +1,5 @@
-// ETag and If-Match (RFC 9110, sections 8.8.3 and 13.1.1). Tags count the edits by users.
+// ETag and If-Match (RFC 9110, sections 8.8.3 and 13.1.1). A tag is a revision number, which counts
+// edits by users.
 #pragma once
 
 #include "server/platform/common/revision_match.h"
@@ -11,9 +12,9 @@ namespace sb::handlers {
 /// POST and PUT.
 void addEntityTag(http::Response &response, qint64 revision);
 
-/// Returns the condition of a PUT or DELETE. Without the header, or with `*`, every revision
-/// matches. A tag that a proxy has made weak counts. Tags of other servers match nothing. Returns
-/// 400 invalid_header for a malformed list of tags.
+/// Parses the If-Match condition of a PUT or DELETE. Without the header, or with `*`, every
+/// revision matches. A tag still matches if a proxy has made it weak. Tags from other servers match
+/// nothing. Returns 400 invalid_header for a malformed list of tags.
 [[nodiscard]] core::Result<domain::RevisionMatch> ifMatchOf(const http::Request &request);
 
 } // namespace sb::handlers

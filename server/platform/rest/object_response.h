@@ -11,7 +11,7 @@
 
 namespace sb::handlers {
 
-/// Returns the object as JSON. Its revision becomes the ETag, where it has one.
+/// Returns the object as JSON. If it has a revision, that becomes the ETag.
 template <api::HasFields Object> http::Response respondWith(const Object &object, int status = 200)
 {
     codec::JsonWriter json;

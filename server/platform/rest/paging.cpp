@@ -40,7 +40,7 @@ core::Failure foreignCursor()
                    u"must come from the Link header of an earlier response"_s, query_names::cursor);
 }
 
-/// `cursor` contains only characters that need no escape.
+/// Adds the Link header for the next page. `cursor` contains only characters that need no escaping.
 void addLink(http::Response &response, const http::Request &request, const QString &cursor)
 {
     QByteArray link = "<" + request.path;
@@ -67,8 +67,8 @@ core::Result<domain::PageRequest> pageRequestOf(const http::Request &request)
     domain::PageRequest page{.limit = *limit};
     if (const auto cursor = request.queryText(query_names::cursor)) {
         page.after = domain::decodeCursor(*cursor);
-        // No row is older than the epoch. Times near the end of qint64 exceed PostgreSQL's
-        // calendar.
+        // Reject impossible times. No row is older than the epoch, and times near the qint64 limit
+        // are outside PostgreSQL's range.
         if (!page.after || page.after->time.micros < 0 || page.after->time.micros > lastMicros)
             return foreignCursor();
     }
@@ -124,7 +124,8 @@ bool PageWriter::add(Batch batch)
         m_envelope = std::move(batch.envelope);
     if (const int fitting = countRowsThatFit(batch); fitting < std::ssize(batch.rows)) {
         m_isFull = true;
-        // A page always has a row, however large, so that the caller can get past it.
+        // A page always includes at least one row, however large, so that the caller can get past
+        // it.
         const int minLimit = m_rows.isEmpty() ? 1 : 0;
         if (m_batchLimit > minLimit) {
             m_batchLimit = std::clamp(fitting, minLimit, m_batchLimit - 1);

@@ -17,15 +17,15 @@ namespace sb::handlers {
 /// Largest value of `limit`.
 inline constexpr int maxPageSize = 1000;
 
-/// Batch size for lists whose rows contain a request's keys and texts, which can take 200 kB. A
-/// thousand such rows would take the server past a gigabyte. Each batch has its own transaction, so
-/// the list must be sorted by something that never changes.
+/// Batch size for lists whose rows contain a request's keys and texts, which can take 200 kB.
+/// Loading a thousand such rows at once would push the server's memory use past a gigabyte. Each
+/// batch has its own transaction, so the list must be sorted by something that never changes.
 inline constexpr int largeRowsPerBatch = 200;
 
 /// Returns 400 invalid_query for a limit outside 1–1,000 or an invalid cursor.
 [[nodiscard]] core::Result<domain::PageRequest> pageRequestOf(const http::Request &request);
 
-/// Same for a list that is sorted by keys of these kinds.
+/// Like pageRequestOf(), for a list that is sorted by keys of the given `kinds`.
 [[nodiscard]] core::Result<domain::KeyPageRequest>
 keyPageRequestOf(const http::Request &request, const std::vector<domain::KeyKind> &kinds);
 

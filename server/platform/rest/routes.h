@@ -1,4 +1,4 @@
-// What every `…_routes.cpp` needs: the table that it adds its routes to, and short names.
+// Common header for every `…_routes.cpp`: the table to add routes to, and short aliases.
 #pragma once
 
 #include "server/platform/http/refusal.h"
@@ -24,14 +24,14 @@ namespace permissions = model::permissions;
 
 /// For bodies of a few short strings, such as those that a client sends without a login.
 inline constexpr qint64 smallBodyLimit = 64 * 1024;
-/// Options of a list that every user may read in pages.
+/// Route options for a paginated list that any user may read.
 inline const Route paged{.query = {names::limit, names::cursor}};
 
-/// Collects routes. `options` has the members of a route other than method, path and handler.
-/// Without it, a route is open to every user who is logged in.
+/// Collects routes. `options` holds everything about a route except its method, path and handler.
+/// Without it, the route is open to any logged-in user.
 ///
-/// Handlers keep references to the arguments of their `add…Routes`, so never pass a temporary
-/// there.
+/// Handlers keep references to the arguments of their `add…Routes` function, so never pass it a
+/// temporary.
 class Routes
 {
 public:

@@ -20,7 +20,8 @@ struct Swept
     bool more = false;
 };
 
-/// Derive from it only for work with a state. `Sweepers` makes one from a lambda.
+/// Only derive from this class if the work needs state. Otherwise, let `Sweepers` create one from a
+/// lambda.
 class Sweeper
 {
 public:
@@ -40,17 +41,18 @@ public:
     /// fix. Must also be correct when two servers run it at the same time.
     [[nodiscard]] virtual Swept sweep() = 0;
 
-    /// Ends work that outlasts a run. Called on the runner's thread after the last one. May throw.
+    /// Ends any work that continues between runs. Called on the runner's thread after the last run.
+    /// May throw.
     virtual void finish() {}
 };
 
-/// Collects the sweepers of one thread. They keep references to the services that their
-/// `add…Sweepers` got.
+/// Collects the sweepers of one thread. They keep references to the services passed to their
+/// `add…Sweepers` function.
 struct Sweepers
 {
     void add(const QString &name, std::chrono::milliseconds interval, std::function<Swept()> sweep);
-    /// For work that becomes due item by item. `work` processes at most `max` items and returns
-    /// their number. After a full batch it runs again at once.
+    /// Adds a sweeper that works in batches. `work` processes at most `max` items and returns how
+    /// many. After a full batch, it runs again immediately.
     void addBatches(const QString &name, std::chrono::milliseconds interval,
                     std::function<int(const domain::CallContext &system, int max)> work);
 

@@ -36,9 +36,10 @@ public:
     SweeperRunner &operator=(const SweeperRunner &) = delete;
     ~SweeperRunner();
 
-    /// The first run of each sweeper starts within its interval, and within 5 s.
+    /// Starts the thread. Each sweeper first runs within its interval or within 5 s, whichever is
+    /// shorter.
     void start();
-    /// Waits for the running batch and starts no other.
+    /// Waits for the running batch to finish, and doesn't start another.
     void stop();
 
 private:

@@ -63,8 +63,8 @@ audit_events::insertAndFindRights(Transaction &tx, std::span<const api::AuditEve
 domain::Page<api::AuditEvent> audit_events::list(Transaction &tx, const AuditFilter &filter,
                                                  const domain::PageRequest &page)
 {
-    // Finds the page in an index alone, if there is one for the filter. Joins rows and display
-    // names by key.
+    // The subquery selects only IDs, so that it can use an index-only scan if the filter has an
+    // index. Full rows and display names are then joined by key.
     static const QString listEvents = u"SELECT "_s + auditEventColumns() + u", "_s + nameOfActor +
                                       uR"(
         FROM (SELECT id FROM audit_events
@@ -110,7 +110,7 @@ domain::Page<api::AuditEvent> audit_events::list(Transaction &tx, const AuditFil
 domain::KeyPage<api::AuditActor> audit_events::listActors(Transaction &tx,
                                                           const domain::KeyPageRequest &page)
 {
-    // Jumps from actor to actor in an index. DISTINCT would read every event.
+    // Skips from one actor to the next in an index, because DISTINCT would read every event.
     static const QString listActors = uR"(
         WITH RECURSIVE known (actor, place) AS (
             (SELECT actor, 1 FROM audit_events WHERE :after::text IS NULL OR actor > :after

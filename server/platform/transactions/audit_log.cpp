@@ -33,7 +33,8 @@ bool isForbidden(core::ErrorCode code)
     }
 }
 
-/// The actor stays the owner of the API token. The token itself is added to the metadata.
+/// For a call with an API token, the actor is still the token's owner, so we record the token in
+/// the metadata.
 QJsonObject metadataOf(const domain::CallContext &call, const AuditEvent &event)
 {
     QJsonObject metadata = event.metadata;

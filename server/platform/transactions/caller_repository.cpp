@@ -21,8 +21,8 @@ const QString joinGrants = uR"(
     LEFT JOIN held_roles g ON g.user_id = u.id
     LEFT JOIN roles r ON r.id = g.role_id)"_s;
 
-/// Looks twice before somebody counts as unknown. A statement that has waited for a migration sees
-/// the tables as they were before it, and those that it has rewritten as empty.
+/// Runs the query, and repeats it once if it finds nothing. A statement that had to wait for a
+/// migration uses a snapshot from before it, in which rewritten tables appear empty.
 std::vector<Row> lookUp(Transaction &tx, const QString &sql, std::initializer_list<SqlValue> values)
 {
     auto rows = tx.query(sql, values);
@@ -39,7 +39,8 @@ domain::Grant grantFrom(const Row &row)
             .endsAt = row.optionalTime("ends_at"_L1)};
 }
 
-/// The grants are in the order in which they were made.
+/// Builds the caller from the rows of `selectPerson`, with the grants ordered by when they were
+/// granted.
 domain::Caller personFrom(std::vector<Row> rows)
 {
     const Row &first = rows.front();

@@ -53,11 +53,11 @@ namespace callers {
 /// Returns a person or service account with its current grants, even if it is disabled. This does
 /// not authenticate anyone.
 [[nodiscard]] std::optional<domain::Caller> findAccount(Transaction &tx, const QUuid &userId);
-/// Looks up an API token by its SHA-256. Returns nullopt unless it is live and its owner
-/// enabled.
+/// Looks up an API token by its SHA-256. Returns std::nullopt unless the token is live and its
+/// owner is enabled.
 [[nodiscard]] std::optional<TokenIdentity> findByToken(Transaction &tx,
                                                        const QByteArray &tokenHash);
-/// Same, but by token ID, for a call that was already authenticated with that token.
+/// Like findByToken(), but by token ID, for a call that was already authenticated with that token.
 [[nodiscard]] std::optional<domain::Caller> findByTokenId(Transaction &tx, const QUuid &tokenId);
 /// Returns nullopt for an unknown or revoked agent.
 [[nodiscard]] std::optional<AgentCredential> findAgent(Transaction &tx, const QUuid &agentId);

@@ -29,7 +29,8 @@ core::Failure exchanged()
                    u"The fingerprint key belongs to another database."_s);
 }
 
-/// A database without a stored proof accepts the key that is found at the first start.
+/// Returns the database's stored proof. If there is none yet, stores `proof`, which accepts
+/// whatever key the first start finds.
 Result<QByteArray> keptProof(const UnitOfWork &unitOfWork, const domain::CallContext &system,
                              const QByteArray &proof)
 {

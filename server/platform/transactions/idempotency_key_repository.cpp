@@ -29,7 +29,7 @@ LockedKey idempotency_keys::lock(Transaction &tx, const IdempotencyKey &key, int
 void idempotency_keys::keep(Transaction &tx, const IdempotencyKey &key,
                             const KeptResponse &response, int seconds)
 {
-    // An expired row with the same key may still exist.
+    // Upsert, because an expired row with the same key may still exist.
     static const QString keepResponse = uR"(
         INSERT INTO idempotency_keys (identity, method, path, key, fingerprint, status, answer,
                                       resource_id, entity_tag, expires_at)

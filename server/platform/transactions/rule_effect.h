@@ -17,13 +17,13 @@ namespace sb::services {
 /// What a change may write. The effect of policies and workflows alone is much cheaper to compute.
 enum class RuleWrites { Any, PoliciesAndWorkflows };
 
-/// Call it after the change, with its audit events. Returns the effect as the caller may see it.
+/// Call this after the change, with its audit events. Returns the effect as the caller may see it.
 using EndRuleChange = std::function<api::Effect(std::vector<AuditEvent> &)>;
-/// Call it before the change.
+/// Call this before the change.
 using BeginRuleChange = EndRuleChange (*)(storage::Transaction &, RuleWrites);
 
-/// Older clients only show warnings, so a path that mistakenly starts with its mount is also
-/// reported as a warning.
+/// Stores the effect in the response, unless there is nothing to report. A path that mistakenly
+/// starts with its mount is also added as a warning, because older clients only show warnings.
 template <typename Body> void setEffect(Body &body, api::Effect effect)
 {
     if constexpr (requires { body.warnings; }) {

@@ -19,7 +19,8 @@ void signing_secrets::use(Transaction &tx, const QByteArray &fingerprint, bool i
 
 bool signing_secrets::isAnotherInUse(Transaction &tx, const SigningSecrets &known)
 {
-    // A server that was restarted with a new secret leaves the row of the old one behind.
+    // Ignore rows last used before `current` came into use, because a server that restarts with a
+    // new secret leaves the old secret's row behind.
     static const QString find = uR"(
         SELECT EXISTS (
             SELECT FROM signing_secrets

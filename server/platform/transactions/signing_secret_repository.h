@@ -8,8 +8,8 @@
 
 namespace sb::storage {
 
-/// Fingerprints of a server's current and previous secrets. `previous` is empty unless the secret
-/// is being rotated.
+/// Fingerprints of a server's current and previous secrets. Unless the secret is being rotated,
+/// `previous` is the fingerprint of an empty secret.
 struct SigningSecrets
 {
     QByteArray current = {};

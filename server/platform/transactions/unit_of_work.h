@@ -240,7 +240,8 @@ private:
                 tx.commit();
                 if (!tx.isJoined())
                     m_auditLog.announce();
-                // Waiting calls only depend on audited changes.
+                // Only notify for audited changes, because waiting calls don't depend on any
+                // others.
                 if (m_observer && !tx.isJoined() && !eventsOf(*outcome).empty())
                     m_observer->committed();
                 return Returned(std::move(outcome->value));
