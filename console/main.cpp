@@ -17,10 +17,11 @@ using namespace Qt::StringLiterals;
 using sb::console::report;
 using sb::console::SingleInstance;
 
-/// What a later start sends instead of a link.
+/// The message that a second instance sends, instead of a link, to make the running console quit.
 const QString quitMessage = u"quit"_s;
 
-/// Returns the exit code of a start that has only left its message, or nullopt for the first one.
+/// Passes `message` to the running console, if there is one. Returns the exit code if this process
+/// should exit, or std::nullopt if it should start the console.
 std::optional<int> handOver(SingleInstance &instance, const QString &message,
                             const sb::console::StartOptions &options)
 {
@@ -36,7 +37,7 @@ std::optional<int> handOver(SingleInstance &instance, const QString &message,
     case SingleInstance::Role::Unresponsive:
         break;
     }
-    // The installer has its own message.
+    // Stay silent for --quit on Windows, where the installer shows its own message.
     if (message != quitMessage || !sb::core::isWindows)
         report(stderr, u"sb-console: Another console is running but is not responding."_s);
     return 1;
@@ -47,8 +48,9 @@ std::optional<int> handOver(SingleInstance &instance, const QString &message,
 int main(int argc, char *argv[])
 {
     sb::core::forbidMemoryDumps();
-    // Windows starts `sb-console -- "LINK"`. Quotes in a link would add words, and Qt follows
-    // options such as -platformpluginpath even behind the two dashes.
+    // Windows runs `sb-console -- "LINK"`. Quotes in a link could inject more arguments, and Qt
+    // honours options such as -platformpluginpath even after the two dashes, so we drop everything
+    // after the link.
     if (argc > 1 && qstrcmp(argv[1], "--") == 0)
         argc = std::min(argc, 3);
     for (int at = 1; at < argc; ++at) {
@@ -109,7 +111,7 @@ int main(int argc, char *argv[])
         console.follow(link);
     QObject::connect(&instance, &SingleInstance::messageReceived, &console.window(),
                      [&console](const QString &message) {
-                         // A dialog with a draft may ask first.
+                         // A dialog with an unsent draft may ask for confirmation before quitting.
                          if (message == quitMessage)
                              console.window().quit();
                          else

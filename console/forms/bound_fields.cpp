@@ -19,7 +19,7 @@ void BoundFields::addField(const QString &key, const QString &label, QWidget *wi
 {
     widget->setObjectName(key.section(u'/', -1));
     widget->setToolTip(text.tip);
-    // An empty pointer is that of the whole object.
+    // The empty JSON pointer refers to the whole object.
     const QString pointer = key.isEmpty() ? key : u'/' + key;
     m_dialog.addField(pointer, label, widget, text.hint);
     m_fields.push_back({.binding = binding,
@@ -183,7 +183,7 @@ QComboBox *BoundFields::reference(const QString &key, const QString &label,
     field.binding.problem = [=, &names, whenEmpty = text.whenEmpty] {
         if (whenEmpty.isEmpty() || list->currentData().isValid())
             return QString();
-        // The wanted one may be new.
+        // The entry that the user wants may have just been created, so reload the list.
         names.refresh(kind);
         return whenEmpty;
     };
@@ -233,7 +233,7 @@ PermissionPicker *BoundFields::permissions(const QString &key, const QString &la
     add(key, label, picker, &PermissionPicker::changed, text,
         {.fill = [=](const std::any &object) { picker->setPicked(part.get(object)); },
          .read = [=](std::any &object) { part.set(object, picker->picked()); }});
-    // One text for each permission, so that a list of changes has only the changed ones.
+    // Describe each permission separately, so that a list of changes shows only those that changed.
     for (const model::Permission &each : model::permissionCatalogue()) {
         const auto describe = [=, permission = each.key](const std::any &object) {
             return part.get(object).contains(permission) ? tr("allowed") : tr("not allowed");

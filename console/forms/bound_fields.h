@@ -1,5 +1,5 @@
-// The part of FormFields that does not depend on the type of the object, which is a std::any here.
-// form_fields.h describes each function.
+// The non-template part of FormFields, which handles the edited object as a std::any. form_fields.h
+// documents each function.
 #pragma once
 
 #include "console/forms/duration_field.h"
@@ -21,19 +21,19 @@
 
 namespace sb::console {
 
-/// What a field says besides its label.
+/// A field's texts, other than its label.
 struct FieldText
 {
     QString tip = {};
     QString hint = {};
     QString placeholder = {};
-    /// Error if the field stays empty. Without it, the field is optional.
+    /// The error shown if the field is left empty. Without one, the field is optional.
     QString whenEmpty = {};
-    /// Name in a list of changes, if it differs from the label.
+    /// The field's name in a list of changes, if it differs from the label.
     QString name = {};
 };
 
-/// Texts and their values. An invalid value stands for none.
+/// Pairs of label and value. An invalid QVariant means “no value”.
 using Choices = std::vector<std::pair<QString, QVariant>>;
 
 /// Connects a widget with an object.
@@ -41,7 +41,7 @@ template <typename T> struct Binding
 {
     std::function<void(const T &)> fill{};
     std::function<void(T &)> read{};
-    /// Returns the value as text. Empty without a value.
+    /// Returns the value as a string, which is empty if there is no value.
     std::function<QString(const T &)> describe{};
     /// Returns what is wrong with the input.
     std::function<QString()> problem{};
@@ -60,7 +60,7 @@ public:
     using Offer = std::function<Choices(const QVariant &chosen)>;
     using EntryText = std::function<QString(const NameDirectory::Entry &)>;
 
-    /// `object` is the content of the form until `fill`.
+    /// `object` is the form's content until `fill` is called.
     BoundFields(FormDialog &dialog, std::any object);
 
     template <typename Widget, typename Changed>

@@ -20,7 +20,8 @@ namespace {
 
 constexpr std::chrono::milliseconds previewDelay(300);
 
-/// The dialog must still fit on a small screen. The server puts what matters most first.
+/// Keeps only the first few lines, so that the dialog fits on a small screen. The server lists the
+/// most important ones first.
 QStringList firstPreviewLines(const QStringList &lines)
 {
     constexpr qsizetype most = 3;
@@ -32,7 +33,8 @@ QStringList firstPreviewLines(const QStringList &lines)
     return first;
 }
 
-/// Long lines wrap, so a mark shows where each further line begins.
+/// Joins the lines with bullets. Long lines wrap, so it would otherwise be unclear where the next
+/// one starts.
 QString previewText(const QStringList &lines)
 {
     return lines.join(u"\n• "_s);
@@ -45,7 +47,8 @@ PreviewResult unknownResult(const QString &why)
             .isUnknown = true};
 }
 
-/// False for a mistake, and for a prefix that also takes longer names.
+/// Returns true if the path covers secrets and needs no warning. That rules out mistakes, and
+/// prefixes that also match longer names because they don't end in a slash.
 bool coversPlainly(const api::PathCheck &path)
 {
     const auto prefix = path.place.find(u"secret_ref_prefix"_s);
@@ -53,7 +56,8 @@ bool coversPlainly(const api::PathCheck &path)
            (prefix == path.place.end() || prefix->second.endsWith(u'/'));
 }
 
-/// One sentence and one warning, and all further warnings of more access. The rest are details.
+/// Builds the preview of a grant: a summary sentence and every warning about additional access, or
+/// the first shortfall if there is no other warning. Everything else goes into the details.
 PreviewResult previewOfGrant(const QJsonValue &access, api::Effect effect)
 {
     const QString whole = oneLine(api::withGrantEnds(access[u"text"].toString()));
@@ -61,7 +65,7 @@ PreviewResult previewOfGrant(const QJsonValue &access, api::Effect effect)
     QStringList details;
     if (!summary.isEmpty())
         details.append(whole);
-    // The form itself warns about an emergency role.
+    // Skip this text for an emergency role, which the form already warns about.
     if (access[u"workflow_text"].isString() && !access[u"is_emergency_role"].toBool())
         details.append(oneLine(access[u"workflow_text"].toString()));
     for (const api::PathCheck &path : effect.paths) {
@@ -115,8 +119,8 @@ PreviewResult previewOfRun(const client::ApiResult<api::DryRun> &run, std::size_
     if (run->responses.size() < calls)
         return unknownResult(tr("The server timed out."));
     for (const api::DryRunResponse &response : run->responses) {
-        // Saving fails alike for wrong input, and then says why. Any other obstacle may be gone by
-        // then, for example after a proof of identity.
+        // Show nothing for invalid input, because saving will fail too and explain why. Any other
+        // error may be gone by then, for example after the user reauthenticates.
         if (refusesInput(response.status))
             return {};
         if (response.status >= 400)
@@ -130,7 +134,8 @@ PreviewResult previewOfRun(const client::ApiResult<api::DryRun> &run, std::size_
     return result;
 }
 
-/// The server makes one dry run at a time for a user, and may still work on that of a closed form.
+/// Starts a dry run, and retries while the server is busy. The server allows each user one dry run
+/// at a time, and may still be working on one for a form that has been closed.
 void tryWhenFree(Session &session, const DryRunCalls &calls, int attempts, QObject *context,
                  const client::ResponseCallback<PreviewResult> &done)
 {
@@ -161,7 +166,8 @@ PreviewResult previewResultOf(const api::Effect &effect)
             result.mistake = path;
     }
     paths.removeDuplicates();
-    // Rows that only get stricter or other rules are details, but for a first sentence.
+    // Move rows to the details if they neither weaken a rule nor change the environment. The first
+    // row always stays.
     QStringList shown = effect.displayLines();
     for (const api::EffectRow &row : effect.rows) {
         if (&row != &effect.rows.front() && !row.isWeaker &&
@@ -170,7 +176,7 @@ PreviewResult previewResultOf(const api::Effect &effect)
     }
     if (shown.size() > 1 && shown.removeOne(effect.keptRules))
         result.details.append(oneLine(effect.keptRules));
-    // Only the first lines are shown, and this one must be among them.
+    // Only the first few lines are shown, so move the production warning to the top.
     if (shown.removeOne(effect.productionWarning))
         shown.prepend(effect.productionWarning);
     QStringList gains;
@@ -234,7 +240,7 @@ ChangePreview::ChangePreview(Session &session, QWidget *parent) : Banner(parent)
     m_pause.setInterval(previewDelay);
     connect(&m_pause, &QTimer::timeout, this, &ChangePreview::ask);
     connect(this, &Banner::actionTriggered, this, [this] {
-        // A copy, because the correction changes the input.
+        // Copy the mistake, because correcting it changes the input.
         if (const auto mistake = m_result.mistake; mistake && !isPending())
             m_correct(*mistake);
     });
@@ -247,8 +253,8 @@ void ChangePreview::follow(const DryRunCalls &calls)
         input << call.path << call.body;
     follow(input,
            [this, calls](QObject *context, const client::ResponseCallback<PreviewResult> &done) {
-               // The server gives the calls of a dry run 5 seconds, and then works out their
-               // effect.
+               // The server allows 5 seconds for a dry run's calls, and then needs more time to
+               // compute their effect.
                constexpr int attempts = std::chrono::seconds(10) / previewDelay;
                tryWhenFree(m_session, calls, attempts, context, done);
            });
@@ -293,7 +299,8 @@ void ChangePreview::hurry()
 void ChangePreview::ask()
 {
     m_pause.stop();
-    // The server would go on with a cancelled dry run, and refuse the next one meanwhile.
+    // Let the running call finish. If we cancelled it, the server would keep working on it and
+    // refuse the next dry run in the meantime.
     if (m_call.isRunning())
         return;
     QObject *context = m_call.start();

@@ -22,31 +22,33 @@ struct PreviewResult
 {
     /// Empty if there is nothing to show.
     QStringList lines = {};
-    /// Further lines, behind “Details”.
+    /// Additional lines, shown under “Details”.
     QStringList details = {};
     Tone tone = Tone::Info;
     /// One of the paths can never match.
     bool isDead = false;
-    /// The lines warn that a grant can cover more than the folder of its role.
+    /// True if `lines` warns that a grant can reach beyond its role's folder.
     bool isBeyondFolder = false;
     /// The server didn't report the effect.
     bool isUnknown = false;
-    /// The server has refused the input itself, so saving it fails alike.
+    /// The server rejected the input itself, so saving would fail too.
     bool isRefused = false;
-    /// The first path for which the server knows a correction.
+    /// The first path for which the server suggests a correction.
     std::optional<api::PathCheck> mistake = {};
-    /// What the lines are about.
+    /// The effect that `lines` describes.
     std::optional<api::Effect> effect = {};
-    /// For the policy that the last call saves, if that changes a rule in force.
+    /// The rule decision for the policy that the last call saves. Set only if saving changes an
+    /// active rule.
     std::optional<api::RuleDecision> decision = {};
 };
 
 [[nodiscard]] PreviewResult previewResultOf(const api::Effect &effect);
-/// True for the status of a dry run that has found a fault in the input.
+/// Returns true if a dry run's HTTP status means that the input is invalid.
 [[nodiscard]] bool refusesInput(int status);
-/// When `form` closes, a message shows the effect of the calls that `caller` starts from now on.
+/// Collects the effects of all calls that `caller` starts from now on, and shows them in a message
+/// box when `form` closes.
 void showEffectAfterwards(QDialog &form, client::CallSlot &caller);
-/// Replaces provider, store, mount and path with those that were probably meant.
+/// Replaces the provider, store, mount and path in `scope` with the suggested correction.
 void correctPlace(api::Scope &scope, const api::PathCheck &mistake);
 
 class ChangePreview final : public Banner
@@ -57,25 +59,27 @@ public:
     using Question =
         std::function<void(QObject *context, const client::ResponseCallback<PreviewResult> &)>;
 
-    /// `session` outlives this.
+    /// `session` must outlive the preview.
     ChangePreview(Session &session, QWidget *parent);
 
-    /// Shows the effect of the calls. Without any, the form is not complete yet.
+    /// Shows the effect that `calls` would have. Pass no calls while the form is incomplete.
     void follow(const DryRunCalls &calls);
     /// Shows the result of `question`, which is asked again only when `input` changes. Nothing is
     /// asked if `input` is empty.
     void follow(const QJsonArray &input, Question question);
-    /// For a form in which paths are entered. It then also refuses a path that can never match.
+    /// Offers a button that calls `correct` to fix a mistaken path. Use it in forms where users
+    /// enter paths. The preview then also refuses a path that can never match.
     void offerCorrection(std::function<void(const api::PathCheck &)> correct);
-    /// For a form that shows the result itself. `presenter` returns the text left for this banner.
+    /// Lets the form display the result itself. `presenter` returns whatever text this banner
+    /// should still show.
     void setPresenter(std::function<Sentence(const PreviewResult &)> presenter);
 
-    /// True while the text is not yet about the current input.
+    /// True while the preview for the current input hasn't arrived yet.
     [[nodiscard]] bool isPending() const { return m_pause.isActive() || m_call.isRunning(); }
 
     [[nodiscard]] bool refuses() const { return m_correct && m_result.isDead; }
 
-    /// True if saving may work, although nobody knows its effect.
+    /// True if the effect is unknown, but saving may still succeed.
     [[nodiscard]] bool lacksEffect() const { return m_result.isUnknown && !m_result.isRefused; }
 
     [[nodiscard]] bool isWeaker() const { return m_result.effect && m_result.effect->isWeaker; }
@@ -92,14 +96,15 @@ public:
 
     [[nodiscard]] bool isBeyondFolder() const { return m_result.isBeyondFolder; }
 
-    /// Asks again for the same input, after somebody else has changed the rules.
+    /// Reloads the preview for the same input. Call it after someone else has changed the rules.
     void renew();
-    /// Ends the pause, or repeats a question that has failed.
+    /// Requests the preview immediately instead of waiting for a pause in typing, or retries a
+    /// request that failed.
     void hurry();
 
 Q_SIGNALS:
     void inputChanged();
-    /// `hasNewText`: the text has something that the user has not seen yet.
+    /// `hasNewText` is true if the result has text that the user hasn't seen yet.
     void resultReady(bool hasNewText);
 
 private:

@@ -9,7 +9,7 @@ namespace sb::console {
 
 namespace {
 
-/// Covers its list, so Qt paints it whenever it paints the list.
+/// An overlay that covers the combo box, so Qt repaints it whenever it repaints the combo box.
 class ChoiceDetail final : public QWidget
 {
 public:
@@ -45,7 +45,7 @@ void showChoiceDetail(QComboBox &list, std::function<QString(const QVariant &)> 
 {
     auto *cover = new QHBoxLayout(&list);
     cover->setSizeConstraint(QLayout::SetNoConstraint);
-    // The padding and the arrow of the style sheet.
+    // These margins match the padding and the arrow in the style sheet.
     cover->setContentsMargins(11, 0, spacing::four, 0);
     cover->addWidget(new ChoiceDetail(list, std::move(detailOf)));
 }

@@ -1,4 +1,4 @@
-// Grey words behind the chosen entry of a list, such as “3 people” behind a role.
+// Shows grey text after a combo box's selected entry, such as “3 people” after a role.
 #pragma once
 
 #include <functional>
@@ -7,7 +7,7 @@
 
 namespace sb::console {
 
-/// `detailOf` gets the data of the chosen entry. Call `list.update()` when its results change.
+/// `detailOf` receives the selected entry's data. Call `list.update()` when its results change.
 void showChoiceDetail(QComboBox &list, std::function<QString(const QVariant &)> detailOf);
 
 } // namespace sb::console

@@ -18,8 +18,8 @@ namespace {
 
 constexpr std::chrono::milliseconds choicePause(350);
 
-/// Makes the popups of its parent as wide as the longest entry, within the screen. Qt gives a popup
-/// the width of the field.
+/// Widens its parent's popups to fit the longest entry, up to the width of the screen. By default,
+/// Qt makes a popup as wide as the field.
 class ChoicePopupFitter final : public QObject
 {
 public:
@@ -38,7 +38,7 @@ protected:
             int longest = 0;
             for (int at = 0; at < field->count(); ++at)
                 longest = std::max(longest, metrics.horizontalAdvance(field->itemText(at)));
-            // With room for the margins and a scroll bar.
+            // Leave room for the margins and a scroll bar.
             popup->setMinimumWidth(std::min(longest + spacing::four, room.width()));
         }
         if (const int beyond = popup->geometry().right() - room.right();
@@ -71,13 +71,14 @@ ChoiceField::ChoiceField(const QString &whenEmpty, QWidget *parent) : QComboBox(
         if (itemData(index).toString().isEmpty())
             setEditText({});
         read();
-        // Shows the beginning of a long text. The completer sets the text after this signal.
+        // Scroll to the start of a long text. This is deferred because the completer sets the text
+        // after this signal.
         QTimer::singleShot(0, this, [this] {
             if (currentText() == itemText(currentIndex()))
                 lineEdit()->setCursorPosition(0);
         });
     });
-    // Completes a part of a name once the user leaves the field.
+    // Completes a partial name once the user leaves the field.
     connect(lineEdit(), &QLineEdit::editingFinished, this, [this] {
         read();
         if (!m_value.isEmpty())
@@ -116,11 +117,11 @@ void ChoiceField::fill()
     const QString typed = currentText();
     const int cursor = lineEdit()->cursorPosition();
     clear();
-    // Removes the choice again.
+    // The first entry clears the selection.
     addItem(lineEdit()->placeholderText(), QString());
     for (const auto &[value, text] : m_choices)
         addItem(text, value);
-    // `setValue` accepts values that are in no list.
+    // `setValue` accepts values that aren't in the list, so add the current one if it's missing.
     if (!m_value.isEmpty() && findData(m_value) < 0)
         addItem(m_value, m_value);
     if (!m_value.isEmpty() && !lineEdit()->hasFocus())
@@ -128,7 +129,7 @@ void ChoiceField::fill()
     setCurrentIndex(m_value.isEmpty() ? -1 : findData(m_value));
     setEditText(typed);
     lineEdit()->setCursorPosition(cursor);
-    // The new entries may fit a text that fitted none before.
+    // Match the typed text again, because it may match one of the new entries.
     if (!typed.isEmpty())
         m_typing.start();
 }
@@ -145,13 +146,13 @@ void ChoiceField::setValue(const QString &value)
     const int at = value.isEmpty() ? -1 : findData(value);
     setCurrentIndex(at);
     setEditText(at < 0 ? QString() : itemText(at));
-    // Shows the beginning of a long text.
+    // Scroll to the start of a long text.
     lineEdit()->setCursorPosition(0);
 }
 
 std::optional<ChoiceField::Choice> ChoiceField::exactly(const QString &text) const
 {
-    // Also finds a value that `setValue` has added.
+    // Search the combo box rather than `m_choices`, to also find a value that `setValue` added.
     for (int at = 0; at < count(); ++at) {
         const Choice choice{itemData(at).toString(), itemText(at)};
         if (choice.second.compare(text, Qt::CaseInsensitive) == 0 ||

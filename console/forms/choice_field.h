@@ -1,5 +1,5 @@
-// Field for one value of a long list. Typed text narrows the list. A text that fits no entry is
-// marked and is no value.
+// A field for picking one value from a long list. Typing filters the list. Text that matches no
+// entry is marked as an error and yields no value.
 #pragma once
 
 #include <optional>
@@ -17,29 +17,29 @@ class ChoiceField : public QComboBox
     Q_OBJECT
 
 public:
-    /// Value and displayed text. Typed text may be a part of either.
+    /// A value and its label. Typed text can match part of either.
     using Choice = std::pair<QString, QString>;
 
-    /// `whenEmpty` says what an empty field means, e.g. `Anyone`.
+    /// `whenEmpty` describes what an empty field means, e.g. `Anyone`.
     explicit ChoiceField(const QString &whenEmpty, QWidget *parent = nullptr);
 
-    /// Replaces the list. The value stays, even if it is not in the list.
+    /// Replaces the list, but keeps the current value even if it isn't in the new list.
     void setChoices(const std::vector<Choice> &choices);
-    /// Adds entries that are not in the list.
+    /// Adds the entries that aren't in the list yet.
     void addChoices(const std::vector<Choice> &choices);
-    /// Accepts values that are not in the list. Emits nothing.
+    /// Sets the value, even if it isn't in the list. Emits no signal.
     void setValue(const QString &value);
 
-    /// Returns the chosen value. Also returns the only one that contains the typed text. Empty
-    /// without a value.
+    /// Returns the selected value, or the value of the only entry that contains the typed text.
+    /// Otherwise, returns an empty string.
     [[nodiscard]] QString value() const { return m_value; }
 
-    /// Returns what is wrong with the typed text: it fits no entry or several. Empty if there is
-    /// nothing wrong.
+    /// Returns an error message if the typed text matches no entry or several, and an empty string
+    /// otherwise.
     [[nodiscard]] QString problem() const { return m_problem; }
 
 Q_SIGNALS:
-    /// Emitted after a pause in typing, and at once after a choice.
+    /// Emitted after a pause in typing, or immediately when an entry is selected.
     void valueChanged();
 
 private:

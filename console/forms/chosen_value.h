@@ -1,4 +1,4 @@
-// Lists whose entries show a label for a value.
+// Helper for combo boxes whose entries show a label instead of their value.
 #pragma once
 
 #include <QComboBox>

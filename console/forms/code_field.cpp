@@ -9,7 +9,7 @@ using namespace Qt::StringLiterals;
 CodeField::CodeField(QWidget *parent) : PasswordField(parent)
 {
     setObjectName(u"code"_s);
-    // The action that shows the text.
+    // Check the action that reveals the text, so that the code is visible.
     for (QAction *action : actions())
         action->setChecked(true);
 }

@@ -31,7 +31,7 @@ ConfirmDialog::ConfirmDialog(const Confirmation &confirmation, Action action, QW
                 });
         name->setFocus();
     } else if (confirmation.isDanger) {
-        // A key that is pressed twice must not confirm.
+        // Focus Cancel, so that accidentally pressing a key twice doesn't confirm.
         buttons().button(QDialogButtonBox::Cancel)->setFocus();
     } else {
         sendButton().setFocus();

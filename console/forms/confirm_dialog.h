@@ -18,18 +18,19 @@ struct Confirmation
     QString what = {};
     /// Text of the button, with its mnemonic.
     QString action = {};
-    /// Name that the user must type. Empty: no typing required.
+    /// The name that the user must type to confirm. If empty, nothing has to be typed.
     QString name = {};
     /// Draws the button as destructive.
     bool isDanger = true;
-    /// With `isDanger`: Warning asks in amber, for something that is only doubtful.
+    /// The tone used if `isDanger` is set. Choose Warning (amber) for an action that is merely
+    /// questionable.
     Tone tone = Tone::Bad;
     /// Both are set by `withEffect`.
     Session *session = nullptr;
     DryRunCalls calls = {};
 };
 
-/// Returns a question that also shows what the calls would do to the known secrets.
+/// Returns `question` extended with a preview of how `calls` would affect the known secrets.
 [[nodiscard]] Confirmation withEffect(Confirmation question, Session &session, DryRunCalls calls);
 
 class ConfirmDialog final : public FormDialog

@@ -1,5 +1,5 @@
-// Field for a day, which may be years ahead. It stands for the start of that day by the user's
-// clock.
+// A field for a date, which may be years ahead. Its value is the start of that day in the user's
+// time zone.
 #pragma once
 
 #include "shared/core/timestamp.h"
@@ -16,13 +16,14 @@ public:
     explicit DateField(QWidget *parent);
 
     void setDate(const std::optional<core::Timestamp> &time);
-    /// Returns none if the field is empty or has a problem.
+    /// Returns std::nullopt if the field is empty or invalid.
     [[nodiscard]] std::optional<core::Timestamp> date() const;
-    /// Returns what is wrong with the text. An empty field has no problem.
+    /// Returns an error message if the text isn't a valid date. An empty field is valid.
     [[nodiscard]] QString problem() const;
 
 private:
-    /// Keeps its time of day as long as the field shows its day.
+    /// The timestamp passed to `setDate`. `date` returns it, including its time of day, as long as
+    /// the field shows the same day.
     std::optional<core::Timestamp> m_given;
 };
 

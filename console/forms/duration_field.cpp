@@ -50,7 +50,7 @@ void DurationField::offerUnits(bool withSeconds)
 {
     const QSignalBlocker quiet(m_unit);
     m_unit->clear();
-    // Few people want seconds. They are offered for values that need them.
+    // Few people want seconds, so they are only offered if the value needs them.
     if (withSeconds)
         m_unit->addItem({}, qint64{1});
     for (const std::chrono::seconds each : {minute, hour, day}) {

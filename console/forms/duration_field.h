@@ -26,7 +26,7 @@ Q_SIGNALS:
     void valueChanged(std::chrono::seconds value);
 
 protected:
-    /// Passes the tool tip and the mark of an error on to the number.
+    /// Forwards the tooltip and the error highlight to the spin box.
     bool event(QEvent *event) override;
 
 private:

@@ -59,7 +59,7 @@ void EditDialogBase::load()
         m_base = std::move(*response);
         setReady(true);
         m_bound->fill(m_base.object);
-        // Until the form was enabled, no field could have the focus.
+        // The fields were disabled while loading, so none of them could take the focus until now.
         if (!focusWidget() || focusWidget() == this)
             focusFirstField();
     }));

@@ -13,7 +13,7 @@
 
 namespace sb::console {
 
-/// A fact that has changed. Each text is one safe line.
+/// A fact that has changed. Each string is a single line that is safe to display.
 struct Difference
 {
     QString name = {};
@@ -27,7 +27,7 @@ struct Difference
 /// A reason why an object would not have the effect that its form promises.
 template <typename T> struct Doubt
 {
-    /// Empty: there is none.
+    /// Empty if there is no doubt.
     QString text = {};
     /// Text of a button that applies `remedy` to the form.
     QString action = {};
@@ -43,7 +43,8 @@ class EditDialogBase : public FormDialog
     Q_OBJECT
 
 public:
-    /// Returns the displayed changes of another user. Empty without a conflict.
+    /// Returns the banner text that lists another user's changes, or an empty string if there is no
+    /// conflict.
     [[nodiscard]] QString conflict() const;
 
 protected:
@@ -76,7 +77,8 @@ private:
     void saveUnlessDoubted();
     void applyRemedy();
     void save();
-    /// Fetches the other user's version and shows its changes. The form stays as it is.
+    /// Fetches the other user's version and shows their changes, without touching the form's
+    /// fields.
     void refetch();
     void showConflict(const std::vector<Difference> &differences);
     void takeTheirVersion();
@@ -90,7 +92,7 @@ private:
     DoubtCall<std::any> m_doubt;
     IsEqual m_isEqual = nullptr;
     Banner *m_doubtBanner = nullptr;
-    /// What the user has been warned about.
+    /// The form's content when the user was last warned.
     std::any m_doubted;
     std::function<void(std::any &)> m_remedy;
 };

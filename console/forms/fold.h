@@ -1,4 +1,5 @@
-// Fields that few people need, behind a line that names them and sums up their values.
+// A collapsible group of rarely used fields, with a header line that names them and summarizes
+// their values.
 #pragma once
 
 #include "console/widgets/line_label.h"
@@ -17,7 +18,7 @@ class Fold final : public QFrame
     Q_OBJECT
 
 public:
-    /// `name` is the object name of the button, and `tip` says what it shows.
+    /// `name` is the button's object name, and `tip` describes what the button reveals.
     Fold(const QString &name, const QString &title, const QString &tip, QWidget *parent);
 
     [[nodiscard]] QToolButton &button() { return *m_button; }

@@ -30,7 +30,7 @@ FormArea::FormArea(QWidget *parent)
 
 FormArea::~FormArea()
 {
-    // The focus changes again while the base classes remove the form.
+    // Disconnect now, because the focus changes again while the base classes destroy the form.
     disconnect(qApp, nullptr, this, nullptr);
 }
 
@@ -74,7 +74,8 @@ void FormArea::resizeEvent(QResizeEvent *event)
     shareFreeRoom();
     QScrollArea::resizeEvent(event);
     offerScrollBar();
-    // A form that grows while it is placed keeps its old layout, although Qt has resized it.
+    // If the form grows while it's being laid out, Qt resizes the widget but keeps the old layout
+    // geometry, so we update it here.
     if (m_whole->geometry() != widget()->rect())
         m_whole->setGeometry(widget()->rect());
 }
@@ -93,11 +94,11 @@ void FormArea::shareFreeRoom()
 
 void FormArea::offerScrollBar()
 {
-    // Qt measures the form beside a scroll bar that is already there. A text that wraps only
-    // because of that bar would keep it.
+    // Measure against the viewport without a scroll bar. Qt would measure next to an existing bar,
+    // so text that wraps only because of the bar would keep it visible.
     const QSize room = maximumViewportSize();
-    // A few pixels may be missing, because the lower margin of the form is empty. At a scale such
-    // as 150 %, window managers on X11 make some windows one pixel lower than wanted.
+    // Tolerate a few missing pixels, since the form's bottom margin is empty. At scales such as
+    // 150%, X11 window managers make some windows one pixel shorter than requested.
     const bool isWhole = heightNeeded(room.width()) <= room.height() + spacing::half;
     setVerticalScrollBarPolicy(isWhole ? Qt::ScrollBarAlwaysOff : Qt::ScrollBarAsNeeded);
 }

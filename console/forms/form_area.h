@@ -1,5 +1,5 @@
-// Scroll area for a form that may be higher than the screen. It is as high as the form if possible,
-// and keeps the focused field visible.
+// A scroll area for a form that may be taller than the screen. It matches the form's height where
+// possible, and keeps the focused field visible.
 #pragma once
 
 #include <QBoxLayout>
@@ -32,7 +32,8 @@ private:
     void follow(QWidget *focused);
     /// Shows the scroll bar only if the form does not fit without it.
     void offerScrollBar();
-    /// Free room stays below the form, unless a part of `column` has a stretch factor.
+    /// Gives spare height to `column` if one of its items has a stretch factor. Otherwise, the
+    /// space stays below the form.
     void shareFreeRoom();
 
     QVBoxLayout *m_whole;

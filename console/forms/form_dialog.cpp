@@ -43,8 +43,8 @@ void enableWidgets(QLayoutItem &item, bool areEnabled)
 
 constexpr QLatin1StringView hiddenRowsName("hiddenRows");
 
-/// Qt 6.4.2 writes outside its arrays when it measures a form with a hidden row and wrapping text.
-/// So hidden rows wait in a second layout, which is never measured.
+/// Returns a second layout that keeps the form's hidden rows and is never measured. Qt 6.4.2 writes
+/// out of bounds when it measures a form that has a hidden row and wrapping text.
 QFormLayout &hiddenRowsOf(QFormLayout &form)
 {
     auto *hidden = form.findChild<QFormLayout *>(hiddenRowsName, Qt::FindDirectChildrenOnly);
@@ -56,7 +56,7 @@ QFormLayout &hiddenRowsOf(QFormLayout &form)
     return *hidden;
 }
 
-/// The row keeps its number, and leaves an empty one behind.
+/// Moves a row to the same position in another layout, leaving an empty row behind.
 void moveFormRow(QFormLayout &from, QFormLayout &to, int row)
 {
     for (const auto role :
@@ -73,7 +73,8 @@ void moveFormRow(QFormLayout &from, QFormLayout &to, int row)
     to.invalidate();
 }
 
-/// `rows` is a form, or its hidden rows.
+/// Shows or hides a row. `rows` is the layout that currently has it: either a form, or the form's
+/// `hiddenRowsOf`.
 void showRowOf(QFormLayout &rows, int row, bool isVisible)
 {
     const bool wasVisible = rows.objectName() != hiddenRowsName;
@@ -109,7 +110,7 @@ FormDialog::FormDialog(const QString &title, const QString &sendText, Enter ente
 
 FormDialog::~FormDialog()
 {
-    // A field can change once more while the base classes delete it.
+    // Disconnect now, because a field can emit a change while the base classes delete it.
     for (const QWidget *part : findChildren<QWidget *>())
         disconnect(part, nullptr, this, nullptr);
 }
@@ -141,7 +142,7 @@ void FormDialog::addField(const QString &pointer, const QString &label, QWidget 
 
 void FormDialog::followInput(QWidget *part, const QWidget *field)
 {
-    // The error was about the input that the user is changing now.
+    // The error no longer applies once the user edits the input.
     const auto forget = [this, field] { forgetFault(*field); };
     if (auto *line = qobject_cast<QLineEdit *>(part))
         connect(line, &QLineEdit::textEdited, this, forget);
@@ -175,11 +176,11 @@ void FormDialog::placeField(const QString &label, QWidget *field, const QString 
     if (name) {
         name->setBuddy(field);
         name->setFont(fontOf(TextRole::Strong));
-        // A label is nearer to its own field than to the one above.
+        // Keep the label closer to its own field than to the one above.
         name->setContentsMargins(0, spacing::one, 0, 0);
     }
-    // The access key has no effect on a field that cannot have the focus. A field of several parts
-    // passes it on to the first one, which keeps its own policy.
+    // Mnemonics only work for fields that accept the focus, so make a composite field focusable.
+    // The proxy is unset meanwhile, so that the field's first part keeps its own focus policy.
     if (QWidget *part = field->focusProxy(); part && field->focusPolicy() == Qt::NoFocus) {
         field->setFocusProxy(nullptr);
         field->setFocusPolicy(Qt::TabFocus);
@@ -191,10 +192,12 @@ void FormDialog::placeField(const QString &label, QWidget *field, const QString 
         field->setAccessibleDescription(QString(box->text()).remove(u'&'));
     else if (!hint.isEmpty())
         field->setAccessibleDescription(hint);
-    // Qt tells screen readers the tool tip of every widget but a list.
+    // Qt exposes tooltips to screen readers for all widgets except item views, so we copy the
+    // tooltip for those.
     if (field->inherits("QAbstractItemView") && field->accessibleDescription().isEmpty())
         field->setAccessibleDescription(field->toolTip());
-    // A field of several parts, such as a duration, speaks through its first one.
+    // In a composite field, such as a duration, screen readers announce the first part, so it needs
+    // the field's name and description.
     if (QWidget *part = field->focusProxy(); part && part->accessibleName().isEmpty()) {
         part->setAccessibleName(field->accessibleName());
         part->setAccessibleDescription(field->accessibleDescription());
@@ -234,7 +237,7 @@ void FormDialog::setFieldVisible(QWidget &field, bool isVisible)
     if (!rows)
         return;
     showRowOf(*rows, row, isVisible);
-    // The layout also shows the label of an error that does not exist.
+    // Showing a row also shows its error label, so hide the empty ones again.
     for (const Field &each : m_fields) {
         if (each.fault->text().isEmpty())
             each.fault->hide();
@@ -260,7 +263,8 @@ void FormDialog::addBesideLabel(QWidget &field, const QList<QWidget *> &widgets)
 {
     const auto [rows, row] = rowOfField(field);
     auto *both = static_cast<QVBoxLayout *>(rows->itemAt(row, QFormLayout::FieldRole)->layout());
-    // The layout of a form gives a label only the width of its text.
+    // QFormLayout only gives a label the width of its text, so move the label into the field's
+    // layout.
     QWidget *label = rows->itemAt(row, QFormLayout::LabelRole)->widget();
     rows->removeWidget(label);
     both->removeWidget(&field);
@@ -292,7 +296,7 @@ void FormDialog::continueIn(Fold &fold)
         if (!isOpen)
             return;
         makeRoom();
-        // On a low screen, the new rows are below the edge.
+        // On a short screen, the new rows may be out of view, so scroll to them.
         QTimer::singleShot(0, this, [this, &fold] {
             if (!fold.button().hasFocus())
                 return;
@@ -314,7 +318,7 @@ void FormDialog::setFieldsEnabled(bool areEnabled)
     for (const QFormLayout *rows : m_forms) {
         for (int row = 0; row < rows->rowCount(); ++row) {
             QLayoutItem *item = rows->itemAt(row, QFormLayout::FieldRole);
-            // Errors and hints stand below the field, and stay readable.
+            // Only the field itself is affected. The errors and hints below it stay readable.
             if (item)
                 enableWidgets(item->layout() ? *item->layout()->itemAt(0) : *item, areEnabled);
         }
@@ -326,7 +330,7 @@ void FormDialog::addEffect(Tone tone, const QString &text)
     auto *note = new Banner(this);
     note->setObjectName(u"consequence"_s);
     note->showMessage(tone, text);
-    // It scrolls with the form, because it may list many names.
+    // Put the note in the scroll area, because it may list many names.
     column().addSpacing(spacing::half);
     column().addWidget(note);
     m_send->setAccessibleDescription(text);
@@ -338,7 +342,7 @@ ChangePreview &FormDialog::addPreview(Session &session)
     addBelowForm(*m_preview);
     connect(m_preview, &ChangePreview::inputChanged, this, [this] {
         m_isSendWaiting = false;
-        // The offer to go on was about the earlier input.
+        // The “Continue anyway” offer applied to the previous input.
         if (m_preview->lacksEffect())
             problemNote().hide();
     });
@@ -378,7 +382,8 @@ void FormDialog::sendUnlessDead()
 {
     if (m_preview && m_preview->refuses())
         return showProblem(tr("This path can never match a secret. Fix it before saving."));
-    // A button of its own, which neither a double click nor a second Enter presses.
+    // “Continue anyway” is a separate button, so that a double click or a second Enter can't
+    // trigger it.
     if (m_preview && m_preview->lacksEffect())
         return problemNote().showMessage(
             Tone::Warning,
@@ -412,7 +417,7 @@ bool FormDialog::markField(const QString &pointer, const QString &what)
     QString text = what;
     if (!text.isEmpty())
         text.front() = text.front().toUpper();
-    // The pointer is below the field's, so the text names the part that is wrong.
+    // The error is about something inside the field, so name that part in the message.
     if (pointer != field.pointer)
         text = u"%1: %2"_s.arg(pointer.mid(field.pointer.size() + 1), what);
     Fold::uncover(*field.widget);
@@ -441,7 +446,7 @@ void FormDialog::focusFirstMarked()
     if (marked == m_fields.end())
         return;
     marked->widget->setFocus();
-    // After the layout has made room for the error.
+    // Scroll only after the layout has made room for the error.
     QTimer::singleShot(0, this, [this, fault = marked->fault] {
         area().ensureWidgetVisible(fault, 0, spacing::one);
     });
@@ -496,7 +501,7 @@ void FormDialog::setVisible(bool isVisible)
     FormFrame::setVisible(isVisible);
     if (!isVisible)
         return;
-    // QDialog may have passed the focus on to the send button.
+    // QDialog may have moved the focus to the send button, so correct that.
     const QWidget *now = focusWidget();
     if (wanted == this)
         setFocus();
@@ -507,7 +512,7 @@ void FormDialog::setVisible(bool isVisible)
 void FormDialog::showEvent(QShowEvent *event)
 {
     QDialog::showEvent(event);
-    // QDialogButtonBox selects a default button when it is shown, so this comes after it.
+    // QDialogButtonBox picks a default button when it's shown, so we set ours afterwards.
     m_send->setDefault(m_enter == Enter::Sends);
 }
 
@@ -524,8 +529,8 @@ void FormDialog::followCall(bool isRunning)
 {
     if (isRunning) {
         m_focusBefore = focusWidget();
-        // A disabled button passes the focus on to Cancel, where the next Space would discard the
-        // input.
+        // Disabling the button would move the focus to Cancel, where the next Space would discard
+        // the input. Focus the dialog instead.
         if (m_focusBefore == m_send)
             setFocus();
         m_send->setEnabled(false);
@@ -565,7 +570,7 @@ void FormDialog::keyPressEvent(QKeyEvent *event)
 {
     if (isEnter(*event) && event->modifiers().testFlag(Qt::ControlModifier)) {
         event->accept();
-        // A key that is held down repeats itself.
+        // Ignore auto-repeat from a key that is held down.
         if (!event->isAutoRepeat() && m_send->isVisible())
             m_send->click();
         return;
@@ -573,8 +578,8 @@ void FormDialog::keyPressEvent(QKeyEvent *event)
     const bool isForButton = qobject_cast<QPushButton *>(focusWidget());
     if (isEnter(*event) && !isForButton) {
         event->accept();
-        // In a form that is a part of a window, the button is no longer the default one after it
-        // has lost the focus. So this does not ask QDialog for the default button.
+        // Click the button ourselves instead of relying on QDialog's default button. In a form that
+        // is embedded in a window, the button stops being the default once it has lost the focus.
         if (m_send->autoDefault() && m_send->isVisible() && !event->isAutoRepeat())
             m_send->click();
         return;

@@ -34,7 +34,8 @@ public:
 
     [[nodiscard]] QString problem() const;
 
-    /// Replaces an error that says that the server is away.
+    /// If the current error says that the server is unavailable, replaces it with a note that the
+    /// server is back.
     void noticeServerIsBack();
 
     void setVisible(bool isVisible) override;
@@ -44,18 +45,18 @@ Q_SIGNALS:
     void made(const QUuid &id);
 
 protected:
-    /// The layout that gets the next row.
+    /// The layout that the next row is added to.
     [[nodiscard]] QFormLayout &form() { return *m_form; }
 
     [[nodiscard]] QPushButton &sendButton() { return *m_send; }
 
     [[nodiscard]] client::CallSlot &call() { return m_call; }
 
-    /// Same key for all attempts at one action, so that a retry has no second effect.
+    /// All attempts at one action share this key, so that a retry doesn't take effect twice.
     [[nodiscard]] client::IdempotencyKey &key() { return m_idempotencyKey; }
 
-    /// Returns the callback of the call that `call().start()` began. Closes the dialog after a
-    /// success.
+    /// Returns a callback for the call begun with `call().start()`. It closes the dialog on
+    /// success, and shows the error otherwise.
     template <typename T> client::ResponseCallback<T> closing()
     {
         return m_call.ending<T>([this](const client::ApiResult<T> &response) {
@@ -77,37 +78,39 @@ protected:
     /// JSON pointer) or below it are shown at the field.
     void addField(const QString &pointer, const QString &label, QWidget *field,
                   const QString &hint = {});
-    /// Hides all rows and the widgets of `addBelowForm`.
+    /// Hides all rows, and the widgets added with `addBelowForm`.
     void hideForm();
-    /// Shows or hides the row of that field.
+    /// Shows or hides the row that contains `field`.
     void setFieldVisible(QWidget &field, bool isVisible);
-    /// Puts a button to the right of a field of `addField`.
+    /// Puts a button to the right of a field that was added with `addField`.
     void addBeside(QWidget &field, QPushButton &button);
-    /// Puts links or a hint at the right end of the label's line, for a field of `addField`.
+    /// Puts links or a hint at the right end of the label's line. `field` must have been added with
+    /// `addField`.
     void addBesideLabel(QWidget &field, const QList<QWidget *> &widgets);
-    /// The rows that follow are hidden, until the user opens the fold or one of them has an error.
-    /// `tip` says what they are.
+    /// Starts a fold, which hides the following rows until the user opens it or one of them has an
+    /// error. `tip` describes those rows.
     Fold &fold(const QString &tip, const QString &title = tr("Advanced"));
-    /// The rows that follow go into a fold or a layout that the caller has placed.
+    /// Adds all following rows to a fold or layout that the caller has already placed.
     void continueIn(Fold &fold);
     void continueIn(QFormLayout &form);
     void setFieldsEnabled(bool areEnabled);
-    /// Says what the button causes, in a note after all that the form has so far.
+    /// Adds a note after the form's current content, describing what the send button will do.
     void addEffect(Tone tone, const QString &text);
-    /// Adds the effect of the form below it. The form is not sent before the user has seen that.
+    /// Adds a preview of the form's effect below it. The form isn't sent until the user has seen
+    /// the preview.
     ChangePreview &addPreview(Session &session);
     void showProblem(const QString &text);
     /// Shows each error at its field. Errors without a field go to the banner.
     void showRefusal(const client::ApiError &error);
-    /// Shows an error of the local validation at the field of `pointer`. Several fields may have
-    /// one.
+    /// Shows a local validation error at the field for `pointer`. Several fields can show errors at
+    /// once.
     void showFault(const QString &pointer, const QString &what);
     void clearProblem();
-    /// Removes the error at a field whose input has changed. Input by the user does this by itself,
-    /// except in parts that the field has added later.
+    /// Clears a field's error after its input has changed. User input does this automatically,
+    /// except in child widgets that the field created later.
     void forgetFault(const QWidget &field);
-    /// Returns true and says so while a call is running. For changes that nobody would see after
-    /// the dialog has closed.
+    /// If a call is running, asks the user to wait and returns true. Use it to keep the dialog open
+    /// when the outcome of a change would otherwise go unseen.
     [[nodiscard]] bool asksToWait();
 
     /// Called when the user presses the button and no call is running.
@@ -127,11 +130,12 @@ private:
         QString pointer = {};
         QWidget *widget = nullptr;
         QLabel *fault = nullptr;
-        /// Accessible description of the field without an error.
+        /// The field's accessible description from before the error, which is restored afterwards.
         QString description = {};
     };
 
-    /// `part` is the field itself or a widget in it.
+    /// Clears the error of `field` when the user edits `part`, which is the field itself or one of
+    /// its children.
     void followInput(QWidget *part, const QWidget *field);
     void placeField(const QString &label, QWidget *field, const QString &hint, QLabel *fault);
     void sendIfSeen();
@@ -141,7 +145,8 @@ private:
     bool markField(const QString &pointer, const QString &what);
     static void unmark(const Field &field);
     void focusFirstMarked();
-    /// Returns the layout and the number of the row, or nullptr if the form does not have it.
+    /// Returns the layout and row number of `field`. The layout is nullptr if the field isn't in
+    /// the form.
     [[nodiscard]] std::pair<QFormLayout *, int> rowOfField(const QWidget &field) const;
 
     std::vector<Field> m_fields;
@@ -152,10 +157,10 @@ private:
     std::vector<QFormLayout *> m_forms{m_form};
     QPushButton *m_send;
     ChangePreview *m_preview = nullptr;
-    /// The user has pressed the button before the preview was there.
+    /// The user pressed the send button before the preview arrived.
     bool m_isSendWaiting = false;
     bool m_isServerAway = false;
-    /// Focus when the running call began.
+    /// The widget that had the focus when the running call began.
     QPointer<QWidget> m_focusBefore;
 };
 

@@ -1,6 +1,6 @@
-// Fields of a form that are bound to the members of an object. A new field is one statement: the
-// form then fills, reads, checks and compares it. These templates only check the types. BoundFields
-// does the work.
+// Form fields that are bound to the members of an object. Adding a field takes one statement, and
+// the form then fills, reads, validates and compares it. These templates only add type safety.
+// BoundFields does the work.
 #pragma once
 
 #include "console/forms/bound_fields.h"
@@ -12,7 +12,7 @@
 
 namespace sb::console {
 
-/// Returns the function for an object in a std::any. An empty function stays empty.
+/// Wraps `typed` so that it accepts the object as a std::any. An empty function stays empty.
 template <typename Result, typename T, typename... Rest>
 auto forAny(const std::function<Result(T &, Rest...)> &typed)
 {
@@ -32,7 +32,8 @@ template <typename T, typename Value> struct Part : AnyPart<Value>
                          [=](std::any &object, const Value &value) { in(object).*member = value; }}
     {}
 
-    /// An empty value stands for none.
+    /// For an optional member. A default-constructed value, such as an empty string, maps to
+    /// std::nullopt.
     Part(std::optional<Value> T::*member)
         : AnyPart<Value>{
               [=](const std::any &object) { return (in(object).*member).value_or(Value()); },
@@ -62,7 +63,7 @@ private:
     static const T &in(const std::any &object) { return std::any_cast<const T &>(object); }
 };
 
-/// `Dialog` is a kind of FormDialog. The key of a field is its JSON pointer without the first
+/// `Dialog` is FormDialog or a subclass. A field's key is its JSON pointer without the leading
 /// slash.
 template <typename T, typename Dialog> class FormFields : public Dialog
 {
@@ -74,7 +75,7 @@ public:
     using Dialog::reserveRoom;
     using Dialog::setSubheading;
 
-    /// Adds a widget of any kind. `changed` is its signal.
+    /// Adds a widget of any type. `changed` is the signal that it emits when its value changes.
     template <typename Widget, typename Changed>
     Widget *add(const QString &key, const QString &label, Widget *widget, Changed changed,
                 const FieldText &text, const Binding<T> &binding)
@@ -86,7 +87,8 @@ public:
                              .problem = binding.problem});
     }
 
-    /// Adds a part that has no field of its own, but counts in lists of changes.
+    /// Adds a part of the object that has no field of its own, but still appears in lists of
+    /// changes.
     void addUnshown(const QString &name, const Binding<T> &binding)
     {
         m_fields.addUnshown(name, {.fill = forAny(binding.fill),
@@ -94,7 +96,7 @@ public:
                                    .describe = forAny(binding.describe)});
     }
 
-    /// Shows and checks the field that was added last only while it is needed.
+    /// Shows and validates the most recently added field only while `isNeeded` returns true.
     void onlyIf(const std::function<bool(const T &)> &isNeeded)
     {
         m_fields.onlyIf(forAny(isNeeded));
@@ -106,7 +108,7 @@ public:
         return m_fields.line(key, label, part, text);
     }
 
-    /// Words that spaces or commas separate.
+    /// Adds a field for a list of words, separated by spaces or commas.
     QLineEdit *words(const QString &key, const QString &label, const Part<T, QStringList> &part,
                      const FieldText &text = {})
     {
@@ -131,22 +133,23 @@ public:
         return m_fields.check(key, label, what, part, text);
     }
 
-    /// Any number of a few words. `offered` has the text and the word of each.
+    /// Adds check boxes for choosing any number of values from a short list. `offered` has each
+    /// one's label and value.
     TickList *ticks(const QString &key, const QString &label, const Part<T, QStringList> &part,
                     const std::vector<TickList::Choice> &offered, const FieldText &text = {})
     {
         return m_fields.ticks(key, label, part, offered, text);
     }
 
-    /// `offered` returns all choices, with the current one.
+    /// Adds a combo box. `offered` must return all choices, including the current one.
     QComboBox *choice(const QString &key, const QString &label, const Part<T, QVariant> &part,
                       const BoundFields::Offer &offered, const FieldText &text = {})
     {
         return m_fields.choice(key, label, part, offered, text);
     }
 
-    /// Another object. `none` is the choice without one, if there may be none. `textOf` returns the
-    /// text of a choice, which is the name otherwise.
+    /// Adds a combo box that refers to another object. If the reference is optional, `none` is the
+    /// label of the empty choice. `textOf` returns an entry's label, which defaults to its name.
     QComboBox *reference(const QString &key, const QString &label, const Part<T, QUuid> &part,
                          NameDirectory &names, NameDirectory::Kind kind, const FieldText &text,
                          const QString &none = {}, const BoundFields::EntryText &textOf = {})
@@ -154,7 +157,7 @@ public:
         return m_fields.reference(key, label, part, names, kind, text, none, textOf);
     }
 
-    /// The scope of a grant, or the selector of a policy.
+    /// Adds an editor for a grant's scope or a policy's selector.
     ScopeEditor *bounds(const QString &key, const QString &label, const Part<T, api::Scope> &part,
                         const QStringList &keys, NameDirectory &names, const FieldText &text = {})
     {
@@ -197,7 +200,8 @@ public:
     }
 
 protected:
-    /// Passes the arguments on to the dialog. It is no copy constructor.
+    /// Forwards the arguments to the dialog. The constraint keeps this from acting as a copy
+    /// constructor.
     template <typename First, typename... Rest,
               typename = std::enable_if_t<!std::is_base_of_v<Dialog, std::remove_cvref_t<First>>>>
     explicit FormFields(First &&first, Rest &&...rest)
@@ -211,7 +215,7 @@ protected:
     /// Returns the object with the content of the form, valid or not.
     [[nodiscard]] T typed() const { return std::any_cast<T>(m_fields.typed()); }
 
-    /// Returns false and says what is wrong if a field has no valid input.
+    /// Validates the fields. If one is invalid, shows the error and returns false.
     [[nodiscard]] bool isValid() { return m_fields.isValid(); }
 
 private:

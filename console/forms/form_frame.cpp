@@ -64,7 +64,7 @@ void FormFrame::setHeading(const QString &text, const Chip &chip)
     setWindowTitle(text);
     m_heading->setText(text);
     m_chip->setChip(chip);
-    // The chip follows the last word.
+    // Limit the heading's width, so that the chip appears right after its last word.
     m_heading->setMaximumWidth(
         chip.text.isEmpty() ? QWIDGETSIZE_MAX
                             : m_heading->fontMetrics().horizontalAdvance(text) + spacing::half);
@@ -97,7 +97,7 @@ void FormFrame::reserveRoom(int pixels)
 
 QVBoxLayout &FormFrame::addSide()
 {
-    // A narrow screen leaves most of its room to the form.
+    // On a narrow screen, most of the width goes to the form.
     m_sideWidth = sizeOnScreen(*this, {scaled(960), 0}).width() * 5 / 12;
     auto *side = new FormArea(this);
     side->setObjectName(u"side"_s);
@@ -161,8 +161,9 @@ void FormFrame::resizeToContent()
 {
     if (!isWindow())
         return updateGeometry();
-    // Under X11, a resize also sends the position. That is 0, 0 while the window manager places the
-    // window, which would then stay there, with its title bar off the screen.
+    // Wait until the window is exposed. On X11, a resize also sends the position, which is 0, 0
+    // while the window manager is placing the window. The window would then stay there, with its
+    // title bar off the screen.
     m_isResizeWaiting = isVisible() && !windowHandle()->isExposed();
     if (m_isResizeWaiting)
         return;
@@ -201,10 +202,12 @@ void FormFrame::setVisible(bool isVisible)
 {
     if (isVisible && !this->isVisible()) {
         setMinimumWidth(usualWidth(m_sideWidth));
-        // The window manager places a window by its first size, so the size is final before that.
-        // A dialog that returns after a lock keeps its size.
+        // The window manager places a window based on its initial size, so set the final size
+        // first.
+        // A dialog that reappears after the console is unlocked keeps its size.
         if (isWindow() && !windowHandle()) {
-            // Otherwise the layout would enlarge the window for a note.
+            // Set an explicit minimum, or the layout would enlarge the window whenever a note
+            // appears.
             setMinimumHeight(spacing::four * 3);
             resize(minimumWidth(), height());
             resizeToContent();

@@ -1,5 +1,5 @@
-// The room of a form: a heading, the fields, notes below them, and a footer. Nothing moves while
-// the user fills the form in. The notes have reserved room, and scroll if they need more.
+// The frame of a form: a heading, the fields, notes below them, and a footer. Nothing moves while
+// the user fills in the form, because the notes have reserved space and scroll if they need more.
 #pragma once
 
 #include "console/forms/form_area.h"
@@ -17,13 +17,13 @@ class FormFrame : public PlainDialog
     Q_OBJECT
 
 public:
-    /// With the window flag Qt::Widget, the form is a part of another window.
+    /// Set the window flag Qt::Widget to embed the form in another window.
     FormFrame(const QString &title, QWidget *parent);
 
     void setVisible(bool isVisible) override;
-    /// In another window, the form is as high as its content.
+    /// When embedded in another window, the form is as tall as its content.
     [[nodiscard]] QSize sizeHint() const override;
-    /// False in another window, whose layout then uses `sizeHint`.
+    /// Returns false when embedded in another window, so that the window's layout uses `sizeHint`.
     [[nodiscard]] bool hasHeightForWidth() const override;
 
 protected:
@@ -31,31 +31,32 @@ protected:
 
     [[nodiscard]] QVBoxLayout &column() { return m_area->column(); }
 
-    /// Has “Cancel”, which rejects the dialog.
+    /// The button box. It starts with a “Cancel” button, which rejects the dialog.
     [[nodiscard]] QDialogButtonBox &buttons() { return *m_buttons; }
 
-    /// Stands above the footer, and never scrolls.
+    /// The error banner, which sits above the footer and never scrolls.
     [[nodiscard]] Banner &problemNote() const { return *m_problem; }
 
     [[nodiscard]] BusyBar &busyBar() { return *m_busy; }
 
     void setHeading(const QString &text, const Chip &chip = {});
-    /// A grey line below the heading.
+    /// Sets the grey line below the heading.
     void setSubheading(const QString &text);
     /// Adds a note above the buttons, where it stays visible while the form scrolls.
     void addBelowForm(QWidget &widget);
-    /// Hides these notes, and frees their room.
+    /// Hides the notes added with `addBelowForm`, and releases their space.
     void hideNotes();
-    /// Replaces the room that is kept free for notes, errors and fields that appear later.
+    /// Overrides how much space is reserved for notes, errors and fields that appear later.
     void reserveRoom(int pixels);
     /// Adds a column to the right of the form, which widens the dialog.
     [[nodiscard]] QVBoxLayout &addSide();
     /// Adds a link or a text to the left of the buttons.
     void addToFooter(QWidget &widget);
 
-    /// Gives the dialog a new size, for a step with other content.
+    /// Resizes the dialog to its content. Call it when a new step replaces the content.
     void fit();
-    /// Makes the dialog higher if its content does not fit. For what the user has asked to see.
+    /// Makes the dialog taller if its content doesn't fit. Use it for content that the user has
+    /// asked to see.
     void makeRoom();
 
     bool event(QEvent *event) override;
@@ -81,9 +82,10 @@ private:
     QDialogButtonBox *m_buttons;
     int m_sideWidth = 0;
     std::optional<int> m_reservedRoom;
-    /// The notes get this height even if the form then scrolls.
+    /// The notes may always use this much height, even if the form then has to scroll.
     int m_noteRoom = 0;
-    /// Until the first key or click, the dialog still grows for what arrives from the server.
+    /// Set by the first key press or click. Until then, the dialog still grows to fit data that
+    /// arrives from the server.
     bool m_isInUse = false;
     bool m_isResizeWaiting = false;
 };

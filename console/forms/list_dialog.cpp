@@ -25,7 +25,7 @@ public:
         auto *text = new TextBlock(title, this);
         text->setSentence(paragraphs.join(u"\n\n"));
         column().addWidget(text);
-        // So that the keys scroll.
+        // Make the area focusable, so that it can be scrolled with the keyboard.
         area().setFocusPolicy(Qt::TabFocus);
         buttons().button(QDialogButtonBox::Cancel)->setText(tr("Close"));
     }

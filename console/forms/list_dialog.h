@@ -1,4 +1,4 @@
-// A window with a list and the buttons of its actions.
+// A window with a list and its action buttons.
 #pragma once
 
 #include "console/forms/plain_dialog.h"
@@ -13,8 +13,8 @@ struct ListDialogText
     QString close = {};
 };
 
-/// Fills the empty `dialog`. The Delete key in the list presses `danger`, if there is one. Returns
-/// the column with the heading, the list, and a line that tells how an export has ended.
+/// Fills the empty `dialog`. Pressing Delete in the list clicks `danger`, if there is one. Returns
+/// the layout that contains the heading, the list, and a line for the result of an export.
 QVBoxLayout &fillListDialog(PlainDialog &dialog, TablePanel &panel,
                             const std::vector<QPushButton *> &buttons, QPushButton *danger,
                             const ListDialogText &text, const QSize &size);

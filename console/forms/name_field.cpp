@@ -74,7 +74,8 @@ void NameField::offer(const std::vector<NameDirectory::Entry> &entries,
 {
     const QString typed = currentText();
     const std::optional<QUuid> before = value();
-    // Names arrive at any time. That is no input, which would remove the error at the field.
+    // Names can arrive at any time. Block signals so that this doesn't count as user input, which
+    // would clear the field's error.
     QSignalBlocker quiet(this);
     clear();
     QList<QStandardItem *> rows;
@@ -84,7 +85,7 @@ void NameField::offer(const std::vector<NameDirectory::Entry> &entries,
         row->setData(name, nameRole);
         row->setAccessibleText(Sentence(oneLine(name)).addItem(oneLine(details.value(id))).text);
     }
-    // All at once, because the completer searches again after each change.
+    // Add all rows at once, because the completer searches again after each change.
     if (!rows.isEmpty())
         static_cast<QStandardItemModel *>(model())->invisibleRootItem()->appendRows(rows);
     setCurrentIndex(findText(typed));

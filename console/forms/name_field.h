@@ -7,7 +7,8 @@
 
 namespace sb::console {
 
-/// Lets the open list show the accessible text of its entries, which says more than the field.
+/// Makes a popup list show each entry's accessible text, which has more detail than the field
+/// itself.
 void listWithDetails(QAbstractItemView &list);
 
 class NameField final : public QComboBox
@@ -17,16 +18,16 @@ class NameField final : public QComboBox
 public:
     NameField(const QString &placeholder, const QString &name, QWidget *parent);
 
-    /// Replaces the list. The typed text stays. An entry is also found by its detail.
+    /// Replaces the list and keeps the typed text. Typing also matches an entry's details.
     void offer(const std::vector<NameDirectory::Entry> &entries,
                const QHash<QUuid, QString> &details = {});
-    /// Selects an object that need not be in the list yet.
+    /// Selects an object, even if it isn't in the list yet.
     void choose(const NameDirectory::Entry &entry);
-    /// Returns nothing if the text is no name or ID.
+    /// Returns std::nullopt if the text is neither a known name nor a valid ID.
     [[nodiscard]] std::optional<QUuid> value() const;
 
 private:
-    /// The object of `choose`.
+    /// The object passed to `choose`.
     NameDirectory::Entry m_given;
 };
 

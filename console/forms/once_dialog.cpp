@@ -64,7 +64,8 @@ void OnceDialog::showResult(const Texts &texts)
     auto *clock = new QTimer(this);
     clock->callOnTimeout(this, &OnceDialog::showStatus);
     clock->start(std::chrono::seconds(1));
-    // A dialog that opens with its result gets its size then.
+    // Only resize a window that already exists. A dialog that starts with its result is sized when
+    // it opens.
     if (window()->windowHandle())
         fit();
 }
@@ -96,18 +97,20 @@ void OnceDialog::addItem(SecretReveal &row)
         m_card->layout()->addWidget(&row);
         m_card->show();
     }
-    // The layout would show it later, and a hidden widget loses the focus.
+    // Show the row right away. The layout would only do so later, and a hidden widget loses the
+    // focus.
     row.show();
     m_rows.push_back(&row);
     connect(&row, &SecretReveal::roomWanted, this, &OnceDialog::makeRoom);
     connect(&row, &SecretReveal::copyWanted, this, [this] {
         m_hasCopied = true;
-        // A value that arrives late must not replace this one on the clipboard.
+        // Cancel pending copies, so that a value that arrives late doesn't replace this one on the
+        // clipboard.
         for (SecretReveal *each : m_rows)
             each->cancel(SecretReveal::Use::Copy);
     });
     connect(&row, &SecretReveal::kept, this, [this] {
-        // The question before closing is out of date. An error stays.
+        // The warning about closing is out of date, so hide it. Errors stay visible.
         if (problemNote().property("tone") == toneName(Tone::Warning))
             problemNote().hide();
         showStatus();
@@ -119,7 +122,8 @@ void OnceDialog::addItem(SecretReveal &row)
 void OnceDialog::showStatus()
 {
     const std::chrono::seconds left = SecretClipboard::ofProgram().timeLeft();
-    // The time of an earlier copy would suggest that this dialog's secret is copied.
+    // Only show the countdown after a copy from this dialog. One from an earlier copy would suggest
+    // that this secret is on the clipboard.
     const QString clipboard =
         left.count() > 0 && m_hasCopied
             ? tr("The clipboard will be cleared in %1.").arg(remainingText(left))

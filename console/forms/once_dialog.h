@@ -20,18 +20,19 @@ protected:
     {
         QString heading = {};
         QString subheading = {};
-        /// Follows “The console was locked.” Says what is gone, and what to do.
+        /// Shown after “The console was locked.” Explains what was lost and what to do.
         QString afterLock = {};
     };
 
-    /// `session` outlives this.
+    /// `session` must outlive the dialog.
     OnceDialog(Session &session, const QString &title, const QString &sendText, QWidget *parent);
 
     [[nodiscard]] Session &session() { return m_session; }
 
     /// Replaces the form with the rows that are added next.
     void showResult(const Texts &texts);
-    /// If the console was locked since the call, the secret is wiped at once. Steps get numbers.
+    /// Adds a row to the result, and numbers it if it's a step. If the console was locked during
+    /// the call, the secret is wiped immediately.
     SecretReveal &addItem(OnceItem item, core::SecretBytes secret = {});
     void addItem(SecretReveal &row);
     /// Adds a widget below the rows.
@@ -39,9 +40,10 @@ protected:
 
     [[nodiscard]] bool isShowing() const { return m_isShowing; }
 
-    /// Returns the names of all that closing would lose.
+    /// Returns the names of the items that would be lost on closing, because they were neither
+    /// copied nor saved.
     [[nodiscard]] QStringList untouched() const;
-    /// Shows the reason to stay, with a button that closes the dialog.
+    /// Shows `reason` as a warning, with a button that closes the dialog anyway.
     void askBeforeClosing(const QString &reason);
 
     /// Returns a sentence for the footer.

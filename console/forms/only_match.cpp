@@ -10,13 +10,13 @@ namespace sb::console {
 
 namespace {
 
-/// Returns true if the text has changed.
+/// Completes the typed text if it matches exactly one entry. Returns true if the text changed.
 bool completeText(QComboBox &list)
 {
     const QString typed = list.currentText().trimmed();
     if (typed.isEmpty() || list.findText(typed, Qt::MatchFixedString) >= 0)
         return false;
-    // ann@example.org is another person than joann@example.org.
+    // Match email addresses from the start, because ann@example.org isn't joann@example.org.
     const Qt::MatchFlags how = typed.contains(u'@') ? Qt::MatchStartsWith : Qt::MatchContains;
     const QModelIndexList found = list.model()->match(
         list.model()->index(0, 0), list.completer()->completionRole(), typed, 2, how);

@@ -1,4 +1,5 @@
-// Length of passwords. The server enforces it; the console saves a round trip.
+// The minimum password length. The server enforces it, and the console only checks it to save a
+// round trip.
 #pragma once
 
 #include <QtGlobal>

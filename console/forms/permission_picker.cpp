@@ -49,7 +49,7 @@ void PermissionPicker::addSubject(const QString &name, const QStringList &keys)
         const QString refusal = tr("You cannot grant a permission that you do not have.");
         box->setToolTip(box->isEnabled() ? permissionTip(key)
                                          : QString(permissionTip(key) + u'\n' + refusal));
-        // All lines then have equal columns.
+        // Ignore the size hint, so that the columns are equally wide in all lines.
         box->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
         connect(box, &QCheckBox::toggled, this, &PermissionPicker::changed);
         const int span = at == keys.size() - 1 ? columns - at % columns : 1;

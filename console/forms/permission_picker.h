@@ -18,10 +18,10 @@ public:
     /// cannot grant them.
     explicit PermissionPicker(const QStringList &held, QWidget *parent = nullptr);
 
-    /// Accepts keys that are not in the catalogue.
+    /// Checks exactly these permissions. Keys that aren't in the catalogue are accepted too.
     void setPicked(const QStringList &permissions);
-    /// Returns the selected keys. Those of `setPicked` keep their order, so that an unchanged list
-    /// is equal.
+    /// Returns the selected keys. Keys passed to `setPicked` keep their order, so that an unchanged
+    /// list compares equal.
     [[nodiscard]] QStringList picked() const;
     /// Returns nullptr when there is no such permission.
     [[nodiscard]] QCheckBox *boxOf(const QString &permission) const;
@@ -34,7 +34,7 @@ private:
 
     QStringList m_held;
     QStringList m_given;
-    /// The object name of each is its key.
+    /// Each box's object name is its permission key.
     std::vector<QCheckBox *> m_boxes;
 };
 

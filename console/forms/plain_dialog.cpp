@@ -13,7 +13,8 @@ int PlainDialog::usualWidth(int side) const
 {
     ensurePolished();
     const int needed = layout()->totalMinimumSize().width();
-    // Only a very long name needs more than the screen has. Such a name widens nothing.
+    // Only a very long name can need more width than the screen has. In that case, keep the
+    // standard width.
     const bool fits = sizeOnScreen(*this, {needed, 0}).width() == needed;
     return std::max(sizeOnScreen(*this, {scaled(560) + side, 0}).width(), fits ? needed : 0);
 }

@@ -1,5 +1,4 @@
-// Base of dialogs. The Tab key follows the order of the screen, and Enter presses the button that
-// has the focus.
+// Base class for dialogs. Tab follows the visual order, and Enter presses the focused button.
 #pragma once
 
 #include <QBoxLayout>
@@ -14,12 +13,12 @@ class PlainDialog : public QDialog
 public:
     using QDialog::QDialog;
 
-    /// Ends `column`, which has no margins, with a bar for the buttons.
+    /// Appends a button bar to `column`, which must have no margins.
     void addFooter(QBoxLayout &column, QWidget &buttons);
 
 protected:
-    /// Returns the width of all forms, or more if the content cannot be so narrow. `side` is the
-    /// width of a second column.
+    /// Returns the standard form width, or more if the content needs it. `side` is the width of a
+    /// second column, if any.
     [[nodiscard]] int usualWidth(int side = 0) const;
 
     bool focusNextPrevChild(bool next) override;

@@ -19,7 +19,7 @@ template <typename T> struct FormCalls
 template <typename T> class RecordForm final : public FormFields<T, EditDialogBase>
 {
 public:
-    /// An `object` without an ID is new. Add the fields, and then call `start`.
+    /// If `object` has no ID, the form creates a new one. Add the fields, and then call `start`.
     RecordForm(const QString &name, const QString &title, const QString &sendText, const T &object,
                QWidget *parent)
         : FormFields<T, EditDialogBase>(title, sendText, object.id.isNull(), parent),

@@ -49,7 +49,7 @@ bool isFromList(const QString &key)
            key == "type"_L1;
 }
 
-/// Returns the value in the field. Entries of a list are found in any letter case.
+/// Returns the field's value. Text is matched against list entries case-insensitively.
 QString valueIn(const QComboBox &field, const QString &key)
 {
     const QString typed = chosenValue(field);
@@ -59,7 +59,7 @@ QString valueIn(const QComboBox &field, const QString &key)
     return at < 0 ? typed : field.itemData(at).toString();
 }
 
-/// Shows the arrow of the list only if it would open something.
+/// Shows the drop-down arrow only if the list has entries.
 void showArrow(QComboBox &field)
 {
     const bool isPlain = field.count() == 0;
@@ -192,7 +192,7 @@ void ScopeEditor::insertRow(int row, const QString &label, QWidget *field)
     name->setBuddy(field);
     field->ensurePolished();
     name->setMinimumHeight(field->sizeHint().height());
-    // The fields of two editors above each other begin at the same place.
+    // Give labels a common minimum width, so that the fields of two stacked editors line up.
     name->setMinimumWidth(name->fontMetrics().horizontalAdvance(labelOfBound(u"environment"_s)));
     m_form->insertRow(row, name, field);
 }
@@ -214,8 +214,8 @@ void ScopeEditor::explainMount()
     QComboBox *mount = field(u"kv_mount"_s);
     if (!m_isOfGrant || !mount)
         return;
-    // Of requests that name a mount, a grant with any other bound covers only those whose secret
-    // belongs to its project or environment.
+    // The meaning of an empty mount depends on the other bounds. If a grant has any, it covers a
+    // request that names a mount only if the secret belongs to the grant's project or environment.
     const api::Scope bounds = value();
     explain(*mount, bounds.empty()                      ? withoutBound(u"kv_mount"_s)
                     : bounds.contains(u"environment"_s) ? tr("This environment's KV mounts")
@@ -243,7 +243,7 @@ void ScopeEditor::setChoices(const QString &key,
         return;
     const api::Scope kept = value();
     const QString problemBefore = problem();
-    // New choices are no edit, unless they give the typed text another meaning.
+    // Replacing the choices doesn't count as an edit, unless it changes what the typed text means.
     QSignalBlocker blocker(this);
     combo->clear();
     for (const auto &[text, stands] : choices)
@@ -292,7 +292,8 @@ QString ScopeEditor::problem() const
 {
     for (const Line &line : m_lines) {
         const QString value = valueIn(*line.field, line.key);
-        // The id of a project that has not been loaded is checked by the server.
+        // Accept any ID, because it may belong to a project that hasn't been loaded. The server
+        // checks it.
         if (isFromList(line.key) && !value.isEmpty() && line.field->findData(value) < 0 &&
             !core::uuidFromText(value))
             return tr("%1 “%2” does not exist. Choose one from the list.")

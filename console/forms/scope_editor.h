@@ -1,5 +1,5 @@
-// Editor for the scope of a grant or the selector of a policy. It is one line until “Change” shows
-// a field for each key. An empty field sets no limit.
+// Editor for a grant's scope or a policy's selector. It shows a one-line summary until the user
+// clicks “Change”, and then a field for each key. An empty field sets no limit.
 #pragma once
 
 #include "console/parts/action.h"
@@ -35,12 +35,13 @@ public:
     /// project. Empty if there is none.
     [[nodiscard]] QString problem() const;
 
-    /// Replaces the line with the fields. An error at the editor does that, too.
+    /// Replaces the summary with the fields. This also happens when the editor is marked with an
+    /// error.
     void showFields();
-    /// Grey words at the end of the line.
+    /// Sets the grey text at the end of the summary.
     void setRemark(const QString &remark);
 
-    /// A form may move it beside the label.
+    /// The “Change” link, which a form may move next to its label.
     [[nodiscard]] QWidget &changeLink() { return *m_change; }
 
     /// Returns nullptr when there is no field for the key.
@@ -64,7 +65,7 @@ private:
     void showSummary();
     void addLine(const QString &key);
     void insertRow(int row, const QString &label, QWidget *field);
-    /// Shows in the field what happens if it stays empty.
+    /// Sets the placeholder and accessible description that explain what an empty field means.
     static void explain(QComboBox &field, const QString &whenEmpty);
     void explainMount();
     void explainPrefix();

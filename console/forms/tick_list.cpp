@@ -25,7 +25,8 @@ TickList::TickList(const std::vector<Choice> &choices, const QString &tip, QWidg
     }
     grid->setColumnStretch(columns, 1);
     setFocusProxy(m_boxes.front());
-    // The label of the row stands in the middle of a line of text.
+    // Match the height of a line edit, because the row's label is centred as if it were next to
+    // one.
     QLineEdit line(this);
     line.ensurePolished();
     setMinimumHeight(line.sizeHint().height());

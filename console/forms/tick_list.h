@@ -1,4 +1,4 @@
-// Check boxes in one line, for any number of a few words.
+// A row of check boxes for choosing any number of values from a short list.
 #pragma once
 
 #include <utility>
@@ -13,10 +13,10 @@ class TickList : public QWidget
     Q_OBJECT
 
 public:
-    /// Displayed text and word. The word is also the object name of its box.
+    /// A label and its value. The value is also the check box's object name.
     using Choice = std::pair<QString, QString>;
 
-    /// `tip` says what a tick causes.
+    /// `tip` describes what checking a box does.
     TickList(const std::vector<Choice> &choices, const QString &tip, QWidget *parent);
 
     void setValue(const QStringList &words);

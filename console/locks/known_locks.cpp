@@ -80,7 +80,7 @@ Fact lockFact(const api::Location &secret, bool isLockedOnServer)
 
 tl::unexpected<client::ApiError> notSent(const core::Error &why)
 {
-    // Other codes have a text of their own in problemText().
+    // Always use NotInLock, because problemText() replaces the message for other codes.
     return client::apiFailure(
         {.kind = client::ApiError::Kind::Refused,
          .error = {.code = core::ErrorCode::NotInLock, .message = why.message}});

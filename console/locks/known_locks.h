@@ -1,4 +1,5 @@
-// What this machine knows about a secret or a request, whatever the server says.
+// What this machine knows about the lock on a secret or request, independently of what the server
+// claims.
 #pragma once
 
 #include "console/style/colours.h"
@@ -10,13 +11,16 @@ namespace sb::console {
 
 using FoundLock = core::Result<std::optional<lock::LockedSecret>>;
 
-/// After an error of these two, no value may be sent or shown.
+/// Both functions look up the lock in this machine's lock files. If they fail, no value may be sent
+/// or shown.
 [[nodiscard]] FoundLock ownLockOf(const api::AccessRequest &wanted);
 [[nodiscard]] FoundLock ownLockAt(const api::Location &secret);
-/// Fails for a locked secret. `what` begins a sentence, and names what is not possible then.
+/// Fails if the secret is locked. `what` names the action that isn't possible in that case, and
+/// starts the error message.
 [[nodiscard]] core::Result<void> checkNotLocked(const api::Location &secret, const QString &what);
 
-/// Applies a rule of shared/lock/distrust.h to this machine's files and to what the server says.
+/// Calls `rule`, a check from shared/lock/distrust.h, with this machine's lock files and kept
+/// order, and with the request as the server reported it.
 template <typename T>
 [[nodiscard]] core::Result<T>
 withOwnFiles(core::Result<T> (*rule)(const lock::OwnLocks &, const std::optional<lock::KeptOrder> &,
@@ -35,21 +39,25 @@ withOwnFiles(core::Result<T> (*rule)(const lock::OwnLocks &, const std::optional
 struct CheckedExecution
 {
     QString text = {};
-    /// Good only with the agent's receipt, and Bad if that is missing.
+    /// Good only if the agent's receipt confirms the change, and Bad if the receipt is missing.
     Tone tone = Tone::Info;
 };
 
-/// Returns nullopt unless the server says that a change of a locked secret is executed.
+/// Verifies the server's claim that a change to a locked secret was executed. Returns std::nullopt
+/// if there is no such claim.
 [[nodiscard]] std::optional<CheckedExecution> checkExecution(const api::AccessRequest &unverified);
-/// True if that check has not confirmed the change, so that nothing about it may be green.
+/// True if `checkExecution` couldn't confirm the change, in which case nothing about it may be
+/// shown in green.
 [[nodiscard]] bool lacksReceipt(const api::AccessRequest &unverified);
-/// Cheap enough for each row of a long list. It may notice the first order a second late.
+/// Returns true if this machine has kept any orders. The result is cached, so it's cheap enough for
+/// each row of a long list, but may notice the first order up to a second late.
 [[nodiscard]] bool hasKeptOrders();
 
-/// Has no value for a secret that neither the server nor a lock file calls locked.
+/// Returns the “Protection” fact. Its value is empty unless the server or a lock file says that the
+/// secret is locked.
 [[nodiscard]] Fact lockFact(const api::Location &secret, bool isLockedOnServer);
 
-/// For the callback of a call that this machine has not sent.
+/// Converts a local error into the result for a call that was never sent.
 [[nodiscard]] tl::unexpected<client::ApiError> notSent(const core::Error &why);
 
 } // namespace sb::console

@@ -95,7 +95,7 @@ void LocksDialog::reload()
 
 void LocksDialog::copyKey()
 {
-    // A second press while the keychain waits would make a second key.
+    // Ignore a second click while we wait for the keychain, because it would create a second key.
     if (m_keychain.isRunning())
         return;
     readOrMakeSigningKey(m_keychain.start(), [this](const Result<core::SecretBytes> &key) {
@@ -115,7 +115,7 @@ void LocksDialog::chooseFile()
     auto *dialog = new QFileDialog(this, tr("Add lock file"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::ExistingFile);
-    // Queued, so that a question opens after this dialog has closed.
+    // Queued, so that any confirmation opens after the file dialog has closed.
     connect(dialog, &QFileDialog::fileSelected, this, &LocksDialog::addFile, Qt::QueuedConnection);
     dialog->open();
 }

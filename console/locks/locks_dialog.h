@@ -1,4 +1,4 @@
-// The lock files of this machine, which sbctl uses too, and the console's signing key.
+// Manages this machine's lock files, which sbctl shares, and the console's signing key.
 #pragma once
 
 #include "console/forms/plain_dialog.h"
@@ -38,7 +38,7 @@ private:
     void chooseFile();
     void addFile(const QString &path);
     void removeFile();
-    /// Runs `change` after the user has agreed to its `losses`, or at once without any.
+    /// Runs `change` after the user has confirmed its `losses`, or immediately if there are none.
     void apply(const QString &action, const QStringList &losses, const QString &result,
                const std::function<core::Result<void>()> &change);
 

@@ -104,7 +104,7 @@ OrderToApprove::OrderToApprove(Session &session, lock::Role role, QPushButton &b
 Result<void> OrderToApprove::checkMayApprove(const lock::KnownOrder &known) const
 {
     return ownKey().andThen([&](const lock::SshKey &key) {
-        // The server sets currentTime().
+        // Use the system clock, because the server controls currentTime().
         return lock::checkMaySign(known, key, m_role, core::SystemClock().now());
     });
 }
@@ -147,7 +147,7 @@ void OrderToApprove::sign(QObject *context, const client::ResponseCallback<Acces
                              send](const Result<core::SecretBytes> &key) {
         if (!key)
             return failed(notSent(key.error()));
-        // The keychain may have waited for the user.
+        // Check again, because the keychain may have waited for the user in the meantime.
         if (const auto may = hasRefused() ? checkShown() : checkMayApprove(known); !may)
             return failed(notSent(may.error()));
         send(lock::makeSshSignature(*key, lock::nameSpaceOf(m_role), lock::toText(known.order)));

@@ -1,4 +1,5 @@
-// Shows orders from their bytes, before the user signs. Hidden for a secret that is not locked.
+// Shows orders before the user signs, rendered from the order's own bytes. Hidden if the secret
+// isn't locked.
 #pragma once
 
 #include "console/session/session.h"
@@ -17,29 +18,29 @@ class OrderView : public QWidget
 public:
     [[nodiscard]] bool isLocked() const { return m_isLocked; }
 
-    /// Fails while something is missing that the user must have seen, and after a refusal.
+    /// Fails while something that the user must review is still loading, and after `refuse`.
     [[nodiscard]] core::Result<void> checkShown() const;
 
     [[nodiscard]] const std::optional<lock::Order> &undone() const { return m_undone; }
 
-    /// Says in short what the button signs. It belongs below the form, because the requester's
-    /// texts can push the order out of view.
+    /// A short summary of what the button signs. Place it below the form, because the requester's
+    /// text can push the full order out of view.
     [[nodiscard]] QWidget &summary() { return *m_summary; }
 
 Q_SIGNALS:
-    /// There is more to read.
+    /// Emitted when an order is added to the view.
     void grown();
 
 protected:
-    /// `session` and `button`, which signs, must outlive the view.
+    /// `button` is the one that signs. It and `session` must outlive the view.
     OrderView(Session &session, QPushButton &button, QWidget *parent);
 
     void showOrder(const QString &name, const QString &title, const lock::Order &order,
                    const QString &inShort);
     void showUndone(const lock::Order &order);
-    /// Shows the order that `undo` names, when the request with that ID has arrived.
+    /// Fetches the request `id`, and then shows the order that `undo` refers to.
     void fetchUndone(const lock::Order &undo, const QUuid &id);
-    /// It is final: the dialog no longer offers to sign.
+    /// Shows why the order can't be signed, and hides the button. This is final for this dialog.
     void refuse(const QString &why);
 
     [[nodiscard]] bool hasRefused() const { return !m_refusal->text().isEmpty(); }
@@ -58,17 +59,19 @@ private:
     bool m_isLocked = false;
 };
 
-/// For an approval, with a vote or in an emergency.
+/// Shows and signs the order for an approval, whether by vote or in an emergency.
 class OrderToApprove final : public OrderView
 {
 public:
     OrderToApprove(Session &session, lock::Role role, QPushButton &button, QWidget *parent);
 
-    /// Shows the order of the first request. Refuses if a later one has another.
+    /// Shows the request's order on the first call. Refuses to sign if a later call has a different
+    /// order.
     void follow(const api::AccessRequest &unverified);
 
-    /// Calls `send` with the signature of the shown order, which is empty for a secret that is not
-    /// locked. Otherwise `failed` gets the reason. Either may happen at once.
+    /// Signs the displayed order and passes the signature to `send`. The signature is empty if the
+    /// secret isn't locked. On failure, calls `failed` with the reason instead. Either callback may
+    /// run synchronously.
     void sign(QObject *context, const client::ResponseCallback<api::AccessRequest> &failed,
               const std::function<void(const QString &)> &send);
 
@@ -80,7 +83,7 @@ private:
     std::optional<lock::KnownOrder> m_shown;
 };
 
-/// For a new undo.
+/// Shows the signed change that a new undo request would revert.
 class OrderToUndo final : public OrderView
 {
 public:

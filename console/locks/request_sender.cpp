@@ -32,7 +32,8 @@ QByteArrayList valueMarksOf(const RequestContent &content, const core::SecretByt
     return marks;
 }
 
-/// True if the two differ only in what each order draws anew.
+/// True if the two orders differ only in the fields that are generated for each order: its nonce
+/// and times.
 bool asksTheSame(const lock::NewOrder &earlier, const lock::NewOrder &later)
 {
     lock::Order order = later.order;
@@ -58,7 +59,7 @@ ApiResult<AccessRequest> withOrderKept(ApiResult<AccessRequest> response,
     return response;
 }
 
-/// True if the same call may get an answer later.
+/// True if the error may be temporary, so that the same call could succeed later.
 bool mayPass(const client::ApiError &error)
 {
     return client::endsSeries(error) || error.isForeign() || error.status >= 500 ||
@@ -136,7 +137,8 @@ void RequestSender::askForLocks(const std::vector<client::RequestDraft> &drafts,
             [this, place, drafts, context, done](const ApiResult<api::RequestPreview> &response) {
                 if (!response && mayPass(response.error()))
                     return done(client::apiFailure(response));
-                // An older server has no preview, and a user may request what they may not list.
+                // Continue without a preview. Older servers don't offer one, and a user may request
+                // a secret that they aren't allowed to list.
                 if (!response)
                     m_checkedPlaces.push_back(place);
                 askForLocks(drafts, context, done);
@@ -190,7 +192,8 @@ RequestSender::attemptFor(const lock::LockedSecret &locked, const core::SecretBy
                           const client::RequestDraft &draft, const RequestContent &content,
                           const client::KeyText &key)
 {
-    // Not currentTime(): the server sets that, and could get an order that lasts for years.
+    // Don't use currentTime(). The server controls it, and could use that to obtain an order that
+    // is valid for years.
     const core::Timestamp now = core::SystemClock().now();
     if (const auto prepared = lock::prepareToKeep(now); !prepared)
         return failure(prepared);

@@ -1,4 +1,4 @@
-// Sends the requests of one dialog. That for a locked secret goes as a signed order.
+// Sends the requests of one dialog. A request for a locked secret is sent as a signed order.
 #pragma once
 
 #include "console/locks/known_locks.h"
@@ -15,7 +15,7 @@
 
 namespace sb::console {
 
-/// What the user asks for besides the draft, as in lock::OrderOptions.
+/// The parts of a request that aren't in the draft. See lock::OrderOptions for the members.
 struct RequestContent
 {
     std::shared_ptr<const std::vector<client::PatchValue>> values = {};
@@ -23,7 +23,8 @@ struct RequestContent
     QString undo = {};
 };
 
-/// Wraps `done` for a request without an order. It fails if the response has a kept order's ID.
+/// Wraps the callback of a request that has no order, so that it fails if the server responds with
+/// the ID of a kept order.
 [[nodiscard]] client::ResponseCallback<api::AccessRequest>
 withoutOrder(client::ResponseCallback<api::AccessRequest> done);
 
@@ -33,8 +34,8 @@ public:
     /// `session` must outlive the sender.
     explicit RequestSender(Session &session) : m_session(session) {}
 
-    /// Asks for the preview of `draft`. Once that says “locked”, no plain value goes to the secret.
-    /// `context` must not outlive the sender.
+    /// Fetches the preview of `draft`. Once a preview reports a secret as locked, no plaintext
+    /// value is sent for that secret. `context` must not outlive the sender.
     void preview(const api::PlacedDraft &draft, QObject *context,
                  const client::ResponseCallback<api::RequestPreview> &done);
     /// True if one of the secrets may be locked without this machine knowing it.
@@ -42,39 +43,46 @@ public:
     /// Asks for the missing previews. After a success, mustAskForLocks() is false.
     void askForLocks(const std::vector<client::RequestDraft> &drafts, QObject *context,
                      const client::ResponseCallback<void> &done);
-    /// Also fails for a secret that only the server calls locked.
+    /// Like ownLockOf(), but also fails if the server reports the secret as locked and this machine
+    /// has no lock file for it.
     [[nodiscard]] FoundLock lockOf(const api::AccessRequest &draft) const;
 
-    /// The user has typed or confirmed these secrets. A plain value goes to no other.
+    /// Records that the user typed or confirmed these secrets. Plaintext values aren't sent to any
+    /// others without confirmation.
     void noteIntended(const lock::Secrets &secrets);
-    /// For one value that goes to all of `drafts`. Fails like lockOf().
+    /// Returns the secrets that the user must still confirm before one value is sent to all of
+    /// `drafts`. Fails like lockOf().
     [[nodiscard]] core::Result<lock::Secrets>
     unconfirmedOf(const std::vector<client::RequestDraft> &drafts) const;
 
-    /// May call back at once. `context` must not outlive the sender.
+    /// Sends the request. `done` may be called synchronously. `context` must not outlive the
+    /// sender.
     void send(const client::RequestDraft &draft, const RequestContent &content,
               const client::KeyText &key, QObject *context,
               const client::ResponseCallback<api::AccessRequest> &done);
 
-    /// True once an order has left. It is kept only when the answer arrives.
+    /// True once an order has been sent. The order is only saved on this machine when the response
+    /// arrives.
     [[nodiscard]] bool hasSigned() const { return !m_attempts.empty(); }
 
 private:
     struct Attempt
     {
         lock::NewOrder made = {};
-        /// Tells whether the user has changed a value since, without keeping one.
+        /// Key names and HMACs of their values. They reveal whether the user has since changed a
+        /// value, without storing any.
         QByteArrayList valueMarks = {};
     };
 
-    /// The secret as typed, and whether its store is the one without a name.
+    /// The secret as typed, and whether it's in the unnamed store.
     using AskedPlace = std::pair<api::Location, std::optional<bool>>;
 
     [[nodiscard]] bool mustAskFor(const client::RequestDraft &draft) const;
     void sendPlain(const client::RequestDraft &draft, const RequestContent &content,
                    const client::KeyText &key, QObject *context,
                    const client::ResponseCallback<api::AccessRequest> &done);
-    /// Returns the earlier order of this key, unless the user now asks for something else.
+    /// Returns the order already signed for this idempotency key, or signs a new one if there is
+    /// none or the request has changed.
     [[nodiscard]] core::Result<std::shared_ptr<const Attempt>>
     attemptFor(const lock::LockedSecret &locked, const core::SecretBytes &signingKey,
                const client::RequestDraft &draft, const RequestContent &content,

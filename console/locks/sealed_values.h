@@ -1,4 +1,4 @@
-// Reveals values by the order that this machine has kept, not by what the server says.
+// Reveals values based on the order that this machine has kept, instead of trusting the server.
 #pragma once
 
 #include "shared/client/broker_client.h"
@@ -11,15 +11,17 @@ namespace sb::console {
 /// Null for a request whose values are not sealed.
 using OrderOfValues = std::shared_ptr<const lock::KeptOrder>;
 
-/// After an error, no value of the request may be revealed here.
+/// Returns the kept order that is needed to decrypt the request's values. If this fails, none of
+/// them may be revealed on this machine.
 [[nodiscard]] core::Result<OrderOfValues> orderToReveal(const api::AccessRequest &unverified);
 
-/// `keyName` is the one under which the value is shown. A sealed value opens only for its own.
+/// Wraps `done` so that it receives the decrypted value. `keyName` is the key under which the value
+/// will be shown. A sealed value only decrypts with its own key name.
 [[nodiscard]] client::ResponseCallback<client::RevealedValue>
 opening(const OrderOfValues &kept, const QString &keyName,
         client::ResponseCallback<client::RevealedValue> done);
 
-/// Removes the key that opens the values. Call it when none is left to reveal.
+/// Deletes the key that decrypts the values. Call it once there are no more values to reveal.
 [[nodiscard]] core::Result<void> forgetKeyOfValues(const QUuid &requestId,
                                                    const OrderOfValues &kept);
 

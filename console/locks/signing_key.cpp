@@ -19,7 +19,8 @@ namespace {
 
 const QString publicKeyFolder = u"console"_s;
 
-/// A locked keychain can answer as if it had no entry. So this file tells whether there is a key.
+/// A locked keychain can respond as if the entry didn't exist, so we use this file to tell whether
+/// there is a key.
 QString publicKeyPath()
 {
     return u"%1/%2/key.pub"_s.arg(lock::ownFolder(), publicKeyFolder);
@@ -105,7 +106,8 @@ void readOrMakeSigningKey(QObject *context, const SigningKeyCallback &done)
             const QByteArray line = lock::toText(key).toLatin1() + '\n';
             if (const auto noted = core::writePrivateFile(publicKeyPath(), line); !noted)
                 return done(failure(noted));
-            // Nobody passes on a key that the keychain does not return.
+            // Read the key back, so that the user never shares a key that the keychain can't
+            // return.
             readSigningKey(context, done);
         });
 }

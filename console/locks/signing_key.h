@@ -10,14 +10,15 @@
 
 namespace sb::console {
 
-/// Does not ask the keychain. Returns nullopt until a key has been made.
+/// Returns the public key without accessing the keychain, or std::nullopt if no key has been
+/// created yet.
 [[nodiscard]] core::Result<std::optional<lock::SshKey>> findOwnKey();
-/// The same, but the lack of a key is an error that says what to do.
+/// Like findOwnKey(), but a missing key is an error that tells the user what to do.
 [[nodiscard]] core::Result<lock::SshKey> ownKey();
 
 using SigningKeyCallback = std::function<void(const core::Result<core::SecretBytes> &)>;
 
-/// Both may call back at once, and never do after `context` is destroyed.
+/// Both functions may call `done` synchronously, and never call it after `context` is destroyed.
 void readSigningKey(QObject *context, const SigningKeyCallback &done);
 void readOrMakeSigningKey(QObject *context, const SigningKeyCallback &done);
 

@@ -15,7 +15,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// In logical pixels. Whole device pixels at 100 %, 125 %, 150 %, 175 % and 200 %.
+/// The size of one QR module in logical pixels. It's a whole number of device pixels at 100%, 125%,
+/// 150%, 175% and 200%.
 constexpr int moduleSize = 4;
 
 /// Returns the key in groups of four characters, which are easier to type, in two lines.

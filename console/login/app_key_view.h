@@ -45,7 +45,7 @@ public:
     [[nodiscard]] const core::SecretBytes &key() const { return m_key; }
 
 Q_SIGNALS:
-    /// The window was locked while a key was shown.
+    /// Emitted when locking the window has wiped the displayed key.
     void forgotten();
 
 private:

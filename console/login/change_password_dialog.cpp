@@ -102,7 +102,8 @@ void ChangePasswordDialog::refused(const client::ApiError &error, bool wasUnclea
 {
     m_wanted.clear();
     const bool hasEnded = error.error.code == core::ErrorCode::Unauthenticated;
-    // A change whose answer was lost ends the session. Any other answer shows that it was not made.
+    // The outcome is unclear if the response was lost. If that change succeeded, it also ended the
+    // session, so any other response to a retry proves that it didn't.
     const bool isLost =
         error.isServerAway() && error.codeName.isEmpty() && error.refusedCertificate.isEmpty();
     m_isUnclear = isLost || (wasUnclear && (hasEnded || error.isServerAway()));
@@ -152,7 +153,7 @@ void ChangePasswordDialog::follow(Session::State state)
 
 void ChangePasswordDialog::reject()
 {
-    // The state change after the cancelled login closes the dialog.
+    // Cancelling the login changes the session's state, which then closes the dialog.
     if (m_session.state() == Session::State::SigningIn)
         return m_session.cancelSignIn();
     if (!asksToWait())
@@ -161,7 +162,8 @@ void ChangePasswordDialog::reject()
 
 void ChangePasswordDialog::done(int result)
 {
-    // A sign-out during the close would change the state and call this again.
+    // Disconnect first, because signing out while closing would change the state and call this
+    // again.
     m_session.disconnect(this);
     call().cancel();
     wipe();

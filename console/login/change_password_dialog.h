@@ -1,4 +1,4 @@
-// Dialog for a password change, required or wanted. The change ends every session, so the dialog
+// Dialog for a required or voluntary password change. The change ends every session, so the dialog
 // signs in again with the new password.
 #pragma once
 
@@ -45,7 +45,7 @@ private:
     core::SecretBytes m_current;
     core::SecretBytes m_wanted;
     bool m_isChanged = false;
-    /// The server may have changed the password, but has not said so.
+    /// The server may have changed the password, but hasn't confirmed it.
     bool m_isUnclear = false;
 };
 

@@ -31,7 +31,7 @@ struct ConnectionFields
 
     /// True for http to another machine, which needs the user's permission.
     [[nodiscard]] bool isInTheClear() const;
-    /// True when the user has typed `https://` or `http://`.
+    /// True if the user has typed a scheme, such as `https://` or `http://`.
     [[nodiscard]] bool hasScheme() const;
 
     QLineEdit *address;

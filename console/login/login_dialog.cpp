@@ -57,7 +57,7 @@ LoginDialog::LoginDialog(Session &session, ProfileStore &store, CredentialStore 
         if (hidesPassword())
             focusSignIn();
     });
-    // Shows progress until the session has arrived.
+    // Show progress until the server returns the session.
     connect(&m_provider, &ProviderSignIn::browserReturned, this,
             [this] { Q_UNUSED(call().start()) });
     connect(&m_typing, &QTimer::timeout, this, &LoginDialog::focusSignIn);
@@ -110,7 +110,8 @@ void LoginDialog::makeRows()
     setTone(*m_remove, u"link"_s);
     form().addRow(QString(), m_remove);
     connect(m_servers, &QComboBox::activated, this, &LoginDialog::serverChosen);
-    // Whoever enters an address does not want to link the account that the browser has told.
+    // If the user types an email address, they don't want to link the account that was identified
+    // in the browser.
     connect(m_email, &QLineEdit::textEdited, this, [this] {
         if (m_provider.wantsPassword())
             m_provider.cancel();
@@ -186,7 +187,8 @@ void LoginDialog::showButtons()
                      ? tr("Sign in &with %1").arg(oneLine(m_provider.provider()))
                      : tr("Sign &in"));
     send.setEnabled(!isQuestion);
-    // Enter may still be pressed from the button that has opened the browser.
+    // The user may still be holding Enter from the button that opened the browser, so don't make
+    // this the default button while waiting.
     send.setAutoDefault(!isWaiting);
     send.setDefault(!isWaiting);
     const bool hasBack = isQuestion || m_step == Step::Code ||
@@ -195,7 +197,7 @@ void LoginDialog::showButtons()
     cancel.setText(hasBack ? tr("Back") : tr("Cancel"));
     cancel.setToolTip(hasBack || isWaiting ? tr("Go back without making changes (Esc)")
                                            : tr("Close this window (Esc)"));
-    // In place of the pages there is nothing to return to.
+    // When the form is embedded instead of the pages, there is nothing to cancel back to.
     cancel.setVisible(hasBack || isWaiting || isWindow());
 }
 
@@ -276,7 +278,7 @@ ConnectionProfile LoginDialog::chosenProfile() const
 void LoginDialog::serverChosen()
 {
     clearProblem();
-    // A login that has begun belongs to the server that was selected before.
+    // Cancel any login in progress, because it was for the previously selected server.
     call().cancel();
     m_provider.cancel();
     const ConnectionProfile profile = chosenProfile();
@@ -401,7 +403,8 @@ void LoginDialog::signIn()
     if (!read)
         return showFieldFault(read.error());
     const QString email = m_email->text().trimmed();
-    // The browser has told who signs in.
+    // No email is needed when linking an account, because the browser has already identified the
+    // user.
     if (email.isEmpty() && !m_provider.wantsPassword())
         return showFault(u"/email"_s, tr("Enter your email address."));
     if (m_password->text().isEmpty())
@@ -424,7 +427,8 @@ void LoginDialog::signIn()
 
 void LoginDialog::askForCode(const client::ApiError &error)
 {
-    // Another dialog may have sent the password.
+    // Take the profile and password from the session, because another dialog may have started this
+    // login.
     m_candidate = m_session.profile();
     m_typed = m_session.takePassword();
     m_securityKey->learn(error);
@@ -467,7 +471,7 @@ void LoginDialog::handleProviderResponse(const client::ApiResult<client::LoginSe
 {
     if (!response) {
         refused(response.error());
-        // No password was wrong.
+        // No password was entered, so show the server's message instead of blaming the password.
         if (response.error().error.code == core::ErrorCode::InvalidCredentials &&
             !m_provider.wantsPassword())
             showProblem(response.error().error.message);
@@ -493,7 +497,7 @@ void LoginDialog::refused(const client::ApiError &error)
     const bool wasInBrowser = m_step == Step::Browser;
     if (wasInBrowser)
         go(Step::SignIn);
-    // The server does not tell which accounts may use a password.
+    // The server doesn't reveal which accounts may use a password, so mention both possible causes.
     const bool mayNeedProvider = error.error.code == core::ErrorCode::InvalidCredentials &&
                                  !m_provider.provider().isEmpty() && !m_provider.wantsPassword();
     showProblem(mayNeedProvider ? tr("Either your email or password is incorrect, or your account "
@@ -526,7 +530,7 @@ void LoginDialog::reject()
     m_code->forget();
     if (m_step == Step::Browser || m_step == Step::Code)
         return go(Step::SignIn);
-    // The typed address stays.
+    // Go back without clearing the typed address.
     if (m_step == Step::Certificate && m_candidate.id.isEmpty())
         return go(Step::Server);
     if (m_step != Step::SignIn && !m_store.profiles().empty())
@@ -537,7 +541,7 @@ void LoginDialog::reject()
 
 void LoginDialog::keyPressEvent(QKeyEvent *event)
 {
-    // These letters were meant for the dialog that this one has replaced.
+    // Swallow keystrokes that were intended for the dialog that this one replaced.
     if (m_typing.isActive() && focusWidget() == this && !event->text().isEmpty() &&
         event->key() != Qt::Key_Escape)
         return m_typing.start(typingPause);
@@ -547,7 +551,8 @@ void LoginDialog::keyPressEvent(QKeyEvent *event)
 void LoginDialog::showEvent(QShowEvent *event)
 {
     FormDialog::showEvent(event);
-    // Whether there is something to return to is known only now.
+    // Update the buttons, because we only know now whether the form is a window that can be
+    // cancelled.
     if (!event->spontaneous())
         go(m_step);
 }

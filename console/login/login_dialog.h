@@ -1,5 +1,6 @@
-// Sign-in form. At the first start it asks for the server's address only, then for e-mail and
-// password. The main window shows it in place, or as a dialog over the pages of an ended session.
+// The sign-in form. On first launch, it asks for the server's address, and then for email and
+// password. The main window either embeds it, or shows it as a dialog over the pages of an ended
+// session.
 #pragma once
 
 #include "console/forms/code_field.h"
@@ -41,7 +42,7 @@ private:
         /// Asks whether the server's certificate may be used.
         Certificate,
         SignIn,
-        /// Asks for the second factor, after the right password.
+        /// Asks for the second factor, once the password has been accepted.
         Code,
         /// Waits until the user has signed in with the browser.
         Browser,
@@ -52,8 +53,8 @@ private:
     void go(Step step);
     void showButtons();
     void showRows();
-    /// True if the server takes passwords only from emergency accounts. Their fields are under
-    /// “Advanced”, so that nobody types the password of the company's account here.
+    /// True if the server only accepts passwords from emergency accounts. The fields are then
+    /// hidden under “Advanced”, so that nobody types their company password here.
     [[nodiscard]] bool hidesPassword() const;
     void fillServers(const QString &selected);
     void serverChosen();
@@ -87,10 +88,10 @@ private:
     PasswordField *m_password;
     CodeField *m_code;
     SecurityKeyOffer *m_securityKey;
-    /// The password while the dialog asks for the code.
+    /// Keeps the password while the dialog asks for the code.
     core::SecretBytes m_typed;
     QCheckBox *m_remember;
-    /// Why the session cannot be kept.
+    /// Explains why the session can't be remembered.
     QLabel *m_notKept;
     ConnectionFields m_connection;
     QPushButton *m_remove;
@@ -99,7 +100,7 @@ private:
     QPushButton *m_withProvider;
     ProviderSignIn m_provider{this};
     CertificateQuestion *m_question;
-    /// Server of the running search, or of the question about its certificate.
+    /// The server that is being contacted, or whose certificate the user is being asked about.
     ConnectionProfile m_candidate;
     QSslCertificate m_refused;
     /// Runs while the user may still be typing into a dialog that this one has replaced.

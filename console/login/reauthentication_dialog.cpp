@@ -56,7 +56,7 @@ ReauthenticationDialog::~ReauthenticationDialog()
 {
     if (m_isDone)
         return;
-    // The window below was destroyed while this one was open.
+    // The parent window was destroyed while this dialog was open, so end the proof as failed.
     m_session.proofs().disconnect(this);
     m_session.proofs().end(false);
 }

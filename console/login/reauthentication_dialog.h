@@ -1,5 +1,5 @@
-// Asks the signed-in user for a proof of identity, because an action needs a recent sign-in. The
-// action then continues by itself. After Cancel, the user stays signed in.
+// Asks the signed-in user to reauthenticate, because an action needs a recent sign-in. The action
+// then resumes automatically. If the user cancels, they stay signed in.
 #pragma once
 
 #include "console/forms/code_field.h"
@@ -27,14 +27,14 @@ private:
     void proveWithPassword();
     void proveWithBrowser();
     void handleResponse(const client::ApiResult<void> &response);
-    /// Shows the field for the code, or that for the password.
+    /// Switches between the code field and the password field.
     void askForCode(bool asksForCode);
 
     Session &m_session;
     PasswordField *m_password;
     CodeField *m_code;
     SecurityKeyOffer *m_securityKey;
-    /// The password while the dialog asks for the code.
+    /// Keeps the password while the dialog asks for the code.
     core::SecretBytes m_typed;
     bool m_asksForCode = false;
     bool m_isDone = false;

@@ -9,7 +9,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// One code in each line, as password managers and printers take them.
+/// Returns the codes one per line, which suits password managers and printing.
 core::SecretBytes linesOf(const client::RecoveryCodes &codes)
 {
     std::size_t size = 0;
@@ -112,7 +112,7 @@ void SecondFactorDialog::showStatus(const api::SecondFactor &factor)
     m_isRequired = factor.isRequired;
     if (!factor.enabled)
         return offerSetUp({});
-    // Another program has enabled it.
+    // Another client has enabled the required second factor in the meantime.
     if (session().state() == Session::State::SecondFactorDue) {
         m_isSetUp = true;
         return done(Accepted);
@@ -150,7 +150,8 @@ void SecondFactorDialog::send()
     const bool needsPassword = m_step != Step::Key;
     if (needsPassword && m_password->text().isEmpty())
         return showFault(u"/password"_s, tr("Enter your password."));
-    // Without a code, the server names the page on which a security key gives one.
+    // Allow an empty code here, because the server then responds with the page where a security key
+    // can generate one.
     const bool wantsPage =
         m_step == Step::Disable && m_hasSecurityKeys && !m_securityKey->hasPage();
     if (m_step != Step::Password && !wantsPage && m_code->text().trimmed().isEmpty())
@@ -168,7 +169,7 @@ void SecondFactorDialog::begin(const core::SecretBytes &password)
     session().apis().secondFactor.begin(password, call(), [this](auto response) {
         if (!response)
             return refused(response.error());
-        // The window was locked since the call.
+        // Don't show the key if the window was locked during the call.
         if (session().state() == Session::State::Locked)
             return;
         setHeading(tr("Scan the QR code"));
@@ -223,7 +224,8 @@ void SecondFactorDialog::offerRevocation(const std::vector<api::ApiToken> &token
 
 void SecondFactorDialog::revokeTokens()
 {
-    // The session knows its user only after the sign-in, which may have to wait for this dialog.
+    // Ask the server for the user's ID. The session only knows it after the sign-in, which may be
+    // waiting for this dialog.
     session().apis().users.me(call(), [this](const auto &response) {
         if (!response)
             return showProblem(problemText(response.error()));
@@ -252,7 +254,8 @@ void SecondFactorDialog::disable()
             if (!response)
                 return refused(response.error());
             clearProblem();
-            // The server now accepts nothing but the set-up of another one.
+            // A second factor is required, so the server accepts nothing else until a new one is
+            // set up.
             if (m_isRequired)
                 return session().demandSecondFactor(std::move(*typed));
             offerSetUp(
@@ -263,9 +266,9 @@ void SecondFactorDialog::disable()
 void SecondFactorDialog::askForCode(const client::ApiError &error,
                                     const core::SecretBytes &password)
 {
-    // The user may have been asked to wait for this answer.
+    // Clear any “please wait” message that was shown during the call.
     clearProblem();
-    // The password is right. It is sent again with the code.
+    // The password was correct, so put it back to be sent again with the code.
     m_password->setText(core::toText(password));
     m_securityKey->learn(error);
     if (!m_securityKey->hasPage())
@@ -278,7 +281,8 @@ void SecondFactorDialog::askForCode(const client::ApiError &error,
 void SecondFactorDialog::refused(const client::ApiError &error)
 {
     const core::ErrorCode code = error.error.code;
-    // The answer to an earlier attempt was lost, or another program was faster.
+    // On WrongState, reload the status: either the response to an earlier attempt was lost, or
+    // another client got there first.
     if (code == core::ErrorCode::WrongState)
         fetch();
     else if (code == core::ErrorCode::LockedOut && m_step == Step::Key)
@@ -291,7 +295,8 @@ void SecondFactorDialog::refused(const client::ApiError &error)
 
 void SecondFactorDialog::follow(Session::State state)
 {
-    // The form in the main window belongs to this state, and the dialog over it to all others.
+    // The embedded form only applies in SecondFactorDue, and the dialog only in the other states.
+    // Close whichever no longer applies.
     if ((state == Session::State::SecondFactorDue) == isWindow())
         done(Rejected);
 }
@@ -300,7 +305,8 @@ void SecondFactorDialog::reject()
 {
     if (m_step == Step::Disable && asksToWait())
         return;
-    // Only the answer to the first code has a secret that would be lost.
+    // The call is safe to cancel, unless it confirms the first code. That response has the recovery
+    // codes, which would be lost.
     if (m_step != Step::Key)
         call().cancel();
     OnceDialog::reject();

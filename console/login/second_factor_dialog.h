@@ -1,5 +1,5 @@
-// Shows, enables and disables the second factor of the signed-in user. As a part of the main
-// window, it takes the place of the pages until a required second factor is enabled.
+// Shows, enables and disables the signed-in user's second factor. When embedded in the main window,
+// it replaces the pages until a required second factor is enabled.
 #pragma once
 
 #include "console/forms/code_field.h"
@@ -42,17 +42,19 @@ private:
     void go(Step step, const QString &text);
     void fetch();
     void showStatus(const api::SecondFactor &factor);
-    /// `before` says what has happened. It may be empty.
+    /// Starts the setup. `before` is an optional sentence that explains what just happened.
     void offerSetUp(const QString &before);
     void begin(const core::SecretBytes &password);
     void confirm();
     void showCodes(const client::RecoveryCodes &codes);
-    /// The tokens work without a code, and somebody else may have created one of them.
+    /// Offers to revoke the user's API tokens, because they work without a code and someone else
+    /// may have created one.
     void offerRevocation(const std::vector<api::ApiToken> &tokens);
     void revokeTokens();
     void revokeTokensOf(const QUuid &userId);
     void disable();
-    /// The server needs a code, and says where a security key gives one.
+    /// Handles the server's request for a code, which may name the page where a security key can
+    /// generate one.
     void askForCode(const client::ApiError &error, const core::SecretBytes &password);
     void refused(const client::ApiError &error);
     void follow(Session::State state);

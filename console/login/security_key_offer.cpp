@@ -14,10 +14,11 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The details of the error are sentences for people. One of them ends with the address.
+/// Extracts the security key page from the error's details. They are human-readable sentences, one
+/// of which ends with the URL.
 QUrl securityKeyPageIn(const core::Error &error)
 {
-    // Any other scheme could start a program on this machine.
+    // Only accept http and https, because any other scheme could start a program on this machine.
     static const QRegularExpression address(
         u"https?://\\S+"_s +
         QRegularExpression::escape(QString::fromLatin1(contract::routes::securityKeyPage)));

@@ -1,4 +1,5 @@
-// Offers the page on which the user's security key gives a code, below the field for the code.
+// Shown below the code field. Offers to open the page where the user's security key can generate a
+// code.
 #pragma once
 
 #include "console/widgets/text_block.h"
@@ -15,15 +16,16 @@ class SecurityKeyOffer final : public QWidget
 public:
     explicit SecurityKeyOffer(QWidget *parent = nullptr);
 
-    /// Reads the page from the error with which the server asks for a code. The error about a wrong
-    /// code does not name the page, and changes nothing.
+    /// Reads the page's URL from the error with which the server asks for a code. Other errors,
+    /// such as a wrong code, don't include the URL and are ignored.
     void learn(const client::ApiError &error);
 
     /// False if the user has no security key.
     [[nodiscard]] bool hasPage() const { return !m_page.isEmpty(); }
 
 Q_SIGNALS:
-    /// The browser shows the page. The user enters its code next.
+    /// Emitted when the page has been opened in the browser. The user enters the code from that
+    /// page next.
     void opened();
 
 private:

@@ -18,7 +18,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Opens a list without the filters that it has from before.
+/// A page argument that opens a list with its previous filters cleared.
 const QString withoutFilter = u"status="_s;
 
 QString spanSince(core::Timestamp time, core::Timestamp now)
@@ -91,8 +91,8 @@ private:
         return m_user.may(permission) ? button : QString();
     }
 
-    /// One line stands for all but the first ones, so that other problems stay in sight. `rest`
-    /// has their number in its title.
+    /// Adds the lines. If there are too many, all but the first few collapse into `rest`, so that
+    /// other problems stay visible. The `%1` in its title receives their count.
     void addSome(std::vector<Attention> some, Attention rest)
     {
         constexpr std::size_t most = 3;
@@ -106,7 +106,8 @@ private:
         lines.insert(lines.end(), some.begin(), some.end());
     }
 
-    /// A server is new until it has a store, and a secret has a rule of its own.
+    /// Adds the setup steps for a new server. A server counts as new until it has a store and at
+    /// least one secret has its own rule.
     void addFirstSteps()
     {
         namespace may = model::permissions;
@@ -134,7 +135,8 @@ private:
                 working == m_facts.stores->items.end()
                     ? QString()
                     : u"%1: %2"_s.arg(nameInOverview(*working), oneLine(working->healthText)));
-        // An empty store often means a wrong directory or mount.
+        // An empty store often means a wrong directory or mount, so don't mark the step as done
+        // yet.
         if (std::ranges::all_of(m_facts.stores->items,
                                 [](const api::Store &store) { return store.secretCount == 0; })) {
             lines.back().tone = Tone::Info;
@@ -156,7 +158,8 @@ private:
                 {});
     }
 
-    /// Empty while the user is alone.
+    /// Returns the result of the “Invite people” step, or an empty string if there are no
+    /// colleagues or invitations yet.
     [[nodiscard]] QString colleaguesText() const
     {
         if (m_facts.invitations && !m_facts.invitations->items.empty()) {
@@ -311,7 +314,8 @@ private:
                         .page = u"policies"_s});
     }
 
-    /// Only production counts, because a server without mail has no channel in any rule.
+    /// Lists rules that notify nobody. Only production rules count, because on a server without
+    /// email no rule has a channel.
     /// This is advice and not an alarm: the rule still applies, and requests still reach the inbox.
     void addSilentRules()
     {
@@ -395,7 +399,8 @@ private:
         addSome(lost, line);
     }
 
-    /// Requests for other approvers count once they have waited for a day.
+    /// Adds a line for pending requests. Those waiting for other approvers are only mentioned after
+    /// a day.
     void addWaiting()
     {
         if (!m_facts.figures)

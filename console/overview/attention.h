@@ -1,4 +1,4 @@
-// What needs attention, worked out from the facts of the overview without side effects.
+// Works out what needs attention from the overview's facts, without side effects.
 #pragma once
 
 #include "console/overview/overview_facts.h"
@@ -16,33 +16,34 @@ struct Attention
     QString name = {};
     /// Icon name for console/style/icon.h.
     QString icon = {};
-    /// Good: a step of a new server that is done.
+    /// Good marks a completed setup step on a new server.
     Tone tone = Tone::Bad;
     QString title = {};
     QString note = {};
-    /// Empty if the user may not do it.
+    /// The button's text. Empty if the user isn't allowed to take the next step.
     QString button = {};
     NextStep nextStep = NextStep::OpenPage;
     QString page = {};
-    /// For the page, or the folder to protect.
+    /// The argument for `page`, or the folder to protect.
     QString argument = {};
 };
 
-/// Numbers of secrets by what protects them.
+/// Secret counts, grouped by the kind of rule that protects them.
 struct CoverageSum
 {
     int own = 0;
     int byDefault = 0;
-    /// They have the default rule too, but do not count in `byDefault`.
+    /// Secrets that look like production but use the default rule. They aren't included in
+    /// `byDefault`.
     int likeProduction = 0;
     /// No workflow applies, so nobody can request them.
     int refused = 0;
 };
 
-/// Most urgent first.
+/// Returns what needs attention, most urgent first.
 [[nodiscard]] std::vector<Attention>
 attentionOf(const OverviewFacts &facts, const api::SignedInUser &user, core::Timestamp now);
-/// Returns nothing until coverage and policies are known.
+/// Returns std::nullopt until both coverage and policies have been loaded.
 [[nodiscard]] std::optional<CoverageSum> coverageSumOf(const OverviewFacts &facts);
 [[nodiscard]] QString nameInOverview(const api::Store &store);
 

@@ -1,4 +1,4 @@
-// What the server has told for the overview. A member is empty until its call has succeeded.
+// The server data behind the overview. Each member is empty until its call has succeeded.
 #pragma once
 
 #include "shared/api/coverage.h"
@@ -30,7 +30,7 @@ struct OverviewFacts
     List<api::Policy> policies = {};
     List<api::Workflow> workflows = {};
     List<api::Invitation> invitations = {};
-    /// Only the first ones.
+    /// Only the first few users.
     List<api::User> users = {};
 };
 

@@ -94,7 +94,7 @@ void OverviewLoader::loadFigures()
 
 void OverviewLoader::afterFigures()
 {
-    // The server may lack the data of a time zone.
+    // The server may not know the time zone by name, so retry with the UTC offset.
     Call &call = m_calls[&m_facts.figures];
     if (!call.error || call.error->status != 400 || m_zone == core::localTimeOffset())
         return;
@@ -132,7 +132,7 @@ void OverviewLoader::afterStores()
         return;
     const bool hasNoSecrets = std::ranges::all_of(
         m_facts.stores->items, [](const api::Store &store) { return store.secretCount == 0; });
-    // The first discovery of a server brings the first folders.
+    // Reload the rules after the first discovery, because it adds the first folders.
     if (std::exchange(m_hadNoSecrets, hasNoSecrets) && !hasNoSecrets)
         loadRules();
 }
@@ -185,7 +185,7 @@ void OverviewLoader::loadWhatIsDue()
 {
     if (!(m_isWorkDue || m_areRulesDue) || !mayLoad())
         return;
-    // A slow server would otherwise never get to answer.
+    // Wait for the running calls. Restarting them would never give a slow server time to respond.
     if (isRunning())
         return m_pause.start();
     loadWork();

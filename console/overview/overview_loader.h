@@ -17,12 +17,12 @@ struct OverviewGaps
 {
     QStringList loading = {};
     QStringList failed = {};
-    /// The error of one of the failed calls.
+    /// The error message from one of the failed calls.
     QString problem = {};
     QStringList tooOld = {};
     QStringList forbidden = {};
 
-    /// Calls that the user may not make do not count.
+    /// True if nothing is missing, apart from data that the user isn't allowed to see.
     [[nodiscard]] bool isComplete() const
     {
         return loading.isEmpty() && failed.isEmpty() && tooOld.isEmpty();
@@ -34,12 +34,12 @@ class OverviewLoader final : public QObject
     Q_OBJECT
 
 public:
-    /// Loads by itself only while `page` is visible. `session` outlives this.
+    /// Reloads automatically only while `page` is visible. `session` must outlive the loader.
     OverviewLoader(Session &session, QWidget &page);
 
     void loadAll();
-    /// A series of changes causes one load. The rules are loaded only if the events can have
-    /// changed them, or after five minutes.
+    /// Reloads after server events, combining a burst of them into one load. The rules are only
+    /// reloaded if the events may have changed them, or after five minutes.
     void follow(const ReceivedEvents &events);
 
     [[nodiscard]] const OverviewFacts &facts() const { return m_facts; }
@@ -58,8 +58,8 @@ private:
         std::optional<client::ApiError> error = {};
     };
 
-    /// Calls `method` with `arguments`, if the user has `permission`, and keeps the answer in
-    /// `fact`. Afterwards `next` may start further calls.
+    /// Calls `method` with `arguments` if the user has `permission`, and stores the response in
+    /// `fact`. Then calls `next`, which may start further calls.
     template <typename T, typename Method, typename... Arguments>
     void load(const QString &subject, const QString &permission, std::optional<T> &fact,
               void (OverviewLoader::*next)(), const Method &method, const Arguments &...arguments);
@@ -74,7 +74,8 @@ private:
     void afterStores();
     void afterSecrets();
     void loadWhatIsDue();
-    /// No event tells of a first heartbeat, or of a mail that has left.
+    /// Polls for changes that don't raise an event: an agent's first heartbeat, and an email being
+    /// sent.
     void poll();
     [[nodiscard]] bool mayLoad() const;
     [[nodiscard]] bool isRunning() const;
@@ -82,9 +83,10 @@ private:
     Session &m_session;
     QWidget &m_page;
     OverviewFacts m_facts;
-    /// By the address of the fact, and so in the order of the facts.
+    /// Keyed by the fact's address, so the calls are in the same order as the members of
+    /// OverviewFacts.
     std::map<const void *, Call> m_calls;
-    /// Name of the time zone whose days the server counts.
+    /// The time zone in which the server groups requests by day.
     QString m_zone;
     bool m_asksForSummaries = true;
     bool m_hadNoSecrets = false;

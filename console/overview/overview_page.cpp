@@ -35,7 +35,7 @@ QString subjectsText(const QStringList &subjects)
                      .arg(subjects.first(subjects.size() - 1).join(u", "_s), subjects.back());
 }
 
-/// Says why a subject is not shown.
+/// Returns the text that explains why a subject isn't shown.
 QString lackText(const OverviewGaps &gaps, const QString &subject)
 {
     return gaps.forbidden.contains(subject)
@@ -106,7 +106,8 @@ public:
         const QList<QWidget *> order = tabOrderIn(*this);
         const auto button = std::ranges::find_if(
             order, [](QWidget *each) { return qobject_cast<QPushButton *>(each) != nullptr; });
-        // Until the lines are complete, another button can still become the first one.
+        // While lines are still loading, the first button can change, so keep the focus on the
+        // page.
         (button == order.end() || !m_loader.gaps().loading.isEmpty() ? this : *button)->setFocus();
     }
 

@@ -13,7 +13,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// A form that saves without its preview has a second listener.
+/// Checks all listeners, because a form that saves without its preview has a second one.
 api::AccessResult accessResultOf(const QDialog &dialog)
 {
     for (const auto *listener : dialog.findChildren<client::EffectListener *>()) {

@@ -1,12 +1,12 @@
-// Tells what access the change of a dialog has led to, in the server's words.
+// Reports the access that results from a dialog's change, as described by the server.
 #pragma once
 
 #include "console/pages/record_table.h"
 
 namespace sb::console {
 
-/// Lets the dialog ask for the result of its change, and returns the dialog. A message follows it
-/// if the result has warnings that no preview has shown.
+/// Makes the dialog's calls ask for the resulting access, and returns the dialog. After it's
+/// accepted, a message box shows any warnings that the preview didn't.
 QDialog *reportingAccess(QDialog *dialog);
 
 template <typename T> RecordAction<T> reportingAccess(const RecordAction<T> &plain)
@@ -18,7 +18,7 @@ template <typename T> RecordAction<T> reportingAccess(const RecordAction<T> &pla
     return action;
 }
 
-/// Returns `notice`, followed by the result if the dialog has got one.
+/// Returns `notice`, followed by the resulting access if the dialog received it.
 [[nodiscard]] QString withAccessOf(const QDialog &dialog, const QString &notice);
 
 } // namespace sb::console

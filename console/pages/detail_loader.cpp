@@ -30,7 +30,8 @@ client::CallSlot *DetailLoader::begin(const QString &key)
     if (entry.isCurrent)
         return nullptr;
     if (m_calledId != m_id) {
-        // The calls for the former object come first. Only slow ones are given up.
+        // Let the calls for the previous object finish first, and only cancel them if they are
+        // slow.
         if (!m_isSlow &&
             std::ranges::any_of(m_calls, [](const auto &call) { return call.second->isRunning(); }))
             return nullptr;
@@ -66,11 +67,11 @@ void DetailLoader::take(const QString &id, const QString &key, std::any value)
 void DetailLoader::fail(const QString &id, const QString &key, const client::ApiError &error)
 {
     m_notifyTimer.start();
-    // A sign-in cancels calls, and then refreshes the page.
+    // Cancelled calls can be ignored: a sign-in cancels them, and then refreshes the page.
     if (id != m_id || error.kind == client::ApiError::Kind::Cancelled)
         return;
     Entry &entry = m_entries[key];
-    // The window tells of a server that is away, and what is shown can stay.
+    // Keep the old value if the server is unavailable, which the main window already reports.
     if (!error.isServerAway())
         entry.value.reset();
     entry.problem = problemText(error);

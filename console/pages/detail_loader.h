@@ -1,5 +1,5 @@
-// Loads what the detail of the selected object needs beyond its row. While an arrow key is held,
-// the calls of only one object run at a time.
+// Loads the additional data that the detail pane needs for the selected object. Calls run for only
+// one object at a time, even while the user holds down an arrow key.
 #pragma once
 
 #include "console/session/error_text.h"
@@ -12,9 +12,9 @@ namespace sb::console {
 
 template <typename V> struct Loaded
 {
-    /// Null until it has arrived. Valid only during the call of `sections`.
+    /// Null until the value has arrived. Only valid during the call to `sections`.
     const V *value = nullptr;
-    /// What a section says in place of the value: `Loading…`, or the error. Empty with a value.
+    /// The text to show instead of the value: `Loading…` or the error. Empty if there is a value.
     QString text = {};
     /// HTTP status of the error, or 0.
     int status = 0;
@@ -29,16 +29,17 @@ template <typename V> struct Loaded
 class DetailLoader final : public QObject
 {
 public:
-    /// `changed` shows the detail again, and so repeats the calls of `load`.
+    /// `changed` must redisplay the detail pane, which in turn calls `load` again.
     explicit DetailLoader(const std::function<void()> &changed);
 
-    /// Forgets the values if `id` is another object.
+    /// Discards the loaded values if `id` is a different object.
     void follow(const QString &id);
-    /// The next `load` of each value calls again. The old value stays until the reply.
+    /// Makes the next `load` of each value fetch it again. The old value is kept until the response
+    /// arrives.
     void expire();
 
-    /// Returns what is known under `key`. If that is missing or has expired, `call(context, done)`
-    /// runs before `load` returns, or in a later `load`.
+    /// Returns the cached value for `key`. If it's missing or expired, `call(context, done)` is
+    /// started, either right away or by a later `load`.
     template <typename V, typename Call> Loaded<V> load(const QString &key, const Call &call)
     {
         if (client::CallSlot *slot = begin(key)) {
@@ -63,7 +64,8 @@ private:
         bool isCurrent = false;
     };
 
-    /// Returns null if no call is needed, or if it must wait.
+    /// Returns the slot in which to start the call for `key`, or null if no call is needed or it
+    /// has to wait.
     [[nodiscard]] client::CallSlot *begin(const QString &key);
     void take(const QString &id, const QString &key, std::any value);
     void fail(const QString &id, const QString &key, const client::ApiError &error);
@@ -71,7 +73,7 @@ private:
 
     QString m_id;
     std::map<QString, Entry> m_entries;
-    /// The object for which the calls were made.
+    /// The object that `m_calls` were started for.
     QString m_calledId;
     std::map<QString, client::CallSlot *> m_calls;
     bool m_isSlow = false;

@@ -7,8 +7,8 @@
 
 namespace sb::console {
 
-/// Returns a `list` that sorts a complete answer. A list of several pages keeps the server's order,
-/// because its rows would jump with each further page.
+/// Wraps `list` so that it sorts the rows if they all arrive in one page. A longer list keeps the
+/// server's order, because its rows would jump around with each new page.
 template <typename T>
 decltype(Record<T>::list) sortedByName(const decltype(Record<T>::list) &list,
                                        const std::function<QString(const T &)> &nameOfRow)

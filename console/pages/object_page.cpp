@@ -24,7 +24,8 @@ ObjectPage::ObjectPage(const PageInfo &info, const PageContext &context, QWidget
 
 ObjectPage::~ObjectPage()
 {
-    // The base class deletes the list later, which can change its selection.
+    // Disconnect now, because the base class deletes the list later, which can change its
+    // selection.
     panel().view().disconnect(this);
     panel().view().selectionModel()->disconnect(this);
     panel().filter().disconnect(this);
@@ -365,13 +366,15 @@ void ObjectPage::received()
 void ObjectPage::showCurrentRow()
 {
     const int row = currentRow();
-    // Queued, because a refresh may select the same object again, whose detail then stays as it is.
+    // Deferred, because a refresh may reselect the same object, whose details should then stay as
+    // they are.
     if (row < 0)
         return QTimer::singleShot(0, this, &ObjectPage::selectAnother);
     m_selectedRow = panel().view().currentIndex().row();
     m_isLinkBroken = false;
     const QString id = panel().filter().table().rowId(row);
-    // An open context menu would act on another object than the one that it was opened for.
+    // Close any open context menu, which would otherwise act on a different object than it was
+    // opened for.
     if (id != m_shownId) {
         for (QMenu *menu : panel().view().findChildren<QMenu *>())
             menu->close();

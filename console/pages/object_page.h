@@ -25,8 +25,9 @@ public:
     /// object instead.
     void open(const QString &filter) override;
 
-    /// For `sections`: returns more data of the selected object. `call(context, done)` fetches it
-    /// once for each `key`, and again with each refresh. `sections` is called when it has arrived.
+    /// Returns additional data about the selected object, for use in `sections`. `call(context,
+    /// done)` fetches it once for each `key`, and again on each refresh. `sections` runs again when
+    /// the data arrives.
     ///
     ///     const auto jobs = page.load<client::Page<Job>>(u"jobs"_s, callOf(…, filter, request));
     ///     Section section{.title = tr("Jobs"), .text = jobs.text};
@@ -36,15 +37,15 @@ public:
         return m_loader.load<V>(key, call);
     }
 
-    /// Returns what a link does that opens a dialog. After a success, the page tells `notice`, and
-    /// loads list and detail again.
+    /// Returns a link callback that opens a dialog. If the dialog is accepted, the page shows
+    /// `notice` and reloads the list and the details.
     [[nodiscard]] Callback opening(const std::function<QDialog *(QWidget *parent)> &dialog,
                                    const QString &notice = {});
-    /// The same for a question before a call.
+    /// Like `opening`, but asks for confirmation and then makes `call`.
     [[nodiscard]] Callback asking(const Confirmation &question, const ConfirmDialog::Action &call,
                                   const QString &notice = {});
 
-    /// Returns the `exportAll` of a section. `name` says what the rows are: `sessions`.
+    /// Returns a callback for a section's `exportAll`. `name` describes the rows, e.g. `sessions`.
     template <typename T>
     [[nodiscard]] Callback exporting(const QString &name, const std::vector<Column<T>> &columns,
                                      const std::vector<T> &rows)
@@ -56,7 +57,8 @@ public:
         };
     }
 
-    /// Returns the action of another kind of object for a line of a card, such as “Revoke…”.
+    /// Turns an action on another kind of object, such as “Revoke…”, into an Action for a line in a
+    /// card.
     template <typename T>
     [[nodiscard]] Action actionFor(const T &object, const RecordAction<T> &action)
     {
@@ -71,7 +73,7 @@ protected:
     void showRecords(RecordTable &table);
     /// Updates the list and the details after names have arrived.
     void refreshTexts();
-    /// Returns the last line of the details. Empty leaves it out.
+    /// Returns the ID to show under “Details”. An empty string omits that line.
     [[nodiscard]] virtual QString shownId(int row) const;
     /// Adds a widget across the page, between the header and the list.
     void addBand(QWidget &band);
@@ -79,14 +81,14 @@ protected:
     void fetchRelated() override;
     void fetch(const client::PageRequest &page) override;
 
-    /// Adds a list of choices above the table at that index. The server filters by its current
-    /// data.
+    /// Inserts a filter combo box at index `at` in the bar above the table. The filtering happens
+    /// on the server, based on the selected entry's data.
     void addFilter(int at, QComboBox &choices, const QString &name, const QString &title,
                    const QString &what);
 
     /// Selects the object as soon as the list has it, and removes filters that hide it.
     void select(const QUuid &id);
-    /// The same for the object of a link. The page tells if it is missing.
+    /// Like `select`, for the target of a link. Shows a notice if the object is missing.
     void selectLinked(const QString &id);
     /// Returns the row that shows the object with this ID, or -1.
     [[nodiscard]] virtual int rowShowing(const QString &id);
@@ -111,26 +113,28 @@ private:
     void addDetailButton(std::size_t action);
     void fillMenu(QMenu &menu);
     void activateRow();
-    /// Presses the button of the first offered action that has this flag. False without one.
+    /// Clicks the button of the first available action that has `flag` set. Returns false if there
+    /// is none.
     bool pressFirst(bool RecordTable::Button::*flag);
     void follow(const RecordTable::Begun &action);
     /// Shows the details of the row and enables the matching buttons.
     void showRow(int row);
-    /// Returns false if the list does not have the object of `select`.
+    /// Selects the object that was passed to `select`. Returns false if it isn't in the list.
     bool selectWanted();
 
-    /// Selects the row at the position of the former one.
+    /// If no row is selected, selects the one at the position of the previous selection.
     void selectAnother();
 
     NameDirectory m_names{session()};
     RecordTable *m_table = nullptr;
     DetailView *m_view = nullptr;
     DetailLoader m_loader{[this] { showCurrentRow(); }};
-    /// By action. Null for one in the header.
+    /// One button for each action, or null if the action is in the header.
     std::vector<QPushButton *> m_buttons;
-    /// The last selected row, as it was displayed.
+    /// The display position of the most recently selected row.
     int m_selectedRow = 0;
-    /// The object of a link is missing, and no other one may pass for it.
+    /// A link's target is missing. No other row is selected automatically, so that it can't be
+    /// mistaken for the target.
     bool m_isLinkBroken = false;
     /// Id of the object to select.
     QString m_wantedId;

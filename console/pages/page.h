@@ -27,23 +27,24 @@ struct PageContext
 
 struct PageInfo
 {
-    /// Stable: layouts, links and tests refer to it.
+    /// Must not change, because layouts, links and tests refer to it.
     QString id = {};
     QString title = {};
     /// Icon name for console/style/icon.h.
     QString icon = {};
     /// Permission that the page requires. Empty: the page is available to all users.
     QString permission = {};
-    /// For a page that has replaced two: this one is enough, too.
+    /// An alternative to `permission`, for a page that combines two subjects. Either one is enough.
     QString otherPermission = {};
-    /// Made at the sign-in, because it works while hidden. Other pages are made when they are
-    /// opened.
+    /// Create the page at sign-in, because it works while hidden. Other pages are created when they
+    /// are first opened.
     bool isMadeAtOnce = false;
-    /// For the page of one object, which has no entry in the navigation: the id of its list.
+    /// For a subpage about one object, which has no navigation entry: the ID of its parent list.
     QString listId = {};
 };
 
-/// Belongs to one user. The window deletes its pages when that user signs out or another signs in.
+/// A page belongs to one user. The window deletes its pages when that user signs out or another
+/// signs in.
 class Page : public QWidget
 {
     Q_OBJECT
@@ -63,13 +64,14 @@ public:
     /// Returns the displayed text of the notice. Empty without one.
     [[nodiscard]] QString notice() const { return m_notices->shown().text; }
 
-    /// Returns what a link to another page does. That page gets `argument` in `open`.
+    /// Returns a link callback that opens another page, and passes `argument` to its `open`.
     [[nodiscard]] Callback linkTo(const QString &pageId, const QString &argument = {});
 
     /// Sets the focus to the main content. Called when the user opens the page.
     virtual void takeFocus() { setFocus(); }
 
-    /// Returns the part that describes the selected object, if the page has one. F6 leads there.
+    /// Returns the widget that describes the selected object, if the page has one. F6 moves the
+    /// focus there.
     [[nodiscard]] virtual QWidget *detailPart() const { return nullptr; }
 
     /// Fetches current data and keeps the old data until it arrives. Called when the page is shown.
@@ -78,8 +80,8 @@ public:
     /// Called whenever the data may have changed on the server. The page may refresh later.
     virtual void followChange(const ReceivedEvents & /*events*/) { refresh(); }
 
-    /// False while events tell of all that matters on the page, so that it may be loaded less
-    /// often.
+    /// Return false while live events cover everything important on the page, so that it can be
+    /// reloaded less often.
     [[nodiscard]] virtual bool needsPolling() const { return true; }
 
     /// Refresh requested by the user. Also fetches data that `refresh` skips.
@@ -88,8 +90,8 @@ public:
     /// True for pages that refresh and count while hidden, such as the inbox. Needs `isMadeAtOnce`.
     [[nodiscard]] virtual bool refreshesInBackground() const { return false; }
 
-    /// False until the server is known to support the page. Changes emit `offerChanged`. Needs
-    /// `isMadeAtOnce`.
+    /// Returns false until the server is known to support the page. Emit `offerChanged` when this
+    /// changes. Needs `isMadeAtOnce`.
     [[nodiscard]] virtual bool isOffered() const { return true; }
 
     /// Shows one object, e.g. the request with that id.
@@ -99,7 +101,7 @@ Q_SIGNALS:
     /// Number of waiting items for the navigation. 0 hides it.
     void countChanged(int count);
     void offerChanged();
-    /// Message for the page that the user sees, which may be another one.
+    /// A message to show on the current page, which may be a different one.
     void noticeRaised(const QString &text);
     void pageWanted(const QString &pageId, const QString &argument);
 

@@ -14,8 +14,8 @@ namespace sb::console {
 
 class ObjectPage;
 
-/// Returns a call of a client, with `first` as its first arguments. Each sign-in makes new clients,
-/// so it looks for them when it runs.
+/// Returns a function that calls an API method with `first` as its leading arguments. It looks up
+/// the API client on each call, because every sign-in creates new clients.
 template <typename Api, typename Method, typename... First>
 auto callOf(Session &session, Api BrokerApis::*api, Method method, const First &...first)
 {
@@ -24,7 +24,7 @@ auto callOf(Session &session, Api BrokerApis::*api, Method method, const First &
     };
 }
 
-/// Returns a call with the ID of an object, and with `rest` after it.
+/// Returns a function that calls an API method with an object's ID, followed by `rest`.
 template <typename Api, typename Method, typename... Rest>
 auto callById(Session &session, Api BrokerApis::*api, Method method, const Rest &...rest)
 {
@@ -34,7 +34,7 @@ auto callById(Session &session, Api BrokerApis::*api, Method method, const Rest 
     };
 }
 
-/// Calls `list` for each page of a short list, and gives `done` all rows as one page.
+/// Fetches every page of a short list, and passes all rows to `done` as one page.
 template <typename T, typename List>
 void fetchWhole(const List &list, QObject *context,
                 const client::ResponseCallback<client::Page<T>> &done,
@@ -51,24 +51,24 @@ void fetchWhole(const List &list, QObject *context,
     });
 }
 
-/// Where the button of a RecordAction stands. Those with the same placement keep their order.
+/// Where a RecordAction's button appears. Buttons with the same placement keep their order.
 enum class ActionPlacement {
     /// At the left of the footer. The last links go into the menu “More” if there is no room.
     Link,
-    /// Always in that menu.
+    /// Always in the “More” menu.
     Menu,
     /// At the right of the footer.
     Button,
-    /// There too, and blue. If several are shown, only the last one is blue.
+    /// Like Button, but blue. If several are shown, only the last one is blue.
     Main,
-    /// In the header, before and after the button of `creation`. The action gets an empty object,
-    /// and is always shown.
+    /// In the header, before (HeaderLink) or after (Header) the `creation` button. The action
+    /// receives an empty object, and is always shown.
     HeaderLink,
     Header,
 };
 
-/// A button for an object. It asks a question before it makes the call, or opens a dialog that does
-/// so, or does something else.
+/// An action button for an object. It either confirms with `question` and then makes `call`, opens
+/// a `dialog` that makes the call itself, or just calls `run`.
 template <typename T> struct RecordAction
 {
     QString name = {};
@@ -80,7 +80,7 @@ template <typename T> struct RecordAction
     std::function<void(const T &, QObject *, client::ResponseCallback<void>)> call{};
     std::function<QDialog *(const T &, QWidget *parent)> dialog{};
     std::function<void(const T &)> run{};
-    /// What the page says after a success.
+    /// The notice that the page shows on success.
     std::function<QString(const T &)> notice{};
     std::function<bool(const T &)> isShown{};
     std::function<bool(const T &)> isPossible{};
@@ -88,7 +88,8 @@ template <typename T> struct RecordAction
     bool isUsual = false;
     /// The Delete key on a row triggers this action.
     bool isDangerous = false;
-    /// In a RecordPanel: needs any row for which it is possible, not a selected one.
+    /// In a RecordPanel, the action needs no selection, and is enabled if it's possible for any
+    /// row.
     bool isForAll = false;
     ActionPlacement placement = ActionPlacement::Link;
     /// Replaces `text`, e.g. with `Change 6…`.
@@ -99,27 +100,28 @@ template <typename T> struct Record
 {
     QString one = {};
     QString many = {};
-    /// Its icon is that of the page, and its button that of `creation`.
+    /// Shown when the list is empty. The icon comes from the page, and the button from `creation`.
     EmptyStateText empty = {};
-    /// What files, Ctrl+C, the search and `open` see of an object. The column with `isFirstOrder`
-    /// orders the list, and so keeps groups together.
+    /// The columns used for exports, Ctrl+C, the search and `open`. The column with `isFirstOrder`
+    /// sorts the list, which keeps groups together.
     std::vector<Column<T>> columns = {};
     /// Placeholder of the search field. Without one, the field appears only after Ctrl+F.
     QString searchHint = {};
-    /// Without it, the list is a table of `columns`.
+    /// Returns an object's list row. If unset, the list is shown as a table of `columns`.
     std::function<ListRow(const T &)> row{};
-    /// The detail beside the list. It is called again whenever something may have changed. The page
-    /// has `load`, `linkTo` and `opening` for it. Without it, the page is a table with the buttons
-    /// of the header.
+    /// Returns the content of the detail pane. It's called again whenever something may have
+    /// changed, and can use the page's `load`, `linkTo` and `opening`. If unset, the page is just a
+    /// table with the header's buttons.
     std::function<DetailContent(const T &, ObjectPage &page)> sections{};
-    /// The detail is the narrow part. That is always so beside a table.
+    /// Makes the list wide and the detail pane narrow. This is always the case if the list is a
+    /// table.
     bool isListWide = false;
-    /// Names that the texts need.
+    /// The kinds of names that must be loaded to display the objects.
     std::vector<NameDirectory::Kind> names = {};
     std::function<void(const client::PageRequest &, QObject *,
                        client::ResponseCallback<client::Page<T>>)>
         list{};
-    /// Without a name, the user may not create objects.
+    /// The action that creates an object. Leave its name empty if the user may not create any.
     RecordAction<T> creation = {};
     std::vector<RecordAction<T>> actions = {};
 };

@@ -22,8 +22,8 @@ public:
 protected:
     [[nodiscard]] RowTableModel<T> &model() { return *m_model; }
 
-    /// Returns the selected objects in the displayed order. After `panel().view().allowSeveral()`
-    /// they can be several, and `sections` is called whenever they change.
+    /// Returns the selected objects in display order. After `panel().view().allowSeveral()`, there
+    /// can be more than one, and `sections` is called whenever the selection changes.
     [[nodiscard]] std::vector<T> selected()
     {
         std::vector<T> objects;
@@ -36,7 +36,7 @@ private:
     RecordTableOf<T> *m_model = nullptr;
 };
 
-/// Returns a page with a class of its own.
+/// Returns the entry for a page that has its own class.
 template <typename P> PageEntry pageOf(const PageInfo &info)
 {
     return {.info = info, .make = [=](const PageContext &context, QWidget *parent) -> Page * {
@@ -44,7 +44,7 @@ template <typename P> PageEntry pageOf(const PageInfo &info)
             }};
 }
 
-/// Returns the page of a record.
+/// Returns the entry for a page that is built from a Record.
 template <typename T>
 PageEntry pageOf(const PageInfo &info, Record<T> (*make)(Session &session, NameDirectory &names))
 {

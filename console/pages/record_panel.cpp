@@ -39,7 +39,8 @@ RecordPanelBase::RecordPanelBase(const QString &name, const QString &title,
 
 RecordPanelBase::~RecordPanelBase()
 {
-    // The base classes delete the view later, which can change its selection.
+    // Disconnect now, because the base classes delete the view later, which can change its
+    // selection.
     view().disconnect(this);
 }
 

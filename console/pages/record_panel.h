@@ -7,7 +7,7 @@
 
 namespace sb::console {
 
-/// As the first base class, it exists longer than the TablePanel, which refers to the model.
+/// Owns the model. As the first base class, it outlives the TablePanel, which refers to that model.
 struct RecordsOfPanel
 {
     std::unique_ptr<RecordTable> records;
@@ -19,7 +19,7 @@ class RecordPanelBase : protected RecordsOfPanel, public TablePanel
 public:
     ~RecordPanelBase() override;
 
-    /// Those of `creation` and of each action. They belong into a layout.
+    /// The buttons for `creation` and for each action. The caller must add them to a layout.
     [[nodiscard]] const std::vector<QPushButton *> &buttons() const { return m_buttons; }
 
     void reload();
@@ -37,7 +37,7 @@ private:
     void follow(const RecordTable::Begun &action);
 
     client::CallSlot m_call{this};
-    /// The next list selects this new object.
+    /// The ID of a newly created object, which is selected after the next reload.
     QString m_madeId;
     std::vector<QPushButton *> m_buttons;
 };

@@ -7,11 +7,11 @@
 
 namespace sb::console {
 
-/// An `action` is an index in `actions`, and a `row` one in the model.
+/// `action` parameters are indexes into `actions`, and `row` parameters are rows of the model.
 class RecordTable
 {
 public:
-    /// The members of a RecordAction that are no functions.
+    /// The members of a RecordAction that aren't functions.
     struct Button
     {
         QString name = {};
@@ -24,7 +24,7 @@ public:
         ActionPlacement placement = ActionPlacement::Link;
     };
 
-    /// An action that has begun. It has no dialog if it has already run.
+    /// An action that has been started. `dialog` is null if it has already run.
     struct Begun
     {
         QDialog *dialog = nullptr;
@@ -43,11 +43,11 @@ public:
     [[nodiscard]] virtual QString textOf(std::size_t action, int row) const = 0;
     [[nodiscard]] virtual bool isShown(std::size_t action, int row) const = 0;
     [[nodiscard]] virtual bool isPossible(std::size_t action, int row) const = 0;
-    /// With the row -1, the action gets an empty object.
+    /// Starts an action on a row. If `row` is -1, the action receives an empty object.
     [[nodiscard]] virtual Begun begin(std::size_t action, int row, QWidget *parent) const = 0;
     [[nodiscard]] virtual Begun beginCreation(QWidget *parent) const = 0;
 
-    // As in the Record.
+    // Copied from the Record, which documents these members.
     QString one;
     QString many;
     EmptyStateText empty;
@@ -131,7 +131,7 @@ public:
 
     [[nodiscard]] Begun begin(std::size_t action, int row, QWidget *parent) const override
     {
-        // A copy, because the list may change meanwhile.
+        // Copy the object, because the list may change while the action runs.
         const T object = row < 0 ? T() : this->at(row);
         return beginAction(object, m_record.actions[action], parent);
     }
@@ -154,7 +154,7 @@ private:
                 .placement = action.placement};
     }
 
-    /// Without its columns, which the model has.
+    /// Its columns have been moved into the model.
     Record<T> m_record;
 };
 

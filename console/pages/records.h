@@ -1,5 +1,5 @@
-// The objects that the console lists with their details, one file for each kind. Here are their
-// pages, and the forms and texts that are also used elsewhere.
+// Declares the page for each kind of object that the console lists, along with the forms and texts
+// that are also used elsewhere. Each kind is implemented in its own file.
 #pragma once
 
 #include "console/pages/record_page.h"
@@ -29,7 +29,7 @@ namespace sb::console {
 [[nodiscard]] PageEntry policiesPage();
 [[nodiscard]] PageEntry projectsPage();
 [[nodiscard]] PageEntry rolesPage();
-/// Opens the secret of a `secretArgument`.
+/// To open a specific secret, pass this page a `secretArgument`.
 [[nodiscard]] PageEntry secretsPage();
 [[nodiscard]] PageEntry storesPage();
 [[nodiscard]] PageEntry usersPage();
@@ -47,7 +47,7 @@ namespace sb::console {
 [[nodiscard]] std::vector<Column<api::DiscoveredSecret>> secretColumns(const NameOf &projectName);
 [[nodiscard]] std::vector<Column<api::Job>> jobColumns(const NameOf &nameOf);
 
-// Dialogs. Where an object can be new, it has no ID then.
+// Dialogs. Those that can also create an object do so when it has no ID.
 
 [[nodiscard]] QDialog *editPolicy(Session &session, NameDirectory &names, const api::Policy &policy,
                                   QWidget *parent = nullptr);
@@ -66,20 +66,20 @@ namespace sb::console {
                                        const api::Workflow &workflow, QWidget *parent = nullptr);
 [[nodiscard]] QDialog *grantGroupRole(Session &session, NameDirectory &names,
                                       const QUuid &roleId = {}, QWidget *parent = nullptr);
-/// `user` and `role` are chosen at first, and need not be in `names` yet.
+/// `user` and `role` are preselected, and don't have to be in `names` yet.
 [[nodiscard]] QDialog *grantRole(Session &session, NameDirectory &names,
                                  const NameDirectory::Entry &user = {},
                                  const NameDirectory::Entry &role = {}, QWidget *parent = nullptr,
                                  const api::Scope &scope = {});
-/// Grants the approver role of the workflow, at first only where the selector of a policy applies.
+/// Grants the workflow's approver role. The scope defaults to the policy's `selector`.
 [[nodiscard]] QDialog *grantApproverRole(Session &session, NameDirectory &names,
                                          api::Scope selector, const api::Workflow &workflow,
                                          QWidget *parent);
-/// Returns the first role of the workflow that fewer users are known to have than must approve, or
-/// null.
+/// Returns the workflow's first role that is known to have fewer users than required approvals, or
+/// a null ID.
 [[nodiscard]] QUuid roleWithTooFew(const api::Workflow &workflow, const NameDirectory &names);
 [[nodiscard]] QDialog *invitePeople(Session &session, QWidget *parent = nullptr);
-/// `folder` is chosen at first.
+/// `folder` is preselected.
 [[nodiscard]] QDialog *protectFolder(Session &session, const QString &folder,
                                      QWidget *parent = nullptr);
 [[nodiscard]] QDialog *newEndpoint(Session &session, QWidget *parent = nullptr);
@@ -90,17 +90,18 @@ namespace sb::console {
                                   const api::GitopsAppMapping &mapping, QWidget *parent = nullptr);
 [[nodiscard]] QDialog *newProject(Session &session, QWidget *parent = nullptr);
 [[nodiscard]] QDialog *newToken(Session &session, const api::User &user, QWidget *parent = nullptr);
-/// `created` gets the user, while the dialog may still show the password.
+/// `created` receives the new user, possibly while the dialog is still showing the password.
 [[nodiscard]] QDialog *newUser(Session &session, std::function<void(const api::User &)> created,
                                QWidget *parent = nullptr);
 /// Lists and ends the sessions of the signed-in user.
 [[nodiscard]] QDialog *showOwnSessions(Session &session, QWidget *parent = nullptr);
 
-/// True when the mapping means this application of its server. `all` are those of the server.
+/// True if `mapping` refers to this application. `all` lists every application on the same Argo CD
+/// server.
 [[nodiscard]] bool isMapped(const api::ArgocdApplication &application,
                             const api::GitopsAppMapping &mapping,
                             const std::vector<api::ArgocdApplication> &all);
-/// Returns the error of a failed job, or the result and the agent's note about another one.
+/// Returns the job's error if it failed, and otherwise its result and the agent's note.
 [[nodiscard]] QString jobMessage(const api::Job &job);
 /// Returns e.g. `Environment prod, Provider vault`, or `everywhere` without a scope.
 [[nodiscard]] QString scopeText(const api::Scope &scope, const NameOf &nameOf);

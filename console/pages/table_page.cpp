@@ -25,7 +25,7 @@ TablePage::TablePage(const PageInfo &info, const PageContext &context, QWidget *
         if (m_session.isSignedIn())
             refreshIfAsked();
     });
-    // No pause after a login: the user sees current data at once.
+    // Drop the retry delay after a login, so that the user sees current data immediately.
     connect(&m_session, &Session::stateChanged, &m_retry, &QTimer::stop);
 }
 
@@ -58,7 +58,7 @@ void TablePage::showSplit(TableModel &model, QWidget &detail)
     column().addWidget(m_split, 1);
     connect(m_split, &Split::returned, m_panel, &TablePanel::takeFocus);
     connect(&m_panel->view(), &TableView::clicked, m_split, [this] {
-        // Whoever selects several rows stays in the list.
+        // Stay in the list while the user is selecting several rows.
         if (m_panel->view().selectedSourceRows().size() <= 1)
             m_split->openDetail();
     });
@@ -90,7 +90,8 @@ void TablePage::clearFilters()
 
 TablePage::~TablePage()
 {
-    // The panel refers to the model, which may be an older child, so it is deleted first.
+    // Delete the panel first, because it refers to the model, which Qt might otherwise destroy
+    // before it.
     delete m_panel;
 }
 
@@ -115,7 +116,7 @@ void TablePage::refreshAll()
 
 void TablePage::reload()
 {
-    // One more row than before, so that a completely loaded list stays complete when a row is
+    // Ask for one more row than before, so that a fully loaded list stays complete when a row is
     // added.
     fetchAgain(m_model->rowCount() + (m_model->hasMore() ? 0 : 1));
 }
@@ -149,7 +150,7 @@ void TablePage::fetchMore(int rows)
     if (m_nextCursor.isEmpty() || m_call.isRunning())
         return;
     m_isFurther = true;
-    // A failed refresh may have left rows.
+    // Discard any rows that a failed refresh has collected.
     m_model->dropCollected();
     fetch({.limit = rows, .cursor = m_nextCursor});
 }
@@ -185,7 +186,7 @@ void TablePage::forgetProblem()
 void TablePage::fail(const client::ApiError &error)
 {
     m_retry.stop();
-    // Calls are cancelled for a login, which triggers the next refresh.
+    // Calls are cancelled by a login, which then triggers a refresh, so there is nothing to report.
     if (error.kind == client::ApiError::Kind::Cancelled)
         return;
     const QString problem = problemText(error);

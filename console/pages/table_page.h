@@ -15,8 +15,8 @@
 
 namespace sb::console {
 
-/// Returns the callback of the call for a page of a list, which `call.start()` began. It collects
-/// the rows in the model. Then `done` gets the cursor of the next page.
+/// Returns the callback for a call, begun with `call.start()`, that fetches one page of a list. It
+/// collects the rows in `model`, and then passes the next page's cursor to `done`.
 template <typename Row>
 client::ResponseCallback<client::Page<Row>>
 collecting(client::CallSlot &call, RowTableModel<Row> &model,
@@ -55,32 +55,35 @@ protected:
     TablePage(const PageInfo &info, const PageContext &context, QWidget *parent);
     ~TablePage() override;
 
-    /// Removes the filters of the user, which could hide what another page leads to.
+    /// Clears the user's filters, which could hide the target of a link from another page.
     void clearFilters();
 
     /// Called once, by the constructor of the derived class. `model` must be a child of the page.
     void showTable(TableModel &model);
-    /// The same for a list of rows, with `detail` beside it. `panel().showAsRows` must follow.
+    /// Like `showTable`, but shows a list with `detail` beside it. Call `panel().showAsRows`
+    /// afterwards.
     void showSplit(TableModel &model, QWidget &detail);
-    /// Gives the filter and the options of a table to the heading, and saves its columns.
+    /// Moves the table's filter and options into the heading, and makes its column layout
+    /// persistent.
     void showAsTable();
 
     /// Fetches what the rows refer to, such as names. Called with each refresh, but not for further
     /// pages of the list.
     virtual void fetchRelated() {}
 
-    /// Starts the call for that page of the list with `callContext()` and `receiving(...)`.
+    /// Fetches one page of the list. Implementations start the call with `callContext()` and
+    /// `receiving(...)`.
     virtual void fetch(const client::PageRequest &page) = 0;
 
     [[nodiscard]] QObject *callContext() { return m_call.start(); }
 
     [[nodiscard]] bool isFetching() const { return m_call.isRunning(); }
 
-    /// Called after `followChange`, when the rest is over.
+    /// Called after `followChange`, once the pause between refreshes has passed.
     virtual void refreshAfterChange() { refresh(); }
 
-    /// Returns the callback that adds a further page to the model or replaces the rows. Rows for
-    /// which `isFirst` holds come before the others.
+    /// Returns a callback that appends a page to the model, or replaces its rows. Rows for which
+    /// `isFirst` returns true come before the others.
     template <typename Row>
     client::ResponseCallback<client::Page<Row>>
     receiving(RowTableModel<Row> &model, const typename RowTableModel<Row>::IsFirst &isFirst = {})
@@ -90,7 +93,8 @@ protected:
 
     [[nodiscard]] client::CallSlot &call() { return m_call; }
 
-    /// Returns the `done` for `collecting`. It shows the rows, or first fetches further ones.
+    /// Returns the `done` callback for `collecting`. It shows the collected rows, after fetching
+    /// more pages if needed.
     [[nodiscard]] client::ResponseCallback<QString> showingCollected();
 
     /// Called after rows have arrived.
@@ -138,12 +142,12 @@ private:
     QString m_nextCursor;
     bool m_isFurther = false;
     int m_rowsWanted = 0;
-    /// Pause after a reply with Retry-After.
+    /// Delays the next attempt after a response with Retry-After.
     QTimer m_retry;
     bool m_isAskedAgain = false;
     /// Last reported error. It is not reported again until a call succeeds.
     QString m_lastProblem;
-    /// Consecutive replies with Retry-After.
+    /// The number of consecutive responses with Retry-After.
     int m_refusals = 0;
 };
 

@@ -12,7 +12,7 @@ ActionButton::ActionButton(QWidget *parent) : QPushButton(parent)
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     hide();
     connect(this, &QPushButton::clicked, this, [this] {
-        // A copy, because the call may show another action here.
+        // Run a copy, because the callback may replace this button's action.
         if (const Callback run = m_run)
             run();
     });
@@ -22,10 +22,11 @@ void ActionButton::setAction(const Action &action, const QString &subject)
 {
     m_run = action.run;
     setObjectName(action.name);
-    // The text may have a name with an ampersand.
+    // Escape ampersands, because the text may contain a name with one.
     setText(QString(action.text).replace(u'&', u"&&"_s));
     setToolTip(action.what.isEmpty() ? QString() : u"<p>%1</p>"_s.arg(action.what.toHtmlEscaped()));
-    // A subject that the text names already tells nothing new by itself.
+    // If the text already contains the subject, the subject alone adds nothing, so append the
+    // tooltip.
     const bool isRepeated =
         !subject.isEmpty() && action.text.contains(subject, Qt::CaseInsensitive);
     setAccessibleDescription(isRepeated ? u"%1. %2"_s.arg(subject, action.what) : subject);

@@ -11,12 +11,12 @@ struct Action
 {
     /// Its object name.
     QString name = {};
-    /// Without a text, there is no action.
+    /// If empty, the action is hidden.
     QString text = {};
     Callback run = {};
     /// Its tool tip.
     QString what = {};
-    /// Has a frame. Otherwise it looks like a link.
+    /// Draw it as a framed button instead of a link.
     bool isButton = false;
 
     bool operator==(const Action &) const = default;
@@ -29,7 +29,7 @@ class ActionButton final : public QPushButton
 public:
     explicit ActionButton(QWidget *parent);
 
-    /// Screen readers announce `subject`, because many lines can have the same action.
+    /// Screen readers also announce `subject`, because many lines can have the same action.
     void setAction(const Action &action, const QString &subject);
 
 private:

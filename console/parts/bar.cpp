@@ -34,7 +34,7 @@ void drawSegment(QPainter &painter, const QRect &place, Tone tone, qreal radius)
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
     painter.fillPath(shape, colour);
-    // Colour is never the only sign of an alarm.
+    // Hatch the segment, so that colour isn't the only sign of an alarm.
     if (tone == Tone::Bad) {
         painter.setClipPath(shape);
         painter.setPen(QPen(toneBackground(tone, palette), 1.2));
@@ -156,7 +156,7 @@ void Bar::resizeEvent(QResizeEvent *event)
 
 std::vector<QRect> Bar::segmentRects() const
 {
-    // One of many thousands can still be seen and clicked.
+    // The minimum width, so that even a share of one in many thousands can be seen and clicked.
     constexpr int least = 6;
     qint64 left = 0;
     int room = width() + gapInBar;

@@ -1,4 +1,4 @@
-// Shares of a whole as painted segments, with a legend that has their numbers as text.
+// A bar that shows shares of a whole as coloured segments, with a legend that lists their counts.
 #pragma once
 
 #include "console/parts/action.h"
@@ -12,15 +12,15 @@ namespace sb::console {
 
 struct Segment
 {
-    /// A segment with 0 is left out.
+    /// A segment with a count of 0 is omitted.
     int count = 0;
     /// Follows the number in the legend: `have the default rule`.
     QString text = {};
-    /// Bad is hatched, and stands at the right of a legend in one line.
+    /// A Bad segment is hatched, and is right-aligned in a single-line legend.
     Tone tone = Tone::Muted;
-    /// Called for a click on the segment. Its number is then a link.
+    /// Called when the segment is clicked. If set, its count in the legend becomes a link.
     Callback open = {};
-    /// Stands after the text.
+    /// Shown after the text.
     Action action = {};
 
     bool operator==(const Segment &) const = default;
@@ -28,9 +28,9 @@ struct Segment
 
 struct BarDay
 {
-    /// The first and the last name stand below the bar.
+    /// Only the names of the first and last day are shown, below the bar.
     QString name = {};
-    /// One for each segment.
+    /// One count for each segment.
     std::vector<int> counts = {};
 };
 
@@ -39,10 +39,10 @@ class Bar final : public QWidget
     Q_OBJECT
 
 public:
-    /// A horizontal `legend` has one line if there is room.
+    /// A horizontal `legend` is laid out in one line if it fits.
     Bar(const QString &name, Qt::Orientation legend, QWidget *parent = nullptr);
 
-    /// With `days`, each day is a column of the segments' colours.
+    /// If `days` is given, draws one stacked column per day in the segments' colours.
     void setSegments(const std::vector<Segment> &segments, const std::vector<BarDay> &days = {});
 
 protected:
@@ -61,7 +61,7 @@ private:
     QBoxLayout *m_legend;
     std::vector<Segment> m_segments;
     std::vector<BarDay> m_days;
-    /// By segment. Null for one that is left out.
+    /// The legend entry for each segment, or null if the segment is omitted.
     std::vector<QWidget *> m_entries;
 };
 

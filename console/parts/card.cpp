@@ -49,7 +49,7 @@ void Card::showLines()
     while (const QLayoutItem *item = m_column->takeAt(0))
         delete item;
     const auto add = [&](const CardLine &line, bool isItem) {
-        // A line that stays keeps its focus, and what the user has selected in it.
+        // Reuse unchanged lines, so that they keep their focus and text selection.
         const auto same = std::ranges::find_if(
             before, [&line](const CardLineView *each) { return each && each->line() == line; });
         CardLineView *widget = nullptr;
@@ -64,7 +64,7 @@ void Card::showLines()
         m_column->addWidget(widget);
         widget->show();
     };
-    // A first line that has only cells names the columns, and does not count.
+    // A first line that has only cells is the header row, and doesn't count as an item.
     const std::size_t heads =
         !m_items.empty() && m_items.front().lead.isEmpty() && !m_items.front().cells.empty() ? 1
                                                                                              : 0;
@@ -78,7 +78,7 @@ void Card::showLines()
     for (const CardLine &line : m_rest)
         add(line, false);
     std::erase(before, nullptr);
-    // One of its links may have caused this.
+    // Delete the old lines later, because one of their links may have triggered this update.
     for (CardLineView *former : before) {
         former->hide();
         former->deleteLater();
@@ -98,7 +98,7 @@ void Card::alignLeads()
             widest = std::max(widest, widthOfTick(view) +
                                           lead->fontMetrics().horizontalAdvance(lead->text()));
     }
-    // A longer name continues in the next line.
+    // Limit the column's width. Longer names wrap.
     const int most = std::max(scaled(120), width() * 2 / 5);
     for (const CardLineView *view : m_shown) {
         if (view->lead())

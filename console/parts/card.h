@@ -1,4 +1,4 @@
-// Lines on a white ground, with a hairline between them.
+// Lines on a white background, separated by hairlines.
 #pragma once
 
 #include "console/parts/card_line.h"
@@ -19,10 +19,10 @@ public:
 
     explicit Card(QWidget *parent = nullptr);
 
-    /// Shows the first 8 items and a button for the others, and then `rest`. Lines of `rest`
-    /// without a text or cells are left out. Without any line, the card hides.
+    /// Shows the first 8 items, a button that reveals the others, and then `rest`. Lines in `rest`
+    /// that have neither text nor cells are omitted. An empty card is hidden.
     void setLines(const std::vector<CardLine> &items, std::vector<CardLine> rest);
-    /// Shows all items, or again only the first ones.
+    /// Expands the card to show all items, or collapses it to the first few.
     void setUnfolded(bool isUnfolded);
 
 protected:
@@ -30,7 +30,7 @@ protected:
 
 private:
     void showLines();
-    /// Gives the first column of all lines one width.
+    /// Gives the first column the same width in all lines.
     void alignLeads();
 
     QVBoxLayout *m_column;

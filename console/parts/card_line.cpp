@@ -18,7 +18,7 @@ namespace {
 /// Height of a line of text with its chip.
 constexpr int heightOfText = 20;
 
-/// A dialog has less room, and must show a whole request at once.
+/// Dialogs use less padding, because they have less room and must show a whole request at once.
 int paddingOf(const QWidget &line)
 {
     return scaled(qobject_cast<const QDialog *>(line.window()) ? 5 : 10);
@@ -53,7 +53,8 @@ void addChipTo(QBoxLayout &layout, const Chip &chip, Qt::Alignment alignment, QW
     layout.addWidget(label, 0, alignment);
 }
 
-/// Beside a circle or a second line, things stand in the middle.
+/// Content is centred vertically if the line has a round badge or a note, and top-aligned
+/// otherwise.
 Qt::Alignment alignmentIn(const CardLine &line)
 {
     return line.badge.isRound() || !line.note.text.isEmpty() ? Qt::AlignVCenter : Qt::AlignTop;
@@ -93,7 +94,7 @@ CardLineView::CardLineView(const CardLine &line, bool isItem, QWidget *parent)
     int padding = paddingOf(*this);
     if (line.badge.isRound())
         padding += line.note.text.isEmpty() ? -2 : 4;
-    // The hairlines between cells reach from top to bottom.
+    // Drop the padding, so that the hairlines between cells span the full height.
     if (!line.cells.empty())
         padding = 0;
     layout->setContentsMargins(spacing::two, padding, spacing::two, std::max(0, padding - 1));
@@ -161,7 +162,7 @@ void CardLineView::addStart(QBoxLayout &layout, bool isItem)
                       m_line.leadRole.value_or(isItem ? TextRole::Mono : TextRole::Muted),
                       [this] { return m_line.lead; });
     m_lead->setObjectName(u"lead"_s);
-    // Its letters stand on the line of the others.
+    // Align the lead's baseline with that of the other text.
     addLowered(m_lead, std::max(0, fontMetrics().ascent() - m_lead->fontMetrics().ascent()));
 }
 
@@ -183,7 +184,7 @@ void CardLineView::addTexts(QBoxLayout &layout, bool isItem)
         else if (isFollowed)
             title->fitWidthToText();
         lines->addStretch();
-        // Much more than the empty space after it.
+        // The stretch factor must far outweigh that of the empty space after the title.
         layout.addLayout(lines, 100);
     }
     addChipTo(layout, m_line.chip, alignmentIn(m_line), this);
@@ -219,7 +220,7 @@ void CardLineView::addCells(QBoxLayout &layout)
         frame->setProperty("role", isRuled ? u"cell"_s : QString());
         if (!cell.tip.isEmpty())
             frame->setToolTip(u"<p>%1</p>"_s.arg(cell.tip.toHtmlEscaped()));
-        // All columns have one width, whatever their texts.
+        // Ignore the size hint, so that all columns are equally wide regardless of their text.
         QSizePolicy policy(QSizePolicy::Ignored, QSizePolicy::Preferred);
         policy.setHeightForWidth(true);
         frame->setSizePolicy(policy);
@@ -255,7 +256,7 @@ void CardLineView::addEnd(QBoxLayout &layout)
     addChipTo(layout, m_line.status, alignment, this);
     for (std::size_t at = 0; at < m_line.actions.size(); ++at) {
         auto *button = new ActionButton(this);
-        // The buttons of neighbouring lines have one width.
+        // Use a common minimum width, so that the buttons of neighbouring lines match.
         if (m_line.actions[at].isButton)
             button->setMinimumWidth(scaled(124));
         m_renewals.emplace_back(

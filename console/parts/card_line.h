@@ -27,13 +27,13 @@ struct Cell
     bool operator==(const Cell &) const = default;
 };
 
-/// A check box. It is there if it has `toggle`.
+/// A check box, which is only shown if `toggle` is set.
 struct Tick
 {
     bool isSet = false;
     Callback toggle = {};
 
-    /// A line stays the same when it is ticked.
+    /// Ignores `isSet`, so that ticking a line doesn't make it a different line.
     bool operator==(const Tick &other) const { return toggle == other.toggle; }
 };
 
@@ -41,11 +41,11 @@ struct Tick
 /// `cells`, `aside`, `status` and `actions`. Or it has only `caption` above `text`.
 struct CardLine
 {
-    /// Screen readers tell it before the text.
+    /// Screen readers announce this before the text.
     QString name = {};
     Tick tick = {};
     Badge badge = {};
-    /// The first column, which has one width in all lines.
+    /// The first column, which has the same width in all lines.
     QString lead = {};
     /// Default: Mono in an item, otherwise Muted.
     std::optional<TextRole> leadRole = {};
@@ -53,23 +53,23 @@ struct CardLine
     /// Grey, below `title`.
     Sentence note = {};
     Chip chip = {};
-    /// Grey, unless it follows the `lead` of a line that is no item.
+    /// Grey, unless it follows the `lead` of a line that isn't an item.
     Sentence text = {};
     /// Columns of equal width, which make the card a grid.
     std::vector<Cell> cells = {};
-    /// Cells continue below after so many. With 0, all stand side by side, with hairlines between.
+    /// The number of cells per row. With 0, all cells are in one row, separated by hairlines.
     int columns = 0;
-    /// Small, at the right.
+    /// Small text on the right.
     QString aside = {};
     Chip status = {};
     std::vector<Action> actions = {};
-    /// Says whose words `text` has. Web addresses in such a text are links.
+    /// Names the author of `text`, which is then shown as a quote with clickable URLs.
     QString caption = {};
 
     bool operator==(const CardLine &) const = default;
 };
 
-/// Returns all texts of the line but its aside and its actions, for screen readers.
+/// Returns the line's texts for screen readers, except for its aside and actions.
 [[nodiscard]] QString spokenText(const CardLine &line);
 
 class CardLineView final : public QFrame
@@ -79,14 +79,14 @@ public:
 
     [[nodiscard]] const CardLine &line() const { return m_line; }
 
-    /// Takes the callbacks and the tick of a line that is equal.
+    /// Updates the callbacks and check state from a line that compares equal.
     void renew(const CardLine &line);
 
-    /// Null without a first column.
+    /// Null if the line has no first column.
     [[nodiscard]] TextBlock *lead() const { return m_lead; }
 
 private:
-    /// `sentence` finds the text of the block in `m_line`.
+    /// Creates a text block. `sentence` returns its current text from `m_line`.
     TextBlock *addBlock(const QString &name, TextRole role,
                         const std::function<Sentence()> &sentence);
     void addStart(QBoxLayout &layout, bool isItem);
@@ -96,7 +96,7 @@ private:
 
     CardLine m_line;
     TextBlock *m_lead = nullptr;
-    /// Each shows a part of `m_line` again.
+    /// Each function updates one widget from `m_line`.
     std::vector<std::function<void()>> m_renewals;
 };
 

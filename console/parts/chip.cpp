@@ -25,7 +25,7 @@ void drawPill(QPainter &painter, const QRect &place, const QColor &colour)
     painter.drawRoundedRect(place, place.height() / 2.0, place.height() / 2.0);
 }
 
-/// Returns the colour of a pill that stands on `ground`.
+/// Returns the fill colour for a pill that is drawn on the background `ground`.
 QColor groundOf(Tone tone, const QColor &ground)
 {
     const Colours &colours = currentColours();

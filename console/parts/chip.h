@@ -1,4 +1,4 @@
-// A word on a coloured ground, and initials, a number or an icon in a circle.
+// Chips (a word on a coloured background) and badges (initials, a number or an icon in a circle).
 #pragma once
 
 #include "console/style/colours.h"
@@ -14,22 +14,22 @@ namespace sb::console {
 struct Chip
 {
     QString text = {};
-    /// A Warning or Bad chip also has a triangle.
+    /// A Warning or Bad chip also shows a warning triangle.
     Tone tone = Tone::Neutral;
 
     bool operator==(const Chip &) const = default;
 };
 
-/// What stands before a row or a line: initials, a number or an icon.
+/// The symbol at the start of a row or line: initials, a number or an icon.
 struct Badge
 {
-    /// The circle has the initials of this name.
+    /// Shows this name's initials in the circle.
     QString person = {};
-    /// The circle has this short text, such as a position.
+    /// Shows this short text, such as a position, in the circle.
     QString number = {};
     /// Icon name for console/style/icon.h.
     QString icon = {};
-    /// Puts the icon into a circle of that colour.
+    /// If set, the icon is drawn in a circle of this tone.
     std::optional<Tone> tone = {};
 
     [[nodiscard]] bool isRound() const { return !person.isEmpty() || !number.isEmpty() || tone; }
@@ -40,7 +40,8 @@ struct Badge
 };
 
 [[nodiscard]] QSize sizeOfChip(const Chip &chip);
-/// `ground` is the colour behind the chip. A chip of the same colour gets that of a card.
+/// `ground` is the background colour behind the chip. A chip that would blend into it uses the card
+/// colour instead.
 void drawChip(QPainter &painter, const QRect &place, const Chip &chip, const QColor &ground = {});
 void drawInitials(QPainter &painter, const QRect &place, const QString &name);
 void drawBadge(QPainter &painter, const QRect &place, const Badge &badge,

@@ -18,7 +18,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// 0 is the closest, and 3 a match that only the hidden aliases have.
+/// Ranks a match from 0 (exact) to 3 (only in the hidden aliases). Returns std::nullopt if the
+/// choice doesn't match.
 std::optional<std::size_t> distanceOfChoice(const ChipChoice &choice, const QString &typed)
 {
     constexpr auto anyCase = Qt::CaseInsensitive;
@@ -32,7 +33,7 @@ std::optional<std::size_t> distanceOfChoice(const ChipChoice &choice, const QStr
     const QString all = u"%1 %2"_s.arg(shown, choice.aliases);
     std::size_t distance = 2;
     for (const QString &word : typed.split(u' ')) {
-        // ann@example.org is another person than joann@example.org.
+        // Match email addresses from the start, because ann@example.org isn't joann@example.org.
         const bool isInside = word.indexOf(u'@') <= 0 && shown.contains(word, anyCase);
         if (!isInside && !all.contains(QString(u' ' + word), anyCase))
             return std::nullopt;
@@ -64,7 +65,8 @@ ChipChoices choicesMatching(const ChipChoices &all, const QString &typed)
     constexpr qsizetype most = 300;
     std::array<ChipChoices, 4> found;
     for (ChipChoice choice : all) {
-        // A name that looks like an address must not be taken for somebody else's.
+        // Drop a name that looks like an email address, so that it can't be mistaken for someone
+        // else's address.
         if (choice.name.contains(u'@'))
             choice.name.clear();
         if (const auto distance = distanceOfChoice(choice, typed))
@@ -120,7 +122,7 @@ void ChipField::setChips(const ChipChoices &chips)
 {
     for (QWidget *old : std::exchange(m_chipWidgets, {})) {
         old->hide();
-        // Its button may be the caller.
+        // Delete the chip later, because its own button may have triggered this call.
         old->deleteLater();
     }
     m_chips = chips;
@@ -164,7 +166,7 @@ void ChipField::arrange()
     const auto place = [&](QWidget &part, int least) {
         if (next.x() > left && next.x() + least > right)
             next = {left, next.y() + lineHeight + gap};
-        // A chip takes no more than its maximum width.
+        // Offer the rest of the line. Chips are limited by their maximum width.
         part.setGeometry({next, QSize(right - next.x(), lineHeight)});
         next.rx() += part.width() + gap;
     };
@@ -239,7 +241,7 @@ bool ChipField::takeKey(const QKeyEvent &key)
         m_isMarkedByUser = true;
     if (key.key() == Qt::Key_Escape)
         m_isEnterWaiting = false;
-    // A key that is held down to delete the text stops at the chips.
+    // Ignore auto-repeat, so that holding Backspace to delete the text doesn't also remove chips.
     if (key.key() == Qt::Key_Backspace && m_line->text().isEmpty() && !key.isAutoRepeat() &&
         !m_chips.isEmpty())
         remove(m_chips.size() - 1);

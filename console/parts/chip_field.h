@@ -1,4 +1,4 @@
-// A field whose values are chips. Typed text is no value until the user takes a suggestion for it.
+// A field whose values are chips. Typed text only becomes a value when the user picks a suggestion.
 #pragma once
 
 #include "console/parts/row.h"
@@ -12,17 +12,18 @@ namespace sb::console {
 
 struct ChipChoice
 {
-    /// As people read it: `Person`.
+    /// A human-readable category, e.g. `Person`.
     QString kind = {};
     QString value = {};
     /// What the chip says.
     QString text = {};
-    /// A person's name, which stands before the text in a suggestion.
+    /// A person's name, shown before the text in a suggestion.
     QString name = {};
     QString icon = {};
-    /// Further words by which it is found.
+    /// Additional search terms that match this choice.
     QString aliases = {};
-    /// Enter takes it only after the user has marked it.
+    /// If true, the choice is never preselected, so Enter only picks it after the user has
+    /// highlighted it.
     bool isDoubtful = false;
 
     [[nodiscard]] bool isSameAs(const ChipChoice &other) const
@@ -45,21 +46,22 @@ public:
 
     ChipField(Offer offer, const QString &placeholder, QWidget *parent);
 
-    /// It needs a name and a tool tip.
+    /// The text input. The owner must give it a name and a tooltip.
     [[nodiscard]] QLineEdit &line() { return *m_line; }
 
     [[nodiscard]] const ChipChoices &chips() const { return m_chips; }
 
     [[nodiscard]] const ChipChoices &suggestions() const { return m_suggestions; }
 
-    /// Emits nothing.
+    /// Replaces the chips without emitting a signal.
     void setChips(const ChipChoices &chips);
     void addIcon(const QString &name);
-    /// While choices are on their way, Enter waits for them. Afterwards, the list is renewed.
+    /// While choices are loading, Enter waits for them. When loading ends, the suggestions are
+    /// updated.
     void setLoading(bool isLoading);
 
 Q_SIGNALS:
-    /// The owner adds it with `setChips`.
+    /// Emitted when the user picks a suggestion. The owner must add it with `setChips`.
     void chosen(const sb::console::ChipChoice &choice);
     void removed();
 

@@ -29,7 +29,7 @@ Detail::Detail(const QString &name, QWidget *parent)
 {
     auto *content = new QWidget(this);
     auto *body = new QVBoxLayout(content);
-    // The area has a frame of one pixel, which shows the focus.
+    // Subtract the area's one-pixel focus frame from the margins.
     body->setContentsMargins(sideOfDetail - 1, 20, sideOfDetail - 1, spacing::two);
     body->setSpacing(15);
     body->addWidget(m_headline);

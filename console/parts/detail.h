@@ -13,7 +13,7 @@ class Detail : public QWidget
     Q_OBJECT
 
 public:
-    /// Room for the buttons. The links can stand above them.
+    /// Wide enough for the buttons. The links can move to a row above them.
     [[nodiscard]] QSize minimumSizeHint() const override;
 
 protected:
@@ -29,11 +29,11 @@ protected:
 
     void scrollToTop();
 
-    /// Add a button to the footer: links at the left, and the others at the right. `name` is its
-    /// object name, and `what` its tool tip.
+    /// These add a button to the footer: links on the left, and other buttons on the right. `name`
+    /// is the object name, and `what` the tooltip.
     QPushButton *addLink(const QString &name, const QString &text, const QString &what);
     QPushButton *addButton(const QString &name, const QString &text, const QString &what);
-    /// Makes it the last link, or the last button.
+    /// Moves `button` to the end of its group, which is either the links or the buttons.
     void moveToEnd(QPushButton &button);
 
     [[nodiscard]] int widthOfButtons() const { return m_buttons->sizeHint().width(); }

@@ -1,4 +1,4 @@
-// What the detail of an object shows, as data. DetailView shows it.
+// The content of an object's detail pane, as plain data. DetailView renders it.
 #pragma once
 
 #include "console/parts/card_line.h"
@@ -9,9 +9,9 @@ namespace sb::console {
 
 struct Note
 {
-    /// Bad warns, and Info informs.
+    /// Use Bad for a warning, and Info for information.
     Tone tone = Tone::Info;
-    /// Without a text, there is no note.
+    /// If empty, the note is hidden.
     Sentence text = {};
     Action action = {};
 };
@@ -19,7 +19,7 @@ struct Note
 /// One of several small cards side by side.
 struct PeopleBox
 {
-    /// Stands before the box: `and`, `or`.
+    /// The word shown before the box, such as `and` or `or`.
     QString joint = {};
     Sentence title = {};
     QStringList people = {};
@@ -29,7 +29,8 @@ struct PeopleBox
     bool operator==(const PeopleBox &) const = default;
 };
 
-/// Shows its members in this order. A section that has only a heading is left out.
+/// The members are shown in the order of their declaration. A section with nothing but a heading is
+/// omitted.
 struct Section
 {
     /// Its object name.
@@ -39,18 +40,20 @@ struct Section
     QString aside = {};
     /// At the right of the title.
     Action action = {};
-    /// The items of a Card, which folds after 8.
+    /// The items of a Card, which only shows the first 8 until it's expanded.
     std::vector<CardLine> lines = {};
-    /// Last lines of that card, which never fold. Each needs a `text` or `cells`.
+    /// The card's final lines, which are always visible. Each needs `text` or `cells`.
     std::vector<CardLine> rest = {};
     std::vector<PeopleBox> boxes = {};
     std::vector<TimelineEntry> steps = {};
-    /// A widget of the page, which makes it once, with itself as the parent, and hides it. It is
-    /// visible while a section has it.
+    /// A custom widget. The page creates it once, as a hidden child of itself. It's visible while a
+    /// section refers to it.
     QWidget *widget = nullptr;
-    /// Grey. It also says why there is nothing: `You may not see who has this role.`
+    /// Grey text. Also use it to explain an empty section, e.g. `You may not see who has this
+    /// role.`
     Sentence text = {};
-    /// For a list of objects: what “Export…” does. A long one also gets a search field.
+    /// The “Export…” callback, for a section that lists objects. If set, a long list also gets a
+    /// search field.
     Callback exportAll = {};
 };
 
@@ -58,7 +61,7 @@ struct DetailContent
 {
     /// Small and grey, above the title.
     QString caption = {};
-    /// Bold as a whole, unless it has bold ranges.
+    /// All bold, unless it has its own bold ranges.
     Sentence title = {};
     std::vector<Chip> chips = {};
     /// Grey, after the chips.

@@ -59,7 +59,7 @@ QPushButton *DetailView::addToFooter(Placement placement, const QString &name, c
     QPushButton *button = isLink ? addLink(name, text, what) : addButton(name, text, what);
     button->hide();
     m_footerButtons.emplace_back(button, placement);
-    // These stay last.
+    // Keep the main buttons, “More” and “Details” at the end.
     for (const auto &[other, itsPlacement] : m_footerButtons) {
         if (itsPlacement == Placement::Main)
             moveToEnd(*other);

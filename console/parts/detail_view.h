@@ -22,15 +22,16 @@ public:
     /// `name` says what the object is, e.g. `Role`.
     DetailView(const QString &name, QWidget *parent);
 
-    /// With the same `id` as before, position and focus stay. “Details” shows `json`.
+    /// Shows `content`. If `id` is unchanged, the scroll position and focus are kept. `json`
+    /// appears under “Details”.
     void setContent(const QString &id, const DetailContent &content, const QJsonObject &json);
 
     /// `name` is the object name of the button, and `what` its tool tip.
     QPushButton *addToFooter(Placement placement, const QString &name, const QString &text,
                              const QString &what);
-    /// Sets which buttons the object has.
+    /// Sets which buttons are available for the current object.
     void offer(const QList<QPushButton *> &buttons);
-    /// True for an offered button, also if it is in the menu.
+    /// True if the button is available, even if it has moved into the “More” menu.
     [[nodiscard]] bool offers(const QPushButton *button) const;
 
     [[nodiscard]] QSize minimumSizeHint() const override;

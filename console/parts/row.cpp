@@ -13,7 +13,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Distance between the text of a line and what stands at its right.
+/// The gap between a line's text and whatever is to its right.
 constexpr int gapInLine = 12;
 
 void drawLine(QPainter &painter, const QRect &room, const QString &text, TextRole role,
@@ -21,7 +21,7 @@ void drawLine(QPainter &painter, const QRect &room, const QString &text, TextRol
 {
     painter.setFont(fontOf(role));
     painter.setPen(colour);
-    // Measured widths are rounded.
+    // Allow one extra pixel, because measured widths are rounded.
     painter.drawText(room,
                      Qt::AlignLeft | Qt::AlignVCenter | Qt::TextForceLeftToRight |
                          Qt::TextDontClip | Qt::TextSingleLine,
@@ -36,9 +36,8 @@ int widthOfChips(const std::vector<Chip> &chips)
     return width;
 }
 
-/// Replaces the last chips with their number until the rest fits, but keeps the most serious one.
-/// A red chip is hidden only after all others. The number has the colour of the most serious chip
-/// that it hides.
+/// Replaces the last chips with a count until the rest fit, but keeps the most serious one.
+/// Red chips are hidden last. The count has the colour of the most serious chip that it hides.
 std::vector<Chip> chipsThatFit(std::vector<Chip> chips, int width)
 {
     const auto severity = [](const Chip &chip) { return severityOf(chip.tone); };
@@ -72,12 +71,12 @@ void drawChipsFrom(QPainter &painter, const QRect &room, const std::vector<Chip>
     }
 }
 
-/// Draws the chips at the right of `room`, and takes their width from it.
+/// Draws the chips at the right of `room`, and shrinks `room` by their width.
 void drawChips(QPainter &painter, QRect &room, const ListRow &row, const QColor &ground)
 {
     if (row.chips.empty())
         return;
-    // In the line of the title, they leave room for it.
+    // Chips get less width when they share a line with the title.
     const int most = room.width() * (row.kind == RowKind::ThreeLines ? 5 : 4) / 6;
     const std::vector<Chip> chips = chipsThatFit(row.chips, most);
     const int before = room.width() + spacing::half - widthOfChips(chips);
@@ -85,8 +84,8 @@ void drawChips(QPainter &painter, QRect &room, const ListRow &row, const QColor 
     room.setRight(room.left() + before - gapInLine);
 }
 
-/// Shortens a path before its last two parts, which tell staging from production. If these are too
-/// long themselves, each loses its middle.
+/// Elides a path but keeps its last two segments, which distinguish staging from production. If
+/// even those are too long, each is elided in the middle.
 QString pathThatFits(const QString &path, int width)
 {
     const QFontMetrics metrics(fontOf(TextRole::Strong));
@@ -105,8 +104,8 @@ QString pathThatFits(const QString &path, int width)
            metrics.elidedText(name, Qt::ElideMiddle, width - metrics.horizontalAdvance(kept));
 }
 
-/// Draws the ranges one after the other. Grey ones, such as addresses, give way first. Then the
-/// first one without room is cut.
+/// Draws the title's ranges one after another. If space is short, grey ranges such as email
+/// addresses are elided first, and then the first range that doesn't fit.
 void drawTitle(QPainter &painter, QRect room, const Sentence &title, TextRole role)
 {
     const Colours &colours = currentColours();
@@ -145,7 +144,7 @@ void drawTitle(QPainter &painter, QRect room, const Sentence &title, TextRole ro
     }
 }
 
-/// Draws the text at the right of `room`, and takes its width from it.
+/// Draws the text at the right of `room`, and shrinks `room` by its width.
 void drawAside(QPainter &painter, QRect &room, const QString &text)
 {
     if (text.isEmpty())
@@ -206,7 +205,8 @@ void drawRow(QPainter &painter, const QRect &place, const ListRow &row, const QC
         drawChipsFrom(painter, third, chipsThatFit(row.chips, third.width()), ground);
     }
     if (hasThree) {
-        // The grey line gives way to the chips before a name does.
+        // If the chips don't fit next to the name, move them to the grey line instead of eliding
+        // the name.
         const int needed = QFontMetrics(fontOf(TextRole::Body)).horizontalAdvance(row.line) +
                            gapInLine + widthOfChips(row.chips) - spacing::half;
         drawChips(painter, needed <= second.width() ? second : third, row, ground);
@@ -289,14 +289,14 @@ void RowDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
                          {place.left() + 12, option.rect.top(), place.width() - 24, above}, row);
     if (isSelected) {
         drawSelection(*painter, place, colours.selection, option.widget->hasFocus());
-        // The colour of the selection alone has little contrast.
+        // Add an accent bar, because the selection colour alone has little contrast.
         painter->setRenderHint(QPainter::Antialiasing);
         painter->setPen(Qt::NoPen);
         painter->setBrush(colours.accent);
         painter->drawRoundedRect(QRect(place.left(), place.top() + 9, 3, place.height() - 18), 1.5,
                                  1.5);
     } else if (index.row() == 0 && view && view->hasFocus() && !view->currentIndex().isValid()) {
-        // The list has no frame that could show the focus.
+        // The list has no frame to show that it has the focus, so outline its first row.
         drawSelection(*painter, place, colours.surface, true);
     } else if (option.state.testFlag(QStyle::State_MouseOver)) {
         drawSelection(*painter, place, colours.alternate, false);

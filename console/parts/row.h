@@ -14,21 +14,21 @@ namespace sb::console {
 enum class RowKind {
     /// One line: `badge`, `title`, and at the right `aside` and `chips`.
     Name,
-    /// The same with more room, and `time` before it.
+    /// Like Name, but taller, and starting with `time`.
     Event,
     /// A bold `title` with `aside` and `chips` at its right, and the grey `note` below it.
     TwoLines,
-    /// The same, but chips have a third line, which only a row with chips has.
+    /// Like TwoLines, but any chips go on a third line.
     ChipsBelow,
     /// A bold `title` with `aside`, `line` with `chips`, and `note`.
     ThreeLines,
 };
 
-/// Each text is one line that `oneLine` or `inOneLine` has made safe.
+/// Each text must be a single line, sanitized with `oneLine` or `inOneLine`.
 struct ListRow
 {
     RowKind kind = RowKind::ThreeLines;
-    /// A heading stands above each row whose group differs from that of the row before it.
+    /// A heading is drawn above each row whose group differs from the previous row's.
     QString group = {};
     Chip groupChip = {};
     QString time = {};
@@ -38,7 +38,8 @@ struct ListRow
     /// Small and grey.
     QString aside = {};
     QString line = {};
-    /// If there is no room, the last ones become a number. The most serious one always stays.
+    /// Chips that don't fit are replaced by a count, starting from the end. The most serious one
+    /// always stays.
     std::vector<Chip> chips = {};
     /// The grey last line.
     QString note = {};
@@ -57,7 +58,7 @@ public:
 
     RowDelegate(RowAt rowAt, QObject *parent);
 
-    /// A row that is higher than `heightOf` gets the heading of its group.
+    /// A row that is taller than `heightOf` also shows its group heading.
     void paint(QPainter *painter, const QStyleOptionViewItem &option,
                const QModelIndex &index) const override;
 
@@ -65,7 +66,7 @@ private:
     RowAt m_rowAt;
 };
 
-/// Draws the rounded ground of a selected entry. It has a frame while its list has the focus.
+/// Draws the rounded background of a selected entry, with a frame if its list has the focus.
 void drawSelection(QPainter &painter, const QRect &place, const QColor &ground, bool hasFocus);
 
 } // namespace sb::console

@@ -76,7 +76,7 @@ void SecretReveal::makeButtons()
 void SecretReveal::arrange()
 {
     auto *title = new TextBlock(tr("Name"), this);
-    // Keys and paths need the room.
+    // Use a small font, because keys and paths need the space.
     if (m_item.isStep() ||
         std::ranges::count(m_item.title.marks, Emphasis::Mono, &Sentence::Mark::emphasis) > 0)
         title->setFont(fontOf(TextRole::Small));
@@ -100,7 +100,7 @@ void SecretReveal::arrange()
     m_absence->setFixedWidth(std::max(m_lines->shortWidth(), scaled(118)));
     m_kept->setFixedWidth(sizeOfChip({tr("copied")}).width());
     for (QWidget *part : std::initializer_list<QWidget *>{m_kept, m_toggle, m_save, m_copy}) {
-        // The values of all rows stand in one column, whatever each row offers.
+        // Keep the space of hidden buttons, so that the values of all rows line up.
         QSizePolicy policy = part->sizePolicy();
         policy.setRetainSizeWhenHidden(m_item.kind == OnceItem::Kind::Value || part == m_kept);
         part->setSizePolicy(policy);
@@ -120,7 +120,7 @@ void SecretReveal::setValue(core::SecretBytes value)
     m_hasValue = true;
     m_lines->setValue(std::move(value), m_item.cover);
     const std::optional<Use> pendingUse = std::exchange(m_pendingUse, {});
-    // Another Enter must neither hide this value nor reveal the next one.
+    // Move the focus to the value, so that another Enter neither hides it nor reveals the next one.
     const bool movesFocus =
         m_toggle->hasFocus() || (isAncestorOf(window()->focusWidget()) &&
                                  (!m_lines->isText() || m_lines->value().isEmpty()));
@@ -134,7 +134,8 @@ void SecretReveal::setValue(core::SecretBytes value)
         setNote(
             tr("%1 of binary data (can only be saved to a file)")
                 .arg(counted(static_cast<int>(m_lines->value().size()), tr("byte"), tr("bytes"))));
-    // Some desktops ignore a copy by a window that is not in front.
+    // Only use the value while the window is active, because some desktops ignore a copy from a
+    // background window.
     if (pendingUse && isActiveWindow())
         use(*pendingUse);
     else if (pendingUse == Use::Copy && m_lines->isText())
@@ -145,7 +146,8 @@ void SecretReveal::use(Use wanted)
 {
     if (wanted == Use::Copy) {
         Q_EMIT copyWanted();
-        // If the value comes late or never, the user must not paste another one in its place.
+        // Clear the clipboard, so that the user can't paste an earlier value by mistake if this one
+        // arrives late or never.
         if (!m_hasValue)
             SecretClipboard::ofProgram().clearNow();
     }
@@ -266,7 +268,8 @@ void SecretReveal::placeValue()
     }
     m_absence->setVisible(isValue && !m_hasValue);
     m_lines->setVisible(m_item.isStep() || m_lines->isShown() || (isValue && m_hasValue));
-    // The number of lines follows from the new width, and the dialog's height from that.
+    // Update the layout now, because the new width determines the number of lines, and with it the
+    // dialog's height.
     if (isVisible())
         m_below->activate();
 }

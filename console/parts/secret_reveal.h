@@ -1,5 +1,5 @@
-// The row for all that is shown once. Its value can be copied or saved without being shown, and is
-// hidden whenever the window loses the focus.
+// The row for anything that is shown only once. Its value can be copied or saved without being
+// displayed, and is hidden whenever the window loses the focus.
 #pragma once
 
 #include "console/parts/action.h"
@@ -16,27 +16,27 @@ namespace sb::console {
 struct OnceItem
 {
     enum class Kind {
-        /// Stands beside its title, or below it if it is long.
+        /// A value shown next to its title, or below it if it's long.
         Value,
-        /// Is meant for somebody else, so only a menu shows or saves it.
+        /// A link intended for someone else, so showing and saving it are only in the context menu.
         Link,
-        /// A step of an instruction: a file with a secret in it.
+        /// A step in a set of instructions: a file that contains a secret.
         File,
         /// A step without a secret.
         Plain,
     };
 
     Kind kind = Kind::Value;
-    /// For questions and screen readers. A file is saved under it.
+    /// Used in confirmations, by screen readers, and as the suggested file name.
     QString name = {};
-    /// Without one, the name is shown.
+    /// Defaults to `name`.
     Sentence title = {};
     Badge badge = {};
     /// The text of a step, without the secret.
     QString cover = {};
-    /// A copy stays on the clipboard for at least this time.
+    /// The minimum time for which a copied value stays on the clipboard.
     std::chrono::milliseconds copyTime = {};
-    /// Another row contains this value, so closing asks only about that row.
+    /// Set if another row contains this value, so that closing only warns about that row.
     bool isExcerpt = false;
 
     [[nodiscard]] bool isStep() const { return kind == Kind::File || kind == Kind::Plain; }
@@ -53,15 +53,15 @@ public:
 
     /// The value stays hidden, unless the user has asked to see it.
     void setValue(core::SecretBytes value);
-    /// A value that is still on the server is fetched first.
+    /// Shows, saves or copies the value. If it's still on the server, it's fetched first.
     void use(Use wanted);
-    /// A value that is on its way is no longer used like this.
+    /// Cancels this use if it's still waiting for the value to arrive.
     void cancel(Use unwanted);
     void conceal();
-    /// A copy on the clipboard keeps its time.
+    /// Erases the value. A copy on the clipboard stays there until its time is up.
     void wipe();
     void forget() override;
-    /// Shows a short label, such as “copied”, for why the value is no longer needed here.
+    /// Marks the value as safely stored elsewhere, with a short label such as “copied”.
     void markAsKept(const QString &label);
 
     [[nodiscard]] const OnceItem &item() const { return m_item; }
@@ -79,11 +79,11 @@ Q_SIGNALS:
     void kept();
     void valueWanted();
     void copyWanted();
-    /// The value or a note stands below the row.
+    /// Emitted when the row grows to show the value or a note below its title.
     void roomWanted();
 
 protected:
-    /// `state` stands in place of a value that the row does not have.
+    /// Sets the text shown while the row has no value, and whether the value can be fetched.
     void setAbsence(const QString &state, bool canFetch);
     bool event(QEvent *event) override;
 
@@ -106,7 +106,7 @@ private:
     ActionButton *m_save;
     ActionButton *m_copy;
     QLabel *m_note;
-    /// What happens to the value when it arrives.
+    /// What to do with the value when it arrives.
     std::optional<Use> m_pendingUse;
     bool m_hasValue = false;
     bool m_canFetch = false;

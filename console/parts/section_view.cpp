@@ -92,7 +92,7 @@ void SectionView::showLines()
 
 void SectionView::showWidget(QWidget *widget)
 {
-    // Another section may have taken the former one.
+    // Remove the previous widget, unless another section has taken it over.
     if (m_widget && m_widget != widget && m_widget->parent() == this) {
         m_column->removeWidget(m_widget);
         m_widget->hide();

@@ -16,9 +16,9 @@ class SectionView final : public QWidget
 public:
     explicit SectionView(QWidget *parent = nullptr);
 
-    /// What has not changed keeps its focus. An empty section hides the view.
+    /// Shows `section`. Unchanged parts keep their focus. An empty section hides the view.
     void setSection(const Section &section);
-    /// Folds the card and ends the search, for another object.
+    /// Collapses the card and clears the search. Call it when switching to another object.
     void startOver();
 
     [[nodiscard]] Card &card() { return *m_card; }

@@ -45,7 +45,8 @@ void Split::openDetail()
         return;
     m_isAtDetail = true;
     arrange();
-    // A detail that is still loading has nothing for the focus.
+    // Focus the back button first, because a detail pane that is still loading has nothing to
+    // focus.
     m_back->setFocus();
     focusFirstIn(m_detail);
 }
@@ -63,14 +64,14 @@ void Split::arrange()
     m_grid->addWidget(m_pane, 0, m_isNarrow ? 0 : 1, m_isNarrow ? 1 : 2, 1);
     m_grid->setColumnStretch(0, m_isNarrow ? 1 : 0);
     m_grid->setColumnStretch(1, m_isNarrow ? 0 : 1);
-    // Below the detail, a notice has its room all the time.
+    // When only the detail pane is shown, always reserve space for a notice below it.
     QSizePolicy policy = m_notices.sizePolicy();
     policy.setRetainSizeWhenHidden(!showsList());
     m_notices.setSizePolicy(policy);
     m_notices.setMaximumHeight(showsList() ? scaled(128) : scaled(spacing::four + spacing::one));
     m_notices.setMinimumHeight(showsList() ? 0 : m_notices.maximumHeight());
     m_back->setVisible(m_isNarrow);
-    // The one that appears comes first, so that the focus has a place to go.
+    // Show the new part before hiding the other, so that the focus has somewhere to go.
     (showsList() ? &m_list : m_pane)->show();
     m_list.setVisible(showsList());
     m_pane->setVisible(showsDetail());

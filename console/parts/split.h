@@ -13,27 +13,28 @@ class Split final : public QWidget
     Q_OBJECT
 
 public:
-    /// `detail` hides itself while it has no object. `notices` stands below the list, where it
-    /// moves no button.
+    /// `detail` hides itself while it has no object. `notices` is placed below the list, where it
+    /// can't shift any buttons.
     Split(QWidget &list, QWidget &detail, QWidget &notices, QWidget *parent);
 
     [[nodiscard]] bool showsList() const { return !m_isNarrow || !m_isAtDetail; }
 
     [[nodiscard]] bool showsDetail() const { return !m_isNarrow || m_isAtDetail; }
 
-    /// In a narrow window, the detail takes the place of the list, and gets the focus.
+    /// In a narrow window, replaces the list with the detail pane and moves the focus there.
     void openDetail();
 
-    /// The list has 451 pixels for long rows, 400 for short ones, or all but the detail's 419.
+    /// The list is up to 451 pixels wide for Long rows and 400 for Short ones. Wide gives it
+    /// everything except the detail pane's 419 or more.
     enum class ListWidth { Long, Short, Wide };
 
     void setListWidth(ListWidth width) { m_listWidth = width; }
 
-    /// Room for one of the two.
+    /// Only needs room for either the list or the detail pane.
     [[nodiscard]] QSize minimumSizeHint() const override;
 
 Q_SIGNALS:
-    /// The list is back, and should get the focus.
+    /// Emitted when the user returns to the list, which should then get the focus.
     void returned();
 
 protected:

@@ -113,7 +113,8 @@ Timeline::Timeline(QWidget *parent) : QWidget(parent), m_column(new QVBoxLayout(
 
 void Timeline::setEntries(const std::vector<TimelineEntry> &entries)
 {
-    // What the user has selected in a comment stays when more events arrive.
+    // Keep the unchanged steps, so that a text selection in a comment survives when more events
+    // arrive.
     const auto stale = std::ranges::mismatch(m_steps, entries, {}, &Step::entry).in1;
     for (auto step = stale; step != m_steps.end(); ++step)
         delete step->widget;
@@ -166,7 +167,8 @@ void Timeline::addStep(const TimelineEntry &entry)
         column->addWidget(note);
     }
     if (!entry.detail.isEmpty()) {
-        // The frame shows where a person's text ends, so that no line of it passes for an event.
+        // The frame shows where a person's text ends, so that none of its lines can be mistaken for
+        // an event.
         auto *frame = new QFrame(step);
         frame->setProperty("role", u"card"_s);
         auto *detail = new TextBlock(title->text(), frame);

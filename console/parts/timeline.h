@@ -1,4 +1,4 @@
-// Steps along a line, oldest first, each with what its actor has written.
+// A timeline of steps, oldest first, each with any text that its actor wrote.
 #pragma once
 
 #include "console/parts/action.h"
@@ -27,18 +27,19 @@ struct TimelineEntry
     Sentence title = {};
     /// Grey, below the title.
     QString note = {};
-    /// The words of a person, in a frame.
+    /// Text that a person wrote, shown in a frame.
     QString detail = {};
-    /// Those who can take the step.
+    /// The people who can take this step.
     QStringList people = {};
     std::optional<core::Timestamp> at = {};
-    /// Stands before the time.
+    /// Shown before the time.
     Action action = {};
 
     bool operator==(const TimelineEntry &) const = default;
 };
 
-/// Returns a widget with the names and their initials. `isColumn` gives each name a line.
+/// Returns a widget with the names and their initials. With `isColumn`, each name gets its own
+/// line.
 [[nodiscard]] QWidget *makePeople(const QStringList &names, bool isColumn, QWidget *parent);
 
 class Timeline final : public QWidget

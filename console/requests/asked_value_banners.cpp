@@ -21,7 +21,8 @@ ValueLinkBanner::ValueLinkBanner(Session &session, QWidget *parent)
 
 void ValueLinkBanner::createLink()
 {
-    // The banner may follow another request while the question is open.
+    // Capture the ID and keys, because the banner may switch to another request while the
+    // confirmation is open.
     const auto openDialog = [this, id = m_requestId, keys = m_keys] {
         auto *dialog = new ValueLinkDialog(m_session, id, keys, window());
         dialog->setAttribute(Qt::WA_DeleteOnClose);
@@ -60,12 +61,14 @@ WantedValuesBanner::WantedValuesBanner(Session &session, QWidget *parent)
     setObjectName(u"wantedValues"_s);
     hide();
     connect(&m_session, &Session::refreshDue, this, [this](const ReceivedEvents &events) {
-        // A new ask has an event about the user. Events about requests only change or end one.
+        // Being asked for a value raises an event about the user. Request events only change or end
+        // an existing entry, so they only matter if there may be one.
         const bool mayHaveAsks = !m_wanted.empty() || m_call.isRunning();
         if (mayHaveAsks ? mayChangeList(events) : mayChangeAnything(events))
             m_changes.noteChange();
     });
-    // A colleague who is asked for a value may not see its request, and then hears no event of it.
+    // Poll, because a colleague who is asked for a value might not have access to the request, and
+    // then receives no events about it.
     m_session.pollWhile(this, [this] { return !m_wanted.empty(); });
     connect(&m_session, &Session::stateChanged, this, [this] {
         m_call.cancel();
@@ -88,7 +91,7 @@ void WantedValuesBanner::reload()
     if (!m_session.isSignedIn() || m_isServerTooOld)
         return;
     m_session.requests().wantedValues(m_call, [this](auto response) {
-        // After other errors, the next refresh asks again.
+        // Stop asking after a 404. After any other error, the next refresh tries again.
         m_isServerTooOld = !response && response.error().status == 404;
         if (response)
             m_wanted = std::move(response->items);

@@ -1,4 +1,4 @@
-// Banners that lead to the next step for values that a requester asks of others.
+// Banners that prompt the next step when a requester asks someone else to enter a value.
 #pragma once
 
 #include "console/session/change_follower.h"
@@ -8,7 +8,8 @@
 
 namespace sb::console {
 
-/// Offers the requester the links that their request waits for. Hidden for all others.
+/// Prompts the requester to create a link for the values that their request is waiting for. Hidden
+/// for everyone else.
 class ValueLinkBanner final : public Banner
 {
     Q_OBJECT
@@ -28,7 +29,8 @@ private:
     QStringList m_keys;
 };
 
-/// Tells the user what others ask of them. It stands above all pages, because that needs no role.
+/// Tells the user which values others have asked them to enter. It's shown above all pages, because
+/// entering a value needs no role.
 class WantedValuesBanner final : public Banner
 {
     Q_OBJECT

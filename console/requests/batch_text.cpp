@@ -29,7 +29,7 @@ QString requestCountText(std::size_t count)
     return counted(static_cast<int>(count), tr("request"), tr("requests"));
 }
 
-/// Says how far the requests have come.
+/// Summarizes the progress of the requests.
 QString nextStepsText(const std::vector<AccessRequest> &requests)
 {
     if (const AccessRequest &latest = requests.back(); latest.set && latest.isPatch())

@@ -11,7 +11,8 @@ namespace sb::console {
 /// States what one more vote on each of the pending requests causes, and counts their warnings.
 [[nodiscard]] QString effectOfVotes(const std::vector<api::AccessRequest> &requests,
                                     api::Decision decision);
-/// State what the user has done, and what is next. `requests` are the server's latest answers.
+/// These describe what the user just did and what happens next. `requests` are as the server last
+/// returned them.
 [[nodiscard]] QString noticeOfVotes(const std::vector<api::AccessRequest> &requests);
 [[nodiscard]] QString noticeOfSubmissions(const std::vector<api::AccessRequest> &requests);
 /// Returns e.g. `change 10 secrets`.
@@ -20,9 +21,9 @@ namespace sb::console {
 [[nodiscard]] QString environmentOf(const api::AccessRequest &request, const NameOf &projectName);
 /// Like environmentOf(), but names the store for a set that has no environment.
 [[nodiscard]] QString placeOfBatch(const api::AccessRequest &first, const NameOf &projectName);
-/// Returns each justification once.
+/// Returns the requests' distinct reasons.
 [[nodiscard]] QStringList reasonsOf(const std::vector<api::AccessRequest> &requests);
-/// Returns the first paths, and the number of the others.
+/// Lists the first few paths, followed by a count of the rest.
 [[nodiscard]] QString someSecretsText(const QStringList &paths);
 
 } // namespace sb::console

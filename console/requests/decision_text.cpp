@@ -26,7 +26,8 @@ QString progressOf(const AccessRequest &request)
                        unhidden(request.rejectReason + request.failureReason))
                   .trimmed()
             : unhidden(api::withLocalTimes(request.progressText));
-    // The server's unverified text must not be mistaken for the agent's confirmation.
+    // If this machine may have an order for the request, attribute the text to the server, so that
+    // it isn't mistaken for the agent's confirmation.
     const auto kept = lock::findKeptOrder(request.id);
     return !kept || *kept ? tr("Reported by the server: %1").arg(unverified) : unverified;
 }
@@ -41,7 +42,8 @@ QString approvalEffect(const AccessRequest &request)
 {
     if (!request.approvalEffect.isEmpty())
         return oneLine(api::withLocalTimes(request.approvalEffect));
-    // Lists and older servers have no text. Nobody may give the last approval without knowing it.
+    // Lists and older servers don't include this text. Fall back to our own, so that nobody gives
+    // the last approval without knowing it.
     return isLastApproval(request) ? tr("Yours is the last approval needed.")
                                    : tr("More approvals are needed after yours.");
 }

@@ -1,4 +1,4 @@
-// What an approval causes, and what a decision has caused.
+// Texts that describe what an approval will do, and what a decision has done.
 #pragma once
 
 #include "console/style/colours.h"
@@ -12,9 +12,9 @@ namespace sb::console {
 [[nodiscard]] bool isLastApproval(const api::AccessRequest &request);
 /// States what one more approval of the pending request causes.
 [[nodiscard]] QString approvalEffect(const api::AccessRequest &request);
-/// The same for an approval without votes.
+/// Like approvalEffect(), for an emergency approval.
 [[nodiscard]] QString emergencyApprovalEffect(const api::AccessRequest &request);
-/// States what the user has decided, and what is next. `request` is the server's answer.
+/// Describes the user's decision and what happens next. `request` is the server's response.
 [[nodiscard]] QString decisionNotice(const api::AccessRequest &request);
 /// States what happens with a request that the user has just sent.
 [[nodiscard]] QString submissionNotice(const api::AccessRequest &request);

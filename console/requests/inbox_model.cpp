@@ -28,7 +28,7 @@ bool isMoreUrgent(const AccessRequest &left, const AccessRequest &right)
     return rank(left) < rank(right);
 }
 
-/// Its text is what the filter searches and Ctrl+C copies.
+/// Returns the column whose text the filter searches and Ctrl+C copies.
 Column<AccessRequest> wholeRequestColumn(const NameOf &projectName)
 {
     return {.id = u"request"_s,
@@ -78,12 +78,13 @@ Tone toneOfTag(const AccessRequest &request, const api::RequestTag &tag)
 void addTags(const AccessRequest &request, std::vector<Chip> &chips)
 {
     std::vector<api::RequestTag> tags = summaryOf(request).tags;
-    // Among the amber tags, these are the ones that an approver must not miss.
+    // Put comments and value problems first, because they are the amber tags that an approver must
+    // not miss.
     std::ranges::stable_partition(tags, [](const api::RequestTag &tag) {
         return tag.code == "comment"_L1 || tag.code == "value_problem"_L1;
     });
     for (const api::RequestTag &tag : tags) {
-        // The row shows these two in its own way.
+        // Skip these two tags, which the row already shows in another way.
         if (tag.code != "production"_L1 && tag.text != "waiting for its set"_L1)
             addChip(chips, oneLine(tag.text), toneOfTag(request, tag));
     }
@@ -102,14 +103,16 @@ std::optional<ShownStatus> statusOfRow(const AccessRequest &first, bool isBatch)
     if (needsApproval(first))
         return std::nullopt;
     ShownStatus status = statusOf(first);
-    // The review has its own red tag, which a second one would only crowd.
+    // The pending review already has a red tag, so keep the status neutral instead of adding a
+    // second one.
     if (first.isToReview() && first.status == api::RequestStatus::Executed &&
         status.text == labelOfRequestStatus(first.status))
         status.tone = Tone::Neutral;
     return status;
 }
 
-/// A member that is listed on its own must not hide that its set has failed.
+/// Returns the chip for a set's member that has its own row. It must still reveal whether the set
+/// has failed.
 Chip chipOfMember(const AccessRequest &member)
 {
     const ShownStatus status = statusOfSet(member.set.value_or(api::RequestSet()));
@@ -118,7 +121,8 @@ Chip chipOfMember(const AccessRequest &member)
     return {tr("in a set"), Tone::Neutral};
 }
 
-/// Production comes first. Then the most serious, because the last ones may have no room.
+/// Returns the row's chips: Production first, and then the most serious, because the last ones may
+/// not fit.
 std::vector<Chip> chipsOfRow(const AccessRequest &first, const RequestBatch &batch)
 {
     std::vector<Chip> chips;
@@ -132,12 +136,13 @@ std::vector<Chip> chipsOfRow(const AccessRequest &first, const RequestBatch &bat
         chips.push_back(chipOfMember(first));
     std::ranges::stable_sort(chips, std::greater(),
                              [](const Chip &chip) { return severityOf(chip.tone); });
-    // Only red tags matter more than how a request has ended.
+    // Put the status right after the red tags, which are the only ones that matter more.
     if (const auto status = statusOfRow(first, !batch.requests.empty()))
         chips.insert(
             std::ranges::find_if(chips, [](const Chip &chip) { return chip.tone != Tone::Bad; }),
             {status->text, status->tone});
-    // Next to a red tag, there is only room for either an objection or “Production”.
+    // Next to a red tag, only one of the comment chip and “Production” fits, so the comment goes
+    // first.
     const auto comment = std::ranges::find(chips, u"comment"_s, &Chip::text);
     const bool isCrowded = comment != chips.end() && chips.front().tone == Tone::Bad;
     if (first.isProduction())
@@ -150,7 +155,7 @@ std::vector<Chip> chipsOfRow(const AccessRequest &first, const RequestBatch &bat
 InboxModel::InboxModel(const NameOf &projectName, QObject *parent)
     : RowTableModel(inboxColumns(projectName), parent), m_projectName(projectName)
 {
-    // The batches have numbers of rows.
+    // Batches refer to row numbers, so drop them whenever the rows change.
     connect(this, &InboxModel::rowsAboutToBeInserted, this, &InboxModel::dropBatches);
     connect(this, &InboxModel::rowsAboutToBeRemoved, this, &InboxModel::dropBatches);
     connect(this, &InboxModel::modelAboutToBeReset, this, &InboxModel::dropBatches);
@@ -172,7 +177,8 @@ void InboxModel::groupSets(Grouping grouping, const QSet<QUuid> &apart, QSet<QSt
     QHash<QUuid, std::vector<int>> sets;
     for (int row = 0; row < rowCount(); ++row) {
         const AccessRequest &request = at(row);
-        // Reads share only their vote. Each emergency has its own review.
+        // A set of reads only shares its vote, so it's only grouped for voting. Emergencies aren't
+        // grouped, because each has its own review.
         const bool isGrouped =
             grouping == Grouping::ForVotes ? request.isPending() : request.isPatch();
         if (request.set && isInSet(request) && isGrouped && !apart.contains(request.id))
@@ -245,7 +251,8 @@ ListRow InboxModel::describe(int row, bool isSpoken) const
     const api::RequestSummary summary = summaryOf(first);
     const RequestBatch batch = batchAt(row);
     const bool isBatch = !batch.requests.empty();
-    // Spoken with the address, because some people can choose their name.
+    // Screen readers also get the email address, because some users can choose their own display
+    // name.
     const QString person = oneLine(isSpoken ? requesterText(first) : requesterNameText(first));
     const QString reason = isBatch ? reasonsOf(batch.requests).join(u" · "_s) : first.justification;
     ListRow shown{
@@ -277,7 +284,7 @@ QVariant InboxModel::data(const QModelIndex &index, int role) const
         !checkIndex(index, CheckIndexOption::IndexIsValid))
         return RowTableModel::data(index, role);
     const QString text = spokenText(describe(index.row(), true));
-    // As markup, a tool tip has several lines.
+    // Use markup, so that the tooltip wraps.
     return role == Qt::ToolTipRole ? u"<p>%1</p>"_s.arg(text.toHtmlEscaped()) : text;
 }
 

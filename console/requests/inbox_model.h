@@ -1,4 +1,5 @@
-// The requests of the inbox as its rows tell them. A set, or similar requests, share a row.
+// The inbox's requests, and how they appear as rows. A set or a batch of similar requests shares
+// one row.
 #pragma once
 
 #include "console/parts/row.h"
@@ -16,22 +17,22 @@ public:
 
     InboxModel(const NameOf &projectName, QObject *parent);
 
-    /// Lets the oldest of alike requests stand for all of them, until the rows change. Those in
-    /// `apart` keep their own row. Returns the IDs of the rows that another one stands for.
+    /// Folds each group of similar requests into the row of the oldest, until the rows change.
+    /// Requests in `apart` keep their own row. Returns the IDs of the rows that were folded away.
     [[nodiscard]] QSet<QString> formBatches(Grouping grouping, const QSet<QUuid> &apart);
 
     void dropBatches() { m_batches.clear(); }
 
-    /// Empty if the row stands only for itself.
+    /// Returns the batch that this row represents, which is empty for an ordinary row.
     [[nodiscard]] RequestBatch batchAt(int row) const;
-    /// Returns the row that stands for this one.
+    /// Returns the row that represents this row's batch, or `row` itself if it isn't in one.
     [[nodiscard]] int firstOfBatch(int row) const;
     [[nodiscard]] ListRow rowAt(int row) const;
 
-    /// Tells screen readers and tool tips all that the row shows.
+    /// Provides the row's full content to screen readers and tooltips.
     [[nodiscard]] QVariant data(const QModelIndex &index, int role) const override;
 
-    /// Only the first column has one, so that a long list is searched quickly.
+    /// Only the first column is searchable, which keeps searching a long list fast.
     [[nodiscard]] QString cellSearchText(int row, int column) const override;
 
 private:
@@ -47,7 +48,7 @@ private:
     [[nodiscard]] ListRow describe(int row, bool isSpoken) const;
 
     NameOf m_projectName;
-    /// By their first row.
+    /// Keyed by each batch's first row.
     QHash<int, Batch> m_batches;
 };
 

@@ -104,7 +104,8 @@ void InboxPage::connectDetail()
 
 void InboxPage::addKeys()
 {
-    // What was pulled out of a batch must not pass with it.
+    // For a batch, decide only its current requests, so that one that was taken out isn't decided
+    // with it.
     const auto decideAlike = [this](api::Decision decision) {
         m_actions.decideSeveral(m_detail->isBatch() ? m_detail->batch().requests : alike(),
                                 decision);
@@ -114,7 +115,7 @@ void InboxPage::addKeys()
         addKeyTo(*part, Qt::SHIFT | Qt::Key_A, [=] { decideAlike(api::Decision::Approve); });
         addKeyTo(*part, Qt::SHIFT | Qt::Key_R, [=] { decideAlike(api::Decision::Reject); });
     }
-    // The detail scrolls with the arrow keys.
+    // Only the list gets these keys, because the detail pane uses the arrow keys to scroll.
     addKeyTo(panel().view(), Qt::Key_Right, [this] { showEach(); });
     addKeyTo(panel().view(), Qt::Key_Left, [this] { foldAgain(); });
 }
@@ -123,7 +124,7 @@ void InboxPage::makeHeading()
 {
     connect(&heading(), &PageHeading::tabChosen, this, [this](const QString &id) {
         showView(static_cast<View>(id.toInt()));
-        // The arrow keys of the tabs lead from view to view.
+        // Leave the focus on the tabs while the user moves between them with the arrow keys.
         if (!heading().tabs().hasFocus())
             takeFocus();
     });
@@ -204,7 +205,7 @@ void InboxPage::showSent(const api::AccessRequest &request)
         showView(View::Mine);
     m_detail->show();
     m_detail->setRequest(request);
-    // Its row arrives later.
+    // The row may not be in the list yet, in which case it's selected when it arrives.
     panel().view().selectSourceRow(m_model.rowOf(core::toText(request.id)));
     split().openDetail();
     takeFocus();
@@ -248,8 +249,8 @@ void InboxPage::formBatches()
 {
     TableView &list = panel().view();
     const int selected = m_model.rowOf(core::toText(m_detail->shownId()));
-    // Sorting and folding more rows would stop the window. They keep the server's order, with the
-    // newest first, as the other views do.
+    // Sorting and grouping more rows than this would freeze the window. Longer lists keep the
+    // server's newest-first order, like the other views.
     constexpr int mostSorted = 5000;
     const bool isSorted = isQueue() && m_model.rowCount() <= mostSorted;
     panel().filter().sort(isSorted ? 0 : -1);
@@ -328,8 +329,8 @@ void InboxPage::showRequest(const QUuid &id)
 
 void InboxPage::rowChosen(int row)
 {
-    // The details keep showing a request that has left the list, but none that a filter hides.
-    // Queued, because a row that is leaving is still in the model.
+    // Keep showing a request that has left the list, but hide one that a filter excludes. The check
+    // is deferred, because a row that is being removed is still in the model.
     if (row < 0)
         return QTimer::singleShot(0, this, [this] {
             if (panel().view().currentSourceRow() < 0 &&
@@ -389,7 +390,8 @@ void InboxPage::followChange(const ReceivedEvents &events)
 {
     m_mayHaveEmergencies = m_mayHaveEmergencies || mayAddEmergency(events);
     bool isStale = m_waitingList.noteEvents(events);
-    // A running call may bring other rows.
+    // While a call is running, check against any list change, because the call may return different
+    // rows.
     if (!isStale && view() != View::Waiting)
         isStale = isQueue() && !isFetching() ? mayChangeQueue(events, m_model.rows())
                                              : mayChangeList(events);
@@ -410,7 +412,8 @@ bool InboxPage::needsPolling() const
     const auto changes = [now = currentTime()](const api::AccessRequest &request) {
         return changesUnheard(request, now);
     };
-    // Who sees a request only for an emergency hears no event of its end.
+    // A user who can only see a request as an emergency approver receives no event when it ends, so
+    // we must poll.
     return m_hasEmergencies || std::ranges::any_of(m_model.rows(), changes) ||
            (!m_detail->shownId().isNull() && changes(m_detail->request()));
 }
@@ -447,7 +450,8 @@ void InboxPage::received()
     const std::vector<api::AccessRequest> before = m_detail->batch().requests;
     const QUuid chosen = m_detail->shownId();
     formBatches();
-    // The selected row now stands for a request that the user has not seen in it.
+    // Briefly disable the decisions if the selected batch now includes a request that the user
+    // hasn't seen in it.
     if (std::ranges::any_of(m_detail->batch().requests,
                             [&](const api::AccessRequest &each) {
                                 return each.id != chosen &&
@@ -458,10 +462,10 @@ void InboxPage::received()
         m_actions.settle();
     const QUuid shown = m_detail->shownId();
     const bool isGone = core::toText(shown) == m_selected && m_model.rowOf(m_selected) < 0;
-    // Only the user's own vote moves on. Otherwise the next key could decide a request that the
-    // user has not chosen.
+    // Only advance after the user's own vote. Otherwise, the next key press could decide a request
+    // that they didn't choose.
     if (std::exchange(m_hasVoted, false) && isGone && !m_actions.isDeciding() && !selectNext()) {
-        // The details would tell of only one of them.
+        // Hide the detail pane, which would only describe one of the decided requests.
         m_detail->clear();
         m_detail->hide();
     }
@@ -479,7 +483,7 @@ void InboxPage::received()
 void InboxPage::keepSelection()
 {
     const int row = m_model.rowOf(core::toText(m_detail->shownId()));
-    // Behind another page, the details stay as they are. Opening this page refreshes them.
+    // Don't update the detail pane while another page is shown. Opening this page refreshes it.
     if (row >= 0) {
         panel().view().selectSourceRow(row);
         if (!isHidden())
@@ -489,7 +493,8 @@ void InboxPage::keepSelection()
             panel().view().setCurrentIndex(panel().filter().index(0, 0));
     } else if (const api::AccessRequest &shown = m_detail->request();
                !isHidden() && (shown.mayDecide || shown.mayUseEmergency.value_or(false))) {
-        // It may have ended. Who sees it only for an emergency hears no event of that.
+        // The request may have ended, and a user who can only see it as an emergency approver
+        // receives no event for that.
         m_detail->refresh();
     }
 }
@@ -502,7 +507,7 @@ void InboxPage::checkForEmergencies()
     m_mayHaveEmergencies = false;
     session().requests().list(
         {.mayUseEmergency = true}, {.limit = 1}, m_emergencyCall, [this](const auto &response) {
-            // The list reports other errors, and the next refresh asks again.
+            // On an error, just try again at the next refresh. The list's own call reports errors.
             m_mayHaveEmergencies = m_mayHaveEmergencies || !response || !response->items.empty();
             if (response) {
                 m_hasEmergencies = !response->items.empty();
@@ -528,7 +533,8 @@ void InboxPage::countWaiting()
     QObject *context = m_counting.start();
     m_waitingList.fetch(waiting(), {.limit = largestPage}, context,
                         m_counting.ending<WaitingList::Rows>([show](const auto &response) {
-                            // The list reports errors, and the next refresh counts again.
+                            // Ignore errors: the list's own call reports them, and the next refresh
+                            // counts again.
                             if (response)
                                 show(countDecisions(response->items));
                         }));
@@ -555,7 +561,7 @@ bool InboxPage::selectNext()
     const TableFilterModel &shown = panel().filter();
     const bool isListed = m_model.rowOf(std::exchange(m_selected, {})) >= 0;
     const int below = isListed ? m_selectedRow + 1 : m_selectedRow;
-    // The row above only when there is none below.
+    // Fall back to the row above if there is none below.
     const int next =
         below < shown.rowCount() ? below : std::min(m_selectedRow, shown.rowCount()) - 1;
     if (next < 0)

@@ -1,5 +1,5 @@
-// What waits for the user, what they could approve in an emergency, their own requests, those that
-// they have decided, and all that they may see.
+// The inbox. Its tabs list the requests that are waiting for the user, those that they could
+// approve in an emergency, their own, those that they have decided, and all that they may see.
 #pragma once
 
 #include "console/pages/table_page.h"
@@ -31,8 +31,8 @@ public:
     void followChange(const ReceivedEvents &events) override;
     [[nodiscard]] bool needsPolling() const override;
 
-    /// Shows the request with that id in a row of its own. `new` opens the form for a request,
-    /// `waiting` that tab, and filters such as `status=failed&days=7` lead to the tab “All”.
+    /// Shows the request with this ID in its own row. `new` opens the request form, `waiting` opens
+    /// that tab, and filters such as `status=failed&days=7` open the “All” tab.
     void open(const QString &argument) override;
     void submit();
 
@@ -51,7 +51,7 @@ protected:
     void fetch(const client::PageRequest &page) override;
     void received() override;
 
-    /// The details follow changes by themselves.
+    /// Refreshes only the list, because the detail pane follows changes itself.
     void refreshAfterChange() override;
 
     /// A full page, so that the counter includes all waiting requests.
@@ -68,7 +68,7 @@ private:
     void addKeys();
     void makeHeading();
     void showTabs();
-    /// Empties the list, and fetches that view with its present filters.
+    /// Clears the list, and loads `view` with its current filters.
     void startView(View view);
     void activateRow();
     void followView();
@@ -78,19 +78,21 @@ private:
     void showEach();
     void foldAgain();
     void noteSelection();
-    /// Returns the selected request, and all of its requester for its environment that the filter
-    /// shows. Unlike a batch, they include reads, removals and requests with a warning.
+    /// Returns the selected request, and all others that pass the filter and have the same
+    /// requester and environment. Unlike a batch, they include reads, removals and requests with a
+    /// warning.
     [[nodiscard]] std::vector<api::AccessRequest> alike();
     /// Shows the request with that id, even if the list does not contain it.
     void showRequest(const QUuid &id);
     void showSent(const api::AccessRequest &request);
     void rowChosen(int row);
-    /// Selects the row of the detail after the list has arrived.
+    /// After the list has loaded, reselects the request that the detail pane shows.
     void keepSelection();
     void checkForEmergencies();
     /// Selects the next request after the user's own vote.
     void decided(const api::AccessRequest &request);
-    /// Selects the request after the one that was selected last. False if there is no other.
+    /// Selects the request after the most recently selected one. Returns false if there is no
+    /// other.
     bool selectNext();
     void countWaiting();
 
@@ -111,14 +113,14 @@ private:
     bool m_hasEmergencies = false;
     /// Requests that the user has taken out of their batch.
     QSet<QUuid> m_apart;
-    /// The request that was selected last, and its row on the screen.
+    /// The most recently selected request, and its display position.
     QString m_selected;
     int m_selectedRow = 0;
     /// The user has decided several requests since the list arrived.
     bool m_hasVoted = false;
-    /// False while the last answer had none, and no event can have added one.
+    /// False while the last response had no emergencies, and no event since can have added one.
     bool m_mayHaveEmergencies = true;
-    /// False once the server has refused that, because it is too old.
+    /// Each of these becomes false once the server rejects that query because it's too old.
     bool m_asksForEmergencies = true;
     bool m_asksForSummaries = true;
     bool m_asksForReviews = true;

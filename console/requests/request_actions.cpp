@@ -96,7 +96,8 @@ RequestActions::RequestActions(const PageContext &context, Page &page, RequestDe
 std::vector<RequestActions::Offer> RequestActions::links(const api::AccessRequest &request)
 {
     const bool isSingle = !m_detail.isBatch();
-    // Lists do not tell whether the user may see this very secret. Its page does.
+    // Lists don't say whether the user may see this particular secret, so we guess from their
+    // permissions. The secret's page does the real check.
     const bool seesSecret = request.maySeeSecret.value_or(
         request.secretId && m_session.may(model::permissions::secretList));
     return {{.name = u"showEach"_s,
@@ -266,7 +267,7 @@ void RequestActions::addKeysTo(QWidget &part)
 void RequestActions::fillMenu(QMenu &menu)
 {
     std::vector<Offer> all = offers();
-    // The footer ends with the main action, and a menu begins with it.
+    // Reverse the order: the footer ends with the main action, but a menu starts with it.
     std::ranges::reverse(all);
     for (const Offer &offer : all) {
         if (!offer.isShown)
@@ -282,7 +283,7 @@ void RequestActions::fillMenu(QMenu &menu)
 
 void RequestActions::trigger(const QString &name)
 {
-    // A copy, because the action may show another request.
+    // Copy the request, because the action may show another one.
     const api::AccessRequest request = m_detail.request();
     for (const Offer &offer : offers()) {
         if (offer.name == name && offer.isShown && isEnabled(offer) && !m_detail.isHidden())
@@ -352,7 +353,8 @@ void RequestActions::endAccess(const api::AccessRequest &request)
                            .action = tr("&End access")},
                           action, m_page.window());
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    // It may have succeeded even if its reply was lost.
+    // Refresh even after Cancel, because the call may have succeeded although its response was
+    // lost.
     connect(dialog, &QDialog::finished, &m_detail, &RequestDetail::refresh);
     dialog->open();
 }
@@ -361,7 +363,8 @@ void RequestActions::confirmRemoval(const api::AccessRequest &request)
 {
     auto *dialog = new ConfirmRemovalDialog(m_session, request, m_page.window());
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    // It may have succeeded even if its reply was lost.
+    // Refresh even after Cancel, because the call may have succeeded although its response was
+    // lost.
     connect(dialog, &QDialog::finished, &m_detail, &RequestDetail::refresh);
     dialog->open();
 }
@@ -385,7 +388,7 @@ void RequestActions::decide(DecideRequestDialog::Decision decision,
         Q_EMIT decided(updated);
         showAndFollow(updated, decisionNotice(updated));
         Q_EMIT changed();
-        // The next request, if the page has gone on to it, is being fetched already.
+        // If the page has moved on to the next request, that one is already being fetched.
         if (m_detail.shownId() == updated.id)
             m_detail.refresh();
     });
@@ -416,7 +419,8 @@ void RequestActions::actOnSet(bool isEmergency)
                       (isEmergency ? tr("Approved the set. %1") : tr("Rejected the set. %1"))
                           .arg(progressOfSet(member.set.value_or(api::RequestSet()))));
     });
-    // The call may have succeeded even if its reply was lost.
+    // Refresh even after Cancel, because the call may have succeeded although its response was
+    // lost.
     connect(dialog, &QDialog::finished, this, [this] {
         m_page.takeFocus();
         refresh();
@@ -468,7 +472,8 @@ void RequestActions::withdraw(const api::AccessRequest &request)
          .action = isInSetOfChanges(request) ? tr("&Withdraw set") : tr("&Withdraw request")},
         action, m_page.window());
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    // The decision may have succeeded even if its reply was lost.
+    // Refresh even after Cancel, because the call may have succeeded although its response was
+    // lost.
     connect(dialog, &QDialog::finished, this, &RequestActions::refresh);
     dialog->open();
 }
@@ -544,7 +549,8 @@ void RequestActions::openEmergency(const api::AccessRequest &request)
         Q_EMIT decided(request);
         m_page.showNotice({.text = tr("Review closed."), .stay = Notice::Stay::UntilReplaced});
     });
-    // The call may have succeeded even if its reply was lost.
+    // Refresh even after Cancel, because the call may have succeeded although its response was
+    // lost.
     connect(dialog, &QDialog::finished, this, &RequestActions::refresh);
     openDecision(dialog);
 }
@@ -553,16 +559,16 @@ void RequestActions::comment(const api::AccessRequest &request)
 {
     auto *dialog = new CommentDialog(m_session, request, m_page.window());
     connect(dialog, &QDialog::finished, &m_detail, &RequestDetail::refresh);
-    // The page keeps its selection meanwhile, as during a decision.
+    // Open it like a decision, so that the page keeps its selection in the meantime.
     openDecision(dialog);
 }
 
 void RequestActions::showAndFollow(const api::AccessRequest &request, const QString &text)
 {
     m_watch.follow(request);
-    // It would seem to be about this request.
+    // Remove the previous notice, which would seem to be about this request.
     m_page.notices().removeLatest();
-    // Green only when nothing can fail any more.
+    // Only use green once nothing can fail anymore.
     const bool isGood =
         !m_watch.isGoingOn(request) && !lacksReceipt(request) && !isPartOfUnwrittenSet(request);
     showNoticeFor(request, {text, isGood ? Tone::Good : Tone::Info}, Notice::Stay::UntilReplaced);
@@ -605,14 +611,15 @@ void RequestActions::showProgress(const api::AccessRequest &before, const api::A
         if (m_page.notices().shown().subject == subjectOfSeveral)
             showNoticeForSeveral();
     }
-    // No dialog interrupts a user who has turned to something else.
+    // Open the values automatically, unless the user has moved on to something else.
     if (now.id == m_awaitedRepeatReveal && now.isReadyToReveal()) {
         m_awaitedRepeatReveal = QUuid();
         if (m_detail.isVisible() && m_detail.shownId() == now.id &&
             !QApplication::activeModalWidget())
             reveal(now);
     }
-    // The user follows the correction instead.
+    // No notice is needed once the values are gone, or if the user corrected their request and now
+    // follows the correction.
     if (before.isReadyToReveal() || (now.correctedById && now.requesterId == m_session.user().id))
         return m_page.notices().remove(subject);
     const ProgressText progress = progressText(now, now.requesterId == m_session.user().id);
@@ -665,7 +672,7 @@ void RequestActions::reveal(const api::AccessRequest &request)
 {
     auto *dialog = new RevealDialog(m_session, request, m_page.window());
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    // The details tell which values are left.
+    // Refresh, because the detail pane shows which values are left.
     connect(dialog, &QDialog::finished, &m_detail, &RequestDetail::refresh);
     dialog->open();
 }

@@ -1,5 +1,5 @@
-// What the user can do with the request in the detail, and the notices that follow. Footer, keys
-// and context menu read one list.
+// The actions for the request in the detail pane, and the notices that follow them. The footer,
+// shortcuts and context menu are all built from one list.
 #pragma once
 
 #include "console/pages/page.h"
@@ -17,16 +17,17 @@ class RequestActions final : public QObject
     Q_OBJECT
 
 public:
-    /// All arguments must outlive this.
+    /// All arguments must outlive this object.
     RequestActions(const PageContext &context, Page &page, RequestDetail &detail,
                    NameOf projectName);
 
-    /// Lets the keys work while that part of the page has the focus.
+    /// Enables the shortcuts while `part` has the focus.
     void addKeysTo(QWidget &part);
     void fillMenu(QMenu &menu);
     /// Runs the action with that name, if it is possible now.
     void trigger(const QString &name);
-    /// Disables the decisions for a moment, because the user has not chosen what the detail shows.
+    /// Briefly disables the decisions. Call it when the detail pane shows something that the user
+    /// didn't choose.
     void settle();
 
     /// True while a dialog asks for a decision.
@@ -37,7 +38,7 @@ public:
     void openUndo(UndoDialog *dialog);
 
 Q_SIGNALS:
-    /// The list may have changed. This also follows each of the next three signals.
+    /// The list may have changed. Also emitted after each of the next three signals.
     void changed();
     void sent(const sb::api::AccessRequest &request);
     void decided(const sb::api::AccessRequest &request);
@@ -46,9 +47,10 @@ Q_SIGNALS:
     void eachWanted();
 
 private:
-    /// A vote also waits while the detail settles.
+    /// What an action needs to be enabled. Vote is like Server, but also waits for the pause after
+    /// `settle`.
     enum class Needs { Nothing, Server, Vote };
-    /// One in the menu has no button.
+    /// A Menu action has no button in the footer.
     enum class Placement { Menu, Link, Button, Main };
 
     struct Offer
@@ -66,7 +68,7 @@ private:
 
     using TextOfSeveral = QString (*)(const std::vector<api::AccessRequest> &);
 
-    /// Returns all actions as they are for the shown request, in the order of the footer.
+    /// Returns all actions in their current state for the displayed request, in footer order.
     [[nodiscard]] std::vector<Offer> offers();
     [[nodiscard]] std::vector<Offer> links(const api::AccessRequest &request);
     [[nodiscard]] std::vector<Offer> ownSteps(const api::AccessRequest &request);
@@ -74,7 +76,8 @@ private:
     [[nodiscard]] bool isEnabled(const Offer &offer) const;
     void showFooter();
 
-    /// Decides the request's whole set, or the whole batch if the request stands for one.
+    /// Opens the decision dialog for the request, or for its whole set or batch if it represents
+    /// one.
     void decide(DecideRequestDialog::Decision decision, const api::AccessRequest &request);
     void openBatch(const std::vector<api::AccessRequest> &requests, api::Decision decision);
     /// Rejects the shown set of changes, or gives it emergency approval.
@@ -98,7 +101,8 @@ private:
     void showAndFollow(const std::vector<api::AccessRequest> &requests, TextOfSeveral textOf);
     /// Shows what the user did, and then follows the request's progress.
     void showAndFollow(const api::AccessRequest &request, const QString &text);
-    /// Only the response to a submission has this warning, so its notice stays until it is closed.
+    /// Warns that the reason contains a value. Only the response to a submission has this warning,
+    /// so the notice stays until the user closes it.
     void warnOfShownValue(const api::AccessRequest &request);
     void showNoticeForSeveral();
     void showProgress(const api::AccessRequest &before, const api::AccessRequest &now);
@@ -117,10 +121,10 @@ private:
     NameOf m_projectName;
     QHash<QString, QPushButton *> m_buttons;
     QTimer m_settling;
-    /// Runs while the link says that it is copied.
+    /// Runs while the “Copy link” button shows “Copied”.
     QTimer m_copied;
     RequestWatch m_watch;
-    /// Those that the user has last decided or created at once.
+    /// The requests that the user most recently decided or created together.
     std::vector<api::AccessRequest> m_several;
     TextOfSeveral m_textOfSeveral = nullptr;
     QPointer<QDialog> m_decision;

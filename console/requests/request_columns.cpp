@@ -40,7 +40,7 @@ Column<AccessRequest> requestTimeColumn(const QString &id, const QString &title,
             .exact = [time](const AccessRequest &row) { return exactText(row.*time); }};
 }
 
-/// Some people can choose their name, so the address comes first.
+/// Puts the email address first, because some users can choose their own display name.
 QString addressAndName(const AccessRequest &request)
 {
     return request.requesterEmail.isEmpty() || request.requesterEmail == request.requesterName

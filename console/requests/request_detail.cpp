@@ -30,7 +30,8 @@ bool isFinished(const api::AccessRequest &request)
     return !request.isPending() && request.status != api::RequestStatus::Approved;
 }
 
-/// Servers up to version 0.5.0 name the approvers of one group only in the explanation.
+/// True if the request doesn't list its approvers. For a single approver group, servers up to
+/// version 0.5.0 only name them in the explanation.
 bool lacksApprovers(const api::AccessRequest &request)
 {
     return request.isPending() && !request.quorum && !request.possibleApprovers;
@@ -175,7 +176,8 @@ void RequestDetail::setRequest(const api::AccessRequest &request, const RequestB
     if (isAnother)
         clear();
     m_row = request;
-    // Lists contain no votes, warnings or sentences. The fetched ones stay until the next reply.
+    // List rows contain no votes, warnings or sentences, so keep the fetched ones until the next
+    // response.
     api::AccessRequest fetched = std::exchange(m_request, request);
     if (!isAnother && !fetched.source.isEmpty() && !m_request.approvals) {
         m_request.approvals = std::move(fetched.approvals);
@@ -228,7 +230,8 @@ void RequestDetail::showId(const QUuid &id)
 
 void RequestDetail::refresh()
 {
-    // A held arrow key asks for one request after the other. Only a slow call is given up.
+    // Holding an arrow key selects many requests in quick succession, so wait for the running call.
+    // Only a slow one is abandoned.
     m_isAskedAgain = m_get.isRunning() && (m_fetched == m_request.id || !m_isFetchSlow);
     if (!m_isAskedAgain && !m_request.id.isNull() && m_session.isSignedIn())
         fetch();
@@ -246,7 +249,8 @@ void RequestDetail::fetch()
     m_session.requests().getWithApprovers(m_request.id, m_get, [this](auto response) {
         if (response)
             take(*response);
-        // With the details open, `take` has asked already.
+        // Get the approvers from the explanation. If “Details” is open, `take` has already
+        // requested it.
         if (response && response->id == m_request.id && lacksApprovers(*response) &&
             !m_details->isChecked())
             m_policy->fetch(m_request.id);
@@ -255,7 +259,8 @@ void RequestDetail::fetch()
         if (response || m_fetched != m_request.id || response.error().status == 401 ||
             response.error().kind == client::ApiError::Kind::Cancelled)
             return;
-        // The offline banner explains why the displayed request isn't being updated.
+        // If the server is just unreachable, keep the displayed request. The offline banner
+        // explains why it isn't updated.
         if (client::isRefusal(response.error()) || !hasArrived())
             showLoadError(response.error());
     });
@@ -319,7 +324,7 @@ void RequestDetail::take(const api::AccessRequest &request)
     fetchMembers();
     render();
     if (outcome() != before) {
-        // Screen readers announce it, as they do with a notice.
+        // Make screen readers announce the new outcome, as they do for a notice.
         m_outcome->setAccessibleName(outcome());
         QAccessibleEvent alert(m_outcome, QAccessible::Alert);
         QAccessible::updateAccessibility(&alert);
@@ -378,7 +383,8 @@ void RequestDetail::renderOutcome()
     std::optional<ReadValues> values = hadValues ? readValuesIn(m_events) : std::nullopt;
     if (values && m_request.accessEndsAt)
         values->end = std::min(values->end, *m_request.accessEndsAt);
-    // The events can be older than the request, and the clock can be behind that of the server.
+    // Check the request too, because the events can be older than it, and our clock can be behind
+    // the server's.
     const bool hasAccessEnded = (m_request.accessEndsAt || m_request.accessRequestId) &&
                                 !api::hasRunningAccess(m_request, currentTime());
     const bool isRevealable = hadValues && !hasAccessEnded &&
@@ -387,12 +393,12 @@ void RequestDetail::renderOutcome()
                             m_request.mayRevealAgain.value_or(false) &&
                             api::hasRunningAccess(m_request, currentTime());
     m_sequel.reveals = isRevealable || m_sequel.revealsAgain;
-    // The events arrive after the request.
+    // The events arrive after the request, so assume until then that values are still waiting.
     const bool isWaiting = isRevealable && (values || m_events.empty());
     m_sequel.requestsAgain = isOwn && isFinished(m_request) && !isWaiting &&
                              !m_sequel.revealsAgain && !m_request.correctedById;
     api::AccessRequest adjusted = m_request;
-    // Only the events show why no value is left.
+    // Replace the server's text, because only the events show why no values are left.
     if (values && !isRevealable && !api::createsDatabaseUser(m_request))
         adjusted.progressText = values->waiting == 0
                                     ? tr("All values have been revealed.")
@@ -513,7 +519,7 @@ void RequestDetail::renderDetails()
          {tr("Environment"), m_request.environment.value_or(QString())},
          {tr("Store"), storeText(m_request)},
          {tr("Database users"), users.join(u'\n')},
-         // After the end of a request, its approvers and agents no longer matter.
+         // Approvers and agents no longer matter once the request has finished.
          {tr("Can approve"),
           explanation && m_request.isPending() ? approversText(*explanation) : QString()},
          {tr("In an emergency"),

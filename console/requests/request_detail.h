@@ -1,5 +1,5 @@
-// A request: its sentence, the change, one thread, and what happens next. IDs, all events and the
-// rule are behind “Details”. RequestActions fills the footer.
+// The detail pane for a request: its summary, the change, the thread, and what happens next. IDs,
+// all events and the rule are under “Details”. RequestActions fills the footer.
 #pragma once
 
 #include "console/parts/detail.h"
@@ -22,27 +22,28 @@ class RequestDetail : public Detail
     Q_OBJECT
 
 public:
-    /// What the requester can do after the end of the request.
+    /// What the requester can do once the request has finished.
     struct Sequel
     {
         bool reveals = false;
-        /// That takes a repeat reveal.
+        /// Revealing the values requires a repeat reveal.
         bool revealsAgain = false;
         bool requestsAgain = false;
     };
 
-    /// `session` must outlive the widget. `projectName` returns names that are known later.
+    /// `session` must outlive the widget. `projectName` may only learn a name later.
     RequestDetail(Session &session, const NameOf &projectName, QWidget *parent = nullptr);
 
-    /// Shows the data from a list. Fetches the rest, unless the row is the same as last time.
+    /// Shows a request from a list row, and fetches the remaining data unless the row is unchanged.
     void setRequest(const api::AccessRequest &request, const RequestBatch &batch = {});
-    /// Shows the batch instead of its first request, which is the shown one. Empty: only that.
+    /// Shows `batch` instead of the current request, which is the batch's first. An empty batch
+    /// shows just that request.
     void showBatch(const RequestBatch &batch);
     /// Fetches the request by id.
     void showId(const QUuid &id);
     /// Fetches the shown request again.
     void refresh();
-    /// Refreshes after a rest, if the events can have changed the request.
+    /// Refreshes after a short pause, if the events may have changed the request.
     void followChange(const ReceivedEvents &events);
     /// Shows a request that another call has returned.
     void take(const api::AccessRequest &request);
@@ -76,12 +77,12 @@ public:
     [[nodiscard]] Sequel sequel() const { return m_sequel; }
 
 Q_SIGNALS:
-    /// The request, the batch or the sequel may have changed.
+    /// Emitted after each update. The request, the batch or the sequel may have changed.
     void rendered();
     /// The user wants to see a related request, such as the correction or the undo of this one.
     void otherWanted(const QUuid &id);
     void secretWanted();
-    /// The details say what has become of the request.
+    /// Emitted when the pane displays the request's outcome.
     void outcomeShown(const QUuid &id);
     void noticeRaised(const sb::console::Notice &notice);
 
@@ -95,10 +96,10 @@ private:
     void renderView();
     /// Says what a pending request waits for, or what the user's approval causes.
     void renderNext();
-    /// Shows how the request has ended, and finds the sequel.
+    /// Shows how the request ended, and updates `m_sequel`.
     void renderOutcome();
-    /// `own` is the outcome of the request itself. In a set of changes, that of the set comes
-    /// first.
+    /// Shows the outcome banner. `own` is this request's outcome, which follows the set's if it's
+    /// in a set of changes.
     void showOutcome(const QString &own);
     void renderMembers();
     void renderDetails();
@@ -119,18 +120,18 @@ private:
     /// The set changed during the running call.
     bool m_areMembersDue = false;
     std::vector<api::TimelineEvent> m_events;
-    /// Why the events did not arrive.
+    /// The error from loading the events.
     QString m_threadProblem;
     client::CallSlot m_get{this};
     client::CallSlot m_timelineCall{this};
     ChangeFollower m_changes{m_session, m_get, [this] { refresh(); }};
     /// A refresh was requested during a call, whose reply may be older than the change.
     bool m_isAskedAgain = false;
-    /// Runs while an agent is asked for the keys.
+    /// Delays the next refresh while an agent is still looking up the secret's keys.
     QTimer m_keysPause;
-    /// Why the request did not arrive.
+    /// The error from loading the request.
     QString m_problem;
-    /// The request of the running call, which may no longer be the shown one.
+    /// The request that the running call fetches, which may no longer be the displayed one.
     QUuid m_fetched;
     bool m_isFetchSlow = false;
     Banner *m_next;

@@ -16,7 +16,7 @@ using api::RequestStatus;
 
 namespace {
 
-/// In the list of statuses, although they are none.
+/// These two appear in the status filter, although they aren't request statuses.
 const QString runningAccess = u"running"_s;
 const QString openReview = u"review"_s;
 
@@ -30,7 +30,7 @@ RequestFilters::RequestFilters(const Session &session, QWidget *parent)
     m_whose->addItem(tr("Mine"), core::toText(session.user().id));
     m_whose->setAccessibleName(tr("Requester"));
     m_whose->setToolTip(tr("Show everyone's requests or only yours"));
-    // All others see only their own requests.
+    // Hide the requester filter from users who can only see their own requests.
     if (!session.may(model::permissions::requestReadAll) &&
         !session.may(model::permissions::secretApprove))
         m_whose->hide();

@@ -1,4 +1,4 @@
-// The filters of the tab “All”. The server applies them.
+// The filters on the “All” tab. The server applies them.
 #pragma once
 
 #include "console/session/session.h"
@@ -29,9 +29,9 @@ private:
     QComboBox *m_whose;
     QComboBox *m_status;
     QComboBox *m_type;
-    /// Only requests of that many last days. 0 shows all.
+    /// Only show requests from this many recent days. 0 shows all.
     int m_days = 0;
-    /// Names the filter for days, and removes it.
+    /// A button that shows the days filter, and removes it when clicked.
     QPushButton *m_period;
 };
 

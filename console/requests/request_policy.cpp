@@ -37,7 +37,7 @@ void RequestPolicy::fetch(const QUuid &requestId)
     if (requestId.isNull() || !m_session.isSignedIn())
         return;
     m_session.requests().explain(requestId, m_call, [this](auto response) {
-        // The details report errors, and their next load asks again.
+        // Ignore errors: the detail pane reports them, and its next load tries again.
         if (!response)
             return;
         m_text->setSentence(ruleText(*response));

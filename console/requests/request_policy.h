@@ -1,5 +1,5 @@
-// Shows the policy of a request, and why the other policies do not match. The server checks every
-// policy for that answer, so it is fetched only while a part of it is shown.
+// Shows a request's policy, and why the other policies don't match. The server has to check every
+// policy for this, so it's only fetched while some of it is displayed.
 #pragma once
 
 #include "console/requests/considered_policy_columns.h"
@@ -28,7 +28,8 @@ public:
         return m_explanation;
     }
 
-    /// The table scrolls, so that it does not take the room of the list of requests.
+    /// Asks for the minimum size and lets the table scroll, so that it doesn't take space from the
+    /// request list.
     [[nodiscard]] QSize sizeHint() const override { return minimumSizeHint(); }
 
 Q_SIGNALS:

@@ -35,7 +35,8 @@ void RequestRollout::clear()
 
 void RequestRollout::setRequest(const api::AccessRequest &request)
 {
-    // The server rejects this call from other users and audits the attempt.
+    // Only ask for the user's own requests. The server rejects this call from anyone else, and
+    // audits the attempt.
     const bool isOwn = request.requesterId == m_session.user().id;
     if (m_isSwitchedOff || !isOwn || !request.isPatch() ||
         request.status != api::RequestStatus::Executed)

@@ -18,11 +18,12 @@ public:
     /// `session` must outlive the object.
     explicit RequestRollout(Session &session, QWidget *parent = nullptr);
 
-    /// Fetches the rollout if the request can have one. `offered` reports whether it has.
+    /// Fetches the rollout if the request can have one. `offered` reports whether it does.
     void setRequest(const api::AccessRequest &request);
     void clear();
 
-    /// The table scrolls, so that it does not take the room of the list of requests.
+    /// Asks for the minimum size and lets the table scroll, so that it doesn't take space from the
+    /// request list.
     [[nodiscard]] QSize sizeHint() const override { return minimumSizeHint(); }
 
 Q_SIGNALS:

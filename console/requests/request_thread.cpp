@@ -49,7 +49,8 @@ QString neededText(int count, const QString &role)
 TimelineEntry stepOfGroup(const api::GroupVotes &group, const QString &voter)
 {
     TimelineEntry step = openStep(neededText(group.minApprovers, group.roleName), group.approvers);
-    // A group has only names, which are not unique.
+    // A group only lists names, which aren't unique, so only mark the user if their name appears
+    // once.
     if (group.includesCaller && step.people.count(voter) == 1)
         step.people[step.people.indexOf(voter)] = tr("%1 (you)").arg(voter);
     if (group.approvers.isEmpty())
@@ -94,7 +95,7 @@ QString workOfAgent(const api::AccessRequest &request)
                : tr("An agent will change the secret.");
 }
 
-/// Says whom the request waits for, and what follows.
+/// Returns the future steps: who the request is waiting for, and what happens next.
 std::vector<TimelineEntry> comingSteps(const api::AccessRequest &request,
                                        const api::SignedInUser &user)
 {
@@ -185,7 +186,8 @@ void RequestThread::renderEvents()
         m_request.colleagueComment && m_request.colleagueComment->requestId == m_request.id &&
         std::ranges::count(m_events, u"request.comment"_s, &api::TimelineEvent::type) == 1;
     for (const api::TimelineEvent &event : m_events) {
-        // The page already shows these above the keys. A longer discussion stays complete.
+        // Skip the submission and a lone comment, which the page already shows above the keys. A
+        // longer discussion is shown in full.
         if (event.type == "request.submit"_L1 ||
             (event.type == "request.comment"_L1 && isOnlyCommentShown))
             continue;
@@ -254,7 +256,8 @@ void RequestThread::confirmCall()
          .isDanger = false},
         action, window());
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    // It may have succeeded even if its reply was lost.
+    // Refresh even after Cancel, because the call may have succeeded although its response was
+    // lost.
     connect(dialog, &QDialog::finished, this, &RequestThread::changed);
     dialog->open();
 }

@@ -1,4 +1,4 @@
-// What has happened to a request and what people have said, and whom it still waits for.
+// A request's thread: what has happened, what people have said, and who it's still waiting for.
 #pragma once
 
 #include "console/parts/timeline.h"
@@ -23,13 +23,13 @@ public:
                     const std::vector<api::TimelineEvent> &events);
 
 Q_SIGNALS:
-    /// The user has tried to reach the approvers or those on call.
+    /// Emitted after the user has tried to notify the approvers or emergency approvers.
     void changed();
     void noticeRaised(const sb::console::Notice &notice);
 
 private:
     void renderEvents();
-    /// For older servers, whose events lack the comments.
+    /// Fetches the comments separately, for older servers whose events don't include them.
     void fetchComments();
     void remind();
     void confirmCall();

@@ -30,7 +30,8 @@ Sentence sentenceOf(const AccessRequest &request)
     QString text = summary.sentence;
     if (request.summary && text.endsWith(u'.'))
         text.chop(1);
-    // The words after the secret of a delete could contain its name, too.
+    // For a delete, match the following words too, because the rest of the sentence could also
+    // contain the secret's name.
     const qsizetype at =
         text.lastIndexOf(request.deletesOrRestores() ? u"%1 with all"_s.arg(place) : place);
     if (at < 0)
@@ -43,7 +44,7 @@ Sentence sentenceOf(const AccessRequest &request)
 Sentence greyLineOf(const AccessRequest &request, const NameOf &projectName)
 {
     Sentence line;
-    // Most names have their environment.
+    // Only mention the environment if it isn't part of the path, as it usually is.
     const QString environment = request.environment.value_or(QString());
     if (!environment.isEmpty() && !request.effectiveRef.split(u'/').contains(environment))
         line.addItem(oneLine(environmentOf(request, projectName)));
@@ -103,7 +104,7 @@ CardLine lineOfKey(const AccessRequest &request, const QString &key, const api::
     if (request.generatedValues.contains(key))
         line.text.addItem(oneLine(randomValueText(request, key)));
     for (const api::AskedValue &value : request.askedValues) {
-        // The shared words begin with the key and a colon.
+        // Strip the leading key and colon from the shared text.
         if (value.keyName == key)
             line.text.addItem(oneLine(
                 api::askedValueLines({value}, request.isPending()).front().mid(key.size() + 2)));
@@ -124,7 +125,7 @@ std::vector<CardLine> linesOfKeys(const AccessRequest &request)
     }
     keys += request.targetKeys;
     keys.removeDuplicates();
-    // What needs a closer look comes first, because a long list is folded.
+    // Put the keys that need review first, because a long list is collapsed.
     QSet<QString> withProblem;
     for (const api::ValueChecks checks = request.valueChecks.value_or(api::ValueChecks());
          const api::ValueFinding &finding : checks.findings) {
@@ -170,7 +171,8 @@ CardLine lineOfReason(const AccessRequest &request, const QString &reason)
             .caption = tr("%1's reason").arg(oneLine(name)) + oneLine(address)};
 }
 
-/// Above the keys, a long text is only an excerpt. This line goes below them and has all of it.
+/// Returns the full version of a long text, for display below the keys. Only an excerpt is shown
+/// above them.
 CardLine lineOfFullText(const QString &caption, const QString &text)
 {
     return {.name = caption, .text = isLongQuote(text) ? text : QString(), .caption = caption};
@@ -211,7 +213,8 @@ CardLine lineOfCorrection(const AccessRequest &request)
     return {.name = tr("Correction"), .lead = tr("Correction"), .text = changes.join(u'\n')};
 }
 
-/// Once the keys are marked as restored or removed, only the version remains to be said.
+/// Describes an undo. If the keys are already marked as restored or removed, it only needs to name
+/// the version.
 QString undoRemark(const AccessRequest &request)
 {
     if (!request.undoesId || !request.keyChanges || request.keyChanges->keys.empty())
@@ -238,7 +241,8 @@ std::vector<CardLine> linesBelowKeys(const AccessRequest &request)
         labelledLine(tr("Next due"), request.dueAt ? api::laterText(*request.dueAt) : QString()),
         labelledLine(tr("Version"), versionText(request)),
         labelledLine(protection.name, protection.value),
-        // An older server sends no name, which would say store and mount.
+        // Older servers don't send the full secret name, which includes the store and mount, so
+        // show them here.
         labelledLine(tr("Store"), request.secretName.isEmpty() ? storeText(request) : QString()),
         labelledLine(tr("Pipeline"), request.pipelineText),
         labelledLine(tr("Ticket"), request.ticket),

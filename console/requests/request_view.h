@@ -1,5 +1,5 @@
-// What a request asks for: its headline, reason, warnings, colleagues' comments and its keys. The
-// request page and the confirmation dialogs show the same.
+// Shows what a request asks for: its headline, reason, warnings, colleagues' comments and keys.
+// Used by both the request page and the confirmation dialogs.
 #pragma once
 
 #include "console/parts/card.h"
@@ -23,7 +23,7 @@ class RequestView final : public QWidget
 public:
     explicit RequestView(QWidget *parent);
 
-    /// A request that has not arrived yet shows nothing.
+    /// Shows nothing for a request that hasn't loaded yet.
     void setRequest(const api::AccessRequest &request);
     void showBatch(const RequestBatch &batch);
     /// Shows the reason, warnings and comments of all members, but doesn't list them.

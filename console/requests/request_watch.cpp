@@ -9,7 +9,7 @@ namespace sb::console {
 
 namespace {
 
-/// Without events, each refresh fetches all of them.
+/// Limit the number of followed requests, because without events each refresh fetches all of them.
 constexpr std::size_t maxFollowed = 50;
 
 bool hasMoved(const api::AccessRequest &before, const api::AccessRequest &now)
@@ -36,7 +36,7 @@ RequestWatch::RequestWatch(Session &session, QObject *parent) : QObject(parent),
         if (std::exchange(m_isBehind, false) || events.empty())
             refetch({});
     });
-    // No events arrive while the console is locked.
+    // Refetch everything, because no events arrive while the console is locked.
     connect(&m_session, &Session::stateChanged, this, [this] { refetch({}); });
 }
 
@@ -58,7 +58,7 @@ void RequestWatch::follow(const api::AccessRequest &request)
         return;
     if (m_followed.size() == maxFollowed)
         m_followed.erase(m_followed.begin());
-    // It is due, because an agent may have been faster than the server's answer.
+    // Fetch it right away, because an agent may have finished before the server's response arrived.
     m_followed.push_back({.known = request});
     fetchNext();
 }
@@ -91,14 +91,15 @@ void RequestWatch::take(const QUuid &id, const client::ApiResult<api::AccessRequ
     if (followed == m_followed.end())
         return;
     if (!response) {
-        // The user may no longer see the request. The page reports other errors.
+        // Stop following a request that the user can no longer see. Other errors are reported by
+        // the page.
         if (response.error().status == 403 || response.error().status == 404)
             m_followed.erase(followed);
         else
             m_isBehind = true;
         return;
     }
-    // The receipt of another request must not pass for that of this one.
+    // Ignore a response for another request, so that its receipt can't be mistaken for this one's.
     if (response->id != id)
         return;
     const api::AccessRequest before = std::exchange(followed->known, *response);

@@ -16,7 +16,8 @@ public:
     /// `session` must outlive the watch.
     explicit RequestWatch(Session &session, QObject *parent = nullptr);
 
-    /// `request` is the state that the user knows. One member stands for a whole set of changes.
+    /// Starts following `request`, whose state is what the user last saw. One member represents a
+    /// whole set of changes.
     void follow(const api::AccessRequest &request);
 
     /// True while the request waits for approvers, for an agent, or for the user to reveal it.
@@ -41,7 +42,8 @@ private:
     Session &m_session;
     std::vector<Followed> m_followed;
     client::CallSlot m_call{this};
-    /// A call has failed, so no event tells what was missed.
+    /// A call has failed, so the next refresh must fetch everything. No event would report the
+    /// missed change.
     bool m_isBehind = false;
 };
 

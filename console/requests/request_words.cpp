@@ -40,7 +40,7 @@ int urgencyOf(const AccessRequest &request)
 {
     if (request.summary)
         return request.summary->urgency;
-    // Somebody waits for the values of a read.
+    // Reads rank above changes, because someone is waiting for their values.
     return request.isToReview() ? 2 : request.isPatch() ? 0 : 1;
 }
 
@@ -194,7 +194,8 @@ QString storeText(const AccessRequest &request)
 
 QString locationText(const AccessRequest &request)
 {
-    // An older server sends no name, which would say store and mount.
+    // Older servers don't send the full secret name, which includes the store and mount, so add
+    // them here.
     return request.secretName.isEmpty() ? u"%1 (%2)"_s.arg(request.effectiveRef, storeText(request))
                                         : request.secretName;
 }

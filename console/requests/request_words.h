@@ -1,4 +1,4 @@
-// Words for access requests.
+// Display texts for access requests.
 #pragma once
 
 #include "console/style/colours.h"
@@ -11,11 +11,12 @@ namespace sb::console {
 struct RequestBatch
 {
     std::vector<api::AccessRequest> requests = {};
-    /// Number of the requester's requests for that environment that are no routine.
+    /// The number of the requester's non-routine requests for this environment, which are listed
+    /// separately.
     int different = 0;
 };
 
-/// Return what the server says, or a plain substitute if it is too old for that.
+/// These return the server's value, or a simple fallback if the server is too old to send it.
 [[nodiscard]] api::RequestSummary summaryOf(const api::AccessRequest &request);
 [[nodiscard]] int urgencyOf(const api::AccessRequest &request);
 
@@ -34,17 +35,20 @@ struct ShownStatus
     Tone tone = Tone::Neutral;
 };
 
-/// Says more than the status where the user has something to do, e.g. `ready to reveal, 23 h`.
+/// Returns the status to display. It adds detail if the user has something to do, e.g. `ready to
+/// reveal, 23 h`.
 [[nodiscard]] ShownStatus statusOf(const api::AccessRequest &request);
-/// Also notices a kept order that the server has left out. That reads a file, so lists do without.
+/// Like statusOf(), but also detects a kept order that the server has omitted. This reads a file,
+/// so lists don't use it.
 [[nodiscard]] ShownStatus checkedStatusOf(const api::AccessRequest &request);
 /// Returns e.g. `1 of 2`.
 [[nodiscard]] QString voteCountText(const api::AccessRequest &request);
 /// Returns the name of the request's project, or its id without `projectName`.
 [[nodiscard]] QString projectText(const api::AccessRequest &request, const NameOf &projectName);
-/// True while an agent is asked for the keys.
+/// True while an agent is still looking up the secret's keys.
 [[nodiscard]] bool awaitsKeys(const api::AccessRequest &request);
-/// Returns one line with what came before the request. Empty if the server tells nothing.
+/// Returns a one-line summary of the history before this request, or an empty string if the server
+/// sent none.
 [[nodiscard]] QString historyText(const api::AccessRequest &request);
 /// Returns the address of the request's page, or a link to the console if there is no page.
 [[nodiscard]] QString linkTo(const api::AccessRequest &request);
@@ -58,8 +62,8 @@ struct ShownStatus
 [[nodiscard]] QString actionText(const api::AccessRequest &request);
 /// Returns e.g. `PASSWORD, USER`, or `all keys`.
 [[nodiscard]] QString keysText(const api::AccessRequest &request);
-/// Returns the versions of the secret around a change, e.g. `3 → 4`. Empty if the store has none
-/// that people can read.
+/// Returns the secret's versions before and after a change, e.g. `3 → 4`. Empty if the store's
+/// versions aren't human-readable.
 [[nodiscard]] QString versionText(const api::AccessRequest &request);
 /// Returns e.g. `random, 32 characters`, and names the alphabet only if it isn't the default.
 [[nodiscard]] QString randomValueText(const api::AccessRequest &request, const QString &key);
@@ -67,13 +71,13 @@ struct ShownStatus
 [[nodiscard]] bool isLongQuote(const QString &text);
 /// Returns the text itself, or only its beginning if it is long.
 [[nodiscard]] QString excerptOf(const QString &text);
-/// True if an agent may have written the values, so that a person must look into the store.
+/// True if it's unknown whether an agent wrote the values, so that someone must check the store.
 [[nodiscard]] bool isOutcomeUnknown(const api::AccessRequest &request);
-/// Return the person's name and e-mail address, or the id without them.
+/// These return the person's name and email address, or their ID if both are missing.
 [[nodiscard]] QString requesterText(const api::AccessRequest &request);
 [[nodiscard]] QString approverText(const api::Approval &vote);
 [[nodiscard]] QString authorText(const api::Comment &comment);
-/// Returns only the name, or the address if the name could pass for one.
+/// Returns only the name, or the email address if the name could be mistaken for one.
 [[nodiscard]] QString requesterNameText(const api::AccessRequest &request);
 
 } // namespace sb::console

@@ -67,7 +67,8 @@ const QMap<QString, ActionText> &actions()
 
 ActionText actionOf(const api::TimelineEvent &event)
 {
-    // A requester enters a value for a change, and an agent reads it for a request to read.
+    // A user creates a wrap by entering a value for a change, and an agent by reading one for a
+    // read request.
     if (event.type == "wrap.create"_L1)
         return {event.actor.startsWith("user:"_L1) ? "%1 entered a value" : "%1 read a value",
                 "lock"};
@@ -75,7 +76,7 @@ ActionText actionOf(const api::TimelineEvent &event)
     if (event.type == "wrap.retrieve"_L1)
         return {event.actor.startsWith("user:"_L1) ? "%1 revealed a value" : "%1 fetched a value",
                 "reveal", Tone::Info};
-    // The answer of the first call was lost.
+    // A user refetches a value if the response to the first call was lost.
     if (event.type == "wrap.refetch"_L1 && event.actor.startsWith("user:"_L1))
         return {"%1 revealed a value again", "reveal", Tone::Info};
     if (event.type == "job.complete"_L1 &&
@@ -193,7 +194,8 @@ TimelineEntry eventText(const api::TimelineEvent &event, const api::AccessReques
         return transitionText(event);
     const QString actor = event.actorDisplay.isEmpty() ? event.actor : event.actorDisplay;
     const ActionText action = actionOf(event);
-    // Rare events have their name in the audit trail. A newer server may have further ones.
+    // Rare events, and unknown ones from a newer server, fall back to their name in the audit
+    // trail.
     if (!action.words)
         return {.icon = u"info"_s,
                 .title = u"%1 (%2)"_s.arg(model::auditActionName(event.type), actor)};

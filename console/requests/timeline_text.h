@@ -9,7 +9,8 @@
 
 namespace sb::console {
 
-/// `request` contains the comments and reasons, which events lack.
+/// Returns the timeline entry for an event. `request` supplies the comments and reasons, which
+/// events don't include.
 [[nodiscard]] TimelineEntry timelineEntry(const api::TimelineEvent &event,
                                           const api::AccessRequest &request);
 
@@ -22,11 +23,12 @@ struct ReadValues
 {
     /// Number of values that have not been revealed yet.
     int waiting = 0;
-    /// The server deletes the last one then, or later if the agent needed long.
+    /// When the server deletes the last value. It may be later if the agent was slow.
     core::Timestamp end = {};
 };
 
-/// `events` are those of a request to read. Returns nothing if they do not tell it.
+/// Works out the state of a read request's values from its events. Returns std::nullopt if they
+/// don't show it.
 [[nodiscard]] std::optional<ReadValues> readValuesIn(const std::vector<api::TimelineEvent> &events);
 
 } // namespace sb::console

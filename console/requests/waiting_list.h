@@ -57,14 +57,14 @@ private:
     void finish(const Fetch &job);
 
     Session &m_session;
-    /// Every row up to `m_cursor`, in the server's order.
+    /// All rows up to `m_cursor`, in the server's order.
     std::vector<api::AccessRequest> m_rows;
     /// Empty if the cache holds the whole list.
     QString m_cursor;
     SortKey m_cursorKey;
     QSet<QString> m_staleSecrets;
     bool m_needsFullReload = true;
-    /// Stays set if a fetch fails or is abandoned.
+    /// Set during a fetch, and stays set if it fails or is abandoned.
     bool m_isUnfinished = false;
     quint64 m_fetchCount = 0;
 };

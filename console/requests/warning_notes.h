@@ -1,4 +1,4 @@
-// The warnings of one or several requests, grouped by how serious they are.
+// The warnings of one or several requests, grouped by severity.
 #pragma once
 
 #include "console/widgets/banner.h"
@@ -19,9 +19,9 @@ struct ShownWarning
     bool operator==(const ShownWarning &) const = default;
 };
 
-/// Leaves out the warning of an undo, which only repeats the headline.
+/// Returns the request's warnings, except the one for an undo, which only repeats the headline.
 [[nodiscard]] std::vector<ShownWarning> warningsOf(const api::AccessRequest &request);
-/// Returns each warning that at least `least` of the requests have, once.
+/// Returns the distinct warnings that apply to at least `least` of the requests.
 [[nodiscard]] std::vector<ShownWarning> warningsOf(const std::vector<api::AccessRequest> &requests,
                                                    qsizetype least);
 

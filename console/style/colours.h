@@ -1,6 +1,6 @@
-// Colours of the light and the dark look, and the colours of each tone. Colour is never the only
-// signal: a tone always comes with a word or an icon. Texts and the edges of fields have the
-// contrast of WCAG 2.2 AA.
+// The colours of the light and dark themes, and of each tone. Colour is never the only signal: a
+// tone always comes with a word or an icon. Text and field borders meet the contrast requirements
+// of WCAG 2.2 AA.
 #pragma once
 
 #include <QColor>

@@ -19,7 +19,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Renders each icon once for a colour and a size in the pixels of the screen.
+/// Renders an icon, and caches it by colour and size in device pixels.
 QPixmap rendered(const QString &name, const QColor &colour, const QSize &size)
 {
     static const bool areLoaded = (loadResources(), true);

@@ -1,5 +1,5 @@
-// Icons of the console (resources/icons), drawn in the text colour. One set fits the light and the
-// dark look.
+// The console's icons (resources/icons). They are drawn in the text colour, so one set works for
+// both the light and dark themes.
 #pragma once
 
 #include "console/style/colours.h"

@@ -5,8 +5,8 @@
 
 namespace sb::console {
 
-/// Fills the middle of `place`. The resources must be loaded. A wrong name is a programming error,
-/// so the program aborts.
+/// Draws the icon centred in `place`. The resources must be loaded. An unknown name is a
+/// programming error, and aborts the program.
 void drawIcon(QPainter &painter, const QString &name, const QColor &colour, const QRectF &place);
 
 } // namespace sb::console

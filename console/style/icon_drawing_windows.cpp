@@ -1,4 +1,4 @@
-// The build for Windows has no Qt SVG. It renders the icons beforehand; see icons_windows.cmake.
+// The Windows build has no Qt SVG, so it uses prerendered icons. See icons_windows.cmake.
 #include "console/style/icon_drawing.h"
 
 #include <algorithm>

@@ -39,7 +39,7 @@ Sentence inOneLine(Sentence sentence)
 {
     const qsizetype before = sentence.text.size();
     sentence.text = oneLine(sentence.text);
-    // The text may have got one character at each end.
+    // `oneLine` may have added one character at each end, so shift the marks.
     for (Sentence::Mark &mark : sentence.marks)
         mark.from += (sentence.text.size() - before) / 2;
     return sentence;

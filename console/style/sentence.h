@@ -12,8 +12,8 @@ namespace sb::console {
 /// Alarm is red, and Caution is amber. List rows don't support Caution.
 enum class Emphasis { None, Bold, Muted, Alarm, Caution, Link, Mono };
 
-/// What a link or a button does. Two are equal if both are set or both are empty. So a part that
-/// looks the same keeps its widgets, and takes only the new function.
+/// What a link or button does. Two callbacks compare equal if both are set or both are empty, so a
+/// part that looks the same keeps its widgets and only gets the new function.
 struct Callback : std::function<void()>
 {
     using std::function<void()>::function;
@@ -41,10 +41,11 @@ struct Sentence
     Sentence(QString plain) : text(std::move(plain)) {}
 
     Sentence &add(const QString &part, Emphasis emphasis = Emphasis::None);
-    /// Without `open`, the part is no link. `Page::linkTo` leads to another page.
+    /// Appends a link, or plain text if `open` is empty. Use `Page::linkTo` to link to another
+    /// page.
     Sentence &addLink(const QString &part, const Callback &open,
                       Emphasis emphasis = Emphasis::None);
-    /// Adds a part that is not empty, after a dot that separates it from earlier parts.
+    /// Appends `part`, separated from any earlier text by a dot. An empty part is skipped.
     Sentence &addItem(const QString &part, Emphasis emphasis = Emphasis::None);
 
     bool operator==(const Sentence &) const = default;
@@ -55,7 +56,7 @@ struct Sentence
 
 /// Returns the text with its first sentence in bold, if another one follows.
 [[nodiscard]] Sentence withBoldStart(const QString &text);
-/// Does to the text what `oneLine` does, and keeps the marks at their words.
+/// Applies `oneLine` to the text, and keeps the marks aligned with their words.
 [[nodiscard]] Sentence inOneLine(Sentence sentence);
 
 } // namespace sb::console

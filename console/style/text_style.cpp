@@ -32,10 +32,10 @@ bool runsLeft(const QString &text)
     });
 }
 
-/// First and last character.
+/// The first and last code point, inclusive.
 using Range = std::pair<char32_t, char32_t>;
 
-/// Visible signs of Arabic, Syriac and Kaithi, although their category is Format.
+/// Arabic, Syriac and Kaithi signs that are visible even though their category is Format.
 constexpr std::array<Range, 7> signs{{{0x0600, 0x0605},
                                       {0x06dd, 0x06dd},
                                       {0x070f, 0x070f},
@@ -77,7 +77,8 @@ char32_t characterAt(const QString &text, qsizetype at)
     return unit.unicode();
 }
 
-/// Returns the next character that `isPassed` does not skip. `step` is 1 or -1.
+/// Returns the nearest character in the direction `step` (1 or -1), skipping those for which
+/// `isPassed` is true.
 template <typename Pass> char32_t nextTo(const QString &text, qsizetype at, int step, Pass isPassed)
 {
     at += step;
@@ -86,7 +87,8 @@ template <typename Pass> char32_t nextTo(const QString &text, qsizetype at, int 
     return characterAt(text, at);
 }
 
-/// True between letters that would otherwise be joined, the condition of RFC 5892, A.1.
+/// True if the position is between letters that would otherwise be joined. This is the condition in
+/// RFC 5892, A.1.
 bool partsLetters(const QString &text, qsizetype at)
 {
     const auto isMark = [](char32_t character) {
@@ -167,7 +169,7 @@ QFont fontOf(TextRole role)
         return sized(11.4, QFont::DemiBold);
     case TextRole::Mono:
         font = QFontDatabase::systemFont(QFontDatabase::FixedFont);
-        // Qt's choice is Courier New, in which 0 and O, or 1 and l, look alike.
+        // Qt defaults to Courier New, in which 0 and O, or 1 and l, look alike.
         if (core::isWindows)
             font.setFamilies({QStringLiteral("Consolas"), font.family()});
         font.setPointSizeF(size);
@@ -213,7 +215,7 @@ QLabel *makeLabel(TextRole role, const QString &text, QWidget *parent)
 
 void restyle(QWidget &widget)
 {
-    // Qt styles a widget before it is first shown.
+    // Nothing to do before the widget is first shown, because Qt styles it then.
     if (!widget.testAttribute(Qt::WA_WState_Polished))
         return;
     widget.style()->unpolish(&widget);
@@ -264,8 +266,8 @@ QString oneLine(const QString &text)
             character == QChar::LineSeparator || character == QChar::ParagraphSeparator)
             character = u' ';
     }
-    // These isolate marks keep the parts of a path in order, so that `a/b` and `b/a` look
-    // different.
+    // Wrap right-to-left text in isolate marks. They keep a path's segments in order, so that `a/b`
+    // and `b/a` look different.
     return runsLeft(line) ? QChar(0x2066) + line + QChar(0x2069) : line;
 }
 

@@ -17,11 +17,11 @@ inline constexpr int four = 32;
 } // namespace spacing
 
 enum class TextRole {
-    /// 20 pixels where the body has 13, for the title of an object.
+    /// 20 pixels (relative to a 13-pixel body), for an object's title.
     Title,
     /// 16 pixels, for the title of a page or a dialog.
     Heading,
-    /// 15 pixels, for the words of a person.
+    /// 15 pixels, for text that a person wrote.
     Quote,
     Body,
     /// Body size in bold.
@@ -30,7 +30,7 @@ enum class TextRole {
     Muted,
     /// 12 pixels in a quieter colour.
     Small,
-    /// The same in bold, for the title of a group.
+    /// Like Small, but bold, for a group's title.
     Section,
     Chip,
     /// Monospaced.
@@ -40,7 +40,7 @@ enum class TextRole {
 /// Size of the body text in pixels, unless the system's font is larger.
 inline constexpr int bodyPixels = 13;
 
-/// Returns a length that grows with the system's font.
+/// Scales a length in proportion to the system font.
 [[nodiscard]] int scaled(int pixels);
 [[nodiscard]] QFont fontOf(TextRole role);
 /// Creates a label that never interprets its text as markup, because the text may come from other
@@ -50,8 +50,8 @@ void applyRole(QLabel &label, TextRole role);
 /// Applies the style sheet again after a property used by its selectors has changed.
 void restyle(QWidget &widget);
 
-/// Gives a button or field a look of the style sheet: `primary`, `danger`, `link`, `quiet`, `bad`;
-/// empty for the default.
+/// Applies a style sheet variant to a button or field: `primary`, `danger`, `link`, `quiet` or
+/// `bad`. An empty string restores the default.
 void setTone(QWidget &widget, const QString &tone);
 
 /// Returns the number with the matching word form: `1 job`, `3 jobs`.

@@ -14,8 +14,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The server reports whole seconds, and a reply takes time to arrive. A smaller difference is
-/// ignored.
+/// Clock differences up to this many microseconds are ignored, because the server reports whole
+/// seconds and its response takes time to arrive.
 constexpr std::int64_t clockTolerance = 2'000'000;
 
 /// Offset of the server's clock from the local clock, in microseconds.
@@ -31,7 +31,8 @@ QDateTime localTime(core::Timestamp time)
     return QDateTime::fromMSecsSinceEpoch(time.micros / 1000).toLocalTime();
 }
 
-/// Rounds, so that what lasts a week does not end “in 6 days” a minute after its start.
+/// Rounds to the nearest day, so that a one-week period doesn't show “in 6 days” a minute after it
+/// starts.
 QString daysText(std::int64_t seconds)
 {
     return tr("%1 days").arg((seconds + 43'200) / 86'400);

@@ -23,7 +23,7 @@ void setServerTime(core::Timestamp time);
 [[nodiscard]] QString spanText(std::chrono::seconds span);
 /// Local time to the second with its zone: `2026-05-30 12:11:12 CEST`.
 [[nodiscard]] QString exactText(core::Timestamp time);
-/// `1:59:03`, `4:05`, `12 s`; `now` for nothing left.
+/// Returns e.g. `1:59:03`, `4:05` or `12 s`, or `now` if no time is left.
 [[nodiscard]] QString remainingText(std::chrono::seconds left);
 
 /// Calls `renew` every minute until `context` is destroyed, to update relative times.

@@ -12,11 +12,11 @@ namespace sb::console {
 
 namespace {
 
-/// Least width of a column, whose heading is never cut.
+/// Returns a column's minimum width, which always fits its heading.
 int minWidth(const ColumnNeed &column, bool isCrowded)
 {
-    // Cutting the last letters of a short text saves little, so a crowded table does it last. It
-    // cuts a long text rather than leave out the column.
+    // Truncating a short text saves little, so a crowded table only does that as a last resort. It
+    // prefers truncating a long text to omitting the column.
     constexpr int longText = 200;
     const int crowded = column.isName ? column.usual : std::min(column.usual, longText);
     if (column.whole <= (isCrowded ? crowded : column.usual * 5 / 4))
@@ -59,7 +59,7 @@ std::vector<int> sharedWidths(const std::vector<ColumnNeed> &columns, int room)
         if (sumOf(widthsAt(0, columns, least)) <= room)
             break;
     }
-    // The share grows with the room, so halving the range finds it.
+    // The total width grows with the share, so a binary search finds the largest share that fits.
     double low = 0;
     double high = room;
     for (int step = 0; step < 24; ++step) {
@@ -160,7 +160,7 @@ std::vector<int> ColumnFitter::wantedColumns() const
 void ColumnFitter::fit()
 {
     m_soon.stop();
-    // The style is known only when the table is visible.
+    // Wait until the table is visible, because its style isn't known before that.
     if (m_isFitting || !m_view.table() || !m_view.isVisible() || m_view.showsRows())
         return;
     QHeaderView &header = *m_view.horizontalHeader();
@@ -172,7 +172,7 @@ void ColumnFitter::fit()
     for (const int column : shown) {
         const bool isFixed = m_fixed.contains(column);
         int &least = m_least[static_cast<std::size_t>(column)];
-        // A hidden heading has no size.
+        // A hidden heading has no size, so keep its last known width.
         if (!header.isSectionHidden(column))
             least = header.sectionSizeHint(column);
         int &whole = m_whole[static_cast<std::size_t>(column)];
@@ -209,7 +209,8 @@ void ColumnFitter::fit()
     const int remembered =
         std::accumulate(needs.begin(), needs.end(), 0,
                         [](int sum, const ColumnNeed &need) { return sum + need.whole; });
-    // Earlier texts were longer, e.g. before a filter, and their width is missing elsewhere now.
+    // Shrink to the current texts if earlier ones were longer, e.g. before a filter, and other
+    // columns need that space now.
     const int unused = remembered - sumOf(current);
     if (remembered > room && unused > m_view.fontMetrics().averageCharWidth() * 6) {
         for (std::size_t at = 0; at < shown.size(); ++at) {
@@ -234,7 +235,8 @@ void ColumnFitter::followResize(int column, int before, int now)
 
 void ColumnFitter::fillWithLast()
 {
-    // Only the last column follows the mouse. The others would run away from it.
+    // Only adjust the last column while the user drags. Resizing the others would move the edge
+    // away from the mouse.
     QHeaderView &header = *m_view.horizontalHeader();
     const int last = m_view.shownColumns().back();
     if (m_fixed.contains(last))

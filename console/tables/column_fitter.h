@@ -1,6 +1,6 @@
-// Shares the width of a table among its columns, so that no text is cut beside empty space. Widths
-// that the user has set stay. A narrow table leaves out the columns that are needed least. Those
-// that the user has asked for stay longest.
+// Distributes a table's width among its columns, so that no text is truncated while there is spare
+// space. Widths that the user has set are kept. A narrow table omits the least important columns
+// first, and those that the user asked for last.
 #pragma once
 
 #include <set>
@@ -19,22 +19,22 @@ struct ColumnNeed
 {
     /// Width of the heading. The column is never narrower.
     int min = 0;
-    /// Width of a column in a table without spare width.
+    /// The column's width when the table has no spare space.
     int usual = 0;
     /// Width at which no text is cut.
     int whole = 0;
-    /// Gets half as much again, and is never left out.
+    /// Gets 1.5 times the usual share, and is never omitted.
     bool isName = false;
-    /// Set by the user: the column keeps `usual`, and is never left out.
+    /// The user set the width, so the column keeps `usual` and is never omitted.
     bool isFixed = false;
-    /// The highest rank is left out first, and the last columns of a rank.
+    /// Columns with the highest rank are omitted first. Within a rank, later columns go first.
     int rank = 0;
 };
 
 /// Returns the width of each column. Short texts are shown whole, and long ones share the rest in
 /// proportion to their usual widths. Width that no text needs goes to the last column.
 [[nodiscard]] std::vector<int> sharedWidths(const std::vector<ColumnNeed> &columns, int room);
-/// Returns the places of the columns to leave out, so that the others fit. At least three stay.
+/// Returns the indexes of the columns to omit so that the others fit. At least three are kept.
 [[nodiscard]] std::set<std::size_t> columnsWithoutRoom(const std::vector<ColumnNeed> &columns,
                                                        int room);
 
@@ -47,11 +47,11 @@ public:
     explicit ColumnFitter(TableView &view);
 
     void fit();
-    /// Fits after all changes of the current event. Does not narrow a column whose texts have
-    /// become shorter, because the table would move with every refresh.
+    /// Schedules `fit` for after the current event. A column isn't narrowed just because its texts
+    /// have become shorter, since the table would then shift with every refresh.
     void fitSoon();
 
-    /// Drops the measured widths, e.g. because another filter has brought other rows.
+    /// Discards the measured widths, e.g. because a new filter has changed the rows.
     void forgetTexts() { m_whole.clear(); }
 
     /// Columns that are hidden only because there is no room for them.
@@ -59,19 +59,20 @@ public:
 
     void forgetLeftOut() { m_leftOut.clear(); }
 
-    /// Columns that the user has shown in the menu, or moved forward.
+    /// Columns that the user has enabled in the menu, or moved forward.
     [[nodiscard]] const std::set<int> &chosenColumns() const { return m_chosen; }
 
     void setChosenColumns(std::set<int> columns) { m_chosen = std::move(columns); }
 
-    /// The user has shown the column or moved it forward, or has hidden it.
+    /// Records that the user has shown the column or moved it forward (`isWanted`), or has hidden
+    /// it.
     void followChoice(int column, bool isWanted);
 
     /// Columns with a width that the user has set.
     [[nodiscard]] const std::set<int> &fixedColumns() const { return m_fixed; }
 
     void setFixedColumns(std::set<int> columns);
-    /// Returns the width of the column in a table without spare width.
+    /// Returns the column's width when the table has no spare space.
     [[nodiscard]] int usualWidth(int column) const;
     /// Returns the visible columns and those that are left out, in their order on the screen.
     [[nodiscard]] std::vector<int> wantedColumns() const;
@@ -87,9 +88,9 @@ private:
     TableView &m_view;
     std::set<int> m_chosen;
     std::set<int> m_fixed;
-    /// Largest measured width by column.
+    /// The largest measured text width of each column.
     std::vector<int> m_whole;
-    /// Width of the heading by column.
+    /// The heading width of each column.
     std::vector<int> m_least;
     std::set<int> m_leftOut;
     bool m_isFitting = false;

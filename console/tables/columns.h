@@ -29,8 +29,8 @@ Column<T> nameColumn(const QString &id, const QString &title, int width, QString
     return {.id = id, .title = title, .text = text, .width = width, .isName = true};
 }
 
-/// Shows how long ago it was. Files have the exact time. `time` may be optional, and `never` stands
-/// for none.
+/// A column that shows a relative time, but exports the exact one. `time` may be optional, in which
+/// case `never` is shown if it's empty.
 template <typename T, typename Time>
 Column<T> timeColumn(const QString &id, const QString &title, int width, Time T::*time,
                      const QString &never = {})

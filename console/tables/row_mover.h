@@ -20,7 +20,8 @@ public:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 Q_SIGNALS:
-    /// The user moved `row` directly before `before`. rowCount is the end.
+    /// The user moved `row` to just above the row `before`. If `before` is rowCount, it moved to
+    /// the end.
     void rowMoved(int row, int before);
 
 private:
@@ -34,7 +35,7 @@ private:
     TableView &m_view;
     QFrame *m_line;
     QPoint m_pressedAt;
-    /// -1 without a drag.
+    /// The row being dragged, or -1.
     int m_row = -1;
     int m_gap = -1;
 };

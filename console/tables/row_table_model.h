@@ -1,4 +1,4 @@
-// Table model over values of one type. Its columns are data.
+// A table model whose rows are values of one type. Its columns are described by Column structs.
 #pragma once
 
 #include "console/tables/table_model.h"
@@ -42,8 +42,8 @@ public:
 
     [[nodiscard]] const Row &at(int row) const { return m_rows[static_cast<std::size_t>(row)]; }
 
-    /// Keeps the rows for `showCollected` or `appendCollected`. The first of these puts rows for
-    /// which `isFirst` holds before the others.
+    /// Buffers the rows until `showCollected` or `appendCollected`. `showCollected` puts rows for
+    /// which `isFirst` returns true before the others.
     void collect(std::vector<Row> rows, const IsFirst &isFirst = {})
     {
         for (Row &row : rows) {

@@ -39,7 +39,7 @@ private:
     int m_next = 0;
 };
 
-/// Asks where an export goes, and in which format. `name` is the proposed one, without its ending.
+/// Asks for the export's file name and format. `name` is the suggested name, without an extension.
 void chooseExportFile(QWidget &parent, const QString &title, const QString &name,
                       const std::function<void(const QString &path)> &chosen);
 

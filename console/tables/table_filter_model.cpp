@@ -17,7 +17,8 @@ TableFilterModel::TableFilterModel(TableModel &source, QObject *parent)
         m_keys.assign(m_texts.size(), std::nullopt);
     };
     resize();
-    // Before the slots of the base class, which ask for the texts.
+    // Connect these before setSourceModel, so that they run before the base class's slots, which
+    // read the texts.
     connect(&source, &QAbstractItemModel::modelReset, this, resize);
     connect(&source, &QAbstractItemModel::rowsInserted, this,
             [this](const QModelIndex &, int first, int last) {
@@ -90,7 +91,7 @@ bool TableFilterModel::isFiltering() const
 
 void TableFilterModel::setFolded(const QSet<QString> &ids)
 {
-    // invalidateRowsFilter would go through the whole list for each gap.
+    // Don't use invalidateRowsFilter, which would scan the whole list for each gap.
     if (std::exchange(m_folded, ids) != ids && !isFiltering())
         invalidate();
 }
@@ -119,8 +120,8 @@ const QString &TableFilterModel::textOf(int row) const
     return *text;
 }
 
-/// Makes some of the missing texts. Those of a long list would stop the window for seconds at the
-/// first letter of a filter.
+/// Precomputes a batch of search texts. Computing them all when the user starts typing would freeze
+/// the window for seconds on a long list.
 void TableFilterModel::prepareTexts()
 {
     constexpr int textsAtOnce = 500;
@@ -139,7 +140,7 @@ bool TableFilterModel::lessThan(const QModelIndex &left, const QModelIndex &righ
 {
     if (m_table.hasOrder(left.column()))
         return m_table.isLess(left.column(), left.row(), right.row());
-    // There, Qt compares the bytes of two keys in the wrong order.
+    // Avoid sort keys on Windows, where Qt compares their bytes in the wrong order.
     if (core::isWindows)
         return m_collator.compare(left.data().toString(), right.data().toString()) < 0;
     if (std::exchange(m_keyColumn, left.column()) != left.column())
@@ -157,7 +158,7 @@ const QCollatorSortKey &TableFilterModel::keyOf(const QModelIndex &cell) const
 
 QVariant TableFilterModel::headerData(int section, Qt::Orientation orientation, int role) const
 {
-    // The base class would number a row as the source does.
+    // Number rows by display position. The base class would use the source model's numbers.
     if (orientation == Qt::Vertical)
         return role == Qt::DisplayRole ? QVariant(section + 1) : QVariant();
     if (role == Qt::DecorationRole && m_columnFilters.contains(section))

@@ -26,10 +26,11 @@ public:
     /// Shows rows whose cell in that column contains the text. Empty shows all.
     void setColumnFilter(int column, const QString &text);
     void clearColumnFilters();
-    /// Hides the rows with these IDs while nothing is filtered, because others stand for them.
+    /// Hides the rows with these IDs, which are represented by other rows. This only applies while
+    /// no filter is active.
     void setFolded(const QSet<QString> &ids);
 
-    /// True if the filters let that row of the source pass, even if it is folded.
+    /// True if this source row passes the filters, even if it's folded.
     [[nodiscard]] bool matches(int row) const;
 
     [[nodiscard]] QString columnFilter(int column) const;
@@ -64,9 +65,9 @@ private:
     QSet<QString> m_folded;
     QCollator m_collator;
     QTimer m_whenIdle;
-    /// By row, made on first use or while the user does nothing.
+    /// Each row's search text, computed on first use or while idle.
     mutable std::vector<std::optional<QString>> m_texts;
-    /// For the sorted column, made on first use.
+    /// The sort keys of the sorted column, computed on first use.
     mutable std::vector<std::optional<QCollatorSortKey>> m_keys;
     mutable int m_keyColumn = -1;
 };

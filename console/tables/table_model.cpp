@@ -61,7 +61,7 @@ std::vector<TableModel::Collected> TableModel::takeCollected(QSet<QString> known
 {
     std::vector<Collected> rows;
     for (const Collected &row : std::exchange(m_collected, {})) {
-        // A row may move to a later page between two calls and then arrives twice.
+        // Skip duplicates: a row that moves to a later page between two calls arrives twice.
         if (!known.contains(row.id))
             rows.push_back(row);
         known.insert(row.id);
@@ -201,7 +201,7 @@ int TableModel::columnCount(const QModelIndex &parent) const
 
 QVariant TableModel::data(const QModelIndex &index, int role) const
 {
-    // Longest text of a cell. Tool tips and exported files contain the whole text.
+    // The maximum displayed length of a cell. Tooltips and exported files contain the full text.
     constexpr int maxShown = 400;
     if (!checkIndex(index, CheckIndexOption::IndexIsValid))
         return {};
@@ -213,7 +213,7 @@ QVariant TableModel::data(const QModelIndex &index, int role) const
     case Qt::AccessibleTextRole:
         return m_spokenText ? QVariant(m_spokenText(row)) : QVariant();
     case Qt::ToolTipRole: {
-        // As markup, a tool tip has several lines.
+        // Use markup, so that the tooltip wraps.
         if (m_spokenText)
             return QStringLiteral("<p>%1</p>").arg(m_spokenText(row).toHtmlEscaped());
         const std::optional<QString> tip = cellToolTip(row, column);

@@ -16,22 +16,23 @@
 
 namespace sb::console {
 
-/// Column over rows of one type. Only `id`, `title` and `text` are required. `{}` instead of `= {}`
-/// avoids a crash of g++ 12 in templates.
+/// A column for rows of one type. Only `id`, `title` and `text` are required. Using `{}` instead of
+/// `= {}` avoids a g++ 12 crash in templates.
 template <typename Row> struct Column
 {
-    /// Stable: saved layouts and exported files refer to it.
+    /// Must not change, because saved layouts and exported files refer to it.
     QString id = {};
     QString title = {};
     std::function<QString(const Row &)> text{};
-    /// Width in a table without spare width. Columns whose texts are cut get more if there is room.
+    /// The width when the table has no spare space. Columns with truncated text get more if there
+    /// is room.
     int width = 140;
     /// Names the row. This column gets spare width first, and is never left out.
     bool isName = false;
-    /// A narrow table leaves out the columns with the highest rank first, and the last ones of a
-    /// rank. So the order of the columns can stay, which saved layouts need.
+    /// A narrow table omits the highest-ranked columns first, and later columns first within a
+    /// rank. This lets the columns keep their order, which saved layouts rely on.
     int rank = 0;
-    /// Where a long text is cut. A path keeps its telling end with Qt::ElideLeft.
+    /// Where long text is elided. Use Qt::ElideLeft for a path, to keep its more informative end.
     Qt::TextElideMode cut = Qt::ElideRight;
     /// Hidden until the user shows the column.
     bool isHidden = false;
@@ -43,13 +44,13 @@ template <typename Row> struct Column
     std::function<bool(const Row &, const Row &)> less{};
     /// Default: the text.
     std::function<QString(const Row &)> toolTip{};
-    /// Text for files and search, where `text` is shortened.
+    /// The full text for exports and search, if `text` is abbreviated.
     std::function<QString(const Row &)> exact{};
     std::function<Tone(const Row &)> tone{};
     std::function<QString(const Row &)> icon{};
 };
 
-/// The members of a Column that are no functions.
+/// The members of a Column that aren't functions.
 struct ColumnStyle
 {
     QString id = {};
@@ -99,12 +100,12 @@ public:
     [[nodiscard]] bool hasMore() const { return m_hasMore; }
 
     void setHasMore(bool more);
-    /// Existing rows stay during loading.
+    /// Marks the model as loading. Existing rows stay visible.
     void beginLoading();
     /// Marks the load as failed. Existing rows stay.
     void fail(const QString &problem);
 
-    /// Returns the number of rows that RowTableModel::collect has got, and that are not shown yet.
+    /// Returns the number of rows that were passed to RowTableModel::collect and aren't shown yet.
     [[nodiscard]] int collectedCount() const { return static_cast<int>(m_collected.size()); }
 
     /// Replaces the rows with the collected ones. Rows that remain keep their selection. Views are
@@ -125,18 +126,18 @@ public:
                                       int role = Qt::DisplayRole) const override;
 
     [[nodiscard]] const ColumnStyle &styleOf(int column) const;
-    /// Returns the column that orders the rows at first, or -1 for the server's order.
+    /// Returns the initial sort column, or -1 for the server's order.
     [[nodiscard]] int firstOrder() const;
-    /// True when the column has its own order instead of the order of its texts.
+    /// True if the column has its own comparison function, instead of being sorted by text.
     [[nodiscard]] virtual bool hasOrder(int column) const = 0;
-    /// Compares two rows in a column that has its own order.
+    /// Compares two rows with the column's own comparison function.
     [[nodiscard]] virtual bool isLess(int column, int left, int right) const = 0;
     [[nodiscard]] QString rowId(int row) const;
     /// Returns the searchable text of a cell in lower case: the shown text and the exported text.
     [[nodiscard]] virtual QString cellSearchText(int row, int column) const;
 
-    /// For a list of rows: `text` returns all that a row shows. Screen readers, tool tips and the
-    /// search use it.
+    /// For a table shown as rows, sets the function that returns a row's full text. Screen readers,
+    /// tooltips and the search use it.
     void setSpokenText(std::function<QString(int row)> text) { m_spokenText = std::move(text); }
 
     /// Returns the searchable text of all cells.
@@ -156,7 +157,7 @@ protected:
     /// Called for each collected value, in their order.
     void addCollected(const QString &id, bool isFirst);
 
-    // What the functions of a Column return. Nothing if it has no such function.
+    // These call the Column's functions, and return std::nullopt if an optional one isn't set.
 
     [[nodiscard]] virtual QString cellText(int row, int column) const = 0;
     [[nodiscard]] virtual std::optional<QString> cellToolTip(int row, int column) const = 0;
@@ -164,7 +165,7 @@ protected:
     [[nodiscard]] virtual std::optional<QString> cellIcon(int row, int column) const = 0;
     [[nodiscard]] virtual std::optional<Tone> cellTone(int row, int column) const = 0;
 
-    // Changes of the values. `place` is the index of a collected value, which is moved.
+    // These modify the stored values. `place` is the index of the collected value to move in.
 
     virtual void insertValue(int row, std::size_t place) = 0;
     /// Returns false if the row has an equal value already.
@@ -184,7 +185,7 @@ private:
     void rowsChanged(int first, int last);
     [[nodiscard]] QString exactText(int row, int column) const;
     [[nodiscard]] QVariant decorationOf(int row, int column) const;
-    /// Takes the collected rows, each once, except those that are `known`.
+    /// Removes and returns the collected rows, without duplicates or those in `known`.
     [[nodiscard]] std::vector<Collected> takeCollected(QSet<QString> known);
     /// True if few rows were added or removed, and the others kept their order.
     [[nodiscard]] bool differsLittleFrom(const std::vector<Collected> &wanted) const;

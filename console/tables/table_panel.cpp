@@ -63,9 +63,9 @@ TablePanel::TablePanel(TableModel &model, const QString &name, QWidget *parent)
     setTone(*m_further, u"link"_s);
     connect(&m_model, &TableModel::stateChanged, this, &TablePanel::update);
     connect(m_filter, &TableFilterModel::rowsChanged, this, &TablePanel::update);
-    // A filter may hide all new rows, and then it emits nothing.
+    // Also watch the source model, because the filter emits nothing if it hides all new rows.
     connect(&m_model, &QAbstractItemModel::rowsInserted, this, &TablePanel::update);
-    // The filter removes a row before the model does.
+    // Update the count again, because the filter removes a row before the source model does.
     connect(&m_model, &QAbstractItemModel::rowsRemoved, this, &TablePanel::updateCount);
     connect(m_filter, &TableFilterModel::filtersChanged, this, [this] {
         m_searchLimit = m_model.rowCount() + searchedByItself;
@@ -73,7 +73,7 @@ TablePanel::TablePanel(TableModel &model, const QString &name, QWidget *parent)
         m_searchPause.start(typingPause);
     });
     connect(m_view, &TableView::endReached, this, [this] {
-        // Also after an error: scrolling retries the page.
+        // This also runs after an error, so scrolling retries the page.
         if (m_model.hasMore())
             Q_EMIT moreWanted(rowsAtOnce);
     });
@@ -96,7 +96,7 @@ void TablePanel::makeBar(const QString &name)
     m_quickFilter->addAction(icon(u"search"_s, Tone::Muted), QLineEdit::LeadingPosition);
     m_quickFilter->setMaximumWidth(320);
     showPlaceholder(tr("Filter (Ctrl+F)"));
-    // Much more than the empty space before it.
+    // The stretch factor must far outweigh that of the empty space before the field.
     m_bar->addWidget(m_quickFilter, 100);
     connect(m_quickFilter, &QLineEdit::textChanged, m_filter, &TableFilterModel::setQuickFilter);
     connect(m_findKey, &QShortcut::activated, this, &TablePanel::find);
@@ -118,12 +118,13 @@ void TablePanel::showPlaceholder(const QString &text)
 void TablePanel::find()
 {
     const TablePanel *wanted = this;
-    // The focus may be in a list below this one.
+    // Prefer the panel that has the focus, which may be another list below this one.
     for (const QWidget *each = window()->focusWidget(); each; each = each->parentWidget()) {
         if (const auto *panel = qobject_cast<const TablePanel *>(each))
             wanted = panel;
     }
-    // A page with a search of its own passes the focus on to that.
+    // A page with its own search field sets that as the focus proxy, so our toolbar can stay
+    // hidden.
     if (!wanted->m_quickFilter->focusProxy())
         wanted->m_tools->show();
     wanted->m_quickFilter->setFocus(Qt::ShortcutFocusReason);
@@ -157,7 +158,7 @@ void TablePanel::showAsRows(const std::function<ListRow(int row)> &rowAt,
     m_quickFilter->setToolTip(tr("Show rows that contain all of these words (Ctrl+F)"));
     showPlaceholder(placeholder.isEmpty() ? tr("Search") : placeholder);
     m_tools->setVisible(!placeholder.isEmpty());
-    // The empty space before the field.
+    // Remove the stretch before the field.
     delete m_bar->takeAt(0);
     m_bar->setContentsMargins(12, 12, 12, 1);
     m_count->setContentsMargins(20, spacing::half, 0, spacing::one);
@@ -171,7 +172,7 @@ void TablePanel::addAboveRows(QWidget &widget)
 
 void TablePanel::enterList()
 {
-    // The filter may have hidden the selected row.
+    // Select the first row if there is no selection, for example because the filter has hidden it.
     if (!m_view->currentIndex().isValid() && m_filter->rowCount() > 0)
         m_view->selectSourceRow(m_filter->mapToSource(m_filter->index(0, 0)).row());
     takeFocus();
@@ -190,7 +191,7 @@ void TablePanel::makeOptions()
     m_options->setMenu(menu);
     m_bar->addWidget(m_options);
     connect(menu, &QMenu::aboutToShow, this, [this, menu] {
-        // The submenus stay otherwise.
+        // QMenu::clear doesn't delete submenus.
         qDeleteAll(menu->findChildren<QMenu *>(Qt::FindDirectChildrenOnly));
         menu->clear();
         menu->addAction(icon(u"export"_s),
@@ -285,7 +286,7 @@ void TablePanel::updateCount()
     Q_EMIT countChanged(m_model.rowCount() == 0 ? QString()
                                                 : QLocale().toString(m_model.rowCount()) +
                                                       (m_model.hasMore() ? u"+"_s : QString()));
-    // The number alone is in the heading.
+    // The heading already shows the plain count, so only show this line if there is more to say.
     QString text;
     if (m_filter->isFiltering())
         text = m_model.hasMore() ? tr("%1 of the first %2").arg(shown, loaded)
@@ -332,7 +333,8 @@ void TablePanel::searchOn()
 {
     if (!isSearching())
         return;
-    // Repeats the signal, because the receiver ignores it during another call.
+    // Ask again after a pause, because the receiver ignores the signal while another call is
+    // running.
     m_searchPause.start(askedAgain);
     Q_EMIT moreWanted(searchedAtOnce);
 }

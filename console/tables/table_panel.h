@@ -22,27 +22,29 @@ class TablePanel : public QWidget
     Q_OBJECT
 
 public:
-    /// `model` must outlive the panel. `name` is the accessible name and the start of file names.
+    /// `model` must outlive the panel. `name` is the accessible name, and the basis for export file
+    /// names.
     TablePanel(TableModel &model, const QString &name, QWidget *parent = nullptr);
 
     void setEmptyText(const EmptyStateText &text);
     /// Sets what the rows are called, e.g. `agent` and `agents`. Default: `row` and `rows`.
     void setRowName(const QString &one, const QString &many);
 
-    /// Sets the focus to the list, also if its rows have not arrived yet.
+    /// Focuses the list, even if its rows haven't arrived yet.
     void takeFocus();
 
-    /// Leads from the quick filter to the selected row, or to the first one.
+    /// Moves the focus from the quick filter to the selected row, or to the first one.
     void enterList();
 
     /// Layout to the left of the quick filter, for buttons and filters of the page.
     [[nodiscard]] QHBoxLayout &bar() { return *m_bar; }
 
-    /// Gives the row above the list, with the filter and the options, to another widget.
+    /// Detaches the toolbar with the filter and options, so that the caller can place it elsewhere.
     [[nodiscard]] QWidget &takeTools();
 
-    /// Shows rows in place of columns, below a search field with that placeholder. Without one, the
-    /// field appears only after Ctrl+F. Files have all columns from `firstExported` on.
+    /// Shows list rows instead of columns, below a search field with this placeholder. If the
+    /// placeholder is empty, the field only appears after Ctrl+F. Exports include all columns from
+    /// `firstExported` on.
     void showAsRows(const std::function<ListRow(int row)> &rowAt, const QString &placeholder,
                     int firstExported = 0);
     /// Adds filters or a note between the search field and the rows.
@@ -54,8 +56,8 @@ public:
 
     [[nodiscard]] QLineEdit &quickFilter() { return *m_quickFilter; }
 
-    /// Makes the quick filter a search of the whole list. The page sends its text to the server,
-    /// and enters the list when the rows have arrived.
+    /// Turns the quick filter into a server-side search. The page must send its text to the server,
+    /// and call `enterList` when the rows have arrived.
     void searchOnServer();
 
     void setSlow(bool isSlow);
@@ -78,7 +80,7 @@ Q_SIGNALS:
     void countChanged(const QString &count);
 
 protected:
-    /// The focus stays in the list if a button hides after its click.
+    /// Moves the focus to the list if the focused button hides itself after a click.
     bool focusNextPrevChild(bool next) override;
 
 private:
@@ -119,7 +121,7 @@ private:
     QTimer m_searchPause;
     /// Number of rows to search before the user must confirm.
     int m_searchLimit = 0;
-    /// Only a list of rows has it.
+    /// The first exported column. Only set by `showAsRows`.
     std::optional<int> m_firstExported;
 };
 

@@ -26,7 +26,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Cuts long texts where the column says, draws production as a tag, and marks the selected row.
+/// Elides long text as the column specifies, draws production as a tag, and marks the selected row.
 class CellDelegate final : public QStyledItemDelegate
 {
 public:
@@ -51,7 +51,7 @@ public:
         initStyleOption(&cell, index);
         const QString whole = std::exchange(cell.text, {});
         cell.widget->style()->drawControl(QStyle::CE_ItemViewItem, &cell, painter, cell.widget);
-        // The text begins where those of the other cells do.
+        // Align the tag's text with the text in other cells.
         constexpr int inside = 6;
         QRect tag = cell.rect.adjusted(5, 3, 0, -3);
         const QString text =
@@ -74,7 +74,7 @@ protected:
         QStyledItemDelegate::initStyleOption(option, index);
         option->textElideMode =
             static_cast<Qt::TextElideMode>(index.data(TableModel::CutRole).toInt());
-        // An alarm stays red in the selected row.
+        // Keep error text red when its row is selected.
         if (static_cast<Tone>(index.data(TableModel::ToneRole).toInt()) == Tone::Bad)
             option->palette.setColor(QPalette::HighlightedText,
                                      toneColour(Tone::Bad, currentPalette()));
@@ -84,7 +84,8 @@ private:
     [[nodiscard]] const TableView &tableView() const { return *static_cast<TableView *>(parent()); }
 };
 
-/// Qt reserves width for bold letters and for a large sort arrow in every column.
+/// A header with narrower sections. By default, Qt reserves width for bold text and a large sort
+/// arrow in every column.
 class CompactHeader final : public QHeaderView
 {
 public:
@@ -94,7 +95,7 @@ protected:
     [[nodiscard]] QSize sectionSizeFromContents(int section) const override
     {
         constexpr int anyWidth = 1000;
-        // Its width in console.qss. The style keeps it free beside every heading.
+        // The sort arrow's width in console.qss. The style reserves it next to every heading.
         constexpr int arrow = 11;
         QStyleOptionHeader option;
         initStyleOption(&option);
@@ -140,7 +141,7 @@ TableView::TableView(QWidget *parent) : QTableView(parent), m_fitter(nullptr)
     verticalHeader()->setDefaultSectionSize(std::max(iconSize().height(), fontMetrics().height()) +
                                             spacing::one);
     setHorizontalHeader(new CompactHeader(Qt::Horizontal, this));
-    // It follows the header.
+    // Create the fitter after replacing the header, because it connects to it.
     m_fitter = new ColumnFitter(*this);
     QHeaderView &header = *horizontalHeader();
     header.setSectionsClickable(true);
@@ -161,7 +162,7 @@ TableView::TableView(QWidget *parent) : QTableView(parent), m_fitter(nullptr)
         if (!m_isRestoring && m_table)
             Q_EMIT layoutChangedByUser();
     };
-    // Whoever moves a column forward wants to see it.
+    // Moving a column forward shows that the user wants to see it.
     connect(&header, &QHeaderView::sectionMoved, this, [this](int column, int before, int now) {
         if (!m_isRestoring && now < before)
             m_fitter->followChoice(column, true);
@@ -191,7 +192,7 @@ void TableView::setTable(TableFilterModel &model)
     connect(&model, &TableFilterModel::rowsChanged, this, &TableView::noticeLoss);
     connect(&model, &TableFilterModel::rowsChanged, this, &TableView::followTexts);
     connect(&model, &QAbstractItemModel::dataChanged, this, &TableView::followTexts);
-    // The header signals a changed column filter.
+    // headerDataChanged means that a column filter changed, which is part of the layout.
     connect(&model, &QAbstractItemModel::headerDataChanged, this, [this] {
         if (!m_isRestoring)
             Q_EMIT layoutChangedByUser();
@@ -201,7 +202,8 @@ void TableView::setTable(TableFilterModel &model)
 void TableView::showAsRows(const std::function<ListRow(int row)> &rowAt)
 {
     setProperty("role", u"rows"_s);
-    // Qt has styled the view as a table already. The event makes Qt measure the frame again.
+    // Qt has already styled the view as a table, so restyle it. The event makes Qt measure the
+    // frame again.
     restyle(*this);
     QEvent restyled(QEvent::StyleChange);
     QCoreApplication::sendEvent(this, &restyled);
@@ -220,7 +222,8 @@ void TableView::showAsRows(const std::function<ListRow(int row)> &rowAt)
     verticalHeader()->setMinimumSectionSize(0);
     const auto fit = [this] { fitRowsAround(this->rowAt(0)); };
     connect(verticalScrollBar(), &QScrollBar::valueChanged, this, fit);
-    // `rowsChanged` comes before the header has moved the heights along with their rows.
+    // Don't use `rowsChanged`, which is emitted before the header has moved the heights along with
+    // their rows.
     for (const auto signal : {&QAbstractItemModel::rowsInserted, &QAbstractItemModel::rowsRemoved})
         connect(m_table, signal, this, fit);
     connect(m_table, &QAbstractItemModel::layoutChanged, this, fit);
@@ -243,7 +246,7 @@ void TableView::fitRowsAround(int row)
     for (int at = first; at < end; ++at) {
         const ListRow shown = m_rowAt(at);
         const bool isFirst = std::exchange(group, shown.group) != shown.group && !group.isEmpty();
-        // The search field has a margin of its own.
+        // The first heading needs less space, because the search field above it has its own margin.
         const int heading = heightOfGroupHeading() - (at == 0 ? spacing::one : 0);
         const int height = heightOf(shown) + (isFirst ? heading : 0);
         hasChanged = hasChanged || rowHeight(at) != height;
@@ -265,7 +268,7 @@ void TableView::keepScrollPositionDuring(const std::function<void()> &change)
     const auto idAt = [this](int row) {
         return m_table->index(row, 0).data(TableModel::IdRole).toString();
     };
-    // At the very top, the user wants to see new rows.
+    // Stay at the very top if the list isn't scrolled, so that the user sees new rows.
     const bool isScrolled = verticalScrollBar()->value() > 0;
     const QString upper = idAt(rowAt(0));
     const int offset = rowViewportPosition(rowAt(0));
@@ -352,7 +355,7 @@ void TableView::selectSourceRow(int row)
     // Selecting the row again would scroll to it, away from the user's position.
     if (row == currentSourceRow())
         return;
-    // Letters that the user types search in the column of the current cell.
+    // Prefer the name column, because typing searches in the current cell's column.
     const auto name = std::find_if(columns.begin(), columns.end(), [this](int column) {
         return m_table->table().styleOf(column).isName;
     });
@@ -386,7 +389,7 @@ QByteArray TableView::saveLayout() const
             ids.append(m_table->table().styleOf(column).id);
         return ids;
     };
-    // Columns that are left out come back when there is room for them.
+    // Save the omitted columns too, so that they come back when there is room.
     out << filters << idsOf(m_fitter->fixedColumns()) << idsOf(m_fitter->leftOut())
         << idsOf(m_fitter->chosenColumns());
     return bytes;
@@ -404,7 +407,8 @@ void TableView::restoreLayout(const QByteArray &layout)
     QHeaderView &header = *horizontalHeader();
     header.restoreState(state);
     header.setStretchLastSection(false);
-    // Users cannot remove an order. A layout without one is that of a list that was never sorted.
+    // Users can't remove a sort order, so a layout without one was never sorted and gets the
+    // default.
     if (header.sortIndicatorSection() < 0)
         header.setSortIndicator(m_table->table().firstOrder(), Qt::AscendingOrder);
     m_table->sort(header.sortIndicatorSection(), header.sortIndicatorOrder());
@@ -418,8 +422,8 @@ void TableView::restoreLayout(const QByteArray &layout)
     in >> fixed;
     std::set<int> fixedColumns;
     for (const int column : shownColumns()) {
-        // Older layouts contain no list. There, the user has set every width that is not the usual
-        // one, except that of the last column, which filled the table.
+        // Older layouts have no list of fixed columns. For those, treat every non-default width as
+        // set by the user, except the last column's, which was stretched to fill the table.
         if (isOlder ? header.sectionSize(column) != m_fitter->usualWidth(column) &&
                           column != shownColumns().back()
                     : fixed.contains(m_table->table().styleOf(column).id))
@@ -488,7 +492,7 @@ void TableView::fillColumnMenu(QMenu &menu, int under)
         const bool isShown = !isColumnHidden(column) || isLeftOut;
         action->setCheckable(true);
         action->setChecked(isShown);
-        // Without any column, the user could no longer open the column menu.
+        // Keep at least one column, or the user could no longer open the column menu.
         action->setEnabled(!isShown || shown > 1);
         connect(action, &QAction::toggled, this, [this, column](bool isWanted) {
             showColumn(column, isWanted);
@@ -522,7 +526,8 @@ void TableView::copyAsJson()
 
 QModelIndex TableView::moveCursor(CursorAction action, Qt::KeyboardModifiers modifiers)
 {
-    // Qt would move only within the row, which is selected as a whole.
+    // Make Home and End go to the first and last row. Qt would only move within the row, which is
+    // selected as a whole.
     if ((action != MoveHome && action != MoveEnd) || shownColumns().empty())
         return QTableView::moveCursor(action, modifiers);
     return model()->index(action == MoveHome ? 0 : model()->rowCount() - 1,
@@ -561,8 +566,8 @@ void TableView::contextMenuEvent(QContextMenuEvent *event)
 
 void TableView::rowsAboutToBeRemoved(const QModelIndex &parent, int start, int end)
 {
-    // Qt would select the neighbour. The next click could then apply to a row that the user did not
-    // select.
+    // Clear the selection, or Qt would select a neighbour and the next click could act on a row
+    // that the user didn't choose.
     const int row = currentIndex().row();
     if (row >= start && row <= end)
         selectionModel()->clear();
@@ -573,7 +578,7 @@ void TableView::currentChanged(const QModelIndex &current, const QModelIndex &pr
 {
     QTableView::currentChanged(current, previous);
     m_hasCurrent = current.isValid();
-    // Without a current row, the first row shows the focus.
+    // Repaint, because the first row shows the focus when there is no current row.
     if (current.isValid() != previous.isValid())
         viewport()->update();
     if (m_table && current.row() != previous.row())
@@ -584,7 +589,8 @@ void TableView::reset()
 {
     QTableView::reset();
     m_hasCurrent = false;
-    // Other rows, e.g. after a change of the filter on the server.
+    // A reset brings different rows, e.g. after a server-side filter changes, so discard the
+    // measured widths.
     if (m_fitter)
         m_fitter->forgetTexts();
 }
@@ -597,15 +603,15 @@ void TableView::resizeEvent(QResizeEvent *event)
     QTableView::resizeEvent(event);
     m_fitter->fit();
     fitRowsAround(rowAt(0));
-    // The details that open below the list must not hide the row that they belong to.
+    // Keep the current row visible when its details open below the list.
     if (wasVisible)
         scrollTo(currentIndex());
 }
 
 void TableView::focusInEvent(QFocusEvent *event)
 {
-    // Qt would make the first row the current one, and the details would show an object that the
-    // user has not selected.
+    // Bypass QTableView if there is no current row. It would make the first row current, and the
+    // details would show an object that the user hasn't selected.
     if (currentIndex().isValid())
         return QTableView::focusInEvent(event);
     QAbstractScrollArea::focusInEvent(event); // NOLINT(bugprone-parent-virtual-call)
@@ -620,7 +626,7 @@ void TableView::showEvent(QShowEvent *event)
 
 void TableView::noticeLoss()
 {
-    // A filter has hidden the selected row, and no other row is selected.
+    // Report it if a filter has hidden the selected row and no other row is selected.
     if (!m_hasCurrent || currentIndex().isValid())
         return;
     m_hasCurrent = false;

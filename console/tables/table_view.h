@@ -24,21 +24,22 @@ public:
 
     [[nodiscard]] TableFilterModel *table() const { return m_table; }
 
-    /// Paints each row as a whole, in the place of the first column. `rowAt` gets a row of the
-    /// TableModel.
+    /// Paints each row as a single list item instead of as columns. `rowAt` receives a TableModel
+    /// row.
     void showAsRows(const std::function<ListRow(int row)> &rowAt);
 
     [[nodiscard]] bool showsRows() const { return static_cast<bool>(m_rowAt); }
 
     void scrollTo(const QModelIndex &index, ScrollHint hint = EnsureVisible) override;
 
-    /// Calls `change`, which replaces rows. The row at the upper edge then stays where it was.
+    /// Calls `change`, which replaces rows, and keeps the topmost visible row in place.
     void keepScrollPositionDuring(const std::function<void()> &change);
 
     /// Returns the visible columns in display order.
     [[nodiscard]] std::vector<int> shownColumns() const;
 
-    /// Returns also the columns for which the window has no room. Copies and files have them, too.
+    /// Like shownColumns(), but includes the columns that don't fit in the window. Copies and
+    /// exports use these.
     [[nodiscard]] std::vector<int> wantedColumns() const
     {
         return showsRows() ? m_columnsOfRows : m_fitter->wantedColumns();
@@ -50,7 +51,7 @@ public:
     [[nodiscard]] std::vector<int> selectedSourceRows() const;
     /// Lets the user select several rows.
     void allowSeveral();
-    /// -1 and a row that a filter hides clear the selection.
+    /// Selects a TableModel row. Passing -1, or a row that a filter hides, clears the selection.
     void selectSourceRow(int row);
 
     [[nodiscard]] QByteArray saveLayout() const;
@@ -84,7 +85,8 @@ public Q_SLOTS:
 Q_SIGNALS:
     void layoutChangedByUser();
     void rowActivated(int sourceRow);
-    /// Also -1 when the selected row has been removed. No other row is selected automatically.
+    /// Also emitted with -1 when the selected row is removed. No other row is selected
+    /// automatically.
     void currentSourceRowChanged(int sourceRow);
     /// The last loaded row is visible.
     void endReached();
@@ -109,12 +111,13 @@ private:
     void addFilters(QMenu &menu, int column);
     void noticeLoss();
     void followTexts();
-    /// Gives the displayed rows near that one their height. Asking all rows would stop the window.
+    /// Sets the heights of the displayed rows near `row`. Measuring all rows would freeze the
+    /// window.
     void fitRowsAround(int row);
 
     TableFilterModel *m_table = nullptr;
     ColumnFitter *m_fitter;
-    /// Gets a displayed row.
+    /// Takes a display row, not a source row.
     std::function<ListRow(int row)> m_rowAt;
     std::vector<int> m_columnsOfRows;
     bool m_isRestoring = false;

@@ -1,4 +1,4 @@
-// Words for what a request does to the keys of its secret.
+// Display texts for what a request does to its secret's keys.
 #pragma once
 
 #include "console/style/colours.h"
@@ -10,7 +10,8 @@
 
 namespace sb::console {
 
-/// Time until a view reads again while an agent is asked for the keys. No event tells its answer.
+/// How long a view waits before fetching again while an agent looks up a secret's keys. No event
+/// reports the result, so we poll.
 inline constexpr std::chrono::milliseconds keysPause(1500);
 
 /// Returns e.g. `replaced`, or `not in the secret`. It is empty for a key that a read will find.

@@ -10,7 +10,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Removes the punctuation of the sentence around an address.
+/// Strips trailing sentence punctuation from a URL.
 QStringView withoutPunctuation(QStringView address)
 {
     qsizetype unopened = address.count(u')') - address.count(u'(');

@@ -1,4 +1,4 @@
-// Web addresses in texts of other users.
+// Finds URLs in text written by other users.
 #pragma once
 
 #include <vector>
@@ -14,8 +14,8 @@ struct TextLink
     QUrl url = {};
 };
 
-/// Returns the http and https addresses of the text. Leaves out those that may lead elsewhere than
-/// they seem to: with a user name, with hidden characters, or with a host that is not plain ASCII.
+/// Returns the http and https URLs in the text. Skips those that could be misleading: with a
+/// username, with hidden characters, or with a host that isn't plain ASCII.
 [[nodiscard]] std::vector<TextLink> linksIn(const QString &text);
 
 } // namespace sb::console

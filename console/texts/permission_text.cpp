@@ -88,10 +88,11 @@ QString grantSentence(const api::Role &role, const api::Scope &scope, const QStr
         return tr("Can do everything, everywhere");
     if (keys.isEmpty() && role.isEmergencyRole)
         return tr("Approves alone in an emergency %1").arg(place);
-    // A rule can still ask for the role.
+    // A role without permissions still matters, because a rule can require it.
     if (keys.isEmpty())
         return tr("Counts as “%1” %2").arg(oneLine(role.name), place);
-    // Most roles have these two, which would hide what distinguishes them.
+    // Leave out these two permissions. Most roles have them, so they would hide what distinguishes
+    // this one.
     QStringList distinctive = keys;
     distinctive.removeAll(model::permissions::secretList);
     distinctive.removeAll(model::permissions::agentList);

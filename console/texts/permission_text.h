@@ -1,4 +1,5 @@
-// Permissions, roles and grants in words. shared/model/permission.h has the words themselves.
+// Display texts for permissions, roles and grants. The wording itself is in
+// shared/model/permission.h.
 #pragma once
 
 #include "shared/api/role.h"
@@ -7,17 +8,17 @@ namespace sb::console {
 
 [[nodiscard]] QString withCapitalStart(QString text);
 [[nodiscard]] QString withSmallStart(QString text);
-/// Returns a description as a label, in one line.
+/// Turns a description into a one-line label without a final full stop.
 [[nodiscard]] QString withoutFullStop(const QString &text);
 
-/// Returns `Approve requests`.
+/// Returns e.g. `Approve requests`.
 [[nodiscard]] QString permissionLabel(const QString &key);
 /// Returns the key and the description, for a tool tip.
 [[nodiscard]] QString permissionTip(const QString &key);
 /// Returns `Approve requests, see agents`, `Everything` or `No permissions`.
 [[nodiscard]] QString permissionsText(const QStringList &keys);
-/// Returns what follows “can”: `approve requests and see agents`, or `do everything`. A long list
-/// ends with a number. Empty without permissions.
+/// Returns the phrase that follows “can”, e.g. `approve requests and see agents` or `do
+/// everything`. A long list ends with a count. Empty if there are no permissions.
 [[nodiscard]] QString abilitiesText(const QStringList &keys);
 
 /// False for a permission that the server ignores in a grant with this scope.

@@ -54,7 +54,7 @@ QString conditionText(const QString &key, const QString &value, const NameOf &na
 QStringList conditionsOf(const api::Selector &selector, const NameOf &nameOf)
 {
     QStringList conditions;
-    // From the secret to the project, as people name a place.
+    // Order the conditions from the secret outwards to the project, as people describe a location.
     for (const QString &key :
          {u"secret_ref_prefix"_s, u"kv_mount"_s, u"provider_type"_s, u"cluster_name"_s,
           u"environment"_s, u"environment_type"_s, u"project_id"_s}) {
@@ -68,7 +68,8 @@ QStringList conditionsOf(const api::Selector &selector, const NameOf &nameOf)
     return conditions;
 }
 
-/// Explains a path that matches nothing, or that could be a folder but is none.
+/// Returns advice for a path that matches nothing, or that could be a folder but lacks the trailing
+/// slash.
 QString prefixAdvice(const api::NamePrefix &prefix)
 {
     if (!api::lacksSlash(prefix))
@@ -79,7 +80,7 @@ QString prefixAdvice(const api::NamePrefix &prefix)
     return u"%1 %2"_s.arg(advice, api::slashCaveat(prefix)).trimmed();
 }
 
-/// True if a requester needs nobody else.
+/// True if a requester needs nobody else's approval.
 bool letsOneActAlone(const api::Workflow &workflow)
 {
     return api::approvalsNeeded(workflow) <= (workflow.allowSelfApproval ? 1 : 0);
@@ -152,7 +153,7 @@ RuleEffect permissionsEffect(const QString &who, const api::Role &role, const ap
     QStringList unable;
     for (const QString &key : role.permissions)
         (hasEffectIn(scope, key) ? able : unable).append(model::abilityOf(key));
-    // Such a role can still be the approver role of a workflow.
+    // A role without effective permissions can still be a workflow's approver role.
     if (able.isEmpty())
         return {unable.isEmpty() ? tr("The “%1” role has no permissions.").arg(oneLine(role.name))
                                  : tr("The permissions in “%1” have no effect in this scope.")
@@ -186,7 +187,7 @@ Sentence ruleSentence(const api::Selector &selector, const QString &where, const
     if (selector.empty())
         return withNeeds(Sentence().add(tr("All other requests"), Emphasis::Bold).add(tr(" need ")),
                          needs);
-    // The text then begins with the reads or the changes.
+    // For a selector that is limited to reads or changes, `where` already starts with that word.
     if (accessOf(selector) != Access::Any)
         return withNeeds(Sentence().add(where, Emphasis::Bold).add(tr(" need ")), needs);
     return withNeeds(Sentence(tr("A request in "))
@@ -242,7 +243,8 @@ QString allTermsOf(const api::Workflow &workflow, const api::Selector &selector,
     const QString expiry =
         workflow.minApprovers == 0 ? QString()
         : workflow.wrapTtlCreatedSeconds < workflow.requestTtlSeconds
-            // The new values wait in the server, and no longer than this.
+            // A change's new values are only kept on the server for this long, so it expires
+            // sooner.
             ? tr("Pending requests expire after %1, or after %2 if they change values.")
                   .arg(requestTime, durationText(workflow.wrapTtlCreatedSeconds))
             : tr("Pending requests expire after %1.").arg(requestTime);

@@ -1,5 +1,5 @@
-// Sentences that tell what a policy, a workflow, a grant or the secrets of an environment cause,
-// before the user saves them.
+// Sentences that describe the effect of a policy, a workflow, a grant or an environment's targets,
+// before the user saves it.
 #pragma once
 
 #include "console/style/colours.h"
@@ -26,16 +26,17 @@ struct RuleEffect
 /// Returns e.g. `All other requests need 2 approvers. No one can approve their own request.`
 [[nodiscard]] RuleEffect policyEffect(const api::Policy &policy, const api::Workflow &workflow,
                                       const NameOf &nameOf);
-/// Returns only what is unusual about a rule. Mostly that is nothing.
+/// Returns only what is unusual about a rule, which is usually nothing.
 [[nodiscard]] RuleEffect ruleNote(const api::Policy &policy, const api::Workflow &workflow);
-/// Adds the warning that fewer people have a role than must approve.
+/// Adds a warning that the role has fewer holders than the number of required approvals.
 [[nodiscard]] RuleEffect withHolders(const RuleEffect &effect, const QString &roleName,
                                      int holders);
 /// Returns what `who` can do with a role in this scope, and where. `role` is absent until one is
 /// chosen.
 [[nodiscard]] RuleEffect grantEffect(const QString &who, const std::optional<api::Role> &role,
                                      const api::Scope &scope, const NameOf &nameOf);
-/// Also warns of a path that matches more secrets than its folder.
+/// Describes the effect of an environment's targets, and warns about a path that matches more than
+/// its folder.
 [[nodiscard]] RuleEffect targetsEffect(const api::Environment &environment);
 
 } // namespace sb::console

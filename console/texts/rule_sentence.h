@@ -7,15 +7,15 @@
 
 namespace sb::console {
 
-/// Returns what a server would say about a selector that is not saved: `Folder crm/prod/`.
+/// Describes an unsaved selector as the server would, e.g. `Folder crm/prod/`.
 [[nodiscard]] QString whereOf(const api::Selector &selector, const NameOf &nameOf);
 /// Joins the two texts of a policy: `A request in folder crm/prod/ needs 1 approver.`
 [[nodiscard]] Sentence ruleSentence(const api::Selector &selector, const QString &where,
                                     const QString &needs);
 [[nodiscard]] Sentence workflowSentence(const QString &needs);
-/// Returns what else holds for the requests: `Nobody approves their own request.`
+/// Returns the workflow's other terms, e.g. `No one can approve their own request.`
 [[nodiscard]] QString termsOf(const api::Workflow &workflow, const api::Selector &selector);
-/// The same, with emergencies and expiry.
+/// Like termsOf(), but also covers emergencies and expiry.
 [[nodiscard]] QString allTermsOf(const api::Workflow &workflow, const api::Selector &selector,
                                  const NameOf &nameOf);
 

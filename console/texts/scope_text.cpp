@@ -70,7 +70,7 @@ QString boundsText(const api::Scope &bounds, const NameOf &nameOf)
 
 QString differenceText(const api::SelectorMismatch &mismatch, const NameOf &nameOf)
 {
-    // The beginning says more than the whole path of the request.
+    // Only name the rule's prefix, which is more informative than the request's whole path.
     if (mismatch.key == "secret_ref_prefix"_L1)
         return tr("Path does not start with %1").arg(mismatch.rule);
     const QString has = mismatch.request.value_or(QString());

@@ -12,14 +12,14 @@ namespace sb::console {
 /// Returns the name for an id, or the id itself when the name is unknown.
 using NameOf = std::function<QString(const QUuid &)>;
 
-/// Returns the types of environments, each as its label and its word in the API.
+/// Returns the environment types, as pairs of label and API name.
 [[nodiscard]] std::vector<std::pair<QString, QString>> stages();
-/// Returns the label of a type of environments. A newer server may have other types.
+/// Returns an environment type's label. An unknown type from a newer server is returned unchanged.
 [[nodiscard]] QString labelOfStage(const QString &type);
 
 /// Returns the label of a key: `Environment`, `Path begins with`.
 [[nodiscard]] QString labelOfBound(const QString &key);
-/// Returns the value as users read it: a project's name, or `write` for a patch.
+/// Returns the value as shown to users, e.g. a project's name, or `change` for a patch.
 [[nodiscard]] QString valueOfBound(const QString &key, const QString &value, const NameOf &nameOf);
 /// Returns e.g. `Environment: prod, Provider: vault`, or `Everything` without bounds.
 [[nodiscard]] QString boundsText(const api::Scope &bounds, const NameOf &nameOf);

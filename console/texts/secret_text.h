@@ -1,4 +1,4 @@
-// Words for secrets that agents have discovered.
+// Display texts for secrets that agents have discovered.
 #pragma once
 
 #include "shared/api/discovered_secret.h"
@@ -9,7 +9,7 @@ namespace sb::console {
 
 /// Returns the KV mount in which an agent found the secret. Empty: the agent's default mount.
 [[nodiscard]] QString mountOf(const api::DiscoveredSecret &secret);
-/// Returns `ID PATH`, by which the page `secrets` opens a secret.
+/// Returns `ID PATH`, the argument that makes the `secrets` page open a secret.
 [[nodiscard]] QString secretArgument(const QUuid &id, const QString &path);
 /// Returns e.g. `app:shop, tier:web`.
 [[nodiscard]] QString labelsText(const QJsonObject &labels);

@@ -1,11 +1,12 @@
-// The names by which people know the types of stores.
+// Display names for store types.
 #pragma once
 
 #include <QString>
 
 namespace sb::console {
 
-/// Returns `AWS Secrets Manager` for `aws-sm`. A type of a newer server stays as it is.
+/// Returns e.g. `AWS Secrets Manager` for `aws-sm`. An unknown type from a newer server is returned
+/// unchanged.
 [[nodiscard]] QString storeTypeName(QStringView type);
 
 } // namespace sb::console

@@ -1,4 +1,4 @@
-// Words for the numbers of a workflow.
+// Display texts for a workflow's settings.
 #pragma once
 
 #include "console/texts/scope_text.h"
@@ -6,7 +6,7 @@
 
 namespace sb::console {
 
-/// Returns the server's text for a workflow that is not saved: `2 approvals from leads`.
+/// Describes an unsaved workflow as the server would, e.g. `2 approvals from leads`.
 [[nodiscard]] QString needsOf(const api::Workflow &workflow, const NameOf &nameOf);
 /// Returns e.g. `14 days`, `1 hour 30 minutes` or `20 seconds`.
 [[nodiscard]] QString durationText(std::int64_t seconds);

@@ -1,4 +1,4 @@
-// A note: a sentence on a coloured ground, with at most one button. Its tone sets the colour.
+// A note: a sentence on a coloured background, with at most one button. Its tone sets the colour.
 #pragma once
 
 #include "console/widgets/icon_label.h"
@@ -17,12 +17,13 @@ class Banner : public QFrame
 public:
     explicit Banner(QWidget *parent = nullptr);
 
-    /// Without an `action`, no button is shown. `details` stay behind the link “Details”, so
-    /// nothing that weakens a rule or widens access belongs there.
+    /// Shows the message, with a button if `action` is set. `details` are hidden behind a “Details”
+    /// link, so never put anything there that weakens a rule or widens access.
     void showMessage(Tone tone, const Sentence &text, const QString &action = {},
                      const QString &details = {});
 
-    /// For a button with a frame that the owner adds. The text then stands at its middle.
+    /// Adjusts the margins for a framed button that the owner adds, so that the text is centred
+    /// next to it.
     void makeRoomForButton(bool hasButton);
 
     [[nodiscard]] QString text() const { return m_sentence.text; }

@@ -7,7 +7,8 @@ namespace sb::console {
 void ButtonBox::changeEvent(QEvent *event)
 {
     QList<QAbstractButton *> hidden = buttons();
-    // A button that has never been shown or hidden is hidden too, until its parent is shown.
+    // Only count explicitly hidden buttons. One that was never shown or hidden also reports
+    // isHidden() until its parent is shown.
     hidden.removeIf([](const QAbstractButton *button) {
         return !button->isHidden() || !button->testAttribute(Qt::WA_WState_ExplicitShowHide);
     });

@@ -1,5 +1,5 @@
-// Button box whose hidden buttons stay hidden, and whose focus stays. After a change of the theme,
-// Qt hides all buttons for a moment and shows them again.
+// A button box that keeps its hidden buttons hidden, and its focus, when the theme changes. Qt
+// briefly hides all buttons then, and shows them all again.
 #pragma once
 
 #include <QDialogButtonBox>

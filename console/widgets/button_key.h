@@ -10,12 +10,12 @@ namespace sb::console {
 
 [[nodiscard]] bool isEnter(const QKeyEvent &event);
 
-/// Returns false if the event is about another key, or no button of the window has the focus. A key
-/// that is held down presses nothing. Call it from keyPressEvent().
+/// Clicks the focused button on Enter, ignoring auto-repeat. Returns false for other keys, or if no
+/// button in the window has the focus. Call it from keyPressEvent().
 bool pressFocusedButton(const QWidget &window, QKeyEvent &event);
 
-/// The key works only while `part` has the focus, so that a search field still gets its letters. A
-/// key that is held down acts once.
+/// Adds a shortcut that only works while `part` has the focus, so that a search field still gets
+/// its letters. It doesn't auto-repeat.
 void addKeyTo(QWidget &part, const QKeySequence &key, const std::function<void()> &action);
 
 } // namespace sb::console

@@ -2,8 +2,8 @@
 
 namespace sb::console {
 
-/// False while the clipboard can be neither read nor cleared. On Windows, that is so while the
-/// session is locked, or while another program has opened the clipboard.
+/// False while the clipboard can't be read or cleared. On Windows, this happens while the session
+/// is locked or another program has the clipboard open.
 [[nodiscard]] bool isClipboardAccessible();
 
 /// Returns false if the clipboard is not accessible.

@@ -13,7 +13,8 @@ bool isClipboardAccessible()
 
 bool clearClipboard()
 {
-    // Qt does not tell when it fails, so it only frees its own copy afterwards.
+    // Use the Windows API, because Qt doesn't report failure. Qt's clear() is only called
+    // afterwards to free its own copy.
     if (!::OpenClipboard(nullptr))
         return false;
     const bool isEmpty = ::EmptyClipboard();

@@ -22,7 +22,7 @@ EmptyState::EmptyState(QWidget *parent)
 {
     m_detail->setWordWrap(true);
     m_detail->setAlignment(Qt::AlignHCenter);
-    // Two lists may stand side by side in a small window.
+    // Keep the minimum small, because two lists may be side by side in a small window.
     m_detail->setMinimumWidth(fontMetrics().averageCharWidth() * 36);
     m_detail->setMaximumWidth(fontMetrics().averageCharWidth() * 72);
     m_title->setWordWrap(true);
@@ -34,7 +34,8 @@ EmptyState::EmptyState(QWidget *parent)
     layout->addStretch(2);
     layout->addWidget(m_icon, 0, Qt::AlignHCenter);
     layout->addSpacing(spacing::half);
-    // A label with word wrap that its layout centres would only get the height of one line.
+    // Don't centre the wrapping labels with a layout alignment, which would only give them the
+    // height of one line.
     layout->addWidget(m_title);
     auto *middle = new QHBoxLayout;
     middle->addStretch(1);

@@ -1,4 +1,4 @@
-// Scroll areas in dialogs. They are as high as their content, up to a part of the screen.
+// Scroll areas for dialogs. They are as tall as their content, up to a maximum number of lines.
 #pragma once
 
 #include "console/widgets/fact_list.h"

@@ -28,7 +28,7 @@ void FactList::setFacts(const std::vector<Fact> &facts)
             continue;
         if (used == m_lines.size()) {
             Line line{makeLabel(TextRole::Muted, {}, this)};
-            // The value has the same margin above its first line.
+            // Match the margin above the value's first line.
             line.name->setContentsMargins(0, 1, 0, 0);
             m_lines.push_back(line);
         }
@@ -51,8 +51,8 @@ void FactList::setFacts(const std::vector<Fact> &facts)
     place();
 }
 
-/// Another font needs another widget: the style sheet remembers the first font of each, and
-/// restores it when the theme changes.
+/// Recreates the value's widget to change its font. The style sheet remembers each widget's first
+/// font, and restores it when the theme changes.
 void FactList::makeValue(Line &line, bool isMono)
 {
     delete line.value;
@@ -65,7 +65,7 @@ void FactList::makeValue(Line &line, bool isMono)
 
 bool FactList::fitsBeside(const Line &line, int room) const
 {
-    // A longer text does not fit anyway.
+    // Don't measure more than this, because longer text can't fit anyway.
     constexpr qsizetype maxMeasured = 200;
     const QFontMetrics metrics = line.value->fontMetrics();
     const QStringList lines = line.value->toPlainText().left(maxMeasured).split(u'\n');
@@ -79,7 +79,8 @@ void FactList::place()
     int nameWidth = 0;
     for (std::size_t at = 0; at < m_used; ++at)
         nameWidth = std::max(nameWidth, m_lines[at].name->sizeHint().width());
-    // Two times with their names fit side by side. A longer value gets a whole row.
+    // The width at which two timestamps and their names fit side by side. A longer value gets a
+    // whole row.
     constexpr int charactersOfTwo = 90;
     const bool isWide = width() >= fontMetrics().averageCharWidth() * charactersOfTwo;
     const int room = width() / 2 - nameWidth - spacing::four;
@@ -93,8 +94,8 @@ void FactList::place()
             next = {next.row + 1, 0};
         next.isAlone = isAlone;
         cells.push_back(next);
-        // A sentence about a list of keys stands below them. Any other begins at the edge, where it
-        // cannot pass for a part of a user's text.
+        // A sentence about a list of keys is aligned below them. Any other starts at the left edge,
+        // where it can't be mistaken for part of a user's text.
         if (isBare && !followsList)
             cells.back().column = -1;
         followsList = isBare ? followsList : m_lines[at].isMono;

@@ -19,12 +19,12 @@ struct Fact
     QString name = {};
     QString value = {};
     bool isMono = false;
-    /// Web addresses in the value can be opened.
+    /// Makes URLs in the value clickable.
     bool hasLinks = false;
     bool isWarning = false;
     /// Makes the value a link that calls this.
     std::function<void()> open = {};
-    /// The value says what it is, and has a line of its own. Only screen readers tell the name.
+    /// The value is self-explanatory and gets its own line. Only screen readers announce the name.
     bool isBare = false;
 };
 

@@ -1,4 +1,4 @@
-// First size of a window, so that its whole frame is on the screen.
+// Limits a window's initial size, so that its whole frame is on the screen.
 #pragma once
 
 #include <QWidget>

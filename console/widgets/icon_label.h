@@ -1,4 +1,4 @@
-// Icon in the colour of a tone, also after a change of the theme.
+// An icon in a tone's colour, which follows theme changes.
 #pragma once
 
 #include "console/style/colours.h"

@@ -1,5 +1,5 @@
-// One-line text, by default a heading, that ends with an ellipsis when it is too long. With
-// word wrap, it is a usual label.
+// A one-line label, styled as a heading by default, that is elided when it's too long. With word
+// wrap, it behaves like an ordinary label.
 #pragma once
 
 #include <QLabel>

@@ -14,7 +14,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr std::chrono::seconds noticeTime(30);
-/// Time of a notice that stands before an unclosed one.
+/// How long a new notice may cover one that the user hasn't closed yet.
 constexpr std::chrono::seconds interruptionTime(3);
 
 } // namespace
@@ -135,7 +135,7 @@ void NoticeBar::showNext()
     setTone(*this, toneName(notice.tone));
     if (!isNew)
         return;
-    // Screen readers announce it without a change of the focus.
+    // Make screen readers announce the notice without moving the focus.
     setAccessibleName(text);
     QAccessibleEvent alert(this, QAccessible::Alert);
     QAccessible::updateAccessibility(&alert);

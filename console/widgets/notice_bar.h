@@ -1,5 +1,5 @@
-// Line at the bottom of a page that tells what has just happened. Its room is always kept free, so
-// a notice covers nothing and moves nothing.
+// The line at the bottom of a page that reports what just happened. Its space is always reserved,
+// so a notice never covers or moves anything.
 #pragma once
 
 #include "console/widgets/icon_label.h"
@@ -22,7 +22,7 @@ struct Notice
         AWhile,
         /// For something that is still going on.
         UntilReplaced,
-        /// For a failure that the user does not expect. It returns after later notices.
+        /// For an unexpected failure. It reappears after any later notices.
         UntilClosed,
     };
 
@@ -43,8 +43,8 @@ class NoticeBar final : public QFrame
 public:
     explicit NoticeBar(QWidget *parent = nullptr);
 
-    /// Lets the text have several lines, for a narrow place. The bar then takes room only while it
-    /// has a notice.
+    /// Lets the text wrap, for narrow spaces. The bar then only takes up space while it has a
+    /// notice.
     void wrapText();
 
     /// Replaces the previous notice.
@@ -53,7 +53,7 @@ public:
     void remove(const QString &subject);
     /// Removes the notice that `showNotice` would replace.
     void removeLatest();
-    /// Removes a notice that would stay only a while.
+    /// Removes the current notice if its `stay` is AWhile.
     void removeBrief();
 
     /// Returns the displayed notice. Its text is empty without one.
@@ -67,7 +67,8 @@ private:
     LineLabel *m_text;
     QPushButton *m_action;
     std::optional<Notice> m_latest;
-    /// Notices that wait to be closed. The last one is shown while there is no `m_latest`.
+    /// The UntilClosed notices that are still open. The last one is shown while there is no
+    /// `m_latest`.
     std::vector<Notice> m_unclosed;
     QTimer m_end;
 };

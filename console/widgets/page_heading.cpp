@@ -16,7 +16,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// A style sheet cannot make only the current tab bold without cutting its text.
+/// Paints its own tabs, because a style sheet can't make only the current tab bold without
+/// truncating its text.
 class PillTabs final : public QTabBar
 {
 public:
@@ -25,7 +26,7 @@ public:
 protected:
     [[nodiscard]] QSize tabSizeHint(int at) const override
     {
-        // As wide as in bold, so that no tab moves when another one is chosen.
+        // Always use the bold width, so that no tab moves when another one is selected.
         const QFontMetrics metrics(fontOf(TextRole::Strong));
         return {metrics.size(Qt::TextShowMnemonic, tabText(at)).width() + 22, scaled(28)};
     }

@@ -1,4 +1,4 @@
-// Header of a page: its title, its tabs, and the buttons that create.
+// A page's header: its title, its tabs, and its create buttons.
 #pragma once
 
 #include <vector>
@@ -30,7 +30,7 @@ public:
     /// Layout for the main actions, at the right.
     [[nodiscard]] QHBoxLayout &actions() { return *m_actions; }
 
-    /// Emits nothing. A single tab is not shown.
+    /// Sets the tabs without emitting a signal. The tab bar is hidden if there is only one.
     void setTabs(const std::vector<HeadingTab> &tabs, const QString &currentId);
     /// Adds filters and other tools next to the title, or below it if there is no room.
     void setTools(QWidget &tools);
@@ -55,9 +55,9 @@ private:
     QLabel *m_count;
     QTabBar *m_tabs;
     std::vector<HeadingTab> m_shownTabs;
-    /// The row and the actions, which stand below it in a narrow window.
+    /// Contains `m_row` and the actions, which move below it in a narrow window.
     QBoxLayout *m_line = new QBoxLayout(QBoxLayout::LeftToRight);
-    /// Title and tools. Tools without room there stand below it.
+    /// Contains the title and the tools. The tools move below it if they don't fit.
     QHBoxLayout *m_row;
     QHBoxLayout *m_actions;
     QWidget *m_tools = nullptr;

@@ -46,7 +46,8 @@ bool ReadingArea::eventFilter(QObject *watched, QEvent *event)
 {
     const bool isPassedOn = QScrollArea::eventFilter(watched, event);
     if (watched == widget() && event->type() == QEvent::LayoutRequest) {
-        // The content scrolls. Otherwise QScrollArea would first squeeze charts and buttons.
+        // Force the content to scroll. Otherwise, QScrollArea would first squeeze charts and
+        // buttons.
         widget()->setMinimumHeight(heightNeeded());
         updateGeometry();
     }

@@ -1,5 +1,5 @@
-// Scroll area that is as high as its content if possible. The Tab key stops at the area itself
-// only if there is something to scroll; then the arrow keys scroll.
+// A scroll area that is as tall as its content if possible. It's only a tab stop when there is
+// something to scroll, and then the arrow keys scroll it.
 #pragma once
 
 #include <QScrollArea>

@@ -24,8 +24,8 @@ QByteArray fingerprintOf(QByteArrayView utf8)
     return QCryptographicHash::hash(utf8, QCryptographicHash::Sha256);
 }
 
-/// Formats by which password managers mark secrets for clipboard managers on KDE, Windows and
-/// macOS.
+/// Adds the formats that password managers use to mark secrets for clipboard managers on KDE,
+/// Windows and macOS.
 void addHints(QMimeData &data)
 {
     data.setData(u"x-kde-passwordManagerHint"_s, "secret"_ba);

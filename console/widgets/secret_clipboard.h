@@ -22,8 +22,9 @@ public:
     /// Clears the secret if it is still on the clipboard.
     ~SecretClipboard() override;
 
-    /// Shared instance of the program, because there is one clipboard. A copied secret keeps its
-    /// time even after its dialog has closed, and is cleared when the program ends.
+    /// Returns the application-wide instance, since there is only one clipboard. A copied secret
+    /// stays for its full time even after its dialog has closed, and is cleared when the program
+    /// exits.
     [[nodiscard]] static SecretClipboard &ofProgram();
 
     /// The text stays for `keepFor`, or for `atLeast` if that is longer.
@@ -34,7 +35,7 @@ public:
     /// Applies to later copies only.
     void setKeepFor(std::chrono::milliseconds time) { m_keepFor = time; }
 
-    /// Is zero while no secret is on the clipboard.
+    /// Returns the time until the secret is cleared, or zero if there is none on the clipboard.
     [[nodiscard]] std::chrono::seconds timeLeft() const;
 
     void clearNow();

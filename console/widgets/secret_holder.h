@@ -15,7 +15,7 @@ public:
     virtual void forget() = 0;
 };
 
-/// Calls forget() on `root` and all its children, including dialogs.
+/// Calls forget() on all descendants of `root`, including dialogs.
 void forgetSecretsIn(const QWidget &root);
 
 } // namespace sb::console

@@ -14,9 +14,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// As many as the dots.
+/// The same as the number of dots in `secretDots`.
 constexpr int shortColumns = 12;
-/// A longer value scrolls. All recovery codes fit.
+/// Longer values scroll. This is enough to show all recovery codes.
 constexpr std::size_t maxLinesOfValue = 10;
 
 /// Estimates the width of a character in columns from its first UTF-8 byte. East Asian characters
@@ -68,7 +68,7 @@ std::string_view SecretLines::drawn() const
 
 bool SecretLines::isShort() const
 {
-    // No character has more columns than bytes.
+    // Counting bytes is enough, because no character is wider in columns than its length in bytes.
     return std::ssize(drawn()) <= shortColumns &&
            drawn().find_first_of("\n\t") == std::string_view::npos;
 }
@@ -137,7 +137,8 @@ void SecretLines::paintEvent(QPaintEvent *)
     QPainter painter(viewport());
     painter.setFont(font());
     if (hasFocus()) {
-        // With a scale such as 150 %, a drawn line could lie outside.
+        // Draw the focus frame by filling, because at scales such as 150% a stroked line could fall
+        // outside the viewport.
         const QRect whole = viewport()->rect();
         painter.fillRect(whole, toneColour(Tone::Info, palette()));
         painter.fillRect(whole.adjusted(1, 1, -1, -1), palette().color(QPalette::Base));

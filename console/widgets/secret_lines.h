@@ -9,7 +9,7 @@
 
 namespace sb::console {
 
-/// Stands for a hidden secret of any length.
+/// The placeholder for a hidden secret, regardless of its length.
 inline constexpr QByteArrayView secretDots = "••••••••••••";
 
 class SecretLines : public QAbstractScrollArea
@@ -19,7 +19,7 @@ class SecretLines : public QAbstractScrollArea
 public:
     explicit SecretLines(QWidget *parent = nullptr);
 
-    /// While the value is hidden, `cover` stands in its place, or else dots.
+    /// Sets the value. While it's hidden, `cover` is drawn instead, or dots if `cover` is empty.
     void setValue(core::SecretBytes value, const QString &cover = {});
     void wipe();
     void setShown(bool isShown);
@@ -50,7 +50,7 @@ private:
 
     [[nodiscard]] std::string_view drawn() const;
     void layOut();
-    /// Returns the height of the text, up to some lines.
+    /// Returns the height of the text, limited to a maximum number of lines.
     [[nodiscard]] int heightNeeded() const;
 
     core::SecretBytes m_value;

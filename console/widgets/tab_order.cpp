@@ -47,7 +47,8 @@ void collect(const QLayout &layout, QList<QWidget *> &found)
     }
 }
 
-/// Splitters, tabs and scroll areas place their children without a layout.
+/// Orders the children by position, because splitters, tabs and scroll areas place them without a
+/// layout.
 void collectByPosition(const QWidget &parent, QList<QWidget *> &found)
 {
     QList<QWidget *> children =
@@ -64,7 +65,8 @@ void collect(QWidget &widget, QList<QWidget *> &found)
 {
     if (!widget.isVisible() || widget.isWindow())
         return;
-    // The editor inside a combo box passes the focus to the box.
+    // Skip widgets with a focus proxy, such as a combo box's editor, which passes the focus to the
+    // box.
     if (widget.focusPolicy() != Qt::NoFocus && !widget.focusProxy())
         found.append(&widget);
     if (widget.layout())
@@ -99,7 +101,7 @@ bool moveFocusIn(const QWidget &root, bool isForward)
 {
     const QList<QWidget *> order = tabOrderIn(root);
     const qsizetype count = order.size();
-    // Outside the order, the first step leads to the first or last widget.
+    // If the focused widget isn't in the order, start at the first or last widget.
     const qsizetype found = order.indexOf(root.window()->focusWidget());
     const qsizetype start = found < 0 && !isForward ? count : found;
     for (qsizetype step = 1; step <= count; ++step) {

@@ -30,8 +30,8 @@ qsizetype placeInText(const QString &text, int inDocument)
     return at;
 }
 
-/// The address of a link that calls the function of the block. With a number after it, the link
-/// calls the function of that mark.
+/// The href of a link that calls `m_open`. If an index is appended, the link calls that mark's
+/// callback instead.
 const QString ownLink = u"#open"_s;
 
 QTextCursor cursorAround(QTextDocument *document, const Sentence::Mark &mark)
@@ -99,12 +99,13 @@ void TextBlock::setSentence(const Sentence &sentence, bool hasLinks,
     if (std::exchange(m_sentence, sentence) != sentence || m_hasLinks != hasLinks ||
         wasLink != static_cast<bool>(open)) {
         m_hasLinks = hasLinks;
-        // QTextEdit would give the new text the format of a link that the cursor is in.
+        // Set the text on the document, because QTextEdit would give it the format of any link
+        // under the cursor.
         document()->setPlainText(unhidden(sentence.text));
         applyMarks();
-        // The dots of a capital umlaut are higher than the line.
+        // Add a top margin, because the dots on a capital umlaut extend above the line.
         QTextFrameFormat frame = document()->rootFrame()->frameFormat();
-        // A low font stands in the middle of the chips and links beside it.
+        // It also centres a small font next to chips and links.
         frame.setTopMargin(std::max(1, (scaled(20) - fontMetrics().height()) / 2));
         document()->rootFrame()->setFrameFormat(frame);
         forgetHeights();
@@ -117,7 +118,8 @@ void TextBlock::applyMarks()
     if (m_open && marks.empty())
         marks.push_back({.size = m_sentence.text.size(), .emphasis = Emphasis::Link});
     m_links.clear();
-    // In a bold title, only the bold ranges stay so.
+    // If the text has bold ranges, reset the rest to normal weight, in case the block is a bold
+    // title.
     if (std::ranges::count(marks, Emphasis::Bold, &Sentence::Mark::emphasis) > 0) {
         QTextCharFormat plain;
         plain.setFontWeight(QFont::Normal);
@@ -188,7 +190,7 @@ void TextBlock::keyPressEvent(QKeyEvent *event)
 void TextBlock::follow(const QString &address)
 {
     if (address.startsWith(ownLink)) {
-        // A copy, because the call may show another text here.
+        // Run a copy, because the callback may replace this block's text.
         const std::function<void()> open =
             address == ownLink ? m_open
                                : m_sentence.marks.at(address.mid(ownLink.size()).toUInt()).open;
@@ -210,7 +212,7 @@ void TextBlock::mouseReleaseEvent(QMouseEvent *event)
 {
     QTextEdit::mouseReleaseEvent(event);
     const QString address = anchorAt(event->position().toPoint());
-    // Whoever selects an address wants to copy it.
+    // Don't follow the link if the user selected it, because they want to copy it.
     if (event->button() == Qt::LeftButton && !address.isEmpty() && !textCursor().hasSelection())
         follow(address);
 }
@@ -243,7 +245,7 @@ void TextBlock::changeEvent(QEvent *event)
     QTextEdit::changeEvent(event);
     if (event->type() == QEvent::FontChange || event->type() == QEvent::StyleChange)
         forgetHeights();
-    // The theme has changed.
+    // Reapply the marks with the new theme's colours.
     if (event->type() == QEvent::StyleChange)
         applyMarks();
 }
@@ -264,7 +266,7 @@ int TextBlock::heightForWidth(int width) const
     const auto known = m_heights.constFind(width);
     if (known != m_heights.constEnd())
         return *known;
-    // A copy, because the document itself keeps the width of the widget.
+    // Measure a copy, because the document itself must keep the widget's width.
     const std::unique_ptr<QTextDocument> copy(document()->clone());
     copy->setTextWidth(width);
     const int height = std::max(qCeil(copy->size().height()), fontMetrics().height()) + 2;

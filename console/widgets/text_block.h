@@ -18,14 +18,14 @@ class TextBlock : public QTextEdit
 public:
     explicit TextBlock(const QString &accessibleName, QWidget *parent = nullptr);
 
-    /// With `hasLinks`, web addresses in the text are links. `open` is called for the link of the
-    /// sentence. If the sentence has no marks, `open` makes the whole text a link.
+    /// With `hasLinks`, URLs in the text become links. `open` is called for the sentence's
+    /// Emphasis::Link range. If the sentence has no marks, `open` makes the whole text a link.
     void setSentence(const Sentence &sentence, bool hasLinks = false,
                      const std::function<void()> &open = {});
 
     [[nodiscard]] const QString &text() const { return m_sentence.text; }
 
-    /// Limits the width to that of the text in one line, so that a neighbour follows it closely.
+    /// Limits the width to that of the unwrapped text, so that the next widget follows it closely.
     void fitWidthToText();
 
     /// Set for names and paths, whose parts keep their order. Otherwise each paragraph has the
@@ -54,7 +54,7 @@ private:
     };
 
     void applyMarks();
-    /// Highlights the link with that number. Any other number highlights none.
+    /// Highlights the link at this index. An out-of-range index highlights none.
     void focusLink(qsizetype number);
     void follow(const QString &address);
     void forgetHeights();

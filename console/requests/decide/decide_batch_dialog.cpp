@@ -49,7 +49,7 @@ bool hasNewConcern(const AccessRequest &before, const AccessRequest &now)
            hasNewValueProblem(before, now);
 }
 
-/// Returns true if one of the comments is new.
+/// Copies the colleagues' comments from `update` to `shown`. Returns true if any is new.
 bool takeComments(AccessRequest &shown, const AccessRequest &update)
 {
     const bool isNew = hasNewComment(shown, update);
@@ -64,7 +64,7 @@ QString titleOfBatch(const AccessRequest &first, api::Decision decision)
     return first.setId ? tr("Approve this set?") : tr("Approve these requests?");
 }
 
-/// Explains why a member of a set gets no vote from the user.
+/// Explains why the user can't vote on this member of a set.
 QString whyNoVoteText(const AccessRequest &member)
 {
     if (!member.isPending())
@@ -194,7 +194,7 @@ void DecideBatchDialog::showCommon()
     if (m_list->setRequests(batch.requests))
         settle();
     showHeadlineOfBatch(*m_headline, batch, m_projectName);
-    // With the address, because some people can choose their name.
+    // Include the email address, because some users can choose their own display name.
     m_headline->showLine({}, oneLine(requesterText(first)));
 }
 
@@ -236,7 +236,7 @@ void DecideBatchDialog::offerButton()
     const bool isPossible = !m_settling.isActive() && !call().isRunning() &&
                             any([](const Row &row) { return row.isTicked(); }) &&
                             !any([](const Row &row) { return row.state == State::Loading; });
-    // A disabled button would pass the focus on to Cancel.
+    // Focus the dialog first, because disabling the button would move the focus to Cancel.
     if (!isPossible && focusWidget() == &sendButton())
         setFocus();
     sendButton().setEnabled(isPossible);
@@ -253,7 +253,7 @@ void DecideBatchDialog::showEvent(QShowEvent *event)
 
 void DecideBatchDialog::fetchNext()
 {
-    // What the user has confirmed stays as it is until all votes are sent.
+    // Don't fetch while votes are being sent, so that what the user confirmed can't change.
     if (m_fetchCall.isRunning() || call().isRunning())
         return;
     const auto row = std::ranges::find_if(
@@ -276,7 +276,8 @@ void DecideBatchDialog::fetchRow(Row &row)
             follow(row, *response);
         else
             skipIfLoading(row, response.error());
-        // The user reads a list that has just loaded from its top.
+        // After the initial load, scroll to the first ticked row with a warning, because the user
+        // reads the list from the top.
         if (changed && isFirstFetch)
             changed = std::find_if(m_rows.data(), &row, std::mem_fn(&Row::isTickedAndWarned));
         showUpdate(changed);
@@ -309,12 +310,14 @@ DecideBatchDialog::Row *DecideBatchDialog::followSet(const std::vector<AccessReq
     for (Row &row : m_rows) {
         const auto member = std::ranges::find(members, row.request.id, &AccessRequest::id);
         if (row.state > State::Open) {
-            // The last vote also releases these, so an objection to them matters too.
+            // The set's last vote also releases these closed rows, so a comment on one of them
+            // matters too.
             if (member != members.end() && takeComments(row.request, *member) && !changed)
                 changed = &row;
             continue;
         }
-        // Only the request itself shows that it was corrected, or that a lost vote has counted.
+        // Fetch the request separately. The set doesn't show whether it was corrected, or whether a
+        // vote with a lost response was counted.
         if (member == members.end() || (row.isConfirmed && !member->mayDecide)) {
             row.isDue = true;
             continue;
@@ -358,10 +361,11 @@ void DecideBatchDialog::skipIfLoading(Row &row, const client::ApiError &error)
 void DecideBatchDialog::showUpdate(const Row *changed)
 {
     const QString effect = m_effect->text();
-    // The name of the project may have arrived meanwhile.
+    // Update the headline too, because the project's name may have arrived in the meantime.
     showCommon();
     showEffect();
-    // A colleague's vote can turn the user's into the one that releases the set.
+    // A colleague's vote can make the user's vote the one that releases the set, so give them time
+    // to read the new effect.
     if (m_set && m_effect->text() != effect)
         settle();
     if (changed || m_effect->text() != effect) {
@@ -374,10 +378,11 @@ void DecideBatchDialog::showUpdate(const Row *changed)
 void DecideBatchDialog::deselectIfUnusual(Row &row, const AccessRequest &update)
 {
     const bool isCommented = hasNewComment(row.request, update);
-    // An agent may report a misspelt key only now, and the row may be below the edge.
+    // An agent may only now have reported a misspelled key, and the row may be scrolled out of
+    // view.
     const bool isNoLongerRoutine = summaryOf(row.request).isRoutine && !summaryOf(update).isRoutine;
-    // Until its first fetch, a batch's row comes from a list, which has no warnings to compare
-    // with.
+    // Skip this check on a batch row's first fetch. Until then, its data comes from a list, which
+    // doesn't include warnings to compare with.
     const bool hasUnseenWarning =
         (m_set || row.state != State::Loading) &&
         std::ranges::any_of(update.warnings, [&](const QString &code) {
@@ -404,7 +409,7 @@ void DecideBatchDialog::follow(Row &row, const AccessRequest &request)
             m_keysPause.start(keysPause);
         return;
     }
-    // The answer to the vote was lost.
+    // The vote was recorded, even though its response was lost.
     if (row.isConfirmed && hasVoteOf(request, m_session.user().id, m_decision)) {
         row.request = request;
         endRow(row, State::Voted, decisionNotice(request));
@@ -421,7 +426,7 @@ void DecideBatchDialog::endRow(Row &row, State state, const QString &text)
 {
     row.state = state;
     row.line->end(state == State::Voted);
-    // One vote on a set is not a success yet.
+    // Don't use green for a set's member, because one vote doesn't complete the set.
     const QString voted = m_set ? QString() : u"good"_s;
     row.line->showResult(text, state == State::Voted ? voted : u"bad"_s);
 }
@@ -435,7 +440,7 @@ void DecideBatchDialog::send()
     for (Row &row : m_rows) {
         row.isConfirmed = row.isTicked();
         row.line->tick().setEnabled(false);
-        // Its answer replaces this.
+        // The vote's response replaces this text.
         if (row.isConfirmed)
             row.line->showResult(tr("Not sent yet."), {});
     }
@@ -473,11 +478,13 @@ void DecideBatchDialog::voteFrom(std::size_t at)
 void DecideBatchDialog::takeResponse(std::size_t at, const ApiResult<AccessRequest> &response)
 {
     Row &row = m_rows[at];
-    // Any comment, warning or vote that is new to the user stops a whole set of changes.
+    // In a set of changes, any comment, warning or vote that the user hasn't seen stops all
+    // remaining votes.
     const bool isOutdated =
         !response && isInSetOfChanges(row.request) && isStaleApproval(response.error());
     if (response) {
-        // The next votes must name only the comments that the user has seen.
+        // Keep the displayed comments, because later votes must only list those that the user has
+        // seen.
         const AccessRequest shown = std::exchange(row.request, *response);
         takeComments(row.request, shown);
         if (response->set) {
@@ -524,7 +531,8 @@ void DecideBatchDialog::showResults()
 std::vector<AccessRequest> DecideBatchDialog::decided() const
 {
     auto voted = requestsIf([](const Row &row) { return row.state == State::Voted; });
-    // Each response has the state of the set at the time of its own vote.
+    // Use the set's latest state, because each response only has the state at the time of its own
+    // vote.
     for (AccessRequest &request : voted)
         request.set = m_set;
     return voted;

@@ -19,15 +19,15 @@ class DecideBatchDialog final : public FormDialog
     Q_OBJECT
 
 public:
-    /// `session` outlives this. `requests` is not empty, and no other one is ever added. For a set,
-    /// they come from fetchSetMembers().
+    /// `session` must outlive the dialog. `requests` must not be empty, and no others are ever
+    /// added. For a set, pass the result of fetchSetMembers().
     DecideBatchDialog(Session &session, const std::vector<api::AccessRequest> &requests,
                       api::Decision decision, const NameOf &projectName, QWidget *parent = nullptr);
 
-    /// Returns the requests that have got the user's vote, as the server returned them.
+    /// Returns the requests that the user has voted on, as the server returned them.
     [[nodiscard]] std::vector<api::AccessRequest> decided() const;
 
-    /// Does nothing while votes are on their way.
+    /// Does nothing while votes are being sent.
     void reject() override;
 
 protected:
@@ -44,9 +44,9 @@ private:
         RequestLine *line = nullptr;
         client::IdempotencyKey key = {};
         State state = State::Loading;
-        /// It must be fetched again.
+        /// The request needs to be fetched again.
         bool isDue = true;
-        /// It was ticked when the user last pressed the button.
+        /// The row was ticked when the user last pressed the button.
         bool isConfirmed = false;
 
         [[nodiscard]] bool isTicked() const
@@ -62,34 +62,35 @@ private:
     void addRequest(const api::AccessRequest &request);
     void followChanges();
     [[nodiscard]] std::vector<api::AccessRequest> requestsIf(bool (*isWanted)(const Row &)) const;
-    /// Returns the unselected rows whose only peculiarity is a warning above the list.
+    /// Returns the rows that are unselected only because of a shared warning above the list.
     [[nodiscard]] std::vector<Row *> heldBySharedWarnings();
     void showCommon();
     void showEffect();
-    /// Disables the button for a moment, because the user has not read the dialog yet.
+    /// Briefly disables the button, to give the user time to read the dialog.
     void settle();
     void offerButton();
     /// Fetches the requests that are due, one after the other.
     void fetchNext();
     void fetchRow(Row &row);
     void fetchSet(const QUuid &id);
-    /// Returns the first row with a new warning, comment or problem value, or null.
+    /// Updates the rows from the set's members. Returns the first row with a new warning, comment
+    /// or value problem, or null.
     [[nodiscard]] Row *followSet(const std::vector<api::AccessRequest> &members);
     /// Shows the comments on members that have no row, such as a correction that has just arrived.
     void showUnlisted(std::vector<api::AccessRequest> members);
     [[nodiscard]] QStringList seenCommentsFor(const Row &row) const;
     void skipIfLoading(Row &row, const client::ApiError &error);
-    /// Shows what has been fetched, scrolls to `changed` unless it is null, and fetches more.
+    /// Shows the fetched data, scrolls to `changed` unless it's null, and starts the next fetch.
     void showUpdate(const Row *changed);
-    /// Takes the row out of the batch if the update needs a closer look. The user can select it
-    /// again.
+    /// Deselects the row if the update has something that the user should review. They can select
+    /// it again.
     void deselectIfUnusual(Row &row, const api::AccessRequest &update);
     void follow(Row &row, const api::AccessRequest &request);
-    /// Sends the first confirmed vote from that row on.
+    /// Sends the vote for the first confirmed row at or after `at`.
     void voteFrom(std::size_t at);
     void takeResponse(std::size_t at, const client::ApiResult<api::AccessRequest> &response);
     void endRow(Row &row, State state, const QString &text);
-    /// Closes the dialog if each confirmed request has its vote.
+    /// Closes the dialog if all confirmed votes were recorded. Otherwise, reports which weren't.
     void showResults();
 
     Session &m_session;
@@ -109,7 +110,7 @@ private:
     Banner *m_effect;
     client::CallSlot m_fetchCall{this};
     QTimer m_settling;
-    /// Runs while an agent is asked for the keys.
+    /// Delays the next fetch while an agent is still looking up a secret's keys.
     QTimer m_keysPause;
     bool m_hasSent = false;
 };

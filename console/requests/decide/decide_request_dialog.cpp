@@ -97,7 +97,8 @@ DecideRequestDialog::DecideRequestDialog(Session &session, const api::AccessRequ
         if (mayChangeRequest(events, m_request))
             fetchRequest();
     });
-    // FormDialog enables the button after each call.
+    // FormDialog re-enables the button after each call, so disable it again if the reading pause is
+    // still running.
     connect(&call(), &client::CallSlot::runningChanged, this, [this] {
         if (m_settling.isActive())
             sendButton().setEnabled(false);
@@ -128,7 +129,7 @@ void DecideRequestDialog::makeApprove()
     addBesideLabel(
         *m_text, {hintAbove(*m_text, tr("Optional. Visible to anyone who can see this request."))});
     sendButton().setToolTip(tr("Or press Enter (Ctrl+Enter in the comment field)"));
-    // The button gets the focus when it is enabled.
+    // Focus the dialog for now. The button takes the focus once it's enabled.
     setFocus();
 }
 
@@ -162,7 +163,8 @@ bool DecideRequestDialog::isStop() const
 
 void DecideRequestDialog::settle()
 {
-    // A disabled button would pass the focus to Cancel, where Enter discards the comment.
+    // Move the focus first, because disabling the button would move it to Cancel, where Enter
+    // discards the comment.
     if (focusWidget() == &sendButton())
         m_text->setFocus();
     sendButton().setEnabled(false);
@@ -181,7 +183,7 @@ void DecideRequestDialog::settled()
     if (m_isOver || !m_hasFetched || m_settling.isActive() || call().isRunning())
         return;
     sendButton().setEnabled(true);
-    // The user may have begun a comment.
+    // Don't take the focus from another widget, because the user may have started a comment.
     if (m_decision == Decision::Approve && (!focusWidget() || focusWidget() == this))
         sendButton().setFocus();
 }
@@ -189,7 +191,7 @@ void DecideRequestDialog::settled()
 void DecideRequestDialog::showEvent(QShowEvent *event)
 {
     FormDialog::showEvent(event);
-    // The time counts from the moment when the user can see the dialog.
+    // Restart the reading pause when the dialog actually becomes visible.
     if (!event->spontaneous())
         settle();
 }
@@ -233,14 +235,16 @@ void DecideRequestDialog::send()
 
 void DecideRequestDialog::fetchRequest()
 {
-    // A running call reports the outcome.
+    // No fetch is needed during a vote, because its response reports the outcome.
     if (m_isOver || call().isRunning())
         return;
     m_session.requests().get(m_request.id, m_fetchCall, [this](auto response) {
-        // The page's facts can be five minutes old, and may lack a warning.
+        // Don't allow an approval based on the page's data, which can be five minutes old and may
+        // lack a warning.
         if (!response && !m_hasFetched && m_decision == Decision::Approve)
             return showLoadError(response.error());
-        // The user has been reading the page's facts meanwhile.
+        // An earlier fetch failed and the user has been reading the page's older data, so restart
+        // the reading pause.
         if (!m_hasFetched && !problem().isEmpty()) {
             clearProblem();
             settle();

@@ -1,5 +1,5 @@
-// Dialog to approve or reject a request. It shows the request and what the decision causes, also
-// while others decide at the same time. Input that was meant for another window never decides.
+// Dialog to approve or reject a request. It shows the request and the decision's effect, and stays
+// current while others vote. Input intended for another window can never trigger the decision.
 #pragma once
 
 #include "console/forms/form_dialog.h"
@@ -35,7 +35,7 @@ private:
     void showFacts();
     void makeApprove();
     void makeReject();
-    /// Disables the button for a moment, because the user has not read the dialog yet.
+    /// Briefly disables the button, to give the user time to read the dialog.
     void settle();
     void settled();
     /// Disables the button briefly again, and scrolls the unread part into view.
@@ -56,9 +56,11 @@ private:
     QPlainTextEdit *m_text;
     client::CallSlot m_fetchCall{this};
     QTimer m_settling;
-    /// Runs while an agent is asked for the keys, and after the first fetch has failed.
+    /// Delays the next fetch while an agent is still looking up the secret's keys, or after the
+    /// first fetch has failed.
     QTimer m_fetchPause;
-    /// The current state has arrived. For a rejection, a failed attempt is enough.
+    /// True once the request's current state has been fetched. For a rejection, a failed attempt is
+    /// enough.
     bool m_hasFetched = false;
     /// Server's reason for rejecting the call.
     QString m_refusal;

@@ -108,7 +108,7 @@ void EmergencyDialog::take(const client::ApiResult<api::AccessRequest> &response
 
 void EmergencyDialog::offerButton()
 {
-    // A disabled button would pass the focus on to Cancel.
+    // Focus the dialog first, because disabling the button would move the focus to Cancel.
     if (m_settling.isActive() && focusWidget() == &sendButton())
         setFocus();
     sendButton().setEnabled(!m_awaitsRequest && !m_settling.isActive() && !call().isRunning());

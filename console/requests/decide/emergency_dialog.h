@@ -16,7 +16,8 @@ class EmergencyDialog final : public FormDialog
     Q_OBJECT
 
 public:
-    /// It is for the review if `request` has an emergency. `session` must outlive the dialog.
+    /// If `request` already has an emergency approval, the dialog closes its review. `session` must
+    /// outlive the dialog.
     EmergencyDialog(Session &session, const api::AccessRequest &request, QWidget *parent = nullptr,
                     const NameOf &projectName = {});
 
@@ -38,11 +39,12 @@ private:
     Banner *m_effect;
     QPlainTextEdit *m_text;
     client::CallSlot m_fetchCall{this};
-    /// Runs while an agent is asked for the keys, and after the first fetch has failed.
+    /// Delays the next fetch while an agent is still looking up the secret's keys, or after the
+    /// first fetch has failed.
     QTimer m_fetchPause;
-    /// Holds the button back after a new warning or order.
+    /// Briefly keeps the button disabled after a new warning or order appears.
     QTimer m_settling;
-    /// An approval waits for the first fetch, because the page's facts can be five minutes old.
+    /// An approval waits for the first fetch, because the page's data can be five minutes old.
     bool m_awaitsRequest = !m_isReview;
     OrderToApprove *m_order =
         new OrderToApprove(m_session, lock::Role::Emergency, sendButton(), this);

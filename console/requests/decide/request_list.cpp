@@ -37,7 +37,8 @@ QString shortReasonOf(const AccessRequest &request)
                : oneLine(request.justification);
 }
 
-/// Returns the reason that all have, or those that are too long for the line of their request.
+/// Returns the shared reason if there is one, and otherwise the reasons that are too long for their
+/// request's line.
 std::vector<CardLine> linesOfReasons(const std::vector<AccessRequest> &requests, bool hasOneReason)
 {
     if (hasOneReason)
@@ -62,14 +63,14 @@ QString keyWithMarks(const AccessRequest &request, const QString &key)
     QStringList marks;
     if (request.removedKeys.contains(key))
         marks << tr("remove");
-    // A suspicious key has a warning of its own.
+    // Skip suspicious keys, which get their own warning.
     if (known != changes.keys.end() && !known->isSuspicious &&
         (known->state != api::KeyState::Removed || marks.isEmpty()))
         marks << labelOfKeyState(known->state) << known->note;
     if (request.generatedValues.contains(key))
         marks << randomValueText(request, key);
     if (request.valueChecks) {
-        // So has a problem value.
+        // Skip value problems, which also get their own warning.
         for (const api::ValueFinding &finding : request.valueChecks->findings) {
             if (finding.keyName == key && !finding.isProblem())
                 marks << finding.text;
@@ -91,12 +92,14 @@ QString actionTextOf(const AccessRequest &request)
                                              : tr("Read");
     const QString text =
         u"%1 %2"_s.arg(verb, keys.isEmpty() ? allKeysText(request) : keys.join(u", "_s));
-    // An older server sends no name, which would say store and mount.
+    // Older servers don't send the full secret name, which includes the store and mount, so add
+    // them here.
     return oneLine(request.secretName.isEmpty() ? tr("%1 in %2").arg(text, storeText(request))
                                                 : text);
 }
 
-/// Says which values were checked, if a finding or a silence could otherwise seem to cover more.
+/// If only some values were checked, says which ones, so that a finding or the lack of one doesn't
+/// seem to cover the rest.
 QString partialCheckText(const AccessRequest &request)
 {
     const auto &checks = request.valueChecks;
@@ -105,7 +108,8 @@ QString partialCheckText(const AccessRequest &request)
                : QString();
 }
 
-/// An approver who has read the original must learn that this is a different request.
+/// Returns a remark for a corrected request, so that an approver who read the original knows that
+/// this one is different.
 QString correctionRemarkOf(const AccessRequest &request)
 {
     if (!request.correctsId)
@@ -118,7 +122,7 @@ QString correctionRemarkOf(const AccessRequest &request)
 
 QStringList factsOfLine(const AccessRequest &request, bool hasOneReason, bool showsEffect)
 {
-    // The line breaks of users must not look like further facts.
+    // Flatten user text to one line, so that its line breaks can't look like additional facts.
     QStringList facts{
         actionTextOf(request),
         correctionRemarkOf(request),
@@ -284,7 +288,8 @@ bool RequestList::hasOwnWarning(std::size_t at) const
 bool RequestList::setRequests(const std::vector<AccessRequest> &requests)
 {
     const std::vector<AccessRequest> before = std::exchange(m_requests, requests);
-    // The requests of a batch are unrelated, so each keeps its warnings in its own line.
+    // Only a set shares its warnings. A batch's requests are unrelated, so each keeps its warnings
+    // in its own line.
     const std::vector<ShownWarning> shared =
         requests.front().setId ? warningsOf(requests, 2) : std::vector<ShownWarning>();
     const bool hasOtherNotes = std::exchange(m_shared.warnings, shared) != shared;

@@ -11,7 +11,7 @@ namespace sb::console {
 class RequestLine final : public QFrame
 {
 public:
-    /// What the list says once for all lines.
+    /// Information that the list shows once for all lines.
     struct Shared
     {
         bool hasOneReason = false;
@@ -24,22 +24,23 @@ public:
     [[nodiscard]] QCheckBox &tick() const { return *m_tick; }
 
     [[nodiscard]] bool hasWarning() const;
-    /// Returns true if the user now sees something else.
+    /// Updates the line. Returns true if anything visible has changed.
     bool setRequest(const api::AccessRequest &request, const Shared &shared);
-    /// `tone` is that of a label. An empty text hides the result.
+    /// Shows the result in the given label tone. An empty `text` hides it.
     void showResult(const QString &text, const QString &tone);
-    /// The line no longer gets a vote, so its warnings are hidden for good.
+    /// Marks the line as finished. It can't be voted on anymore, so its warnings are permanently
+    /// hidden.
     void end(bool hasVote);
 
 private:
-    /// Returns the lines that it shows.
+    /// Shows the request's warnings, and returns their texts.
     QStringList showWarnings(const api::AccessRequest &request, const Shared &shared);
 
     bool m_showsEffect;
     bool m_hasEnded = false;
     QCheckBox *m_tick;
     TextBlock *m_facts;
-    /// One for each level, with the most serious first.
+    /// One label for each warning level, most serious first.
     std::array<QLabel *, 3> m_warnings{};
     TextBlock *m_comments;
     QLabel *m_result;
@@ -58,7 +59,8 @@ public:
 
     /// True if the line has a warning above `info` that the shared notes don't show.
     [[nodiscard]] bool hasOwnWarning(std::size_t at) const;
-    /// Takes the same requests in the same order. Returns true if the user now sees something else.
+    /// Updates the lines from the same requests, in the same order. Returns true if anything
+    /// visible has changed.
     bool setRequests(const std::vector<api::AccessRequest> &requests);
     /// Sets the link in the note with the shared warnings. Empty removes it.
     void setAction(const QString &action);

@@ -20,7 +20,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The heading alone could look like a locked secret.
+/// Returns a banner that says so if the secret isn't locked, because the heading alone could be
+/// mistaken for that of a locked secret.
 Banner *makePlainNotice(const core::Result<OrderOfValues> &order, const api::AccessRequest &request,
                         QWidget *parent)
 {
@@ -36,7 +37,8 @@ Banner *makeValueWarnings(const api::AccessRequest &request, QWidget *parent)
 {
     auto *banner = new Banner(parent);
     banner->setObjectName(u"warnings"_s);
-    // The details may still have the warnings from the time when the request waited.
+    // Only show these two warnings, because the request may still carry others from when it was
+    // pending.
     QStringList lines;
     for (const QStringView code : {u"read_before_change", u"changed_after_read"}) {
         if (const auto text = api::findWarning(request, code))
@@ -71,7 +73,7 @@ RevealDialog::RevealDialog(Session &session, const api::AccessRequest &request, 
     showName(secret);
     const auto revealAll = [this] {
         m_isRevealingAll = true;
-        // The button disappears and would pass the focus on.
+        // Focus the dialog, because hiding the button would move the focus to another widget.
         setFocus();
         revealNext();
     };
@@ -85,7 +87,7 @@ RevealDialog::RevealDialog(Session &session, const api::AccessRequest &request, 
         tool->hide();
     }
     connect(&session, &Session::stateChanged, this, [this](Session::State state) {
-        // A list call that was cancelled for the login is repeated.
+        // Reload the list, because a login cancels any running call.
         if (state == Session::State::SignedIn)
             send();
     });
@@ -100,11 +102,12 @@ void RevealDialog::showName(const QString &secret)
         QFontMetrics(fontOf(TextRole::Heading)).horizontalAdvance(heading) <= scaled(400);
     setHeading(fits ? heading : tr("Values"),
                m_request.isProduction() ? Chip{tr("Production"), Tone::Production} : Chip());
-    // Other programs can read the title of a window.
+    // Keep the secret's name out of the window title, which other programs can read.
     setWindowTitle(tr("Reveal values"));
     if (fits)
         return;
-    // A heading cannot wrap within a word, and no part of the name may be cut.
+    // Show a long name separately, because a heading can't wrap within a word and the name must not
+    // be truncated.
     auto *name = new TextBlock(tr("Secret"), this);
     name->setFont(fontOf(TextRole::Strong));
     name->setIsName(true);
@@ -142,7 +145,7 @@ void RevealDialog::send()
     session().requests().wraps(m_request.id, m_listCall, [this](auto response) {
         if (response)
             showValues(response->items);
-        // Cancelled for a login. The values are listed again after it.
+        // Ignore a call that a login cancelled, because the list is reloaded afterwards.
         else if (response.error().kind != client::ApiError::Kind::Cancelled)
             showProblem(problemText(response.error()));
     });
@@ -212,7 +215,7 @@ void RevealDialog::add(const api::WrapInfo &wrap)
 
 void RevealDialog::reject()
 {
-    // No further value leaves the server while the user decides.
+    // Don't reveal any more values while the user decides whether to close.
     m_isRevealingAll = false;
     if (std::ranges::any_of(m_values, &RevealedValue::isLoading))
         return askBeforeClosing(tr("A value is still loading, and the server no longer has a copy. "

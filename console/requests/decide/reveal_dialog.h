@@ -14,16 +14,16 @@ class RevealDialog final : public OnceDialog
     Q_OBJECT
 
 public:
-    /// `session` outlives this.
+    /// `session` must outlive the dialog.
     RevealDialog(Session &session, const api::AccessRequest &request, QWidget *parent = nullptr);
 
-    /// Stops revealing all values. Asks for confirmation when closing would lose a value that the
-    /// user has neither copied nor saved.
+    /// Cancels “Show all”. Asks for confirmation if closing would lose a value that the user has
+    /// neither copied nor saved.
     void reject() override;
 
 protected:
     void done(int result) override;
-    /// Lists the values. This dialog has no form before them.
+    /// Loads the list of values. Unlike other OnceDialogs, this one has no form to send first.
     void send() override;
     [[nodiscard]] QString status() const override;
     void keyPressEvent(QKeyEvent *event) override;
@@ -32,8 +32,9 @@ private:
     void showName(const QString &secret);
     void showValues(const std::vector<api::WrapInfo> &wraps);
     void add(const api::WrapInfo &wrap);
-    /// Goes on if the user wants all values, and offers that otherwise. One call at a time, because
-    /// a request can have 1,000 values, and nothing more is lost after an error.
+    /// Reveals the next value if the user chose “Show all”, and otherwise offers that button. Calls
+    /// run one at a time, because a request can have 1,000 values, and so that an error doesn't
+    /// lose any more of them.
     void revealNext();
     void forgetKeyIfDone();
 

@@ -33,7 +33,8 @@ RevealedValue::RevealedValue(Session &session, const QUuid &requestId, const api
     findChild<QPushButton *>(u"toggle"_s)->setObjectName(u"reveal-"_s + keyOfWrap(wrap));
     connect(this, &SecretReveal::valueWanted, this, &RevealedValue::fetch);
     connect(&m_call, &client::CallSlot::runningChanged, this, &RevealedValue::showAbsence);
-    // One long timer would not count the time in which the computer sleeps.
+    // Check the clock periodically, because one long timer wouldn't count the time that the
+    // computer spends asleep.
     m_clock.callOnTimeout(this, [this] {
         if (m_end > currentTime())
             return;
@@ -46,7 +47,8 @@ RevealedValue::RevealedValue(Session &session, const QUuid &requestId, const api
 
 void RevealedValue::update(const api::WrapInfo &wrap)
 {
-    // The list may be older than the value. A value that was revealed never comes back.
+    // The list may predate the reveal, and a revealed value never becomes available again, so
+    // ignore the update.
     if (m_wrap.consumed)
         return;
     m_wrap = wrap;
@@ -78,7 +80,7 @@ void RevealedValue::open(core::SecretBytes value)
         setValue(std::move(value));
     m_wrap.consumed = true;
     showAbsence();
-    // A value must not stay on a screen that nobody looks at any more.
+    // Wipe the value after an hour at most, so that it doesn't stay on an unattended screen.
     constexpr std::int64_t maxShown = 3'600;
     m_end = std::min(m_wrap.expiresAt, currentTime().plusSeconds(maxShown));
     m_clock.start(std::chrono::seconds(1));

@@ -21,13 +21,13 @@ public:
 
     [[nodiscard]] const QUuid &id() const { return m_wrap.id; }
 
-    /// Follows the server's list. An open value stays.
+    /// Updates the row from the server's list. A revealed value is kept.
     void update(const api::WrapInfo &wrap);
 
     /// True when the user can reveal it.
     [[nodiscard]] bool isAvailable() const;
 
-    /// Returns when an open value is wiped, or when another one expires.
+    /// Returns when the value will be wiped if it has been revealed, and otherwise when it expires.
     [[nodiscard]] core::Timestamp end() const { return m_end; }
 
     [[nodiscard]] bool isLoading() const { return m_call.isRunning(); }
@@ -37,7 +37,7 @@ Q_SIGNALS:
     void failed(const QString &problem);
 
 private:
-    /// The server deletes the value.
+    /// Fetches the value, which deletes it from the server.
     void fetch();
     void open(core::SecretBytes value);
     void showAbsence();

@@ -14,7 +14,8 @@ namespace sb::console {
 
 namespace {
 
-/// Otherwise each level of widgets takes one turn of the event loop to learn its size.
+/// Processes all pending layout requests now. Otherwise, each level of widgets would need one turn
+/// of the event loop to get its size.
 void finishLayoutsIn(QWidget &widget)
 {
     for (QWidget *child : widget.findChildren<QWidget *>(Qt::FindDirectChildrenOnly))

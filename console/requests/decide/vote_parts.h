@@ -10,10 +10,11 @@
 
 namespace sb::console {
 
-/// Keys and clicks that were meant for another window may still arrive within this time.
+/// How long a dialog keeps its button disabled, because keys and clicks intended for another window
+/// may still arrive.
 constexpr std::chrono::milliseconds settlingTime(500);
 
-/// Returns a grey hint for the line of the field's label. Screen readers tell it with the field.
+/// Returns a grey hint to put next to the field's label. Screen readers announce it with the field.
 [[nodiscard]] QWidget *hintAbove(QWidget &field, const QString &text);
 
 [[nodiscard]] bool hasNewWarning(const api::AccessRequest &before, const api::AccessRequest &now);
@@ -23,10 +24,10 @@ constexpr std::chrono::milliseconds settlingTime(500);
 
 /// True if the server refused an approval because the request changed after the user saw it.
 [[nodiscard]] bool isStaleApproval(const client::ApiError &error);
-/// Explains such an error.
+/// Returns the message for an error that `isStaleApproval` matches.
 [[nodiscard]] QString staleApprovalText(const client::ApiError &error);
 
-/// Scrolls to a note that has just got its text. Call it right after `makeRoom`, which then
+/// Scrolls to a note whose text has just been set. Call it right after `makeRoom`, which then
 /// measures the new content.
 void bringIntoView(QWidget &note);
 

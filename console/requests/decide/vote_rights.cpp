@@ -29,7 +29,7 @@ VoteRights rightsIn(const RequestDetail &detail)
     }
     if (request.isPatch())
         return all;
-    // A set of reads only shares its votes.
+    // In a set of reads, only the votes apply to the whole set.
     rights.votes = all.votes;
     rights.mayReject = all.votes > 0 || (rights.mayReject && !detail.isBatch());
     return rights;

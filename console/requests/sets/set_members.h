@@ -7,13 +7,14 @@
 
 namespace sb::console {
 
-/// One call returns everything that a page or a confirmation shows about the members.
+/// Fetches a set's members. One call returns everything that a page or a confirmation shows about
+/// them.
 void fetchSetMembers(Session &session, const QUuid &setId, client::CallSlot &slot,
                      const client::ResponseCallback<SetMembers> &done);
 
 /// Returns the colleagues' comments on all members, each below a caption that names its secret.
 [[nodiscard]] Sentence commentsOnMembers(const SetMembers &members);
-/// Returns the IDs of these comments.
+/// Returns the IDs of the colleagues' comments on all members.
 [[nodiscard]] QStringList commentIdsOf(const SetMembers &members);
 
 /// Returns a line for each member, with failures first. Each name is a link, except that of

@@ -68,7 +68,7 @@ QString SetSubmission::causeAt(std::size_t at, const client::ApiError &error) co
 
 void SetSubmission::checkFrom(std::size_t at)
 {
-    // The server can only check changes.
+    // The server can only check changes in advance, so reads skip this step.
     if (at == m_members.size() || !m_members[at].content.values)
         return submitNext();
     RequestDraft draft = m_members[at].draft;

@@ -24,10 +24,10 @@ public:
         RequestContent content = {};
     };
 
-    /// Gets all requests, or none and the problem.
+    /// Receives either all created requests, or an empty list and an error message.
     using Done = std::function<void(const std::vector<api::AccessRequest> &, const QString &)>;
 
-    /// All arguments must outlive this.
+    /// All arguments must outlive this object.
     SetSubmission(Session &session, RequestSender &sender, client::CallSlot &call)
         : m_session(session), m_sender(sender), m_call(call)
     {}
@@ -39,7 +39,8 @@ private:
     void checkFrom(std::size_t at);
     void submitNext();
     void takeResponse(const client::ApiResult<api::AccessRequest> &response);
-    /// One call ends a set of changes. Reads need one each.
+    /// Withdraws the requests created so far. One call withdraws a whole set of changes, but reads
+    /// need one call each.
     void withdrawFrom(std::size_t at, const QString &cause);
     void finish(const QString &problem);
     [[nodiscard]] QString causeAt(std::size_t at, const client::ApiError &error) const;

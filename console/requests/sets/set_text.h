@@ -1,18 +1,20 @@
-// Words for sets: requests for several secrets that are decided together.
+// Display texts for sets: requests for several secrets that are decided together.
 #pragma once
 
 #include "console/requests/request_words.h"
 
 namespace sb::console {
 
-/// The members of a set that the user can see, in the order of a confirmation.
+/// The members of a set that the user can see, in the order in which a confirmation lists them.
 using SetMembers = std::vector<api::AccessRequest>;
 
-/// False for a request that a correction has replaced.
+/// True if the request belongs to a set, unless a correction has replaced it.
 [[nodiscard]] bool isInSet(const api::AccessRequest &request);
-/// True if the request is written, and can end, only together with the rest of its set.
+/// True if the request is a change in a set, which can only be written or closed together with the
+/// other members.
 [[nodiscard]] bool isInSetOfChanges(const api::AccessRequest &request);
-/// True if it is in a set of changes that isn't fully written. Nothing about it may be green then.
+/// True if the request is in a set of changes that isn't fully written, in which case nothing about
+/// it may be shown in green.
 [[nodiscard]] bool isPartOfUnwrittenSet(const api::AccessRequest &request);
 
 /// The status of a whole set of changes. It is green only if every member was written.

@@ -89,7 +89,7 @@ const AccessRequest *WholeSetDialog::usableMember() const
 
 void WholeSetDialog::makeList()
 {
-    // A long list scrolls by itself, so that the required reason stays in view.
+    // Give the list its own scroll area, so that the required reason field stays in view.
     m_list = new RequestList(m_members, false, this);
     delete std::exchange(m_listArea, new LimitedArea(tr("Requests in this set"), m_list, this));
     column().insertWidget(2, m_listArea, 1);
@@ -102,7 +102,7 @@ void WholeSetDialog::showSet()
     const AccessRequest &first = m_members.front();
     const api::RequestSet set = first.set.value_or(api::RequestSet());
     showHeadlineOfBatch(*m_headline, {.requests = m_members}, m_projectName);
-    // With the address, because some people can choose their name.
+    // Include the email address, because some users can choose their own display name.
     m_headline->showLine({}, oneLine(requesterText(first)));
     Sentence effect;
     effect.add(first.isProduction() ? tr("Production.") + u' ' : QString(), Emphasis::Bold)
@@ -150,7 +150,7 @@ void WholeSetDialog::follow(const SetMembers &members)
     } else if (hasChanged || m_effect->text() != effect) {
         settle();
         makeRoom();
-        // Members that need attention are at the top.
+        // Scroll to the first line, because members that need attention are at the top.
         bringIntoView(hasChanged ? static_cast<QWidget &>(m_list->line(0)) : *m_effect);
     }
     offerButton();
@@ -166,7 +166,7 @@ void WholeSetDialog::offerButton()
 {
     const bool isPossible =
         !m_awaitsMembers && !m_settling.isActive() && !call().isRunning() && usableMember();
-    // A disabled button would pass the focus on to Cancel.
+    // Focus the dialog first, because disabling the button would move the focus to Cancel.
     if (!isPossible && focusWidget() == &sendButton())
         setFocus();
     sendButton().setEnabled(isPossible);

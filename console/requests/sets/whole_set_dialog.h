@@ -33,13 +33,13 @@ protected:
 private:
     [[nodiscard]] bool isEmergency() const { return m_purpose == Purpose::Emergency; }
 
-    /// Returns the member through which the user can act on the set, or null.
+    /// Returns a member on which the user may perform this action for the whole set, or null.
     [[nodiscard]] const api::AccessRequest *usableMember() const;
     void makeList();
     void showSet();
     void fetch();
     void follow(const SetMembers &members);
-    /// Disables the button for a moment, because the user has not read the dialog yet.
+    /// Briefly disables the button, to give the user time to read the dialog.
     void settle();
     void offerButton();
     void takeResponse(const client::ApiResult<api::AccessRequest> &response);
@@ -55,9 +55,10 @@ private:
     Banner *m_effect;
     client::CallSlot m_fetchCall{this};
     QTimer m_settling;
-    /// Runs while an agent is asked for the keys, and after the first fetch has failed.
+    /// Delays the next fetch while an agent is still looking up a secret's keys, or after the first
+    /// fetch has failed.
     QTimer m_fetchPause;
-    /// An approval waits for the first fetch, because the page's facts can be five minutes old.
+    /// An approval waits for the first fetch, because the page's data can be five minutes old.
     bool m_awaitsMembers = isEmergency();
 };
 

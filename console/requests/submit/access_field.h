@@ -1,4 +1,4 @@
-// Choice of the time for which the requester of a read wants access.
+// The field in which the requester of a read chooses how long they want access.
 #pragma once
 
 #include <cstdint>
@@ -9,7 +9,8 @@
 
 namespace sb::console {
 
-/// Returns the usual durations in seconds and `chosen`, which sbctl may have set. 0 is one reveal.
+/// Returns the standard durations in seconds, plus `chosen`, which may be a custom one from sbctl.
+/// 0 means a single reveal.
 [[nodiscard]] std::set<qint64> accessLengths(qint64 chosen);
 
 class AccessField : public QComboBox
@@ -19,12 +20,13 @@ class AccessField : public QComboBox
 public:
     explicit AccessField(QWidget *parent = nullptr);
 
-    /// None means one reveal.
+    /// std::nullopt means a single reveal.
     void setSeconds(std::optional<std::int64_t> seconds);
     [[nodiscard]] std::optional<std::int64_t> seconds() const;
-    /// Offers no longer access than that. A longer choice returns when the limit is gone.
+    /// Limits the offered durations. A longer selection is restored when the limit is lifted.
     void setLimit(std::optional<std::int64_t> seconds);
-    /// Offers only durations, as a temporary database user needs, unless the limit allows none.
+    /// Removes “Single reveal”, because a temporary database user needs a duration. It stays if the
+    /// limit allows nothing else.
     void setDurationRequired(bool isRequired);
 
 private:

@@ -1,4 +1,4 @@
-// Whom a request asks for the value of a key, and what it tells them.
+// Fields for who should enter a key's value, and a note to them.
 #pragma once
 
 #include "shared/api/asked_value.h"

@@ -121,7 +121,8 @@ EnterValueDialog::EnterValueDialog(Session &session, std::vector<api::WantedValu
                                   this));
     connect(m_choice, &QComboBox::currentIndexChanged, this, &EnterValueDialog::showChosen);
     connect(m_typed, &QLineEdit::textEdited, this, &EnterValueDialog::showHints);
-    // The field has only the beginning. Queued, because it is still processing the input.
+    // The field truncated the input, so discard it. Queued, because the field is still processing
+    // that input.
     connect(
         m_typed, &QLineEdit::inputRejected, this,
         [this] {
@@ -147,7 +148,7 @@ core::SecretBytes EnterValueDialog::value() const
 
 void EnterValueDialog::showChosen()
 {
-    // A value must not go to another secret than it was meant for.
+    // Clear the value, so that it can't be sent to a different secret than it was entered for.
     forget();
     const api::WantedValue &wanted = chosen();
     m_facts->setFacts(
@@ -207,7 +208,8 @@ void EnterValueDialog::forget()
 void EnterValueDialog::send()
 {
     const core::SecretBytes entered = value();
-    // `sendTo` refuses these, so there is nothing to ask.
+    // `sendTo` will refuse an empty value or a locked secret, so don't ask about value problems
+    // first.
     const bool isRefused = entered.isEmpty() || !checkMayEnter(chosen());
     confirmDoubts(isRefused ? QStringList() : valueProblems(chosen().keyName, entered), this,
                   [this] { sendTo({}); });

@@ -1,4 +1,4 @@
-// Dialogs for values that a requester asks of others.
+// Dialogs for values that a requester asks someone else to enter.
 #pragma once
 
 #include "console/forms/once_dialog.h"
@@ -47,7 +47,7 @@ private:
     QPlainTextEdit *m_reason;
 };
 
-/// Lets a colleague enter one of the values that are asked of them.
+/// Lets a colleague enter one of the values that they have been asked for.
 class EnterValueDialog final : public FormDialog, public SecretHolder
 {
     Q_OBJECT
@@ -78,7 +78,7 @@ private:
     FactList *m_facts;
     PasswordField *m_typed;
     QLabel *m_hints;
-    /// The content of a file. It counts while nothing is typed.
+    /// The value loaded from a file. It's used as long as nothing is typed.
     core::SecretBytes m_loaded;
 };
 

@@ -38,7 +38,7 @@ QStringList keysWithValue(const KeyValueEditor &editor)
     return keys;
 }
 
-/// Leaves out the keys that the user has left empty.
+/// Returns the editor's values, without the keys that the user left empty.
 core::Result<std::vector<client::PatchValue>> enteredValuesOf(const KeyValueEditor &editor)
 {
     auto values = editor.values();
@@ -86,7 +86,7 @@ ChangeSeveralDialog::ChangeSeveralDialog(Session &session, std::vector<SecretToC
     reasonField().setFocus();
     m_previewPause.setSingleShot(true);
     m_previewPause.callOnTimeout(this, &ChangeSeveralDialog::previewNext);
-    // An older server chooses the store, as it always has.
+    // Older servers don't support `unnamed_store`, so omit it and let them choose the store.
     session.broker().features().has(u"/unnamed_store"_s, this, [this](bool isKnown) {
         for (Entry &entry : m_entries) {
             if (!isKnown)
@@ -172,7 +172,8 @@ void ChangeSeveralDialog::offerTogether()
         return entry.isWanted() && !entry.values->asked().isEmpty();
     });
     const std::vector<client::RequestDraft> secrets = wantedSecrets();
-    // Only the user may turn a set into separate requests.
+    // Keep the box visible once it's checked, because only the user may turn a set into separate
+    // requests.
     const bool isChosen = togetherBox().isChecked() && secrets.size() > 1;
     // After a partial success, the remaining secrets can't join the requests that exist.
     togetherBox().setVisible(std::ranges::none_of(m_entries, &Entry::isCreated) &&
@@ -181,7 +182,7 @@ void ChangeSeveralDialog::offerTogether()
 
 void ChangeSeveralDialog::showEffect()
 {
-    // More would hide the form.
+    // Any more rules would make the note cover the form.
     constexpr qsizetype maxSharedRules = 3;
     std::map<QString, QStringList> namesByRule;
     qsizetype count = 0;
@@ -301,7 +302,7 @@ void ChangeSeveralDialog::send()
         if (!entry.isWanted())
             continue;
         const auto values = enteredValuesOf(*entry.values);
-        // The form is refused, so there is nothing to ask yet.
+        // sendConfirmed() will reject this input, so don't ask for confirmation first.
         if (!values || values->empty())
             return sendConfirmed();
         changes.push_back({placedDraftOf(entry.draft, api::RequestType::Patch,
@@ -329,7 +330,8 @@ void ChangeSeveralDialog::sendConfirmed()
         return showProblem(tr("Nothing was sent. Check %1.").arg(someSecretsText(faulty)));
     if (std::ranges::none_of(m_entries, &Entry::isWanted))
         return showProblem(tr("Select at least one secret."));
-    // The server has listed these secrets, so none of them counts as typed.
+    // These secrets came from the server's list instead of being typed, so the user must confirm
+    // them.
     if (!unconfirmed.empty())
         return confirmPlain(unconfirmed, this, [this, unconfirmed] {
             requestSender().noteIntended(unconfirmed);
@@ -418,7 +420,8 @@ void ChangeSeveralDialog::endAttempt()
 
 void ChangeSeveralDialog::reject()
 {
-    // Otherwise nobody would learn which requests exist, and an order would not be kept.
+    // Closing during the call would hide which requests were created, and an order wouldn't be
+    // saved.
     if (!asksToWait())
         RequestForm::reject();
 }

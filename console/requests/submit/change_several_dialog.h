@@ -19,8 +19,10 @@ namespace sb::console {
 struct SecretToChange
 {
     QString name = {};
-    /// Its place. The form asks for the values of `targetKeys`, and lists the other known keys.
-    /// It presets `removedKeys` and `generatedValues`, and `setSize` selects “Decide together”.
+    /// Identifies the secret. The form asks for the values of `targetKeys`, and lists the other
+    /// known keys.
+    /// `removedKeys` and `generatedValues` are preselected, and `setSize` selects “Decide
+    /// together”.
     client::RequestDraft draft = {};
 };
 
@@ -29,15 +31,16 @@ class ChangeSeveralDialog final : public RequestForm
     Q_OBJECT
 
 public:
-    /// `session` must outlive the dialog. It takes the first api::maxAtOnce secrets, and says so.
+    /// `session` must outlive the dialog. Only the first api::maxAtOnce secrets are included, and
+    /// the dialog says so.
     ChangeSeveralDialog(Session &session, std::vector<SecretToChange> secrets,
                         const QString &reason, QWidget *parent = nullptr);
 
-    /// Does nothing while the requests are on their way.
+    /// Does nothing while the requests are being sent.
     void reject() override;
 
 Q_SIGNALS:
-    /// An attempt has created requests. It comes again after a retry.
+    /// Emitted after each attempt that created requests, so a retry can emit it again.
     void noticeRaised(const sb::console::Notice &notice);
 
 protected:
@@ -55,7 +58,7 @@ private:
         Banner *warnings = nullptr;
         QLabel *result = nullptr;
         client::IdempotencyKey key = {};
-        /// Who must approve, and what the reason must say. Empty until the server has told it.
+        /// Who must approve, and what the reason must say. Empty until the preview has arrived.
         QString rule = {};
         bool isProduction = false;
         bool needsPreview = true;
@@ -64,18 +67,19 @@ private:
         [[nodiscard]] bool isWanted() const { return tick->isChecked() && !isCreated; }
     };
 
-    /// The values of one attempt, by entry. Entries that it leaves out have none.
+    /// The values to send in one attempt, indexed like `m_entries`. Skipped entries have no values.
     using Contents = std::vector<RequestContent>;
 
     void addEntry(const SecretToChange &secret);
     [[nodiscard]] std::vector<client::RequestDraft> wantedSecrets() const;
     void offerTogether();
-    /// Tells a rule that several secrets share once, in the note above the buttons.
+    /// Updates the effect texts. A rule that several secrets share is shown once, in the note above
+    /// the buttons.
     void showEffect();
     void previewNext();
     void showPreview(Entry &entry, const api::RequestPreview &preview);
-    /// Says at the entry why it cannot be sent, and returns no values then. Adds its secret to
-    /// `unconfirmed` if the user must agree first.
+    /// Returns the entry's values. If it can't be sent, shows the reason at the entry and returns
+    /// no values. Adds its secret to `unconfirmed` if the user must confirm it first.
     [[nodiscard]] RequestContent contentOf(const Entry &entry, lock::Secrets &unconfirmed);
     /// Continues once the user has accepted any doubtful values.
     void sendConfirmed();

@@ -71,7 +71,8 @@ bool DeleteSecretDialog::refusesLocked()
 
 void DeleteSecretDialog::refuse(const QString &why)
 {
-    // Otherwise the focus goes to Cancel, where the next Space would close the refusal unread.
+    // Focus the dialog. Otherwise, the focus moves to Cancel, where the next Space would dismiss
+    // the error unread.
     if (isVisible())
         setFocus();
     hideForm();
@@ -100,7 +101,7 @@ void DeleteSecretDialog::send()
 
 void DeleteSecretDialog::reject()
 {
-    // Otherwise the user would believe that the secret stays.
+    // Closing during the call would make the user believe that the secret won't be deleted.
     if (!asksToWait())
         RequestForm::reject();
 }

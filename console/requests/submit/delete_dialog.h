@@ -14,7 +14,7 @@ public:
     DeleteSecretDialog(Session &session, const api::SecretDetails &secret,
                        const api::AccessRequest &target, QWidget *parent = nullptr);
 
-    /// Does nothing while the request is on its way.
+    /// Does nothing while the request is being sent.
     void reject() override;
 
 Q_SIGNALS:
@@ -26,7 +26,8 @@ protected:
 private:
     void fetchPreview();
     void showPreview(const api::RequestPreview &preview);
-    /// Says so if the secret is locked, by this machine's files or by the server's word.
+    /// If this machine's lock files or the server say that the secret is locked, shows an error and
+    /// returns true.
     [[nodiscard]] bool refusesLocked();
     void refuse(const QString &why);
 
@@ -36,7 +37,8 @@ private:
     Banner *m_effect;
     client::CallSlot m_preview{this};
     bool m_isLockedOnServer;
-    /// Where a change needs no approval, the warnings of this form are the only check.
+    /// The request isn't sent until the preview has been shown. If no approval is needed, its
+    /// warnings are the only safeguard.
     bool m_hasShownPreview = false;
 };
 

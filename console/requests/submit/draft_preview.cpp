@@ -96,7 +96,8 @@ QString keyCheckOf(const api::RequestPreview &preview)
 {
     const api::KeyChanges &changes = preview.keyChanges;
     const QString text = api::withLocalTimes(changes.summaryText);
-    // Only old knowledge comes with a time.
+    // The summary only contains a time if the server's data is old, so unchanged text means that
+    // it's fresh.
     const bool isFresh = text == changes.summaryText;
     const bool isOneValue = preview.secretForm == "text"_L1 || preview.secretForm == "binary"_L1;
     const bool areListed = changes.otherKeyCount &&

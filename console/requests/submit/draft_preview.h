@@ -19,10 +19,11 @@ knownKeysOf(const api::RequestPreview &preview, const std::vector<api::SecretKey
 /// Returns e.g. `Replaces 2 keys and adds 1 key.` Empty for a change without keys.
 [[nodiscard]] QString summaryOfDraft(const api::RequestDraft &draft,
                                      const std::vector<api::SecretKey> &known);
-/// Returns what the server says about the keys, unless their rows show that.
+/// Returns the server's summary of the keys, or an empty string if the key rows already show the
+/// same information.
 [[nodiscard]] QString keyCheckOf(const api::RequestPreview &preview);
-/// True if a change that names no key sets the plain value: the store has such secrets, and this
-/// one isn't known to hold JSON, even malformed JSON.
+/// True if a change that names no key sets the secret's plain value. This requires that the store
+/// supports plain values, and that the secret isn't known to contain JSON, even malformed JSON.
 [[nodiscard]] bool impliesPlainValue(const QString &providerType,
                                      const api::RequestPreview &preview);
 void showPreviewWarnings(Banner &note, const api::RequestPreview &preview);
@@ -34,13 +35,13 @@ class DraftPreview final : public QObject
 public:
     DraftPreview(Session &session, RequestSender &sender);
 
-    /// Empty if there is none for the secret of the draft.
+    /// Returns the latest preview, which is empty if there is none for the draft's secret.
     [[nodiscard]] const api::RequestPreview &latest() const { return m_latest; }
 
     /// Fetches the preview after a pause. A draft without a path has none.
     void follow(api::PlacedDraft draft);
 
-    /// Fetches no further preview.
+    /// Stops fetching previews.
     void stop() { m_isStopped = true; }
 
 Q_SIGNALS:

@@ -50,7 +50,8 @@ void KeyCard::addLine(QFrame &line, int at)
 {
     line.setProperty("role", u"line"_s);
     m_area->column().insertWidget(at, &line);
-    // The layout would show it later, and a hidden widget loses the focus.
+    // Show the line right away. The layout would only do so later, and a hidden widget loses the
+    // focus.
     line.show();
 }
 
@@ -68,7 +69,7 @@ void KeyCard::fitRows()
         QWidget &line = *m_area->column().itemAt(at)->widget();
         setTone(line, !line.isHidden() && std::exchange(isFirst, false) ? u"first"_s : QString());
     }
-    // Both limits cut a row, which shows that more follow.
+    // Both heights deliberately cut through a row, to show that more rows follow.
     const int most = m_height == Height::OfSomeRows ? scaled(264) : QWIDGETSIZE_MAX;
     const int needed = m_area->heightNeeded(isVisible() ? contentsRect().width() : scaled(510));
     m_area->setFixedHeight(m_height == Height::Fixed ? scaled(168) : std::min(needed, most));

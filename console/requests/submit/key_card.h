@@ -1,4 +1,4 @@
-// The card that has the keys of a request as rows, and a link for a further key below them.
+// A card that lists a request's keys as rows, with a link below them to add another key.
 #pragma once
 
 #include "console/forms/form_area.h"
@@ -15,14 +15,15 @@ namespace sb::console {
 class KeyCard : public QFrame
 {
 public:
-    /// More rows would make the form slow. The user types the names of the other keys.
+    /// More rows would make the form slow. Any further keys must be typed by name.
     static constexpr std::size_t maxKnownRows = 100;
 
     enum class Height {
         OfAllRows,
-        /// Further rows scroll, so that the rest of the form stays in sight.
+        /// Limits the height and scrolls the remaining rows, so that the rest of the form stays
+        /// visible.
         OfSomeRows,
-        /// For keys that arrive while the user fills in the form.
+        /// A fixed height, for keys that arrive while the user is filling in the form.
         Fixed,
     };
 
@@ -32,7 +33,7 @@ public:
 
 protected:
     void addLine(QFrame &line, int at = -1);
-    /// Returns the new link in the last line.
+    /// Adds a link to the card's last line, and returns it.
     QPushButton *addLink(const Action &action);
 
     bool eventFilter(QObject *watched, QEvent *event) override;

@@ -24,8 +24,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Returns the whole pasted text when the field has accepted only its beginning. Returns nothing
-/// when the clipboard does not start with `beginning`.
+/// Returns the full clipboard text after the field has truncated a paste to `beginning`. Returns an
+/// empty array if the clipboard doesn't start with `beginning`.
 QByteArray wholeOf(const QString &beginning)
 {
     QString text = QGuiApplication::clipboard()->text();
@@ -42,7 +42,7 @@ public:
     explicit ValueViewer(PasswordField &field) : QFrame(&field, Qt::Popup), m_field(field)
     {
         setProperty("role", u"viewer"_s);
-        // A click on the eye only closes it.
+        // Don't replay the closing click, so that clicking the eye icon doesn't reopen the popup.
         setAttribute(Qt::WA_NoMouseReplay);
     }
 
@@ -89,8 +89,9 @@ KeyRow::KeyRow(const QString &key, QCompleter &completer, QWidget *parent)
     followValue();
 }
 
-/// Arrow keys keep the focus in the closed list, so that they can pass the item “Enter”. Text that
-/// is typed or pasted on that item goes to the value's field, or it would choose another kind.
+/// Handles keys in the closed combo box. Arrow keys keep the focus there, so that the user can move
+/// past the “Enter” item. Text typed or pasted on that item goes to the value field, because it
+/// would otherwise select another kind.
 bool KeyRow::eventFilter(QObject *watched, QEvent *event)
 {
     if (watched != m_kinds || event->type() != QEvent::KeyPress)
@@ -102,7 +103,7 @@ bool KeyRow::eventFilter(QObject *watched, QEvent *event)
         m_kinds->setCurrentIndex(std::clamp(next, 0, m_kinds->count() - 1));
         return true;
     }
-    // Space opens the list.
+    // Space doesn't count as text, because it opens the list.
     const bool isText =
         key->key() != Qt::Key_Space && !key->text().isEmpty() && key->text().front().isPrint();
     if (!is(Kind::Value) || !(isText || key->matches(QKeySequence::Paste)))
@@ -238,7 +239,7 @@ bool KeyRow::isRefused() const
 void KeyRow::focusValue()
 {
     m_typed->setFocus();
-    // After the layout has placed the row and its error.
+    // Scroll only after the layout has placed the row and its error.
     QTimer::singleShot(0, this, [this] {
         for (QWidget *above = parentWidget(); above; above = above->parentWidget()) {
             if (auto *area = qobject_cast<QScrollArea *>(above))
@@ -257,7 +258,8 @@ core::SecretBytes KeyRow::bytes() const
 
 client::PatchValue KeyRow::value() const
 {
-    // The server then keeps a value that has arrived while the form was open.
+    // Mark an unchanged request for a colleague's value as kept, so that the server retains a value
+    // that was entered while the form was open.
     const bool keepsAsk = is(Kind::Asked) && m_requestedAsk == std::pair(name(), m_whom->ask());
     return {.keyName = name(),
             .value = bytes(),
@@ -301,7 +303,7 @@ void KeyRow::showHeld(bool isShown)
     QRect place(mapToGlobal(QPoint(0, m_typed->geometry().bottom() + 2)), QSize(width(), 1));
     m_viewer->setGeometry(place);
     m_viewer->show();
-    // The number of lines follows from the width.
+    // Set the height last, because the number of lines depends on the width.
     place.setHeight(m_shown->sizeHint().height() + 2 * m_viewer->frameWidth());
     if (place.bottom() > screen()->availableGeometry().bottom())
         place.moveBottom(m_typed->mapToGlobal(QPoint()).y() - 2);
@@ -338,7 +340,7 @@ void KeyRow::forget()
     wipe();
     if (!wasFilled)
         return;
-    // The user wanted another value than the requested one.
+    // The user had replaced the original request's value, so don't fall back to it.
     m_requestedKey.clear();
     m_typed->setPlaceholderText(tr("Cleared when the console was locked"));
 }
@@ -353,7 +355,7 @@ void KeyRow::followKind()
             hold(std::move(*content), tr("from a file"));
         });
     }
-    // Choosing “Enter” again brings the value back.
+    // Hold on to the typed value, so that choosing “Enter” again restores it.
     if (!is(Kind::Value) && !m_typed->text().isEmpty()) {
         m_held = m_typed->take();
         m_origin = tr("typed");

@@ -1,4 +1,4 @@
-// One key of a change: its name, who gives it its value, and that value.
+// One key of a change: its name, where its value comes from, and the value itself.
 #pragma once
 
 #include "console/forms/password_field.h"
@@ -22,7 +22,8 @@ class KeyRow final : public QFrame
     Q_OBJECT
 
 public:
-    /// Only a known key can be `Unchanged`. `File` asks for a file, and becomes `Value`.
+    /// Only a known key can be `Unchanged`. `File` prompts for a file, and then switches to
+    /// `Value`.
     enum class Kind { Unchanged, Value, Random, Asked, Removed, File };
 
     KeyRow(const QString &key, QCompleter &completer, QWidget *parent);
@@ -30,9 +31,11 @@ public:
     [[nodiscard]] QString name() const;
     [[nodiscard]] bool is(Kind kind) const;
     void become(Kind kind);
-    /// The name of a key that the secret has cannot be edited. Null for any other key.
+    /// Marks the row as an existing key of the secret, whose name can't be edited. Pass null for
+    /// any other key.
     void setKnown(const api::SecretKey *key);
-    /// Shows the name that an empty key field stands for. Empty if the key must be named.
+    /// Shows the name that applies if the key field is left empty. Pass an empty string if a name
+    /// is required.
     void showImpliedName(const QString &name);
 
     [[nodiscard]] bool isBeingNamed() const { return m_key->hasFocus(); }
@@ -40,26 +43,29 @@ public:
     [[nodiscard]] bool isBlank() const;
     /// True if the row would write an empty value.
     [[nodiscard]] bool lacksValue() const;
-    /// True while nothing has replaced a pasted line that gave no value.
+    /// True if this key's pasted line couldn't be parsed, and the user hasn't entered a value
+    /// since.
     [[nodiscard]] bool isRefused() const;
-    /// Returns a copy of the value, or what the row asks for instead.
+    /// Returns a copy of the value, or the row's alternative, such as a random value or a removal.
     [[nodiscard]] client::PatchValue value() const;
 
     [[nodiscard]] RandomValueFields &random() const { return *m_random; }
 
     [[nodiscard]] AskFields &whom() const { return *m_whom; }
 
-    /// Takes a pasted or loaded value.
+    /// Stores a pasted or loaded value.
     void hold(core::SecretBytes value, const QString &origin);
-    /// Drops the value, and says why a pasted line has given no other.
+    /// Clears the value, and shows why a pasted line didn't provide a new one.
     void askForValue(const QString &problem);
-    /// For a correction: the server keeps what it has, unless the user enters something else.
+    /// For a correction: keeps the original request's value on the server, unless the user enters a
+    /// different one.
     void keepRequested();
 
-    /// Also scrolls to the row.
+    /// Focuses the value field and scrolls to the row.
     void focusValue();
     void wipe();
-    /// Also says that a lock has wiped the value.
+    /// Like `wipe`, but also tells the user that the value was cleared because the console was
+    /// locked.
     void forget();
 
 Q_SIGNALS:
@@ -81,13 +87,13 @@ private:
     void showValueState();
     /// Shows a pasted or loaded value in a popup below its field, so that no row moves.
     void showHeld(bool isShown);
-    /// Holds a pasted text that is too long for the field.
+    /// Stores pasted text that is too long for the field as the held value.
     void takeLongText();
     [[nodiscard]] core::SecretBytes bytes() const;
     [[nodiscard]] bool usesHeld() const;
     [[nodiscard]] bool usesRequested() const;
 
-    /// A name that the user has not typed keeps its spaces.
+    /// The name that the row was created with. Unlike a typed name, it isn't trimmed.
     QString m_givenName;
     bool m_isKnown = false;
     QLineEdit *m_key = new QLineEdit(m_givenName, this);
@@ -103,13 +109,14 @@ private:
     QLabel *m_hints;
     QFrame *m_viewer;
     SecretLines *m_shown;
-    /// It counts while nothing is typed, so typing by mistake loses nothing.
+    /// A pasted or loaded value. It's used whenever the field is empty, so typing by mistake
+    /// doesn't lose it.
     std::optional<core::SecretBytes> m_held;
     QString m_origin;
     QString m_problem;
-    /// The key for which the server has a value from the corrected request.
+    /// The key whose value the server still has from the request being corrected.
     QString m_requestedKey;
-    /// The key and whom the corrected request asks for it.
+    /// The key, and who the request being corrected asked to enter it.
     std::optional<std::pair<QString, api::ValueAsk>> m_requestedAsk;
 };
 

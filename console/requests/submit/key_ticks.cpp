@@ -32,7 +32,8 @@ KeyTicks::KeyTicks(QWidget *parent) : KeyCard(parent)
 
 void KeyTicks::setKeys(const QStringList &keys)
 {
-    // What the user is typing may be the beginning of another name.
+    // Leave names that are being typed in the text field, because one may be the start of a longer
+    // name.
     const QStringList typing = m_names->hasFocus() ? typedKeys() : QStringList();
     QStringList others = keys;
     for (const auto &[name, box] : m_boxes)

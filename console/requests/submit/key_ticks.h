@@ -16,9 +16,9 @@ public:
     explicit KeyTicks(QWidget *parent);
 
     void setKeys(const QStringList &keys);
-    /// Lists the keys that the secret has. The chosen keys stay the same.
+    /// Lists the secret's keys, without changing the selection.
     void offerKeys(const std::vector<api::SecretKey> &known);
-    /// Empty means all keys.
+    /// Returns the selected keys. An empty list means all keys.
     [[nodiscard]] QStringList keys() const;
 
 Q_SIGNALS:

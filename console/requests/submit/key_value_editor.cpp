@@ -30,7 +30,8 @@ KeyValueEditor::KeyValueEditor(QWidget *parent) : KeyCard(parent)
     m_clipboard->setObjectName(u"clipboard"_s);
     connect(m_clipboard, &Banner::actionTriggered, this,
             [] { QGuiApplication::clipboard()->clear(); });
-    // Also when the user copies something else, which must not be cleared.
+    // Hide the offer whenever the clipboard changes, so that it can't clear something else that the
+    // user copied.
     connect(QGuiApplication::clipboard(), &QClipboard::dataChanged, m_clipboard, &Banner::hide);
     m_completer->setCaseSensitivity(Qt::CaseInsensitive);
     m_completer->setFilterMode(Qt::MatchContains);
@@ -78,7 +79,7 @@ void KeyValueEditor::dropRows(const std::function<bool(const KeyRow &)> &isDropp
 
 void KeyValueEditor::completeRows()
 {
-    // The request stays the same.
+    // Block signals, because none of this changes the request.
     const QSignalBlocker quiet(this);
     const auto knownOf = [this](const KeyRow &row) {
         const auto found = std::ranges::find(m_known, row.name(), &api::SecretKey::name);
@@ -153,13 +154,14 @@ void KeyValueEditor::setKeys(const QStringList &keys)
 
 void KeyValueEditor::offerKeys(const std::vector<api::SecretKey> &known)
 {
-    // A reset would close the suggestions while the user chooses one.
+    // Skip an unchanged list, because resetting the model would close the suggestions while the
+    // user is choosing one.
     if (std::exchange(m_known, known) == known)
         return;
     QStringList names;
     std::ranges::transform(known, std::back_inserter(names), &api::SecretKey::name);
     m_offered->setStringList(names);
-    // The next letter must not go to another field.
+    // Keep a blank row that has the focus, so that the next keystroke doesn't go to another field.
     dropRows([this](const KeyRow &row) {
         return row.isBlank() && !row.isAncestorOf(window()->focusWidget());
     });

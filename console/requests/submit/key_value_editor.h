@@ -20,42 +20,43 @@ class KeyValueEditor : public KeyCard, public SecretHolder
 public:
     explicit KeyValueEditor(QWidget *parent = nullptr);
 
-    /// For a form with several editors: lists fewer keys, and leaves out the mnemonic.
+    /// Makes the editor compact, for a form with several: it lists fewer keys and has no mnemonic.
     void shorten();
     /// Returns the row of that key, which is added if there is none.
     KeyRow &rowOf(const QString &key);
-    /// Changes only these keys, which have no values yet.
+    /// Resets the editor to change exactly these keys, with empty values.
     void setKeys(const QStringList &keys);
-    /// Lists the keys that the secret has. What the request changes stays the same.
+    /// Lists the secret's keys, without affecting what the request changes.
     void offerKeys(const std::vector<api::SecretKey> &known);
-    /// Lets the only changed row stay without a name. It then sets the plain value.
+    /// Allows the only changed row to have no name, in which case it sets the secret's plain value.
     void implyValueKey(bool isImplied);
     [[nodiscard]] bool usesImpliedKey() const;
     void pasteEnv();
     void loadEnv();
 
-    /// Offers to clear the clipboard after `pasteEnv`. The form gives it a place.
+    /// A banner that offers to clear the clipboard after `pasteEnv`. The form must add it to a
+    /// layout.
     [[nodiscard]] Banner &clipboardNote() { return *m_clipboard; }
 
     /// Asks for random values for these keys. `values` is AccessRequest::generatedValues.
     void setGenerated(const QJsonObject &values);
     /// Marks these keys for removal from the secret.
     void setRemoved(const QStringList &keys);
-    /// Returns the keys that are marked so.
+    /// Returns the keys that are marked for removal.
     [[nodiscard]] QStringList removed() const;
     /// Asks others for the values of these keys. Each member has `email` and `note`.
     void setAsked(const QJsonObject &values);
     [[nodiscard]] QJsonObject asked() const;
-    /// For a correction: the keys that are there now keep their values on the server, unless the
-    /// user enters others. Call it after `setGenerated`.
+    /// For a correction: the current keys keep the values that the server already has, unless the
+    /// user enters new ones. Call it after `setGenerated`.
     void keepValues();
-    /// Returns the random values that are asked for, in the same form.
+    /// Returns the requested random values, in the format that `setGenerated` takes.
     [[nodiscard]] QJsonObject generated() const;
     /// Sets the values of existing keys and adds rows for new ones.
     void take(std::vector<client::PatchValue> values, const QString &origin = tr("pasted"));
     /// Sets the focus to the first key without a value. Returns false if there is none.
     bool focusMissingValue();
-    /// The same for a key whose pasted line was refused.
+    /// Like `focusMissingValue`, for a key whose pasted line couldn't be parsed.
     bool focusRefusedValue();
     /// Returns the keys that the request changes.
     [[nodiscard]] QStringList keys() const;
@@ -69,7 +70,7 @@ public:
 
 Q_SIGNALS:
     void noticeRaised(const QString &text);
-    /// A key or a value has changed, or has gone.
+    /// A key or value was changed or removed.
     void edited();
 
 private:
@@ -81,7 +82,7 @@ private:
     [[nodiscard]] QString keyOf(const KeyRow &row) const;
     void showImpliedKey();
     void dropRows(const std::function<bool(const KeyRow &)> &isDropped);
-    /// Gives each known key one row, and an empty card a blank one.
+    /// Ensures that each known key has one row, and that an otherwise empty card has a blank one.
     void completeRows();
     void remove(KeyRow &row);
     /// Brings back the row that was removed last.

@@ -14,7 +14,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Returns the types that online agents serve. Empty: all, or unknown.
+/// Returns the provider types that online agents serve. An empty set means all types, or that
+/// they're unknown.
 QSet<QString> servedProviders(const std::vector<api::Agent> &agents)
 {
     QSet<QString> served;
@@ -22,7 +23,7 @@ QSet<QString> servedProviders(const std::vector<api::Agent> &agents)
         if (!agent.isOnline())
             continue;
         QStringList own;
-        // The server accepts several names for this member.
+        // Match by prefix, because the server accepts several names for this member.
         for (auto member = agent.scope.begin(); member != agent.scope.end(); ++member) {
             if (member.key().startsWith("provider"_L1))
                 own += member.value().toVariant().toStringList();
@@ -146,7 +147,7 @@ void PlaceFields::chooseProject(const QString &id)
 {
     int at = id.isEmpty() ? 0 : m_project->findData(id);
     if (at < 0) {
-        // Its name has not arrived yet.
+        // Show the ID until the project's name arrives.
         m_project->addItem(id, id);
         at = m_project->count() - 1;
     }
@@ -162,7 +163,7 @@ void PlaceFields::followProject()
     if (!project)
         return m_environments.cancel();
     m_session.apis().projects.environments(*project, m_environments, [this](const auto &response) {
-        // Without the list, the user can type a name.
+        // Ignore errors, because the user can still type a name.
         if (!response)
             return;
         const QString kept = m_environment->currentText();
@@ -186,7 +187,7 @@ void PlaceFields::offerServedProviders(const std::function<bool()> &hasPath)
             if (!served.contains(type) && type != chosen)
                 m_provider->removeItem(at);
         }
-        // Removing an entry replaces a typed text.
+        // Restore the text, because removing an entry overwrites what was typed.
         if (isChosen)
             m_provider->setCurrentText(shown);
     });
@@ -208,7 +209,7 @@ void PlaceFields::fill(const Place &place)
     noteChange();
     if (!place.isStoreUnnamed)
         return;
-    // An older server chooses the store, as it always has.
+    // Older servers don't support `unnamed_store`, so omit it and let them choose the store.
     m_session.broker().features().has(u"/unnamed_store"_s, this, [this](bool isKnown) {
         if (isKnown)
             return;
@@ -240,7 +241,7 @@ void PlaceFields::restore(const Texts &texts)
     m_keptOptions = texts.keptOptions;
     m_cluster->setText(texts.cluster);
     m_unnamedStoreType = texts.unnamedStoreType;
-    // Earlier versions let the user type anything here.
+    // Only restore a valid ID, because drafts from earlier versions can have any text here.
     if (core::uuidFromText(texts.project))
         chooseProject(texts.project);
     m_environment->setEditText(texts.environment);
@@ -285,7 +286,8 @@ QString PlaceFields::provider() const
 
 bool PlaceFields::hasPlace() const
 {
-    // A draft can have a place without a path. Every form has a provider.
+    // A restored draft can have a place that wasn't typed. The provider doesn't count, because
+    // every form has one.
     return m_isTyped || parts().size() > 1;
 }
 

@@ -23,16 +23,17 @@ public:
     struct Place
     {
         QString provider = {};
-        /// By name of the option.
+        /// Keyed by option name.
         QJsonObject options = {};
         QString cluster = {};
-        /// Without this, an empty `cluster` leaves the store to the server.
+        /// Selects the unnamed store. Otherwise, an empty `cluster` lets the server choose the
+        /// store.
         bool isStoreUnnamed = false;
         QString project = {};
         QString environment = {};
     };
 
-    /// The fields as the user has left them, for a draft.
+    /// The raw field contents, for saving a draft.
     struct Texts
     {
         QString provider = {};
@@ -65,12 +66,13 @@ public:
     /// Treats the fields as if the user had not changed them.
     void forgetTyped() { m_isTyped = false; }
 
-    /// Limits the providers to those of online agents, if the user may see the agents. The chosen
-    /// provider stays if the form has a path by then.
+    /// Limits the providers to those of online agents, if the user may list agents. The selected
+    /// provider is kept if the form has a path by the time the list arrives.
     void offerServedProviders(const std::function<bool()> &hasPath);
 
     [[nodiscard]] QString provider() const;
-    /// True if the fields say where the secret is. No answer of the server may then change that.
+    /// True if the fields say where the secret is, in which case no server response may overwrite
+    /// them.
     [[nodiscard]] bool hasPlace() const;
     /// Returns the texts that describe the place to the user.
     [[nodiscard]] QStringList parts() const;
@@ -108,7 +110,7 @@ private:
     /// Options of an earlier request that have no field, such as the tags of a secret in AWS.
     QJsonObject m_keptOptions;
     QLineEdit *m_cluster;
-    /// The provider whose store without a name has the chosen secret. Empty if there is none.
+    /// The provider type, if the chosen secret is in its unnamed store. Empty otherwise.
     QString m_unnamedStoreType;
     QComboBox *m_project;
     QComboBox *m_environment;

@@ -27,7 +27,7 @@ void RequestForm::nameSecret(const QString &heading, const api::SecretDetails &s
     setHeading(heading.arg(fitting),
                isProduction ? Chip{tr("Production"), Tone::Production} : Chip());
     const api::Location &place = secret.location;
-    // A label cannot wrap inside a word.
+    // Elide long path segments, because a label can't wrap inside a word.
     QStringList folders = name.split(u'/');
     for (QString &folder : folders)
         folder = fontMetrics().elidedText(folder, Qt::ElideMiddle, scaled(480));
@@ -138,7 +138,8 @@ void RequestForm::confirmChanges(std::vector<PlannedChange> changes, const QStri
                (namesValueKey || !api::factsOf(each.draft.targetProviderType).impliesValueKey);
     });
     m_isEdited = false;
-    // Locking the console wipes the values, even while the question is open.
+    // Check for edits after the confirmation too, because locking the console wipes the values even
+    // while it's open.
     if (changes.empty())
         return confirmDoubts(doubts, this, [this, agreed] {
             if (!refusesEditedForm())
@@ -146,13 +147,14 @@ void RequestForm::confirmChanges(std::vector<PlannedChange> changes, const QStri
         });
     const PlannedChange change = changes.front();
     changes.erase(changes.begin());
-    // The form's own preview may be missing, outdated or about another secret.
+    // Fetch a fresh preview, because the form's own may be missing, outdated or for another secret.
     api::PlacedDraft asked = change.draft;
-    // With the key “value”, the server doesn't mention malformed JSON.
+    // Omit the implied key, because the server doesn't report malformed JSON if the key is “value”.
     if (change.isKeyImplied)
         asked.targetKeys.clear();
     const auto take = [=, this](const client::ApiResult<api::RequestPreview> &response) {
-        // A user may request a secret that they may not list.
+        // Continue without a preview after other errors, because a user may request a secret that
+        // they can't list.
         if (!response && (client::endsSeries(response.error()) || response.error().isTransient()))
             return showRefusal(response.error());
         if (refusesEditedForm())

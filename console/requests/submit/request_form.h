@@ -1,4 +1,5 @@
-// Base of the forms that create requests: their reason, their notes, and the wait for locks.
+// Base class for forms that create requests. It provides the reason field and the notes, and waits
+// for lock checks.
 #pragma once
 
 #include "console/forms/form_dialog.h"
@@ -35,34 +36,36 @@ protected:
 
     [[nodiscard]] QString reason() const { return m_reason->toPlainText().trimmed(); }
 
-    /// Says what the rule wants to read in the reason.
+    /// Shows the rule's hint about what the reason should contain.
     void showReasonHint(const QString &hint);
     /// Adds a hidden note above the buttons.
     [[nodiscard]] Banner *addNote(const QString &name);
     /// Shows `summary` in bold, followed by the sentences. Any of them may be empty.
     static void showEffectIn(Banner &note, bool isProduction, const QString &summary,
                              const QStringList &sentences, const QString &details = {});
-    /// Says whether the secret is locked, before a value is typed. `ifLocked` is a further
-    /// sentence.
+    /// Shows in `note` whether the secret is locked, before the user types a value. `ifLocked` is
+    /// an extra sentence for a locked secret.
     void showLockIn(Banner &note, const client::RequestDraft &secret,
                     const lock::Secrets &typed = {}, const QString &ifLocked = {});
 
-    /// Shows that for all secrets of the form, after the server has told of locks.
+    /// Updates the lock notes for all of the form's secrets. Called after the server has reported
+    /// its locks.
     virtual void showLocks() {}
 
-    /// True if a secret may be locked without this form knowing it. It then asks the server, and
-    /// calls `again`, unless `noteEdit` was called meanwhile.
+    /// Returns true if a secret may be locked without the form knowing. In that case, it asks the
+    /// server and then calls `again`, unless `noteEdit` was called in the meantime.
     [[nodiscard]] bool waitsForLocks(const std::vector<client::RequestDraft> &secrets,
                                      const std::function<void()> &again);
 
     void noteEdit() { m_isEdited = true; }
 
-    /// Asks about `doubts`, and about each change that would create a JSON object. Refuses an
-    /// implied key for a secret that holds JSON. Otherwise calls `agreed`.
+    /// Asks the user to confirm `doubts` and each change that would create a JSON object, and then
+    /// calls `agreed`. Refuses an implied key for a secret that contains JSON.
     void confirmChanges(std::vector<PlannedChange> changes, const QStringList &doubts,
                         const std::function<void()> &agreed);
 
-    /// The form gives it a place, and shows it while its secrets can form a set.
+    /// The “Decide together” check box. The subclass adds it to a layout, and shows it while its
+    /// secrets can form a set.
     [[nodiscard]] QCheckBox &togetherBox() const { return *m_together; }
 
     [[nodiscard]] bool isTogether() const
@@ -81,9 +84,10 @@ protected:
                    const std::function<void(const std::vector<api::AccessRequest> &)> &created);
 
 private:
-    /// Returns true and says so if `noteEdit` was called while the form was waiting.
+    /// If `noteEdit` was called while the form was waiting, shows an error and returns true.
     [[nodiscard]] bool refusesEditedForm();
-    /// Returns false if the change must not be submitted. `preview` is null if there is none.
+    /// Checks one change, and adds any warning to `doubts`. Returns false if it must not be
+    /// submitted. `preview` is null if there is none.
     [[nodiscard]] bool judge(const PlannedChange &change, const api::RequestPreview *preview,
                              QStringList &doubts);
 

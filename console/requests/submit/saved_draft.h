@@ -1,4 +1,4 @@
-// What a closed form of a request keeps. It has no values.
+// The draft that is saved when a request form closes. It never contains values.
 #pragma once
 
 #include "console/requests/submit/place_fields.h"
@@ -16,19 +16,19 @@ struct SavedDraft
     QString reason = {};
     QStringList keysToRead = {};
     qint64 accessSeconds = 0;
-    /// These four are as in KeyValueEditor.
+    /// These four have the same format as in KeyValueEditor.
     QStringList keys = {};
     QJsonObject generated = {};
     QStringList removed = {};
     QJsonObject asked = {};
     bool isWholeValue = false;
-    /// These two are as typed.
+    /// These two are the raw text that the user typed.
     QString notBefore = {};
     QString due = {};
     bool isTogether = false;
 
     [[nodiscard]] QByteArray toBytes() const;
-    /// Also reads the drafts of other versions.
+    /// Parses a draft, including one saved by another version.
     [[nodiscard]] static std::optional<SavedDraft> fromBytes(const QByteArray &bytes);
 };
 

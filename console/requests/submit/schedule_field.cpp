@@ -44,7 +44,8 @@ QString ScheduleField::summary() const
 void ScheduleField::read()
 {
     const QString text = m_input->text().trimmed();
-    // Not currentTime(): the server sets that, and could put off a signed order for years.
+    // Don't use currentTime(). The server controls it, and could use that to postpone a signed
+    // order for years.
     const auto time = api::laterFromText(text, QDateTime::currentDateTime());
     if (text.isEmpty()) {
         m_time = std::optional<core::Timestamp>();

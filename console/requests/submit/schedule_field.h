@@ -1,4 +1,5 @@
-// Field for the time before which nothing is written. It says how it has understood the text.
+// Field for the earliest time at which a change may be written. It shows how it interpreted the
+// text.
 #pragma once
 
 #include "shared/core/result.h"
@@ -22,8 +23,8 @@ public:
 
     void setTime(const std::optional<core::Timestamp> &time);
 
-    /// Returns the time that the field shows, or none if it is empty. So `22:00` does not become
-    /// tomorrow's while the form is open.
+    /// Returns the displayed time, or std::nullopt if the field is empty. It's only parsed on
+    /// edits, so `22:00` doesn't roll over to tomorrow while the form is open.
     [[nodiscard]] const core::Result<std::optional<core::Timestamp>> &time() const
     {
         return m_time;

@@ -61,7 +61,8 @@ void SecretChoice::restore(const QString &text, const PlaceFields::Texts &texts)
 {
     m_secret->setText(text);
     m_place.restore(texts);
-    // The form may have closed before the server had said what the name means.
+    // The form may have closed before the server resolved the name, in which case it still needs a
+    // place.
     m_isPlaceOfPath = !text.isEmpty() && (api::isPlainPath(text) || m_place.hasPlace());
 }
 
@@ -85,7 +86,7 @@ void SecretChoice::search(const QString &words)
     m_session.apis().inventory.secrets(
         {.search = words, .status = u"present"_s}, {.limit = SecretPicker::maxSuggested}, m_search,
         [this](auto response) {
-            // Without suggestions, the user can type the path.
+            // Ignore errors, because the user can still type the path.
             if (!response)
                 return;
             const bool isKnown =
@@ -103,7 +104,8 @@ void SecretChoice::search(const QString &words)
 
 void SecretChoice::choose(const api::DiscoveredSecret &secret)
 {
-    // The choice removes a prefix, without which the typed path is another secret.
+    // If the choice removes a prefix, the typed path refers to a different secret, so it no longer
+    // counts as typed.
     if (typedPath().empty())
         m_secret->forgetTyped();
     m_isPlaceOfPath = true;
@@ -164,7 +166,7 @@ void SecretChoice::resolveName(const std::function<void()> &then)
             if (response) {
                 takeResolved(name, *response);
             } else if (client::isMissingFeature(response.error())) {
-                // An older server prints no names, so the text is a path.
+                // Older servers have no secret names, so the text must be a path.
                 m_isPlaceOfPath = true;
             } else if (!api::isPlainPath(name)) {
                 Q_EMIT nameRefused(problemText(response.error()));
@@ -177,7 +179,8 @@ void SecretChoice::resolveName(const std::function<void()> &then)
 void SecretChoice::takeResolved(const QString &name, const api::ResolvedSecret &secret)
 {
     const api::Location &where = secret.location;
-    // The submission finds the store of a plain path by the same rules.
+    // A plain path only needs its provider, because the server finds its store by the same rules on
+    // submission.
     if (api::isPlainPath(name) && api::foldedName(where.providerType, name) == where.effectiveRef)
         return m_place.fill({.provider = where.providerType});
     const auto locks = lock::readOwnLocks();

@@ -16,8 +16,8 @@ class SecretChoice final : public QObject
     Q_OBJECT
 
 public:
-    /// The fields become children of `form`, which lays them out. `sender` learns which secrets the
-    /// user has typed.
+    /// The fields become children of `form`, which lays them out. Secrets that the user types are
+    /// reported to `sender`.
     SecretChoice(Session &session, RequestSender &sender, QWidget *form);
 
     [[nodiscard]] SecretPicker &picker() const { return *m_secret; }
@@ -31,19 +31,19 @@ public:
 
     /// Returns a draft that has only path and place.
     [[nodiscard]] client::RequestDraft draft() const;
-    /// Returns the path if the user has typed it, and if it is the whole name. The server may fill
-    /// in its place.
+    /// Returns the path if the user typed it and it's the secret's whole name. The server may still
+    /// fill in its place.
     [[nodiscard]] lock::Secrets typedPath() const;
 
     [[nodiscard]] bool isBeingTyped() const { return m_secret->hasFocus() && !m_isPlaceOfPath; }
 
-    /// True if the text is a name that the form must not take for a path. `again` runs once it is
-    /// resolved.
+    /// Returns true if the text is a secret name that must be resolved first, instead of being used
+    /// as a path. `again` runs once it's resolved.
     [[nodiscard]] bool waitsForName(const std::function<void()> &again);
 
     void fill(const api::AccessRequest &request);
     void restore(const QString &text, const PlaceFields::Texts &texts);
-    /// Keeps a place that the user has typed.
+    /// Clears the path, but keeps a place that the user has typed.
     void clear();
 
 Q_SIGNALS:
@@ -54,12 +54,13 @@ Q_SIGNALS:
 private:
     void search(const QString &words);
     void choose(const api::DiscoveredSecret &secret);
-    /// Removes the place of the earlier path, because the user has changed the path.
+    /// Clears the place that was filled in for the previous path, after the user has changed the
+    /// path.
     void forgetChoice();
     void explainPlace();
-    /// True if the field has a text, and nothing says yet where that secret is.
+    /// True if the field has text, but it isn't known yet where that secret is.
     [[nodiscard]] bool lacksPlace() const;
-    /// Asks the server what that text means. `then` runs if the form has a place afterwards.
+    /// Asks the server which secret the text names. `then` runs if the form has a place afterwards.
     void resolveName(const std::function<void()> &then);
     void takeResolved(const QString &name, const api::ResolvedSecret &secret);
 
@@ -75,7 +76,7 @@ private:
     bool m_isPlaceOfPath = false;
     /// Path for which the server has found no secret.
     QString m_unknownPath;
-    /// It is a part of other paths, which the field suggests.
+    /// True if the text matches part of other paths, which the field is suggesting.
     bool m_isOffering = false;
 };
 

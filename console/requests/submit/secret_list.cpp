@@ -34,7 +34,7 @@ QString submissionResult(const client::ApiResult<api::AccessRequest> &response)
 {
     if (response)
         return submissionNotice(*response);
-    // Then an earlier attempt has created a request, which the error says.
+    // An earlier attempt has already created a request, as the error message explains.
     if (response.error().error.code == core::ErrorCode::IdempotencyMismatch)
         return problemText(response.error());
     const QString text =
@@ -186,7 +186,7 @@ QStringList SecretList::missing() const
 void SecretList::submitEach(const RequestDraft &form, const Submit &submit)
 {
     for (const Entry &entry : m_entries) {
-        // Its answer replaces this.
+        // The response replaces this text.
         if (!entry.isCreated) {
             entry.result->setText(tr("Not sent yet."));
             setTone(*entry.result, {});

@@ -1,4 +1,4 @@
-// The secrets for which one form creates a request each, and what has become of each.
+// The secrets for which one form creates a request each, and the result for each.
 #pragma once
 
 #include "shared/client/call_slot.h"
@@ -14,7 +14,7 @@
 
 namespace sb::console {
 
-/// Says what has become of one of several requests that were sent together.
+/// Describes the result of one of several requests that were sent together.
 [[nodiscard]] QString submissionResult(const client::ApiResult<api::AccessRequest> &response);
 
 /// Returns `form` with the path and the place of `secret`.
@@ -35,12 +35,13 @@ public:
 
     /// Says whether the secrets get separate requests or form a set.
     void showHint(bool isSet);
-    /// Takes the path and the place of `secret`, unless they are listed. False if the list is full.
+    /// Adds the path and place of `secret`, unless it's already listed. Returns false if the list
+    /// is full.
     [[nodiscard]] bool add(const client::RequestDraft &secret, const QString &placeText);
 
     [[nodiscard]] bool isEmpty() const { return m_entries.empty(); }
 
-    /// Also returns those that have their request.
+    /// Returns all secrets, including those whose request has already been created.
     [[nodiscard]] std::vector<client::RequestDraft> secrets() const;
     void clear();
 
@@ -50,7 +51,8 @@ public:
 
     /// Returns the paths that have no request yet.
     [[nodiscard]] QStringList missing() const;
-    /// Sends `form` for each of these, one after the other. Then emits `ended`.
+    /// Sends `form` for each secret that has no request yet, one after the other. Then emits
+    /// `ended`.
     void submitEach(const client::RequestDraft &form, const Submit &submit);
 
 Q_SIGNALS:

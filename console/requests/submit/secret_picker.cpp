@@ -82,7 +82,8 @@ SecretPicker::SecretPicker(QWidget *parent)
       m_texts(new QStandardItemModel(this)), m_completer(new QCompleter(m_texts, this))
 {
     setPlaceholderText(tr("Search known secrets, or type a path"));
-    // Without QLineEdit::setCompleter, the list opens only when current suggestions have arrived.
+    // Don't use QLineEdit::setCompleter, so that the list only opens once current suggestions have
+    // arrived.
     m_completer->setWidget(this);
     m_completer->setCompletionMode(QCompleter::UnfilteredPopupCompletion);
     m_completer->setMaxVisibleItems(8);
@@ -101,7 +102,7 @@ SecretPicker::SecretPicker(QWidget *parent)
         m_isBrowsing = false;
         m_typing.start();
     });
-    // It follows textEdited.
+    // textChanged is emitted after textEdited, so the handler above still sees the previous text.
     connect(this, &QLineEdit::textChanged, this, [this] { m_beforeEdit = text(); });
     connect(m_browse, &QAction::triggered, this, [this] {
         setFocus();
@@ -165,7 +166,7 @@ void SecretPicker::suggest(std::vector<api::DiscoveredSecret> secrets, const Nam
     QAbstractItemView &popup = *m_completer->popup();
     if (m_secrets.empty() || !hasFocus())
         return popup.hide();
-    // As wide as its texts, if the screen has room.
+    // Make the popup as wide as its entries, if the screen has room.
     int widest = 0;
     for (int row = 0; row < m_texts->rowCount(); ++row) {
         const QModelIndex index = m_texts->index(row, 0);
@@ -175,7 +176,7 @@ void SecretPicker::suggest(std::vector<api::DiscoveredSecret> secrets, const Nam
     const int scrollBar = popup.style()->pixelMetric(QStyle::PM_ScrollBarExtent);
     m_completer->complete(
         {0, 0, std::max(width(), widest + 2 * spacing::two + scrollBar), height()});
-    // Enter chooses the typed path, or the first suggestion.
+    // Preselect the typed path, or else the first suggestion, so that Enter chooses it.
     const auto row = typed == m_secrets.end() ? 0 : std::distance(m_secrets.begin(), typed);
     popup.setCurrentIndex(popup.model()->index(static_cast<int>(row), 0));
 }

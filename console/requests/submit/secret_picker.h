@@ -1,5 +1,5 @@
-// Field for the path of a secret. It suggests known secrets with the typed words. The owner fetches
-// them, because the server may know many thousands.
+// Field for a secret's path, which suggests known secrets that match the typed words. The owner
+// fetches the matches, because the server may know many thousands of secrets.
 #pragma once
 
 #include "console/texts/scope_text.h"
@@ -27,19 +27,21 @@ public:
     explicit SecretPicker(QWidget *parent = nullptr);
     ~SecretPicker() override;
 
-    /// Shows the secrets that match the latest `searchWanted`. Projects are shown by `projectName`.
-    /// With `mayChoose`, the only secret with the typed path is chosen at once.
+    /// Shows the secrets that match the latest `searchWanted`, using `projectName` for their
+    /// projects. With `mayChoose`, a secret is chosen immediately if it's the only one with the
+    /// typed path.
     void suggest(std::vector<api::DiscoveredSecret> secrets, const NameOf &projectName,
                  bool mayChoose = true);
     /// Chooses the suggestion whose name is the text. False if there is none.
     [[nodiscard]] bool chooseNamed();
-    /// Asks for a whole path. For users who may not list secrets.
+    /// Hides the browse button and prompts for a full path, for users who may not list secrets.
     void offerNoList();
 
     /// False if any part of the path has come from a suggestion, a request or a draft.
     [[nodiscard]] bool isTyped() const { return text() == m_typed; }
 
-    /// The path no longer counts as typed, because it now means another secret.
+    /// Stops treating the path as typed. Call it when the same text has come to mean another
+    /// secret.
     void forgetTyped() { m_typed.clear(); }
 
 Q_SIGNALS:
@@ -61,10 +63,10 @@ private:
     QCompleter *m_completer;
     /// Delays the search until the user stops typing.
     QTimer m_typing;
-    /// The latest text that only the user has written.
+    /// The most recent text that the user typed entirely themselves.
     QString m_typed;
     QString m_beforeEdit;
-    /// The user has opened the list, so all of it is shown.
+    /// The user opened the list explicitly, so it's shown even without search text.
     bool m_isBrowsing = false;
 };
 

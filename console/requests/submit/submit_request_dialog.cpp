@@ -25,7 +25,8 @@ using client::RequestDraft;
 
 namespace {
 
-/// The server describes errors of keys by three members, which share one field here.
+/// The server reports key errors under three different members. This maps them all to the form's
+/// single field for keys.
 client::ApiError withOneMemberForKeys(client::ApiError error)
 {
     for (core::ErrorDetail &detail : error.error.details) {
@@ -33,7 +34,7 @@ client::ApiError withOneMemberForKeys(client::ApiError error)
             if (detail.pointer.startsWith(member))
                 detail.pointer.replace(0, member.size(), u"/key_values"_s);
         }
-        // The text of the error begins with the rest of the pointer.
+        // The error text starts with the rest of the pointer, so make that readable.
         if (detail.pointer.endsWith("/generate/alphabet"_L1))
             detail.pointer.replace(u"/generate/alphabet"_s, u" (%1)"_s.arg(tr("characters")));
     }
@@ -51,7 +52,7 @@ bool isAboutPlace(const client::ApiError &error)
     });
 }
 
-/// Its key leaves the focus in the field that the user is typing in.
+/// A radio button whose mnemonic doesn't take the focus from the field that the user is typing in.
 class KindButton final : public QRadioButton
 {
 public:
@@ -67,8 +68,8 @@ protected:
     }
 };
 
-/// Also asks before several secrets get the same whole value, because a user name and its password
-/// would end up identical.
+/// Returns the value problems to confirm. It also warns if several secrets would get the same whole
+/// value, because a username and its password would end up identical.
 QStringList doubtsAbout(const std::vector<client::PatchValue> &values,
                         const std::vector<client::RequestDraft> &secrets)
 {
@@ -193,11 +194,12 @@ void SubmitRequestDialog::addNotes()
 
 void SubmitRequestDialog::followFields()
 {
-    // One step of the user can change several fields.
+    // One user action can change several fields, so combine the updates with a timer.
     auto *settled = new QTimer(this);
     settled->setSingleShot(true);
     settled->callOnTimeout(this, [this] {
-        // The beginning of a path may be another secret, which an agent would then read.
+        // Don't preview a half-typed path. It may name another secret, which an agent would then
+        // read.
         m_preview.follow(m_secret.isBeingTyped() ? api::PlacedDraft() : draftToPreview());
         showPreview();
     });
@@ -229,7 +231,8 @@ void SubmitRequestDialog::followFields()
     connect(&m_secret.picker(), &QLineEdit::textChanged, this, [this] {
         noteEdit();
         openChoice();
-        // A secret that is chosen from the list is not typed.
+        // Clear the error explicitly, because choosing a secret from the list doesn't count as
+        // typing.
         forgetFault(m_secret.picker());
     });
     connect(m_values, &KeyValueEditor::noticeRaised, this,
@@ -266,7 +269,8 @@ void SubmitRequestDialog::showFields()
     const QString due = m_due->text().trimmed();
     m_times->setSummary(due.isEmpty() ? tr("· %1").arg(m_later->summary())
                                       : tr("· %1 · due on %2").arg(m_later->summary(), due));
-    // Only the user may turn a set into separate requests.
+    // Keep the box visible once it's checked, because only the user may turn a set into separate
+    // requests.
     const bool isChosen = togetherBox().isChecked() && allDrafts().size() > 1;
     // After a partial success, the remaining secrets can't join the requests that exist.
     togetherBox().setVisible(
@@ -304,7 +308,7 @@ void SubmitRequestDialog::showPreview()
 {
     const api::RequestPreview &preview = m_preview.latest();
     auto known = m_named ? knownKeysOf(preview, m_named->keys) : knownKeysOf(preview);
-    // No row may say that its key stays.
+    // Replacing the whole value removes all other keys, so no row may show one as kept.
     if (isWholeValue())
         known.clear();
     m_values->offerKeys(known);
@@ -318,7 +322,8 @@ void SubmitRequestDialog::showPreview()
     showReasonHint(preview.justificationHint);
     m_access->setLimit(preview.approvalText.isEmpty() ? std::nullopt
                                                       : std::optional(preview.maxAccessSeconds));
-    // The other secrets of the list may have other keys and rules.
+    // The preview only describes the request if no other secrets are listed, because they may have
+    // different keys and rules.
     const bool isAlone = m_several->isEmpty();
     const bool isProduction = isAlone && preview.isProduction;
     showHeading(isProduction);
@@ -361,7 +366,7 @@ void SubmitRequestDialog::startAt(const api::SecretDetails &secret,
     m_isRotation = isRotation;
     m_choiceFields->hide();
     setFieldVisible(*m_advanced, false);
-    // For the effect, and for a new key or a warning.
+    // Reserve space for the effect, and for a new key or a warning.
     reserveRoom(140);
     showPreview();
     if (secret.keys.empty())
@@ -384,11 +389,12 @@ void SubmitRequestDialog::startWith(const api::AccessRequest &earlier)
     m_values->setGenerated(earlier.generatedValues);
     m_values->setRemoved(earlier.removedKeys);
     m_whole->setChecked(api::isWholeValue(earlier.targetProviderConfig));
-    // The secret already has the date of an executed change, or a newer one.
+    // Don't copy the due date of an executed change, because the secret already has that date or a
+    // newer one.
     m_due->setDate(earlier.status == api::RequestStatus::Executed ? std::nullopt : earlier.dueAt);
     QJsonObject asked;
     for (const api::AskedValue &value : earlier.askedValues) {
-        // A correction keeps what was entered.
+        // A correction keeps values that were already entered, so don't ask for those again.
         if (!value.enteredAt || !earlier.mayCorrect.value_or(false))
             asked.insert(value.keyName,
                          QJsonObject{{u"email"_s, value.email}, {u"note"_s, value.note}});
@@ -406,7 +412,7 @@ void SubmitRequestDialog::makeCorrection(const api::AccessRequest &earlier)
 {
     m_corrected = earlier.id;
     m_later->setTime(earlier.notBefore);
-    // Sealed values open only with their own order.
+    // A signed request's values can't be reused, because they only decrypt with their own order.
     if (!earlier.isSigned())
         m_values->keepValues();
     m_another->hide();
@@ -551,7 +557,7 @@ void SubmitRequestDialog::send()
     const RequestDraft asked = draft();
     noteWhetherTogether();
     bool isComplete = true;
-    // Marks all fields at once, so that the user does not meet the errors one by one.
+    // Mark all invalid fields at once, so that the user doesn't run into the errors one by one.
     const auto refuse = [this, &isComplete](const QString &pointer, const QString &what) {
         showFault(pointer, what);
         isComplete = false;
@@ -614,7 +620,7 @@ bool SubmitRequestDialog::maySendValues(const client::RequestDraft &asked)
 
 void SubmitRequestDialog::submit(const RequestDraft &asked, const RequestContent &content)
 {
-    // All secrets get the form as it is now, even if the user goes on typing.
+    // Capture the form's current state for all secrets, even if the user keeps typing.
     const auto sendOne = [this, content, isWhole = isWholeValue()](
                              RequestDraft each, const QString &keyText, QObject *context,
                              const client::ResponseCallback<api::AccessRequest> &done) {
@@ -646,7 +652,7 @@ void SubmitRequestDialog::takeResponse(const ApiResult<api::AccessRequest> &resp
         Q_EMIT submitted(*response);
         return endAsSent();
     }
-    // The user must see the field with the error.
+    // Show the fields for the secret, so that the user can see the one with the error.
     if (isAboutPlace(response.error())) {
         openChoice();
         showPreview();
@@ -669,7 +675,7 @@ void SubmitRequestDialog::endAsSent()
 {
     m_isSent = true;
     m_preview.stop();
-    // A request that began with a given secret has not used the draft.
+    // Clear the saved draft, unless this form started from a given secret and never used it.
     if (!m_isGiven)
         m_store.setLayout(m_draftView, {});
     m_values->wipe();
@@ -678,7 +684,8 @@ void SubmitRequestDialog::endAsSent()
 
 void SubmitRequestDialog::reject()
 {
-    // Otherwise nobody would learn which requests exist, and an order would not be kept.
+    // Closing during the call would hide which requests were created, and an order wouldn't be
+    // saved.
     if ((m_several->isEmpty() && !requestSender().hasSigned()) || !asksToWait())
         RequestForm::reject();
 }

@@ -26,23 +26,25 @@ public:
     SubmitRequestDialog(Session &session, ProfileStore &store, QWidget *parent = nullptr);
     ~SubmitRequestDialog() override;
 
-    /// Begins with a change of no secret yet, instead of the draft.
+    /// Starts with an empty change instead of the saved draft.
     void startEmpty();
-    /// Begins with everything that the earlier request asked for. If that can still be corrected,
-    /// sending replaces it and its values can stay. Otherwise the user enters them again.
+    /// Prefills the form from an earlier request. If that request can still be corrected, sending
+    /// replaces it and can reuse its values. Otherwise, the user must enter them again.
     void startWith(const api::AccessRequest &earlier);
-    /// The same for the page of `secret`. The heading names it, in place of its fields.
+    /// Like `startWith`, when opened from the page of `secret`. The heading names the secret, and
+    /// the fields for choosing one are hidden.
     void startAt(const api::SecretDetails &secret, const api::AccessRequest &wanted,
                  bool isRotation = false);
 
     [[nodiscard]] KeyValueEditor &keys() { return *m_values; }
 
-    /// Does nothing while several requests, or a signed one, are on their way.
+    /// Does nothing while several requests, or a signed one, are being sent.
     void reject() override;
 
 Q_SIGNALS:
     void submitted(const sb::api::AccessRequest &request);
-    /// Instead of `submitted`, if the user has listed secrets. It comes again after a retry.
+    /// Emitted instead of `submitted` if the user has listed several secrets. A retry can emit it
+    /// again.
     void submittedSeveral(const std::vector<sb::api::AccessRequest> &requests);
 
 protected:
@@ -64,11 +66,12 @@ private:
     void keepDraft();
     void restoreDraft();
 
-    /// Such a request is always a read of both keys, with a duration.
+    /// True if the request is for a temporary database user, which is always a read of both keys
+    /// with a duration.
     [[nodiscard]] bool isForDatabaseUser() const;
     [[nodiscard]] QStringList keysToRead() const;
     [[nodiscard]] bool offersWholeValue() const;
-    /// Like the values, this choice holds for all secrets of the form.
+    /// Like the values, this choice applies to all of the form's secrets.
     [[nodiscard]] bool isWholeValue() const;
     [[nodiscard]] client::RequestDraft draft() const;
     /// Returns a draft for each listed secret, and for the one in the form.
@@ -79,8 +82,8 @@ private:
     /// Moves the secret of the form, if any, into the list. False if the list is full.
     [[nodiscard]] bool listSecret();
     void submitPatch(const client::RequestDraft &asked);
-    /// True if a value may go to the secrets of the form. Otherwise says why not, or asks the user
-    /// and then submits again.
+    /// Returns true if values may be sent for the form's secrets. Otherwise, shows why not, or asks
+    /// the user to confirm and then submits again.
     [[nodiscard]] bool maySendValues(const client::RequestDraft &asked);
     void submit(const client::RequestDraft &asked, const RequestContent &content);
     void takeResponse(const client::ApiResult<api::AccessRequest> &response);
@@ -111,12 +114,13 @@ private:
     Banner *m_warnings = nullptr;
     Banner *m_effect = nullptr;
     QPushButton *m_another = nullptr;
-    /// The secret of `startAt`, until the user can choose another.
+    /// The secret passed to `startAt`. It's reset when the fields for choosing a secret are shown.
     std::optional<api::SecretDetails> m_named;
     /// The request that this one replaces.
     std::optional<QUuid> m_corrected;
     bool m_isRotation = false;
-    /// Opened for a secret. An unused form must not replace the draft.
+    /// True if the form was opened for a given secret. If it then goes unused, it must not
+    /// overwrite the saved draft.
     bool m_isGiven = false;
     bool m_isSent = false;
 };

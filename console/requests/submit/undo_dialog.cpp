@@ -62,7 +62,8 @@ UndoDialog::UndoDialog(Session &session, const api::AccessRequest &request, Star
 
 void UndoDialog::reject()
 {
-    // Otherwise the order would not be kept, and nobody could check its receipt.
+    // Closing during the call would leave the order unsaved, so that nobody could check its
+    // receipt.
     if (!requestSender().hasSigned() || !asksToWait())
         RequestForm::reject();
 }
@@ -77,7 +78,7 @@ void UndoDialog::fetchWarnings()
         QStringList texts;
         Tone tone = Tone::Warning;
         for (const QString &code : response->warnings) {
-            // The note of the effect says that.
+            // Skip this warning, because the effect note already says the same.
             if (code != "restores_secret"_L1)
                 texts.append(model::warningText(code));
             if (model::warningLevel(code) == "danger"_L1)

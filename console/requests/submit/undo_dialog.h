@@ -1,4 +1,4 @@
-// Requests the keys of an executed change as they were before it.
+// Requests that the keys of an executed change be restored to their previous state.
 #pragma once
 
 #include "console/locks/order_view.h"
@@ -40,7 +40,7 @@ private:
     Session &m_session;
     QUuid m_undoneId;
     std::optional<QUuid> m_correctedId;
-    /// Nothing is sent before the user has seen its warnings.
+    /// The preview whose warnings the user has seen. Nothing is sent until it has arrived.
     std::optional<api::UndoPreview> m_shown;
     client::CallSlot m_preview{this};
     Banner *m_warnings;

@@ -28,7 +28,7 @@ void askForValueFile(QWidget &parent, const QString &title,
     auto *dialog = new QFileDialog(&parent, title);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::ExistingFile);
-    // The names of .env files begin with a dot.
+    // Show hidden files, because the names of .env files start with a dot.
     dialog->setFilter(dialog->filter() | QDir::Hidden);
     QObject::connect(dialog, &QFileDialog::fileSelected, &parent,
                      [use](const QString &path) { use(readValueFile(path)); });

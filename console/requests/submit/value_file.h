@@ -15,7 +15,8 @@ constexpr qint64 largestValue = 1024 * 1024;
 
 /// Returns all bytes of the file, or an error whose message is for the user.
 [[nodiscard]] core::Result<core::SecretBytes> readValueFile(const QString &path);
-/// Lets the user choose the file. `use` gets that result, unless `parent` is gone by then.
+/// Lets the user choose a file, and passes the result of readValueFile() to `use`, unless `parent`
+/// has been destroyed by then.
 void askForValueFile(QWidget &parent, const QString &title,
                      const std::function<void(core::Result<core::SecretBytes>)> &use);
 

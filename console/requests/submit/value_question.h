@@ -11,10 +11,12 @@ namespace sb::console {
 
 /// Returns a line for each problem, such as `API_KEY: ends with a line break`.
 [[nodiscard]] QStringList valueProblems(const QString &key, const core::SecretBytes &value);
-/// The same for the values that the user has entered. Kept, random and asked ones have none.
+/// Returns the problems of all values that the user entered. Kept, random and asked values are
+/// skipped.
 [[nodiscard]] QStringList valueProblems(const std::vector<client::PatchValue> &values);
 
-/// Shows all findings below a value's field, in amber if one is a problem. Null shows none.
+/// Shows a value's findings in `label`, in amber if any is a problem. A null `value` clears the
+/// label.
 void showValueNotes(QLabel &label, const core::SecretBytes *value);
 
 /// Calls `agreed` at once if there are no doubts, and otherwise only if the user confirms them.
