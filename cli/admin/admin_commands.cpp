@@ -72,7 +72,8 @@ QByteArray identityJson(const MintedAgent &agent)
     return json.take() + '\n';
 }
 
-/// The server shows a secret only once. Check first that the option's file can be written.
+/// Checks that the file named by `option`, if given, can be written. Call this before asking for a
+/// secret, because the server shows it only once.
 core::Result<void> probeFile(const Invocation &given, const QString &option)
 {
     return given.has(option) ? core::probePrivateFile(given.value(option)) : core::Result<void>();
@@ -86,7 +87,7 @@ std::int64_t secondsFrom(const Invocation &given, const QString &option)
     return duration->count();
 }
 
-/// Says why an agent was not created.
+/// Prints why the agent couldn't be created, and ends the command.
 [[noreturn]] void explainFailure(const Session &session, const client::ApiError &error,
                                  const Invocation &given)
 {
@@ -99,14 +100,16 @@ std::int64_t secondsFrom(const Invocation &given, const QString &option)
     throw Stop{code};
 }
 
-/// Asks only at a terminal.
+/// Asks for confirmation, and ends the command if the user declines. Does nothing without a
+/// terminal, or with --yes.
 void confirmForAgent(const Invocation &given, const QString &question)
 {
     if (canAsk() && !given.has(u"--yes"_s) && !askYesNo(terminalSafe(question), Usual::No))
         stop(u"Nothing was changed."_s, exit_codes::refused);
 }
 
-/// Does not refuse, because a newer server may know more types. Returns whether it warned.
+/// Warns about unknown store types, and returns whether there were any. They aren't an error,
+/// because a newer server may support more types.
 bool warnOfUnknownProviders(const Invocation &given)
 {
     const QStringList &known = api::providerTypeNames();
@@ -127,14 +130,15 @@ bool warnOfUnknownProviders(const Invocation &given)
     return !unknown.isEmpty();
 }
 
-/// An agent can only check the names of its own stores. Returns whether it warned.
+/// Warns if a store name clashes with an existing store of another type. The agent can't detect
+/// this, because it only knows its own stores. Returns whether a warning was printed.
 bool warnOfSharedStoreNames(Session &session, const Invocation &given)
 {
     const QStringList providers = given.options.value(u"--provider"_s);
     const QStringList names = given.options.value(u"--store"_s);
     if (providers.isEmpty() || names.isEmpty())
         return false;
-    // Creating an agent must also work for someone who can't list stores.
+    // Ignore errors, because creating an agent must also work for someone who can't list stores.
     const auto page = session.tryGet(contract::pathOf(routes::stores), {{u"limit"_s, u"1000"_s}});
     if (!page)
         return false;
@@ -158,15 +162,15 @@ bool warnOfSharedStoreNames(Session &session, const Invocation &given)
     return hasWarned;
 }
 
-/// Returns the sentence that says where the file of an option belongs.
+/// Returns instructions for copying the file named by `option` to `path` on the agent's machine.
 QString installAdvice(const Invocation &given, const QString &option, const QString &path)
 {
     return u"Copy %1 to %2 on that machine, with mode 0600 and owner secret-broker-agent."_s.arg(
         given.value(option), path);
 }
 
-/// Tells a person how to start and test the new agent. `login` has its lines for the server, and
-/// `advice` says how to complete them.
+/// Prints how to start and test the new agent, unless the output is piped or JSON. `login` contains
+/// the settings that the agent logs in with, and `advice` explains how to fill them in.
 void printAgentSetup(const Session &session, const Invocation &given, const QStringList &login,
                      const QString &advice)
 {
@@ -193,7 +197,8 @@ void printAgentSetup(const Session &session, const Invocation &given, const QStr
             api::settingWord(type), store)));
 }
 
-/// Writes the secret in the response's `member` to the option's file, or shows it.
+/// Shows a response that has a newly issued secret in `member`. If `option` names a file, writes
+/// `content` to that file instead of printing the secret.
 int showIssued(Session &session, const Invocation &given, const QString &option,
                const QByteArray &content, QJsonObject response, const QString &member,
                const std::vector<Column> &columns, const QString &advice)
@@ -249,7 +254,7 @@ int createWithSecret(Session &session, const Invocation &given)
     return exit_codes::done;
 }
 
-/// The agent makes its own secret with the token.
+/// Creates an agent with an enrollment token, which the agent uses to set up its own secret.
 int createWithToken(Session &session, const Invocation &given)
 {
     JsonWriter json;
@@ -333,7 +338,7 @@ Command agentRevocation()
     command.options.push_back({u"--yes"_s, {}, u"Skip the confirmation prompt"_s});
     command.run = [revoke = command.run](Session &session, const Invocation &given) {
         session.requireLogin();
-        // Nobody is asked about a name that no agent has.
+        // Look up the agent first, so that an unknown name fails before the prompt.
         if (canAsk())
             (void)lookUpId(session, agentRoutes, given.argument(agentName));
         confirmForAgent(given, u"Agent “%1” will never be able to connect again, and its name "
@@ -379,7 +384,7 @@ QJsonObject agentForPeople(QJsonObject agent)
     const QString types = plainText(memberOf(scope, u"providers|provider|provider_type"_s));
     const QString places = plainText(memberOf(scope, u"clusters|cluster|cluster_name"_s));
     const QString ofType = types.isEmpty() ? u"any type"_s : types;
-    // A scope of an early version can have other keys or empty lists. It is shown as it is.
+    // Scopes from early versions can have other keys or empty lists. Show those unchanged.
     if (scope.toObject().size() == (types.isEmpty() ? 0 : 1) + (places.isEmpty() ? 0 : 1))
         agent[u"scope"] =
             places.isEmpty() ? u"%1, any name"_s.arg(ofType) : storeTitle(ofType, places);

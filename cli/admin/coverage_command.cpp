@@ -17,7 +17,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Returns a row as lines, for a window that is too narrow for the table.
+/// Formats a row as a paragraph, for a terminal that is too narrow for the table.
 QString coverageParagraph(const api::CoverageRow &row, int width)
 {
     const QString &environment = row.rules.environment;
@@ -39,7 +39,8 @@ QString coverageParagraph(const api::CoverageRow &row, int width)
     return lines.join(u'\n') + u'\n';
 }
 
-/// Nothing is cut, because each word of a row tells what protects the folder.
+/// Formats the rows as a table, or as paragraphs if the table is too wide. Nothing is truncated,
+/// because every word helps describe how the folder is protected.
 QString coverageText(const std::vector<api::CoverageRow> &rows)
 {
     std::vector<QStringList> lines;

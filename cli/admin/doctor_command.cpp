@@ -44,7 +44,7 @@ constexpr qint64 soonDays = 14;
 constexpr qint64 toleratedSkewSeconds = 5;
 constexpr int handshakeMilliseconds = 10'000;
 
-/// Prints each finding and records whether any is a fault.
+/// Prints each finding and records whether any check failed.
 class Report
 {
 public:
@@ -52,12 +52,12 @@ public:
 
     void good(const QString &what, const QString &detail) { add(u"ok"_s, what, detail); }
 
-    /// For a check that cannot be made from this machine.
+    /// Reports a check that was skipped, for example because it can't run from this machine.
     void pass(const QString &what, const QString &detail) { add(u"-"_s, what, detail); }
 
     void warn(const QString &what, const QString &detail) { add(u"warn"_s, what, detail); }
 
-    /// The first fault decides the exit code.
+    /// Reports a failed check. The first failure determines the exit code.
     void bad(const QString &what, const QString &detail, int exitCode = exit_codes::refused)
     {
         if (m_exitCode == exit_codes::done)
@@ -65,7 +65,7 @@ public:
         add(u"FAIL"_s, what, detail);
     }
 
-    /// For a check whose call has failed.
+    /// Reports a check whose API call failed.
     void miss(const QString &what, const client::ApiError &error)
     {
         m_isServerAway = m_isServerAway || error.isServerAway();
@@ -75,7 +75,8 @@ public:
             warn(what, error.toText());
     }
 
-    /// Each further check would wait for the same error.
+    /// Returns whether a call found the server unavailable. Further checks would only wait for the
+    /// same error.
     [[nodiscard]] bool isServerAway() const { return m_isServerAway; }
 
     [[nodiscard]] int finish() const
@@ -101,7 +102,8 @@ private:
     bool m_isServerAway = false;
 };
 
-/// Returns the server's own answer with any status, because a probe's 503 names the faults.
+/// Fetches `route`. Also returns the server's error responses instead of failing, because a probe's
+/// 503 lists what is wrong.
 ApiResult<HttpResponse> ask(Session &session, const char *route,
                             QByteArrayView type = "application/json")
 {
@@ -161,8 +163,8 @@ void checkCertificate(Report &report, const Session &session)
         report.good(u"certificate"_s, until);
 }
 
-/// Prints one line for each readiness check that failed on the server. Returns false if that of
-/// the database did.
+/// Prints one line for each readiness check that failed on the server. Returns false if the
+/// database check failed.
 bool checkReadiness(Report &report, const ApiResult<HttpResponse> &response)
 {
     const QString what = u"readiness"_s;
@@ -181,7 +183,7 @@ bool checkReadiness(Report &report, const ApiResult<HttpResponse> &response)
     return !failures.contains("postgres"_L1);
 }
 
-/// Returns the values of one metric, by label text.
+/// Returns the values of the metric `name`, keyed by their labels.
 std::map<QByteArray, double> figuresOf(QByteArrayView metrics, const QByteArray &name)
 {
     std::map<QByteArray, double> figures;
@@ -194,7 +196,8 @@ std::map<QByteArray, double> figuresOf(QByteArrayView metrics, const QByteArray 
     return figures;
 }
 
-/// Checks the server's background tasks by their run counters since its start.
+/// Checks the server's background tasks, based on how often each has succeeded and failed since the
+/// server started.
 void checkSweepers(Report &report, const std::map<QByteArray, double> &runs)
 {
     static const QRegularExpression task(u"task=\"([^\"]*)\""_s);
@@ -233,7 +236,8 @@ void checkMetrics(Report &report, const ApiResult<HttpResponse> &response)
                                      u"certificate will remain in use until it expires."_s);
 }
 
-/// Reads all pages. After an error, reports it and returns nullopt, so that the other checks go on.
+/// Fetches all pages of a list. On an error, reports it and returns std::nullopt, so that the other
+/// checks can continue.
 template <typename Object>
 std::optional<std::vector<Object>> fetchToCheck(Report &report, Session &session,
                                                 const QString &what, const char *route,
@@ -281,7 +285,7 @@ void checkTrusts(Report &report, Session &session, const QJsonValue &me)
     }
 }
 
-/// Warns of accounts that can get around the identity provider.
+/// Warns about accounts that can bypass the identity provider.
 void checkAccounts(Report &report, Session &session, const QJsonValue &me)
 {
     const QString what = u"accounts"_s;
@@ -303,7 +307,7 @@ void checkStores(Report &report, Session &session)
 {
     const auto stores = fetchToCheck<api::Store>(report, session, u"stores"_s, routes::stores);
     for (const api::Store &store : stores.value_or(std::vector<api::Store>())) {
-        // The lines about its agents have their trouble.
+        // If `trouble` is set, the warnings about the store's agents already report it.
         if (store.needsAttention() && store.trouble.isEmpty())
             report.warn(u"stores"_s, u"%1: %2"_s.arg(storeTitle(store), store.healthText));
         if (!store.nameNote.isEmpty())
@@ -317,8 +321,9 @@ void checkStores(Report &report, Session &session)
     }
 }
 
-/// Warns of each cause for which jobs of an online agent wait. Returns whether there is one. A
-/// fault of its lock file or journal stands at each of its stores.
+/// Prints a warning for each problem that holds up an online agent's jobs, and returns whether
+/// there were any. Stores are grouped by problem, because a faulty lock file or journal is reported
+/// for each of the agent's stores.
 bool warnOfTroubles(Report &report, const api::Agent &agent)
 {
     std::map<QString, QStringList> storesByTrouble;
@@ -424,7 +429,8 @@ void checkCoverage(Report &report, Session &session, const QJsonValue &me)
                     u"No paths look mistyped, and no unprotected folders look like production"_s);
 }
 
-/// People leave and grants end without any edit of a rule, so nothing else runs the lint then.
+/// Checks that every rule has enough approvers. People can leave and grants can expire without any
+/// rule being edited, so nothing else would trigger the lint in those cases.
 void checkApprovers(Report &report, Session &session, const QJsonValue &me)
 {
     const QString what = u"approvers"_s;
@@ -433,7 +439,7 @@ void checkApprovers(Report &report, Session &session, const QJsonValue &me)
         return;
     }
     bool areEnough = true;
-    // The notes have the rules that lack approvers only in some environments.
+    // Also fetch the notes, which cover rules that lack approvers only in some environments.
     for (const bool areNotes : {false, true}) {
         const QString path = contract::pathOf(routes::policiesLint);
         const auto response =
@@ -456,7 +462,8 @@ void checkApprovers(Report &report, Session &session, const QJsonValue &me)
         report.good(what, u"Every rule has enough approvers"_s);
 }
 
-/// Checks the caller's tokens and those of service accounts. Nobody may list another person's.
+/// Warns about used API tokens that expire soon. Covers only the caller and service accounts,
+/// because nobody may list another person's tokens.
 void checkTokens(Report &report, Session &session, const QJsonValue &me)
 {
     const QString what = u"tokens"_s;

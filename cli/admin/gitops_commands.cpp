@@ -105,8 +105,8 @@ std::vector<Column> rolloutColumns()
 
 using Run = decltype(Command::run);
 
-/// Without SB_GITOPS_ENABLED, the server has none of these routes. Returns `run` with a message
-/// that explains the 404.
+/// Wraps `run` so that it explains the 404 from a server without SB_GITOPS_ENABLED, which has none
+/// of these routes.
 Run withReason(Run run)
 {
     return [run = std::move(run)](Session &session, const Invocation &given) {

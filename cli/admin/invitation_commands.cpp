@@ -29,20 +29,22 @@ namespace {
 const QString inviteeArgument = u"email"_s;
 const QString inviteesRoleOption = u"--role"_s;
 
-/// A second invitation of an address would end the link of the first.
+/// Returns the email addresses to invite. Duplicates are removed, because a second invitation would
+/// invalidate the first one's link.
 QStringList inviteesIn(const Invocation &given)
 {
     QStringList addresses;
     for (const QString &list : QStringList{given.argument(inviteeArgument)} + given.further)
         addresses += api::addressesIn(list.toLower());
-    // The shell has split a list such as `a@example.org , b@example.org`.
+    // Drop stray separators, which the shell passes as separate arguments for a list such as
+    // `a@example.org , b@example.org`.
     if (addresses.size() > 1)
         addresses.removeIf([](const QString &word) { return word == u',' || word == u';'; });
     addresses.removeDuplicates();
     return addresses;
 }
 
-/// Returns when each mail has had an attempt, or after half a minute.
+/// Waits until the server has tried to send each email, for up to 30 seconds.
 void awaitMails(const Session &session, const client::UserApi &users,
                 std::vector<NewInvitation> &made)
 {
@@ -51,7 +53,7 @@ void awaitMails(const Session &session, const client::UserApi &users,
         api::Invitation &invitation = each.invitation;
         while (invitation.status == InvitationStatus::Queued && invitation.mailError.isEmpty()) {
             auto now = session.tryCall(users.invitation, invitation.id);
-            // The invitations exist, so the command still shows them.
+            // Don't end the command: the invitations were created and must still be shown.
             if (!now) {
                 (void)session.reportError(now.error());
                 return;
@@ -67,7 +69,7 @@ void awaitMails(const Session &session, const client::UserApi &users,
 void printInvitation(const NewInvitation &made)
 {
     const api::Invitation &invitation = made.invitation;
-    // A renewal keeps the roles of the account, so the line has all of them.
+    // A renewed invitation keeps the account's existing roles, so list all of them.
     const QString roles = invitation.userId.isNull()   ? u"roles come from groups"_s
                           : invitation.roles.isEmpty() ? u"no role"_s
                                                        : invitation.roles.join(u", "_s);
@@ -122,7 +124,7 @@ int exitCodeOfMails(const std::vector<NewInvitation> &made)
 struct InviteesRole
 {
     std::optional<QUuid> id = {};
-    /// Set if the user has taken the scope that the server proposed.
+    /// Set if the user accepted the scope that the server suggested.
     QJsonObject scope = {};
     QStringList shownWarnings = {};
 };
@@ -132,20 +134,22 @@ InviteesRole confirmInviteesRole(Session &session, const Invocation &given)
     if (!given.has(inviteesRoleOption))
         return {};
     const QString id = lookUpId(session, roleRoutes, given.value(inviteesRoleOption));
-    // The accounts do not exist yet. A group without roles stands in for them in the dry run.
+    // The accounts don't exist yet, so the dry run uses a random group without roles in their
+    // place.
     QJsonObject grant{{u"group_name"_s, core::toText(QUuid::createUuid())}, {u"role_id"_s, id}};
     const QStringList shown =
         confirmGrant(session, given, contract::pathOf(contract::routes::groupRoles), grant);
     return {.id = QUuid(id), .scope = grant.value(u"scope").toObject(), .shownWarnings = shown};
 }
 
-/// An invitation cannot have a scope, so a role with one is granted afterwards. Returns false after
-/// printing an error. The command then still shows the link.
+/// Finishes granting the invitee's role. Invitations can't carry a scope, so a scoped role is
+/// granted separately here. On failure, prints an error and returns false, so that the command can
+/// still show the link.
 bool settleInviteesRole(Session &session, const InviteesRole &role, api::Invitation &invitation)
 {
     if (role.scope.isEmpty()) {
         const QString text = printAccessResult(session, invitation.source, role.shownWarnings);
-        // Elsewhere, printAccessResult has already printed it.
+        // With piped or JSON output, printAccessResult has already printed the text.
         if (invitation.source.value(u"access")[u"is_emergency_role"].toBool() && terminalWidth() &&
             session.form() != OutputForm::Json)
             printNote(terminalSafe(text));
@@ -193,7 +197,8 @@ int inviteUsers(Session &session, const Invocation &given)
                 continue;
             }
             exitCode = session.reportCause(response.error());
-            // An error that is not about this person would only be repeated.
+            // Skip the remaining addresses if the error isn't specific to this person, since it
+            // would only repeat.
             const core::Error &error = response.error().error;
             isHopeless =
                 error.code != core::ErrorCode::Escalation &&

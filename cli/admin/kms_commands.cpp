@@ -39,7 +39,7 @@ std::vector<Column> keyColumns()
             {u"agent data keys with older keys"_s, u"issued_data_keys/outdated"_s, AtTerminal}};
 }
 
-/// The server skips rows that are in use. A later pass finds them free.
+/// The server skips rows that are in use, so it can take several passes to reach them all.
 constexpr int maxPasses = 5;
 constexpr std::chrono::seconds pause{1};
 
@@ -49,7 +49,7 @@ struct Moved
     qint64 tokens = 0;
     qint64 secondFactors = 0;
     qint64 fingerprintKeys = 0;
-    /// Counts of the last pass.
+    /// These two counts cover only the last pass.
     qint64 failed = 0;
     qint64 remaining = 0;
 };
@@ -91,7 +91,7 @@ QString resultText(const Moved &moved)
         moved.fingerprintKeys > 0 ? u", along with the fingerprint key"_s : QString());
 }
 
-/// The text of version 0.1.0, for scripts.
+/// Returns the result as version 0.1.0 worded it, which scripts rely on.
 QString releasedText(const Moved &moved)
 {
     return u"moved %1 values and %2 tokens to the current key%3"_s.arg(moved.wraps)

@@ -75,7 +75,7 @@ const std::vector<MemberOption> &simulatedMembers()
     return table;
 }
 
-/// Applies the options to the object. Replaces a workflow's name by its id.
+/// Applies the options to the policy, and resolves the workflow's name to its ID.
 QJsonObject policyFrom(Session &session, QJsonObject object, const Invocation &given)
 {
     orStop(setMembers(object, policyMemberOptions(), given));
@@ -91,14 +91,14 @@ QJsonObject policyFrom(Session &session, QJsonObject object, const Invocation &g
     return object;
 }
 
-/// At a terminal, a note says that it is no finding.
+/// Prints a note. At a terminal, a prefix distinguishes it from the findings.
 void printLintNote(const QString &text)
 {
     printNote(terminalWidth() ? u"Note: "_s + text : text);
 }
 
-/// Names the policies without a finding that only one person can approve. That is no mistake, so it
-/// does not change the exit code.
+/// Prints a note for each policy that has only one possible approver, unless it already has a
+/// finding. This isn't a mistake, so it doesn't affect the exit code.
 void noteLonelyApprovers(Session &session, const QJsonArray &findings)
 {
     QSet<QString> needApproval;
@@ -127,13 +127,13 @@ void noteLonelyApprovers(Session &session, const QJsonArray &findings)
     }
 }
 
-/// Lists rules that have gained reach or cover nothing, and workflows that notify nobody. These
-/// aren't necessarily mistakes either.
+/// Prints notes about rules that cover more secrets than before or none at all, and about workflows
+/// that notify nobody. These aren't necessarily mistakes either.
 void printLintNotes(Session &session)
 {
     auto response =
         session.tryGet(contract::pathOf(routes::policiesLint), {{u"notes"_s, u"true"_s}});
-    // Older servers do not know the parameter, and have no default mounts.
+    // Older servers reject the parameter. They have no default mounts to report on anyway.
     if (!response && response.error().status == 400)
         return;
     for (const QJsonValue &note : session.orStop(std::move(response)).value.toArray())
@@ -172,7 +172,8 @@ int simulate(Session &session, const Invocation &typed)
                      {u"target_secret_ref"_s, given.argument(u"secret"_s)}};
     QJsonObject config;
     orStop(setMembers(body, simulatedMembers(), given));
-    // The server would only warn that the workflow does not allow it.
+    // Catch this here, because the server would only warn that the workflow doesn't allow timed
+    // access.
     if (given.has(u"--for"_s) && given.value(u"--type"_s) != "read"_L1)
         stop(u"--for only applies to reads. Add --type read."_s);
     orStop(setMembers(config, providerMemberOptions(), given));

@@ -20,7 +20,7 @@ namespace {
 const QString projectName = u"project"_s;
 const QString environmentName = u"project/environment"_s;
 
-/// Reads the environment that the command names.
+/// Fetches the environment named on the command line.
 NamedObject environmentOf(Session &session, const Invocation &given)
 {
     return lookUp(session, environmentRoutes,
@@ -79,8 +79,8 @@ int activateProject(Session &session, const Invocation &given)
     return reportChange(session, u"Restored project “%1”."_s.arg(name), id, u"active"_s);
 }
 
-/// Lets a command warn of lost access after its success, as a plan does. The last three arguments
-/// are the command's call.
+/// Wraps `command` so that, after it succeeds, it warns about anyone who lost access, like a plan
+/// does. `method`, `route` and `body` describe the API call that the command makes.
 Command withLosses(Command command, const Subject &subject, const QByteArray &method,
                    const char *route, const QJsonObject &body = {})
 {
@@ -109,7 +109,8 @@ const std::vector<MemberOption> &watchMemberOptions()
     return table;
 }
 
-/// Names no channel, because whoever knows the URL of a webhook can post to it.
+/// Describes the monitoring settings. Channels are only counted, because anyone who knows a
+/// webhook's URL can post to it.
 QString watchText(const api::WatchRule &watch)
 {
     const qsizetype channels = watch.notificationChannels.size();

@@ -56,7 +56,8 @@ void warnOfLeavingProduction(const api::Protection &plan)
         printError(terminalSafe(u"Warning: "_s + plan.effect.productionWarning));
 }
 
-/// Returns whether the options accept them all.
+/// Prints the server's objections to the plan. Returns whether the given options override all of
+/// them.
 bool printObjections(const api::Protection &plan)
 {
     bool areAccepted = true;
@@ -70,7 +71,8 @@ bool printObjections(const api::Protection &plan)
     return areAccepted;
 }
 
-/// A wrong default mount makes a folder look empty, and --anyway would then protect nothing.
+/// Warns about stores whose default mount may be wrong. That makes a folder look empty, and
+/// --anyway would then protect nothing.
 void printMountNotes(Session &session)
 {
     const auto me = [&] { return session.get(contract::pathOf(contract::routes::me)).value; };
@@ -123,13 +125,15 @@ int protectFolder(Session &session, const Invocation &given)
         return endWithPlan(session, plan, isPossible);
     if (!plan.steps.isEmpty() && asksAboutPlan(session, given))
         confirmPlan();
-    // The person has seen the plan for this store, whatever a discovery finds meanwhile.
+    // Use the folder from the plan, so that we protect the store that the user saw, even if a
+    // discovery has found others since.
     input.folder = plan.folder;
     input.dryRun = false;
     const api::Protection saved = session.orStop(session.tryCall(rules.protect, input));
     if (isJson)
         return session.showObject(saved.source, {});
-    // Requests may have come while the person read the plan.
+    // New requests may have arrived while the user was reading the plan, so print this note again
+    // if it changed.
     if (const QString &kept = saved.effect.keptRules;
         !kept.isEmpty() && kept != plan.effect.keptRules)
         print(terminalSafe(kept));
@@ -138,7 +142,8 @@ int protectFolder(Session &session, const Invocation &given)
     return exit_codes::done;
 }
 
-/// Only decides whether to show a hint, so a failure must not stop the command.
+/// Uses a dry run to check whether the environment could be deleted too. This only decides whether
+/// to show a hint, so a failure must not stop the command.
 bool canDeleteEnvironment(Session &session, api::ProtectionRemoval input)
 {
     input.environment = true;
@@ -163,7 +168,7 @@ int unprotectFolder(Session &session, const Invocation &given)
         canDeleteEnvironment(session, input))
         print(u"To delete the environment too, pass --environment."_s);
     warnOfLeavingProduction(plan);
-    // At a terminal, the answer accepts the effect that the person has read.
+    // At a terminal, confirming the prompt accepts the displayed effect, so --weaken isn't needed.
     const bool asks = !given.has(u"--dry-run"_s) && asksAboutPlan(session, given);
     const bool isPossible = asks || printObjections(plan);
     if (!isPossible || given.has(u"--dry-run"_s))
@@ -177,7 +182,8 @@ int unprotectFolder(Session &session, const Invocation &given)
     const api::Protection saved = session.orStop(session.tryCall(rules.unprotect, input));
     if (isJson)
         return session.showObject(saved.source, {});
-    // Somebody may have edited an object while the person read the plan.
+    // Someone may have edited an object while the user was reading the plan, so print any new
+    // notes.
     for (const QString &note : saved.notes) {
         if (!plan.notes.contains(note))
             print(terminalSafe(note));

@@ -87,7 +87,8 @@ std::vector<Column> roleListColumns()
     return columns;
 }
 
-/// People also get a line for each subject, which says in words what the role allows.
+/// Shows a role. At a terminal, adds a line for each permission subject that describes what the
+/// role allows.
 int showRole(Session &session, const Invocation &given)
 {
     session.requireLogin();
@@ -107,7 +108,7 @@ int showRole(Session &session, const Invocation &given)
 int setPermissions(Session &session, const Invocation &given)
 {
     const QStringList permissions = given.options.value(u"--permission"_s);
-    // So that a forgotten option does not take everything away.
+    // Require an explicit --none, so that a forgotten option doesn't remove all permissions.
     if (permissions.isEmpty() != given.has(noPermission))
         stop(u"Specify every permission the role should have with --permission, or use --none."_s);
     session.requireLogin();
@@ -128,7 +129,7 @@ void writeGrantEnd(JsonWriter &json, const Session &session, const QString &unti
     if (until != "never"_L1)
         json.field(u"ends_at", orStop(api::grantEndFromText(until, QDateTime::currentDateTime())),
                    codec::TimeFormat::Tn);
-    // At a server without this member, no grant ends.
+    // Servers without this member don't support expiring grants, so there is nothing to send.
     else if (session.hasFeature(u"/never_ends"_s))
         json.field(u"never_ends", true);
 }

@@ -22,7 +22,7 @@ int createScimToken(Session &session, const Invocation &given)
 {
     session.requireLogin();
     const QString file = given.value(intoFile);
-    // The server shows the token only once. Check first that it can be written.
+    // The server shows the token only once, so check first that the file can be written.
     if (!file.isEmpty())
         orStop(core::probePrivateFile(file), exit_codes::refused);
     const api::ScimToken wanted{.name = given.argument(scimTokenName)};

@@ -95,12 +95,14 @@ int setPassword(Session &session, const Invocation &given)
         user, u"set"_s, u"set; it must be changed at the next login"_s);
 }
 
-/// Returns how many values the user knows, and what to do next. Empty if the server is too old.
+/// Returns a message that says how many values the user knows and what to do next. Returns an empty
+/// string if the server is too old.
 QString knownValuesAdvice(const Session &session, const QString &id, const QString &name,
                           const QJsonArray &ownPermissions)
 {
     const QString command = u"sbctl report known-values "_s + (name.contains(u'@') ? name : id);
-    // The server would record a refused call in the audit trail.
+    // Don't try without the permissions, because the server would record the denied call in the
+    // audit trail.
     if (!ownPermissions.contains(model::permissions::auditRead) ||
         !ownPermissions.contains(model::permissions::requestReadAll))
         return u"An auditor can list the values this user knows: "_s + command;
@@ -122,7 +124,7 @@ int disableUser(Session &session, const Invocation &given)
     session.requireLogin();
     const QString name = given.argument(userName);
     const QString id = lookUpUser(session, name);
-    // Now, because callers who disable themselves lose their login.
+    // Fetch this first, because callers who disable themselves are logged out.
     const QJsonValue me = session.get(contract::pathOf(routes::me)).value;
     const QString message = sendChange(session,
                                        {.method = "PUT",

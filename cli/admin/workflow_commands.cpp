@@ -85,7 +85,7 @@ const std::vector<MemberOption> &workflowMemberOptions()
     return table;
 }
 
-/// Turns each `ROLE[=N]` into a group.
+/// Parses each `ROLE[=N]` into an element of `further_groups`.
 QJsonArray groupsFrom(Session &session, const QJsonArray &texts)
 {
     static const QRegularExpression numbered(u"^(.+)=\\s*(-?[0-9]{1,9})\\s*$"_s);
@@ -100,7 +100,7 @@ QJsonArray groupsFrom(Session &session, const QJsonArray &texts)
     return groups;
 }
 
-/// Applies the options to the object. Replaces the names of roles by their ids.
+/// Applies the options to the workflow, and resolves role names to IDs.
 QJsonObject workflowFrom(Session &session, QJsonObject object, const Invocation &given)
 {
     const QJsonObject before = object;
@@ -114,7 +114,8 @@ QJsonObject workflowFrom(Session &session, QJsonObject object, const Invocation 
         else if (set.member.endsWith("_role_id"_L1))
             object.insert(set.member, lookUpId(session, roleRoutes, value.toString()));
     }
-    // Without these members, the server would keep what it has.
+    // Clear these members explicitly. If they were omitted, the server would keep their current
+    // values.
     for (const auto &[member, nothing] :
          {std::pair(emergencyMember, api::noRoleId()), std::pair(u"justification_pattern"_s, u""_s),
           std::pair(u"justification_hint"_s, u""_s)}) {

@@ -13,7 +13,8 @@ namespace {
 const QString furtherGroups = u"further_groups"_s;
 const QString idEnding = u"_id"_s;
 
-/// Calls `visit` with each object that has a role, its key in a file, and its pointer.
+/// Calls `visit` for each role reference, with the object that contains it, its key in file format,
+/// and the object's JSON pointer. Returns the modified workflow.
 QJsonObject withEachRole(
     QJsonObject workflow,
     const std::function<void(QJsonObject &, const QString &key, const QString &pointer)> &visit)

@@ -1,4 +1,4 @@
-// The places where a workflow refers to roles: by name in a file, and by id in the API.
+// A workflow's reference to a role. Configuration files refer to roles by name, and the API by ID.
 #pragma once
 
 #include <functional>
@@ -10,21 +10,21 @@ namespace sb::cli {
 
 struct RoleReference
 {
-    /// Within the workflow of a file, such as `/further_groups/0/role`.
+    /// JSON pointer relative to the workflow in the file, such as `/further_groups/0/role`.
     QString pointer = {};
     QString role = {};
 };
 
-/// Returns another name or id for a role.
+/// Maps a role's name or ID to another name or ID.
 using RoleTranslation = std::function<QString(const QString &)>;
 
-/// Returns the roles that a workflow of a file names.
+/// Returns the role references of a workflow in file format.
 [[nodiscard]] std::vector<RoleReference> rolesOf(const QJsonObject &workflow);
-/// Returns a workflow of a file with other names for its roles.
+/// Passes each role name of a workflow in file format through `renamed`, and returns the result.
 [[nodiscard]] QJsonObject withRolesRenamed(QJsonObject workflow, const RoleTranslation &renamed);
 /// Turns `approver_role_id` into `approver_role`, and so on.
 [[nodiscard]] QJsonObject withRoleNames(QJsonObject workflow, const RoleTranslation &nameOf);
-/// The reverse. Leaves out a member without a role.
+/// The reverse of withRoleNames. Omits members whose role is empty.
 [[nodiscard]] QJsonObject withRoleIds(QJsonObject workflow, const RoleTranslation &idOf);
 
 } // namespace sb::cli

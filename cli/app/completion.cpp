@@ -21,7 +21,7 @@ std::vector<Candidate> candidatesFrom(const QStringList &words)
     return candidates;
 }
 
-/// Keeps the values that begin with `begun`, and adds `before` to each.
+/// Returns the candidates that start with `begun`, each prefixed with `before`.
 Completion beginningWith(const QString &begun, const QString &before,
                          const std::vector<Candidate> &known)
 {
@@ -33,7 +33,7 @@ Completion beginningWith(const QString &begun, const QString &before,
     return completion;
 }
 
-/// Returns the next word of the commands that begin with `words`.
+/// Returns the command words that can follow `words`.
 std::vector<Candidate> nextWords(const QStringList &words)
 {
     std::vector<Candidate> found;
@@ -74,7 +74,7 @@ public:
     [[nodiscard]] Completion complete() const
     {
         const bool optionsAreOver = m_before.contains(u"--"_s);
-        // The last option before the word still needs its value.
+        // If the previous word is an option that still needs a value, complete that value.
         if (!optionsAreOver && !m_parts.options.isEmpty() && !m_parts.options.last().second &&
             m_parts.options.last().first == m_before.value(m_before.size() - 1)) {
             const Option *option = findOption(m_command, m_parts.options.last().first);
@@ -110,7 +110,7 @@ private:
                 const bool isGiven =
                     std::any_of(m_parts.options.begin(), m_parts.options.end(),
                                 [&](const auto &given) { return given.first == option.name; });
-                // A command may have its own form of an option of every command.
+                // A command can override a global option, so avoid listing it twice.
                 const bool isListed =
                     std::any_of(found.begin(), found.end(), [&](const Candidate &listed) {
                         return listed.value == option.name;
@@ -131,7 +131,8 @@ private:
         const QStringList words = wordsOf(option);
         if (!words.isEmpty())
             return beginningWith(begun, before, candidatesFrom(words));
-        // KEY=VALUE. The keys have the names of what they stand for.
+        // The option takes KEY=VALUE. The key, such as `project`, is also the kind of name to
+        // complete for its value.
         if (!option.keys.isEmpty()) {
             const qsizetype equals = begun.indexOf(u'=');
             if (equals > 0)
@@ -171,7 +172,7 @@ private:
     const Command *m_command;
     const NameSource &m_names;
     QMap<QString, QString> m_positionals;
-    /// Name of the argument that the last word is. Empty if the command takes no more.
+    /// Name of the positional argument being completed. Empty if the command takes no more.
     QString m_next;
 };
 
@@ -189,7 +190,8 @@ QString completionText(const Completion &completion)
     constexpr qsizetype maxDescriptionLength = 60;
     QString text;
     for (const auto &[value, about] : completion.candidates) {
-        // A shell would insert the escaped text, which is not the name.
+        // Skip values that need escaping, because the shell would insert the escaped text instead
+        // of the real name.
         if (terminalSafe(value) != value)
             continue;
         text += value;

@@ -1,6 +1,6 @@
-// Completes a command line for shells. `sbctl __complete WORD…` prints the possible values of the
-// last word, one per line, each with a tab and a description. The only line `:files` stands for the
-// names of files.
+// Shell completion. `sbctl __complete WORD…` prints the possible values of the last word, one per
+// line, each followed by a tab and a description. If the output is just `:files`, the shell
+// completes file names instead.
 #pragma once
 
 #include "cli/core/command_table.h"
@@ -15,18 +15,18 @@ struct Candidate
     bool operator==(const Candidate &) const = default;
 };
 
-/// Asks for names that only the server has.
+/// A query for names that have to be fetched from the server.
 struct NameQuery
 {
     /// Name of the argument or option value in lower case, such as `project`.
     QString kind = {};
-    /// The beginning of the name.
+    /// What the user has typed of the name so far.
     QString begun = {};
     /// First words of the command line, for example {"request", "approve"}.
     QStringList command = {};
-    /// The arguments before.
+    /// The positional arguments that precede the word being completed.
     QMap<QString, QString> positionals = {};
-    /// The options before, with their values.
+    /// The options that precede the word being completed, with their values.
     QMap<QString, QString> options = {};
 };
 
@@ -41,7 +41,7 @@ struct Completion
 /// Completes the last of `words`, which may be empty. `words` excludes the program's name.
 [[nodiscard]] Completion completionOf(const QStringList &words, const NameSource &names);
 
-/// Returns the output for the shells' scripts.
+/// Formats `completion` for the shell completion scripts.
 [[nodiscard]] QString completionText(const Completion &completion);
 
 } // namespace sb::cli

@@ -12,7 +12,7 @@ struct CompletionScript
 {
     QString shell = {};
     QString text = {};
-    /// Says how to use the script without a package.
+    /// Instructions for installing the script manually.
     QString installation = {};
     QStringList examples = {};
 };

@@ -5,8 +5,8 @@
 
 namespace sb::cli {
 
-/// Prints the help of the command or group that `words` begins with, or of sbctl without words.
-/// Returns the exit code.
+/// Prints the help for the command or group at the start of `words`, or the general help if `words`
+/// is empty. Returns the exit code.
 int showHelp(const QStringList &words);
 
 } // namespace sb::cli

@@ -24,7 +24,7 @@ namespace {
 
 const QString defaultServer = u"http://127.0.0.1:8080"_s;
 
-/// Returns a setting without white space around it. Fails if it has quotes.
+/// Returns the trimmed value of an environment variable. Fails if the value is quoted.
 Result<QString> settingOf(const QString &name, const QProcessEnvironment &environment,
                           const QString &fallback = {})
 {
@@ -78,7 +78,7 @@ Result<SessionSettings> settingsFrom(const Invocation &given,
     if (!caFile.isEmpty()) {
         const auto certificates = client::caCertificatesFrom(caFile);
         if (!certificates) {
-            // A rule for the file continues its name.
+            // A lowercase message continues a sentence that starts with the file's name.
             const QString &fault = certificates.error().message;
             return failure(
                 ErrorCode::InvalidValue,
@@ -108,9 +108,9 @@ Result<SessionSettings> settingsFrom(const Invocation &given,
     return settings;
 }
 
-/// Adds the remembered server to the options, unless something else says where the command goes. A
-/// token in a variable belongs to another server, for all that sbctl knows. So does the password
-/// with which a script logs in. Returns what it has added.
+/// Adds the remembered server to the options and returns it. Returns an empty string instead if the
+/// server is already specified, a token variable is set, or a script is logging in. For all sbctl
+/// knows, that token or the script's password belongs to another server.
 QString addRememberedServer(Invocation &given, const QProcessEnvironment &environment,
                             bool isScriptLogin = false)
 {
@@ -124,7 +124,7 @@ QString addRememberedServer(Invocation &given, const QProcessEnvironment &enviro
     return server;
 }
 
-/// Returns the options without checking them.
+/// Extracts the options from `words` without validating them.
 Invocation optionsIn(const QStringList &words)
 {
     Invocation given;
@@ -133,8 +133,8 @@ Invocation optionsIn(const QStringList &words)
     return given;
 }
 
-/// Returns the command that asks for everything: `sbctl request` alone at a terminal, with options
-/// that every command has. Returns nullptr for other words.
+/// Returns the interactive request command if `words` is just `request` plus any global options,
+/// and prompting is possible. Returns nullptr otherwise.
 const Command *questionsFor(const QStringList &words)
 {
     static const Command request{
@@ -147,12 +147,13 @@ const Command *questionsFor(const QStringList &words)
                                                                                         : nullptr;
 }
 
-/// Prints the possible values of the last word. Prints nothing if it cannot.
+/// Prints the completions for the last word, or nothing if they can't be determined.
 int complete(const QStringList &words, const QProcessEnvironment &environment)
 {
     Invocation given = optionsIn(words);
     const NameSource names = [&](const NameQuery &query) {
-        // A shell takes the output, but a person is typing.
+        // The shell captures standard output, so check standard input to see whether a person is
+        // typing.
         if (process::isTerminal(process::standardInput))
             (void)addRememberedServer(given, environment);
         const auto settings = settingsFrom(given, environment);
@@ -192,7 +193,7 @@ int run(const QStringList &words, const QProcessEnvironment &environment)
         const bool isLogin = command->words == QStringList{u"login"_s};
         const QString server =
             addRememberedServer(given, environment, isLogin && given.has(passwordFromStdin));
-        // The person must know who gets the password.
+        // Name the remembered server, so that the user knows where the password is going.
         if (isLogin && !server.isEmpty())
             printError(u"Logging in to %1."_s.arg(terminalSafe(server)));
     }

@@ -24,12 +24,12 @@ namespace names = contract::query_names;
 
 namespace {
 
-/// A user who presses Tab does not wait longer.
+/// The longest that a user should have to wait after pressing Tab.
 constexpr std::chrono::milliseconds maxWait{1500};
-/// Enough to tell the objects of a list apart. A complete id would fill the line.
+/// Long enough to distinguish the objects in a list. A full ID would fill the line.
 constexpr qsizetype shortId = 8;
 
-/// Lists whose names need no further calls.
+/// A list route that provides the names to complete in a single call.
 struct NamedList
 {
     const char *route = nullptr;
@@ -51,7 +51,7 @@ const QMap<QString, NamedList> &namedLists()
     return lists;
 }
 
-/// Returns the filters for the requests that the command can be about.
+/// Returns query filters for the requests that `command` can act on.
 Query requestsFor(const QStringList &command)
 {
     const QString last = command.value(command.size() - 1);
@@ -77,7 +77,8 @@ std::vector<Candidate> permissionKeys()
     return found;
 }
 
-/// Returns the values of `member`, each described by the members `about`.
+/// Returns a candidate for each distinct value of `member`. The members listed in `about` form its
+/// description.
 std::vector<Candidate> candidatesOf(const QJsonArray &list, const QString &member,
                                     const QStringList &about)
 {
@@ -97,7 +98,7 @@ std::vector<Candidate> candidatesOf(const QJsonArray &list, const QString &membe
     return found;
 }
 
-/// Returns the beginnings of ids, or complete ids if the user has typed more than a beginning.
+/// Returns shortened IDs, or full IDs if the user has already typed more than `shortId` characters.
 std::vector<Candidate> idsOf(const QJsonArray &list, const QString &begun, const QStringList &about)
 {
     std::vector<Candidate> found = candidatesOf(list, u"id"_s, about);
@@ -116,7 +117,7 @@ public:
     [[nodiscard]] std::vector<Candidate> find(const NameQuery &asked)
     {
         const QString &kind = asked.kind;
-        // An auditor may not list users.
+        // Auditors can't list users, so use the audit trail's actors instead.
         if (kind == "user"_L1 && asked.command.value(0) == "audit"_L1)
             return candidatesOf(pageOf(routes::auditActors), u"actor_display"_s, {});
         if (const auto list = namedLists().find(kind); list != namedLists().end()) {
@@ -201,7 +202,8 @@ private:
         return found;
     }
 
-    /// Returns the names of stores, and those to which agents are limited.
+    /// Returns the names of known stores. Except for `store` commands, also includes the names in
+    /// agents' scopes.
     [[nodiscard]] std::vector<Candidate> stores(const NameQuery &asked)
     {
         const QString type = asked.positionals.value(u"provider"_s);
@@ -221,7 +223,7 @@ private:
         return candidates;
     }
 
-    /// Returns the keys of the secret that the command line names.
+    /// Returns the keys of the secret named on the command line.
     [[nodiscard]] std::vector<Candidate> keys(const NameQuery &asked)
     {
         api::RequestDraft draft{.targetProviderType = asked.positionals.value(u"provider"_s),
@@ -263,7 +265,8 @@ private:
         return found;
     }
 
-    /// The server searches, because there can be many secrets.
+    /// Returns matching secret paths. The server does the filtering, because there can be many
+    /// secrets.
     [[nodiscard]] std::vector<Candidate> secrets(const NameQuery &asked)
     {
         Query query{{names::refPrefix, asked.begun}};
@@ -283,7 +286,7 @@ private:
                             {about});
     }
 
-    /// Returns the applications that the ArgoCD server has.
+    /// Returns the applications on the given Argo CD server.
     [[nodiscard]] std::vector<Candidate> applicationsOf(const QString &server)
     {
         for (const QJsonValue &endpoint : pageOf(routes::argocdEndpoints)) {

@@ -6,8 +6,8 @@
 
 namespace sb::cli {
 
-/// Returns the names that `query` asks for. Prints nothing. Returns an empty list without a login,
-/// without the permission to list, or if the server does not answer quickly.
+/// Returns the names that `query` asks for, without printing anything. Returns an empty list if the
+/// user isn't logged in or can't list them, or if the server doesn't respond quickly.
 [[nodiscard]] std::vector<Candidate> serverNames(Session &session, const NameQuery &query);
 
 } // namespace sb::cli

@@ -21,12 +21,12 @@ QString eventInWords(const QJsonObject &event, bool withFacts)
                       : status == "failure"_L1 ? u"Failed:"_s
                                                : QString(),
                       event[u"text"].toString(), api::withLocalTimes(event[u"note"].toString())};
-    // The facts of a refusal say where it came from.
+    // Always show the facts of a denied or failed event, because they say where it came from.
     const bool showsFacts = withFacts || status != "success"_L1;
     for (const QJsonValue &fact : showsFacts ? event[u"facts"].toArray() : QJsonArray())
         parts.append(u"%1: %2."_s.arg(fact[u"label"].toString(),
                                       api::withLocalTimes(fact[u"text"].toString())));
-    // Other commands take the start of the ID.
+    // Other commands accept an ID prefix, so 8 characters are enough.
     for (const QJsonValue &name : event[u"names"].toArray()) {
         if (name[u"kind"] == "request"_L1 && name[u"id"].isString())
             parts.append(u"Request %1."_s.arg(name[u"id"].toString().left(8)));
@@ -38,7 +38,8 @@ int audit(Session &session, const Invocation &given)
 {
     session.requireLogin();
     client::Query filters = auditFiltersFrom(session, given);
-    // Whoever names one of these may be looking for the steps.
+    // Someone who uses one of these filters may be looking for routine agent steps, so don't hide
+    // them.
     const bool isNarrow = given.has(u"--action"_s) || given.has(u"--actor"_s) ||
                           given.has(u"--resource"_s) || given.has(u"--correlation-id"_s);
     if (!isNarrow && !isForPrograms(session) &&
@@ -49,7 +50,8 @@ int audit(Session &session, const Invocation &given)
     }
     const auto page =
         session.get(contract::pathOf(contract::routes::auditEvents), pageQuery(given, filters));
-    // Servers before version 0.6.0 write no sentences.
+    // Servers before version 0.6.0 don't describe events in `text`, so they get the plain table
+    // below.
     if (const auto width = terminalWidth(); width && page.value[0][u"text"].isString()) {
         constexpr int roomForActions = 140;
         return showPage(session, page,

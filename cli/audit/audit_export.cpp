@@ -18,9 +18,9 @@ using client::HttpStream;
 
 namespace {
 
-/// Far more than any event has. A server must not be able to fill the memory.
+/// Far longer than any real event. The limit keeps a server from exhausting our memory.
 constexpr qsizetype longestExportedLine = 16 * 1024 * 1024;
-/// The server sends rows without pauses, except while it scans for matches.
+/// The server streams rows continuously, and only pauses while it scans for matches.
 constexpr std::chrono::seconds maxSilence{60};
 
 client::HttpRequest requestFor(const Session &session, const client::Query &filters,
@@ -51,7 +51,8 @@ client::ApiResult<void> readAuditExport(Session &session, const client::Query &f
         stream->disconnect(&loop);
         loop.quit();
     };
-    // Qt and some proxies can take an answer that is cut between two chunks for complete.
+    // Qt and some proxies can mistake a response that was cut off between two chunks for a complete
+    // one. To detect that, we ask the server to end the export with an empty line.
     bool needsEndLine = false;
     bool isAtEndLine = false;
     QObject::connect(stream.get(), &HttpStream::opened, &loop, [&] {

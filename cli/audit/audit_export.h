@@ -7,8 +7,8 @@
 
 namespace sb::cli {
 
-/// Gives `take` one or more complete lines at a time, until it returns false. Returns an error if
-/// the export was refused or interrupted. Needs a login.
+/// Passes the export to `take`, one or more complete lines at a time, until `take` returns false.
+/// Returns an error if the export was refused or interrupted. Requires a login.
 [[nodiscard]] client::ApiResult<void>
 readAuditExport(Session &session, const client::Query &filters,
                 const std::function<bool(const QByteArray &lines)> &take);

@@ -17,7 +17,7 @@ const QString actorOption = u"--actor"_s;
 const QString resourceOption = u"--resource"_s;
 const QString correlationOption = u"--correlation-id"_s;
 
-/// Returns how users name the objects of `type`. Returns nullptr if they have no names.
+/// Returns the routes for looking up objects of `type` by name, or nullptr if they have no names.
 const ObjectRoutes *kindOf(const QString &type)
 {
     static const QMap<QString, const ObjectRoutes *> kinds{{u"user"_s, &userRoutes},
@@ -34,15 +34,16 @@ const ObjectRoutes *kindOf(const QString &type)
     return kinds.value(type);
 }
 
-/// Returns whether `text` is written as in the trail: `system`, `anonymous` or `user:ID`.
+/// Returns whether `text` is already in the audit trail's format: `system`, `anonymous` or
+/// `user:ID`.
 bool isActor(const QString &text)
 {
     return text == "system"_L1 || text == "anonymous"_L1 || text.isEmpty() ||
            core::uuidFromText(text.section(u':', 1));
 }
 
-/// Returns the actors that `text` names: by their name, or by at least four characters of their id.
-/// Both may follow the type, as in `agent:edge-1`.
+/// Returns the actors that `text` matches, either by name or by an ID prefix of at least four
+/// characters. Both forms can start with the type, as in `agent:edge-1`.
 std::vector<QJsonValue> actorsNamed(const QJsonArray &all, const QString &text)
 {
     constexpr qsizetype minAuditIdLength = 4;
@@ -64,8 +65,8 @@ std::vector<QJsonValue> actorsNamed(const QJsonArray &all, const QString &text)
     return named.empty() ? begun : named;
 }
 
-/// Returns everybody who has caused an event. An auditor may read this list, but not that of the
-/// users. Empty if the server is of version 0.1.0, which has no such list.
+/// Returns everyone who has caused an event. Auditors can read this list, even though they can't
+/// list users. Returns an empty list on a version 0.1.0 server, which lacks the route.
 QJsonArray fetchActors(Session &session)
 {
     const QString path = contract::pathOf(contract::routes::auditActors);
@@ -76,8 +77,8 @@ QJsonArray fetchActors(Session &session)
     return fetchAll(session, path);
 }
 
-/// Converts `type:name` to `type:id`. An e-mail address alone is a user. Other texts, such as
-/// `system`, stay as they are.
+/// Converts `type:name` to `type:id`. A bare email address refers to a user. Other strings, such as
+/// `system`, are returned unchanged.
 QString withId(Session &session, const QString &text)
 {
     const qsizetype colon = text.indexOf(u':');
@@ -124,7 +125,8 @@ QString actorFrom(Session &session, const QString &text)
     throw Stop{exit_codes::usage};
 }
 
-/// A user may have caused no event yet.
+/// Resolves the value of --resource. For a user, searches the actors first, then falls back to the
+/// normal lookup, because the user may not have caused any events yet.
 QString resourceFrom(Session &session, const QString &text)
 {
     if (!text.startsWith("user:"_L1) || isActor(text) || text == "user:me"_L1)

@@ -8,8 +8,8 @@ namespace sb::cli {
 
 [[nodiscard]] std::vector<Option> auditFilterOptions();
 
-/// Returns the given filters as query parameters. Replaces names by ids: `user:ada@example.org`,
-/// `agent:edge` or `project:shop`. Prints an error for an unknown name.
+/// Returns the given filters as query parameters. Resolves names such as `user:ada@example.org`,
+/// `agent:edge` or `project:shop` to IDs, and ends the command if a name is unknown.
 [[nodiscard]] client::Query auditFiltersFrom(Session &session, const Invocation &given);
 
 } // namespace sb::cli

@@ -22,7 +22,7 @@ namespace {
 
 const QString mirrorDaysOption = u"--days"_s;
 const QString mirrorAcceptOption = u"--accept"_s;
-/// An event may be this long on its way into the export.
+/// How long an event may take to appear in the export.
 constexpr qint64 settlingSeconds = 5 * 60;
 
 QString wholeSecondsOf(core::Timestamp time)
@@ -44,8 +44,9 @@ client::ApiError noAuditEvent()
                                        200);
 }
 
-/// Returns an event that a complete export has, if there is any. An export can end early without an
-/// error: it stops at the oldest open transaction, which the list does not.
+/// Returns the newest event that a complete export must contain, if there is one. This detects
+/// exports that end early without an error: unlike the list, an export stops at the oldest open
+/// transaction.
 std::optional<EventPrint> newestSettledEvent(Session &session, core::Timestamp since,
                                              core::Timestamp start)
 {
@@ -60,8 +61,9 @@ std::optional<EventPrint> newestSettledEvent(Session &session, core::Timestamp s
     return newest;
 }
 
-/// Returns an empty object for anything else. Parses it one level deep, as it will stand in the
-/// copy, because the parser limits the depth.
+/// Parses a line of the export. Returns an empty object if it isn't a JSON object. The parser
+/// limits nesting depth, so the line is wrapped in an array to nest it as deeply as it will be in
+/// the copy.
 QJsonObject exportedEventOf(const QByteArray &line)
 {
     const QJsonArray one = QJsonDocument::fromJson('[' + line + ']').array();
@@ -81,16 +83,17 @@ core::Result<void> copyEvent(MirrorFile &file, const QJsonObject &event, const E
     return {};
 }
 
-/// Ends the command if the file cannot be written.
+/// Compares the server's export with the copy, and appends new events and differences. Ends the
+/// command if the file can't be written.
 client::ApiResult<void> copyExport(Session &session, MirrorFile &file, core::Timestamp since)
 {
     core::Result<void> written;
     bool hasOnlyEvents = true;
-    // No exception may pass through the event loop that calls this.
+    // This is called from the event loop, so it must not throw.
     const auto take = [&](const QByteArray &lines) {
         for (const QByteArray &line : lines.chopped(1).split('\n')) {
             const QJsonObject event = exportedEventOf(line);
-            // The lines after a bad one are still worth keeping.
+            // Continue after an invalid line, because the rest is still worth keeping.
             if (const auto facts = printOfEvent(event))
                 written = copyEvent(file, event, *facts);
             else
@@ -100,7 +103,7 @@ client::ApiResult<void> copyExport(Session &session, MirrorFile &file, core::Tim
         }
         return true;
     };
-    // With a cursor, an export ends before events that are held back, instead of failing.
+    // Pass a cursor, so that the export stops before events that are held back instead of failing.
     auto exported = readAuditExport(
         session, {{names::since, wholeSecondsOf(since)}, {names::cursor, u"0-0"_s}}, take);
     orStop(written, exit_codes::refused);
@@ -109,7 +112,8 @@ client::ApiResult<void> copyExport(Session &session, MirrorFile &file, core::Tim
     return exported;
 }
 
-/// Only a complete export shows what is missing.
+/// Records which events are missing, and that the period was checked. Only call this after a
+/// complete export.
 void noteCompleteExport(MirrorFile &file, core::Timestamp since, core::Timestamp start)
 {
     for (const QUuid &id : file.state().missingSince(since))
@@ -126,7 +130,7 @@ QString jsonTextOfMember(const QJsonValue &value)
     return QString::fromUtf8(list.sliced(1).chopped(1));
 }
 
-/// Either event may be empty.
+/// Prints one difference. Either `before` or `now` may be empty.
 void printDifference(MirrorLine type, const QJsonObject &before, const QJsonObject &now)
 {
     const QJsonObject &event = before.isEmpty() ? now : before;
@@ -146,7 +150,8 @@ void printDifference(MirrorLine type, const QJsonObject &before, const QJsonObje
     }
 }
 
-/// Prints the differences that nobody has accepted. Returns their numbers: `1 changed, 20 missing`.
+/// Prints the differences that haven't been accepted yet. Returns a summary such as `1 changed, 20
+/// missing`.
 QString printDifferences(const Session &session, MirrorFile &file, bool isAccepted)
 {
     std::map<MirrorLine, qint64> counts;
@@ -168,7 +173,8 @@ QString printDifferences(const Session &session, MirrorFile &file, bool isAccept
     return parts.join(u", "_s);
 }
 
-/// Comes before the export, so that nobody accepts a difference that no run has shown yet.
+/// Accepts the outstanding differences. This runs before the export, so that nobody accepts a
+/// difference that no run has shown yet.
 void acceptDifferences(const Session &session, MirrorFile &file, const QString &reason)
 {
     if (file.state().differences().empty()) {
@@ -191,7 +197,7 @@ int mirrorAudit(Session &session, const Invocation &given)
     const auto start = core::Timestamp::fromSeconds(core::SystemClock().now().seconds());
     const core::Timestamp since = start.plusSeconds(mirrorDaysOf(given) * qint64{-86'400});
     session.requireLogin();
-    // This call comes first, so that no file is created for a wrong address.
+    // Contact the server first, so that a wrong address doesn't leave a new file behind.
     const auto settled = newestSettledEvent(session, since, start);
     MirrorFile file(path, client::baseOf(session.server().adjusted(QUrl::RemoveUserInfo)));
     if (given.has(mirrorAcceptOption))
@@ -215,7 +221,7 @@ int mirrorAudit(Session &session, const Invocation &given)
              u"yet: %1. If you know the cause, such as a restore or archiving, run the command "
              u"again with --accept REASON."_s.arg(printDifferences(session, file, false)),
              exit_codes::refused);
-    // Cron mails any output.
+    // Only report success at a terminal, because cron emails any output.
     if (exitCode == exit_codes::done && session.form() == OutputForm::Table && terminalWidth())
         print(u"The copy contains all events since %1. No differences found."_s.arg(
             localTime(since)));

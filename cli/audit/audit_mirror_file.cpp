@@ -28,7 +28,8 @@ QByteArray mirrorTextOf(const QJsonObject &line)
     return QJsonDocument(line).toJson(QJsonDocument::Compact) + '\n';
 }
 
-/// A link and its target get the same lock.
+/// Returns the lock file's path. Symlinks are resolved, so that a link and its target share one
+/// lock.
 QString mirrorLockOf(const QString &path)
 {
     const QFileInfo file(path);
@@ -46,7 +47,7 @@ MirrorFile::MirrorFile(const QString &path, const QString &server)
     if (!m_file.exists()) {
         const QJsonObject head{{u"type"_s, mirrorFormat}, {u"server"_s, server}};
         orStop(core::writePrivateFile(path, mirrorTextOf(head)), exit_codes::refused);
-        // Cron mails this, so a lost copy does not begin again unnoticed.
+        // Cron emails this message, so someone will notice if the copy was lost and started over.
         printError(terminalSafe(
             u"Created %1. Later runs will compare the server against it."_s.arg(path)));
     }
@@ -56,7 +57,8 @@ MirrorFile::MirrorFile(const QString &path, const QString &server)
 
 void MirrorFile::lock()
 {
-    // Qt takes over the lock of a killed run, but never that of a process that still holds it.
+    // QLockFile takes over a stale lock from a killed run, but never one that a process still
+    // holds.
     if (m_lock.tryLock(0))
         return;
     if (m_lock.error() == QLockFile::LockFailedError)
@@ -95,7 +97,8 @@ void MirrorFile::load()
         if (!line.endsWith('\n')) {
             if (m_end + line.size() < size)
                 stop(fault(u"read"_s).value(), exit_codes::refused);
-            // A run was killed while it wrote this line. The export brings its content again.
+            // A run was killed while writing this line, so drop it. The next export will provide
+            // its content again.
             if (!m_file.resize(m_end))
                 stop(fault(u"written"_s).value(), exit_codes::refused);
             return;

@@ -1,5 +1,5 @@
-// The file of `sbctl audit mirror`: lines of JSON that are only appended. The first names the
-// server, and MirrorLine describes the others.
+// The append-only file that `sbctl audit mirror` keeps, with one JSON object per line. The first
+// line identifies the server. See MirrorLine for the others.
 #pragma once
 
 #include "cli/audit/audit_mirror_rules.h"
@@ -13,17 +13,17 @@ namespace sb::cli {
 class MirrorFile
 {
 public:
-    /// Locks the file, creates it if there is none, and reads it. Ends the command if that fails,
-    /// or if the file is no copy of that server.
+    /// Locks the file, creates it if necessary, and reads it. Ends the command if that fails, or if
+    /// the file isn't a copy of `server`'s audit trail.
     MirrorFile(const QString &path, const QString &server);
 
     [[nodiscard]] MirrorState &state() { return m_state; }
 
-    /// Appends a line and applies it to the state. `at` is now, unless `members` has it.
+    /// Appends a line and applies it to the state. `at` defaults to the current time.
     [[nodiscard]] core::Result<void> append(MirrorLine type, QJsonObject members);
-    /// Returns when all lines are on the disk.
+    /// Blocks until all lines have been written to disk.
     [[nodiscard]] core::Result<void> sync();
-    /// Ends the command if the line cannot be read.
+    /// Returns the line that starts at `offset`. Ends the command if it can't be read.
     [[nodiscard]] QJsonObject lineAt(qint64 offset);
 
 private:

@@ -14,7 +14,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// For clocks that differ, and for transactions that commit late.
+/// Allows for clock skew and for transactions that commit late.
 constexpr qint64 mirrorLeewaySeconds = 3600;
 
 } // namespace
@@ -95,7 +95,8 @@ bool MirrorState::applyCheck(const QJsonObject &line, core::Timestamp now)
     if (!since || !at)
         return false;
     const Period closed{.since = *since, .until = at->plusSeconds(-mirrorLeewaySeconds)};
-    // This machine's clock was ahead in that run. Every new event would count as backdated.
+    // If the period ends in the future, this machine's clock was ahead during that run. Ignore it,
+    // or every new event would count as backdated.
     if (closed.until > now)
         return true;
     if (m_closed.empty() || closed.since > m_closed.back().until ||

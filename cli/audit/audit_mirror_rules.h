@@ -1,5 +1,5 @@
-// Compares the server's audit events with what a copy knows. The copy is a log: its lines, applied
-// in their order, give that knowledge.
+// Compares the server's audit events with a local copy. The copy is a log, and replaying its lines
+// in order rebuilds what is known about each event.
 #pragma once
 
 #include "shared/api/enum_names.h"
@@ -16,22 +16,22 @@
 
 namespace sb::cli {
 
-/// The `type` of a line of the copy. Every line also has the time `at`.
+/// The `type` of a line in the copy. Every line also has a timestamp in `at`.
 enum class MirrorLine {
     /// A new `event`.
     Event,
-    /// Differences, with the `event` as the server has sent it.
+    /// Four kinds of differences. `event` contains the event as the server sent it.
     Changed,
     Backdated,
     Future,
     Twice,
     /// A difference: the server no longer has the event with this `id`.
     Missing,
-    /// It has that event again, as after a restore.
+    /// The server has a missing event again, for example after a restore.
     Back,
-    /// A run that began `at` has compared all events `since`.
+    /// A run that started at `at` compared all events from `since` onward.
     Checked,
-    /// Somebody has accepted all differences above, for a `reason`.
+    /// Someone accepted all earlier differences, and gave a `reason`.
     Accepted,
 };
 
@@ -48,11 +48,11 @@ constexpr api::EnumNames<MirrorLine, 9> enumNames(MirrorLine)
              {MirrorLine::Accepted, u"accepted"}}};
 }
 
-/// Returns the members of an event that never change. A move of the database changes `position`,
-/// a new name `actor_display`, and an upgrade may add members.
+/// Returns the members of an event that never change. Moving the database changes `position`,
+/// renaming an actor changes `actor_display`, and an upgrade may add members.
 [[nodiscard]] QJsonObject lastingPartOf(const QJsonObject &event);
 
-/// What stays in memory of an event.
+/// An event's fingerprint, which is all that we keep in memory.
 struct EventPrint
 {
     using Hash = std::array<char, 32>;
@@ -62,38 +62,42 @@ struct EventPrint
     Hash hash = {};
 };
 
-/// Returns nullopt without a valid ID and time.
+/// Returns the event's fingerprint, or std::nullopt if its ID or time is invalid.
 [[nodiscard]] std::optional<EventPrint> printOfEvent(const QJsonObject &event);
 
-/// Lines are named by their offset in the file.
+/// A difference between the server and the copy. Lines are identified by their offset in the file.
 struct MirrorDifference
 {
     MirrorLine type = MirrorLine::Changed;
     qint64 line = 0;
-    /// The line that had the event before, if there is one.
+    /// The line with the previous version of the event, if any.
     std::optional<qint64> earlierLine = {};
 };
 
 class MirrorState
 {
 public:
-    /// Returns false if that is no line of a copy.
+    /// Updates the state with a line of the copy. Returns false if the line is invalid.
     [[nodiscard]] bool apply(const QJsonObject &line, qint64 offset, core::Timestamp now);
 
-    /// Returns the line that an event of the running export needs, or nullopt if it is no news.
+    /// Returns the type of line to append for an event in the current export, or std::nullopt if
+    /// there is nothing new to record.
     [[nodiscard]] std::optional<MirrorLine> compare(const EventPrint &event,
                                                     core::Timestamp now) const;
-    /// The running export has had this event. Its line, if it needs one, must be applied.
+    /// Records that the current export contained this event. If the event needs a line, apply that
+    /// first.
     void markExported(const QUuid &id);
     [[nodiscard]] bool isExported(const QUuid &id) const;
-    /// Returns the events that the export has newly left out, in the order of the copy.
+    /// Returns the events that the current export lacks and that aren't marked as missing yet, in
+    /// the copy's order.
     [[nodiscard]] std::vector<QUuid> missingSince(core::Timestamp since) const;
 
-    /// Those that nobody has accepted. They stay even if the server undoes them.
+    /// Returns the differences that haven't been accepted. They remain even if the server reverts
+    /// them.
     [[nodiscard]] const std::vector<MirrorDifference> &differences() const { return m_differences; }
 
 private:
-    /// The event as the server has last sent it.
+    /// The most recent version of an event that the server sent.
     struct Known
     {
         core::Timestamp time = {};
@@ -113,10 +117,10 @@ private:
     [[nodiscard]] bool applyPresence(MirrorLine type, const QJsonObject &line, qint64 offset);
     [[nodiscard]] bool applyCheck(const QJsonObject &line, core::Timestamp now);
 
-    /// No hash table, because the server chooses the keys.
+    /// Not a hash table, because the server chooses the keys and could force collisions.
     std::map<QUuid, Known> m_events;
     std::set<EventPrint::Hash> m_sentTwice;
-    /// The copy has all events of these periods, so no honest one can follow.
+    /// Periods for which the copy is complete. Any new event dated within one of them is backdated.
     std::vector<Period> m_closed;
     std::vector<MirrorDifference> m_differences;
 };

@@ -1,4 +1,4 @@
-// `sbctl report`. One page is in memory at a time.
+// `sbctl report`. Reports are processed page by page to limit memory use.
 #include "cli/core/command_groups.h"
 #include "cli/core/listing.h"
 #include "cli/core/named_objects.h"
@@ -62,7 +62,8 @@ template <typename Row> QStringList reportCells(const Row &row)
 {
     QStringList cells;
     api::forEachField<Row>([&](const auto &field) { cells.append(reportCell(row.*field.member)); });
-    // Tables and CSV have no column for these two, which would look like changes.
+    // Tables and CSV have no column for deletes and restores, which would look like ordinary
+    // changes, so mark them in `keys`.
     if constexpr (std::is_same_v<Row, api::RequestReportRow>) {
         if (row.deletesSecret || row.restoresSecret)
             cells[reportMembers<Row>().indexOf("keys"_L1)] =
@@ -75,7 +76,7 @@ template <typename Row> QByteArray pageAsCsv(const std::vector<Row> &rows, bool 
 {
     const bool isTerminal = terminalWidth().has_value();
     QStringList members = reportMembers<Row>();
-    // Scripts know the columns of version 0.4.0, which end before these members.
+    // Scripts rely on the columns of version 0.4.0, so omit everything from these members onward.
     if constexpr (std::is_same_v<Row, api::RequestReportRow>)
         members.resize(members.indexOf("secret_name"_L1));
     if constexpr (std::is_same_v<Row, api::AccessReportRow>)
@@ -90,7 +91,7 @@ template <typename Row> QByteArray pageAsCsv(const std::vector<Row> &rows, bool 
     return text;
 }
 
-/// All pages together are one array, with a row on each line.
+/// Formats one page as part of a single JSON array that spans all pages, with one row per line.
 template <typename Row>
 QByteArray pageAsJson(const std::vector<Row> &rows, bool isFirst, bool isLast)
 {
@@ -103,7 +104,7 @@ QByteArray pageAsJson(const std::vector<Row> &rows, bool isFirst, bool isLast)
     return isLast ? QByteArray(text + "\n]\n") : text;
 }
 
-/// Each page has its own widths, and so its own heading.
+/// Formats one page as a table. Column widths vary between pages, so each page gets its own header.
 QByteArray reportTable(std::vector<TableColumn> columns, const std::vector<QStringList> &lines)
 {
     QStringList titles;
@@ -132,7 +133,7 @@ void rewordForTerminal(const Row &row, const QStringList &members, QStringList &
     }
 }
 
-/// The titles of `columns` are members.
+/// Formats one page as a table. Each title in `columns` must be the name of a member of `Row`.
 template <typename Row>
 QByteArray pageAsTable(const std::vector<Row> &rows, const std::vector<TableColumn> &columns)
 {
@@ -191,7 +192,8 @@ QByteArray knownValuesTable(const std::vector<api::KnownValue> &rows, bool withU
     return reportTable(std::move(columns), lines) + notes.toUtf8();
 }
 
-/// Keeps a report until it is complete. Half of one would look like a whole one.
+/// Buffers a report in a temporary file until it's complete, because partial output would look like
+/// a whole report.
 class ReportSpool
 {
 public:
@@ -234,7 +236,8 @@ client::Query reportQuery(Session &session, const Invocation &given)
     return query;
 }
 
-/// Auditors cannot list users, so the server looks for an address.
+/// Returns the query parameter that selects `user`. Auditors can't list users, so email addresses
+/// are left for the server to resolve.
 client::Query exposedUserQuery(Session &session, const QString &user)
 {
     namespace names = contract::query_names;
@@ -247,8 +250,8 @@ client::Query exposedUserQuery(Session &session, const QString &user)
     return query;
 }
 
-/// Runs `meanwhile` once, while the server works on the page. Each of the two takes about half of
-/// the time of a report.
+/// Fetches one page, and runs `meanwhile` once while the server is working on it. Fetching and
+/// formatting each take about half of a report's time, so it pays to overlap them.
 client::DocumentResponse fetchReportPage(Session &session, const char *route, client::Query query,
                                          const QString &cursor,
                                          std::function<void()> meanwhile = {})
@@ -265,7 +268,8 @@ client::DocumentResponse fetchReportPage(Session &session, const char *route, cl
         }));
 }
 
-/// `asTable` writes the rows of a page. `onPage` gets each page, if it is set.
+/// Fetches all pages of a report and prints it. `asTable` formats a page's rows as a table. If
+/// `onPage` is set, it's called with each page.
 template <typename Report, typename AsTable>
 void printReportPages(Session &session, const Invocation &given, const char *route,
                       const client::Query &query, const AsTable &asTable,
@@ -290,7 +294,7 @@ void printReportPages(Session &session, const Invocation &given, const char *rou
         if (onPage)
             onPage(page);
         archiveNote = page.archiveNote;
-        // Tables and CSV have no column for this.
+        // Tables and CSV have no column for emergency roles, so mention them in the notes.
         if constexpr (std::is_same_v<Report, api::Report<api::AccessReportRow>>) {
             for (const api::AccessReportRow &row : page.items) {
                 if (row.isEmergencyRole)
@@ -354,7 +358,7 @@ int reportKnownValues(Session &session, const Invocation &given)
 {
     const QString user = given.argument(u"user"_s);
     const bool namesUser = given.positionals.contains(u"user"_s);
-    // An empty variable of a script must not mean other users.
+    // An empty variable in a script must not silently select all disabled users instead.
     if (namesUser && user.isEmpty())
         stop(u"The user argument is empty. Specify a user, or omit the argument to report on all "
              u"disabled users."_s);

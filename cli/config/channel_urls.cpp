@@ -77,7 +77,8 @@ QStringList restoreUrls(QJsonObject &wanted, const QJsonObject &stored)
     QStringList channels;
     QMap<QString, qsizetype> listed;
     for (QString channel : channelsOf(wanted)) {
-        // Few people can type “…”, and three dots would otherwise overwrite the real URL.
+        // Also accept three dots, since “…” is hard to type. They would otherwise overwrite the
+        // real URL.
         if (channel.endsWith("/..."_L1))
             channel = channel.chopped(3) + u'…';
         if (isShortened(channel))

@@ -11,12 +11,14 @@ namespace sb::cli {
 /// who may not edit them. The object may be a whole file or any part of one.
 [[nodiscard]] QJsonObject withShortenedUrls(QJsonObject object);
 
-/// Returns whether this workflow or watch has a shortened URL. No stored URL looks like one.
+/// Returns whether this workflow or watch has a shortened URL. A real stored URL can't be mistaken
+/// for one.
 [[nodiscard]] bool hasShortenedUrl(const QJsonObject &object);
 
-/// Replaces the shortened URLs of `wanted`, a workflow or a watch, with the stored URLs that they
-/// stand for: those of the same kind and host that `wanted` doesn't list in full. Returns an error
-/// for each kind and host whose numbers differ, because it's unclear which channels are meant.
+/// Replaces the shortened URLs in `wanted` (a workflow or watch) with the stored URLs that they
+/// stand for. These are the URLs of the same kind and host that `wanted` doesn't list in full.
+/// Returns an error for each kind and host where the two counts differ, because it's then unclear
+/// which channels are meant.
 [[nodiscard]] QStringList restoreUrls(QJsonObject &wanted, const QJsonObject &stored);
 
 } // namespace sb::cli

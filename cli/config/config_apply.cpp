@@ -15,7 +15,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Compares two states of an object. Ignores the order of lists in which it has no meaning.
+/// Compares two states of an object, ignoring the order of lists where it doesn't matter.
 bool isSame(StepObject object, QJsonObject left, QJsonObject right)
 {
     const QString list = object == StepObject::Role          ? u"permissions"_s
@@ -33,7 +33,8 @@ bool isSame(StepObject object, QJsonObject left, QJsonObject right)
     return left == right;
 }
 
-/// Reads the object from the server. Fails if it has changed since the plan was made.
+/// Fetches the step's object from the server. Ends the command if it has changed since the plan was
+/// made.
 NamedObject asPlanned(Session &session, const ConfigState &state, const ConfigStep &step)
 {
     auto found = lookUp(session, routesOf(step.object), state.idOf(step.object, step.name));
@@ -56,11 +57,12 @@ public:
 
     void apply(const ConfigStep &step)
     {
-        // Granting again moves the end of a grant.
+        // A grant's expiration is updated by granting it again.
         if (step.kind == StepKind::Create ||
             (step.kind == StepKind::Update && step.object == StepObject::Grant))
             return create(step);
-        // Without a route that edits these objects, there is no change to check for.
+        // These objects can't be edited, so there is no concurrent change to check for before
+        // deleting.
         if (isContentItsName(step.object))
             return warnOf(
                 deleteObject(m_session, routesOf(step.object),
@@ -93,8 +95,9 @@ private:
     {
         if (m_rules.showsWarnings)
             return warnOfChange(response);
-        // The review had all steps together, and the rules of that moment. But a later step can
-        // fail, and somebody else can have changed a rule since.
+        // The review covered all steps together, against the rules at that time. A later step can
+        // still fail, or someone else may have changed a rule since, so warn about any weakening
+        // that the review didn't show.
         const QJsonValue effectJson = response.value("effect"_L1);
         if (!effectJson["is_weaker"_L1].toBool())
             return;
@@ -102,7 +105,8 @@ private:
         const auto isShown = [this](const QString &line) {
             return m_rules.shownEffect.contains(line);
         };
-        // A summary line can cover several folders, of which this step may change only some.
+        // Compare the detailed lines too, because a summary line can cover several folders and this
+        // step may change only some of them.
         if (std::ranges::all_of(effect.displayLines(), isShown) ||
             std::ranges::all_of(effect.lines, isShown))
             return;
@@ -119,12 +123,14 @@ private:
     const ApplyRules &m_rules;
 };
 
-/// Ends the command if somebody has changed an object since the plan was made.
+/// Collects the steps' API calls into a script. Ends the command if someone has changed an object
+/// since the plan was made.
 StepScript scriptOf(Session &session, const ConfigState &state,
                     const std::vector<ConfigStep> &steps, const ApplyRules &rules)
 {
     StepScript script(state);
-    // An object's later steps find what its first step has left, in the same transaction.
+    // Only an object's first step checks the ETag. Its later steps run in the same transaction and
+    // see that step's result.
     std::set<std::pair<StepObject, QString>> touched;
     for (std::size_t at = 0; at < steps.size(); ++at) {
         const ConfigStep &step = steps[at];
@@ -139,7 +145,7 @@ StepScript scriptOf(Session &session, const ConfigState &state,
     return script;
 }
 
-/// Prints why the server has not saved the script, or may not have. Returns the exit code.
+/// Prints why the script wasn't saved, or may not have been. Returns the exit code.
 int reportScriptError(const Session &session, client::ApiError error, const StepScript &script,
                       const std::vector<ConfigStep> &steps)
 {
@@ -180,7 +186,8 @@ int applyTogether(Session &session, const ConfigState &state, const std::vector<
         if (!rules.skips(at))
             rules.finished(at);
     }
-    // Somebody else can have changed a rule, or made a request, since the review.
+    // Someone else may have changed a rule or made a request since the review, so warn about any
+    // effect that it didn't show.
     auto effect = parsed<api::Effect>(response->value["effect"_L1].toObject());
     effect.paths.clear();
     effect.decisions.clear();

@@ -15,20 +15,22 @@ struct ApplyRules
     std::function<bool(std::size_t)> skips = {};
     /// Called after each step with its index.
     std::function<void(std::size_t)> finished = {};
-    /// Prints the warnings in the answers of the server. A plan that was reviewed has shown them.
+    /// Whether to print the warnings in the server's responses. Not needed if the plan's review
+    /// already showed them.
     bool showsWarnings = false;
-    /// The sentences about the effect that the review has shown.
+    /// The lines describing the effect that the review already showed.
     QStringList shownEffect = {};
     /// Only for applyTogether.
     bool failIfWeaker = false;
 };
 
-/// Saves all steps or none, and prints why none. Returns the exit code.
+/// Saves all steps atomically. On failure, prints the reason. Returns the exit code.
 [[nodiscard]] int applyTogether(Session &session, const ConfigState &state,
                                 const std::vector<ConfigStep> &steps, const ApplyRules &rules);
 
-/// For an older server, and for a plan that is too large for one call. Stops at the first step that
-/// fails, and prints why. A second run continues with the remaining steps. Returns the exit code.
+/// Applies the steps one at a time, for older servers and for plans that are too large for one
+/// call. Stops at the first step that fails and prints why. A second run continues with the
+/// remaining steps. Returns the exit code.
 [[nodiscard]] int applySteps(Session &session, ConfigState &state,
                              const std::vector<ConfigStep> &steps, const ApplyRules &rules);
 

@@ -13,7 +13,7 @@ namespace routes = contract::routes;
 
 namespace {
 
-/// Returns a PUT of one member, for objects whose other members cannot change.
+/// Returns a PUT call that replaces a single member, for objects whose other members can't change.
 StepCall replacing(const char *route, const QString &id, const QString &member,
                    const QJsonObject &object)
 {
@@ -88,7 +88,7 @@ StepCall changeOf(const ConfigState &state, const ConfigStep &step)
 {
     const QString id = state.idOf(step.object, step.name);
     const bool isDeleted = step.kind == StepKind::Delete;
-    // Projects are archived instead.
+    // Projects are archived instead of deleted.
     if (step.object == StepObject::Project)
         return replacing(routes::projectStatus, id, u"status"_s,
                          isDeleted ? QJsonObject{{u"status"_s, u"archived"_s}} : step.after);
@@ -97,7 +97,8 @@ StepCall changeOf(const ConfigState &state, const ConfigStep &step)
     QJsonObject after = state.toServer(step.object, step.after);
     if (step.object == StepObject::Grant)
         return creationOf(state, step);
-    // Servers before 0.6.0 have only the route for permissions.
+    // Use the permissions route if the description is unchanged, because servers before 0.6.0 have
+    // no other.
     if (step.object == StepObject::Role &&
         step.before.value("description"_L1) == step.after.value("description"_L1))
         return replacing(routes::rolePermissions, id, u"permissions"_s, after);
@@ -112,7 +113,8 @@ StepCall changeOf(const ConfigState &state, const ConfigStep &step)
     if (!step.before.value("emergency_role"_L1).toString().isEmpty() &&
         !after.contains("emergency_role_id"_L1))
         after.insert(u"emergency_role_id"_s, api::noRoleId());
-    // Without its member, the server would keep a text. A role is sent as an ID, and is no text.
+    // Send cleared strings explicitly, because the server keeps the old value of an omitted member.
+    // Skip roles, which are sent as IDs.
     for (const QString &member : step.before.keys()) {
         if (!step.before.value(member).toString().isEmpty() && step.after.value(member) == ""_L1 &&
             !member.endsWith("_role"_L1))

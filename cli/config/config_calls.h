@@ -17,26 +17,27 @@ struct StepCall
 [[nodiscard]] ObjectRoutes routesOf(StepObject object);
 
 [[nodiscard]] StepCall creationOf(const ConfigState &state, const ConfigStep &step);
-/// Returns the calls that add what the creation cannot set: the locations and the watch of an
-/// environment.
+/// Returns the follow-up calls for what can't be set at creation: an environment's targets and
+/// watch.
 [[nodiscard]] std::vector<StepCall> completionsOf(const ConfigState &state, const ConfigStep &step);
 /// Returns the call that updates or deletes the object. `state` must know its id.
 [[nodiscard]] StepCall changeOf(const ConfigState &state, const ConfigStep &step);
 
-/// The calls of several steps as the body of one request. Objects that do not exist yet have
-/// made-up ids.
+/// Combines the calls of several steps into one request body. Objects that don't exist yet get
+/// placeholder IDs.
 class StepScript
 {
 public:
     explicit StepScript(ConfigState state) : m_state(std::move(state)) {}
 
-    /// With `entityTag`, the step fails if its object has another one.
+    /// Adds a step's calls. If `entityTag` is set, the step fails unless it matches the object's
+    /// current ETag.
     void add(std::size_t index, const ConfigStep &step, const QByteArray &entityTag = {});
 
-    /// Adds the calls to `members`.
+    /// Returns the request body, which consists of `members` plus the calls.
     [[nodiscard]] QByteArray body(QJsonObject members = {}) const;
 
-    /// Index of the step of each call.
+    /// For each call, the index of the step that it belongs to.
     [[nodiscard]] const std::vector<std::size_t> &steps() const { return m_steps; }
 
     [[nodiscard]] qsizetype bytes() const { return m_bytes; }

@@ -38,7 +38,8 @@ void printLine(const QString &text)
     printError(terminalSafe(text));
 }
 
-/// A faulty file has the exit code for wrong usage, because 1 means that there are differences.
+/// Reads the files given with -f. Errors in them exit with the usage code, because 1 means that
+/// there are differences.
 ConfigSource readFiles(const Invocation &given)
 {
     const QStringList paths = given.options.value(fileOption);
@@ -60,9 +61,10 @@ struct Proposal
     ConfigState state;
     std::vector<ConfigStep> steps = {};
     Review review = {};
-    /// The files have grants, but the caller may not read those of the server.
+    /// The files contain grants, but the caller isn't allowed to read the server's grants.
     bool lacksGrants = false;
-    /// Somebody looks at the changes before they are made, so they get the whole effect.
+    /// Whether someone will review the changes before they're applied. If so, the full effect is
+    /// shown.
     bool isReviewed = false;
 
     [[nodiscard]] bool isDenied(std::size_t step) const { return review.denied.contains(step); }
@@ -70,7 +72,7 @@ struct Proposal
     /// Returns whether there are steps that the caller may carry out.
     [[nodiscard]] bool hasWork() const { return steps.size() > review.denied.size(); }
 
-    /// Returns the exit code of an application that meets no further errors.
+    /// Returns the exit code for applying the plan, assuming that no further errors occur.
     [[nodiscard]] int exitCode() const
     {
         if (!review.errors.empty())
@@ -79,7 +81,8 @@ struct Proposal
     }
 };
 
-/// Everyone can see all roles and workflows. These sections contain projects or refer to them.
+/// Returns whether the document has a section that contains or refers to projects. Roles and
+/// workflows don't count, because everyone can see all of them.
 bool dependsOnProjects(const ConfigDocument &document)
 {
     return document.projects || document.policies || document.mappings || document.grants ||
@@ -126,7 +129,7 @@ Proposal propose(Session &session, const Invocation &given, bool isReviewed)
                     .isReviewed = isReviewed};
 }
 
-/// Prints one line for each reason, with the first few steps that it concerns.
+/// Prints one line for each reason why steps were denied, listing the first few affected steps.
 void showDenied(const Proposal &proposal)
 {
     constexpr qsizetype maxNamed = 5;
@@ -149,7 +152,7 @@ void showPlannedEffect(const Proposal &proposal)
     const std::optional<api::Effect> &effect = proposal.review.effect;
     if (!effect)
         return;
-    // The mistakes are among the warnings.
+    // Don't print mistakes here, because they already appear among the warnings.
     QStringList mistakes;
     for (const api::PathCheck &path : effect->paths) {
         if (path.isMistake())
@@ -180,7 +183,7 @@ void showLosses(const Proposal &proposal)
     }
 }
 
-/// Also true if the server cannot tell.
+/// Returns whether the plan weakens a rule. Also returns true if the server can't determine that.
 bool mayWeaken(const Proposal &proposal)
 {
     const Review &review = proposal.review;
@@ -220,7 +223,7 @@ void showReview(const Proposal &proposal)
 
 void showSteps(const std::vector<ConfigStep> &steps)
 {
-    // A pipe gets the text of version 0.1.0.
+    // Piped output keeps the wording of version 0.1.0.
     if (steps.empty())
         print(terminalWidth() ? u"No changes."_s : u"nothing to do"_s);
     for (const ConfigStep &step : steps) {
@@ -244,7 +247,8 @@ template <typename Object> QJsonObject objectAsJson(const Object &object)
     return QJsonDocument::fromJson(json.take()).object();
 }
 
-/// `applied` is null if nothing was to be applied.
+/// Prints the plan as JSON. `applied` has the indexes of the saved steps, or is null if the plan is
+/// only being shown.
 void showJson(const Proposal &proposal, const std::set<std::size_t> *applied)
 {
     QJsonArray changes;
@@ -276,7 +280,7 @@ void showJson(const Proposal &proposal, const std::set<std::size_t> *applied)
     (void)writeOutput(QJsonDocument(all).toJson(QJsonDocument::Indented));
 }
 
-/// Shows the plan. Errors take its place.
+/// Shows the plan, or its errors if there are any.
 void show(const Session &session, const Proposal &proposal)
 {
     if (session.form() == OutputForm::Json)
@@ -304,7 +308,8 @@ std::set<QString> storeReferencesIn(const QJsonObject &file)
     return references;
 }
 
-/// `apply` can't warn about an unknown store name until the new server has stores.
+/// Warns if the export refers to a store by an alias. `apply` can't catch that later, because it
+/// only warns about unknown store names once the new server has stores.
 void warnAboutAliases(Session &session, ConfigState &state, const QJsonObject &file)
 {
     const std::set<QString> references = storeReferencesIn(file);
@@ -332,12 +337,13 @@ void warnAboutAliases(Session &session, ConfigState &state, const QJsonObject &f
 int exportConfig(Session &session, const Invocation &given)
 {
     session.requireLogin();
-    // Another server may not know the users. Then it rejects a file with their grants.
+    // Grants are opt-in, because another server may not know the users and would then reject the
+    // file.
     const bool wantsGrants = given.has(grantsOption);
     auto state = ConfigState::fetch(session, wantsGrants ? Grants::Read : Grants::Skip);
     if (wantsGrants && !state.document().grants)
         stop(u"Exporting grants requires the user.edit permission."_s, exit_codes::forbidden);
-    // The same holds for stores.
+    // Stores are opt-in too, because another server may not know them either.
     if (given.has(storesOption))
         state.fetchStores(session);
     const QJsonObject whole = fileFrom(state.document());
@@ -369,7 +375,8 @@ int diff(Session &session, const Invocation &given)
     return proposal.steps.empty() ? proposal.exitCode() : exit_codes::refused;
 }
 
-/// Returns false without a terminal, and for every answer but yes.
+/// Asks whether to apply the changes. Returns true only if there is a terminal and the user answers
+/// yes.
 bool isConfirmed()
 {
     if (!process::isTerminal(process::standardInput)) {
@@ -383,7 +390,7 @@ bool isConfirmed()
     if (!terminal.open(stdin, QIODevice::ReadOnly))
         return false;
     const QByteArray line = terminal.readLine(100);
-    // Ctrl+D leaves the cursor behind the question.
+    // After Ctrl+D, the cursor is still on the prompt's line.
     if (!line.endsWith('\n'))
         std::fputs("\n", stderr);
     const QByteArray typedAnswer = line.trimmed().toLower();
@@ -393,7 +400,7 @@ bool isConfirmed()
     return isYes;
 }
 
-/// Returns why the server cannot save the plan in one call. Empty: it can.
+/// Returns why the server can't save the plan in one call, or an empty string if it can.
 QString whyStepByStep(const Session &session, const Proposal &proposal)
 {
     if (!session.hasFeature(QString::fromLatin1(contract::routes::apply)))
@@ -406,8 +413,8 @@ QString whyStepByStep(const Session &session, const Proposal &proposal)
 int carryOut(Session &session, Proposal &proposal, bool isTogether, bool failIfWeaker)
 {
     const bool isJson = session.form() == OutputForm::Json;
-    // Scripts read the saved steps from a pipe. A person has just read the plan, and needs the
-    // steps only to see how far they get.
+    // List the saved steps in piped output, where scripts read them. A person has just read the
+    // plan, and only needs them as progress when they're applied one at a time.
     const bool listsSteps = !isJson && !(isTogether && terminalWidth());
     if (listsSteps)
         print({});

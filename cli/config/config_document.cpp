@@ -25,8 +25,9 @@ using core::Result;
 
 namespace {
 
-/// Prose is a name or a description. The server trims white space around it, such as the line break
-/// that ends a YAML block. Without the same trimming here, each diff would show it as a change.
+/// The type of a member's value. Prose is for names and descriptions, which the server trims, for
+/// example to remove the line break that ends a YAML block. We trim them too, or every diff would
+/// show a change.
 enum class ValueForm {
     Prose,
     Text,
@@ -34,7 +35,7 @@ enum class ValueForm {
     Integer,
     /// A number of seconds, or a duration.
     Seconds,
-    /// A time with its zone, or `never`.
+    /// A time with a time zone, or `never`.
     End,
     Flag,
     TextList,
@@ -51,11 +52,12 @@ struct Member
 {
     QString name = {};
     ValueForm form = ValueForm::Prose;
-    /// Undefined for a required member. Null for one that stays as it is on the server.
+    /// Undefined if the member is required. Null if omitting it keeps the server's current value.
     QJsonValue byDefault = QJsonValue(QJsonValue::Undefined);
-    /// Allowed values of a Word, in any letter case, or the keys of a Selector or scope.
+    /// For a Word, the allowed values (case-insensitive). For a Selector or scope, the allowed
+    /// keys.
     QStringList words = {};
-    /// For a default that depends on the members before this one.
+    /// If set, computes the default from the preceding members.
     QJsonValue (*defaultAfter)(const QJsonObject &object) = nullptr;
 
     [[nodiscard]] QJsonValue defaultIn(const QJsonObject &object) const
@@ -80,7 +82,7 @@ QJsonValue defaultRevealTtl(const QJsonObject &workflow)
     return static_cast<qint64>(api::defaultRevealTtl(approved));
 }
 
-/// Returns a member with the default of POST /workflows.
+/// Describes a workflow member, with the same default as POST /workflows.
 template <typename Value> Member workflowMember(const QString &name, const Value &byDefault)
 {
     if constexpr (std::is_same_v<Value, QString>)
@@ -103,7 +105,7 @@ template <typename Value> Member workflowMember(const QString &name, const Value
         throw std::logic_error("no form for " + name.toStdString());
 }
 
-/// Everything that users set, so that no export lacks a new field.
+/// Derived from the API's list of settable fields, so that exports automatically include new ones.
 const Members &workflowMembers()
 {
     static const Members members = [] {
@@ -119,7 +121,7 @@ const Members &workflowMembers()
     return members;
 }
 
-/// Keys by which policies and mappings select requests. A project is given by name or id.
+/// The keys that policies and mappings use to select requests. A project is given by name or ID.
 const QStringList &placeKeys()
 {
     static const QStringList keys{u"project"_s,       u"project_id"_s,   u"environment"_s,
@@ -188,7 +190,7 @@ const Members &mappingMembers()
     return members;
 }
 
-/// `users` hold `role`. An empty scope is everywhere.
+/// Grants `role` to `users`. An empty scope means everywhere.
 const Members &grantMembers()
 {
     static const Members members{{u"role"_s},
@@ -199,7 +201,7 @@ const Members &grantMembers()
     return members;
 }
 
-/// `groups` of the identity provider have `role`. Their names are compared exactly.
+/// Grants `role` to the identity provider's `groups`. Group names must match exactly.
 const Members &groupRoleMembers()
 {
     static const Members members{{u"role"_s},
@@ -209,7 +211,7 @@ const Members &groupRoleMembers()
     return members;
 }
 
-/// An absent store or mount is an empty string here.
+/// An omitted store or mount is represented as an empty string.
 const Members &targetMembers()
 {
     static const Members members{{u"provider_type"_s},
@@ -225,7 +227,7 @@ const Members &approverGroupMembers()
     return members;
 }
 
-/// Returns the members of the objects in a list. Null for any other form.
+/// Returns the members of each element if `form` is a list of objects, or nullptr otherwise.
 const Members *membersInside(ValueForm form)
 {
     return form == ValueForm::Environments ? &environmentMembers()
@@ -234,7 +236,8 @@ const Members *membersInside(ValueForm form)
                                            : nullptr;
 }
 
-/// Also accepts integers that the YAML reader leaves as text: +5, 007, 0x1F, 0o17.
+/// Converts `value` to an integer. Also accepts forms that the YAML reader leaves as strings: +5,
+/// 007, 0x1F, 0o17.
 std::optional<qint64> integerFrom(const QJsonValue &value)
 {
     if (value.isDouble()) {
@@ -364,7 +367,7 @@ private:
                            u"must be a number of seconds, or a duration such as 2h or 14d."_s);
         }
         case ValueForm::End: {
-            // A file is applied by people in any time zone.
+            // Require a time zone, because people in different time zones may apply the same file.
             const auto time = api::zonedTimeFromText(value.toString());
             return fitting(
                 time ? QJsonValue(QString::fromLatin1(core::toTextTs(*time))) : value,
@@ -411,7 +414,7 @@ private:
         return chosen;
     }
 
-    /// Normalises an e-mail address as the server does.
+    /// Normalizes an email address the same way as the server.
     static QString email(const QString &text) { return text.trimmed().toLower(); }
 
     static QJsonValue emails(const QJsonValue &given)

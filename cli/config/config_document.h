@@ -16,9 +16,9 @@
 
 namespace sb::cli {
 
-/// A section that the file does not have is nullopt and is not changed on the server. Objects have
-/// every member, except for the `watch` of an environment, which then stays as it is. References
-/// are names.
+/// A section that is missing from the file is std::nullopt, and is left unchanged on the server.
+/// Objects have all their members filled in, except that an environment may lack `watch`, which
+/// leaves it unchanged. Objects refer to each other by name.
 struct ConfigDocument
 {
     std::optional<QJsonArray> roles = {};
@@ -29,7 +29,7 @@ struct ConfigDocument
     std::optional<QJsonArray> mappings = {};
     /// Each element lists the users who hold a role in one scope.
     std::optional<QJsonArray> grants = {};
-    /// The same for groups of the identity provider.
+    /// Like `grants`, but for identity provider groups.
     std::optional<QJsonArray> groupRoles = {};
     /// Agents report stores, so a file neither creates nor deletes one.
     std::optional<QJsonArray> stores = {};
@@ -47,18 +47,18 @@ struct ConfigSection
 
 [[nodiscard]] const std::vector<ConfigSection> &configSections();
 
-/// Reads a parsed file. Returns InvalidValue with one detail per fault: an unknown section or
-/// key, a value of the wrong type, a missing name.
+/// Converts a parsed file to a document. Fails with InvalidValue and one detail per error: an
+/// unknown section or key, a value of the wrong type, or a missing name.
 [[nodiscard]] core::Result<ConfigDocument> configFrom(const QJsonValue &file);
-/// Returns the object without keys that have their default value, also in its lists.
+/// Returns the object without the keys that have their default value, including in nested lists.
 [[nodiscard]] QJsonObject withoutDefaults(StepObject kind, const QJsonObject &object);
 /// Returns the keys that the object can have in a file.
 [[nodiscard]] QStringList memberNames(StepObject kind);
 /// Returns the members that are missing from `response` because the server predates them, with
 /// their defaults. Such a server rejects them.
 [[nodiscard]] QJsonObject laterMembers(StepObject kind, const QJsonObject &response);
-/// Returns the watch of an environment with every member, and with its channels sorted. An empty
-/// object becomes the watch that is off.
+/// Fills in the missing members of an environment's watch, and sorts its channels. An empty object
+/// results in a watch that is turned off.
 [[nodiscard]] QJsonObject completeWatch(QJsonObject watch);
 /// Returns content that `configFrom` reads back. Members with their default value are omitted.
 [[nodiscard]] QJsonObject fileFrom(const ConfigDocument &document);

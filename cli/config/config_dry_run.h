@@ -1,4 +1,4 @@
-// Sends the steps of a plan to the server, which makes them in a dry run.
+// Sends a plan's steps to the server for a dry run.
 #pragma once
 
 #include "cli/config/config_state.h"
@@ -17,20 +17,20 @@ struct DryRunResult
 {
     /// In step order. A step can have several responses.
     std::vector<StepResponse> responses = {};
-    /// Number of steps that were tried. The server does not complete very long plans.
+    /// Number of steps that were tried. The server stops partway through very long plans.
     std::size_t steps = 0;
     /// What the policy lint would report afterwards. Absent if the caller may not run it.
     std::optional<std::vector<api::LintFinding>> findings = {};
-    /// Of all steps that were tried and allowed. Absent if the time was over, and from an older
-    /// server.
+    /// The combined effect of all steps that were tried and allowed. Absent if the server ran out
+    /// of time or is too old.
     std::optional<api::Effect> effect = {};
-    /// Absent in the same cases, and if no step removes anything.
+    /// Absent in the same cases as `effect`, or if no step removes anything.
     std::optional<std::vector<api::AccessLoss>> losses = {};
-    /// Absent unless requested, and if the server could not list them.
+    /// Absent if not requested, or if the server couldn't list them.
     std::optional<std::vector<api::PolicyTie>> policyTies = {};
 };
 
-/// Nothing is changed. A server that is older than dry runs tries no steps.
+/// Tries the steps without changing anything. A server that predates dry runs tries none of them.
 [[nodiscard]] DryRunResult trySteps(Session &session, const ConfigState &state,
                                     const std::vector<ConfigStep> &steps, bool wantsTies);
 

@@ -57,14 +57,14 @@ private:
         return {};
     }
 
-    /// A file that is silently left out would be dangerous, because --prune would delete its
-    /// objects.
+    /// Reads a folder recursively. Anything unreadable is an error, because silently skipping a
+    /// file would make --prune delete its objects.
     Result<void> readFolder(const QString &path)
     {
         const QFileInfo folder(path);
         if (!folder.isReadable() || !folder.isExecutable())
             return failure(ErrorCode::NotFound, u"%1: Cannot read the directory."_s.arg(path));
-        // A symbolic link could lead back to a folder above.
+        // Avoid loops, since a symbolic link could point to a parent folder.
         if (!isFirstVisit(path))
             return {};
         const QFileInfoList entries = QDir(path).entryInfoList(

@@ -17,10 +17,10 @@ struct ConfigFile
     QByteArray content = {};
 };
 
-/// Reads the files that `paths` name; `-` is standard input. A folder stands for all `*.yaml`,
-/// `*.yml` and `*.json` files in it and below, ordered by path, without hidden ones. A file that is
-/// named twice is read once. Returns NotFound if a path cannot be read or a folder has no such
-/// file.
+/// Reads the files in `paths`, where `-` means standard input. A folder is searched recursively for
+/// `*.yaml`, `*.yml` and `*.json` files, which are ordered by path. Hidden files are skipped, and a
+/// file that is given twice is read only once. Returns NotFound if a path can't be read or a folder
+/// contains no such files.
 [[nodiscard]] core::Result<std::vector<ConfigFile>> readConfigFiles(const QStringList &paths);
 
 } // namespace sb::cli

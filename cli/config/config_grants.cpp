@@ -12,7 +12,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Returns the member that a grant has: `user` or `group`.
+/// Returns the name of the member that identifies the grant's holder: `user` or `group`.
 QString holderMember(const QJsonObject &grant)
 {
     return grant.contains("group"_L1) ? u"group"_s : u"user"_s;
@@ -54,7 +54,7 @@ std::map<QString, QJsonObject> grantsByName(const QJsonArray &section)
 
 QJsonArray grantSection(const std::map<QString, QJsonObject> &grants)
 {
-    // An empty scope comes first.
+    // Keyed by role, scope and expiration. An empty scope sorts first.
     std::map<std::tuple<QString, QString, QString>, std::pair<QJsonValue, std::set<QString>>>
         holders;
     QString member = u"user"_s;

@@ -1,5 +1,6 @@
-// Who holds which role: users, or groups of the identity provider. A file lists those of a role
-// together, and a plan has one step for each of them.
+// Converts between individual grants and a file's sections. Roles are granted to users or to
+// identity provider groups. A file lists a role's holders together, whereas a plan has one step for
+// each holder.
 #pragma once
 
 #include <map>
@@ -10,15 +11,16 @@
 
 namespace sb::cli {
 
-/// Identifies one grant, an object with `role`, `user` or `group`, and `scope`.
+/// Returns a name that identifies a grant. `grant` has `role`, `scope`, and either `user` or
+/// `group`.
 [[nodiscard]] QString grantName(const QJsonObject &grant);
 
 /// Returns the grants of one element of the section, in the order of its `users` or `groups`.
 [[nodiscard]] std::vector<QJsonObject> grantsIn(const QJsonObject &element);
-/// Returns all grants of the section, by `grantName`.
+/// Returns all grants in the section, keyed by `grantName`.
 [[nodiscard]] std::map<QString, QJsonObject> grantsByName(const QJsonArray &section);
 
-/// Returns the section with these grants, sorted by role, scope and holder.
+/// Builds a section from these grants, sorted by role, scope and holder.
 [[nodiscard]] QJsonArray grantSection(const std::map<QString, QJsonObject> &grants);
 
 } // namespace sb::cli

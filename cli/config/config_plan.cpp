@@ -83,7 +83,7 @@ ByName storesOf(const std::optional<QJsonArray> &list)
     return stores;
 }
 
-/// Returns all environments by their `joined` names. Their targets are sorted.
+/// Returns all environments, keyed by their `joined` names and with their targets sorted.
 ByName environmentsOf(const ByName &projects)
 {
     ByName environments;
@@ -119,7 +119,7 @@ ByName objectsAfter(StepObject object, const std::optional<QJsonArray> &list,
     return objects;
 }
 
-/// Returns the titles of the objects whose `member` is `used`.
+/// Returns the titles of the objects whose `member` refers to `used`.
 QStringList usersOf(const ByName &objects, StepObject object, QLatin1StringView member,
                     const QString &used, bool ofEnabledAlone)
 {
@@ -132,7 +132,7 @@ QStringList usersOf(const ByName &objects, StepObject object, QLatin1StringView 
     return users;
 }
 
-/// Returns the titles of the workflows that name the role.
+/// Returns the titles of the workflows that refer to the role.
 QStringList workflowsWith(const ByName &workflows, const QString &role)
 {
     QStringList users;
@@ -143,9 +143,9 @@ QStringList workflowsWith(const ByName &workflows, const QString &role)
     return users;
 }
 
-/// Returns one fault for each step that the server would reject in the middle of a plan: a workflow
-/// is deleted or disabled while policies use it, or a role is deleted while a workflow or a grant
-/// of the file uses it.
+/// Returns a fault for each step that the server would reject partway through the plan: deleting or
+/// disabling a workflow that policies use, or deleting a role that a workflow or one of the file's
+/// grants uses.
 std::vector<PlanFault> brokenReferences(const ConfigDocument &current, const ConfigDocument &wanted,
                                         const std::vector<ConfigStep> &steps)
 {
@@ -198,7 +198,7 @@ public:
         if (m_wanted.groupRoles && !m_current.groupRoles && m_current.grants)
             fault(StepObject::GroupRole, {}, {},
                   client::missingFeatureText(contract::pathOf(contract::routes::groupRoles)));
-        // Changes that are only possible once the policies no longer refer to an object.
+        // Add the changes that have to wait until no policy refers to their object anymore.
         m_steps.insert(m_steps.end(), m_late.begin(), m_late.end());
         planDeletions();
         for (PlanFault &broken : brokenReferences(m_current, m_wanted, m_steps))
@@ -212,7 +212,7 @@ private:
         m_faults.push_back({.object = object, .name = name, .member = member, .text = text});
     }
 
-    /// Reports a change of a member that no route can change.
+    /// Reports a fault if `member` differs, because the API can't change it.
     void checkFixed(StepObject object, const QString &name, const QJsonObject &before,
                     const QJsonObject &after, const QString &member)
     {
@@ -222,15 +222,16 @@ private:
                       member, compact(before.value(member))));
     }
 
-    /// Returns `wanted`, a workflow or a watch at `pointer` in the named object, with channels that
-    /// can be compared to those of `current`.
+    /// Returns `wanted` with its channel URLs in the same form as those of `current`, so that they
+    /// can be compared. Both are a workflow or a watch, located at `pointer` in the named object.
     QJsonObject withComparableUrls(StepObject object, const QString &name, const QString &pointer,
                                    const QJsonObject &current, QJsonObject wanted)
     {
         // The server doesn't show this caller the full URLs.
         if (hasShortenedUrl(current))
             return withShortenedUrls(wanted);
-        // Without any URL to go by, only the permissions tell. The object itself may be hidden.
+        // If `current` has no URLs, only the permissions show whether the caller would see them.
+        // The whole object may be hidden from the caller.
         const bool seesAllUrls =
             object == StepObject::Workflow ? m_rules.seesWorkflowUrls : m_rules.seesWatchUrls;
         if (!seesAllUrls && withShortenedUrls(current) == current)
@@ -240,8 +241,8 @@ private:
         return wanted;
     }
 
-    /// Returns the environment of a file with the watch that it has afterwards. `current` is empty
-    /// for a new environment.
+    /// Returns the file's environment with the watch that it will have once the plan is applied.
+    /// `current` is empty for a new environment.
     QJsonObject withWatchOf(const QString &name, const QJsonObject &current, QJsonObject wanted)
     {
         const QString member = u"watch"_s;
@@ -255,7 +256,8 @@ private:
         return wanted;
     }
 
-    /// Adds the creations and updates of one section. `check` decides how to update an object.
+    /// Adds a step for each new object in a section, and calls `check` for each changed one to plan
+    /// its update.
     template <typename Check>
     void compare(StepObject object, const ByName &before, const ByName &after, Check &&check)
     {
@@ -340,7 +342,7 @@ private:
             }
         }
         checkDefaults(before, after);
-        // Only one workflow can be the default, so the current one must lose the flag first.
+        // Only one workflow can be the default, so clear the flag on the current default first.
         for (const auto &[name, wanted] : after) {
             const auto there = before.find(name);
             if (there != before.end() && isDefault(there->second) && !isDefault(wanted))
@@ -353,7 +355,8 @@ private:
                 });
     }
 
-    /// The server disables a workflow only when no enabled policy uses it, so that step comes late.
+    /// Plans a workflow's update. Disabling is a separate, late step, because the server only
+    /// allows it once no enabled policy uses the workflow.
     void planWorkflow(const QString &name, const QJsonObject &before, const QJsonObject &after)
     {
         const bool isSwitchedOff =
@@ -412,11 +415,12 @@ private:
         }
     }
 
-    /// Type, targets and watch have a route each. In this order, the targets that production gains
-    /// or loses never have the other type.
+    /// Plans separate steps for the type, targets and watch, since each has its own route. They're
+    /// ordered so that targets that are added to or removed from production never have the
+    /// non-production type.
     void planEnvironment(const QString &name, const QJsonObject &before, const QJsonObject &after)
     {
-        // `other` is also what a file without a type has.
+        // Reject this change, because `other` is the default and the file may simply lack a type.
         if (before.value("type"_L1) == "prod"_L1 && after.value("type"_L1) == "other"_L1) {
             fault(StepObject::Environment, name, u"/type"_s,
                   u"This is a production environment on the server. Add “type: prod”, or change "
@@ -446,7 +450,8 @@ private:
         }
     }
 
-    /// Removes from environment `name` the locations that `wanted` claims, and updates `was`.
+    /// Adds a step that releases the targets of environment `name` that `wanted` claims, and
+    /// updates `was` to match.
     void planGivingBack(const QString &name, QJsonObject &was, const QJsonObject &wanted,
                         const ByName &after)
     {
@@ -544,7 +549,7 @@ private:
         }
     }
 
-    /// `before` is empty if the server has no such grant.
+    /// Plans the step for one grant. `before` is empty if the server has no such grant.
     void planGrant(StepObject object, const QString &name, const QJsonObject &before,
                    QJsonObject after)
     {
@@ -560,7 +565,8 @@ private:
                 after.remove(u"until"_s);
             m_steps.push_back({.object = object, .name = name, .after = after});
         } else if (until.isEmpty() && !current.isEmpty()) {
-            // After its end, this file would grant the role again, and for ever.
+            // Require `until`. Otherwise, once the grant expires, this file would grant the role
+            // again, permanently.
             fault(object, name, {},
                   u"This grant has an expiration on the server. Add “until: %1” to keep it, or "
                   u"“until: never” to remove it."_s.arg(current));
@@ -569,14 +575,15 @@ private:
         }
     }
 
-    /// For objects that are identified by their content. A changed one is a new one.
+    /// Like compare(), for objects that are identified by their content. They're never updated,
+    /// since a changed object counts as a new one.
     void compareNames(StepObject object, const ByName &before, const ByName &after)
     {
         compare(object, before, after,
                 [](const QString &, const QJsonObject &, const QJsonObject &) {});
     }
 
-    /// `place` is the member that may name a project.
+    /// Reports a fault if the selector or scope in the member `place` refers to an unknown project.
     void checkProject(StepObject object, const QString &name, const QJsonObject &given,
                       const QString &place)
     {
@@ -599,7 +606,7 @@ private:
         }
     }
 
-    /// Objects that refer to others are deleted before them.
+    /// Deletes objects before the objects that they refer to.
     void planDeletions()
     {
         if (!m_rules.prunes)
@@ -629,7 +636,8 @@ private:
             planGrantDeletions(roles);
     }
 
-    /// The grants of a deleted role end with it.
+    /// Returns the grants whose role is in `roles`. The others need no step, because deleting a
+    /// role also removes its grants.
     static ByName withRoleIn(const ByName &roles, const QJsonArray &section)
     {
         ByName grants = grantsByName(section);
@@ -644,7 +652,8 @@ private:
         ByName others;
         ByName own;
         ByName held = withRoleIn(roles, *m_current.grants);
-        // With each change of a group's roles, the server settles the leftovers itself.
+        // Skip the leftover grants if any group role changes, because the server then cleans them
+        // up itself.
         if (std::ranges::count(m_steps, StepObject::GroupRole, &ConfigStep::object) == 0)
             held.merge(withRoleIn(roles, m_rules.leftoverGrants));
         for (const auto &[name, grant] : held)

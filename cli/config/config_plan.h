@@ -1,5 +1,5 @@
-// Plans the steps from the current configuration to the wanted one, in an order that the server
-// accepts. Pure functions without input or output.
+// Plans the steps from the current configuration to the desired one, in an order that the server
+// accepts. These are pure functions that do no I/O.
 #pragma once
 
 #include "cli/config/config_document.h"
@@ -13,25 +13,27 @@ namespace sb::cli {
 
 struct PlanRules
 {
-    /// Deletes objects that the wanted document lacks, but only in its sections.
+    /// Whether to delete objects that the desired document lacks. Only applies to sections that the
+    /// document has.
     bool prunes = false;
     /// System rows that are never deleted, written as `role:<name>`.
     QStringList kept = {};
-    /// E-mail address of the caller. The caller's own grants are removed last, because the other
+    /// The caller's email address. The caller's own grants are removed last, because the other
     /// steps may need them.
     QString caller = {};
-    /// What a last administrator has kept from a former group, in the form of `grants`.
+    /// Grants that a last administrator kept after leaving a group, in the same format as `grants`.
     QJsonArray leftoverGrants = {};
-    /// Whether the server shows the caller every full channel URL of workflows, and of watches.
+    /// Whether the caller can see all full channel URLs of workflows and of watches, respectively.
     bool seesWorkflowUrls = true;
     bool seesWatchUrls = true;
 };
 
-/// A change that no route supports, or a name that does not exist.
+/// An error in the plan, such as a change that the API doesn't support or a name that doesn't
+/// exist.
 struct PlanFault
 {
     StepObject object = StepObject::Role;
-    /// Empty if the whole section is at fault.
+    /// Empty if the error concerns the whole section.
     QString name = {};
     /// JSON pointer into the object.
     QString member = {};
@@ -45,7 +47,7 @@ struct ConfigPlan
     std::vector<PlanFault> faults = {};
 };
 
-/// Names in `wanted` must be spelled as in `current`.
+/// Computes the plan. Names in `wanted` must be spelled the same way as in `current`.
 [[nodiscard]] ConfigPlan planOf(const ConfigDocument &current, const ConfigDocument &wanted,
                                 const PlanRules &rules);
 

@@ -20,7 +20,7 @@ using api::LintFinding;
 
 namespace {
 
-/// Returns a server's pointer as one into the file, which has names instead of ids.
+/// Converts a JSON pointer from the server to one into the file, which uses names instead of IDs.
 QString pointerInFile(QString pointer)
 {
     static const QString id = u"_id"_s;
@@ -29,7 +29,7 @@ QString pointerInFile(QString pointer)
     return pointer;
 }
 
-/// Returns the last key of a pointer, without indexes.
+/// Returns the last key in a JSON pointer, skipping array indexes.
 QString keyIn(const QString &pointer)
 {
     const QStringList parts = pointer.split(u'/');
@@ -93,8 +93,9 @@ private:
                 .text = text};
     }
 
-    /// Checks names that only the server can define. The server would reject them too, but with
-    /// less clear messages, and only for a caller who may make the change.
+    /// Checks references to things that only the server can define. The server would reject unknown
+    /// ones too, but with less helpful messages, and only if the caller is allowed to make the
+    /// change.
     void checkNames()
     {
         QStringList permissions;
@@ -122,7 +123,8 @@ private:
         }
     }
 
-    /// Suggests only users of the same domain, because most addresses of a company end alike.
+    /// Returns the error for an unknown user. Suggestions come from the same domain and compare
+    /// only the local part, because most of a company's addresses have the same ending.
     [[nodiscard]] QString noSuchUser(const QString &email) const
     {
         const qsizetype at = email.lastIndexOf(u'@');
@@ -150,13 +152,14 @@ private:
                                          const DryRunResult &dryRun) const
     {
         QStringList texts;
-        // Findings about policies come from the lint, which sees the state after all steps.
+        // Skip warnings about policies. Those come from the lint, which sees the state after all
+        // steps.
         for (const QJsonValue &warning : body.value("warnings"_L1).toArray()) {
             if (!warning.toObject().contains("policy_name"_L1))
                 texts.append(warning["detail"_L1].toString());
         }
-        // These also name the holder's other grants. If one of them goes, the losses tell the
-        // result.
+        // Access warnings also mention the holder's other grants. If the plan removes one of those,
+        // skip the warnings, because the losses describe the final result.
         const auto removesAnother = [&](const ConfigStep &other) {
             const auto isSame = [&](QLatin1StringView key) {
                 return other.before.value(key) == step.after.value(key);
@@ -178,8 +181,9 @@ private:
         return texts;
     }
 
-    /// Warns about each grant of an emergency role. The dry run knows what the plan does to the
-    /// role, but a pipeline usually may not try a grant, so the current role is the fallback.
+    /// Warns about each grant of an emergency role. The dry run reflects what the plan does to the
+    /// role, but a pipeline usually isn't allowed to try a grant, so we fall back to the role's
+    /// current state.
     void addEmergencyWarnings(const DryRunResult &dryRun)
     {
         std::map<std::size_t, QJsonValue> tried;
@@ -213,7 +217,7 @@ private:
                 m_review.warnings.push_back(findingOf(step.object, step.name, {}, warning));
             return;
         }
-        // The cause is reported already.
+        // Skip objects that already have an error, since the cause has been reported.
         if (!m_faulty.insert({step.object, step.name}).second)
             return;
         const QString message = body.value("detail"_L1).toString();
@@ -236,8 +240,8 @@ private:
             addError(step.object, step.name, {}, message);
     }
 
-    /// Returns whether the member names an object that does not exist because of an error of its
-    /// own.
+    /// Returns whether this is a follow-on error: the member refers to an object that wasn't
+    /// created because of its own error.
     [[nodiscard]] bool isConsequence(const ConfigStep &step, const QString &pointer) const
     {
         if (step.object == StepObject::Workflow)
@@ -262,7 +266,8 @@ private:
         return m_faulty.contains({reference->second, name});
     }
 
-    /// The other dead paths are among the warnings of their calls, or of the lint.
+    /// Warns about paths that look like mistakes. Other dead paths already appear in the warnings
+    /// of their calls or of the lint.
     void addPathMistakes(const std::vector<api::PathCheck> &paths)
     {
         for (const api::PathCheck &path : paths) {
@@ -282,8 +287,8 @@ private:
         }
     }
 
-    /// Adds what the lint says about the policies of the plan, and what is new because of the plan.
-    /// After an error, the lint has not seen the whole plan.
+    /// Adds the lint findings that are new or that concern a policy affected by the plan. Does
+    /// nothing after an error, because the lint then hasn't seen the whole plan.
     void addFindings(const std::optional<std::vector<LintFinding>> &findings)
     {
         if (!findings || findings->empty() || !m_review.errors.empty())
@@ -313,7 +318,7 @@ private:
             m_review.warnings.push_back(uncheckedOrderWarning(priorities));
     }
 
-    /// Returns the policies that the plan sets, and those of the workflows that it sets.
+    /// Returns the policies that the plan changes, or whose workflow it changes.
     [[nodiscard]] QSet<QString> touchedPolicies() const
     {
         QSet<QString> workflows;

@@ -1,4 +1,4 @@
-// Checks a plan on the server: errors, missing rights, and the findings of the policy lint.
+// Checks a plan on the server for errors, missing permissions and policy lint findings.
 #pragma once
 
 #include "cli/config/config_plan.h"
@@ -16,29 +16,30 @@ namespace sb::cli {
 struct Denial
 {
     QString reason = {};
-    /// The other steps can be applied without this one, because it only grants something.
+    /// Whether the other steps can be applied without this one, because it only grants something.
     bool isSeparable = false;
 };
 
 struct Review
 {
-    /// Errors in the files, sorted by position. The plan cannot be applied.
+    /// Errors in the files, sorted by position. If there are any, the plan can't be applied.
     std::vector<ConfigFinding> errors = {};
     std::vector<ConfigFinding> warnings = {};
-    /// By index of the step.
+    /// Keyed by step index.
     std::map<std::size_t, Denial> denied = {};
     /// Number of steps that the server has checked. An older server checks none.
     std::size_t checkedSteps = 0;
-    /// Absent unless the server has tried all steps that can change rules, without an error.
+    /// Only set if the server tried every step that can change rules, and found no errors.
     std::optional<api::Effect> effect = {};
-    /// Absent without `effect`, and if no step removes anything.
+    /// Absent if `effect` is, or if no step removes anything.
     std::optional<std::vector<api::AccessLoss>> losses = {};
 
-    /// Returns whether a denied step prevents all others.
+    /// Returns whether a denied step blocks the whole plan.
     [[nodiscard]] bool isForbidden() const;
 };
 
-/// Checks the plan without changing anything. Returns an error only if the server does not answer.
+/// Checks the plan without changing anything. Problems in the plan are part of the result, but a
+/// failed call to the server ends the command.
 [[nodiscard]] Review reviewOf(Session &session, const ConfigState &state,
                               const ConfigSource &source, const ConfigPlan &plan);
 

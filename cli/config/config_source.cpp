@@ -15,7 +15,7 @@ using core::jsonPointer;
 
 namespace {
 
-/// Separates the position from an error message of the parser.
+/// Splits a parser error message into position and text.
 ConfigFinding findingOf(const QString &file, const QString &message)
 {
     static const QRegularExpression position(
@@ -35,7 +35,7 @@ struct NamedPart
 {
     StepObject object = StepObject::Role;
     QString name = {};
-    /// From the element on.
+    /// JSON pointer relative to the element.
     QString pointer = {};
 };
 
@@ -151,8 +151,8 @@ void ConfigSource::add(std::size_t file, const ConfigDocument &document)
 void ConfigSource::rename(const ConfigDocument &renamed)
 {
     m_document = renamed;
-    // Reports nothing new, except for a project that is written by name and by id, or a store by
-    // name and by alias.
+    // Ignore duplicates. The only new ones can be a project given by both name and ID, or a store
+    // given by both name and alias.
     (void)findObjects();
 }
 
@@ -169,7 +169,7 @@ std::vector<ConfigFinding> ConfigSource::findObjects()
                                     .pointer = element.pointer + part.pointer};
                 const auto [first, isNew] =
                     m_objects.emplace(std::pair(part.object, part.name), origin);
-                // A mapping that is repeated in its own file has always been accepted.
+                // For compatibility, allow a mapping to be repeated within one file.
                 if (isNew ||
                     (part.object == StepObject::Mapping && first->second.file == origin.file))
                     continue;

@@ -1,4 +1,4 @@
-// Configuration files as one document that knows where each object is written.
+// Merges configuration files into one document, and tracks where each object is defined.
 #pragma once
 
 #include "cli/config/config_document.h"
@@ -18,11 +18,11 @@ namespace sb::cli {
 struct FilePosition
 {
     QString file = {};
-    /// From 1 on. 0 if it is unknown.
+    /// Starts at 1. 0 if unknown.
     int line = 0;
     int column = 0;
 
-    /// Returns a text such as `broker.yaml:12`.
+    /// Returns a string such as `broker.yaml:12`.
     [[nodiscard]] QString text() const;
 
     /// Orders positions by file and line.
@@ -36,7 +36,7 @@ struct FilePosition
 struct ConfigFinding
 {
     FilePosition position = {};
-    /// Object that it is about, such as `role “admin”`. May be empty.
+    /// The object concerned, such as `role “admin”`. May be empty.
     QString subject = {};
     /// One sentence.
     QString text = {};
@@ -46,29 +46,31 @@ struct ConfigFinding
     [[nodiscard]] QJsonObject json() const;
 };
 
-/// Returns a text such as `role “admin”`.
+/// Returns a string such as `role “admin”`.
 [[nodiscard]] QString subjectOf(StepObject object, const QString &name);
 
 class ConfigSource
 {
 public:
-    /// Merges the files. Returns all errors if one of them is no configuration, or if an object is
-    /// written twice.
+    /// Merges the files. Returns all errors if a file isn't a valid configuration or an object is
+    /// defined twice.
     [[nodiscard]] static tl::expected<ConfigSource, std::vector<ConfigFinding>>
     from(const std::vector<ConfigFile> &files);
 
     [[nodiscard]] const ConfigDocument &document() const { return m_document; }
 
-    /// Replaces the document by one with the same objects in the same order, under other names.
+    /// Replaces the document with `renamed`, which must have the same objects in the same order.
+    /// Only their names may differ.
     void rename(const ConfigDocument &renamed);
 
-    /// `member` is a JSON pointer into the object. If it is not in the file, this is the position
-    /// of the value around it. Returns an empty position for an object that no file contains.
+    /// Returns where an object or one of its members is defined. `member` is a JSON pointer into
+    /// the object. If the file omits that member, returns the position of the enclosing value.
+    /// Returns an empty position if no file contains the object.
     [[nodiscard]] FilePosition positionOf(StepObject object, const QString &name,
                                           const QString &member = {}) const;
 
 private:
-    /// A value in a file.
+    /// The location of a value in a file.
     struct Origin
     {
         std::size_t file = 0;
@@ -82,13 +84,13 @@ private:
     };
 
     void add(std::size_t file, const ConfigDocument &document);
-    /// Fills m_objects. Returns the objects that are written twice.
+    /// Fills m_objects. Returns an error for each object that is defined twice.
     [[nodiscard]] std::vector<ConfigFinding> findObjects();
     [[nodiscard]] FilePosition positionOf(const Origin &origin) const;
 
     ConfigDocument m_document;
     std::vector<SourceFile> m_files;
-    /// Origins of the elements of each section, in the same order.
+    /// For each section, the origins of its elements, in document order.
     std::map<QString, std::vector<Origin>> m_elements;
     std::map<std::pair<StepObject, QString>, Origin> m_objects;
 };

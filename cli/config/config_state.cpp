@@ -56,14 +56,14 @@ QJsonArray targetsTo(const QJsonArray &wanted)
     QJsonArray targets;
     for (const QJsonValue &value : wanted) {
         QJsonObject target = withoutEmpty(value.toObject());
-        // For this member an empty string has a meaning: every secret.
+        // Keep this member even if it's empty, because an empty prefix means all secrets.
         target.insert(u"secret_ref_prefix"_s, value.toObject().value("secret_ref_prefix"_L1));
         targets.append(target);
     }
     return targets;
 }
 
-/// Returns the types of all environments by project and name.
+/// Returns each environment's type, keyed by project name and environment name.
 std::map<QStringList, QString> environmentTypesIn(const ConfigDocument &document)
 {
     std::map<QStringList, QString> types;
@@ -341,7 +341,7 @@ ConfigState ConfigState::fetch(Session &session, Grants grants)
     return state;
 }
 
-/// Follows domain::scopesOf and domain::maySeeEnvironment in the server.
+/// Mirrors the logic of domain::scopesOf and domain::maySeeEnvironment in the server.
 QString ConfigState::visibilityWarning() const
 {
     const bool isApiToken = !m_caller.sessionExpiresAt;
@@ -387,7 +387,7 @@ void ConfigState::fetchCaller(Session &session)
     m_mayListStores = mayList(routes::stores, me);
 }
 
-/// A caller who may list users also gets the grants of all users.
+/// Does nothing unless the caller may list users, which also allows listing all users' grants.
 void ConfigState::fetchGrants(Session &session)
 {
     if (!m_mayListUsers)
@@ -404,7 +404,8 @@ void ConfigState::fetchGrants(Session &session)
         const QJsonObject grant = fromServer(StepObject::Grant, one.toObject());
         const bool isLeftover =
             one["outlasts_group"_L1].toBool() && !all.contains(grantName(grant));
-        // The user or the role was added in the meantime, or a group gives the role.
+        // Skip the grant if its user or role was created after we fetched them, or if it comes from
+        // a group.
         if (grant.value("user"_L1).toString().isEmpty() ||
             grant.value("role"_L1).toString().isEmpty() ||
             (one["from_group"_L1].toBool() && !isLeftover))
@@ -436,7 +437,7 @@ void ConfigState::fetchGroupRoles(Session &session)
 
 void ConfigState::fetchMappings(Session &session)
 {
-    // If GitOps is switched off, the server answers its routes with 404.
+    // If GitOps is disabled, its routes return 404.
     const auto probe =
         session.tryGet(contract::pathOf(routes::argocdEndpoints), {{u"limit"_s, u"1"_s}});
     if (!probe && probe.error().status == 404)

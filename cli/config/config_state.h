@@ -1,4 +1,4 @@
-// Converts the server's objects to the form of a configuration file and back.
+// Converts the server's objects to and from the configuration file format.
 #pragma once
 
 #include "cli/config/config_plan.h"
@@ -12,17 +12,17 @@
 
 namespace sb::cli {
 
-/// Whether to read who holds which role. There may be many users.
+/// Whether to fetch grants, which is optional because there may be many users.
 enum class Grants { Skip, Read };
 
 class ConfigState
 {
 public:
-    /// Reads everything that a configuration file can contain from the server. The document has no
-    /// grants if the caller may not read them all.
+    /// Fetches the server's configuration. The document has no grants unless the caller may read
+    /// all of them.
     [[nodiscard]] static ConfigState fetch(Session &session, Grants grants);
 
-    /// Adds the stores. Their list needs a permission of its own.
+    /// Adds the stores to the document. Listing them requires a separate permission.
     void fetchStores(Session &session);
 
     [[nodiscard]] const ConfigDocument &document() const { return m_document; }
@@ -35,7 +35,8 @@ public:
     /// grants don't cover them. Otherwise returns an empty string.
     [[nodiscard]] QString visibilityWarning() const;
 
-    /// Returns what workflows let the role do if it is an emergency role, or an empty string.
+    /// For an emergency role, returns a description of what workflows allow it to do. Otherwise
+    /// returns an empty string.
     [[nodiscard]] QString emergencyTextOf(const QString &role) const
     {
         return m_emergencyTexts.value(role);
@@ -44,40 +45,42 @@ public:
     /// System rows, in the form that `planOf` expects.
     [[nodiscard]] const QStringList &kept() const { return m_kept; }
 
-    /// See PlanRules. They are not in the document, because a file would grant them for good.
+    /// See PlanRules::leftoverGrants. They're kept out of the document, because an exported file
+    /// would grant them permanently.
     [[nodiscard]] const QJsonArray &leftoverGrants() const { return m_leftoverGrants; }
 
-    /// Current names of stores, by the `joined` type and alias. Empty before `fetchStores`.
+    /// Maps the `joined` type and alias of each store to its current name. Empty until
+    /// `fetchStores` is called.
     [[nodiscard]] const QMap<QString, QString> &storeAliases() const { return m_storeAliases; }
 
-    /// Ids of ArgoCD endpoints by name.
+    /// Maps Argo CD endpoint names to IDs.
     [[nodiscard]] const QHash<QString, QString> &endpoints() const { return m_endpoints; }
 
-    /// Ids of users by e-mail address. Empty without Grants::Read.
+    /// Maps users' email addresses to IDs. Empty without Grants::Read.
     [[nodiscard]] const QHash<QString, QString> &users() const { return m_users; }
 
-    /// Returns the file's document with names as the server has them: projects by name instead of
-    /// id, stores by name instead of alias, and accents in the server's form.
+    /// Returns `wanted` with its names normalized to match the server: project IDs and store
+    /// aliases become names, and accents use the server's Unicode form.
     [[nodiscard]] ConfigDocument named(ConfigDocument wanted) const;
 
-    /// Ends the command if the server is too old for a part of the file. Otherwise the other parts
-    /// would be applied without it.
+    /// Ends the command if the server is too old for any part of the file, so that the rest isn't
+    /// applied without that part.
     void requireFeatures(const Session &session, const ConfigDocument &wanted) const;
 
-    /// Returns an empty text for an unknown object.
+    /// Returns the object's ID, or an empty string if it's unknown.
     [[nodiscard]] QString idOf(StepObject object, const QString &name) const;
     void remember(StepObject object, const QString &name, const QString &id);
 
-    /// Converts an object from the server to the form in the file, which steps use.
+    /// Converts an object from the server to the file format, which steps also use.
     [[nodiscard]] QJsonObject fromServer(StepObject object, QJsonObject given) const;
-    /// Converts a step's object for a request body. Names become ids.
+    /// Converts a step's object to a request body, replacing names with IDs.
     [[nodiscard]] QJsonObject toServer(StepObject object, const QJsonObject &wanted) const;
 
 private:
     [[nodiscard]] QString nameOf(StepObject object, const QString &id) const;
-    /// Replaces the project's id by its name, if it has one.
+    /// Replaces the selector's project ID with the project's name, if that is known.
     [[nodiscard]] QJsonObject named(QJsonObject selector) const;
-    /// Replaces the project's name by its id.
+    /// Replaces the selector's project name with the project's ID.
     [[nodiscard]] QJsonObject withIds(QJsonObject selector) const;
     [[nodiscard]] QJsonObject mappingFrom(const QJsonObject &given) const;
     void fetchCaller(Session &session);
@@ -99,9 +102,9 @@ private:
     QHash<QString, QString> m_endpoints;
     QHash<QString, QString> m_users;
     QMap<QString, QString> m_storeAliases;
-    /// E-mail addresses of users by id.
+    /// Maps user IDs to email addresses.
     QHash<QString, QString> m_emails;
-    /// Names of members that this server is too old for.
+    /// For each kind of object, the members that this server is too old to support.
     std::map<StepObject, QStringList> m_later;
 };
 

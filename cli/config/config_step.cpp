@@ -17,7 +17,7 @@ namespace {
 /// Cannot occur in names, because the server rejects control characters.
 constexpr QChar unitSeparator(0x1f);
 
-/// Returns the keys that differ from their defaults.
+/// Returns a line for each key of a new object that differs from its default.
 QStringList linesOfNew(const ConfigStep &step)
 {
     const QJsonObject chosen = withoutDefaults(step.object, withShortenedUrls(step.after));
@@ -33,7 +33,7 @@ QStringList linesOfChange(const ConfigStep &step)
 {
     const auto textIn = [&](const QJsonObject &object, const QString &key) {
         const QJsonObject whole = withShortenedUrls(object);
-        // Omits defaults within lists, too.
+        // This also omits default values inside lists.
         const QJsonObject chosen = withoutDefaults(step.object, whole);
         return compact(chosen.contains(key) ? chosen.value(key) : whole.value(key));
     };
@@ -142,7 +142,7 @@ QString nounOf(StepObject object)
 
 QString noSuch(const QString &noun, const QString &name, const QStringList &known)
 {
-    // The comparison with very many names would take long.
+    // Skip the suggestion if there are so many names that comparing them would be slow.
     constexpr qsizetype maxCompared = 5'000;
     return u"There is no %1 %2."_s.arg(noun, core::quoted(name)) +
            (known.size() > maxCompared ? QString() : didYouMean(name, known));

@@ -1,4 +1,4 @@
-// One step of a plan, and its text for users.
+// One step of a plan, and how it's shown to users.
 #pragma once
 
 #include <QJsonObject>
@@ -25,12 +25,13 @@ struct ConfigStep
 {
     StepKind kind = StepKind::Create;
     StepObject object = StepObject::Role;
-    /// `joined` names of project and environment, `mappingName` of a mapping, `grantName` of a
-    /// grant or a group's role, `storeName` of a store.
+    /// The object's name. This is the `joined` project and environment name for an environment,
+    /// `mappingName` for a mapping, `grantName` for a grant or group role, and `storeName` for a
+    /// store.
     QString name = {};
     /// State before the step. Empty for Create.
     QJsonObject before = {};
-    /// State after the step. Empty for Delete, which archives a project.
+    /// State after the step. Empty for Delete, even for a project, which is only archived.
     QJsonObject after = {};
 
     bool operator==(const ConfigStep &) const = default;
@@ -44,16 +45,17 @@ struct ConfigStep
 /// Identifies a store by its type and its name.
 [[nodiscard]] QString storeName(const QJsonObject &store);
 
-/// Joins both names with a separator that is not a slash, because names may contain slashes.
+/// Joins two names with a separator other than a slash, because names may contain slashes.
 [[nodiscard]] QString joined(const QString &first, const QString &second);
 /// Returns the first of the joined names.
 [[nodiscard]] QString firstOf(const QString &names);
 
-/// Returns true for objects that are identified by their content, so that no route edits them.
+/// Returns whether objects of this kind are identified by their content, and so can't be edited
+/// through the API.
 [[nodiscard]] bool isContentItsName(StepObject object);
 /// Returns `role`, `workflow` and so on.
 [[nodiscard]] QString nounOf(StepObject object);
-/// Returns the name for users, such as `admin` or `shop/prod`.
+/// Returns the name as shown to users, such as `admin` or `shop/prod`.
 [[nodiscard]] QString shownName(StepObject object, const QString &name);
 /// Returns a title such as `role admin` or `environment shop/prod`.
 [[nodiscard]] QString titleOf(StepObject object, const QString &name);
@@ -61,7 +63,7 @@ struct ConfigStep
 [[nodiscard]] QString noSuch(const QString &noun, const QString &name, const QStringList &known);
 /// Returns the title line, followed by one line per change.
 [[nodiscard]] QStringList linesOf(const ConfigStep &step);
-/// Returns the step for programs: `action`, `kind`, `name`, `before` and `after`.
+/// Returns the step as JSON, with `action`, `kind`, `name`, `before` and `after`.
 [[nodiscard]] QJsonObject jsonOf(const ConfigStep &step);
 
 } // namespace sb::cli

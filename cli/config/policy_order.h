@@ -1,5 +1,6 @@
-// Warns when policies with the same priority will not rank in the order of the files. Existing
-// policies keep their rank, so the same files would give a new server different rules.
+// Warns when policies with the same priority won't be evaluated in the order that the files list
+// them. Existing policies keep their rank, so the same files would produce different rules on a new
+// server.
 #pragma once
 
 #include "cli/config/config_source.h"
@@ -9,8 +10,9 @@
 
 namespace sb::cli {
 
-/// Returns the priorities whose policies may rank out of file order once `wanted` is applied. Only
-/// the server can tell whether they overlap. `current` lists its policies by rank.
+/// Returns the priorities whose policies may be evaluated out of file order once `wanted` is
+/// applied. Only the server can determine whether those policies overlap. `current` must list its
+/// policies by rank.
 [[nodiscard]] std::set<int> prioritiesOutOfOrder(const ConfigDocument &current,
                                                  const ConfigDocument &wanted);
 
@@ -18,7 +20,7 @@ namespace sb::cli {
 [[nodiscard]] std::vector<ConfigFinding> orderWarnings(const ConfigSource &source,
                                                        const std::vector<api::PolicyTie> &ties);
 
-/// The warning to show instead when the server did not report its ties.
+/// Returns the warning to show instead of orderWarnings() if the server didn't report its ties.
 [[nodiscard]] ConfigFinding uncheckedOrderWarning(const std::set<int> &priorities);
 
 } // namespace sb::cli

@@ -33,8 +33,8 @@ public:
             alike.append(name);
     }
 
-    /// Adds names of a file that differ only in the form of their accents. A file that has both
-    /// means two objects.
+    /// Adds the file's names that differ from each other only in how their accents are encoded. A
+    /// file that uses both forms means two separate objects.
     void addPairsOf(const Spelling &file)
     {
         for (const auto &[composed, alike] : file.m_names) {
@@ -43,8 +43,8 @@ public:
         }
     }
 
-    /// Returns `text` if a stored name equals it. Otherwise returns a stored name that differs only
-    /// in the form of its accents. Without either, returns `text`.
+    /// Returns the stored name that matches `text`, preferring an exact match over one whose
+    /// accents are encoded differently. Returns `text` if there is no match.
     [[nodiscard]] QString of(const QString &text) const
     {
         const auto known = m_names.find(text.normalized(QString::NormalizationForm_C));
@@ -57,7 +57,8 @@ private:
     std::map<QString, QStringList> m_names;
 };
 
-/// Members of an object that hold a name, each with the names that exist on the server.
+/// The members of an object that contain a name, each paired with the names that exist on the
+/// server.
 using Names = std::vector<std::pair<QLatin1StringView, const Spelling *>>;
 
 QJsonObject respelled(QJsonObject object, const Names &names)
@@ -69,7 +70,8 @@ QJsonObject respelled(QJsonObject object, const Names &names)
     return object;
 }
 
-/// `inner` is a member with names of its own: an object or a list of objects.
+/// Respells the names in each object of `list`. `inner` is a nested object or list of objects,
+/// whose names are given by `innerNames`.
 void respell(std::optional<QJsonArray> &list, const Names &names, QLatin1StringView inner = {},
              const Names &innerNames = {})
 {

@@ -1,5 +1,5 @@
-// Maps names to the server's spelling. Unicode can write an accented letter as one character or as
-// two. The server treats both as the same name, and systems differ in which form they produce.
+// Maps names to the server's spelling. Unicode can represent an accented letter as one code point
+// or two, and systems differ in which form they produce. The server treats both as the same name.
 #pragma once
 
 #include "cli/config/config_document.h"

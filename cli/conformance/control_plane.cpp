@@ -19,7 +19,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int leaseSeconds = 120;
-/// Number of 503 answers before a busy value is delivered.
+/// Number of 503 responses before a value with Trick::Busy is delivered.
 constexpr int busyRefusals = 2;
 const QString kmsKeyId = u"local:conformance"_s;
 
@@ -75,7 +75,7 @@ QString leaseEnd()
     return QString::fromLatin1(core::toTextT9(end));
 }
 
-/// True if the agent has paused all its stores of this type for such jobs.
+/// Returns whether the agent has paused `jobType` jobs on all of its stores of this type.
 bool isPaused(const QJsonObject &claimBody, const QJsonValue &provider, const QString &jobType)
 {
     bool isListed = false;
@@ -256,7 +256,8 @@ PlainResponse ControlPlane::record(const PlainRequest &request, const QUuid &id)
     return {.status = 204};
 }
 
-/// True if the job is claimed, not completed, and under the claim that the agent names, if any.
+/// Returns whether the job is claimed and not yet completed. If the request has a claim ID, it must
+/// match the job's.
 bool ControlPlane::isLive(const Job &job, const PlainRequest &request) const
 {
     const QByteArray claimId = request.header("x-claim-id");

@@ -15,7 +15,8 @@
 
 namespace sb::cli::conformance {
 
-/// Fault in the answer to the fetch of a value. Busy means that the first fetches get a 503.
+/// A fault to inject when the agent fetches a value. Busy means that the first few fetches get a
+/// 503.
 enum class Trick { None, WrongHash, Damaged, InTheClear, ClaimLost, Busy };
 
 struct GivenValue
@@ -34,24 +35,25 @@ struct Job
     QUuid requestId = {};
     QUuid claimId = {};
     bool isClaimed = false;
-    /// The agent received the answer that another agent has the claim.
+    /// Whether the agent was notified that another agent holds the claim.
     bool isLost = false;
-    /// The server rejects the record of the version, as after the end of the claim.
+    /// Whether the server rejects the agent's attempt to record the version, as if the claim had
+    /// expired.
     bool refusesWrite = false;
-    /// Sent with the claim, as if an earlier claim had recorded it.
+    /// A version to send with the claim, as if an earlier claim had recorded it.
     std::optional<QString> earlierVersion = {};
-    /// What the agent recorded before it wrote.
+    /// The version that the agent recorded before writing.
     std::optional<QString> recordedVersion = {};
     /// The agent reported that no write took effect.
     bool wroteNothing = false;
     QString versionAfter = {};
-    /// Unset if the agent has not told them.
+    /// Unset if the agent didn't report them.
     std::optional<QStringList> unchangedKeys = {};
     /// Values that the agent posted, decrypted.
     std::map<QString, QByteArray> posted = {};
     /// Bodies of the calls to secrets/bulk.
     std::vector<QJsonObject> inventories = {};
-    /// `succeeded` or `failed`, as the agent reported it. Empty before that. Ignored for a lost
+    /// `succeeded` or `failed`, as reported by the agent, and empty until then. Ignored for a lost
     /// job.
     QString status = {};
     QString error = {};
@@ -62,7 +64,7 @@ class ControlPlane
 public:
     ControlPlane();
 
-    /// Returns 0 if no port is free.
+    /// Starts listening and returns the port, or 0 if no port is free.
     [[nodiscard]] quint16 listen() { return m_listener.listen(); }
 
     [[nodiscard]] const QUuid &agentId() const { return m_agentId; }
@@ -81,19 +83,19 @@ public:
 
     [[nodiscard]] const Job &job(const QUuid &id) const { return m_jobs.at(id); }
 
-    /// Changes a job that no agent has claimed.
+    /// Gives write access to a job that the agent hasn't claimed yet.
     [[nodiscard]] Job &waiting(const QUuid &id) { return m_jobs.at(id); }
 
-    /// True if the agent's claims name this ability.
+    /// Returns whether the agent has advertised this ability in its claims.
     [[nodiscard]] bool isAble(const QString &ability) const
     {
         return m_abilities.contains(ability);
     }
 
-    /// The next claims get a 503 with `Retry-After: 1`.
+    /// Makes the next `claims` claims fail with a 503 and `Retry-After: 1`.
     void beBusy(int claims) { m_busyClaims = claims; }
 
-    /// The next completions are lost: the connection closes without an answer.
+    /// Drops the next `completions` completions by closing the connection without a response.
     void loseCompletions(int completions) { m_lostCompletions = completions; }
 
     /// Protocol errors of the agent so far, one sentence each.
@@ -132,7 +134,7 @@ private:
     };
 
     std::map<QUuid, Wrap> m_wraps;
-    /// Data keys by their wrapped form. Each is valid for one post.
+    /// Data keys, indexed by their wrapped form. Each is valid for one POST.
     std::map<QByteArray, core::SecretBytes> m_deks;
     QSet<QByteArray> m_nonces;
     QStringList m_faults;

@@ -59,7 +59,7 @@ bool Examination::run()
         examineUnchanged();
         examineTricks();
         examineRefusals();
-        // Agents of the first version of the protocol do not have these abilities.
+        // These abilities are optional, because agents for the first protocol version lack them.
         if (m_plane.isAble(u"versions"_s))
             examineVersions();
         if (m_plane.isAble(u"generate"_s))
@@ -71,7 +71,7 @@ bool Examination::run()
         if (m_settings.withDiscovery)
             examineDiscovery();
         examineTrouble();
-        // Only the `file` store belongs to this test, so only that one can be made unavailable.
+        // The test only controls the `file` store, so that is the only one it can make unavailable.
         if (m_settings.provider == "file"_L1)
             examineStore();
     }
@@ -112,7 +112,7 @@ bool Examination::start()
 
 void Examination::examineStart()
 {
-    // The start of a program can take much longer than any of its jobs.
+    // Allow extra time, because startup can take much longer than a job.
     const bool hasKey = waitFor([this] { return m_plane.hasKey(); }, std::chrono::seconds(60));
     check(u"registers its x25519 key"_s, hasKey, u"the agent did not send PUT public-key"_s);
     if (!hasKey)
@@ -137,7 +137,8 @@ void Examination::examineValues()
                  {{u"B"_s, second}});
 }
 
-/// An agent need not tell them. But a wrong list would hide a value that is still in use.
+/// Reporting unchanged keys is optional. If the agent does report them, the list must be exact, or
+/// it would hide a value that is still in use.
 void Examination::examineUnchanged()
 {
     const QString &provider = m_settings.provider;
@@ -172,7 +173,8 @@ void Examination::examineTricks()
     (void)waitFor([&] { return m_plane.job(lost).isLost; });
     expectValues(u"does not write any refused values"_s, m_plane.addRead(provider, ref, {}),
                  {{u"A"_s, first}, {u"B"_s, second}});
-    // Ideally the agent reports nothing, because another agent decides the outcome.
+    // Ideally the agent reports nothing, because another agent decides the outcome. We only require
+    // that it doesn't report success.
     const Job &job = m_plane.job(lost);
     check(u"abandons a job after losing its claim"_s, job.isLost && job.status != u"succeeded",
           describeJob(job));
@@ -209,7 +211,8 @@ void Examination::examineVersions()
     m_plane.waiting(refused).refusesWrite = true;
     m_jobs.push_back(refused);
     (void)waitFor([&] { return m_plane.job(refused).isLost; });
-    // Only the `file` store keeps no earlier versions. There nobody can tell who has changed it.
+    // Test this only with `file`, the one store that keeps no earlier versions, so the agent can't
+    // determine who changed the secret.
     if (provider == "file"_L1) {
         const QUuid later = m_plane.addPatch(provider, ref, {{u"V"_s, neverWritten}});
         m_plane.waiting(later).earlierVersion = u"1"_s;
@@ -289,7 +292,8 @@ void Examination::examineUndo()
     expectEnd(u"makes a change to be undone later"_s, change, u"succeeded"_s);
     const QString before = m_plane.job(change).recordedVersion.value_or(QString());
     const QString after = m_plane.job(change).versionAfter;
-    // Vault takes it for a number, and AWS needs 32 characters.
+    // A nonexistent version that is valid for both Vault, which expects a number, and AWS, which
+    // requires 32 characters.
     const QString unknown = u"999999"_s.rightJustified(32, u'0');
     expectEnd(u"fails an undo of a nonexistent version"_s, undo(unknown, after), u"failed"_s);
     expectValues(u"changes nothing in that case"_s, m_plane.addRead(provider, ref, keys),
@@ -328,7 +332,8 @@ void Examination::examineTrouble()
     m_plane.beBusy(2);
     expectEnd(u"continues after a 503"_s, m_plane.addPatch(provider, ref, {{u"C"_s, third}}),
               u"succeeded"_s);
-    // `failed` is final. A server restart must not end an approved job.
+    // The agent must retry, because `failed` is final and a server restart must not end an approved
+    // job.
     expectEnd(u"retries fetching a value after a 503"_s,
               m_plane.addPatch(provider, ref, {{u"C"_s, second, Trick::Busy}}), u"succeeded"_s);
     m_plane.loseCompletions(1);
@@ -340,7 +345,8 @@ void Examination::examineStore()
 {
     constexpr int awayMillis = 2000;
     constexpr int maxAwayMillis = 10'000;
-    // A file in place of the root blocks every access, even for an agent that runs as root.
+    // Replacing the store's directory with a file blocks all access, even for an agent that runs as
+    // root.
     const QString root = m_root.path();
     const QString away = root + u".away"_s;
     QFile instead(root);
@@ -350,7 +356,7 @@ void Examination::examineStore()
     }
     const QUuid id = m_plane.addPatch(m_settings.provider, m_settings.secretRef, {{u"C"_s, first}});
     // Restore the store only after the agent's attempt has ended. Otherwise the attempt could fail
-    // before and be checked after the restoration.
+    // while the store is gone, and the agent could then check the store after it's back.
     const QDeadlineTimer shortest(awayMillis);
     const QDeadlineTimer longest(maxAwayMillis);
     (void)waitFor([&] {
@@ -415,7 +421,7 @@ bool Examination::waitFor(const std::function<bool()> &condition,
     QEventLoop loop;
     QTimer pollTimer;
     QObject::connect(&pollTimer, &QTimer::timeout, &loop, [&] {
-        // A stopped agent cannot fulfil the condition any more.
+        // Stop waiting if the agent has exited, because the condition can no longer be met.
         if (condition() || m_agent.state() == QProcess::NotRunning)
             loop.quit();
     });
@@ -437,7 +443,8 @@ void Examination::check(const QString &name, bool isPassed, const QString &detai
 QStringList Examination::lastLines()
 {
     m_output += m_agent.readAll();
-    // Only complete lines while the agent runs, because half a value would not be recognised.
+    // While the agent is running, take only complete lines, because a partial value wouldn't be
+    // recognized as a leak.
     const qsizetype end =
         m_agent.state() == QProcess::NotRunning ? m_output.size() : m_output.lastIndexOf('\n') + 1;
     const qsizetype begin = std::exchange(m_reportedLength, std::max(m_reportedLength, end));

@@ -16,7 +16,7 @@ struct ExaminationSettings
     /// Command line for /bin/sh.
     QString command = {};
     QString provider = QStringLiteral("file");
-    /// Secret that the tests write and read. They also use a second one next to it.
+    /// The secret that the tests write and read. They also use a second secret with a similar name.
     QString secretRef = QStringLiteral("conformance/one");
     bool withDiscovery = true;
     /// Timeout of each job.
@@ -29,7 +29,7 @@ struct Check
     bool isPassed = false;
     /// Reason for a failure.
     QString detail = {};
-    /// Latest output of the agent that no earlier failed check has reported.
+    /// The agent's most recent output, excluding anything that an earlier failed check reported.
     QStringList output = {};
 };
 
@@ -42,7 +42,7 @@ public:
     Examination &operator=(const Examination &) = delete;
     ~Examination();
 
-    /// Blocks in its own event loop. Returns true if every check passed.
+    /// Runs all checks, blocking in a local event loop. Returns true if all of them passed.
     [[nodiscard]] bool run();
 
 private:
@@ -65,7 +65,8 @@ private:
     /// Requires that the job succeeds and posts exactly these values.
     void expectValues(const QString &name, const QUuid &job,
                       const std::map<QString, QByteArray> &values);
-    /// Waits as long as a job may take, or `atLeast` if that is longer.
+    /// Waits for `condition` and returns whether it was met. Gives up after the job timeout, or
+    /// after `atLeast` if that is longer.
     [[nodiscard]] bool waitFor(const std::function<bool()> &condition,
                                std::chrono::milliseconds atLeast = {}) const;
     void check(const QString &name, bool isPassed, const QString &detail = {});

@@ -32,12 +32,12 @@ struct PlainResponse
     /// Not sent with status 204.
     QJsonObject body = {};
     int retryAfterSeconds = 0;
-    /// Closes the connection instead of answering.
+    /// Closes the connection instead of responding.
     bool isCut = false;
 };
 
-/// Input that is not HTTP or is longer than 8 MiB reaches the handler as a request without a
-/// method. The connection closes after its answer.
+/// Input that isn't valid HTTP or is larger than 8 MiB reaches the handler as a request without a
+/// method. The connection is closed after the response.
 class HttpListener : public QObject
 {
 public:

@@ -14,7 +14,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Returns all warnings, also those in `shown`.
+/// Prints the access warnings that aren't in `shown`. Returns all of them, including those in
+/// `shown`.
 QStringList warnOfAccess(const QJsonValue &access, const QStringList &shown = {})
 {
     const QStringList warnings = access[u"warnings"].toVariant().toStringList();
@@ -58,7 +59,7 @@ QStringList confirmGrant(Session &session, const Invocation &given, const QStrin
 {
     if (!canAsk() || given.has(u"--yes"_s))
         return {};
-    // At most twice, because the server proposes a scope only for a grant without one.
+    // This loops at most twice, because the server only suggests a scope for a grant that has none.
     for (;;) {
         const api::DryRun dryRun = tryChange(session, "POST"_ba, path, grant);
         const QJsonValue access = dryRun.responses.empty()

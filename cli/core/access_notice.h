@@ -8,9 +8,9 @@
 
 namespace sb::cli {
 
-/// Prints the warnings in the response's `access`, except those in `shown`. Returns its
-/// description, or an empty string. If there are warnings and standard output won't include the
-/// description, it is also printed after them.
+/// Prints the warnings in the response's `access`, except those in `shown`. Returns the description
+/// of the access, or an empty string. If there are warnings or it's an emergency role, and standard
+/// output won't include the description, it's also printed after the warnings.
 QString printAccessResult(const Session &session, const QJsonObject &response,
                           const QStringList &shown = {});
 
@@ -18,9 +18,9 @@ QString printAccessResult(const Session &session, const QJsonObject &response,
 /// printAccessResult if the change affects access.
 [[nodiscard]] QString sendChange(Session &session, client::ApiCall call, const QString &message);
 
-/// At a terminal and without `--yes`, tries to POST `grant` in a dry run. Offers the scope that was
-/// probably meant, and writes it into `grant` after a yes. Otherwise like confirmEffect, but also
-/// asks after a warning about access.
+/// Like confirmEffect, for POSTing `grant`, but also asks for confirmation after an access warning.
+/// If the dry run suggests a scope that the user probably intended, offers it, and writes it to
+/// `grant` if accepted. Does nothing without a terminal, or with `--yes`.
 QStringList confirmGrant(Session &session, const Invocation &given, const QString &path,
                          QJsonObject &grant);
 

@@ -17,7 +17,8 @@ using core::Result;
 
 namespace {
 
-/// `plain` has the words before the option. If they name its command, that decides.
+/// Returns whether the option `name` takes a value. `plain` has the words before it. If they name a
+/// command that has this option, that command decides. Otherwise any command does.
 bool takesValue(const QString &name, const QStringList &plain)
 {
     if (const Option *own = findOption(findCommand(plain), name))
@@ -35,7 +36,7 @@ tl::unexpected<core::Error> wrong(const QString &message)
     return failure(ErrorCode::InvalidValue, message);
 }
 
-/// Words that people type for other words of commands.
+/// Returns the word in `known` that `word` is a common synonym for, or an empty string.
 QString synonymOf(const QString &word, const QStringList &known)
 {
     static const std::vector<QStringList> alike{
@@ -64,7 +65,8 @@ QString synonymOf(const QString &word, const QStringList &known)
     return {};
 }
 
-/// Returns ` Did you mean …?` if people type these first words for one of the short commands.
+/// Returns ` Did you mean …?` if `plain` starts with a common wrong guess for one of the short
+/// commands.
 QString guessedCommand(const QStringList &plain)
 {
     static const std::vector<std::pair<QString, QStringList>> guesses{
@@ -97,7 +99,7 @@ QString guessWord(const QString &typed, const QStringList &known)
     return synonym.isEmpty() ? nearestWord(typed, known) : synonym;
 }
 
-/// Returns the second words of the group's commands.
+/// Returns the group's subcommands.
 QStringList secondWords(const QString &group)
 {
     QStringList words;
@@ -122,7 +124,7 @@ QString guessedGroups(const QString &word)
                : u" Did you mean %1?"_s.arg(core::alternatives(commands));
 }
 
-/// Returns the error message for an unknown option of a command, or of sbctl without one.
+/// Returns the error message for an unknown option. `command` is nullptr if no command was given.
 QString unknownOption(const Command *command, const QString &name)
 {
     QStringList known;
@@ -140,7 +142,8 @@ QString unknownOption(const Command *command, const QString &name)
         });
     const QString suggestion =
         didYouMean(name.size() == 2 && known.size() == 1 ? known.first() : name, known);
-    // After a key, a word with a dash may be its value.
+    // Don't echo the word if the command takes keys, because it may be a secret value that starts
+    // with a dash.
     const bool mayBeValue = command && command->optionalPositionals.contains(u"key"_s);
     return u"“%1” has no %2.%3"_s.arg(
         place, mayBeValue ? u"such option"_s : u"option “%1”"_s.arg(terminalSafe(name)),
@@ -150,7 +153,7 @@ QString unknownOption(const Command *command, const QString &name)
 Result<void> checkValue(const Option &option, const QString &value)
 {
     const QStringList words = wordsOf(option);
-    // An empty variable of a script.
+    // Accept an empty value, which can come from an empty variable in a script.
     if (words.isEmpty() || words.contains(value) || value.isEmpty())
         return {};
     return wrong(u"Unknown value “%1” for %2.%3 Use %4."_s.arg(
@@ -199,8 +202,8 @@ Result<void> addPositionals(Invocation &invocation, const Command &command,
             return wrong(unknownCommand({command.words.first(), words.first()}));
         return wrong(u"Too many arguments."_s + usage);
     }
-    // An empty name, as from an unset variable, would mean the caller's newest request. Scripts
-    // may rely on that where the argument is optional.
+    // Reject an empty request ID, such as from an unset variable, because it would select the
+    // caller's most recent request. Where the argument is optional, scripts may rely on that.
     if (const qsizetype at = command.positionals.indexOf(u"request"_s);
         at >= 0 && words[at].isEmpty())
         return wrong(u"The <request> argument is empty. Specify a request ID."_s);
@@ -210,7 +213,8 @@ Result<void> addPositionals(Invocation &invocation, const Command &command,
     return {};
 }
 
-/// Removes the program that follows after `--`, if the command takes one, and returns its words.
+/// If the command takes a program after `--`, removes the program's words from `parts` and returns
+/// them.
 Result<QStringList> takeProgram(const Command *command, SplitWords &parts)
 {
     if (!command || !command->takesProgram)
@@ -221,7 +225,8 @@ Result<QStringList> takeProgram(const Command *command, SplitWords &parts)
         parts.plain.resize(own);
         return program;
     }
-    // Otherwise the `-h` of a program would show the help, and end as a success.
+    // Only accept a help option on its own. Otherwise a `-h` meant for the program would show our
+    // help and exit successfully.
     const bool isQuestion = parts.plain == command->words && parts.options.size() == 1 &&
                             QStringList{u"--help"_s, u"-h"_s}.contains(parts.options.first().first);
     if (isQuestion)
@@ -270,7 +275,8 @@ Command formFor(const Command &command, const QStringList &arguments)
 {
     const QStringList &types = api::providerTypeNames();
     const QString first = arguments.value(0);
-    // A misspelled type before a path gets the error about types, not one about a missing secret.
+    // Treat a misspelled type before a path as a type, so that the error is about the type and not
+    // about a missing secret.
     const bool isType =
         types.contains(first) || (arguments.value(1).contains(u'/') && resemblesStoreType(first));
     if (!command.acceptsName || isType)

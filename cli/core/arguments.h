@@ -13,17 +13,18 @@ struct SplitWords
 {
     QStringList plain = {};
     QList<std::pair<QString, std::optional<QString>>> options = {};
-    /// Number of the last plain words that follow after `--`.
+    /// How many of the plain words come after `--`.
     qsizetype afterDashes = 0;
 };
 
-/// Accepts `--name value`, `--name=value`, `-nvalue`, and `--` as the end of the options. Replaces
-/// the former name of a command.
+/// Splits a command line. Accepts `--name value`, `--name=value`, `-nvalue`, and `--` to end the
+/// options. A command's former name is replaced with its current one.
 [[nodiscard]] SplitWords splitWords(const QStringList &words);
 
 struct Parsed
 {
-    /// nullptr if `--help` or `--version` is given, and for the first word of a group alone.
+    /// nullptr if `--help` or `--version` is given, or if there is only a group name without a
+    /// subcommand.
     const Command *command = nullptr;
     Invocation invocation = {};
 };
@@ -32,15 +33,17 @@ struct Parsed
 /// secret's name and the first argument isn't a store type.
 [[nodiscard]] Command formFor(const Command &command, const QStringList &arguments);
 
-/// Replaces the former name of a command at the beginning. `parts.plain` may go on with arguments.
+/// Replaces a former command name at the start of `parts.plain` with the current one. Any arguments
+/// after it are kept.
 [[nodiscard]] SplitWords withCurrentCommand(SplitWords parts);
 
-/// Returns a message for the first words of a command line that no command begins with. It suggests
-/// a command.
+/// Returns the error message for a command line that doesn't start with a known command, including
+/// a suggestion.
 [[nodiscard]] QString unknownCommand(const QStringList &plain);
 
-/// `--help` takes precedence anywhere. Returns InvalidValue with a complete message for a wrong
-/// command line. The message never contains values, which could be secrets typed by mistake.
+/// Parses a command line. `--help` takes precedence wherever it appears. Returns InvalidValue with
+/// a complete message if the command line is invalid. The message never contains values, which
+/// could be secrets typed by mistake.
 [[nodiscard]] core::Result<Parsed> parseArguments(const QStringList &words);
 
 } // namespace sb::cli

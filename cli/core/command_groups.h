@@ -5,7 +5,7 @@
 
 namespace sb::cli {
 
-/// `secrets`, `show`, `inbox`, `approve` and `reject`, which are made from their long forms in
+/// `secrets`, `show`, `inbox`, `approve` and `reject`, which are derived from their long forms in
 /// `all`.
 [[nodiscard]] std::vector<Command> dailyCommands(const std::vector<Command> &all);
 /// `change` and `read`.

@@ -25,7 +25,7 @@ std::size_t groupPositionOf(const Command &command)
     return position;
 }
 
-/// These options have the same former name in every command.
+/// Sets the former names of `--store` and `--reason`, which are the same in every command.
 void addFormerNames(Command &command)
 {
     for (Option &option : command.options) {

@@ -18,25 +18,25 @@ struct Option
 {
     /// Includes the dashes.
     QString name = {};
-    /// Name of the value in the help text. Empty for a switch. A name with `|` lists the only
-    /// values. Completion offers what the name stands for, such as the projects for `PROJECT`
-    /// (server_names.cpp).
+    /// Name of the value in the help text. Empty for a switch. A name that contains `|` lists the
+    /// allowed values. Completion offers the objects that the name refers to, such as projects for
+    /// `PROJECT` (server_names.cpp).
     QString valueName = {};
-    /// A label or a sentence. Help adds `words` to it.
+    /// A label or a sentence. The help text appends `words` to it.
     QString help = {};
     bool isRepeatable = false;
-    /// The only values, if there are too many for `valueName`.
+    /// The allowed values, if there are too many to list in `valueName`.
     QStringList words = {};
     /// Keys of a `KEY=VALUE` option. Completion offers them.
     QStringList keys = {};
     /// Name of the option in earlier versions. It keeps working, but help and completion do not
     /// show it.
     QString formerName = {};
-    /// With the former name, a number without a unit has this one.
+    /// The unit to assume for a bare number when the option is given by its former name.
     QString formerUnit = {};
 };
 
-/// Returns the only values that the option accepts. Empty if it accepts any text.
+/// Returns the option's allowed values, or an empty list if it accepts any string.
 [[nodiscard]] QStringList wordsOf(const Option &option);
 
 /// Arguments of one command.
@@ -44,15 +44,16 @@ struct Invocation
 {
     QMap<QString, QString> positionals = {};
     QMap<QString, QStringList> options = {};
-    /// Values of a repeatable argument after its first one, or the words of `takesProgram`.
+    /// The values of a repeatable argument after the first, or the program and its arguments for
+    /// `takesProgram`.
     QStringList further = {};
     /// The names and values of the options, in the order of the command line.
     QList<std::pair<QString, QString>> inOrder = {};
 
-    /// Returns an empty text if the argument is missing.
+    /// Returns the argument's value, or an empty string if it's missing.
     [[nodiscard]] QString argument(const QString &name) const { return positionals.value(name); }
 
-    /// Returns the last value, or an empty text if the option is missing.
+    /// Returns the option's first value, or an empty string if the option is missing.
     [[nodiscard]] QString value(const QString &option) const
     {
         return options.value(option).value(0);
@@ -67,17 +68,17 @@ struct Command
     QStringList words = {};
     /// Names of the required arguments, in order.
     QStringList positionals = {};
-    /// Names of the arguments after them that may be missing.
+    /// Names of the optional arguments that follow the required ones.
     QStringList optionalPositionals = {};
     /// The last argument can be given several times.
     bool repeatsLast = false;
     /// A secret's name may replace the arguments `provider` and `secret`. See namedForm().
     bool acceptsName = false;
-    /// Another program with its arguments must follow after `--`.
+    /// Whether the command requires `--`, followed by another program and its arguments.
     bool takesProgram = false;
     std::vector<Option> options = {};
-    /// The first line says in a few words what the command does: verb first, no full stop. Further
-    /// paragraphs follow after an empty line.
+    /// The first line is a short summary that starts with a verb and has no period. Further
+    /// paragraphs are separated by blank lines.
     QString help = {};
     /// Complete command lines, beginning with `sbctl`.
     QStringList examples = {};
@@ -87,15 +88,15 @@ struct Command
     std::function<int(const Invocation &)> runAlone = {};
 };
 
-/// Returns the command with the argument `name` instead of its own. Keys may follow the name if the
-/// command has the option `--key`.
+/// Returns the command with a single `name` argument in place of its usual ones. If the command has
+/// a `--key` option, keys may follow the name.
 [[nodiscard]] Command namedForm(Command command);
 
 /// Name of a command in earlier versions. It keeps working, but help and completion do not show it.
 struct FormerCommand
 {
     QStringList words = {};
-    /// Words and options that it stands for.
+    /// The current words and options that it expands to.
     QStringList now = {};
 };
 
@@ -107,29 +108,29 @@ struct CommandGroup
     QString word = {};
     /// Empty if the group is a single command with a help text of its own.
     QString help = {};
-    /// What the word does without a command after it. Empty: it shows the help.
+    /// Describes what the word does without a subcommand. Empty if it just shows the help.
     QString alone = {};
 };
 
-/// Groups of related subjects.
+/// A set of related groups.
 struct CommandSection
 {
     QString title = {};
     std::vector<CommandGroup> groups = {};
 };
 
-/// In the order of commandSections().
+/// Returns all commands, in the order of commandSections().
 [[nodiscard]] const std::vector<Command> &commandTable();
 [[nodiscard]] const std::vector<CommandSection> &commandSections();
-/// Options of every command.
+/// Returns the options that every command accepts.
 [[nodiscard]] const std::vector<Option> &globalOptions();
 
-/// Returns the command with the most words that `words` begins with, or nullptr.
+/// Returns the longest command that `words` starts with, or nullptr.
 [[nodiscard]] const Command *findCommand(const QStringList &words);
 /// Returns the commands with this first word.
 [[nodiscard]] std::vector<const Command *> commandsOf(const QString &group);
-/// Returns an option of the command or of every command, or nullptr. `command` may be nullptr. Its
-/// own option of that name comes first.
+/// Looks up an option among the command's own, then among the global ones. Returns nullptr if there
+/// is none. `command` may be nullptr.
 [[nodiscard]] const Option *findOption(const Command *command, const QString &name);
 
 /// Returns the first line of the help text.

@@ -29,7 +29,7 @@ client::ApiResult<client::DocumentResponse> sendDryRun(Session &session, const Q
         .path = contract::pathOf(contract::routes::dryRun),
         .headers = {{"Prefer"_ba, "lint-once, no-findings"_ba}},
         .body = QJsonDocument(QJsonObject{{u"calls"_s, QJsonArray{call}}}).toJson()};
-    // Nothing is changed, so the call can be repeated.
+    // A dry run changes nothing, so it's safe to retry.
     return session.waitWithRetry<client::DocumentResponse>(
         [&](QObject *context, client::ResponseCallback<client::DocumentResponse> callback) {
             session.api().exchange(dryRunCall, context, std::move(callback));
@@ -61,7 +61,7 @@ api::DryRun tryChange(Session &session, const QByteArray &method, const QString 
                       const QJsonObject &body)
 {
     auto response = sendDryRun(session, method, path, body);
-    // An older server has no dry run, or none of this call.
+    // Older servers don't support dry runs, or not for this call.
     if (!response && (response.error().status == 404 || response.error().status == 422))
         return {};
     const auto tried = session.orStop(std::move(response));
@@ -120,7 +120,7 @@ void warnOfEffect(const api::Effect &effect, const QStringList &shown)
         else if (check.state == api::PathState::Empty)
             printIfNew({}, check.text);
     }
-    // The lint's warnings have a rule that never decides.
+    // Skip shadowed rules, because the lint already warns about them.
     for (const api::RuleDecision &decision : effect.decisions) {
         if (decision.otherPolicyId && !decision.isShadowed)
             printIfNew({}, decision.text);

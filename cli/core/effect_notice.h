@@ -1,4 +1,4 @@
-// Tells what a change of rules does to secrets. At a terminal, that comes before the change.
+// Shows how a rule change affects secrets. At a terminal, this happens before the change is made.
 #pragma once
 
 #include "cli/core/command_table.h"
@@ -13,25 +13,25 @@ namespace sb::cli {
 /// Adds `--yes` to the options of a command that uses confirmEffect.
 [[nodiscard]] std::vector<Option> withEffectOption(std::vector<Option> options = {});
 
-/// At a terminal and without `--yes`, tries the call in a dry run and shows its effect. Asks if
-/// something gets weaker or leaves production, or if a path looks mistyped, and ends the command
-/// after a no. Returns the sentences that it has shown.
+/// Tries the call in a dry run and shows its effect. Asks for confirmation if something gets weaker
+/// or leaves production, or if a path looks mistyped, and ends the command if the user declines.
+/// Returns the lines that it showed. Does nothing without a terminal, or with `--yes`.
 QStringList confirmEffect(Session &session, const Invocation &given, const QByteArray &method,
                           const QString &path, const QJsonObject &body = {});
-/// The two halves of confirmEffect. The dry run is empty if the server cannot try the call. With
-/// `hasWarned`, the user is asked in any case.
+/// The two halves of confirmEffect. tryChange returns an empty dry run if the server can't try the
+/// call. If `hasWarned` is true, confirmDryRun always asks for confirmation.
 [[nodiscard]] api::DryRun tryChange(Session &session, const QByteArray &method, const QString &path,
                                     const QJsonObject &body);
 QStringList confirmDryRun(const api::DryRun &dryRun, bool hasWarned);
 
-/// Returns the server's sentences on who would lose access. If the dry run fails, they say that,
-/// because the change itself may still work.
+/// Returns the server's description of who would lose access. If the dry run fails, returns a
+/// message about that instead of ending the command, because the change itself may still work.
 [[nodiscard]] QStringList lossesOfChange(Session &session, const QByteArray &method,
                                          const QString &path, const QJsonObject &body);
 
-/// Prints on standard error what gets weaker or leaves production, the grants that gain secrets,
-/// and the paths that cover nothing, except for the sentences in `shown`. The server reports dead
-/// paths in its warnings.
+/// Prints to standard error what gets weaker or leaves production, which grants gain secrets, and
+/// which paths cover nothing. Skips the lines in `shown`. Dead paths aren't printed, because the
+/// server's warnings include them.
 void warnOfEffect(const api::Effect &effect, const QStringList &shown = {});
 /// Prints the response's `warnings`, then calls warnOfEffect for its `effect`.
 void warnOfChange(const QJsonObject &response, const QStringList &shown = {});

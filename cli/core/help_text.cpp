@@ -15,9 +15,9 @@ namespace {
 
 constexpr qsizetype lineWidth = 80;
 constexpr qsizetype pageWidth = 100;
-/// Widest first column of a list. A longer term has its text on the next line.
+/// Maximum width of a list's first column. A longer term's description starts on the next line.
 constexpr qsizetype widestTerm = 34;
-/// Aligns all lists of `sbctl help --all`.
+/// A shared column width that aligns all lists in `sbctl help --all`.
 constexpr qsizetype groupColumn = 11;
 
 struct Entry
@@ -26,13 +26,13 @@ struct Entry
     QString text = {};
 };
 
-/// Breaks `text` into lines. `indent` blanks stand before every line but the first.
+/// Wraps `text`, indenting every line but the first by `indent` spaces.
 QString paragraph(const QString &text, qsizetype indent, qsizetype width = lineWidth)
 {
     return wrapped(text, static_cast<int>(width - indent)).join(u'\n' + QString(indent, u' '));
 }
 
-/// Returns a list with the terms in the first column, which has at least the width `column`.
+/// Formats a two-column list. The first column has the terms, and is at least `column` wide.
 QString entryLines(const std::vector<Entry> &entries, qsizetype column = 0)
 {
     for (const Entry &entry : entries) {
@@ -106,7 +106,7 @@ QString commandHelp(const Command &command)
         text += u"\nOptions:\n"_s + optionLines(command.options);
     if (!command.examples.isEmpty())
         text += u"\nExamples:\n  "_s + command.examples.join(u"\n  "_s) + u'\n';
-    // Such as `audit export` for `audit`.
+    // List the command's subcommands, such as `audit export` for `audit`.
     std::vector<const Command *> longer = commandsOf(command.words.join(u' '));
     std::erase(longer, &command);
     if (!longer.empty())

@@ -1,4 +1,4 @@
-// Help texts and docs/sbctl-commands.md. Both follow from the command table.
+// Generates the help texts and docs/sbctl-commands.md from the command table.
 #pragma once
 
 #include "cli/core/command_table.h"
@@ -7,18 +7,18 @@
 
 namespace sb::cli {
 
-/// Returns `sbctl request approve <request> [options]`.
+/// Returns a usage line such as `sbctl request approve <request> [options]`.
 [[nodiscard]] QString usageOf(const Command &command);
 
-/// Returns the help of a command or of a group of commands. For any other text, returns the first
-/// help, which has the commands for every day.
+/// Returns the help for a command or a group. For any other words, returns the introductory help,
+/// which lists the common commands.
 [[nodiscard]] QString helpText(const QStringList &words);
-/// Returns all groups of commands, the options of every command, and the exit codes.
+/// Returns the help that lists all command groups, the global options and the exit codes.
 [[nodiscard]] QString fullHelpText();
 
 /// Returns docs/sbctl-commands.md.
 [[nodiscard]] QString commandsAsMarkdown();
-/// Returns the commands that helpText(words) is about, for programs.
+/// Returns the commands that helpText(words) covers, as JSON.
 [[nodiscard]] QJsonValue commandsAsJson(const QStringList &words);
 
 } // namespace sb::cli

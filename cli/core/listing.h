@@ -14,14 +14,14 @@ namespace sb::cli {
 /// Prints on standard error how to get the next page, if there is one.
 void printHowToContinue(const client::JsonResponse &page);
 
-/// Returns the filters with what the options for paging say.
+/// Returns `filters` plus the query parameters for `--limit` and `--cursor`.
 [[nodiscard]] client::Query pageQuery(const Invocation &given, client::Query filters);
 
-/// Returns the filters of the options `--since` and `--until`.
+/// Returns the query parameters for `--since` and `--until`.
 [[nodiscard]] client::Query periodQuery(const Invocation &given);
 
-/// Shows one page. Prints on standard error how to get the next one. Returns the exit code.
-/// `forPeople` adds texts to each row at a terminal.
+/// Shows one page, and prints to standard error how to get the next. At a terminal, each row is
+/// first passed through `forPeople`, which can add human-readable text. Returns the exit code.
 [[nodiscard]] int showPage(Session &session, const client::JsonResponse &page,
                            const std::vector<Column> &columns,
                            const std::function<QJsonObject(QJsonObject)> &forPeople = {});

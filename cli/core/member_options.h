@@ -1,4 +1,5 @@
-// Options that set members of a JSON object. One table serves help, parsing and the object.
+// Options that set members of a JSON object. A single table drives the help, the parsing and the
+// resulting object.
 #pragma once
 
 #include "cli/core/command_table.h"
@@ -12,7 +13,7 @@ namespace sb::cli {
 
 enum class MemberForm {
     Text,
-    /// An empty text, as from an unset variable, sets nothing.
+    /// Like Text, but an empty string, such as from an unset variable, is ignored.
     TextIfAny,
     Integer,
     /// Accepts yes and no.
@@ -21,7 +22,7 @@ enum class MemberForm {
     Seconds,
     /// Repeatable. A single `none` empties the list.
     List,
-    /// Repeatable. `none` is a text like any other.
+    /// Repeatable. `none` has no special meaning.
     Texts,
 };
 
@@ -34,22 +35,22 @@ struct MemberOption
     MemberForm form = MemberForm::Text;
     /// The value `none` removes the member.
     bool mayBeNone = false;
-    /// The only values, if there are too many for `valueName`.
+    /// The allowed values, if there are too many to list in `valueName`.
     QStringList words = {};
 };
 
 [[nodiscard]] std::vector<Option> optionsOf(const std::vector<MemberOption> &members);
-/// Sets the members whose options were given. Returns InvalidValue with one sentence for a value of
-/// the wrong form.
+/// Sets the members whose options were given. Returns InvalidValue with a one-sentence message if a
+/// value is malformed.
 [[nodiscard]] core::Result<void>
 setMembers(QJsonObject &object, const std::vector<MemberOption> &members, const Invocation &given);
 
-/// Returns the options of provider types that have a flag in sbctl, such as --kv-mount. They set
-/// members of `target_provider_config`.
+/// Returns the provider-specific options that sbctl offers, such as --kv-mount. They set members of
+/// `target_provider_config`.
 [[nodiscard]] const std::vector<MemberOption> &providerMemberOptions();
 
-/// Converts `key=value` texts to an object. A single `none` gives an empty object. Returns
-/// InvalidValue with one sentence for a text without `=` and for a repeated key.
+/// Converts `key=value` strings to an object. A single `none` results in an empty object. Returns
+/// InvalidValue with a one-sentence message if a string lacks `=` or a key is repeated.
 [[nodiscard]] core::Result<QJsonObject> pairsFrom(const QStringList &texts);
 
 } // namespace sb::cli

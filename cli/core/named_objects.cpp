@@ -41,16 +41,17 @@ void addMatch(client::ApiCall &call, const QByteArray &entityTag)
         call.headers.emplace_back("If-Match", entityTag);
 }
 
-/// Number of objects that an error lists.
+/// Maximum number of objects to list in an error.
 constexpr qsizetype maxListed = 5;
 
-/// The server also treats names with the same composed form (Unicode NFC) as equal.
+/// Normalizes a name to Unicode NFC. The server also treats names as equal if they match in this
+/// form.
 QString composed(const QString &name)
 {
     return name.normalized(QString::NormalizationForm_C);
 }
 
-/// The list of secrets is an object with `items`.
+/// Returns a page's items. The list of secrets is an object with `items` instead of an array.
 QJsonArray itemsOf(const QJsonValue &page)
 {
     return page.isObject() ? page[u"items"].toArray() : page.toArray();
@@ -63,11 +64,12 @@ QString idOf(const QJsonValue &object)
 
 using Objects = std::vector<QJsonValue>;
 
-/// Returns the objects with exactly this name, else those whose names look the same.
+/// Returns the objects with exactly this name or, failing that, those that match after Unicode
+/// normalization.
 Objects namedSo(Session &session, const QString &path, const ObjectRoutes &routes,
                 const QString &text)
 {
-    // No name has control characters, and the server rejects them in an address.
+    // Names never contain control characters, and the server would reject them in a URL.
     if (std::any_of(text.begin(), text.end(),
                     [](QChar letter) { return letter.category() == QChar::Other_Control; }))
         return Objects();
@@ -75,7 +77,7 @@ Objects namedSo(Session &session, const QString &path, const ObjectRoutes &route
     if (!routes.nameFilter.isEmpty())
         filters.emplace_back(routes.nameFilter, text);
     const auto list = fetchAll(session, path, filters);
-    // The server stores e-mail addresses in lower case.
+    // The server stores email addresses in lowercase.
     const QString name = routes.nameMember == "email"_L1 ? text.toLower() : text;
     Objects equal;
     Objects alike;
@@ -105,7 +107,8 @@ Objects begunSo(Session &session, const QString &path, const ObjectRoutes &route
     return found;
 }
 
-/// Returns the id of the only object. Prints the objects if there are several.
+/// Returns the ID if `found` has exactly one object. Otherwise prints `problem` and the candidates,
+/// and ends the command.
 QString theOnlyOne(const Objects &found, const ObjectRoutes &routes, const QString &problem)
 {
     if (found.size() == 1)
@@ -128,7 +131,7 @@ QString pluralOf(const QString &noun)
     return noun.endsWith(u'y') ? noun.chopped(1) + u"ies"_s : noun + u's';
 }
 
-/// Suggests another name, from the first page of the list.
+/// Suggests a similar name from the first page of the list.
 QString suggestionFor(Session &session, const QString &path, const ObjectRoutes &routes,
                       const QString &text)
 {
@@ -147,8 +150,9 @@ QString suggestionFor(Session &session, const QString &path, const ObjectRoutes 
     return didYouMean(text, names);
 }
 
-/// Returns the ID of the secret that has `text` as its name. Empty if `withPath`, the secrets with
-/// this very path, are to decide. Ends the command if the text can mean either.
+/// Returns the ID of the secret named `text`. Returns an empty string if the caller should choose
+/// from `withPath` instead, which has the secrets whose path is `text`. Ends the command if `text`
+/// could mean either.
 QString idOfSecretName(Session &session, const QString &text, Objects withPath)
 {
     const auto response = session.tryGet(contract::pathOf(contract::routes::secretNames),
@@ -167,7 +171,8 @@ QString idOfSecretName(Session &session, const QString &text, Objects withPath)
         return id;
     if (std::ranges::any_of(withPath, [&](const QJsonValue &one) { return idOf(one) == id; }))
         return secret[u"secret_name"].toString() == text ? id : QString();
-    // A request that did not know its mount may have meant one of those.
+    // The name may come from a request with an unknown mount, which could refer to any of the
+    // secrets in `withPath`.
     if (isPlain && secret[u"location"][u"kv_mount"].isUndefined())
         return {};
     withPath.emplace_back(QJsonObject{{u"id"_s, id}, {u"secret_name"_s, secret[u"secret_name"]}});
@@ -213,7 +218,7 @@ QString idInLink(const ObjectRoutes &routes, const QString &text)
 QString lookUpIdIn(Session &session, const QString &path, const ObjectRoutes &routes,
                    const QString &given)
 {
-    // Copied names often have a tab or a space at the end. The server's names have none.
+    // Pasted names often end in a tab or a space, but names on the server never do.
     const QString text = given.trimmed();
     if (core::uuidFromText(text))
         return text;
@@ -296,7 +301,7 @@ QString lookUpRequest(Session &session, const QString &text)
 
 QString lookUpAskingRequest(Session &session, const QString &text)
 {
-    // A shorter one could also be the beginning of another request.
+    // A shorter prefix could also match a different request.
     constexpr qsizetype listedIdPart = 8;
     if (text.size() >= listedIdPart && !core::uuidFromText(text)) {
         // Older servers do not have this list.

@@ -1,5 +1,5 @@
-// Finds objects by name, id or the beginning of an id. Edits send the object's ETag, so that they
-// never overwrite another user's edit.
+// Finds objects by name, ID or ID prefix. Edits send the object's ETag, so that they never
+// overwrite another user's edit.
 #pragma once
 
 #include "cli/core/session.h"
@@ -10,7 +10,7 @@
 
 namespace sb::cli {
 
-/// Shorter beginnings of an id are more likely a mistyped name.
+/// Minimum length of an ID prefix. Anything shorter is more likely a mistyped name.
 inline constexpr qsizetype minIdPartLength = 4;
 
 struct NamedObject
@@ -23,7 +23,8 @@ struct NamedObject
 
     [[nodiscard]] QString name() const { return object.value(QLatin1String("name")).toString(); }
 
-    /// Returns the name with its project, such as `shop/prod`, if the user has typed both.
+    /// Returns the name including its project, such as `shop/prod`, if the user typed it that way.
+    /// Otherwise returns just the name.
     [[nodiscard]] QString nameAsTyped(const QString &typed) const
     {
         return typed.endsWith(QString(u'/' + name())) ? typed : name();
@@ -39,13 +40,15 @@ struct ObjectRoutes
     QString noun = {};
     /// Member that holds the name. Empty if users know these objects only by their ids.
     QString nameMember = QStringLiteral("name");
-    /// Query parameter with which the server searches for names. Empty if the list is short.
+    /// Query parameter for searching by name on the server. Empty if the list is short enough to
+    /// fetch in full.
     QString nameFilter = {};
-    /// Whether the server searches for the beginning of an id. Otherwise the list is short.
+    /// Whether the server can search by ID prefix. If not, the list is short enough to fetch in
+    /// full.
     bool hasIdFilter = false;
-    /// Members that tell objects apart whose ids begin alike.
+    /// Members to show in order to distinguish objects with the same ID prefix.
     QStringList description = {nameMember};
-    /// They are secrets, whose printed names only the server can read.
+    /// Whether the objects are secrets, whose display names only the server can resolve.
     bool hasSecretNames = false;
 };
 
@@ -116,41 +119,42 @@ inline const ObjectRoutes jobRoutes{
 /// empty string for any other text.
 [[nodiscard]] QString idInLink(const ObjectRoutes &routes, const QString &text);
 
-/// Returns the id of the object that `text` names: by its id, its link, its name, or a beginning of
-/// its id that no other object shares. A complete id is returned without a call to the server, so
-/// it also works without the permission to list. Ends the command if none or several objects fit.
+/// Resolves `text` to an object's ID. It can be the ID, a link, the name, or a unique ID prefix. A
+/// full ID is returned without calling the server, so it works even without permission to list.
+/// Ends the command unless exactly one object matches.
 [[nodiscard]] QString lookUpId(Session &session, const ObjectRoutes &routes, const QString &text);
-/// The same for the objects of the list at `path`, such as the tokens of one user.
+/// Like lookUpId, but searches the list at `path`, such as one user's tokens.
 [[nodiscard]] QString lookUpIdIn(Session &session, const QString &path, const ObjectRoutes &routes,
                                  const QString &text);
-/// Also accepts `me`.
+/// Like lookUpId for users, but also accepts `me`.
 [[nodiscard]] QString lookUpUser(Session &session, const QString &text);
-/// Names of environments are unique only within a project, so they are written `project/name`.
+/// Like lookUpId for environments. Their names are only unique within a project, so they're written
+/// as `project/name`.
 [[nodiscard]] QString lookUpEnvironment(Session &session, const QString &text);
-/// Without `text`, returns the caller's own newest request.
+/// Like lookUpId for requests. If `text` is empty, returns the caller's most recent request.
 [[nodiscard]] QString lookUpRequest(Session &session, const QString &text);
-/// Also finds a request that asks the caller for a value, which they may not be allowed to see.
+/// Like lookUpId for requests, but also finds one that asks the caller for a value, even if they
+/// aren't allowed to see it.
 [[nodiscard]] QString lookUpAskingRequest(Session &session, const QString &text);
 
-/// Returns the rules of a policy or a grant with the project's id in `project_id`. Users may also
-/// write the project's name there, or use the key `project`. Ends the command if the server is too
-/// old for one of the rules.
+/// Returns a selector or scope with the project's ID in `project_id`. Users may also put the
+/// project's name there, or use the key `project`.
 [[nodiscard]] QJsonObject withProjectId(Session &session, QJsonObject rules);
 
-/// Reads the object that `text` names, as in lookUpId.
+/// Fetches the object that `text` refers to. See lookUpId.
 [[nodiscard]] NamedObject lookUp(Session &session, const ObjectRoutes &routes, const QString &text);
 
 /// Sends a POST and returns the new object.
 [[nodiscard]] QJsonObject createObject(Session &session, const ObjectRoutes &routes,
                                        const QJsonObject &object);
-/// Sends a PUT to `path` on condition that the ETag is unchanged. Returns the answer, which may be
-/// empty.
+/// Sends a PUT to `path` that only succeeds if the ETag is unchanged. Returns the response, which
+/// may be empty.
 QJsonObject replaceObject(Session &session, const QString &path, const QJsonObject &object,
                           const QByteArray &entityTag);
-/// Returns the answer, which is empty unless the deletion has an effect on rules.
+/// Deletes the object. Returns the response, which is empty unless the deletion affects rules.
 QJsonObject deleteObject(Session &session, const ObjectRoutes &routes, const NamedObject &object);
 
-/// Prints the `warnings` of an answer on standard error.
+/// Prints a response's `warnings` to standard error.
 void warn(const QJsonValue &findings);
 
 } // namespace sb::cli

@@ -17,7 +17,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Advice is not worth an error, so a failed call finds nothing.
+/// Fetches secrets for a suggestion. Suggestions are optional, so a failed call just returns an
+/// empty list.
 QJsonArray secretsForAdvice(Session &session, const client::Query &query)
 {
     const auto page = session.tryGet(contract::pathOf(contract::routes::secrets), query);
@@ -46,7 +47,8 @@ QJsonArray spellingCandidates(Session &session, const QString &path)
     return {};
 }
 
-/// Servers up to version 0.4.0 send no name.
+/// Returns the secret's name. Falls back to its path, because servers up to version 0.4.0 don't
+/// send a name.
 QString nameForAdvice(const QJsonValue &secret)
 {
     return secret[u"secret_name"].toString(secret[u"secret_ref"].toString());
@@ -73,7 +75,7 @@ QString nearSecretsText(Session &session, const QString &name)
         return terminalSafe(u" Did you mean %1?"_s.arg(core::alternatives(names)));
     for (const QJsonValue secret : spellingCandidates(session, parts.path))
         names << nameForAdvice(secret) << secret[u"secret_ref"].toString();
-    // The paths of Vault's API have this part after the mount.
+    // Vault's API paths have `data/` after the mount, so try the name without it.
     if (const QString rest = plain.section(u'/', 1);
         plain.startsWith("data/"_L1) && names.contains(rest))
         return terminalSafe(u" Did you mean %1?"_s.arg(core::quoted(rest)));
@@ -90,7 +92,7 @@ QString nearFolderText(Session &session, const QString &path)
         folders.append(ref.first(ref.lastIndexOf(u'/') + 1));
     }
     folders.removeDuplicates();
-    // Another store may have this very folder.
+    // Don't suggest `path` itself, which may exist in another store.
     folders.removeAll(path);
     return didYouMean(path, folders);
 }

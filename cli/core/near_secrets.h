@@ -1,20 +1,20 @@
-// Advice for a name or a prefix that means no secret.
+// Suggestions for a name or prefix that doesn't match any secret.
 #pragma once
 
 #include "cli/core/session.h"
 
 namespace sb::cli {
 
-/// Returns ` Did you mean …?` with the secrets that a search for the name finds, or else with the
-/// one that is spelt alike. Empty if there is none.
+/// Returns ` Did you mean …?` with the secrets that a search for the name finds or, failing that,
+/// one with a similar spelling. Returns an empty string if there are none.
 [[nodiscard]] QString nearSecretsText(Session &session, const QString &name);
 
-/// Returns ` Did you mean …?` with the folder that is spelt like `path`, which ends in a slash.
-/// Empty if there is none.
+/// Returns ` Did you mean …?` with a folder that is spelled like `path`, or an empty string if
+/// there is none. `path` must end in a slash.
 [[nodiscard]] QString nearFolderText(Session &session, const QString &path);
 
-/// Warns if no known path begins with the prefix, but one would without a habit of typing. Returns
-/// the prefix as it is.
+/// Warns if no known path starts with `prefix`, but one would after fixing a common typing mistake.
+/// Returns `prefix` unchanged.
 QString checkedPrefix(Session &session, const QString &prefix);
 
 } // namespace sb::cli

@@ -9,7 +9,7 @@ using namespace Qt::StringLiterals;
 
 QString headingOf(QLatin1StringView member, QLatin1StringView title)
 {
-    // Scripts read this heading. People get “store” (object_output.cpp).
+    // Scripts rely on this heading. At a terminal, it's shown as “store” (object_output.cpp).
     if (member == "cluster_name"_L1)
         return u"cluster"_s;
     if (!title.isEmpty())

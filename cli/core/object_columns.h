@@ -1,4 +1,4 @@
-// Headings and columns of API objects, from their list of fields (shared/api/field.h).
+// Derives headings and columns from an API object's field list (shared/api/field.h).
 #pragma once
 
 #include "cli/core/session.h"
@@ -12,7 +12,7 @@ namespace sb::cli {
 /// `role_id` "role".
 [[nodiscard]] QString headingOf(QLatin1StringView member, QLatin1StringView title = {});
 
-/// Returns every field that answers may have, for one object.
+/// Returns a column for every field that a response can have, for showing a single object.
 template <api::HasFields Object> std::vector<Column> columnsOf()
 {
     std::vector<Column> columns;
@@ -28,7 +28,7 @@ template <api::HasFields Object> std::vector<Column> columnsOf()
 [[nodiscard]] std::vector<Column> inCapitals(const std::vector<Column> &columns,
                                              std::initializer_list<QStringView> names);
 
-/// Returns these fields for a list of objects.
+/// Returns the columns for the given fields, for showing a list of objects.
 template <api::HasFields Object>
 std::vector<Column> listColumnsOf(std::initializer_list<QStringView> names)
 {

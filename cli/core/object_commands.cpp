@@ -72,7 +72,7 @@ QStringList valuesOf(const Filter &filter, const Invocation &given)
     return {argument.isEmpty() ? filter.usual.value_or(QString()) : argument};
 }
 
-/// The part of a list that the user wants.
+/// The route, query and columns of a list after applying the user's filters.
 struct Selection
 {
     QString path = {};

@@ -1,5 +1,5 @@
-// Commands that only list, show, create or change objects. They are data: each function returns a
-// row of the command table.
+// Builders for commands that only list, show, create or change objects. Each function returns a row
+// of the command table.
 #pragma once
 
 #include "cli/core/member_options.h"
@@ -7,74 +7,75 @@
 
 namespace sb::cli {
 
-/// Returns the id of the object that the user names.
+/// Resolves what the user typed to an object's ID.
 using Finder = std::function<QString(Session &, const QString &)>;
 [[nodiscard]] Finder finderOf(const ObjectRoutes &routes);
 
-/// How commands name the objects of one kind.
+/// Describes how commands refer to one kind of object.
 struct Subject
 {
     /// The first word of the commands.
     QString word = {};
-    /// Stands for an object in the examples.
+    /// The object name to use in examples.
     QString sample = {};
     ObjectRoutes routes = {};
-    /// Name of the argument in the help text. Completion offers the objects that it stands for.
+    /// Name of the argument in the help text. It also determines which objects completion offers.
     QString argument = word;
     Finder find = finderOf(routes);
-    /// Creating, editing or deleting such an object can weaken rules (effect_notice.h).
+    /// Whether creating, editing or deleting one of these objects can weaken rules
+    /// (effect_notice.h).
     bool hasEffect = false;
 };
 
 /// An option or an argument that narrows a list.
 struct Filter
 {
-    /// A name without dashes is that of an argument. A switch has the value `true`.
+    /// A name without dashes makes this a positional argument. A switch has the value `true`.
     Option option = {};
     /// Query parameter that gets the value.
     QString parameter = {};
-    /// Set instead of `parameter` if the object that the value names has a list of its own.
+    /// Set instead of `parameter` if the value refers to an object that has its own list route.
     const char *route = nullptr;
-    /// Set if the value names an object.
+    /// Resolves the value to an ID, if it refers to an object.
     Finder find = {};
-    /// Value of an argument that may be missing.
+    /// If set, the argument is optional, and this is its default.
     std::optional<QString> usual = {};
-    /// Member whose column is left out, because it would only repeat the value.
+    /// A member whose column is omitted, because it would only repeat the filter's value.
     QString repeated = {};
-    /// Query parameters that the filter also sets.
+    /// Additional query parameters that the filter sets.
     client::Query implied = {};
 };
 
-/// What only some lists have.
+/// Optional settings for list commands.
 struct ListParts
 {
     QString word = QStringLiteral("list");
     std::vector<Filter> filters = {};
-    /// What follows `sbctl WORD WORD` in each example.
+    /// For each example, the text after `sbctl WORD WORD`.
     QStringList examples = {QString()};
-    /// For `listing`: adds texts to each row at a terminal.
+    /// Adds human-readable text to each row at a terminal. Only used by `listing`.
     std::function<QJsonObject(QJsonObject)> forPeople = {};
 };
 
-/// `list` with one page.
+/// Builds a `list` command that shows one page at a time.
 [[nodiscard]] Command listing(const Subject &subject, const QString &help,
                               const std::vector<Column> &columns, const ListParts &parts = {});
-/// `list` with all objects, for kinds of which there are few.
+/// Builds a `list` command that fetches all pages, for kinds with few objects.
 [[nodiscard]] Command listingAll(const Subject &subject, const QString &help,
                                  const std::vector<Column> &columns, const ListParts &parts = {});
-/// `list` for a route without pages.
+/// Builds a `list` command for a route without pagination.
 [[nodiscard]] Command listingUnpaged(const Subject &subject, const QString &help,
                                      const std::vector<Column> &columns,
                                      const ListParts &parts = {});
 [[nodiscard]] Command showing(const Subject &subject, const QString &help,
                               const std::vector<Column> &columns);
-/// Shows an object of which there is only one.
+/// Builds a command that shows a singleton object.
 [[nodiscard]] Command showing(const QStringList &words, const char *route, const QString &help,
                               const std::vector<Column> &columns);
-/// `delete`, unless somebody has changed the object since it was read.
+/// Builds a `delete` command, which fails if someone changed the object after it was fetched.
 [[nodiscard]] Command deleting(const Subject &subject, const QString &help);
 
-/// A call about the object that the first argument names.
+/// Describes an API call on the object given by the first argument.
 struct Change
 {
     QString word = {};
@@ -82,18 +83,20 @@ struct Change
     QByteArray method = "PUT";
     const char *route = nullptr;
     QJsonObject body = {};
-    /// Past tense of the word, for scripts.
+    /// Past tense of `word`, printed for scripts.
     QString result = {};
     /// Human-readable result. %1 is the object, and %2 the other argument. Defaults to a message
     /// like `Unlocked user “%1”.`
     QString successMessage = {};
-    /// Name and example of another argument, which is a member of the body.
+    /// Name and example value of a second argument, if there is one. It's sent as a member of the
+    /// body.
     QString member = {};
     QString sample = {};
-    /// Options that set members of the body, and the error if the command needs one of them.
+    /// Options that set members of the body, and the error to show if one is required but none is
+    /// given.
     std::vector<MemberOption> options = {};
     QString withoutOptions = {};
-    /// What follows `sbctl WORD WORD` in each example. Default: the samples.
+    /// For each example, the text after `sbctl WORD WORD`. Defaults to the sample values.
     QStringList examples = {};
 };
 
@@ -107,28 +110,29 @@ struct Form
     std::function<QJsonObject(Session &, QJsonObject, const Invocation &)> fill = {};
 };
 
-/// The usual form: each option sets its member.
+/// Returns the usual kind of form, in which each option sets one member.
 [[nodiscard]] Form formOf(const std::vector<MemberOption> &members);
 
-/// What only some `create` commands have.
+/// Optional settings for `create` commands.
 struct CreationParts
 {
     QString word = QStringLiteral("create");
     /// Name of the argument that names the new object.
     QString argument = QStringLiteral("name");
-    /// Replaces the default human-readable result. %1 is that argument.
+    /// Replaces the default human-readable result. %1 is the value of `argument`.
     QString successMessage = {};
-    /// The object that the new one is in. It is the first argument, and its id is `ownerMember`.
+    /// The parent of the new object, if any. It's given as the first argument, and its ID is sent
+    /// in `ownerMember`.
     std::optional<Subject> owner = {};
     QString ownerMember = {};
-    /// What scripts get of the new object.
+    /// The new object's fields to print for scripts.
     std::vector<Column> columns = {{QStringLiteral("id"), QStringLiteral("id")}};
 };
 
-/// `example` is what follows `sbctl WORD WORD`.
+/// Builds a `create` command. `example` is the text after `sbctl WORD WORD`.
 [[nodiscard]] Command creating(const Subject &subject, const Form &form, const QString &help,
                                const QString &example, const CreationParts &parts = {});
-/// `update` changes only the members whose options were given.
+/// Builds an `update` command, which only changes the members whose options were given.
 [[nodiscard]] Command updating(const Subject &subject, const Form &form, const QString &help,
                                const QString &example);
 

@@ -15,7 +15,7 @@ namespace routes = contract::routes;
 struct ObjectNames::Kind
 {
     QString name = {};
-    /// Members that refer to such an object, besides `NAME_id` and `…_NAME_id`.
+    /// Other members that refer to this kind of object, in addition to `NAME_id` and `…_NAME_id`.
     QStringList members = {};
     const char *all = nullptr;
     const char *one = nullptr;
@@ -43,7 +43,7 @@ const std::vector<ObjectNames::Kind> &ObjectNames::kinds()
 QString ObjectNames::nameIn(const Kind &kind, const QJsonValue &object)
 {
     const QString name = object[kind.nameMember].toString();
-    // The names of environments are unique only within a project.
+    // Environment names are only unique within a project, so prefix them with the project's name.
     const QString project = object[u"project_id"].toString();
     return project.isEmpty() ? name : nameOf(u"project"_s, project) + u'/' + name;
 }
@@ -58,7 +58,8 @@ void ObjectNames::fetch(const Kind &kind, Known &known)
         }
         return m_me;
     };
-    // Without the permission for the list, ids are shown, except for the user's own account.
+    // Without permission to list, we only know the name of the user's own account. Everything else
+    // is shown as an ID.
     if (!mayList(kind.all, me)) {
         if (kind.all == routes::users)
             known.names[m_me[u"id"].toString()] = nameIn(kind, m_me);

@@ -1,4 +1,4 @@
-// Names of the objects that other objects refer to by id, for output that people read.
+// Resolves the IDs that objects refer to into names, for human-readable output.
 #pragma once
 
 #include "cli/core/session.h"
@@ -12,9 +12,9 @@ class ObjectNames
 public:
     explicit ObjectNames(Session &session) : m_session(session) {}
 
-    /// Returns the name of the object with that id. `reference` is the member that refers to it,
-    /// such as `workflow_id`, or its kind, such as `workflow`. Empty if the user may not see the
-    /// name, or if such objects have none.
+    /// Returns the name of the object with this ID. `reference` is the member that refers to it,
+    /// such as `workflow_id`, or its kind, such as `workflow`. Returns an empty string if the user
+    /// may not see the name, or if this kind of object has none.
     [[nodiscard]] QString nameOf(const QString &reference, const QString &id);
 
 private:
@@ -33,7 +33,7 @@ private:
     void fetch(const Kind &kind, Known &known);
 
     Session &m_session;
-    /// The caller. Undefined until it is needed.
+    /// The caller's account, fetched on first use and undefined until then.
     QJsonValue m_me = QJsonValue::Undefined;
     std::map<QString, Known> m_known;
 };

@@ -36,11 +36,11 @@ std::vector<Column> shownColumns(std::vector<Column> columns, bool isTerminal)
     return columns;
 }
 
-/// Pipes keep the headings of version 0.1.0. Returns the word that people read instead.
+/// Returns the column's heading for a terminal. Piped output keeps the headings of version 0.1.0.
 QString readableTitle(const Column &column)
 {
     const QString &title = column.title;
-    // The cluster of an ArgoCD application is no store.
+    // Match the member and not the heading, because an Argo CD application's cluster isn't a store.
     if (column.member.endsWith("cluster_name"_L1))
         return title.isUpper() ? u"STORE"_s : u"store"_s;
     static const QMap<QString, QString> words{
@@ -55,7 +55,8 @@ QString readableTitle(const Column &column)
 
 Cut cutOf(const QString &member)
 {
-    // The verb of an action is at its end, as in `gitops_app_mapping.create`.
+    // Actions are truncated like paths, because the verb comes last, as in
+    // `gitops_app_mapping.create`.
     static const QSet<QString> paths{u"action"_s, u"base_url"_s, u"effective_ref"_s,
                                      u"secret_ref"_s, u"secret_ref_prefix"_s};
     static const QSet<QString> details{
@@ -70,7 +71,8 @@ Cut cutOf(const QString &member)
     return details.contains(name) ? Cut::Detail : Cut::Name;
 }
 
-/// Returns whether a narrow terminal can do without this member, because other columns tell more.
+/// Returns whether this member's column can be dropped on a narrow terminal, because others are
+/// more informative.
 bool isSecondary(const QString &member)
 {
     static const QSet<QString> names{u"agent_version"_s, u"attempts"_s, u"granted_at"_s,
@@ -79,8 +81,7 @@ bool isSecondary(const QString &member)
     return names.contains(member);
 }
 
-/// Returns true if each object has a name that no other one has. Commands accept such names in
-/// place of ids.
+/// Returns whether every object has a unique name. Commands accept these names in place of IDs.
 bool haveOwnNames(const QJsonArray &list)
 {
     QSet<QString> names;
@@ -117,9 +118,10 @@ void printForPeople(Session &session, const QJsonArray &list, std::vector<Column
             {.title = readableTitle(column),
              .cut = cutOf(column.member),
              .isOptional = column.shown == Shown::AtWideTerminal || isSecondary(column.member),
-             // A finding of the lint cannot be shown alone.
+             // Wrap instead of truncating, because no command shows a single lint finding in full.
              .isWrapped = column.member == "detail"_L1,
-             // People copy the name from the list of secrets, whose rows begin with it.
+             // Never truncate a secret's name in the first column, because people copy it from the
+             // list.
              .isKeptWhole = head.empty() && column.member == "secret_name|secret_ref"_L1});
     std::vector<QStringList> rows;
     for (const QJsonValue &object : list) {
@@ -132,7 +134,7 @@ void printForPeople(Session &session, const QJsonArray &list, std::vector<Column
     (void)writeOutput(fittedTable(std::move(head), rows, width).toUtf8());
 }
 
-/// Aligns all lines of a longer text, so that none can pass for another field.
+/// Wraps `text` and indents its continuation lines, so that none can be mistaken for another field.
 QString indented(const QString &text, int column, int width)
 {
     constexpr int minRoom = 20;

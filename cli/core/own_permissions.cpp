@@ -17,7 +17,8 @@ namespace routes = contract::routes;
 
 namespace {
 
-/// Returns the permission that the list needs. Empty if everybody who is logged in may read it.
+/// Returns the permission that the list requires, or an empty string if any logged-in user may read
+/// it.
 QString permissionFor(QLatin1StringView route)
 {
     static const std::map<QLatin1StringView, QString> needed{
@@ -41,7 +42,7 @@ bool mayList(const char *route, const std::function<QJsonValue()> &me)
     if (needed.isEmpty())
         return true;
     const QJsonValue caller = me();
-    // An API token may have fewer permissions than its account.
+    // Check the effective permissions first, because an API token may have fewer than its account.
     if (!caller[u"permissions"].toArray().contains(needed))
         return false;
     const QJsonArray grants = caller[u"grants"].toArray();

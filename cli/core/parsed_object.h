@@ -1,4 +1,4 @@
-// Reads a part of a response into an object of the API.
+// Parses part of a response into an API object.
 #pragma once
 
 #include "cli/terminal/stop.h"
@@ -9,7 +9,7 @@
 
 namespace sb::cli {
 
-/// Ends the command if the JSON is not such an object.
+/// Ends the command if `response` isn't a valid `Object`.
 template <api::HasFields Object> Object parsed(const QJsonObject &response)
 {
     const QByteArray json = QJsonDocument(response).toJson(QJsonDocument::Compact);

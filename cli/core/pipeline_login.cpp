@@ -61,11 +61,12 @@ QString githubRefusal(const client::HttpResponse &response)
            (reason.isEmpty() ? QString() : u" GitHub's response: “%1”"_s.arg(reason));
 }
 
-/// For a second or two, GitHub refuses a job that has just left a queue. A job without the
-/// permission never gets here, because it lacks the variables.
+/// Calls GitHub, retrying after a 403, because GitHub refuses a job for a second or two after it
+/// leaves a queue. A job that really lacks the permission never gets here, because it doesn't have
+/// the variables.
 ApiResult<client::HttpResponse> callGithub(const client::HttpRequest &request)
 {
-    // SB_CA_FILE is only for the server.
+    // Use a separate client, because SB_CA_FILE only applies to the server.
     client::HttpClient github({.userAgent = "sbctl"});
     ApiError tooEarly = ApiError::unreachable({});
     tooEarly.error.retryAfterSeconds = 1;
@@ -77,8 +78,8 @@ ApiResult<client::HttpResponse> callGithub(const client::HttpRequest &request)
     }
 }
 
-/// The audience is the address that sbctl calls. A server that could choose it would get tokens for
-/// other services.
+/// Requests an ID token from GitHub Actions. The audience is the address that sbctl connects to. If
+/// the server could choose the audience, it could obtain tokens for other services.
 ApiResult<SecretBytes> askGithub(const QProcessEnvironment &environment, const QUrl &server)
 {
     QUrl url(environment.value(githubUrlVariable), QUrl::StrictMode);
@@ -105,7 +106,8 @@ ApiResult<SecretBytes> askGithub(const QProcessEnvironment &environment, const Q
 
 ApiResult<SecretBytes> idTokenOf(const PipelineSettings &settings, const QUrl &server)
 {
-    // Kubernetes replaces the file before its token expires, and lets all users of the pod read it.
+    // Read the file each time, because Kubernetes replaces it before its token expires. Its
+    // permissions aren't checked, because Kubernetes lets all of the pod's users read it.
     if (!settings.idTokenFile.isEmpty())
         return tokenOfSetting(u"SB_ID_TOKEN_FILE"_s, readSecretFromFile(settings.idTokenFile));
     if (settings.environment.contains(idTokenVariable))

@@ -1,4 +1,4 @@
-// Logs a pipeline in with the token that its own system gives it (docs/pipelines.md).
+// Logs a pipeline in with an ID token issued by its own system (docs/pipelines.md).
 #pragma once
 
 #include "shared/client/broker_client.h"
@@ -9,18 +9,18 @@ namespace sb::cli {
 
 struct PipelineSettings
 {
-    /// SB_SERVICE_ACCOUNT. Empty if sbctl does not log in by itself.
+    /// SB_SERVICE_ACCOUNT. Empty if sbctl doesn't log in automatically.
     QString account = {};
     QString idTokenFile = {};
-    /// The variables that may hold a token.
+    /// The process environment, which may contain a token.
     QProcessEnvironment environment = {};
 };
 
-/// Returns the variables with which a program could log in as sbctl does.
+/// Returns the environment variables that would let another program log in with sbctl's identity.
 [[nodiscard]] const QStringList &tokenVariables();
 
-/// Gets a new ID token, and returns the bearer token of a new login. Ends the command if the
-/// settings give no ID token.
+/// Obtains a new ID token, logs in with it, and returns the session's bearer token. Ends the
+/// command if the settings don't provide an ID token.
 [[nodiscard]] client::ApiResult<core::SecretBytes>
 logInAsPipeline(const client::BrokerClient &api, const QUrl &server,
                 const PipelineSettings &settings);

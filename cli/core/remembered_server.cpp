@@ -26,7 +26,7 @@ core::Result<QString> readRememberedServer()
 {
     if (!QFile::exists(rememberedPath()))
         return QString();
-    // Whoever can write this file gets the next password.
+    // The file must be private, because anyone who can write to it could capture the next password.
     const auto content = core::readPrivateFile(rememberedPath());
     if (!content)
         return core::failure(content);

@@ -1,5 +1,5 @@
-// The server of the last login at a terminal. Only its address is kept, and no option that weakens
-// the connection.
+// Remembers the server of the last interactive login. Only its address is stored, never an option
+// that weakens the connection.
 #pragma once
 
 #include <QString>
@@ -7,12 +7,13 @@
 
 namespace sb::cli {
 
-/// True if a person reads the messages of sbctl, also while its output goes to a pipe.
+/// Returns whether a person is reading sbctl's messages, even if standard output is piped.
 [[nodiscard]] bool hasPersonAtTerminal();
 
-/// Returns an empty text if there is none. Ends the command if the file cannot be trusted.
+/// Returns the remembered server, or an empty string if there is none. Ends the command if the file
+/// can't be trusted.
 [[nodiscard]] QString rememberedServer();
-/// Says so if the server is a new one. A failure is only a warning.
+/// Remembers the server, and notifies the user if it changed. A failure only prints a warning.
 void rememberServer(const QUrl &server);
 
 } // namespace sb::cli

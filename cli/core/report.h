@@ -1,4 +1,4 @@
-// Says what a command has created or changed.
+// Reports what a command created or changed.
 #pragma once
 
 #include "cli/core/session.h"
@@ -7,9 +7,9 @@
 
 namespace sb::cli {
 
-/// Prints `sentence` at a terminal. In a pipe, prints the text of version 0.1.0, which is `result`
-/// unless `released` has another. With -o json, prints an object with `result` and the `id`, which
-/// may be empty. Returns `done`.
+/// Prints `sentence` at a terminal. Piped output keeps the wording of version 0.1.0, which is
+/// `released` if set and `result` otherwise. With -o json, prints an object with `result` and,
+/// unless it's empty, `id`. Returns `done`.
 int reportChange(const Session &session, const QString &sentence, const QString &id,
                  const QString &result, const QString &released = {});
 
@@ -19,9 +19,9 @@ int reportCreation(Session &session, const QString &sentence, const QJsonValue &
                    const std::vector<Column> &columns = {
                        {QStringLiteral("id"), QStringLiteral("id")}});
 
-/// Shows a new token, which the server returns only once. Writes it to `file` instead if that is
-/// not empty. `members` are the other members of the answer to show. `advice` follows the shown
-/// token.
+/// Shows a new token, which the server only returns once. If `file` is set, writes the token there
+/// instead. `members` lists the other response members to show, and `advice` is printed after a
+/// displayed token.
 void reportToken(const Session &session, const codec::JsonNode &made,
                  std::initializer_list<QLatin1StringView> members, const QString &file,
                  const QString &advice);

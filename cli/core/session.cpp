@@ -20,9 +20,9 @@ using client::JsonResponse;
 
 namespace {
 
-/// One call is sent at most this often.
+/// Maximum number of times that a call is sent.
 constexpr int maxAttempts = 4;
-/// If the server requests a longer pause, sbctl fails and the user retries.
+/// If the server asks for a longer delay, sbctl fails and leaves the retry to the user.
 constexpr int maxRetryAfterSeconds = 10;
 
 void printIfServerIsDefault(const SessionSettings &settings)
@@ -32,8 +32,8 @@ void printIfServerIsDefault(const SessionSettings &settings)
                    u"--server."_s);
 }
 
-/// Returns the text of the error. A message about a query parameter begins with the name of the
-/// parameter, which users know as an option.
+/// Returns the error's text. If it starts with the name of an API parameter, refers to the matching
+/// option instead.
 QString textFor(const core::Error &error)
 {
     const QString text = core::textOf(error);
@@ -51,7 +51,8 @@ RetryPolicy::RetryPolicy() : m_backoff(m_random, {.first = 500ms, .max = 4s})
 
 bool RetryPolicy::allowsRetryAfter(const client::ApiError &error)
 {
-    // InProgress: the first attempt lost its answer and may still be running.
+    // InProgress means that the first attempt's response was lost, and that it may still be
+    // running.
     const bool isPassing = error.isTransient() || error.error.code == core::ErrorCode::InProgress;
     const int retryAfter = error.error.retryAfterSeconds;
     if (!isPassing || !error.refusedCertificate.isEmpty() || retryAfter > maxRetryAfterSeconds ||
@@ -219,7 +220,7 @@ int Session::reportCause(const client::ApiError &error) const
         printError(error.error.message);
         return exit_codes::refused;
     }
-    // The code is for scripts and for docs/errors.md.
+    // Include the code, so that scripts can match it and users can look it up in docs/errors.md.
     const QString code = error.codeName.isEmpty() ? QString() : u" (%1)"_s.arg(error.codeName);
     printError(terminalSafe(textFor(error.error) + code));
     if (error.kind == client::ApiError::Kind::Unreachable || error.isForeign())

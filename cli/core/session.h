@@ -21,7 +21,8 @@ enum class OutputForm { Table, Json };
 struct SessionSettings
 {
     QUrl server = {};
-    /// No option, variable or earlier login names the server.
+    /// Whether `server` is the built-in default, because no option, variable or earlier login
+    /// specified one.
     bool isDefaultServer = false;
     client::TransportSettings transport = {};
     OutputForm form = OutputForm::Table;
@@ -31,8 +32,8 @@ struct SessionSettings
     PipelineSettings pipeline = {};
 };
 
-/// Where a column is shown. Scripts read the output that goes to a file or a pipe, so it keeps the
-/// columns of version 0.1.0.
+/// Where a column is shown. Scripts read redirected output, so it keeps the columns of version
+/// 0.1.0.
 enum class Shown {
     Everywhere,
     InPipes,
@@ -41,8 +42,8 @@ enum class Shown {
     AtWideTerminal,
 };
 
-/// A column of a table, or a line of an object. `member` may be a path such as `location/kv_mount`,
-/// or several separated by `|`: the first one with a value counts.
+/// A table column, or one line of an object. `member` may be a path such as `location/kv_mount`, or
+/// several paths separated by `|`, in which case the first with a value is used.
 struct Column
 {
     QString title = {};
@@ -50,14 +51,14 @@ struct Column
     Shown shown = Shown::Everywhere;
 };
 
-/// Allows a few retries of an idempotent call within seconds, so that a command survives a server
-/// restart or a short overload. One object serves one call.
+/// Allows a few quick retries of an idempotent call, so that a command survives a server restart or
+/// a brief overload. Use a new object for each call.
 class RetryPolicy
 {
 public:
     RetryPolicy();
 
-    /// Waits and returns true if a retry may help. Otherwise returns false at once.
+    /// If a retry may help, waits and returns true. Otherwise returns false immediately.
     [[nodiscard]] bool allowsRetryAfter(const client::ApiError &error);
 
 private:
@@ -77,7 +78,7 @@ public:
 
     [[nodiscard]] const client::RequestApi &requests() const { return m_requests; }
 
-    /// For answers that are read as they arrive.
+    /// The raw HTTP client, for streaming responses.
     [[nodiscard]] client::HttpClient &http() { return m_http; }
 
     [[nodiscard]] const TokenStore &tokens() const { return m_tokens; }
@@ -91,26 +92,29 @@ public:
         return m_settings.transport;
     }
 
-    /// True if calls use an API token. Login and logout have no effect then.
+    /// Returns whether calls use an API token. If so, login and logout don't apply.
     [[nodiscard]] bool hasTokenFile() const { return !m_settings.tokenFile.isEmpty(); }
 
-    /// True if sbctl logs in by itself, for each command. It stores no login then.
+    /// Returns whether sbctl logs in automatically for each command, without storing the login.
     [[nodiscard]] bool isPipeline() const { return !m_settings.pipeline.account.isEmpty(); }
 
-    /// Returns the token of SB_TOKEN_FILE, else that of the login. Empty without a login.
+    /// Returns the pipeline's token, the token in SB_TOKEN_FILE, or that of the stored login. The
+    /// token is empty if the user isn't logged in.
     [[nodiscard]] core::Result<core::SecretBytes> token();
-    /// Sets the token for all later calls. Returns false after printing an error if there is none.
+    /// Sets the token for all later calls. If there is none, prints an error and returns false.
     [[nodiscard]] bool hasLogin();
-    /// The same, but ends the command without a login.
+    /// Like hasLogin(), but ends the command if the user isn't logged in.
     void requireLogin();
-    /// Also asks the server whether it accepts the token. Otherwise people type a secret before
-    /// they learn that their login has ended.
+    /// Like requireLogin(), but also checks that the server accepts the token, so that users don't
+    /// type a secret only to learn that their session has ended.
     void confirmLogin();
 
-    /// `name` is as for client::ServerFeatures::has. Most commands need neither of these,
-    /// because the error of a refused call says that the server is too old.
+    /// Returns whether the server supports a feature. See client::ServerFeatures::has for `name`.
+    /// Most commands need neither this nor requireFeature(), because a refused call's error already
+    /// says that the server is too old.
     [[nodiscard]] bool hasFeature(const QString &name) const;
-    /// Ends the command if the server is too old, before the user types or anything is changed.
+    /// Ends the command if the server is too old for a feature. Call this before prompting or
+    /// changing anything.
     void requireFeature(const QString &name) const;
 
     /// Runs `start(context, callback)` and waits for the result. `start` may run twice.
@@ -118,18 +122,18 @@ public:
     [[nodiscard]] client::ApiResult<T> wait(Start &&start) const
     {
         client::ApiResult<T> response = client::await<T>(start);
-        // The server has changed nothing yet, so the same call can follow.
+        // The server hasn't changed anything yet, so it's safe to repeat the call.
         if (!response && provesAgain(response.error()))
             return client::await<T>(start);
         return response;
     }
 
-    /// If the error is that a recent login is needed, asks for one and returns true if it is there.
-    /// A pipeline whose login has ended logs in again.
+    /// If `error` requires a recent login, asks the user to log in again and returns whether that
+    /// succeeded. A pipeline whose session has ended logs in again automatically.
     [[nodiscard]] bool provesAgain(const client::ApiError &error) const;
 
-    /// The same with a few retries while the server is unavailable or busy. Only for idempotent
-    /// calls, such as those with an Idempotency-Key.
+    /// Like wait(), but retries a few times while the server is unavailable or busy. Only use it
+    /// for idempotent calls, such as those with an Idempotency-Key.
     template <typename T, typename Start>
     [[nodiscard]] client::ApiResult<T> waitWithRetry(const Start &start) const
     {
@@ -139,7 +143,8 @@ public:
             if (response)
                 return response;
             client::ApiError &error = response.error();
-            // Only the server's verdict settles what an earlier attempt has done.
+            // If an earlier attempt may have succeeded, that stays in doubt until the server itself
+            // gives a definite response.
             if (wasInDoubt && (error.isForeign() || error.isTransient()))
                 error.isInDoubt = true;
             wasInDoubt = error.isInDoubt;
@@ -180,8 +185,8 @@ public:
             });
     }
 
-    /// Send a call, or end the command if it fails. A GET, and a call with an Idempotency-Key, is
-    /// retried.
+    /// These send a call, and end the command if it fails. GETs and calls with an Idempotency-Key
+    /// are retried.
     [[nodiscard]] client::JsonResponse get(const QString &path, const client::Query &query = {})
     {
         return orStop(tryGet(path, query));
@@ -193,12 +198,13 @@ public:
         return orStop(tryPost(path, body, idempotencyKey));
     }
 
-    /// For answers that may contain a secret.
+    /// Use these instead for responses that may contain a secret.
     client::DocumentResponse send(const QByteArray &method, const QString &path,
                                   const QByteArray &body = {}, const QString &idempotencyKey = {});
     client::DocumentResponse exchange(client::ApiCall call);
 
-    /// The same for commands that can go on without the answer.
+    /// Like get() and post(), but these return the error, for commands that can continue without
+    /// the response.
     [[nodiscard]] client::ApiResult<client::JsonResponse> tryGet(const QString &path,
                                                                  const client::Query &query = {});
     [[nodiscard]] client::ApiResult<client::JsonResponse>
@@ -209,10 +215,11 @@ public:
 
     /// Prints why a call failed and returns the exit code for it.
     [[nodiscard]] int reportError(const client::ApiError &error) const;
-    /// The same, for a caller that explains on its own what the server may have done.
+    /// Like reportError(), but doesn't warn that the operation may have succeeded. The caller
+    /// explains that itself.
     [[nodiscard]] int reportCause(const client::ApiError &error) const;
 
-    /// Print a list or an object in the requested format. Return `done`.
+    /// These print a list or an object in the requested format, and return `done`.
     [[nodiscard]] int showList(const QJsonValue &list, const std::vector<Column> &columns);
     [[nodiscard]] int showObject(const QJsonValue &object, const std::vector<Column> &columns);
 
@@ -221,12 +228,13 @@ private:
 
     SessionSettings m_settings;
     client::HttpClient m_http;
-    /// Any call may replace the login of a pipeline.
+    /// Mutable, because any call may renew a pipeline's login.
     mutable client::BrokerClient m_api;
     mutable core::SecretBytes m_pipelineToken;
     client::RequestApi m_requests{m_api};
     TokenStore m_tokens;
-    /// The token of SB_TOKEN_FILE. It may be a pipe, which can be read once.
+    /// Caches the token from SB_TOKEN_FILE, because the file may be a pipe that can only be read
+    /// once.
     core::SecretBytes m_fileToken;
 };
 

@@ -1,5 +1,5 @@
-// Stores the login between runs of sbctl: one file of mode 0600 per server. It is in the user's
-// runtime directory, which the system deletes at the end of the user's session.
+// Stores the login between sbctl runs, in one file per server with mode 0600. The files are in the
+// user's runtime directory, which the system deletes when the user's session ends.
 #pragma once
 
 #include "shared/core/result.h"
@@ -18,13 +18,13 @@ public:
 
     [[nodiscard]] const QString &directory() const { return m_directory; }
 
-    /// Creates the directory of the file. Fails if the login could not be stored safely.
+    /// Creates the token directory. Fails if the login couldn't be stored there safely.
     [[nodiscard]] core::Result<void> prepareDirectory() const;
-    /// Returns an empty value without a login. Returns Forbidden if other users can access the file
-    /// or its directory.
+    /// Returns the token, which is empty if the user isn't logged in. Returns Forbidden if other
+    /// users can access the file or its directory.
     [[nodiscard]] core::Result<core::SecretBytes> load() const;
     [[nodiscard]] core::Result<void> save(const core::SecretBytes &token) const;
-    /// A missing file is not an error.
+    /// Deletes the stored token. A missing file is not an error.
     [[nodiscard]] core::Result<void> forget() const;
 
 private:

@@ -15,26 +15,28 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// True for members whose value is a time. A reason may look like one, too.
+/// Returns whether the member contains a time. We go by the name, because a reason could look like
+/// a time too.
 bool isTime(const QString &name)
 {
     return name == "at"_L1 || name.endsWith("_at"_L1) || name.endsWith("_until"_L1) ||
            name.endsWith("_at_source"_L1);
 }
 
-/// True for members whose value is an id, if it looks like one.
+/// Returns whether the member may contain an ID. The caller must still check the value.
 bool isReference(const QString &name)
 {
     return name == "id"_L1 || name.endsWith("_id"_L1) || name.endsWith("_by"_L1);
 }
 
-/// True for times that are compared with each other, as in an audit trail.
+/// Returns whether to show this time exactly, because readers compare it with others, as in an
+/// audit trail.
 bool isExact(const QString &name)
 {
     return name == "at"_L1 || name == "occurred_at"_L1;
 }
 
-/// Returns `vault eu:kv//shop/` for a target of an environment.
+/// Formats an environment's target, for example as `vault eu:kv//shop/`.
 QString placeOfTarget(const QJsonObject &target)
 {
     QString text = target[u"provider_type"].toString() + u' ';
@@ -111,14 +113,15 @@ QString ReadableText::of(const QString &member, const QJsonValue &value)
     if (!value.isObject())
         return plainText(value);
     const QJsonObject object = value.toObject();
-    // As the option --further-group takes it.
+    // Use the syntax of --further-group.
     if (name == "further_groups"_L1)
         return object["role_name"_L1].toString() + u'=' + plainText(object["min_approvers"_L1]);
-    // With their keys, a table would cut the targets before their folders.
+    // Use a compact form in tables. As key=value pairs, targets would be truncated before the
+    // folder.
     if (name == "targets"_L1 && m_layout == Layout::Table && object.contains("provider_type"_L1))
         return placeOfTarget(object);
     for (auto part = object.begin(); part != object.end(); ++part) {
-        // Commands accept such rules with this key and the name of the project.
+        // Show `project=NAME`, which is the form that commands accept.
         const QString key = part.key() == "project_id"_L1 ? u"project"_s : part.key();
         texts.append(key + u'=' + of(part.key(), part.value()));
     }
@@ -141,7 +144,7 @@ QString ReadableText::ofText(const QString &name, const QString &text)
         return text;
     if (core::uuidFromText(text))
         return ofId(name, text);
-    // Such as `user:ID`.
+    // Handle values such as `user:ID`.
     const QString kind = text.section(u':', 0, 0);
     const QString id = text.section(u':', 1);
     if (!core::uuidFromText(id))
@@ -160,12 +163,12 @@ QString ReadableText::ofId(const QString &name, const QString &id)
 QString ReadableText::ofTime(const QString &name, core::Timestamp time) const
 {
     const QString exact = localTime(time);
-    // A grant that ends at midnight has the day before as its last one.
+    // For a grant that ends at midnight, show the previous day, which is its last.
     const QString relative =
         relativeTime(name == "ends_at"_L1 ? time.plusSeconds(-1) : time, m_now);
     if (m_layout == Layout::Table)
         return isExact(name) ? exact : relative;
-    // The relative time is only the date if it is long ago.
+    // For distant times, the relative form is just the date, so don't repeat it.
     return exact.startsWith(relative) ? exact : u"%1 (%2)"_s.arg(exact, relative);
 }
 

@@ -1,4 +1,4 @@
-// Texts of JSON values in tables and lists of fields.
+// Formats JSON values for tables and field lists.
 #pragma once
 
 #include "cli/core/object_names.h"
@@ -8,8 +8,8 @@
 
 namespace sb::cli {
 
-/// `member` may be a path such as `location/kv_mount`, or several separated by `|`: the first one
-/// with a value counts.
+/// Returns a member of `object`. `member` may be a path such as `location/kv_mount`, or several
+/// paths separated by `|`, in which case the first with a value is used.
 [[nodiscard]] QJsonValue memberOf(const QJsonValue &object, const QString &member);
 
 /// Returns the first characters of an id. Commands accept them in place of the id.
@@ -19,26 +19,26 @@ namespace sb::cli {
     return id.first(std::min(length, id.size()));
 }
 
-/// The resource of an event about a store is `cluster:NAME`, and the name may be empty. Returns
-/// words for that case, and any other resource as it is.
+/// Returns “store without a name” for the event resource `cluster:`, which is `cluster:NAME` with
+/// an empty name. Returns any other resource unchanged.
 [[nodiscard]] QString withUnnamedStoreInWords(const QString &resource);
 
-/// Returns the text for programs: times and ids as the server sent them.
+/// Formats a value for scripts, leaving times and IDs as the server sent them.
 [[nodiscard]] QString plainText(const QJsonValue &value);
 
-/// Returns texts for people: local times, names instead of ids, and no JSON.
+/// Formats values for people, with local times, names instead of IDs, and no JSON.
 class ReadableText
 {
 public:
     enum class Layout {
-        /// Short texts in one line.
+        /// Short, single-line text.
         Table,
         Fields,
     };
 
     ReadableText(Session &session, Layout layout) : m_layout(layout), m_names(session) {}
 
-    /// Makes shortened ids long enough to differ from each other.
+    /// Lengthens shortened IDs until all of `ids` can be distinguished.
     void disambiguate(const QStringList &ids);
     [[nodiscard]] QString of(const QString &member, const QJsonValue &value);
 

@@ -90,7 +90,8 @@ void printWhatIsNotWatched(Session &session)
         printWatchNote(session.get(path).value);
 }
 
-/// People first read what needs somebody, and get the most overdue secret first.
+/// Wraps the `list` command to put what needs attention first. At a terminal, it starts with a
+/// summary, and --due-within lists the most overdue secret first.
 Command withWorkOnTop(Command list)
 {
     list.run = [run = list.run, filters = list.options](Session &session, Invocation given) {
@@ -178,7 +179,7 @@ int secretHistory(Session &session, const Invocation &given)
     return shown;
 }
 
-/// Returns the secret as it is afterwards.
+/// Sends the edit and returns the updated secret.
 QJsonObject editSecret(Session &session, const Invocation &given, const char *route,
                        const QJsonObject &body)
 {
@@ -254,7 +255,7 @@ bool writePairs(JsonWriter &json, const QStringList &pairs)
     return true;
 }
 
-/// Returns the body of POST /jobs for a discovery. Empty if an option has the wrong form.
+/// Returns the body of POST /jobs for a discovery, or an empty array if an option is malformed.
 QByteArray discoverJson(const Invocation &given, const QString &agentId)
 {
     JsonWriter json;
@@ -282,11 +283,12 @@ QByteArray discoverJson(const Invocation &given, const QString &agentId)
     return json.take();
 }
 
-/// Returns the job once it has ended. In the meantime, prints why it is still queued.
+/// Waits for the job to end, and returns it. While it's queued, prints why.
 QJsonValue endedDiscovery(Session &session, const QString &id)
 {
     constexpr std::chrono::milliseconds pollInterval(500);
-    // An agent that is online and has no other work takes a job at once.
+    // An idle online agent claims a job immediately, so a few seconds in the queue are worth
+    // explaining.
     const QDeadlineTimer timeout(std::chrono::seconds(3));
     const QString path = contract::pathOf(routes::job, {id});
     for (QString lastReason;;) {
@@ -319,7 +321,8 @@ int showDiscoveryResult(Session &session, const QJsonValue &job)
             job[u"status"] == "expired"_L1 ? u"Discovery expired. "_s : u"Discovery failed. "_s;
         stop((end + (error.isEmpty() ? note : error)).trimmed(), exit_codes::refused);
     }
-    // Older servers give no result. The agent's note repeats it, and says why a place is left out.
+    // Older servers don't send a result, so fall back to the agent's note. Otherwise the note
+    // repeats the result, and is only worth showing to explain why a location was skipped.
     QString result = terminalSafe(job[u"result"][u"text"].toString());
     if (result.isEmpty())
         result = note.isEmpty() ? u"Discovery finished."_s : note;
@@ -332,8 +335,9 @@ int showDiscoveryResult(Session &session, const QJsonValue &job)
     return exit_codes::done;
 }
 
-/// A job without the name of a store can go to an agent of any store of its type. Where that makes
-/// a difference, returns an online agent of the store without a name.
+/// Returns the ID of an online agent of the unnamed store, if there are other stores of the same
+/// type. A job without a store name could otherwise go to an agent of any of them. Returns an empty
+/// string in all other cases.
 QString agentOfUnnamedStore(Session &session, const QString &type)
 {
     if (!session.hasFeature(contract::pathOf(routes::stores)))

@@ -29,8 +29,8 @@ namespace names = contract::query_names;
 
 namespace {
 
-/// Returns the members that earlier versions have shown. Empty if only a request has named the
-/// secret.
+/// Returns the secret's discovery fields, which earlier versions of this command showed. Returns an
+/// empty object if the secret is only known from a request.
 QJsonObject discoveredMembers(Session &session, const QString &id)
 {
     auto found = session.tryGet(contract::pathOf(routes::secret, {id}));
@@ -115,7 +115,8 @@ void printSecretKeys(const api::SecretDetails &secret)
     print(QString());
 }
 
-/// Shows those of the open requests that are, or are not, running accesses.
+/// Prints the running accesses in `open` if `isRunning` is true, and the other open requests
+/// otherwise.
 void printOpenRequests(Session &session, const QJsonArray &open, bool isRunning)
 {
     QJsonArray rows;
@@ -130,7 +131,7 @@ void printOpenRequests(Session &session, const QJsonArray &open, bool isRunning)
     if (terminalWidth())
         return printRequests(rows);
     std::vector<Column> columns = requestListColumns();
-    // They would repeat the place of the secret.
+    // Drop the location columns, which would only repeat the secret's location.
     std::erase_if(columns, [](const Column &column) { return column.member.contains(u'/'); });
     (void)session.showList(rows, columns);
 }

@@ -1,4 +1,4 @@
-// Output of one secret: its place, its keys, its requests and its history. Never a value.
+// Shows one secret with its location, keys, requests and history. Never shows a value.
 #pragma once
 
 #include "cli/core/session.h"
@@ -6,10 +6,11 @@
 
 namespace sb::cli {
 
-/// Returns such as `310 days overdue, change waits`.
+/// Returns a string such as `310 days overdue, change waits`.
 [[nodiscard]] QString tagsText(const std::vector<api::RequestTag> &tags);
 
-/// Asks for the keys anew, and waits a moment for the agent's answer. Returns the exit code.
+/// Shows a secret, after asking an agent to refresh its keys and briefly waiting for the result.
+/// Returns the exit code.
 [[nodiscard]] int showSecret(Session &session, const QString &id);
 
 /// Shows a page of the history. Returns the exit code.

@@ -85,7 +85,7 @@ int listStores(Session &session, const Invocation &)
         QJsonObject row = store.source;
         if (isForPeople && store.name.isEmpty())
             row[u"name"] = u"(no name)"_s;
-        // Older servers tell no interval.
+        // Older servers don't report an interval.
         if (isForPeople && !store.discoverEverySeconds)
             row[u"discover_every_seconds"] = store.autoDiscover ? u"1 h"_s : u"off"_s;
         rows.append(row);
@@ -111,10 +111,11 @@ int listStores(Session &session, const Invocation &)
          {u"HEALTH"_s, u"health"_s, Shown::AtTerminal},
          {u"PROBLEM"_s, u"trouble|lock_note|name_note|mount_note|discovery_note"_s, Shown::InPipes},
          {u"LOCK"_s, u"lock_text"_s, Shown::InPipes}});
-    // A column would cut them.
+    // Print the notes below the table, because a column would truncate them.
     if (isForPeople && !notes.isEmpty())
         print(u'\n' + notes.join(u'\n'));
-    // Scripts read HOURLY as the switch, so it keeps its heading and its values.
+    // Scripts read HOURLY as an on/off flag, so its heading and values can't change. Add a note
+    // instead.
     if (session.form() == OutputForm::Table && !isForPeople && hasOtherInterval)
         printNote(u"The HOURLY column shows only whether automatic discovery is on. Some stores "
                   u"use a different interval. Run “sbctl store show” to see a store's interval."_s);
@@ -200,7 +201,8 @@ int setStoreDiscovery(Session &session, const Invocation &given)
 
 int confirmStoreMount(Session &session, const Invocation &given)
 {
-    // The agents may report another mount by now than the one that the user has seen.
+    // Require the mount explicitly, because the agents may have reported a different one since the
+    // user last checked.
     const QString mount = given.value(u"--mount"_s);
     if (mount.isEmpty())
         stop(u"Specify the new default mount with --mount. Run “sbctl store show” to see which "
@@ -215,7 +217,8 @@ int confirmStoreMount(Session &session, const Invocation &given)
         core::toText(store.id), u"confirmed"_s);
 }
 
-/// Shows both stores if another has the name. Returns whether the user takes them for one.
+/// Returns whether to merge with another store that already has `name`. If there is one, shows both
+/// stores, and may ask whether they're the same.
 bool confirmMerge(const std::vector<api::Store> &stores, const Invocation &given,
                   const api::Store &store, const QString &name)
 {
@@ -280,7 +283,7 @@ int forgetStore(Session &session, const Invocation &given)
                         core::toText(store.id), u"forgotten"_s);
 }
 
-/// Adds what all commands about one store have.
+/// Adds the arguments and help text that the commands for a single store share.
 Command aboutStore(Command command)
 {
     command.positionals = {u"provider"_s};

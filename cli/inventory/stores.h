@@ -8,7 +8,7 @@
 
 namespace sb::cli {
 
-/// Oldest first. Ends the command if the server does not list them.
+/// Returns the stores, oldest first. Ends the command if they can't be listed.
 [[nodiscard]] std::vector<api::Store> fetchStores(Session &session,
                                                   const client::Query &filters = {});
 

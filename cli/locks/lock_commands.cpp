@@ -41,7 +41,7 @@ QString agentKeyOf(const lock::LockFile &file)
     return QString::fromLatin1(file.agent.toBase64());
 }
 
-/// A table would cut keys and names.
+/// Prints a lock file as plain lines, because a table would truncate keys and names.
 void printLockFile(const lock::LockFile &file)
 {
     const auto names = [](const QStringList &list) {
@@ -75,7 +75,8 @@ void confirmLosses(const Invocation &given, const QStringList &losses, const QSt
 int addLockFile(Session &session, const Invocation &given)
 {
     const lock::LockFile file = orStop(lock::readLockFile(given.argument(u"file"_s)));
-    // The last step refuses a file without locked places, so nothing is lost by that.
+    // Skip the confirmation for a file without locked places. addOwnLock rejects it below, so
+    // nothing can be lost.
     if (file.hasLockedPlace()) {
         if (session.form() == OutputForm::Table)
             printLockFile(file);

@@ -18,7 +18,8 @@ QStringList linesAboutOrder(const AccessRequest &unverified)
 {
     if (const auto kept = keptOrderOf(unverified.id)) {
         QStringList lines = orderLines(u"Order (as you signed it)"_s, kept->order);
-        // The server removes the order of an old request together with its justification.
+        // Only report a mismatch if the request still has an order. The server removes an old
+        // request's order along with its justification.
         if (const auto same = lock::checkMatchesOrder(unverified, kept->order);
             !same && unverified.isSigned())
             lines.append(same.error().message);
@@ -39,8 +40,8 @@ QStringList linesAboutOrder(const AccessRequest &unverified)
 
 QStringList orderLines(const QString &heading, const lock::Order &order)
 {
-    // The line with all keys comes last, so that no other text of the requester pushes it off the
-    // screen.
+    // Put the line that lists all keys last, so that the requester's other text can't push it off
+    // the screen.
     const QStringList words = lock::linesOf(order);
     const QStringList own = words.first(words.size() - order.why.size());
     QStringList lines{heading};

@@ -1,4 +1,4 @@
-// Shows orders, apart from what the server says about their requests.
+// Shows orders, separately from what the server claims about their requests.
 #pragma once
 
 #include "cli/core/session.h"
@@ -9,25 +9,28 @@
 
 namespace sb::cli {
 
-/// Returns terminal-safe lines: the heading, and below it the order's words and its ID.
+/// Returns terminal-safe lines: the heading, followed by the order's contents and its ID.
 [[nodiscard]] QStringList orderLines(const QString &heading, const lock::Order &order);
 
-/// What this machine can say about a patch of a locked secret that the server calls executed.
+/// The result of locally verifying a change to a locked secret that the server reports as executed.
 struct OrderExecution
 {
     QString text = {};
     int exitCode = exit_codes::done;
 };
 
-/// Returns nullopt for any other request. Its `id` must be the one that the person means.
+/// Verifies an executed change to a locked secret. Returns std::nullopt for any other request. The
+/// caller must make sure that `unverified.id` is the ID that the user intended.
 [[nodiscard]] std::optional<OrderExecution> executionOf(const api::AccessRequest &unverified);
 
-/// Shows the order of the request, if it has one. With `-o json`, it goes to standard error.
+/// Shows the request's order, if it has one. With `-o json`, prints it to standard error.
 void showOrder(const Session &session, const api::AccessRequest &unverified);
-/// Prints the text of executionOf() in the same way, and returns its exit code.
+/// Prints the text from executionOf(), and returns its exit code. With piped or JSON output, prints
+/// to standard error.
 [[nodiscard]] int showExecution(const Session &session, const api::AccessRequest &unverified);
 
-/// Returns a terminal-safe sentence, or nothing if nobody claims that the secret is locked.
+/// Returns a terminal-safe sentence about the secret's lock, or an empty string if neither a lock
+/// file nor the server says that it's locked.
 [[nodiscard]] QString lockTextOf(const api::SecretDetails &secret);
 
 } // namespace sb::cli

@@ -1,5 +1,5 @@
-// What this machine knows of locks and orders. It counts for more than what the server says.
-// Each function ends the command if a file cannot be read.
+// Locally stored locks and orders, which take precedence over anything that the server says. Each
+// function ends the command if a file can't be read.
 #pragma once
 
 #include "cli/core/session.h"
@@ -13,18 +13,22 @@ template <typename T> T orRefuse(core::Result<T> result)
     return orStop(std::move(result), exit_codes::refused);
 }
 
-/// For an error of this machine that ends only one of several calls.
+/// Wraps a local error as an API error, so that it fails a single call instead of ending the
+/// command.
 [[nodiscard]] tl::unexpected<client::ApiError> refusedHere(const core::Error &error);
 
-/// Reads the files once, so that a secret that was shown as locked stays so.
+/// Returns the user's lock files. They're read only once, so that a secret that was shown as locked
+/// stays locked.
 [[nodiscard]] const lock::OwnLocks &ownLocks();
 [[nodiscard]] std::optional<lock::LockedSecret> lockOf(const api::AccessRequest &wanted);
 
 [[nodiscard]] std::optional<lock::KeptOrder> keptOrderOf(const QUuid &requestId);
 
-/// Like lookUpRequest(), but the server cannot lead the short ID of a kept order elsewhere.
+/// Like lookUpRequest(), but checks the kept orders first, so that the server can't resolve their
+/// short IDs to a different request.
 [[nodiscard]] QUuid findRequest(Session &session, const QString &text);
-/// The result has `id`, whichever the server names.
+/// Fetches a request. The result always has the given `id`, regardless of which ID the server
+/// returns.
 [[nodiscard]] client::ApiResult<api::AccessRequest> fetchRequest(const Session &session,
                                                                  const QUuid &id);
 

@@ -5,11 +5,13 @@
 
 namespace sb::cli {
 
-/// Ends the command unless the person has typed each secret that is not locked, or confirms it at a
-/// terminal. Returns `intended` with the confirmed ones, so that a later call does not ask again.
+/// Ends the command unless each unlocked secret is in `intended`, meaning that the user typed it,
+/// or the user confirms it at a terminal. Returns `intended` plus the confirmed secrets, so that a
+/// later call doesn't ask again.
 lock::Secrets confirmPlain(const lock::Secrets &secrets, lock::Secrets intended);
 
-/// For a secret that the server has named, where no value leaves this machine. Does not ask.
+/// Warns instead of asking. Use this for a secret that the server chose, when no value leaves this
+/// machine.
 void warnIfPlain(const api::Location &secret);
 
 } // namespace sb::cli

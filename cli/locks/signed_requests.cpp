@@ -72,8 +72,8 @@ void refuseOrderOption(const Invocation &given)
         stop(u"This request has no order, so nothing was sent."_s, exit_codes::refused);
 }
 
-/// Prints the lines, and ends the command unless the person agrees to this very order. `summary`
-/// comes last, because the requester's texts can push the lines off the screen.
+/// Prints the lines, and ends the command unless the user confirms this exact order. `summary`
+/// comes last, because the requester's text can push the other lines off the screen.
 void confirmOrder(const Invocation &given, const QStringList &lines, const QString &summary,
                   const lock::Order &order)
 {
@@ -94,25 +94,29 @@ void confirmOrder(const Invocation &given, const QStringList &lines, const QStri
              exit_codes::refused);
 }
 
-/// Returns nullopt if the change was made without an order.
+/// Returns the order of the change to undo, after confirming it if necessary. Returns std::nullopt
+/// if the change was made without an order.
 std::optional<lock::Order> confirmUndone(Session &session, const Invocation &given,
                                          const QUuid &undoneId, const RequestDraft &draft,
                                          bool isRestore)
 {
     const auto kept = keptOrderOf(undoneId);
-    // No delete has an order, and the requester of its restore may not be allowed to see it.
+    // Don't fetch the request for a restore. Deletes never have an order, and the person restoring
+    // may not be allowed to see the delete.
     if (!kept && !draft.isSigned() && (isRestore || ownLocks().empty()))
         return std::nullopt;
     const AccessRequest unverified =
         kept ? lock::requestOf(kept->order) : session.orStop(fetchRequest(session, undoneId));
-    // A correction undoes the same order as before, whichever request the server names.
+    // A correction undoes the same order as the request that it corrects, regardless of which
+    // request the server names.
     if (draft.isSigned())
         return orRefuse(
             lock::undoneOrderOf(orRefuse(lock::orderFrom(draft.order.toUtf8())), unverified));
     auto order = orRefuse(lock::orderToUndo(ownLocks(), kept, unverified));
     if (!order)
         return std::nullopt;
-    // Only the server says that the corrected request is an undo, and of which change.
+    // Refuse to correct an unsigned request, because we'd have to trust the server that it's an
+    // undo, and of which change.
     if (draft.correctsId)
         stop(noOrderToCorrectText.toString(), exit_codes::refused);
     if (!kept || given.has(orderOption().name))
@@ -209,7 +213,8 @@ QString signVote(Session &session, const Invocation &given, const AccessRequest 
         refuseOrderOption(given);
         return {};
     }
-    // The server could use the signature even if it refuses the vote.
+    // Only sign pending requests, because the server could use the signature even if it refuses the
+    // vote.
     if (!unverified.isPending())
         stop(u"Nothing was signed. The request's status is “%1”."_s.arg(
                  terminalSafe(unverified.status.text())),

@@ -12,30 +12,33 @@ inline constexpr QStringView noOrderToCorrectText =
     u"This secret is locked, but the request you're correcting has no order. Withdraw it and "
     u"create a new one.";
 
-/// Confirms an order in place of the question.
+/// Returns the `--order` option, which confirms an order without a prompt.
 [[nodiscard]] Option orderOption();
 
-/// Call it before a value is typed. Says which of the secrets are locked, and ends the command if
-/// no order can be made for one. `outline` has placeholders for the values, and may be empty.
+/// Prints which of the secrets are locked, and ends the command if an order can't be created for
+/// one of them. Call this before the user types a value. `outline` has placeholders for the values,
+/// and may be empty.
 void announceLocks(client::RequestDraft draft, const QStringList &secrets,
                    const std::vector<client::PatchValue> &outline);
-/// Ends the command if only the server knows that the secret is locked, or that the agent's lock
-/// file does not allow the request. It would get the value in plain, and then refuse it.
+/// Ends the command if the server reports a lock that we have no lock file for, or if it reports
+/// that the agent's lock file doesn't allow the request. Otherwise the server would receive the
+/// value in plaintext before refusing it.
 void checkHasLock(const api::RequestPreview &preview, const client::RequestDraft &draft);
 
-/// Sends a patch or a read. For a locked secret, signs an order and keeps it. A plain value is sent
-/// only after confirmPlain() with `intended`.
+/// Sends a patch or a read. For a locked secret, signs an order and keeps it. Unencrypted values
+/// are only sent after confirmPlain() has checked the secret against `intended`.
 [[nodiscard]] client::ApiResult<api::AccessRequest> sendRequest(Session &session,
                                                                 const client::RequestDraft &draft,
                                                                 const lock::OrderOptions &options,
                                                                 const lock::Secrets &intended);
-/// The same for an undo. `draft` has the justification, the time and the corrected request.
+/// Like sendRequest(), for an undo. `draft` provides the justification, the earliest time and the
+/// request being corrected.
 [[nodiscard]] client::ApiResult<api::AccessRequest>
 sendUndo(Session &session, const Invocation &given, const QUuid &undoneId,
          const api::UndoPreview &accepted, client::RequestDraft draft);
 
-/// Shows the order of the request, asks, and returns the signature of what it has shown. Returns
-/// nothing for a secret that is not locked.
+/// Shows the request's order, asks for confirmation, and returns the signature for exactly what was
+/// shown. Returns an empty string if the secret isn't locked.
 [[nodiscard]] QString signVote(Session &session, const Invocation &given,
                                const api::AccessRequest &unverified, lock::Role role);
 

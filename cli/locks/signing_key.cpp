@@ -31,7 +31,8 @@ QString namedSigningKey()
     return qEnvironmentVariable("SB_SIGNING_KEY");
 }
 
-/// ssh-keygen also takes a public key, and then lets an SSH agent sign.
+/// Returns the public key's path. The signing key's path may already be a public key, in which case
+/// ssh-keygen signs through an SSH agent.
 QString publicKeyPath()
 {
     const QString path = signingKeyPath();
@@ -50,7 +51,8 @@ Result<QString> findSshKeygen()
     return path;
 }
 
-/// ssh-keygen says itself why it fails. `lost` tells what that means.
+/// Runs ssh-keygen, which prints its own errors. On failure, the returned message includes `lost`,
+/// which describes the consequence.
 Result<void> runSshKeygen(const QStringList &arguments, const QString &lost)
 {
     const auto program = findSshKeygen();
@@ -58,12 +60,14 @@ Result<void> runSshKeygen(const QStringList &arguments, const QString &lost)
         return failure(program);
     QProcess keygen;
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
-    // Otherwise, with a value on standard input, it looks for a dialog that may not be installed.
+    // Disable askpass unless the user configured it. When standard input carries a value,
+    // ssh-keygen would otherwise look for a dialog program that may not be installed.
     if (!environment.contains(u"SSH_ASKPASS"_s) && !environment.contains(u"SSH_ASKPASS_REQUIRE"_s))
         environment.insert(u"SSH_ASKPASS_REQUIRE"_s, u"never"_s);
     keygen.setProcessEnvironment(environment);
     keygen.setProcessChannelMode(QProcess::ForwardedErrorChannel);
-    // Other input belongs to the command of `sbctl run`.
+    // Only forward standard input if it's a terminal. Any other input is meant for the command that
+    // `sbctl run` starts.
     if (process::isTerminal(process::standardInput))
         keygen.setInputChannelMode(QProcess::ForwardedInputChannel);
     else
@@ -141,7 +145,7 @@ Result<QString> signOrder(const lock::Order &order, lock::Role role)
     const auto key = ownSigningKey();
     if (!key)
         return failure(key);
-    // On standard input, the order would be read as the passphrase.
+    // Pass the order in a file, because on standard input it would be read as the passphrase.
     const QTemporaryDir folder;
     if (!folder.isValid())
         return failure(ErrorCode::Unavailable,
@@ -157,7 +161,8 @@ Result<QString> signOrder(const lock::Order &order, lock::Role role)
         const auto ran = runSshKeygen(arguments, u"Nothing was signed."_s);
         if (ran)
             break;
-        // ssh-keygen asks for a passphrase once. Otherwise a typo would cost the typed values.
+        // ssh-keygen only asks for the passphrase once. Offer a retry, so that a typo doesn't lose
+        // the values that the user typed.
         if (!canAsk() || Interruption::hasCome() ||
             !askYesNo(u"The order was not signed. Try again?"_s, Usual::Yes))
             return failure(ran);

@@ -29,14 +29,14 @@ int exitCodeOfReveal(core::ErrorCode code)
 ValueOpener::ValueOpener(const Session &session, const QUuid &requestId)
     : m_session(session), m_requestId(requestId), m_kept(keptOrderOf(requestId))
 {
-    // Without a lock file, sbctl trusts the server, which refuses the values of an order.
+    // Without a lock file, rely on the server, which refuses to reveal an order's values this way.
     if (!m_kept && ownLocks().empty())
         return;
     const api::AccessRequest unverified =
         m_kept ? lock::requestOf(m_kept->order) : session.orStop(fetchRequest(session, requestId));
     if (const auto may = lock::checkMayReveal(ownLocks(), m_kept, unverified); !may)
         stop(may.error(), exitCodeOfReveal(may.error().code));
-    // The server may have chosen the request, so the person must see whose values these are.
+    // The server may have chosen the request, so show the user which secret the values belong to.
     if (m_kept) {
         m_unopened = m_kept->order.read;
         printError(u"Locked: "_s + terminalSafe(lock::linesOf(m_kept->order).first()));
@@ -50,7 +50,7 @@ client::ApiResult<RevealedValue> ValueOpener::open(const api::WrapInfo &wrap,
 {
     if (!response || !m_kept)
         return response;
-    // The seal covers the name, so the value of another key does not open.
+    // The seal covers the key's name, so another key's value fails to decrypt.
     auto value = lock::openRevealed(*m_kept, wrap.keyName, response->value);
     if (!value)
         return refusedHere(value.error());
@@ -69,13 +69,13 @@ void ValueOpener::finish() const
 {
     if (!m_kept)
         return;
-    // Only the server knows what earlier commands have revealed.
+    // If values may be left, ask the server, since only it knows what earlier commands revealed.
     if (m_kept->order.readsAll || !m_unopened.isEmpty()) {
         const auto wraps = m_session.tryCall(m_session.requests().wraps, m_requestId);
         if (!wraps || !std::ranges::all_of(wraps->items, &api::WrapInfo::consumed))
             return;
     }
-    // The values cannot be revealed again, so this must not end the command.
+    // Only warn on failure. The values can't be revealed again, so the command must continue.
     if (const auto dropped = lock::keepOrder(m_requestId, m_kept->order, {}); !dropped)
         printError(u"The decryption key for this read is still on disk. "_s +
                    terminalSafe(dropped.error().message));

@@ -1,4 +1,5 @@
-// Decides how the values of a read are revealed: sealed by its kept order, in plain, or not at all.
+// Decides how a read's values are revealed: decrypted with the key of its kept order, as plaintext,
+// or not at all.
 #pragma once
 
 #include "cli/core/session.h"
@@ -9,22 +10,23 @@ namespace sb::cli {
 class ValueOpener
 {
 public:
-    /// Ends the command if this machine cannot reveal the values. The opener also serves the repeat
-    /// reveals of the request.
+    /// Ends the command if the values can't be revealed on this machine. The same opener also
+    /// handles repeat reveals of the request.
     ValueOpener(const Session &session, const QUuid &requestId);
 
     [[nodiscard]] bool isSealed() const { return m_kept.has_value(); }
 
-    /// Returns the value of the wrap's key from the server's response.
+    /// Extracts the value of the wrap's key from the server's response, decrypting it if it's
+    /// sealed.
     [[nodiscard]] client::ApiResult<client::RevealedValue>
     open(const api::WrapInfo &wrap, client::ApiResult<client::RevealedValue> response);
 
-    /// For a key whose value an earlier command has opened and saved.
+    /// Marks a key as opened, because an earlier command already opened and saved its value.
     void noteOpened(const QString &key) { m_unopened.removeAll(key); }
 
-    /// Names the keys of the order that were not opened.
+    /// Prints an error for each of the order's keys that wasn't opened.
     void reportMissing() const;
-    /// Deletes the order's key once no value is left.
+    /// Deletes the order's decryption key once there are no values left to reveal.
     void finish() const;
 
 private:

@@ -20,10 +20,11 @@ using client::ResponseCallback;
 namespace {
 
 const QString withoutBrowser = u"--no-browser"_s;
-/// The server forgets a login after this time.
+/// The server discards an unfinished login after this long.
 constexpr std::chrono::minutes loginTimeout(10);
 
-/// Waits for the browser. Returns an empty code after printing why there is none.
+/// Waits for the browser to deliver the code. On failure, prints the reason and returns an empty
+/// string.
 QString codeFromBrowser(BrowserLogin &login)
 {
     QString code;
@@ -67,7 +68,8 @@ QString codeOf(BrowserLogin &login, bool isTyped)
     printError((isOpen ? u"Continue in your browser. If it did not open, go to:\n\n  %1\n"_s
                        : u"Open this URL in a browser on this machine:\n\n  %1\n"_s)
                    .arg(address));
-    // The provider tells a wrong setup only to the person, so this program would wait for nothing.
+    // The provider only shows configuration errors in the browser, so we would otherwise keep
+    // waiting for nothing.
     printError(u"If the browser shows an error from the identity provider, press Ctrl+C and "
                u"contact an administrator."_s);
     return codeFromBrowser(login);
@@ -121,7 +123,8 @@ std::vector<Option> browserLoginOptions()
 LoginSession logInWithBrowser(Session &session, const Invocation &given)
 {
     auto methods = session.tryGet(contract::pathOf(contract::routes::authMethods));
-    // Older servers do not have this route. At a wrong path, no version is known either.
+    // Older servers don't have this route. A wrong server URL also returns a 404, but then the
+    // version is unknown too, and we report the error.
     const bool isOld = !methods && methods.error().status == 404 &&
                        !session.hasFeature(QLatin1StringView(contract::routes::userIdentity));
     const QJsonValue known = isOld ? QJsonValue() : session.orStop(std::move(methods)).value;

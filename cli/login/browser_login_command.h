@@ -1,4 +1,4 @@
-// `sbctl login --sso`: the login with the company's identity provider.
+// `sbctl login --sso`: logs in through the company's identity provider.
 #pragma once
 
 #include "cli/core/command_table.h"
@@ -11,8 +11,8 @@ namespace sb::cli {
 /// Returns the new login, or ends the command.
 [[nodiscard]] client::LoginSession logInWithBrowser(Session &session, const Invocation &given);
 
-/// Lets the person log in again at the identity provider, unless that was at most `maxAgeSeconds`
-/// ago. Returns false after printing why it failed.
+/// Has the user log in again at the identity provider, unless they did so within the last
+/// `maxAgeSeconds`. On failure, prints the reason and returns false.
 [[nodiscard]] bool proveWithBrowser(const Session &session, int maxAgeSeconds);
 
 } // namespace sb::cli

@@ -1,4 +1,4 @@
-// Some calls need a recent login. sbctl then asks for one and goes on with the call.
+// Some calls require a recent login. sbctl then prompts for one and retries the call.
 #include "cli/core/session.h"
 #include "cli/login/browser_login_command.h"
 #include "cli/login/second_factor_commands.h"

@@ -22,11 +22,11 @@ using core::SecretBytes;
 
 namespace {
 
-/// For a terminal that cannot ask.
+/// The alternative to suggest if prompting isn't possible.
 const QString overTheApi = u"the API"_s;
 
-/// Draws two rows of the code in each line, black on white whatever the colours of the terminal
-/// are.
+/// Draws the QR code with two rows per line of text, in black on white regardless of the terminal's
+/// colors.
 QString drawingOf(const qr::QrCode &code)
 {
     QString drawing;
@@ -43,7 +43,7 @@ QString drawingOf(const qr::QrCode &code)
     return drawing;
 }
 
-/// Returns the key in groups, which are easier to type.
+/// Splits the key into groups, which makes it easier to type.
 QString groupedKey(const SecretBytes &secret)
 {
     constexpr qsizetype groupSize = 4;
@@ -69,7 +69,8 @@ void showKey(const NewSecondFactor &made)
         terminalSafe(groupedKey(made.secret))));
 }
 
-/// Somebody who knew only the password may have created one of them.
+/// Lists the user's API tokens, because someone who only knew the password may have created one of
+/// them.
 void warnAboutTokens(const std::vector<api::ApiToken> &tokens)
 {
     if (tokens.empty())
@@ -84,7 +85,7 @@ void warnAboutTokens(const std::vector<api::ApiToken> &tokens)
 
 int showEnabled(const Session &session, const EnabledSecondFactor &enabled)
 {
-    // The server cannot show them again.
+    // The server can't show the recovery codes again.
     printOnceOnly();
     if (session.form() == OutputForm::Json) {
         codec::JsonWriter json;
@@ -105,7 +106,7 @@ int showEnabled(const Session &session, const EnabledSecondFactor &enabled)
     return exit_codes::done;
 }
 
-/// Asks for the first code until it is right.
+/// Prompts for the first code from the app, allowing a few attempts.
 int confirmKey(Session &session)
 {
     constexpr int maxTries = 5;
@@ -139,7 +140,7 @@ struct Proof
     SecretBytes code = {};
 };
 
-/// Asks for what a change of an enabled second factor needs.
+/// Prompts for the password and code that are required to change an enabled second factor.
 Proof promptProof()
 {
     return {.password = orStop(promptSecret(u"Your password"_s, overTheApi)),
@@ -176,7 +177,7 @@ int addSecurityKey(Session &session, const Invocation &)
 
 core::Result<SecretBytes> promptCode(const QString &otherWay, const core::Error &asked)
 {
-    // The first one repeats the message of the error.
+    // Skip the first detail, which repeats the error message.
     for (std::size_t at = 1; at < asked.details.size(); ++at)
         printError(terminalSafe(asked.details.at(at).detail));
     return promptSecret(u"Authenticator code or recovery code"_s, otherWay);

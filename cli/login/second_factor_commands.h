@@ -7,8 +7,8 @@
 
 namespace sb::cli {
 
-/// Asks at the terminal for a code of the authenticator app or a recovery code. First prints what
-/// the server told in `asked` about other codes. Returns the errors of promptSecret().
+/// Prompts for an authenticator code or a recovery code. First prints any details about other codes
+/// that the server included in `asked`. Fails in the same cases as promptSecret().
 [[nodiscard]] core::Result<core::SecretBytes> promptCode(const QString &otherWay,
                                                          const core::Error &asked = {});
 

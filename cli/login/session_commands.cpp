@@ -22,7 +22,8 @@ namespace routes = contract::routes;
 
 namespace {
 
-/// The token of SB_TOKEN_FILE did not come from a login, and no login is used while it is set.
+/// Ends the command if sbctl is using SB_TOKEN_FILE or a pipeline login. The stored login isn't
+/// used in those cases.
 void refuseTokenFile(const Session &session)
 {
     if (session.hasTokenFile())
@@ -33,11 +34,12 @@ void refuseTokenFile(const Session &session)
              u"it to log in, log out or change your password."_s);
 }
 
-/// Otherwise it would stay open although nobody can use it any more.
+/// Ends the session that a new login replaces. It would otherwise stay open, even though nobody can
+/// use it anymore.
 void endEarlierLogin(Session &session, SecretBytes token)
 {
     session.api().setToken(std::move(token));
-    // It may have ended long ago.
+    // Ignore errors, because the session may have ended long ago.
     (void)client::await<void>([&](QObject *context, ResponseCallback<void> callback) {
         session.api().logout(context, std::move(callback));
     });
@@ -57,11 +59,12 @@ int keepLogin(Session &session, const Invocation &given, const LoginSession &ope
         return session.showObject(
             QJsonObject{{u"email"_s, opened.email}, {u"session_expires_at"_s, end}}, {});
     const bool isTerminal = terminalWidth().has_value();
-    // A pipe gets the text of version 0.1.0.
+    // Piped output keeps the wording of version 0.1.0.
     print(isTerminal ? u"Logged in as %1 until %2."_s.arg(terminalSafe(opened.email),
                                                           localTime(opened.expiresAt))
                      : u"logged in as %1 until %2"_s.arg(terminalSafe(opened.email), end));
-    // Until then, the server rejects most commands.
+    // Point out a required password change or second factor, because the server rejects most
+    // commands until that is done.
     session.requireLogin();
     const auto me = session.tryGet(contract::pathOf(routes::me));
     if (me && me->value[u"must_change_password"].toBool())
@@ -103,7 +106,8 @@ client::ApiResult<LoginSession> logInWith(Session &session, const QString &email
 int login(Session &session, const Invocation &given)
 {
     refuseTokenFile(session);
-    // Otherwise the user types the password, and the server opens a login, for nothing.
+    // Check this first, so that the user doesn't type a password and open a session that can't be
+    // stored.
     orStop(session.tokens().prepareDirectory(), exit_codes::refused);
     if (given.has(u"--sso"_s) || given.has(u"--no-browser"_s))
         return keepLogin(session, given, logInWithBrowser(session, given));
@@ -114,7 +118,7 @@ int login(Session &session, const Invocation &given)
     auto typed = askLogin(given, email);
     const bool hasCode = !typed.code.isEmpty();
     auto opened = logInWith(session, email, typed);
-    // A code can expire while it is typed.
+    // Allow a few attempts, because a code can expire while it's being typed.
     constexpr int maxCodes = 3;
     for (int codes = 0; codes < maxCodes && !opened && !hasCode; ++codes) {
         if (!client::needsCode(opened.error()))

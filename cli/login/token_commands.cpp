@@ -35,11 +35,11 @@ std::chrono::seconds lifetimeFrom(const Invocation &given)
     stop(validOption + u" must be a duration of up to 365 days, such as 12h or 30d."_s);
 }
 
-/// Prints the token's permissions, because they don't change with its owner's.
+/// Prints the token's permissions, because they won't grow with its owner's.
 void printPermissions(const codec::JsonNode &made)
 {
     const auto permissions = made.member(u"permissions");
-    // Servers up to version 0.2.0 create tokens that follow the user.
+    // Servers up to version 0.2.0 create tokens that always have the user's current permissions.
     const auto all = made.member(u"all_permissions");
     if (!permissions || (all && all->toQJson().toBool()))
         return;
@@ -58,7 +58,7 @@ int createToken(Session &session, const Invocation &given)
 {
     const auto lifetime = lifetimeFrom(given);
     session.requireLogin();
-    // The server shows the token only once. Check first that it can be written.
+    // The server shows the token only once, so check first that the file can be written.
     if (given.has(toTokenFile))
         orStop(core::probePrivateFile(given.value(toTokenFile)), exit_codes::refused);
     const auto user = lookUpUser(session, given.argument(u"user"_s));

@@ -20,7 +20,7 @@ const QString trustClaim = u"--claim"_s;
 const QString trustKeys = u"--keys-file"_s;
 const QString trustPermission = u"--permission"_s;
 
-/// Logs in.
+/// Requires a login, and returns the ID of the account given on the command line.
 QString accountOfTrusts(Session &session, const Invocation &given)
 {
     session.requireLogin();
@@ -58,7 +58,8 @@ int addTrust(Session &session, const Invocation &given)
     return code;
 }
 
-/// An auditor may not list users, but finds their addresses in the grants of each role.
+/// Returns the ID of the account whose trusts to list. Auditors can't list users, so for them we
+/// search each role's grants for the email address.
 QString accountToList(Session &session, const Invocation &given)
 {
     namespace routes = contract::routes;

@@ -21,7 +21,7 @@ const ObjectRoutes sessionRoutes{.all = routes::userSessions,
                                  .nameMember = {},
                                  .description = {u"program"_s, u"host"_s}};
 
-/// Without a name, returns the caller.
+/// Returns the ID of the named user, or the caller's if `name` is empty.
 QString userNamed(Session &session, const QString &name)
 {
     return lookUpUser(session, name.isEmpty() ? u"me"_s : name);

@@ -43,7 +43,8 @@ void printHowToApprove(const api::AccessRequest &request)
                                      : terminalSafe(request.url));
 }
 
-/// A rerun under timed access needs no approval, so it doesn't list the secrets again.
+/// Prints the submitted set. A rerun under timed access needs no approval, so its secrets aren't
+/// listed again.
 void printSubmittedReads(const VisibleSet &set)
 {
     const core::Timestamp now = core::SystemClock().now();
@@ -60,7 +61,7 @@ void printSubmittedReads(const VisibleSet &set)
         u"Using your timed access, which ends in %1."_s.arg(api::accessLeftText(*firstToEnd, now)));
 }
 
-/// Polls each set with one call. Returns the delay before the next poll.
+/// Refreshes all reads, using one call per set. Returns the minimum delay before the next poll.
 std::chrono::milliseconds refreshReads(AwaitedReads &reads)
 {
     std::chrono::milliseconds outage = 0ms;
@@ -81,7 +82,7 @@ std::chrono::milliseconds refreshReads(AwaitedReads &reads)
 /// Prints one line for each set whose state differs from `printed`.
 void printSetStates(const AwaitedReads &reads, std::map<QUuid, QString> &printed)
 {
-    // The member that was submitted last has the newest state.
+    // Later members overwrite earlier ones, because the one submitted last has the newest state.
     std::map<QUuid, QString> states;
     for (const AwaitedRead &read : reads) {
         if (!read.isMember())
@@ -102,7 +103,8 @@ void waitForAllReads(AwaitedReads &reads, const QDeadlineTimer &end, const QStri
 {
     std::map<QUuid, QString> printedSets;
     std::chrono::milliseconds outage = 0ms;
-    // An agent usually needs a moment, and a person minutes.
+    // Poll quickly at first and then back off, because an agent usually takes a moment, but a
+    // person takes minutes.
     for (auto interval = 100ms;; interval = std::min(interval * 2, 1000ms)) {
         for (AwaitedRead &read : reads)
             read.printState(reads.size() > 1);
@@ -115,7 +117,8 @@ void waitForAllReads(AwaitedReads &reads, const QDeadlineTimer &end, const QStri
         stopIfInterrupted(consequence);
         if (end.hasExpired())
             stop(u"Timed out (--timeout). "_s + consequence, exit_codes::refused);
-        // A request that is ready can still be rejected, or its values can expire.
+        // Refresh the ready requests too, because they can still be rejected and their values can
+        // expire.
         outage = refreshReads(reads);
     }
 }
@@ -171,7 +174,7 @@ void AwaitedRead::takeExisting(const QString &name)
 
 void AwaitedRead::printIfChanged(const QString &state)
 {
-    // A set has one line for all of its members.
+    // Members print nothing, because their set gets one line for all of them.
     if (std::exchange(m_printedState, state) != state && !m_isMember)
         printError(state);
 }
@@ -220,7 +223,7 @@ std::chrono::milliseconds AwaitedRead::refresh(const client::ApiResult<VisibleSe
     if (!set)
         return noteOutage(set.error());
     const auto own = std::ranges::find(set->members, m_request.id, &api::AccessRequest::id);
-    // A corrected member is no longer listed.
+    // A member that was corrected is no longer listed, so fetch it directly.
     if (own == set->members.end())
         return refresh();
     m_isReachable = true;

@@ -1,4 +1,4 @@
-// Read requests for whose values a command waits. Standard output belongs to the values or to
+// Read requests whose values a command waits for. Standard output is reserved for the values or for
 // another program, so all messages go to standard error.
 #pragma once
 
@@ -16,15 +16,15 @@
 
 namespace sb::cli {
 
-/// Gets the values of some keys of one secret ready for their reveal.
+/// Tracks a read request for some of a secret's keys until their values can be revealed.
 class AwaitedRead
 {
 public:
-    /// No keys means all.
+    /// An empty `keys` means all keys.
     AwaitedRead(Session &session, QStringList keys) : m_session(session), m_keys(std::move(keys)) {}
 
     void request(const client::RequestDraft &draft);
-    /// Takes a member of a set that this command has just submitted.
+    /// Tracks a member of a set that this command just submitted.
     void takeMember(api::AccessRequest member);
     void takeExisting(const QString &name);
 
@@ -37,12 +37,13 @@ public:
     [[nodiscard]] bool isReachable() const { return m_isReachable; }
 
     [[nodiscard]] bool isOpen() const;
-    /// Prints the state if it has changed, with the ID if `isOneOfSeveral`. Ends the command if no
-    /// values will arrive.
+    /// Prints the state if it changed, prefixed with the ID if `isOneOfSeveral`. Ends the command
+    /// if the values will never arrive.
     void printState(bool isOneOfSeveral);
-    /// Returns the delay before the next poll, which is longer if the server isn't responding.
+    /// Fetches the request's current state. Returns the minimum delay before the next poll, which
+    /// is zero unless the server isn't responding.
     [[nodiscard]] std::chrono::milliseconds refresh();
-    /// The same for a member, given the result of polling its set.
+    /// Like refresh(), for a member of a set. `set` is the result of polling that set.
     [[nodiscard]] std::chrono::milliseconds refresh(const client::ApiResult<VisibleSet> &set);
 
     /// True if this command submitted the request as a member of a set.
@@ -51,12 +52,12 @@ public:
     /// Ends the command unless each key has a value that can be revealed.
     void checkWraps();
 
-    /// Call it after checkWraps().
+    /// Only valid after checkWraps().
     [[nodiscard]] const std::vector<api::WrapInfo> &wraps() const { return m_wraps; }
 
     [[nodiscard]] ValueOpener &opener();
     [[nodiscard]] core::SecretBytes reveal(const api::WrapInfo &wrap);
-    /// Only withdraws a request that this command has made. Returns true if it did.
+    /// Withdraws the request if this command created it. Returns whether it was withdrawn.
     [[nodiscard]] bool withdraw() const;
 
 private:
@@ -72,7 +73,7 @@ private:
     std::optional<ValueOpener> m_opener;
     std::vector<api::WrapInfo> m_wraps;
     QString m_printedState;
-    /// This command has made the request.
+    /// Whether this command created the request.
     bool m_isOwn = false;
     bool m_isMember = false;
     bool m_isReachable = true;
@@ -81,21 +82,22 @@ private:
 
 using AwaitedReads = std::deque<AwaitedRead>;
 
-/// Adds a read for each target, with the keys at the same position. Several targets form a set.
+/// Requests a read of each target, using the element of `keys` at the same index, and adds it to
+/// `reads`. Multiple targets are submitted as a set.
 void requestTogether(Session &session, AwaitedReads &reads, const RequestTargets &targets,
                      const std::vector<QStringList> &keys);
 
-/// Withdraws the reads from position `first` on.
+/// Withdraws the reads starting at index `first`.
 void withdrawReads(const AwaitedReads &reads, std::size_t first = 0);
 
-/// Returns the options of a new read request for one secret, except those for its keys.
+/// Returns the options for requesting a read of one secret, except those that select keys.
 [[nodiscard]] std::vector<Option> optionsOfAwaitedRead();
 [[nodiscard]] Option readTimeoutOption();
 [[nodiscard]] std::optional<std::chrono::milliseconds> timeoutOf(const Invocation &given);
 
-/// Calls `begin`, which adds the reads, and waits until all of them can be revealed. Otherwise
-/// withdraws them, and ends the command. `consequence` is a sentence about what does not happen
-/// then. `check` comes last, and can still end the command in this way.
+/// Calls `begin` to add the reads, and waits until all of them can be revealed. Then calls `check`,
+/// if set. If any step fails, including `check`, withdraws the reads and ends the command.
+/// `consequence` is a sentence that says what won't happen in that case.
 void awaitReads(AwaitedReads &reads, std::optional<std::chrono::milliseconds> timeout,
                 const QString &consequence, const std::function<void()> &begin,
                 const std::function<void()> &check = {});

@@ -56,14 +56,15 @@ int listComments(Session &session, const Invocation &given)
                                commentColumns());
     else if (!printComments(session, id))
         print(u"This request has no comments."_s);
-    // Someone who was only asked for a value can't fetch the request, and it's never in a set.
+    // Ignore errors: someone who was only asked for a value can't fetch the request, and that kind
+    // of request is never in a set.
     if (const auto request = fetchRequest(session, QUuid(id)))
         noteOtherMembers(session, *request, u"These other requests in the set have comments:"_s,
                          [](const api::AccessRequest &member) { return member.commentCount > 0; });
     return exit_codes::done;
 }
 
-/// Returns the ID that begins with `text`.
+/// Returns the ID of the comment or vote whose ID starts with `text`.
 QString commentOrVote(Session &session, const QString &requestId, const QString &text)
 {
     QStringList found;
@@ -83,7 +84,8 @@ QString commentOrVote(Session &session, const QString &requestId, const QString 
     return found.first();
 }
 
-/// The server also redacts identical copies of a reason or an emergency's reason within a set.
+/// Points out the set's other members that weren't redacted. The server already redacts identical
+/// copies of a reason or emergency reason within a set.
 void noteUnredactedMembers(const Session &session, const QUuid &id, const QString &part)
 {
     const auto request = fetchRequest(session, id);
@@ -133,7 +135,7 @@ void printComment(const api::Comment &comment)
 {
     print(terminalSafe(u"%1, %2:"_s.arg(core::personText(comment.authorName, comment.authorEmail),
                                         localTime(comment.createdAt))));
-    // The mark keeps a line of the text from passing for another person's comment.
+    // Prefix each line, so that the text can't imitate another person's comment.
     for (const QString &line : comment.text.split(u'\n'))
         print(u"  | "_s + terminalSafe(line));
 }

@@ -6,7 +6,7 @@
 namespace sb::cli {
 
 void printComment(const api::Comment &comment);
-/// Prints them in full, for people. Returns false if there are none.
+/// Prints a request's comments in full, in human-readable form. Returns false if there are none.
 bool printComments(Session &session, const QString &requestId);
 
 } // namespace sb::cli

@@ -1,5 +1,6 @@
-// `sbctl copy`: an ordinary read, whose values stay in memory, and then an ordinary change. A value
-// opens only once, so all that could refuse the change is checked before the reveal.
+// `sbctl copy`: an ordinary read whose values stay in memory, followed by an ordinary change. A
+// value can only be revealed once, so anything that could block the change is checked before the
+// reveal.
 #include "cli/core/command_groups.h"
 #include "cli/core/near_secrets.h"
 #include "cli/locks/own_orders.h"
@@ -32,8 +33,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Returns a warning if one value may become a key, or the other way round. Ends the command if
-/// the change would fail, or if an option can keep the form.
+/// Returns a warning if a single value may become a key, or vice versa. Ends the command if the
+/// change would fail, or if the user could preserve the form with an option.
 QString checkedForm(const Copy &copy)
 {
     const CopySide &destination = copy.destination;
@@ -47,7 +48,7 @@ QString checkedForm(const Copy &copy)
     if (destination.isOneValue() && copy.newKeys() != onlyValueKey)
         stop(terminalSafe(u"%1 holds a single value and cannot have keys. To replace that value, "
                           u"specify one key and add --as value."_s.arg(to)));
-    // With these options, the person has chosen the form.
+    // With --as or --whole-value, the user has chosen the form explicitly.
     if (!copy.newName.isEmpty() || api::isWholeValue(destination.target.draft.targetProviderConfig))
         return {};
     const CopyForm before = copy.sourceForm();
@@ -59,8 +60,8 @@ QString checkedForm(const Copy &copy)
         return {};
     if (after == CopyForm::Whole)
         return u"The key “value” in %1 will become the entire content of %2."_s.arg(from, to);
-    // sbctl does not add the option itself, because somebody may have given the secret keys since
-    // an agent last looked.
+    // Don't add --whole-value automatically, because someone may have added keys to the secret
+    // since an agent last checked.
     if (destination.isInAws())
         stop(terminalSafe(u"%1 holds a single value, which would become the key “value” in a JSON "
                           u"object. To make it the entire content of %2, add --whole-value. To "
@@ -102,7 +103,7 @@ void confirmForm(Session &session, const Invocation &given, Copy &copy)
 /// Ends the command if the server would refuse the change, whatever its values are.
 void checkCopiedChange(Session &session, const Invocation &given, Copy &copy)
 {
-    // Every store takes this key, so it stands in for those that are not known yet.
+    // If the keys aren't known yet, use one that every store accepts.
     const QStringList keys = copy.foundKeys.isEmpty() ? onlyValueKey : copy.newKeys();
     RequestTarget &target = copy.destination.target;
     for (;;) {
@@ -113,7 +114,7 @@ void checkCopiedChange(Session &session, const Invocation &given, Copy &copy)
     }
 }
 
-/// Ends the command if the copy cannot work, before anybody is asked for an approval.
+/// Prepares the copy. Ends the command if it can't work, before anyone is asked for approval.
 Copy checkedCopy(Session &session, const Invocation &given)
 {
     const auto sideOf = [&](const Invocation &options, const QString &argument) {
@@ -140,7 +141,8 @@ Copy checkedCopy(Session &session, const Invocation &given)
         stop(u"The source and destination are the same secret. To copy a key within it, add %1."_s
                  .arg(copyAs));
     checkTypedKeys(session, given, destination, copy.renamed({}));
-    // Where a secret can be one value, its form is worth a short wait for an agent.
+    // If a secret could be a single value, it's worth waiting briefly for an agent to report its
+    // form.
     for (const CopySide *side : {&copy.source, &copy.destination}) {
         if (side->formOf(onlyValueKey, {}) == CopyForm::Unknown)
             (void)previewWithKeys(session, side->target, {});
@@ -157,8 +159,8 @@ Copy checkedCopy(Session &session, const Invocation &given)
     return copy;
 }
 
-/// With `cp`, a destination can be a folder. Some stores allow a slash at the end of a name, so
-/// this is only advice after a refusal.
+/// Like checkedCopy, but adds a hint if the destination looks like a folder, which `cp` would
+/// accept. Some stores allow names that end in a slash, so the hint only appears after a failure.
 Copy checkedCopyWithAdvice(Session &session, const Invocation &given)
 {
     try {
@@ -174,10 +176,10 @@ Copy checkedCopyWithAdvice(Session &session, const Invocation &given)
     }
 }
 
-/// Shows the warnings about both secrets, and returns the reason that the person has given.
+/// Shows the warnings about both secrets, and returns the user's reason.
 QString confirmCopy(Session &session, const Invocation &given, Copy &copy)
 {
-    // The question for the reason comes once, and last.
+    // Suppress the prompt for the reason here, so that it appears only once, at the end.
     Invocation withReason = given;
     withReason.options.insert(copyReason, QStringList{given.value(copyReason)});
     RequestTargets sources{copy.source.target};
@@ -219,18 +221,19 @@ void takeRead(const Invocation &given, const Copy &copy, AwaitedRead &read)
 void askBeforeReveal(Session &session, const Invocation &given, Copy &copy, const AwaitedRead &read)
 {
     confirmForm(session, given, copy);
-    // The keys may not have been known before the read.
+    // Check again, because the keys may not have been known before the read.
     if (const QString json = jsonWarningOf(copy);
         !json.isEmpty() && !copy.shownFormWarnings.contains(json))
         confirmWarnings(session, given, QStringList{json});
     checkCopiedChange(session, askingAgainForReason(given), copy);
-    // The source may have changed while a question was open.
+    // The source may have changed while a prompt was waiting.
     stopAtOutdatedRead(session.orStop(fetchRequest(session, read.requestId())));
 }
 
 bool looksLikeOtherType(const core::SecretBytes &value)
 {
-    // Stores take lists and objects that are beyond the limits of the parser.
+    // Check the brackets before parsing, because stores accept lists and objects that exceed our
+    // parser's limits.
     const std::string_view text = value.view();
     if ((text.starts_with('[') && text.ends_with(']')) ||
         (text.starts_with('{') && text.ends_with('}')))
@@ -239,8 +242,9 @@ bool looksLikeOtherType(const core::SecretBytes &value)
     return json && !json->root().isString();
 }
 
-/// A reveal gives only bytes, so sbctl cannot tell the number 1 from the text "1". Returns an empty
-/// text if the value keeps its type. Ends the command if the agent would refuse the value.
+/// Returns a warning if the copy may change the value's type, or an empty string otherwise. A
+/// reveal only yields bytes, so sbctl can't distinguish the number 1 from the string "1". Ends the
+/// command if the agent would refuse the value.
 QString typeWarning(const Copy &copy, const client::PatchValue &value)
 {
     const CopySide &destination = copy.destination;
@@ -295,7 +299,8 @@ int revealAndSubmit(Session &session, const Invocation &given, const Copy &copy,
         });
 }
 
-/// The agent reports with a failed read whether the secret exists.
+/// Returns whether the read failed because the source doesn't exist. When a read fails, the agent
+/// also reports whether the secret exists.
 bool hasFoundNoSource(Session &session, const Copy &copy, const api::AccessRequest &read)
 {
     return read.status == api::RequestStatus::Failed && read.secretId && !copy.source.isHidden() &&
@@ -305,7 +310,8 @@ bool hasFoundNoSource(Session &session, const Copy &copy, const api::AccessReque
 
 int copyValues(Session &session, const Invocation &given)
 {
-    // An unset variable must not use up the values of the newest request.
+    // Reject an empty ID, so that an unset variable can't consume the values of the most recent
+    // request.
     if (given.has(copyRequest) && given.value(copyRequest).isEmpty())
         stop(copyRequest + u" is empty. Specify a request ID."_s);
     const auto timeout = timeoutOf(given);
@@ -329,7 +335,8 @@ int copyValues(Session &session, const Invocation &given)
                 else
                     read.request(draft);
                 checkDirection(given, copy, read.current().isProduction());
-                // With a lock file, this tells whose values these are, or refuses them.
+                // With a lock file, creating the opener shows which secret the values belong to, or
+                // refuses to reveal them.
                 (void)read.opener();
             },
             [&] {

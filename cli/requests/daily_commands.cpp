@@ -1,4 +1,4 @@
-// Short commands for every day that hand their work to a long form.
+// Short versions of the common commands, which delegate to their long forms.
 #include "cli/core/arguments.h"
 #include "cli/core/command_groups.h"
 #include "cli/core/named_objects.h"
@@ -24,7 +24,7 @@ Command longForm(const std::vector<Command> &all, const QString &words)
     return *std::ranges::find(all, words.split(u' '), &Command::words);
 }
 
-/// Ends the command unless a search for the word finds a secret.
+/// Announces a search for `word`. Ends the command if it wouldn't find any secret.
 void announceSearch(Session &session, const QString &word)
 {
     namespace query = contract::query_names;
@@ -37,7 +37,8 @@ void announceSearch(Session &session, const QString &word)
     printError(u"Searching for “%1”."_s.arg(word));
 }
 
-/// Other tools have commands such as `secrets set NAME KEY=value`. --search takes any text.
+/// Ends the command if the words look like another tool's syntax, such as `secrets set NAME
+/// KEY=value`. --search accepts any text.
 void checkSearchWords(Session &session, const QStringList &words)
 {
     if (QStringList{u"set"_s, u"get"_s, u"show"_s, u"delete"_s, u"list"_s}.contains(
@@ -75,10 +76,12 @@ Command secretsCommand(const Command &list)
             }};
 }
 
-/// Ends the command if the text means a request and a secret.
+/// Returns whether `text` refers to a request. Ends the command if it could refer to both a request
+/// and a secret.
 bool meansRequest(Session &session, const QString &text)
 {
-    // Anything the caller may not see counts as not found. Other failures leave the text ambiguous.
+    // Anything that the caller may not see counts as not found. Other failures end the command,
+    // because we can't determine what the text refers to.
     const auto isFound = [&](const auto &response) {
         if (!response && (response.error().isTransient() || response.error().isForeign() ||
                           response.error().status == 401))
@@ -142,7 +145,7 @@ Command inboxCommand(const Command &list)
             }};
 }
 
-/// Returns `approve` for `request approve`.
+/// Turns a command such as `request approve` into `approve`.
 Command withoutGroupWord(Command command)
 {
     command.examples.replaceInStrings(u"sbctl %1 "_s.arg(command.words.first()), u"sbctl "_s);

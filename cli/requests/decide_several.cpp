@@ -36,7 +36,7 @@ using RequestBatch = std::vector<AccessRequest>;
 
 const QString alikeOption = u"--alike"_s;
 
-/// Only the answer with a single request has its warnings.
+/// Fetches a single request, because list responses don't include warnings.
 AccessRequest readWhole(Session &session, const QUuid &id)
 {
     return session.orStop(session.tryCall(session.requests().get, id));
@@ -61,8 +61,8 @@ RequestBatch requestsLike(Session &session, const AccessRequest &chosen)
     const auto waiting = session.call(
         session.requests().list,
         {.requesterId = core::toText(chosen.requesterId), .mayDecide = true}, {.limit = 1000});
-    // The user named this request, so a comment or a problem value doesn't take it out of the
-    // batch.
+    // The user named this request, so keep it in the batch even if it has a comment or a value
+    // problem.
     AccessRequest named = chosen;
     named.colleagueComment.reset();
     named.valueChecks.reset();
@@ -76,12 +76,12 @@ RequestBatch requestsLike(Session &session, const AccessRequest &chosen)
         else
             alike.push_back(std::move(request));
     }
-    // The caller says why it has no others.
+    // If nothing qualifies, return the chosen request, so that the caller can explain why.
     return alike.empty() ? RequestBatch{chosen} : alike;
 }
 
-/// Returns the requests that wait for the user, oldest first. Ends the command unless they are
-/// alike.
+/// Returns the requests that are waiting for the user's vote, oldest first. Ends the command unless
+/// they can be decided together.
 RequestBatch votable(const Session &session, const RequestBatch &named, RequestSeries &series)
 {
     RequestBatch waiting;
@@ -155,7 +155,7 @@ void confirmVotes(Session &session, const Invocation &given, const RequestBatch 
     if (!asks)
         stop(
             u"No vote was cast. Pass --yes to confirm this list when running non-interactively."_s);
-    // The requester's texts may have pushed a request off the screen.
+    // List the titles again, because the requester's text may have pushed a request off the screen.
     for (const AccessRequest &request : requests)
         print(shortTitle(request));
     const QString which =
@@ -172,7 +172,8 @@ void sendVotes(Session &session, const Invocation &given, const RequestBatch &re
 {
     bool hasEndedSet = false;
     const auto reject = [&](const AccessRequest &request) {
-        // A batch with a member of a set has no other requests, and one rejection ends all changes.
+        // Rejecting one change ends its whole set, and a batch with a set member contains only that
+        // set. So just fetch the remaining members.
         if (hasEndedSet)
             return client::ApiResult<AccessRequest>(readWhole(session, request.id));
         auto response = session.tryCall(session.requests().reject, request.id, decision.text,
@@ -181,7 +182,8 @@ void sendVotes(Session &session, const Invocation &given, const RequestBatch &re
         return response;
     };
     for (const AccessRequest &request : requests) {
-        // With the count, nobody gives the last approval without knowing it.
+        // Send the approval count that the user saw, so that nobody gives the final approval
+        // unknowingly.
         const client::ApprovalVote vote{.comment = decision.text,
                                         .seenApprovals = request.approveCount};
         series.send(core::toText(request.id), secretInSeries(session, request), [&] {
@@ -193,7 +195,8 @@ void sendVotes(Session &session, const Invocation &given, const RequestBatch &re
     }
 }
 
-/// Returns true if a set's confirmation can replace that of a batch.
+/// Returns whether the requests belong to one set, so that the set's confirmation can replace the
+/// batch's.
 bool areDecidableMembers(const RequestBatch &named)
 {
     return std::ranges::all_of(named, [&](const AccessRequest &request) {
@@ -233,7 +236,7 @@ int decideSeveral(Session &session, const Invocation &given, api::Decision decis
         stop(u"Requests for locked secrets must be reviewed individually."_s);
     if (given.has(deleteOption().name))
         stop(u"Delete requests must be reviewed individually."_s);
-    // Otherwise a request that has just arrived would get a vote that nobody has meant.
+    // Without a prompt, a request that just arrived could get an unintended vote.
     if (isAlike && !mayAskBeforeVote(given))
         stop(u"--alike always asks for confirmation and requires a terminal. In a script, specify "
              u"each request."_s);

@@ -1,4 +1,4 @@
-// Decides a batch of requests with one confirmation, and a vote for each.
+// Decides a batch of requests with one confirmation and a separate vote for each.
 #pragma once
 
 #include "cli/core/command_table.h"
@@ -8,12 +8,12 @@
 
 namespace sb::cli {
 
-/// Returns the command with a repeatable argument, and with the options and the help for that.
+/// Extends `command` to accept multiple requests, and adds the related option and help text.
 [[nodiscard]] Command forSeveralRequests(Command command);
 
 [[nodiscard]] bool namesSeveralRequests(const Invocation &given);
 
-/// `text` is the comment or the reason. Returns the exit code.
+/// Approves or rejects the batch. `text` is the comment or the reason. Returns the exit code.
 [[nodiscard]] int decideSeveral(Session &session, const Invocation &given, api::Decision decision,
                                 const QString &text);
 

@@ -39,7 +39,7 @@ int requestDelete(Session &session, const Invocation &given)
     stopAtRefusedPath(preview);
     if (const auto text = api::findWarning(preview, u"cannot_delete"))
         stop(terminalSafe(*text) + others, isMissing ? exit_codes::notFound : exit_codes::conflict);
-    // Where changes need no approval, this question is the only check.
+    // If changes need no approval, this prompt is the only safeguard.
     const bool asks = mayAskBeforeVote(given);
     QStringList lines = secretWarnings(preview);
     if (asks && !preview.approvalText.isEmpty())
@@ -64,7 +64,7 @@ Option deleteOption()
 void confirmDelete(const Invocation &given, const api::AccessRequest &request)
 {
     const QString option = deleteOption().name;
-    // If the caller cannot approve, the server says why.
+    // If the caller can't approve, don't prompt, and let the server explain why.
     const QStringList objections =
         mayAskBeforeVote(given) ? objectionLines(request) : QStringList();
     const bool asks = mayAskBeforeVote(given) && request.mayDecide &&

@@ -1,4 +1,4 @@
-// `sbctl delete`, and the question before the approval of a delete.
+// `sbctl delete`, and the confirmation before a delete is approved.
 #pragma once
 
 #include "cli/core/command_table.h"
@@ -8,8 +8,8 @@ namespace sb::cli {
 
 [[nodiscard]] Option deleteOption();
 
-/// Shows the delete. Ends the command unless the approver confirms it, at a terminal or with
-/// deleteOption(). At a terminal, a colleague's comment always needs an answer.
+/// Shows the delete request, and ends the command unless the approver confirms it at a prompt or
+/// with deleteOption(). At a terminal, a colleague's comment always triggers the prompt.
 void confirmDelete(const Invocation &given, const api::AccessRequest &request);
 
 } // namespace sb::cli

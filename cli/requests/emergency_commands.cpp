@@ -25,7 +25,8 @@ QString requestToReview(Session &session, const QString &text)
 int showEmergencyCall(Session &session, const QJsonValue &response, const QString &message)
 {
     const int shown = showDecided(session, response, message);
-    // Anyone who can approve a set of changes in an emergency can approve each of its members.
+    // Only reads need this note, because anyone who can approve a set of changes in an emergency
+    // can approve all of its members.
     if (const auto request = parsed<api::AccessRequest>(response.toObject()); !request.isPatch())
         noteSingleMember(request);
     return shown;

@@ -70,8 +70,8 @@ int follow(Session &session, const Invocation &given)
         if (++printed == most || !writeOutput({}))
             end();
     });
-    // Ends the stream as soon as the output's reader closes. Otherwise it would occupy one of the
-    // user's limited event streams until the next event.
+    // End the stream as soon as the process reading our output closes the pipe. Otherwise we'd
+    // occupy one of the user's limited event streams until the next event.
     const auto reader = watchReader(end);
     QObject::connect(&events, &EventStream::resetRequired, &loop, [] {
         printError(u"Events after that ID are no longer available. Showing new events only."_s);
@@ -88,7 +88,7 @@ int follow(Session &session, const Invocation &given)
     });
     events.start(given.value(lastIdOption));
     while (loop.exec() != exit_codes::done) {
-        // The login of a pipeline ends after an hour.
+        // A pipeline's session ends after an hour, so log in again and resume.
         if (!std::exchange(wasAccepted, false) || !session.provesAgain(refusal.value()))
             return session.reportError(refusal.value());
         events.setToken(orStop(session.token(), exit_codes::notLoggedIn));

@@ -32,11 +32,11 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The requests that one row stands for: a single request, or members of a set.
+/// The requests that one row represents: a single request, or members of a set.
 using RequestRow = std::vector<api::AccessRequest>;
 
-/// Returns the rows in the order of their first requests. An emergency that awaits its review keeps
-/// its own row, because it's reviewed on its own, and so does a request that has been corrected.
+/// Groups requests into rows, in order of first appearance. A set's members share a row, except for
+/// corrected requests and for emergencies awaiting review, which are reviewed individually.
 std::vector<RequestRow> rowsOfRequests(const std::vector<api::AccessRequest> &requests)
 {
     std::vector<RequestRow> rows;
@@ -64,8 +64,8 @@ std::vector<api::AccessRequest> requestsOfPage(const QJsonArray &page)
     return requests;
 }
 
-/// True if the row only has some members of a set, and their timed access is running. Such a row
-/// must not count the others, because their access may have ended.
+/// Returns whether the row has only some of a set's members, all with running timed access. In that
+/// case, the row must not count the other members, because their access may have ended.
 bool isPartOfAccess(const RequestRow &row)
 {
     const core::Timestamp now = core::SystemClock().now();
@@ -93,7 +93,7 @@ QString rowTitle(const RequestRow &row)
                                  request.summary->place));
 }
 
-/// Returns `a, b, c and 9 more`.
+/// Lists the row's secrets, for example as `a, b, c and 9 more`.
 QString secretsOfRow(const RequestRow &row, const api::RequestSet &set)
 {
     constexpr std::size_t maxNames = 3;
@@ -118,7 +118,7 @@ QStringList tagsOfRow(const RequestRow &row)
     return tags;
 }
 
-/// Returns the tag that says that a request is scheduled, if it has one.
+/// Returns the tag that marks a request as scheduled, or an empty string.
 QString laterTagOf(const api::AccessRequest &request)
 {
     const api::RequestSummary summary = request.summary.value_or(api::RequestSummary());
@@ -147,7 +147,7 @@ QString statusOfRow(const RequestRow &row)
                : statusText({.status = statusOfSet(set)});
 }
 
-/// Returns `Waits for “security” (Ana, Ben).`, or nothing.
+/// Returns a sentence such as `Waiting for “security” (Ana, Ben).`, or an empty string.
 QString openGroupsText(const api::AccessRequest &request)
 {
     if (!request.isPending() || !request.quorum || request.quorum->waitsFor.isEmpty())
@@ -166,8 +166,8 @@ QString openGroupsText(const api::AccessRequest &request)
                                                        : u" (%1)"_s.arg(people.join(u", "_s)));
 }
 
-/// Only the reason is cut. Names that are too long for the window go on in a further row. The
-/// requester's address stays, because a name can be that of somebody else.
+/// Prints one row. Only the reason is truncated, and names that are too long wrap to the next line.
+/// The requester's email address is always shown, because a display name could be someone else's.
 void printRequestRows(const RequestRow &row, const QStringList &tagList)
 {
     const api::AccessRequest &request = row.front();
@@ -265,7 +265,8 @@ void printSummary(const api::AccessRequest &request)
         request.summary ? terminalSafe(request.summary->sentence) : requestTitle(request);
     const QString tags = bracketedTags(request).join(u' ');
     QStringList rows = markedRows(QString(sentence + u' ' + tags).trimmed(), width);
-    // A break inside a tag would part it from its mark.
+    // If the line wraps, put the tags on a line of their own, because a break inside a tag would
+    // separate it from its `!`.
     if (rows.size() > 1 && !tags.isEmpty())
         rows = markedRows(sentence, width) + markedRows(tags, width);
     print(rows.join(u'\n') + u'\n');
@@ -300,7 +301,7 @@ void noteDeletesAndRestores(const QJsonArray &rows)
 int showInbox(Session &session, const client::JsonResponse &page, bool isFiltered)
 {
     std::vector<api::AccessRequest> requests = requestsOfPage(page.value.toArray());
-    // The page has the newest request first.
+    // The server sends the newest request first, but we want the oldest first within each urgency.
     std::ranges::reverse(requests);
     std::ranges::stable_sort(requests, std::ranges::greater(),
                              [](const api::AccessRequest &request) {

@@ -1,5 +1,5 @@
-// Requests in the words of the server, for people at a terminal. No name of a secret or a person is
-// cut.
+// Shows requests at a terminal, using the server's wording. The names of secrets and people are
+// never truncated.
 #pragma once
 
 #include "cli/core/session.h"
@@ -9,18 +9,19 @@
 
 namespace sb::cli {
 
-/// Returns tags such as `[Production]` and `[! similar key]`. The mark is for likely mistakes.
+/// Returns tags such as `[Production]` and `[! similar key]`. The `!` marks likely mistakes.
 [[nodiscard]] QStringList bracketedTags(const api::AccessRequest &request);
 
-/// Prints the sentence of the request and its tags. Servers up to version 0.3.0 send neither, so
-/// their requests get a title.
+/// Prints the request's summary sentence and tags. Servers up to version 0.3.0 send neither, so we
+/// fall back to the title.
 void printSummary(const api::AccessRequest &request);
 
-/// Prints the rows of the inbox with each request's status, in the given order. The row of a
-/// request without a summary names its keys. The members of a set share a row.
+/// Prints requests in the inbox's format, with their status and in the given order. If a request
+/// has no summary, its row lists its keys. The members of a set share a row.
 void printRequests(const QJsonArray &rows);
 
-/// Names them on standard error. The columns for programs show them as changes without keys.
+/// Lists the deletes and restores on standard error, because piped output shows them as changes
+/// without keys.
 void noteDeletesAndRestores(const QJsonArray &rows);
 
 /// Prints a few lines for each request of the page, the most urgent first. Returns the exit

@@ -17,7 +17,7 @@ namespace {
 client::ApiResult<api::RequestPreview> tryPreview(Session &session, const api::RequestDraft &draft,
                                                   const QDeadlineTimer &end)
 {
-    // Asked only once, because a set needs up to 50 previews.
+    // Check this only once, because a set needs up to 50 previews.
     static const bool mayPreview = mayList(contract::routes::secrets, [&] {
         return session.get(contract::pathOf(contract::routes::me)).value;
     });
@@ -80,7 +80,7 @@ void printIndented(const QStringList &lines)
 
 QString keyStateText(const api::AccessRequest &request, const api::KeyChange &key)
 {
-    // The agent reports the result of an undo like that of any other change.
+    // The agent reports an undo like any other change, so we relabel its keys here.
     if (request.undoesId &&
         (key.state == api::KeyState::Replaced || key.state == api::KeyState::New))
         return u"restored"_s;
@@ -133,7 +133,8 @@ QStringList keyDoubts(const api::KeyChanges &changes)
 {
     QStringList doubts;
     for (const api::KeyChange &key : changes.keys) {
-        // A replaced key exists. The request has its own warning if that key is the whole secret.
+        // Skip replaced keys, since they do exist. If such a key is the whole secret, the request
+        // has a separate warning.
         if (key.isSuspicious && key.state != api::KeyState::Replaced)
             doubts.append(terminalSafe(u"Warning: The secret has no key “%1”.%2"_s.arg(
                 key.keyName,
@@ -159,7 +160,7 @@ api::RequestPreview fetchPreview(Session &session, const api::RequestDraft &draf
                                  const QDeadlineTimer &end)
 {
     const auto preview = tryPreview(session, draft, end);
-    // If the draft is at fault, its submission says so.
+    // Ignore errors. If the draft is invalid, submitting it will report that.
     return preview ? *preview : api::RequestPreview();
 }
 

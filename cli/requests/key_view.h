@@ -1,4 +1,5 @@
-// What a request does to the keys of its secret: before it is sent, while it waits, and afterwards.
+// Shows what a request does to its secret's keys: before it's sent, while it's pending, and
+// afterwards.
 #pragma once
 
 #include "cli/core/session.h"
@@ -12,39 +13,45 @@
 
 namespace sb::cli {
 
-/// An agent that is online and has no other work tells the keys of a secret sooner.
+/// How long to wait for an agent to report a secret's keys. An idle online agent responds sooner
+/// than this.
 inline constexpr std::chrono::seconds maxWaitForKeys{3};
 
-/// Pauses before polling again for an agent's response. Returns false immediately after `end`.
+/// Pauses before polling again for an agent's response. Returns false immediately if `end` has
+/// passed.
 [[nodiscard]] bool pausesForKeys(const QDeadlineTimer &end);
 
 /// True while an agent is being asked for the keys of a pending request's secret.
 [[nodiscard]] bool awaitsReportedKeys(const api::AccessRequest &request);
 
-/// Returns the pending request once an agent has reported its secret's keys, or after `end`. The
-/// warning about a misspelled key must appear before the vote.
+/// Waits until an agent has reported the keys of a pending request's secret, or until `end`, and
+/// returns the updated request. This lets the warning about a misspelled key appear before the
+/// vote.
 [[nodiscard]] api::AccessRequest withReportedKeys(Session &session, api::AccessRequest request,
                                                   const QDeadlineTimer &end);
 
 /// Returns terminal-safe lines with aligned columns. Nothing is truncated, because every character
 /// of a key matters.
 [[nodiscard]] QStringList alignedLines(const std::vector<QStringList> &rows);
-/// Prints terminal-safe lines below a heading. No key can then pass for another line of the output.
+/// Prints terminal-safe lines indented below a heading, so that no key can be mistaken for another
+/// line of output.
 void printIndented(const QStringList &lines);
 
-/// Returns `replaced`, for example. A key that a read finds, as expected, needs no word.
+/// Returns the key's state, such as `replaced`. Returns an empty string for a key that a read found
+/// as expected.
 [[nodiscard]] QString keyStateText(const api::AccessRequest &request, const api::KeyChange &key);
 /// Returns what the value checks found for a key. The texts aren't terminal-safe.
 [[nodiscard]] QStringList findingsOfKey(const api::AccessRequest &request, const QString &key);
-/// True if the request only names the whole value of a parameter, so that its key needs no mention.
+/// Returns whether the request is just for a parameter's whole value, so that its key doesn't need
+/// to be mentioned.
 [[nodiscard]] bool isPlainValue(const api::AccessRequest &request);
 
-/// Returns a terminal-safe line for each key, one about the other keys, and one about the value
-/// checks. Piped output keeps the state `present`.
+/// Returns a terminal-safe line for each key, one for the other keys, and one for the value checks.
+/// The state `present` only appears in piped output.
 [[nodiscard]] QStringList keyChangeLines(const api::AccessRequest &request);
 
-/// Returns a terminal-safe sentence for each key that is probably not the one that the requester
-/// means.
+/// Returns a terminal-safe warning for each key that probably isn't the one that the requester
+/// intended.
 [[nodiscard]] QStringList keyDoubts(const api::KeyChanges &changes);
 
 /// Returns the part of `draft` that a preview needs.
@@ -52,12 +59,13 @@ void printIndented(const QStringList &lines);
                                                api::RequestType type, const QStringList &keys,
                                                const QStringList &removed = {});
 
-/// Returns an empty preview if the caller may not list the secret, or if the server has none: a
-/// request needs no preview. Waits for an agent until `end` if its answer could add or end a doubt.
+/// Fetches a preview of the request. Returns an empty preview if the caller may not list the secret
+/// or the server can't provide one, since previews are optional. Waits for an agent until `end` if
+/// its response could raise or resolve a doubt.
 [[nodiscard]] api::RequestPreview fetchPreview(Session &session, const api::RequestDraft &draft,
                                                const QDeadlineTimer &end);
-/// The same for a patch without keys, to learn whether its secret is locked. Warns if a passing
-/// failure leaves that open.
+/// Like fetchPreview, for a patch without keys, to find out whether its secret is locked. Warns if
+/// a transient failure leaves that unknown.
 [[nodiscard]] api::RequestPreview
 previewBeforeValues(Session &session, const client::RequestDraft &draft, const QDeadlineTimer &end);
 

@@ -41,7 +41,8 @@ QStringList askedKeys(Session &session, const RequestTarget &target)
             stop(u"Nothing was requested."_s, exit_codes::refused);
         if (key->isEmpty())
             return keys;
-        // People type the value after its key, and the server would keep it as a name.
+        // Confirm unknown keys, because people tend to type the value after its key, and the server
+        // would store it as a key name.
         const QString question = u"This is not a known key. Key names are not kept secret. Use it "
                                  u"as a key name anyway?"_s;
         if (!keys.contains(*key) && (known.contains(*key) || askYesNo(question, Usual::No)))
@@ -49,13 +50,14 @@ QStringList askedKeys(Session &session, const RequestTarget &target)
     }
 }
 
-/// True if the secret is known to hold a single value, in a store where that needs no key.
+/// Returns whether the secret is known to hold a single value, in a store that needs no key for
+/// that.
 bool needsNoKey(Session &session, const RequestTarget &target)
 {
     if (!api::factsOf(target.draft.targetProviderType).impliesValueKey)
         return false;
     const api::RequestPreview preview = previewWithKeys(session, target, {});
-    // Malformed JSON also counts as text, but replacing it whole would drop its other keys.
+    // Malformed JSON also counts as text, but replacing it entirely would drop its other keys.
     return preview.secretForm == "text"_L1 && !api::findWarning(preview, u"malformed_json");
 }
 
@@ -64,20 +66,21 @@ RequestTargets distinctTargets(Session &session, const Invocation &typed)
 {
     RequestTargets targets =
         namedTargets(session, typed, withFurtherSecrets(typed, typed.argument(u"name"_s)));
-    // Two spellings of one secret get one request.
+    // Different spellings of the same secret share one request.
     std::set<QString> seen;
     std::erase_if(targets, [&](const RequestTarget &one) { return !seen.insert(one.name).second; });
     return targets;
 }
 
-/// True if a read of all keys returned a single value, in a store where that needs no key.
+/// Returns whether a read of all keys returned a single value, in a store that needs no key for
+/// that.
 bool returnedSingleValue(Session &session, const RequestTarget &target, const AwaitedRead &read)
 {
     if (!api::factsOf(target.draft.targetProviderType).impliesValueKey ||
         read.wraps().size() != 1 || read.wraps().front().keyName != api::valueKey)
         return false;
-    // A JSON object whose only member is `value` gives the same result. The two can only be told
-    // apart by the keys that the agent reported for this read, if any.
+    // A JSON object whose only member is `value` gives the same result. We can only distinguish the
+    // two by the keys that the agent reported for this read, if any.
     const api::RequestPreview preview = fetchPreview(
         session, previewDraftOf(target.draft, api::RequestType::Read, {}), QDeadlineTimer());
     return preview.secretForm != "keys"_L1 || !preview.secretKeys.contains(api::valueKey);
@@ -87,14 +90,15 @@ int readByName(Session &session, const Invocation &typed)
 {
     const auto timeout = timeoutOf(typed);
     const bool isToFile = typed.has(u"--out"_s);
-    // A misspelt folder must not cost an approval.
+    // Check the output file first, so that a misspelled folder doesn't waste an approval.
     if (isToFile)
         orStop(core::probePrivateFile(typed.value(u"--out"_s)), exit_codes::refused);
     RequestTargets targets = namedTargets(session, typed, QStringList{typed.argument(u"name"_s)});
     Invocation given = withKeyArguments(session, typed, targets.front());
     QStringList keys = given.options.take(namedKeyOption);
     keys.removeDuplicates();
-    // Otherwise, approvers would be warned that the request reads all keys.
+    // Name the value's key explicitly, or approvers would be warned that the request reads all
+    // keys.
     if (keys.isEmpty() && needsNoKey(session, targets.front()))
         keys.append(api::valueKey.toString());
     confirmTargets(session, given, targets, api::RequestType::Read, keys);
@@ -102,7 +106,7 @@ int readByName(Session &session, const Invocation &typed)
     awaitReads(reads, timeout, u"Nothing was revealed."_s,
                [&] { reads.emplace_back(session, keys).request(targets.front().draft); });
     given.positionals.insert(u"request"_s, core::toText(reads.front().requestId()));
-    // A file or a pipe gets the exact value of the only key.
+    // If there is only one key, a file or pipe gets its exact value.
     if (session.form() == OutputForm::Table && (isToFile || !terminalWidth())) {
         if (keys.isEmpty() && returnedSingleValue(session, targets.front(), reads.front()))
             keys.append(api::valueKey.toString());

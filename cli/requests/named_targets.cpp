@@ -16,13 +16,15 @@ namespace {
 
 const QStringList optionsInNames{u"--store"_s, u"--kv-mount"_s, u"--kv-prefix"_s};
 
-/// The server cannot tell that sbctl has put --store in front of the name.
+/// Removes the server's hint about a colon in the path. The server doesn't know that sbctl added
+/// the colon when it prefixed the name with --store.
 void dropAdviceAboutColon(core::Error &error)
 {
     error.message = error.message.section(u" If the colon is part of the path"_s, 0, 0);
 }
 
-/// `name` includes the place that the options give.
+/// Resolves a secret's name on the server. `name` must already include the location from the
+/// options.
 api::ResolvedSecret resolve(Session &session, const Invocation &given, const QString &name)
 {
     const client::InventoryApi inventory(session.api());
@@ -66,7 +68,8 @@ RequestTarget resolvedTarget(Session &session, Invocation given, const QString &
 {
     for (const QString &option : optionsInNames)
         given.options.remove(option);
-    // With a lock file, the server's name could hide where a value goes.
+    // With a lock file, show the name as typed, because the server's name could hide where a value
+    // really goes.
     RequestTarget target{.name = ownLocks().empty() ? secret.secretName : name,
                          .state = secret.state};
     target.typed = fillFromResolved(session, name, secret, target.draft);

@@ -1,4 +1,4 @@
-// The secrets of the short commands, which take names in place of a type and a path.
+// Resolves secrets for the short commands, which take a name instead of a type and a path.
 #pragma once
 
 #include "cli/requests/request_targets.h"
@@ -6,16 +6,16 @@
 
 namespace sb::cli {
 
-/// The server and the lock files must judge the whole place, so the options become part of the
-/// name.
+/// Folds --store, --kv-mount and --kv-prefix into `name`, because the server and the lock files
+/// must check the secret's full location.
 [[nodiscard]] QString nameWithPlace(const Invocation &given, const QString &name);
 
-/// Returns a request for the secret that the server found under `name`, with what the options say.
+/// Returns a request for the secret that the server resolved `name` to, with the options applied.
 [[nodiscard]] RequestTarget resolvedTarget(Session &session, Invocation given, const QString &name,
                                            const api::ResolvedSecret &secret);
 
-/// Returns a request for each name, with what the options say. Logs in. Ends the command unless
-/// each name means one secret.
+/// Returns a request for each name, with the options applied. Requires a login. Ends the command
+/// unless each name resolves to exactly one secret.
 [[nodiscard]] RequestTargets namedTargets(Session &session, const Invocation &given,
                                           const QStringList &secretNames);
 

@@ -46,7 +46,7 @@ Result<void> PatchValues::checkKey(const QString &key) const
 {
     if (key.isEmpty())
         return failure(ErrorCode::InvalidValue, u"A key name is required."_s);
-    // What follows a `=` may be a value.
+    // Hide anything after `=`, because it may be a value.
     if (has(key))
         return failure(ErrorCode::InvalidValue,
                        u"The key “%1%2” was specified twice."_s.arg(

@@ -11,23 +11,25 @@ namespace sb::cli {
 class PatchValues
 {
 public:
-    /// Adds the value of a key. `value` may be the error of reading it. Returns InvalidValue for a
-    /// key without a name or with two values.
+    /// Adds a key's value. If `value` is an error from reading it, returns that error. Returns
+    /// InvalidValue if the key is empty or was already added.
     [[nodiscard]] core::Result<void> add(const QString &key, core::Result<core::SecretBytes> value);
 
-    /// Adds a key whose value the agent makes. Returns InvalidValue like the other one.
+    /// Adds a key whose value the agent generates. Returns InvalidValue if the key is empty or was
+    /// already added.
     [[nodiscard]] core::Result<void> add(const QString &key, const api::GeneratedValue &value);
 
-    /// Adds a key whose value somebody else enters. Returns InvalidValue like the other ones.
+    /// Adds a key whose value someone else enters. Returns InvalidValue like `add`.
     [[nodiscard]] core::Result<void> ask(const QString &key, const api::ValueAsk &whom);
 
-    /// Adds a key that keeps the value that it has in the corrected request.
+    /// Adds a key that keeps its value from the request being corrected.
     void keep(const QString &key) { m_all.push_back({.keyName = key, .isKept = true}); }
 
     /// Adds a key that is removed from the secret. Returns InvalidValue like `add`.
     [[nodiscard]] core::Result<void> remove(const QString &key);
 
-    /// Returns the same keys and those of `further`, with a placeholder for each value.
+    /// Returns a copy that also has the keys in `further`, with every value replaced by a
+    /// placeholder.
     [[nodiscard]] PatchValues outline(const QStringList &further) const;
 
     [[nodiscard]] bool has(const QString &key) const;

@@ -18,14 +18,14 @@ QString requestRepeatReveal(Session &session, const QString &requestId, const QS
     const auto fetch = [&](const QUuid &id) {
         return session.orStop(session.tryCall(session.requests().get, id));
     };
-    // The server says why if the caller has lost the permission.
+    // If the caller has lost permission, the server's error explains that.
     const api::AccessRequest named = fetch(QUuid(requestId));
-    // An access to all keys does not say which ones there are.
+    // An access to all keys doesn't list them, so there is nothing to check against.
     if (!named.targetKeys.isEmpty())
         refuseValuesInKeys({key}, named.targetKeys);
     if (!named.accessIsRunning.value_or(false) || named.status == api::RequestStatus::Approved)
         return {};
-    // The repeat reveal itself isn't in the set.
+    // Pass the original request, because the repeat reveal itself isn't in the set.
     noteSingleMember(named);
     const auto repeatReveal = session.orStop(session.tryCall(
         session.requests().revealAgain, named.id, key.isEmpty() ? QStringList() : QStringList{key},

@@ -5,9 +5,9 @@
 
 namespace sb::cli {
 
-/// If the caller can use an access of this request, submits a repeat reveal, waits until an agent
-/// has read the values, and returns its id. Otherwise returns nothing. Without `key`, the repeat
-/// reveal covers all of the request's keys.
+/// If the request has a running access that the caller can use, submits a repeat reveal, waits for
+/// an agent to read the values, and returns its ID. Otherwise returns an empty string. If `key` is
+/// empty, the repeat reveal covers all of the request's keys.
 [[nodiscard]] QString requestRepeatReveal(Session &session, const QString &requestId,
                                           const QString &key);
 

@@ -39,14 +39,15 @@ namespace {
 
 const QString requestWord = u"request"_s;
 
-/// Returns the request that the command names, or else the caller's own newest one.
+/// Returns the ID of the request on the command line, or of the caller's most recent one.
 QUuid namedRequestId(Session &session, const Invocation &given)
 {
     session.requireLogin();
     return findRequest(session, given.argument(requestWord));
 }
 
-/// One call searches only some requests. Goes on until the page is full or the list ends.
+/// Continues a search until the page is full or the list ends, because each call only searches some
+/// of the requests.
 client::JsonResponse searchOn(Session &session, const Invocation &given, client::Query query,
                               client::JsonResponse page)
 {
@@ -100,7 +101,8 @@ int listRequests(Session &session, const Invocation &given)
         query.pop_back();
         page = session.tryGet(path, query);
     }
-    // The inbox of a server without emergencies is complete without reviews.
+    // Retry without reviews. A server that doesn't support emergencies has none, so its inbox is
+    // still complete.
     if (isInbox && !page && client::isMissingFeature(page.error()))
         page = session.tryGet(path, pageQuery(given, filters));
     if (page && given.has(u"--search"_s))
@@ -117,14 +119,15 @@ int listRequests(Session &session, const Invocation &given)
     return exit_codes::done;
 }
 
-/// The server looks for enough approvers only when it explains a request.
+/// Adds the explanation's warnings to the request, because the server only checks for enough
+/// approvers when it explains a request.
 void useWarningsOf(const api::Explanation &explanation, api::AccessRequest &request)
 {
     for (const QString &code : explanation.warnings) {
         if (request.warnings.contains(code))
             continue;
         QString text = model::warningText(code, request.quorum.value_or(api::Quorum()).warning);
-        // In these texts, a single brace begins a placeholder.
+        // Escape braces, because a single brace starts a placeholder in warning texts.
         text.replace(u'{', "{{"_L1);
         api::addWarning(request, {.code = code, .level = model::warningLevel(code), .text = text});
         request.source[u"warnings"] = QJsonArray::fromStringList(request.warnings);
@@ -150,12 +153,13 @@ int showOneRequest(Session &session, const Invocation &given)
 {
     api::AccessRequest request =
         session.orStop(fetchRequest(session, namedRequestId(session, given)));
-    // Programs get the request that they asked for, which has the ID of its correction.
+    // At a terminal, follow a set member's correction. Scripts get the request that they asked for,
+    // which includes the correction's ID.
     if (request.set && request.correctedById && !isForPrograms(session))
         request = session.orStop(fetchRequest(session, currentMemberId(session, request.id)));
     const QUuid id = request.id;
     if (request.isPending()) {
-        // Without an explanation, the request still has its own warnings.
+        // Ignore errors. Without an explanation, we still show the request's own warnings.
         if (const auto explanation = session.tryCall(session.requests().explain, id))
             useWarningsOf(*explanation, request);
     }
@@ -195,8 +199,8 @@ int explain(Session &session, const Invocation &given)
     return shown;
 }
 
-/// Adds `7 → 8` to the event of a finished change, and the end of its time to a value that an agent
-/// has read, for people.
+/// Adds human-readable details to events: the versions (`7 → 8`) for a finished change, and the
+/// expiration time for a value that an agent read.
 QJsonArray withTexts(const Session &session, const QJsonArray &events)
 {
     if (session.form() == OutputForm::Json)
@@ -297,7 +301,8 @@ int confirmRemoval(Session &session, const Invocation &given)
     if (usernames.isEmpty() && !confirmsAll) {
         const api::AccessRequest request = session.orStop(fetchRequest(session, id));
         usernames = api::usersToConfirm(request);
-        // An empty list means all users, including any that qualify a moment later.
+        // Don't send an empty list if there are several users, because it means all of them,
+        // including any that qualify a moment later.
         if (usernames.isEmpty() &&
             std::ranges::count_if(request.databaseUsers, [](const api::DatabaseUser &user) {
                 return !user.removedAt;

@@ -71,7 +71,8 @@ public:
             if (made)
                 return showSubmitted(m_session, *made);
             const int exitCode = m_session.reportError(made.error());
-            // Otherwise all values would have to be typed again.
+            // If only the reason was rejected, ask for another, so that the user doesn't have to
+            // retype all the values.
             if (!isAboutReason(made.error()))
                 return exitCode;
             if (!askReason())
@@ -133,7 +134,8 @@ private:
 
     [[nodiscard]] bool acceptsKey(const QString &key)
     {
-        // The preview would send the key, and a doubt would repeat it.
+        // Check for KEY=VALUE first, because the preview would send the value to the server and a
+        // warning would echo it.
         const QString pair = api::validateTypedKey(key, m_knownKeys);
         const QStringList doubts = pair.isEmpty() ? doubtsAbout(key) : QStringList{pair};
         for (const QString &doubt : doubts)
@@ -141,7 +143,8 @@ private:
         return doubts.isEmpty() || askYesNo(u"Use this key anyway?"_s, Usual::No);
     }
 
-    /// Returns true for a change that needs no key.
+    /// Checks the secret and prints its warnings and known keys. Returns true if this is a change
+    /// that needs no key.
     bool introduceSecret()
     {
         stopAtInvalidName(m_session, m_draft);
@@ -153,7 +156,8 @@ private:
             m_isPatch ? previewBeforeValues(m_session, m_draft, m_endOfWait) : previewWith({});
         stopAtRefusedPath(preview);
         checkHasLock(preview, m_draft);
-        // With a lock file, only what the person has chosen may say where a value goes.
+        // With a lock file, show what the user chose, and don't trust the server to say where a
+        // value goes.
         m_name = preview.secretName.isEmpty() || !ownLocks().empty() ? m_draft.targetSecretRef
                                                                      : preview.secretName;
         for (const QString &warning : secretWarnings(preview))
@@ -207,12 +211,12 @@ private:
         return problems.isEmpty() || askYesNo(u"Use it anyway?"_s, Usual::No);
     }
 
-    /// Asks again until there is a value. Returns false after Ctrl+D.
+    /// Prompts until a value is entered. Returns false after Ctrl+D.
     bool askValue(const QString &key, const QString &prompt)
     {
         for (;;) {
             Result<SecretBytes> value = promptTwice(prompt, u"a file"_s);
-            // A terminal does not pass such a value on.
+            // A terminal can't pass on a value this long, so offer to read it from a file.
             if (!value && value.error().code == ErrorCode::PayloadTooLarge) {
                 printError(value.error().message);
                 const auto path =
@@ -276,7 +280,7 @@ private:
     QStringList m_knownKeys;
     QStringList m_keys;
     PatchValues m_values;
-    /// The form waits for an agent only once.
+    /// One deadline for all previews, so that the form only waits for an agent once.
     QDeadlineTimer m_endOfWait;
 };
 

@@ -24,7 +24,8 @@ QJsonObject seriesRow(const QString &id, const QString &secret, const QString &r
     return row;
 }
 
-/// Returns `1f0c9a77 for shop/db`, or the secret of a request that does not exist yet.
+/// Returns a label such as `1f0c9a77 for shop/db`, or just the secret if the request doesn't exist
+/// yet.
 QString nameOfRow(const QJsonObject &row)
 {
     const QString secret = terminalSafe(row[u"secret"].toString());
@@ -64,7 +65,7 @@ void RequestSeries::send(const QString &id, const QString &secret, const Call &c
         return;
     print(u"Request "_s + requestTitle(*response));
     print(u"  "_s + stateText(*response));
-    // A voter has read them before.
+    // Only show keys and warnings for new requests, because a voter has already seen them.
     if (id.isEmpty()) {
         printIndented(keyLinesOf(*response));
         for (const QString &warning : api::warningLines(*response))

@@ -1,4 +1,4 @@
-// Several votes or new requests in one command. Each is a call of its own, and has its own result.
+// Sends several votes or new requests in one command. Each is a separate call with its own result.
 #pragma once
 
 #include "cli/core/session.h"
@@ -11,7 +11,8 @@
 
 namespace sb::cli {
 
-/// Returns the name of the request's secret in a series. Pipes and JSON keep the path.
+/// Returns how to refer to the request's secret in a series: by name at a terminal, and by path in
+/// piped or JSON output.
 [[nodiscard]] QString secretInSeries(const Session &session, const api::AccessRequest &request);
 
 class RequestSeries
@@ -19,20 +20,20 @@ class RequestSeries
 public:
     using Call = std::function<client::ApiResult<api::AccessRequest>()>;
 
-    /// `done` is the result of a call that succeeds: `approved`.
+    /// `done` is the result to report for a successful call, such as `approved`.
     RequestSeries(Session &session, QString done) : m_session(session), m_done(std::move(done)) {}
 
-    /// For a set, whose members the user has just seen listed.
+    /// Suppresses success messages. Used for sets, whose members were just listed.
     void printOnlyFailures() { m_printsSuccesses = false; }
 
     [[nodiscard]] bool hasFailedCall() const { return m_hasFailedCall; }
 
-    /// Makes the call, unless an earlier one has shown that it cannot succeed. `id` is empty for a
+    /// Makes the call, unless an earlier failure showed that it can't succeed. `id` is empty for a
     /// new request.
     void send(const QString &id, const QString &secret, const Call &call);
-    /// Records a request that gets no call, because its state is wrong.
+    /// Records a request that is skipped because it's in the wrong state.
     void leaveOut(const QString &id, const QString &secret, const QString &why);
-    /// Prints what is not told yet. Returns the exit code of the first failure, or `done`.
+    /// Prints the summary. Returns the exit code of the first failure, or `done`.
     [[nodiscard]] int end();
 
 private:

@@ -16,24 +16,27 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Shows what the approver must know, asks, and signs the order of a locked secret.
+/// Shows what the approver needs to know, asks for confirmation, and signs the order if the secret
+/// is locked.
 client::ApprovalVote confirmApproval(Session &session, const Invocation &given,
                                      const api::AccessRequest &request, lock::Role role)
 {
-    // The server takes an approval of a delete only from a client that has shown the delete.
+    // The server only accepts an approval of a delete from a client that showed it as a delete.
     const bool deletesSecret = request.deletesSecret && role == lock::Role::Approve;
     if (deletesSecret)
         confirmDelete(given, request);
     else if (given.has(deleteOption().name))
         stop(u"No vote was cast. This request does not delete a secret, so omit %1."_s.arg(
             deleteOption().name));
-    // The server refuses a vote from someone who only has the emergency role.
+    // Skip the warnings if the caller can't vote, for example with only the emergency role, because
+    // the server will refuse anyway.
     else if (request.mayDecide || role != lock::Role::Approve)
         confirmDespiteWarnings(given, request);
     return {.signature = signVote(session, given, request, role), .deletesSecret = deletesSecret};
 }
 
-/// `request` is unset if the caller can't see it, which an emergency doesn't require.
+/// Approves a single request. `request` is unset if the caller can't see it, which an emergency
+/// approval doesn't require.
 api::AccessRequest approveOne(Session &session, const Invocation &given, const QUuid &id,
                               const std::optional<api::AccessRequest> &request, lock::Role role,
                               const QString &text)

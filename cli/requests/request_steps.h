@@ -1,4 +1,4 @@
-// Commands that take one step with a request.
+// Commands that perform a single action on a request.
 #pragma once
 
 #include "cli/core/object_commands.h"
@@ -13,10 +13,11 @@ struct RequestStep
 {
     QString word = {};
     QString help = {};
-    /// What follows `sbctl request WORD`.
+    /// The example's text after `sbctl request WORD`.
     QString example = {};
     const char *route = nullptr;
-    /// Sets the member of the body that has its name. `withoutText` is the error if it is needed.
+    /// An option that sets the body member of the same name. If it's required, `withoutText` is the
+    /// error to show when it's missing.
     std::optional<Option> text = {};
     QString withoutText = {};
     /// Human-readable result.

@@ -25,8 +25,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// While a pipe or a file takes the output, a script may be running. So sbctl then asks only for a
-/// reason without which the request would fail.
+/// Returns whether to prompt for a reason. If output is redirected, a script may be running, so we
+/// only prompt if the request would fail without one.
 bool canAskForReason(const Invocation &given, bool isRequired)
 {
     return !given.has(u"--reason"_s) &&
@@ -48,7 +48,8 @@ QString typedReason(const QString &hint)
     return *reason;
 }
 
-/// Returns the warnings of a change about its secret. Tells if the secret may be a new one.
+/// Returns a change's warnings about its secret. If it's unclear whether the secret exists, prints
+/// a note instead.
 QStringList changeWarnings(const RequestTarget &target, const api::RequestPreview &preview,
                            const QStringList &keys, bool removesKeys)
 {
@@ -71,7 +72,7 @@ QStringList changeWarnings(const RequestTarget &target, const api::RequestPrevie
     return warnings;
 }
 
-/// Leaves out the warning that the person has just answered.
+/// Sends the request, and drops the warning about a new secret if the user just accepted it.
 client::ApiResult<api::AccessRequest> sendTarget(const SendDraft &send, const RequestTarget &target)
 {
     auto made = send(target.draft);
@@ -82,7 +83,7 @@ client::ApiResult<api::AccessRequest> sendTarget(const SendDraft &send, const Re
     return made;
 }
 
-/// With `asks`, ends the command unless the person goes on in spite of the warnings.
+/// Prints the warnings. If `asks` is true, ends the command unless the user confirms.
 void showWarnings(const QStringList &lines, bool asks)
 {
     for (const QString &line : lines)
@@ -133,7 +134,7 @@ void stopAtInvalidName(Session &session, const client::RequestDraft &draft)
     const bool isFolder = api::factsOf(type).hasFolders && draft.targetSecretRef.endsWith(u'/');
     if (!isFolder && api::intendedName(type, draft.targetSecretRef).isEmpty())
         return;
-    // The server has the sentence, and refuses such a name before it looks at anything else.
+    // Let the server word the error. It rejects such a name before it checks anything else.
     const auto checked = session.tryCall(session.requests().checkPatch, draft,
                                          QStringList{api::valueKey.toString()});
     if (!checked && checked.error().error.code == core::ErrorCode::InvalidTarget)
@@ -154,10 +155,10 @@ void confirmTargets(Session &session, const Invocation &given, RequestTargets &t
     const bool isPatch = type == api::RequestType::Patch;
     const bool isForPerson = canAsk() && !isForPrograms(session);
     const bool asks = asksAboutWarnings(session, given);
-    // A script waits for no agent. It learns of misspelt keys from the request.
+    // Scripts don't wait for an agent. They learn about misspelled keys from the submitted request.
     const QDeadlineTimer end =
         asks && !keys.isEmpty() ? QDeadlineTimer(maxWaitForKeys) : QDeadlineTimer();
-    // A script with --also goes on to its other secrets.
+    // In a script with --also, don't stop here, so that the other secrets are still requested.
     if (isForPerson || targets.size() == 1)
         std::ranges::for_each(
             targets, [&](const RequestTarget &each) { stopAtInvalidName(session, each.draft); });
@@ -170,7 +171,8 @@ void confirmTargets(Session &session, const Invocation &given, RequestTargets &t
         const api::RequestPreview preview = fetchPreview(
             session, previewDraftOf(target.draft, type, keys, given.options.value(u"--remove"_s)),
             end);
-        // Also with --yes, because the reason and the values are still asked for.
+        // Check this even with --yes, because the user would still be prompted for the reason and
+        // values.
         if (isForPerson)
             stopAtRefusedPath(preview);
         QStringList warnings = isPatch
@@ -271,7 +273,8 @@ int submitEach(Session &session, const Invocation &given, RequestTargets targets
     }
     RequestTarget &only = targets.front();
     auto made = sendTarget(send, only);
-    // Otherwise all values would have to be typed again.
+    // If only the reason was rejected, ask for another, so that the user doesn't have to retype all
+    // the values.
     while (!made && only.state && asksForOtherReason(session, given, made.error(), only.draft))
         made = sendTarget(send, only);
     return finishSubmission(session, given, session.orStop(std::move(made)));
@@ -281,7 +284,7 @@ int finishSubmission(Session &session, const Invocation &given, const api::Acces
 {
     if (!given.has(waitOption().name))
         return showSubmitted(session, request);
-    // JSON output is one document, so it only has the result.
+    // JSON output must be a single document, so it only contains the final result.
     if (session.form() == OutputForm::Json) {
         printError(u"Requested "_s + requestTitle(request));
         warnOfKeys(request);

@@ -1,4 +1,5 @@
-// The secrets of new requests, and what a person must learn about them before the submission.
+// The secrets that new requests target, and what the user needs to know about them before
+// submitting.
 #pragma once
 
 #include "cli/core/command_table.h"
@@ -15,13 +16,14 @@ namespace sb::cli {
 struct RequestTarget
 {
     client::RequestDraft draft = {};
-    /// For messages.
+    /// The name to use in messages.
     QString name = {};
     /// Passed to confirmPlain() as `intended`.
     lock::Secrets typed = {};
-    /// Only for a secret that was given by its name. sbctl asks for a missing reason then.
+    /// Only set if the secret was specified by name, in which case sbctl also prompts for a missing
+    /// reason.
     std::optional<api::OpenEnum<api::SecretState>> state = {};
-    /// The person has read the warning that no agent has seen the secret, and has gone on.
+    /// Whether the user continued despite the warning that no agent has seen the secret.
     bool isAcceptedAsNew = false;
 };
 
@@ -30,57 +32,62 @@ using RequestTargets = std::vector<RequestTarget>;
 /// Returns the warnings about the secret itself, as terminal-safe lines.
 [[nodiscard]] QStringList secretWarnings(const api::RequestPreview &preview);
 
-/// True if a change without a key means the plain value: for a parameter, unless it's known to hold
-/// JSON. That includes malformed JSON, whose other keys would be lost too.
+/// Returns whether a change without a key refers to the plain value. That's the case for a
+/// parameter, unless it's known to contain JSON. Malformed JSON counts as JSON, because its other
+/// keys would be lost too.
 [[nodiscard]] bool meansPlainValue(const client::RequestDraft &draft,
                                    const api::RequestPreview &preview);
 
-/// Returns a terminal-safe warning if a change of `keys` may create a parameter as a JSON object.
-/// The server only warns if it knows that, and if the caller may list the secret.
+/// Returns a terminal-safe warning if changing `keys` may create a parameter as a JSON object. The
+/// server only warns if it's sure of that and the caller may list the secret, so this covers the
+/// other cases too.
 [[nodiscard]] QString newJsonWarning(const RequestTarget &target,
                                      const api::RequestPreview &preview, const QStringList &keys);
 
-/// Ends the command if the name is a folder or misspelled, such as a parameter without its leading
-/// slash. The server has no preview for such a name.
+/// Ends the command if the name is a folder or is malformed, such as a parameter without its
+/// leading slash. The server can't preview those names.
 void stopAtInvalidName(Session &session, const client::RequestDraft &draft);
 
-/// Ends the command if the server would refuse the path. Call it before any question.
+/// Ends the command if the server would refuse the path. Call this before any prompt.
 void stopAtRefusedPath(const api::RequestPreview &preview);
 
-/// Warns of a secret that a change creates or that was changed outside, and of keys that look
-/// misspelt. At a terminal, ends the command unless the person goes on. Then calls `enterValues`,
-/// and asks for the reason. That question comes last: it shows what is typed, and people paste
-/// their value at the first question.
+/// Warns if a change creates a secret, if a secret was changed outside, or if keys look misspelled.
+/// At a terminal, ends the command unless the user confirms. Then calls `enterValues` and asks for
+/// the reason. The reason comes last because its prompt echoes input, and people tend to paste
+/// their value at the first prompt.
 void confirmTargets(Session &session, const Invocation &given, RequestTargets &targets,
                     api::RequestType type, const QStringList &keys,
                     const std::function<void()> &enterValues = {});
 
-/// Marks a plain value as new if discovery didn't find its secret. The response to a submission
-/// can't say that yet, because an agent is still looking the secret up.
+/// Marks a plain value as new if discovery didn't find its secret. The response to the submission
+/// can't say that yet, because an agent is still looking up the secret.
 void labelIfNew(const RequestTarget &target, api::AccessRequest &request);
 
-/// Says that the secret is gone, and how to undo its delete. Is empty unless the server knows that
-/// it is gone: a name that only the last discovery lacks may have a secret by now.
+/// Returns a message saying that the secret is gone and how to undo its deletion. Returns an empty
+/// string unless the server knows that it's gone, because a secret that was only missing from the
+/// last discovery may exist by now.
 [[nodiscard]] QString goneSecretText(Session &session, const RequestTarget &target,
                                      const api::RequestPreview &preview);
 
-/// Ends the command with that text, if there is one.
+/// Ends the command with goneSecretText(), unless that is empty.
 void stopAtGoneSecret(Session &session, const RequestTarget &target,
                       const api::RequestPreview &preview);
 
-/// True at a terminal, without --yes or JSON output.
+/// Returns whether to prompt about warnings, which requires a terminal and neither --yes nor JSON
+/// output.
 [[nodiscard]] bool asksAboutWarnings(const Session &session, const Invocation &given);
 
-/// Prints the warnings, if any. At a terminal, ends the command unless the person goes on.
+/// Prints the warnings, if any. At a terminal, ends the command unless the user confirms.
 void confirmWarnings(Session &session, const Invocation &given, const QStringList &lines);
 
-/// Asks for the reason of all targets, unless it is given or nobody can answer.
+/// Prompts for one reason for all targets, unless it was already given or prompting isn't possible.
 void askForReason(const Invocation &given, RequestTargets &targets, const QString &hint,
                   bool isRequired);
 
 [[nodiscard]] bool isAboutReason(const client::ApiError &error);
 
-/// If the server has refused the draft's reason and a person can give another, asks for it.
+/// If the server rejected the draft's reason and prompting is possible, asks for another. Returns
+/// whether it did.
 [[nodiscard]] bool asksForOtherReason(Session &session, const Invocation &given,
                                       const client::ApiError &refusal, client::RequestDraft &draft);
 

@@ -46,7 +46,8 @@ void printLines(const QString &title, const QStringList &lines)
         print(u"%1 %2"_s.arg(title + u':', -fieldTitleCells).arg(terminalSafe(line)));
 }
 
-/// At a terminal, a long sentence goes on below its start, like the other fields.
+/// Like printLines, but at a terminal, long sentences wrap with a hanging indent like the other
+/// fields.
 void printSentences(const QString &title, const QStringList &sentences)
 {
     const auto width = terminalWidth();
@@ -84,7 +85,7 @@ void printDatabaseUsers(const AccessRequest &request)
                        {request.foldedUsersText + u" Use -o json to list them."_s});
 }
 
-/// Prints what follows the fields or the state of a request.
+/// Prints the details that follow a request's fields or state.
 void printDetails(const AccessRequest &request)
 {
     printDatabaseUsers(request);
@@ -113,10 +114,11 @@ bool isOpen(const AccessRequest &request)
     return request.isPending() || request.status == RequestStatus::Approved;
 }
 
-/// Returns `start` and the server's sentences about the request.
+/// Returns `start`, followed by the server's description of the request's progress.
 QString withProgress(const QString &start, const AccessRequest &request)
 {
-    // The note of a change that has created its secret tells no more than the warning before.
+    // If the change created its secret, the note only repeats the earlier warning, so don't flag it
+    // as needing attention.
     const bool hasCreated = request.versionBefore.isEmpty() && !request.versionAfter.isEmpty();
     const bool isToCheck = request.status == RequestStatus::Executed && !hasCreated;
     QStringList parts{start, api::withLocalTimes(request.progressText),
@@ -128,7 +130,7 @@ QString withProgress(const QString &start, const AccessRequest &request)
                : text;
 }
 
-/// Returns `1 of 2`.
+/// Formats two members as, for example, `1 of 2`.
 QString ofText(const QJsonValue &object, QStringView part, QStringView whole)
 {
     return u"%1 of %2"_s.arg(object[part].toInt()).arg(object[whole].toInt());
@@ -185,7 +187,7 @@ std::vector<Column> requestFieldsForPrograms()
             {u"set"_s, u"set_id"_s}};
 }
 
-/// The sentence above these fields says what is asked for, and names the secret.
+/// These omit the action and the secret's name, because the summary sentence above them has both.
 std::vector<Column> requestFieldsForPeople()
 {
     return {{u"id"_s, u"id"_s},
@@ -245,8 +247,9 @@ QString actionsText(const AccessRequest &request)
     return actions.join(u", "_s);
 }
 
-/// The server names any role that lets a person approve. If the workflow asks for one role, the
-/// person counts through that role.
+/// Returns the eligible approvers for display. The server names any role that lets a person
+/// approve. If the workflow requires a single role, we show that one, because it's the role through
+/// which their vote counts.
 QJsonArray approversForPeople(const QJsonValue &explanation)
 {
     const QJsonValue workflow = explanation[u"workflow"];
@@ -262,10 +265,12 @@ QJsonArray approversForPeople(const QJsonValue &explanation)
     return people;
 }
 
-/// Cuts the keys and the secret to `cells` each.
+/// Returns the request's title, with the keys and the secret's name each truncated to `cells`
+/// columns.
 QString titleWithin(const AccessRequest &unverified, int cells)
 {
-    // A receipt confirms the kept order, whatever the server claims about the request.
+    // If the server's request doesn't match the kept order, describe the order, because that is
+    // what a receipt confirms.
     const auto kept = keptOrderOf(unverified.id);
     AccessRequest request = unverified;
     if (kept && !lock::checkMatchesOrder(unverified, kept->order)) {
@@ -301,7 +306,7 @@ QJsonObject requestForPeople(Session &session, const AccessRequest &request)
         u"%1, %2"_s.arg(core::personText(request.requesterName, request.requesterEmail),
                         localTime(request.createdAt));
     fields[u"history_text"] = historyText(request);
-    // Otherwise the list below the fields has all keys.
+    // Only list the keys here if they don't appear with their states below the fields.
     if (!api::createsDatabaseUser(request) && !hasKeyStates(request))
         fields[u"keys_text"] = api::markedKeys(request).join(u", "_s);
     fields[u"undo_text"] = undoEffectText(request);
@@ -337,7 +342,7 @@ QStringList linesOfVote(const QString &title, const QString &comment)
     if (!comment.contains(u'\n'))
         return {comment.isEmpty() ? title : u"%1: “%2”"_s.arg(title, comment)};
     QStringList lines{title + u':'};
-    // The mark keeps a line of the comment from passing for another vote.
+    // Prefix each line, so that the comment can't imitate another vote.
     for (const QString &line : comment.split(u'\n'))
         lines.append(u"  | "_s + line);
     return lines;
@@ -432,7 +437,7 @@ QString stateText(const AccessRequest &request)
             listedId(*request.correctedById));
     if (isOpen(request) || request.status == RequestStatus::Executed)
         return withProgress(start, request);
-    // The server's text begins with the status.
+    // The server's progress text already starts with the status.
     start = request.progressText.isEmpty()
                 ? start + u' ' + request.rejectReason + request.failureReason
                 : QString();
@@ -471,7 +476,7 @@ void warnOfKeys(const AccessRequest &request)
 {
     for (const QString &doubt : keyDoubts(request.keyChanges.value_or(api::KeyChanges())))
         printError(doubt);
-    // A change has had its warnings about the secret before its values.
+    // Only warn for reads. A change already showed these warnings before its values were entered.
     for (const QStringView code : {u"unseen_secret", u"deleted_secret"}) {
         if (const auto text = api::findWarning(request, code); text && !request.isPatch())
             printError(u"Warning: "_s + terminalSafe(*text));
@@ -512,7 +517,7 @@ void showVotes(Session &session, const AccessRequest &request)
                                        {u"COMMENT"_s, u"comment"_s}});
         return;
     }
-    // A table would cut the names.
+    // Use plain lines, because a table would truncate the names.
     print(u"\nVotes"_s);
     for (const QJsonValue &each : votes) {
         const auto vote = parsed<api::Approval>(each.toObject());
@@ -542,7 +547,8 @@ int showSubmitted(Session &session, const AccessRequest &request, bool suggestsW
     if (request.dueAt)
         print(u"After this change, the secret will be due for rotation on %1."_s.arg(
             api::laterText(*request.dueAt)));
-    // The earlier request's ID may also be the set's.
+    // In a set, don't say that the earlier request was withdrawn, because its ID may also be the
+    // set's.
     if (request.correctsId && request.set)
         print(u"It replaces the earlier request for this secret. The rest of the set is "
               u"unchanged."_s);

@@ -1,5 +1,5 @@
-// Output of access requests. At a terminal, sentences say what has happened and what is next.
-// Otherwise the output has all fields, for programs.
+// Shows access requests. At a terminal, sentences describe what happened and what comes next.
+// Otherwise, all fields are printed for scripts.
 #pragma once
 
 #include "cli/core/session.h"
@@ -10,14 +10,16 @@ namespace sb::cli {
 /// True if the output is JSON, or goes to a pipe or a file.
 [[nodiscard]] bool isForPrograms(const Session &session);
 
-/// The columns of a list in a pipe. People get the rows of inbox_view.h.
+/// Returns the columns for a piped list. At a terminal, the rows from inbox_view.h are used
+/// instead.
 [[nodiscard]] std::vector<Column> requestListColumns();
 
-/// Returns the status, or what tells more: `undone`, `ready to reveal`, or the rest of an access.
+/// Returns the status, or something more informative: `undone`, `ready to reveal`, or an access's
+/// remaining time.
 [[nodiscard]] QString statusText(const api::AccessRequest &request);
-/// Returns `vault, eu, mount kv`.
+/// Describes the request's store, for example as `vault, eu, mount kv`.
 [[nodiscard]] QString storeText(const api::AccessRequest &request);
-/// Returns what is unusual about the requester or the secret, for somebody who decides.
+/// Describes anything unusual about the requester or the secret, for the approver.
 [[nodiscard]] QString historyText(const api::AccessRequest &request);
 /// Returns what an undo or a restore does, unless the states of its keys already say so.
 [[nodiscard]] QString undoEffectText(const api::AccessRequest &request);
@@ -25,34 +27,38 @@ namespace sb::cli {
 /// name.
 [[nodiscard]] QString fullEnvironmentName(Session &session, const QJsonValue &scope);
 
-/// Returns `1f0c9a77: change PASSWORD of shop/db`.
+/// Returns a title such as `1f0c9a77: change PASSWORD in shop/db`.
 [[nodiscard]] QString requestTitle(const api::AccessRequest &request);
-/// Returns what happens to each key, or nothing for a database user.
+/// Returns lines that describe what happens to each key, or an empty list for a database user.
 [[nodiscard]] QStringList keyLinesOf(const api::AccessRequest &request);
-/// The same for a question. No text of the requester can make it longer than two rows.
+/// Like requestTitle(), but truncated for use in a prompt. No text from the requester can make it
+/// longer than two lines.
 [[nodiscard]] QString shortTitle(const api::AccessRequest &request);
-/// Returns the state in the server's words: `Pending. 1 more approval is needed.`
+/// Returns the state in the server's wording, such as `Pending. 1 more approval is needed.`
 [[nodiscard]] QString stateText(const api::AccessRequest &request);
 
-/// Returns `on 2026-05-30 12:11:12 by Bo, with request 1f0c9a77`, as far as the reader may know it.
+/// Returns a phrase such as `on 2026-05-30 12:11:12 by Bo, in request 1f0c9a77`, omitting any parts
+/// that the reader may not see.
 [[nodiscard]] QString undoneText(const api::Undo &undo);
 
-/// Tells a script's log of keys that are probably misspelt.
+/// Warns about keys that are probably misspelled, on standard error so that it ends up in a
+/// script's log.
 void warnOfKeys(const api::AccessRequest &request);
-/// Says on standard error if the values of an executed read may be outdated.
+/// Warns on standard error if an executed read's values may be outdated.
 void warnOfValues(const api::AccessRequest &request);
-/// The same before the values are used. It also names the keys that the agent has skipped.
+/// Like warnOfValues(), for just before the values are used. Also lists the keys that the agent
+/// skipped.
 void warnOfRead(const api::AccessRequest &request);
 
 [[nodiscard]] int showRequest(Session &session, const api::AccessRequest &request);
-/// Shows nothing for a request without votes, or with `-o json`.
+/// Prints the request's votes. Prints nothing if there are none, or with `-o json`.
 void showVotes(Session &session, const api::AccessRequest &request);
 /// Shows a new request, and the command that waits for it.
 [[nodiscard]] int showSubmitted(Session &session, const api::AccessRequest &request,
                                 bool suggestsWatch = true);
-/// Shows the response to a decision. `done` says what the user did: `Approved.`
+/// Shows the response to a decision. `done` describes what the user did, such as `Approved.`
 [[nodiscard]] int showDecided(Session &session, const QJsonValue &response, const QString &done);
-/// `explanation` belongs to a request or to a simulation.
+/// Shows the explanation of a request or of a simulation.
 [[nodiscard]] int showExplanation(Session &session, const QJsonValue &explanation);
 
 } // namespace sb::cli

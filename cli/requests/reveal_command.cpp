@@ -45,7 +45,7 @@ const QString requestArgument = u"request"_s;
 const QString outputOption = u"-o"_s;
 const QString forShell = u"env"_s;
 
-/// With a `key`, returns only its wrap.
+/// Fetches the request's wraps. If `key` is set, returns only that key's wrap.
 std::vector<WrapInfo> wrapsOf(Session &session, const QString &requestId, const QString &key = {})
 {
     std::vector<WrapInfo> wraps =
@@ -55,7 +55,8 @@ std::vector<WrapInfo> wrapsOf(Session &session, const QString &requestId, const 
     return wraps;
 }
 
-/// No quoting suits both a shell and all readers of .env files.
+/// Warns if .env libraries would misread `line`. No quoting style works for both shells and all
+/// .env readers.
 void warnIfMisread(const RevealedValue &value, const QByteArray &line)
 {
     const auto read =
@@ -66,7 +67,7 @@ void warnIfMisread(const RevealedValue &value, const QByteArray &line)
                          u"misread it. Use a shell to load these lines."_s.arg(value.keyName)));
 }
 
-/// Returns lines that a shell can read.
+/// Formats the values as shell variable assignments.
 QByteArray shellText(const std::vector<RevealedValue> &values)
 {
     QByteArray lines;
@@ -85,7 +86,7 @@ QByteArray shellText(const std::vector<RevealedValue> &values)
     return lines;
 }
 
-/// Returns the lines in a form that cannot move the cursor of a terminal.
+/// Escapes the lines so that they can't move a terminal's cursor.
 QByteArray terminalSafeLines(const QByteArray &text)
 {
     QByteArrayList lines;
@@ -98,7 +99,7 @@ QByteArray terminalSafeLines(const QByteArray &text)
     return shown;
 }
 
-/// Returns lines from which a person can copy the values.
+/// Formats the values so that a person can copy them from a terminal.
 QByteArray terminalText(const std::vector<RevealedValue> &values)
 {
     QByteArray lines;
@@ -116,8 +117,8 @@ QByteArray terminalText(const std::vector<RevealedValue> &values)
     return lines;
 }
 
-/// Returns the raw value if one key was requested. Otherwise returns all values: a JSON object with
-/// base64, or lines for users.
+/// Returns the raw value if one key was requested. Otherwise returns all values, either as a JSON
+/// object with base64 values or as KEY=VALUE lines.
 QByteArray textOf(const std::vector<RevealedValue> &values, bool isOne, OutputForm form)
 {
     if (isOne)
@@ -136,7 +137,8 @@ QByteArray textOf(const std::vector<RevealedValue> &values, bool isOne, OutputFo
     return json.take() + '\n';
 }
 
-/// Estimates the space for the values. The server returns their real size only with the values.
+/// Estimates the disk space that the values need. Their real size isn't known until they're
+/// revealed.
 qint64 roomFor(std::size_t values)
 {
     constexpr qint64 usualValue = 64 * 1024;
@@ -172,7 +174,8 @@ int hand(Session &session, const Invocation &given, const std::vector<RevealedVa
     return exit_codes::refused;
 }
 
-/// Says why there is nothing to reveal: not yet, no longer, or never.
+/// Explains why there is nothing to reveal, and ends the command. The values are either not ready,
+/// already revealed, or nonexistent.
 [[noreturn]] void explainNothing(Session &session, const QString &requestId, bool wasRevealed)
 {
     if (wasRevealed)
@@ -186,14 +189,14 @@ int hand(Session &session, const Invocation &given, const std::vector<RevealedVa
          exit_codes::notFound);
 }
 
-/// Proposes the caller's newest read request that has values to reveal. Returns its id.
+/// Suggests the caller's most recent read request that has values to reveal, and returns its ID.
 QString proposeRequest(Session &session)
 {
     if (!canAsk())
         stop(u"Specify a request: sbctl reveal <request>"_s);
     session.requireLogin();
     const auto me = lookUpUser(session, u"me"_s);
-    // Older values have expired in almost all cases.
+    // Only check the last 20 requests, because older values have almost always expired.
     const auto finished = session.orStop(session.tryCall(
         session.requests().list, {.status = u"executed"_s, .type = u"read"_s, .requesterId = me},
         {.limit = 20}));
@@ -212,14 +215,16 @@ QString proposeRequest(Session &session)
             keys.join(u", "_s), request.shownName(),
             ReadableText(session, ReadableText::Layout::Table)
                 .of(u"created_at"_s, request.source[u"created_at"]))));
-        // The server can describe the request in other words when ValueOpener asks.
+        // Check the request as we displayed it, because the server could describe it differently
+        // when ValueOpener fetches it.
         orRefuse(lock::checkMayReveal(ownLocks(), keptOrderOf(request.id), request));
         return id;
     }
     stop(u"None of your requests has values to reveal."_s, exit_codes::notFound);
 }
 
-/// Explains why the call is slow, unless it finishes first and destroys `context`.
+/// Prints a notice if the call takes more than 2 seconds. Finishing the call destroys `context`,
+/// which cancels the notice.
 void warnIfOverdue(QObject *context)
 {
     const QString end =
@@ -233,7 +238,7 @@ void warnBeforeReveal(const Session &session, const QUuid &id, const api::Access
 {
     if (known.id == id)
         return warnOfRead(known);
-    // Values can expire, so a failure of this call does not hold them back.
+    // Ignore errors, because values can expire and a missing warning must not delay them.
     if (const auto request = fetchRequest(session, id)) {
         warnOfRead(*request);
         noteSingleMember(*request);
@@ -248,14 +253,15 @@ template <typename Keyed> QStringList keyNamesOf(const std::vector<Keyed> &all)
     return keys;
 }
 
-/// The file of one key is whole or untouched anyway.
+/// Returns whether a failed reveal saves partial results. With --key there is no need, because the
+/// file is either complete or untouched.
 bool usesParts(const Invocation &given)
 {
     return given.has(u"--out"_s) && !given.has(u"--key"_s);
 }
 
-/// Returns the values that failed reveals have saved. Ends the command unless the wraps have all
-/// the rest.
+/// Returns the values that earlier, failed reveals saved. Ends the command unless all remaining
+/// keys can still be revealed.
 std::vector<RevealedValue> savedValues(const OutputTarget &output,
                                        const std::vector<WrapInfo> &wraps)
 {
@@ -287,7 +293,7 @@ struct RevealProgress
 {
     std::vector<RevealedValue> values = {};
     QStringList missing = {};
-    /// This command has used up a value, or may have.
+    /// Whether this command has, or may have, consumed a value.
     bool hasUsedUp = false;
 };
 
@@ -317,7 +323,7 @@ int revealEach(Session &session, ValueOpener &opener, const QUuid &requestId,
             progress.missing.removeOne(wrap.keyName);
         }
     } catch (const Stop &stopped) {
-        // A pipeline could not log in again.
+        // This happens if a pipeline couldn't log in again.
         return stopped.exitCode;
     }
     return exit_codes::done;
@@ -345,7 +351,7 @@ void keepAsPart(const OutputTarget &output, const RevealProgress &progress)
               u"--out %2 and the same -o option. This deletes the partial file."_s.arg(id, file)));
 }
 
-/// Reveals what is left of the wraps, and outputs it. Returns the exit code.
+/// Reveals the remaining wraps and outputs their values. Returns the exit code.
 int revealRest(Session &session, const Invocation &given, ValueOpener &opener,
                const OutputTarget &output, std::vector<WrapInfo> wraps,
                const api::AccessRequest &known)
@@ -366,7 +372,7 @@ int revealRest(Session &session, const Invocation &given, ValueOpener &opener,
         explainNothing(session, requestId, !revealedBefore.isEmpty());
     if (given.value(outputOption) == forShell)
         refuseKeysForShell(saved + progress.missing);
-    // A value can be revealed only once. Check first that it can be written.
+    // A value can only be revealed once, so check first that the file can be written.
     if (given.has(u"--out"_s))
         orStop(core::probePrivateFile(output.file, roomFor(progress.values.size() + wraps.size())),
                exit_codes::refused);
@@ -388,7 +394,8 @@ int revealRest(Session &session, const Invocation &given, ValueOpener &opener,
         opener.finish();
         return handed;
     }
-    // The server has deleted the values that have arrived, so they must go somewhere.
+    // The server has already deleted the values that arrived, so save or print them despite the
+    // failure.
     if (!progress.values.empty())
         printError(terminalSafe(
             u"These keys were not received: %1."_s.arg(progress.missing.join(u", "_s))));
@@ -404,7 +411,8 @@ int revealRest(Session &session, const Invocation &given, ValueOpener &opener,
 int revealValues(Session &session, const Invocation &given, const api::AccessRequest &known)
 {
     const bool isNamed = given.positionals.contains(requestArgument);
-    // An unset variable must not use up the values of the newest request.
+    // Reject an empty ID, so that an unset variable can't consume the values of the most recent
+    // request.
     if (isNamed && given.argument(requestArgument).isEmpty())
         stop(u"The <request> argument is empty. Specify a request ID."_s);
     if (isNamed)
@@ -418,7 +426,8 @@ int revealValues(Session &session, const Invocation &given, const api::AccessReq
         return exit_codes::refused;
     const QString key = given.value(u"--key"_s);
     std::vector<WrapInfo> wraps = wrapsOf(session, requestId, key);
-    // This machine's clock may be wrong, so the server has the last word on a late value.
+    // The local clock may be wrong, so a value that looks expired only triggers a repeat reveal.
+    // The server decides whether it really has expired.
     const bool isAnyMissing =
         wraps.empty() || std::ranges::any_of(wraps, [](const WrapInfo &wrap) {
             return wrap.consumed || wrap.expiresAt <= core::SystemClock().now();

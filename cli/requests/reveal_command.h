@@ -6,7 +6,7 @@
 
 namespace sb::cli {
 
-/// Runs `sbctl reveal`. `known` is the request if the caller has just fetched it, or else empty.
+/// Runs `sbctl reveal`. `known` is the request if the caller just fetched it, and empty otherwise.
 [[nodiscard]] int revealValues(Session &session, const Invocation &given,
                                const api::AccessRequest &known);
 

@@ -1,5 +1,5 @@
-// `sbctl run`: from the request to a program that has the values in its environment. Standard
-// output belongs to that program, so all messages go to standard error.
+// `sbctl run`: requests values and starts a program with them in its environment. Standard output
+// is reserved for that program, so all messages go to standard error.
 #include "cli/core/command_groups.h"
 #include "cli/core/pipeline_login.h"
 #include "cli/core/value_text.h"
@@ -49,7 +49,8 @@ void checkSecretOrRequest(const Invocation &given)
                  u"existing request with --request."_s);
         return;
     }
-    // An unset variable must not use up the values of the newest request.
+    // Reject an empty ID, so that an unset variable can't consume the values of the most recent
+    // request.
     if (given.value(runRequest).isEmpty())
         stop(runRequest + u" is empty. Specify a request ID."_s);
     const auto isGiven = [&](const Option &option) { return given.has(option.name); };
@@ -84,7 +85,8 @@ int runWithValues(Session &session, const Invocation &given)
 {
     checkSecretOrRequest(given);
     checkRunOptions(given);
-    // A value can be revealed only once, so a misspelt command must not cost an approval.
+    // Find the program first. A value can only be revealed once, so a misspelled command would
+    // waste an approval.
     OtherProgram program{.path = pathOfProgram(given.further.first()),
                          .words = given.further,
                          .without = tokenVariables()};
@@ -102,7 +104,8 @@ int runWithValues(Session &session, const Invocation &given)
                 reads.emplace_back(session, keys.front()).takeExisting(given.value(runRequest));
             else
                 requestTogether(session, reads, group.targets, keys);
-            // With a lock file, this tells whose values these are, or refuses them.
+            // With a lock file, creating the opener shows which secret the values belong to, or
+            // refuses to reveal them.
             for (AwaitedRead &read : reads)
                 (void)read.opener();
         }

@@ -16,7 +16,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Loaders, shells and interpreters read these. Windows ignores the case of a name.
+/// Returns whether loaders, shells or interpreters use this variable to decide which code runs. The
+/// match is case-insensitive, as names are on Windows.
 bool choosesCode(const QString &name)
 {
     static const QRegularExpression names(
@@ -43,7 +44,8 @@ core::Result<std::map<QString, QString>> keysOfVariables(const QStringList &keys
     named.reserve(static_cast<std::size_t>(keys.size() + pairs.size()));
     refuseValuesInKeys(keys, {});
     for (const QString &key : keys) {
-        // A shell would not see such a variable. With --env, the person has chosen the name.
+        // A shell wouldn't see a variable with an invalid name. Names from --env aren't checked,
+        // because the user chose them explicitly.
         if (!key.isEmpty() && !isVariableName(key))
             return refuse(
                 u"%1 is not a valid shell variable name. Choose a name with --env NAME=KEY."_s.arg(

@@ -9,9 +9,9 @@
 
 namespace sb::cli {
 
-/// Returns the key of each variable. `keys` keep their names, and `pairs` are `NAME=KEY`. Fails
-/// with a sentence if there is none, for a repeated name, and for a name that would let whoever
-/// writes the secret choose the code that runs.
+/// Maps each variable's name to its key. `keys` are used as names unchanged, and `pairs` have the
+/// form `NAME=KEY`. Fails with a message if there are no variables, if a name is repeated, or if a
+/// name would let the secret's author choose which code runs.
 [[nodiscard]] core::Result<std::map<QString, QString>> keysOfVariables(const QStringList &keys,
                                                                        const QStringList &pairs);
 

@@ -38,7 +38,7 @@ QStringList pathsMatching(const QDir &folder, const QString &pattern)
 QStringList notesOfParts(const OutputTarget &output, const QString &pattern)
 {
     const QStringList notes = pathsMatching(output.login.directory(), pattern + partNoteSuffix);
-    // sbctl writes no notes into a directory that others can change.
+    // Ignore notes in a directory that others can change, because sbctl never writes them there.
     return !notes.isEmpty() && output.login.prepareDirectory() ? notes : QStringList();
 }
 
@@ -51,7 +51,8 @@ core::Result<void> notePart(const TokenStore &login, const QString &path)
         path.toUtf8());
 }
 
-/// Also looks beside the file, because the notes end with the user's session.
+/// Finds parts through their notes, and also next to the output file, because the notes are deleted
+/// when the user's session ends.
 core::Result<QStringList> pathsOfParts(const OutputTarget &output, const QString &pattern)
 {
     QStringList paths = pathsMatching(folderOfParts(output), pattern);
@@ -66,8 +67,8 @@ core::Result<QStringList> pathsOfParts(const OutputTarget &output, const QString
     return paths;
 }
 
-/// In a shared folder, another user could slip values in. Some file systems map owners, so a new
-/// file shows who this user is there.
+/// Returns whether this user owns the part, since another user could plant values in a shared
+/// folder. Some file systems map owners, so we compare with the owner of a newly created file.
 bool isOwnPart(const QFileInfo &part)
 {
     QTemporaryFile fresh(part.dir().filePath(u".sbctl"_s));
@@ -107,7 +108,7 @@ core::Result<void> addPart(SavedParts &parts, const QString &path)
 
 core::Result<SavedParts> readParts(const OutputTarget &output)
 {
-    // Only the last ID in a name counts, so that the values of two reads never mix.
+    // Match only the last ID in the name, so that values from two reads are never mixed.
     const auto paths = pathsOfParts(output, u"*.%1.????????.part"_s.arg(output.readId));
     if (!paths)
         return core::failure(paths);
@@ -134,8 +135,9 @@ core::Result<QString> savePart(const OutputTarget &output,
         json.key(key).null();
     json.endObject();
     QByteArray text = json.take();
-    // The file's name comes first, for patterns such as `.env*` in .gitignore. It is cut, because a
-    // name has at most 255 bytes. With the random end, no run replaces the part of another.
+    // The part's name starts with the output file's, so that .gitignore patterns such as `.env*`
+    // match it. That prefix is truncated, because names are limited to 255 bytes. The random suffix
+    // keeps runs from overwriting each other's parts.
     const QString ids =
         output.namedId == output.readId ? output.readId : output.namedId + u'.' + output.readId;
     QString path =
@@ -161,7 +163,7 @@ void removeParts(const OutputTarget &output)
         return printError(
             terminalSafe(u"A partial file containing secrets may have been left behind. "_s +
                          paths.error().message));
-    // A note that stays has no secret, and no effect without its part.
+    // Ignore errors. A leftover note contains no secrets and has no effect without its part.
     for (const QString &note : notesOfParts(output, pattern))
         QFile::remove(note);
     for (const QString &path : *paths) {

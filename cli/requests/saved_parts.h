@@ -1,5 +1,6 @@
-// What has arrived of a reveal that failed. The server has deleted these values, so they wait in
-// private files beside the file of --out, until a later reveal of the request completes them.
+// Saves the values that arrived before a reveal failed. The server has already deleted them, so
+// they're kept in private files (parts) next to the --out file until a later reveal of the request
+// completes them.
 #pragma once
 
 #include "cli/core/token_store.h"
@@ -14,13 +15,13 @@ namespace sb::cli {
 
 struct OutputTarget
 {
-    /// The file of --out.
+    /// The file given with --out.
     QString file;
-    /// The request that the user has named.
+    /// The ID of the request that the user specified.
     QString namedId;
-    /// The request that has the values. During a timed access, it can be a repeat read.
+    /// The ID of the request that has the values. During timed access, this can be a repeat read.
     QString readId;
-    /// A note beside the login leads to each part, from any folder.
+    /// Each part's path is noted in the login's directory, so that it can be found from any folder.
     TokenStore login;
 };
 
@@ -28,19 +29,20 @@ struct SavedParts
 {
     QStringList paths = {};
     std::vector<client::RevealedValue> values = {};
-    /// The keys that the failed reveals wanted, but that no part has.
+    /// The keys that the failed reveals asked for, but that aren't in any part.
     QStringList missing = {};
 };
 
-/// Reads the parts of `readId`, whichever file they were meant for.
+/// Reads the parts of `readId`, regardless of which output file they were saved for.
 [[nodiscard]] core::Result<SavedParts> readParts(const OutputTarget &output);
 
-/// Writes a new part, and returns its path. It has the form of `-o json`, with null for `missing`.
+/// Writes a new part and returns its path. The format is that of `-o json`, with null for the keys
+/// in `missing`.
 [[nodiscard]] core::Result<QString> savePart(const OutputTarget &output,
                                              const std::vector<client::RevealedValue> &values,
                                              const QStringList &missing);
 
-/// Deletes the parts of `namedId` and of its repeat reads. Warns of each part that stays.
+/// Deletes the parts of `namedId` and its repeat reads. Warns about any that can't be deleted.
 void removeParts(const OutputTarget &output);
 
 } // namespace sb::cli

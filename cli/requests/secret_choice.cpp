@@ -37,7 +37,7 @@ public:
           }))
     {}
 
-    /// Returns no rows if the user may not list secrets.
+    /// Searches for secrets. Returns no rows if the user may not list them.
     FoundRows find(const QString &words)
     {
         if (!m_mayList)
@@ -49,7 +49,7 @@ public:
                                   context, std::move(callback));
             });
         m_found = page ? std::move(page->items) : std::vector<api::DiscoveredSecret>();
-        // Enter chooses the first row.
+        // Put an exact match first, because Enter selects the first row.
         std::ranges::stable_partition(m_found, [&](const api::DiscoveredSecret &secret) {
             return secret.secretName == words.trimmed();
         });
@@ -64,12 +64,13 @@ public:
     {
         const api::DiscoveredSecret &secret = m_found[row];
         draft.targetProviderType = secret.providerType;
-        // It includes the prefix of the store's path.
+        // `secretRef` already includes the store's path prefix.
         draft.targetSecretRef = secret.secretRef;
         setStoreName(m_session, draft, secret.clusterName);
         if (const QString mount = mountOf(secret); !mount.isEmpty())
             draft.targetProviderConfig.insert(mountOption, mount);
-        // The server rejects the request if the secret belongs to another environment by then.
+        // Send the environment, so that the server rejects the request if the secret has moved to
+        // another one by then.
         if (secret.projectId)
             draft.project = core::toText(*secret.projectId);
         draft.environment = secret.environment;
@@ -77,7 +78,7 @@ public:
 
 private:
     using SecretPage = client::Page<api::DiscoveredSecret>;
-    /// A user narrows a longer list by typing.
+    /// Users can narrow a longer list by typing.
     static constexpr int maxRows = 100;
     inline static const QString mountOption = u"kvMount"_s;
 
@@ -100,7 +101,8 @@ private:
     std::vector<api::DiscoveredSecret> m_found;
 };
 
-/// Asks for what the path of an unknown secret does not say.
+/// Prompts for the store type, mount and store of an unknown secret, since its path doesn't include
+/// them.
 bool askForPlace(RequestDraft &draft)
 {
     ChoiceList providers{.question = u"Store type:"_s, .columns = {{}}};
@@ -125,8 +127,8 @@ bool askForPlace(RequestDraft &draft)
     return cluster.has_value();
 }
 
-/// Fills in the secret that a typed name means. Returns false if the server is too old for names.
-/// Ends the command if the name is not valid.
+/// Resolves a typed name and fills in its secret. Returns false if the server is too old to support
+/// names. Ends the command if the name is invalid.
 bool fillFromName(Session &session, const QString &name, RequestDraft &draft, lock::Secrets &typed)
 {
     const client::InventoryApi inventory(session.api());
@@ -141,8 +143,8 @@ bool fillFromName(Session &session, const QString &name, RequestDraft &draft, lo
     return true;
 }
 
-/// Environments without locations accept any secret. Offers them for a secret that no environment
-/// claims.
+/// Lets the user choose an environment for a secret that doesn't belong to one. Only offers
+/// environments without targets, which accept any secret.
 bool askForEnvironment(Session &session, RequestDraft &draft)
 {
     const auto environments =
@@ -176,7 +178,7 @@ void setStoreName(const Session &session, RequestDraft &draft, const QString &na
 {
     draft.clusterName = name;
     draft.unnamedStore.reset();
-    // An older server chooses the store, as it always has.
+    // Older servers don't support this flag, and choose the store themselves.
     if (name.isEmpty() && session.hasFeature(u"/unnamed_store"_s))
         draft.unnamedStore = true;
 }

@@ -1,4 +1,4 @@
-// Asks at the terminal which secret a request is about.
+// Prompts for the secret that a request is about.
 #pragma once
 
 #include "cli/core/session.h"
@@ -7,18 +7,19 @@
 
 namespace sb::cli {
 
-/// An empty name is that of the store without a name.
+/// Sets the draft's store. An empty `name` selects the unnamed store.
 void setStoreName(const Session &session, client::RequestDraft &draft, const QString &name);
 
-/// Sets the place into which the server has resolved `name`, and returns what counts as typed. Ends
-/// the command if a lock file does not let the server choose.
+/// Sets the draft's location to the one that the server resolved `name` to. Returns the secrets
+/// that count as typed by the user. Ends the command if a lock file doesn't allow the server to
+/// choose the location.
 [[nodiscard]] lock::Secrets fillFromResolved(const Session &session, const QString &name,
                                              const api::ResolvedSecret &secret,
                                              client::RequestDraft &draft);
 
-/// Offers the known secrets and accepts any other path or name. Sets the provider, its options, the
-/// store, the project and the environment in `draft`. Adds a path that the person has typed to
-/// `typed`. Returns false after Ctrl+D.
+/// Offers the known secrets, and also accepts any other path or name. Sets the provider, its
+/// options, the store, the project and the environment in `draft`. If the user types a path, adds
+/// it to `typed`. Returns false after Ctrl+D.
 [[nodiscard]] bool askForSecret(Session &session, client::RequestDraft &draft,
                                 lock::Secrets &typed);
 

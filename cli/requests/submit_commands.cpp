@@ -41,7 +41,8 @@ const QString wholeValueFlag = u"--whole-value"_s;
 const QString anywayOption = u"--anyway"_s;
 const QString wholeSetOption = u"--set"_s;
 const QString projectOption = u"--project"_s;
-/// An option, because a further argument may be a key or a value that was typed by mistake.
+/// Further secrets need an option, because an extra argument could be a key, or a value that was
+/// typed by mistake.
 const QString alsoOption = u"--also"_s;
 const QString notBeforeOption = u"--not-before"_s;
 const QString atOnceOption = u"--at-once"_s;
@@ -68,7 +69,7 @@ std::vector<Option> targetOptions()
     return options;
 }
 
-/// Changes the store, the mount and the prefix that the options name.
+/// Applies the options for the store, the mount and the prefix to `draft`.
 void applyPlaceOptions(const Invocation &given, RequestDraft &draft)
 {
     if (given.has(u"--store"_s))
@@ -98,7 +99,8 @@ void noteSharedValues(const Invocation &given, const RequestTargets &targets)
         targets.size() == 2 ? u"both"_s : u"all %1"_s.arg(targets.size())));
 }
 
-/// Without its last slash, a folder's name would create a JSON parameter.
+/// Suggests a folder if the user seems to have omitted its trailing slash, since that name would
+/// create a JSON parameter.
 void suggestFolder(Session &session, const RequestTarget &target)
 {
     if (const QString folder = intendedFolder(session, target); !folder.isEmpty())
@@ -121,7 +123,8 @@ int submitRead(Session &session, const Invocation &given)
     return submitReads(session, given, literalTargets(session, given));
 }
 
-/// Returns what the options of a correction say about its secret. No option names the provider.
+/// Returns the secret that the user specified in a correction's options, if any. Its provider is
+/// left empty, because no option sets it.
 lock::Secrets typedInCorrection(const Invocation &given, const QString &providerType)
 {
     if (!given.has(secretOption))
@@ -134,7 +137,7 @@ lock::Secrets typedInCorrection(const Invocation &given, const QString &provider
     return {typed};
 }
 
-/// Returns what `earlier` asks for, changed by the options.
+/// Returns a draft with the contents of `earlier` and the options applied.
 RequestDraft correctionOf(Session &session, const Invocation &given, const AccessRequest &earlier)
 {
     RequestDraft draft{earlier, earlier.projectId ? core::toText(*earlier.projectId) : QString()};
@@ -153,9 +156,10 @@ RequestDraft correctionOf(Session &session, const Invocation &given, const Acces
     if (given.has(secretOption)) {
         draft.targetSecretRef = given.value(secretOption);
         applyPlaceOptions(given, draft);
-        // With a lock file, a script names the same secret only to say where its value goes.
+        // With a lock file, a script repeats the same secret just to confirm where its value goes.
+        // That isn't a change of secret.
         if (ownLocks().empty() || lock::typedLocationOf(draft) != lock::typedLocationOf(earlier)) {
-            // These were found for the other secret.
+            // Clear these, because they were resolved for the previous secret.
             draft.clusterName.reset();
             draft.unnamedStore.reset();
             draft.environment.reset();
@@ -194,7 +198,8 @@ void addStaying(PatchValues &values, const RequestDraft &draft, const QStringLis
     }
 }
 
-/// Prompts for and checks the values. A member of a set is named, because its ID may be the set's.
+/// Prompts for the values and checks them. For a member of a set, the prompt includes the secret's
+/// name, because the member's ID may also be the set's.
 void enterValues(Session &session, const Invocation &given, const RequestTarget &target,
                  PatchValues &values)
 {
@@ -256,16 +261,18 @@ ApiResult<AccessRequest> correctRead(Session &session, const Invocation &given,
     checkTypedKeys(session, given, {.draft = draft}, given.options.value(keyOption));
     QStringList keys = keysThatStay(given, draft) + given.options.value(keyOption);
     keys.removeDuplicates();
-    // Without keys, it would ask for all.
+    // An empty list would request all keys.
     if (keys.isEmpty() && !draft.targetKeys.isEmpty())
         stop(u"No keys would be left. Add one with %1, or withdraw the request."_s.arg(keyOption));
     return sendRead(session, draft, keys);
 }
 
-/// `draft` has the justification, the time and the corrected request.
+/// Submits an undo of the request `undone`. `draft` provides the justification, the earliest time
+/// and the request being corrected.
 int submitUndo(Session &session, const Invocation &given, const QUuid &undone, RequestDraft draft)
 {
-    // A workflow without approvers would write before anybody reads the warning.
+    // Check the preview first, because a workflow without approvers would write before anyone could
+    // read the warning.
     const api::UndoPreview preview = session.call(session.requests().previewUndo, undone);
     if (preview.warnings.contains("changed_since"_L1) && !given.has(anywayOption))
         stop(model::warningText(u"changed_since"_s) +
@@ -311,7 +318,8 @@ Command undoCommand(std::vector<Option> options)
             .run = requestUndo};
 }
 
-/// An undo has the secret and the keys of the change that it undoes.
+/// Ends the command if an option doesn't apply to correcting an undo, whose secret and keys come
+/// from the change that it undoes.
 void checkCorrectsUndo(const Invocation &given, const std::vector<Option> &options)
 {
     for (const Option &option : options) {
@@ -330,7 +338,7 @@ int correct(Session &session, const Invocation &given, const std::vector<Option>
     const AccessRequest unverified = memberToCorrect(
         session,
         session.orStop(fetchRequest(session, findRequest(session, given.argument(u"request"_s)))));
-    // Otherwise people type values for nothing.
+    // Check these first, so that the user doesn't type values in vain.
     if (!unverified.mayCorrect.has_value())
         stop(client::missingFeatureText(u"/corrects_id"_s), exit_codes::refused);
     if (unverified.deletesOrRestores())
@@ -352,8 +360,8 @@ int correct(Session &session, const Invocation &given, const std::vector<Option>
     confirmReasonOfMember(session, given, earlier, draft.justification);
     if (earlier.undoesId)
         return submitUndo(session, given, *earlier.undoesId, draft);
-    // Keys, time and justification would be the server's words, and nobody would see them before
-    // signing.
+    // Without a kept order, the keys, time and justification would come from the server, and would
+    // be signed without anyone seeing them.
     if (!keptOrderOf(earlier.id) && lockOf(draft))
         stop(noOrderToCorrectText.toString(), exit_codes::refused);
     const auto made = session.orStop(
@@ -476,7 +484,7 @@ int submitChanges(Session &session, const Invocation &given, RequestTargets targ
              u"request watch” for each one."_s);
     if (given.has(keyOption))
         session.confirmLogin();
-    // Otherwise people type values for nothing.
+    // Check this first, so that the user doesn't type values in vain.
     if (targets.front().draft.dueAt)
         session.requireFeature(u"/due_at"_s);
     PatchValues values = valuesFrom(given);

@@ -18,7 +18,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The preview is empty for a caller who may not list the secret.
+/// Returns whether the caller may not list the secret, in which case the preview is empty.
 bool hidesKeys(const api::RequestPreview &preview)
 {
     return preview.secretName.isEmpty() && preview.secretKeys.isEmpty();
@@ -95,7 +95,8 @@ void checkKeyArguments(Session &session, const RequestTarget &target, const QStr
 api::RequestPreview previewWithKeys(Session &session, const RequestTarget &target,
                                     const QStringList &wanted)
 {
-    // The command ends without these keys, so it waits longer than for a warning.
+    // Wait longer if keys are wanted, because the command fails without them instead of just
+    // missing a warning.
     const QDeadlineTimer end(wanted.isEmpty() ? maxWaitForKeys : maxWaitForKeys * 3);
     const auto draft = previewDraftOf(target.draft, api::RequestType::Read, {});
     for (;;) {
@@ -120,7 +121,8 @@ void refuseValuesInKeys(const QStringList &keys, const QStringList &known)
 void checkTypedKeys(Session &session, const Invocation &given, const RequestTarget &target,
                     QStringList keys)
 {
-    // The value of such a key is in its file. So this is the way to create a key with `=`.
+    // Exempt keys from --value-file, since their value is in the file. This is how to create a key
+    // that contains `=`.
     const QStringList withFiles = given.options.value(u"--value-file"_s);
     keys.removeIf([&](const QString &key) {
         return api::validateTypedKey(key, {}).isEmpty() ||
@@ -132,7 +134,8 @@ void checkTypedKeys(Session &session, const Invocation &given, const RequestTarg
     const api::RequestPreview preview = previewWithKeys(session, target, keys);
     if (!hidesKeys(preview))
         return refuseValuesInKeys(keys, preview.secretKeys);
-    // The secret may have this key, and pipelines without secret.list rely on that.
+    // We can't see the keys, so only warn. The secret may really have this key, and pipelines
+    // without secret.list depend on being able to use it.
     printError(u"Warning: "_s + api::validateTypedKey(keys.first(), {}));
     if (canAsk() && !given.has(u"--yes"_s) && !askYesNo(u"Use it as a key name?"_s, Usual::No))
         stop(typedValueAdvice);
@@ -141,7 +144,8 @@ void checkTypedKeys(Session &session, const Invocation &given, const RequestTarg
 Invocation withKeyArguments(Session &session, Invocation given, const RequestTarget &target)
 {
     QStringList keys = given.options.value(u"--key"_s);
-    // Here a caller who cannot see the keys is refused too. checkTypedKeys() would only warn.
+    // Unlike checkTypedKeys(), which would only warn, this also refuses a caller who can't see the
+    // keys.
     if (const QStringList pairs = keys.filter(u"="_s); !pairs.isEmpty())
         refuseValuesInKeys(pairs, previewWithKeys(session, target, pairs).secretKeys);
     if (given.positionals.contains(u"key"_s)) {

@@ -1,5 +1,5 @@
-// Keeps a value that was typed in place of a key on this machine. Such a word is neither sent nor
-// printed.
+// Guards against a value being typed in place of a key. Anything that might be a value is neither
+// sent nor printed.
 #pragma once
 
 #include "cli/requests/request_targets.h"
@@ -10,18 +10,20 @@ inline const QString typedValueAdvice = QStringLiteral(
     "The argument was not sent anywhere, and nothing was requested. Values cannot be passed as "
     "arguments. If you typed a value, remove it from your shell history.");
 
-/// Returns the preview of the secret. Waits for an agent while its keys lack one of `wanted`.
+/// Returns the secret's preview. Waits for an agent as long as any key in `wanted` is missing from
+/// it.
 [[nodiscard]] api::RequestPreview previewWithKeys(Session &session, const RequestTarget &target,
                                                   const QStringList &wanted);
 
-/// Ends the command at `KEY=value`, unless it is one of the `known` keys.
+/// Ends the command if a key looks like `KEY=value`, unless it's in `known`.
 void refuseValuesInKeys(const QStringList &keys, const QStringList &known);
 
-/// The same with the keys of the secret. Call it before a key of a new request is sent or printed.
+/// Like refuseValuesInKeys(), using the secret's known keys. Call this before sending or printing
+/// any key of a new request.
 void checkTypedKeys(Session &session, const Invocation &given, const RequestTarget &target,
                     QStringList keys);
 
-/// Adds the arguments `key` to `--key`. Ends the command unless each is a known key of the secret,
+/// Adds the `key` arguments to `--key`. Ends the command unless each is a known key of the secret,
 /// because any other word may be a value.
 [[nodiscard]] Invocation withKeyArguments(Session &session, Invocation given,
                                           const RequestTarget &target);

@@ -1,4 +1,4 @@
-// Values that a requester asks of others.
+// `sbctl value`: values that a requester asks other people to enter.
 #include "cli/core/command_groups.h"
 #include "cli/core/named_objects.h"
 #include "cli/core/report.h"
@@ -49,7 +49,8 @@ int listWanted(Session &session, const Invocation &)
                              {u"EXPIRES"_s, u"expires_at"_s}});
 }
 
-/// A colleague may not see the request, so its ID is looked up among what is asked of them.
+/// Finds the value to enter among those that the caller was asked for, because they may not be
+/// allowed to see the request itself.
 api::WantedValue chosenWanted(Session &session, const Invocation &given)
 {
     auto wanted = session.call(session.requests().wantedValues);
@@ -90,7 +91,7 @@ int enterValue(Session &session, const Invocation &given)
     const api::WantedValue wanted = chosenWanted(session, given);
     const api::Location secret = lock::wantedSecretOf(wanted);
     orRefuse(lock::checkNotLocked(ownLocks(), secret, u"Entering a value for someone else"_s));
-    // First, because a long note would push the secret off the screen.
+    // Print the note first, because a long one would push the secret's name off the screen.
     if (!wanted.note.isEmpty())
         printError(terminalSafe(u"Note: "_s + wanted.note));
     printError(terminalSafe(u"%1 needs a value from you for %2 in %3."_s.arg(
@@ -155,7 +156,7 @@ int createLink(Session &session, const Invocation &given)
         stop(u"This request is not waiting for a value from a link."_s, exit_codes::refused);
     if (keys.size() > 1 && !given.has(askedKeyOption))
         stop(terminalSafe(u"Specify the key with --key: %1."_s.arg(core::alternatives(keys))));
-    // The value leaves another machine, so a script goes on.
+    // The value is sent from another machine, so a script only gets a warning.
     if (canAsk())
         confirmPlain({secret}, {});
     else

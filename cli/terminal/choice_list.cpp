@@ -58,13 +58,13 @@ public:
         return m_text.isEmpty() ? Key::None : Key::Text;
     }
 
-    /// The character of Key::Text.
+    /// The character that was typed, after next() returned Key::Text.
     [[nodiscard]] const QString &text() const { return m_text; }
 
 private:
     static bool read(char &byte) { return process::readByte(process::standardInput, byte); }
 
-    /// Reads the rest of an escape sequence. The key Esc sends none.
+    /// Reads the rest of an escape sequence. If nothing follows, the user pressed Esc.
     static Key sequence()
     {
         constexpr int sequenceTime = 50;
@@ -73,7 +73,7 @@ private:
         char byte = 0;
         if (!read(byte) || (byte != '[' && byte != 'O'))
             return Key::None;
-        // Parameters come before the last byte.
+        // Skip the parameters, which precede the final byte.
         while (read(byte) && byte < '@') {
         }
         return byte == 'A' ? Key::Up : byte == 'B' ? Key::Down : Key::None;
@@ -135,7 +135,7 @@ private:
     {
         m_typed = text;
         m_selected = 0;
-        // A number selects its row in the whole list.
+        // Typing a number selects that row of the unfiltered list.
         bool isNumber = false;
         const uint number = text.toUInt(&isNumber);
         const bool isRow = isNumber && number >= 1 && m_words.isEmpty() && number <= m_found.size();
@@ -173,7 +173,7 @@ private:
         return !m_list.typedAnswerLabel.isEmpty() && !m_words.isEmpty();
     }
 
-    /// The typed text comes after the rows that were found.
+    /// Counts the matching rows, plus a final one for the typed text if it's offered.
     [[nodiscard]] std::size_t choiceCount() const
     {
         return m_found.size() + (offersTyped() ? 1 : 0);
@@ -182,7 +182,7 @@ private:
     [[nodiscard]] static std::size_t visibleRows()
     {
         constexpr int maxRows = 10;
-        // The question, the titles, the typed text and the line below the list.
+        // Reserve lines for the question, the titles, the typed text and the line below the list.
         constexpr int otherLines = 4;
         const int rows = process::terminalSize().rows;
         return static_cast<std::size_t>(rows > 0 ? std::clamp(rows - otherLines, 1, maxRows)
@@ -220,7 +220,7 @@ private:
         return lines;
     }
 
-    /// Draws the list below the question, and leaves the cursor behind the typed text.
+    /// Draws the list below the question, and leaves the cursor after the typed text.
     void draw()
     {
         const int width = terminalWidth().value_or(80);
@@ -251,14 +251,14 @@ private:
     const ChoiceList &m_list;
     Keyboard m_keyboard;
     QString m_typed;
-    /// What is searched for: the typed text, or nothing if it is the number of a row.
+    /// The search text. This is the typed text, or empty if that is a row number.
     QString m_words;
     std::vector<FoundRow> m_found;
     /// Whether the server has more rows than m_found.
     bool m_hasMore = false;
-    /// Whether m_found belongs to m_words.
+    /// Whether m_found is up to date with m_words.
     bool m_isCurrent = false;
-    /// Index into m_found. Its end stands for the typed text.
+    /// Index into m_found. One past the end selects the typed text.
     std::size_t m_selected = 0;
     /// The first visible row.
     std::size_t m_first = 0;

@@ -1,5 +1,5 @@
-// A list at the terminal from which the user chooses one row: by typing a part of it, with the
-// arrow keys, or by its number.
+// An interactive list from which the user picks one row, by typing part of it, using the arrow
+// keys, or entering its number.
 #pragma once
 
 #include "cli/terminal/table.h"
@@ -22,8 +22,8 @@ struct ChoiceList
     std::vector<TableColumn> columns = {};
     /// All rows, for a short list.
     std::vector<QStringList> rows = {};
-    /// Finds rows with the typed words, for a list that is too long for `rows`. It is called when
-    /// the user stops typing.
+    /// Searches for rows that match the typed words, for lists that are too long for `rows`. Called
+    /// when the user stops typing.
     std::function<FoundRows(const QString &words)> find = {};
     /// Label of the row that accepts the typed text, for example "Another secret: %1". If empty,
     /// only existing rows can be chosen.
@@ -34,13 +34,14 @@ struct ChoiceList
 
 struct Choice
 {
-    /// Index into `rows`, or into the rows of the last call of `find`. nullopt: the typed text is
-    /// the answer.
+    /// Index into `rows`, or into the result of the last `find` call. std::nullopt if the user
+    /// chose the typed text.
     std::optional<std::size_t> row = {};
     QString text = {};
 };
 
-/// Returns nullopt after Ctrl+D. Ctrl+C ends the program.
+/// Shows the list and returns the user's choice, or std::nullopt after Ctrl+D. Ctrl+C ends the
+/// program.
 [[nodiscard]] std::optional<Choice> choose(const ChoiceList &list);
 
 } // namespace sb::cli

@@ -15,7 +15,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Returns the loader that a program for this kind of machine names, or an empty text.
+/// Returns the path of the program's dynamic loader, or an empty string if it has none or was built
+/// for a different ELF class.
 QString loaderIn(const QByteArray &head)
 {
     const auto size = static_cast<std::size_t>(head.size());

@@ -1,4 +1,4 @@
-// Checks a program in ELF, the format of Linux.
+// Checks that an ELF executable, as used on Linux, can start.
 #pragma once
 
 #include <QString>
@@ -7,7 +7,7 @@ namespace sb::cli {
 
 inline constexpr char elfMagic[] = "\177ELF";
 
-/// Like validateStart(), for a file that begins with `head`.
+/// Like validateStart(), for an ELF file that starts with `head`.
 [[nodiscard]] QString validateElf(const QByteArray &head);
 
 } // namespace sb::cli

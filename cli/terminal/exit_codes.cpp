@@ -4,7 +4,8 @@ namespace sb::cli::exit_codes {
 
 int of(const client::ApiError &error)
 {
-    // These are about the call itself, such as its size, so a later attempt fails alike.
+    // These statuses are about the call itself, such as its size, so a retry would fail the same
+    // way.
     if (error.isForeign() && !error.isTransient() &&
         (error.foreignStatus == 400 || error.foreignStatus > 404))
         return refused;

@@ -17,9 +17,10 @@ inline constexpr int notFound = 5;
 inline constexpr int conflict = 6;
 /// A retry may help: network error, 429, 5xx.
 inline constexpr int unavailable = 7;
-/// With --fail-if-weaker: the changes weaken a rule, or the server cannot tell.
+/// With --fail-if-weaker: the changes weaken a rule, or the server can't determine whether they do.
 inline constexpr int weaker = 8;
-/// Any failure of `sbctl run` itself, as with `env` and `timeout`. Other codes are its command's.
+/// Any failure of `sbctl run` itself, following `env` and `timeout`. All other codes come from the
+/// command that it runs.
 inline constexpr int notStarted = 125;
 
 [[nodiscard]] int of(const client::ApiError &error);

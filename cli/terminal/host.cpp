@@ -25,13 +25,14 @@ using namespace Qt::StringLiterals;
 void prepareProcess()
 {
     core::chooseUtf8();
-    // GLib's event loop does not report that the other side closed a socket. Qt's own loop does.
+    // Use Qt's own event loop, because GLib's doesn't report that the other side closed a socket.
     qputenv("QT_NO_GLIB", "1");
     // Otherwise a closed pipe would end the program in the middle of its work.
     std::signal(SIGPIPE, SIG_IGN);
 }
 
-/// QCoreApplication::arguments() drops a U+FEFF at the start of an argument.
+/// Decodes `argv` directly, because QCoreApplication::arguments() drops a leading U+FEFF from
+/// arguments.
 QStringList wordsOf(int argc, char *argv[])
 {
     QStringList words;
@@ -47,7 +48,7 @@ bool writeUnbuffered(QByteArrayView bytes)
             ::write(STDOUT_FILENO, bytes.data(), static_cast<std::size_t>(bytes.size()));
         if (count < 0 && errno == EINTR)
             continue;
-        // The non-blocking pipe is full for now.
+        // A non-blocking pipe is full, so wait until it has room.
         if (count < 0 && errno == EAGAIN) {
             pollfd room{.fd = STDOUT_FILENO, .events = POLLOUT, .revents = 0};
             (void)::poll(&room, 1, -1);
@@ -69,7 +70,8 @@ bool isReaderGone()
 
 std::unique_ptr<QObject> watchReader(const std::function<void()> &onReaderGone)
 {
-    // macOS can also signal this event for a file or a terminal, which would end the output early.
+    // Don't watch on macOS, which can also signal this event for a file or a terminal and would end
+    // the output early.
     if (core::isMacOs)
         return nullptr;
     auto reader = std::make_unique<QSocketNotifier>(STDOUT_FILENO, QSocketNotifier::Exception);
@@ -77,8 +79,8 @@ std::unique_ptr<QObject> watchReader(const std::function<void()> &onReaderGone)
     return reader;
 }
 
-/// The C library knows only the characters of its Unicode version. Most terminals show later ones
-/// in one cell, too.
+/// The C library only knows the characters in its Unicode version. We assume one cell for newer
+/// ones, as most terminals do.
 int cellsOfCharacter(char32_t character)
 {
     const int cells = ::wcwidth(static_cast<wchar_t>(character));
@@ -95,7 +97,8 @@ QString usualLoginDirectory()
     return QDir::tempPath() + u"/secret-broker-%1"_s.arg(::getuid());
 }
 
-/// In a shared directory another user may have created this name first.
+/// Also checks the owner and mode, because in a shared directory, another user may have created
+/// this path first.
 core::Result<void> prepareLoginDirectory(const QString &path)
 {
     const QByteArray name = QFile::encodeName(path);

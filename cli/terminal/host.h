@@ -1,4 +1,4 @@
-// What sbctl needs of the operating system, where Linux, macOS and Windows differ.
+// The operating system functions that differ between Linux, macOS and Windows.
 #pragma once
 
 #include "shared/core/result.h"
@@ -11,22 +11,23 @@
 
 namespace sb::cli {
 
-/// Sets encodings and signals. Call it before the application object exists.
+/// Sets up encodings and signals. Call this before creating the application object.
 void prepareProcess();
-/// Returns the words after the program's name. Needs the application object.
+/// Returns the arguments after the program's name. Requires the application object.
 [[nodiscard]] QStringList wordsOf(int argc, char *argv[]);
 
-/// Writes to standard output, and leaves no copy in a buffer.
+/// Writes to standard output without leaving a copy in a buffer.
 [[nodiscard]] bool writeUnbuffered(QByteArrayView bytes);
-/// True if the reader of standard output has closed it. A reader such as `head` does so shortly
-/// after it has read enough. On macOS and Windows, only the next write reveals it.
+/// Returns whether the process reading standard output has closed it, as `head` does shortly after
+/// it has read enough. On macOS and Windows, this only shows on the next write.
 [[nodiscard]] bool isReaderGone();
-/// Calls `onReaderGone` as soon as isReaderGone() would be true, while the result exists.
+/// Calls `onReaderGone` as soon as isReaderGone() would return true. Watches for as long as the
+/// returned object exists.
 [[nodiscard]] std::unique_ptr<QObject> watchReader(const std::function<void()> &onReaderGone);
-/// Returns how many cells of a terminal the character takes.
+/// Returns the character's width in terminal cells.
 [[nodiscard]] int cellsOfCharacter(char32_t character);
 
-/// Returns a descriptor, or -1 with errno.
+/// Returns a file descriptor, or -1 with errno set.
 [[nodiscard]] int openForReading(const QString &path);
 
 /// The directory of stored logins if XDG_RUNTIME_DIR is not set.

@@ -10,7 +10,7 @@
 #include <QCoreApplication>
 #include <QStandardPaths>
 #include <qt_windows.h>
-// This needs the header above.
+// This must be included after the header above.
 #include <shellapi.h>
 
 namespace sb::cli {
@@ -19,7 +19,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The console belongs to the shell, which goes on after this program.
+/// The console's original settings. We restore them on exit, because the shell keeps using the
+/// console.
 struct ConsoleSettings
 {
     HANDLE screen = ::GetStdHandle(STD_OUTPUT_HANDLE);
@@ -43,7 +44,8 @@ BOOL WINAPI restoreConsole(DWORD /*event*/)
 
 void prepareProcess()
 {
-    // Otherwise the C library would change the line breaks of values, and end them at a byte 26.
+    // Use binary mode. Otherwise the C library would translate line breaks in values, and treat
+    // byte 26 as the end of the input.
     for (std::FILE *stream : {stdin, stdout, stderr})
         ::_setmode(::_fileno(stream), _O_BINARY);
     ::SetConsoleOutputCP(CP_UTF8);
@@ -54,7 +56,7 @@ void prepareProcess()
     std::atexit([] { restoreConsole(0); });
 }
 
-/// Qt reads the command line in UTF-16. `argv` may have lost characters.
+/// Uses Qt's UTF-16 command line, because `argv` may have lost characters.
 QStringList wordsOf(int /*argc*/, char * /*argv*/[])
 {
     return QCoreApplication::arguments().mid(1);
@@ -105,7 +107,7 @@ int openForReading(const QString &path)
     return ::_wopen(path.toStdWString().c_str(), _O_RDONLY | _O_BINARY | _O_NOINHERIT);
 }
 
-/// In %LOCALAPPDATA%, which stays on this machine.
+/// Uses %LOCALAPPDATA%, which doesn't roam to other machines.
 QString usualLoginDirectory()
 {
     return QStandardPaths::writableLocation(QStandardPaths::GenericConfigLocation) +

@@ -28,7 +28,7 @@ void noteSignal(int number)
 Interruption::Interruption()
 {
     for (const int number : endingSignals) {
-        // What `nohup` or a shell has ignored stays so.
+        // Leave signals alone that `nohup` or the shell has set to be ignored.
         if (std::signal(number, SIG_IGN) == SIG_IGN)
             continue;
         std::signal(number, noteSignal);
@@ -40,7 +40,7 @@ Interruption::~Interruption()
 {
     for (const int number : m_signals)
         std::signal(number, SIG_DFL);
-    // Windows would make the exit code 3 of it.
+    // Don't raise it on Windows, where that would result in exit code 3.
     if (hasCome() && !core::isWindows)
         std::raise(notedSignal);
 }

@@ -5,15 +5,15 @@
 
 namespace sb::cli {
 
-/// While it exists, the first SIGINT, SIGTERM or SIGHUP is only noted. If the same signal comes
-/// again, it ends the program.
+/// While this object exists, the first SIGINT, SIGTERM or SIGHUP is only recorded. A repeat of the
+/// same signal ends the program.
 class Interruption
 {
 public:
     Interruption();
     Interruption(const Interruption &) = delete;
     Interruption &operator=(const Interruption &) = delete;
-    /// Ends the program with the noted signal, so that a shell also ends its loop or script.
+    /// Raises the recorded signal, if any, so that the calling shell also ends its loop or script.
     ~Interruption();
 
     [[nodiscard]] static bool hasCome();

@@ -1,4 +1,4 @@
-// Times and durations as people read them.
+// Human-readable times and durations.
 #pragma once
 
 #include "shared/core/timestamp.h"
@@ -9,12 +9,13 @@
 
 namespace sb::cli {
 
-/// `just now`, `4 min ago`, `in 3 h`, `5 days ago`. The local date for more than 30 days.
+/// Returns a phrase such as `just now`, `4 min ago`, `in 3 h` or `5 days ago`. Beyond 30 days,
+/// returns the local date.
 [[nodiscard]] QString relativeTime(core::Timestamp time, core::Timestamp now);
 /// Local time to the second: `2026-05-30 12:11:12`.
 [[nodiscard]] QString localTime(core::Timestamp time);
 
-/// `14 days`, `1 h 30 min`, `45 s`.
+/// Formats a duration, for example as `14 days`, `1 h 30 min` or `45 s`.
 [[nodiscard]] QString durationText(std::chrono::seconds duration);
 
 } // namespace sb::cli

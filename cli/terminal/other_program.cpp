@@ -16,7 +16,7 @@
 #include <QRegularExpression>
 #include <QStandardPaths>
 
-// POSIX leaves this declaration to the program, and macOS has it in no header.
+// POSIX requires programs to declare this themselves, and no macOS header does.
 extern "C" char **environ; // NOLINT(readability-redundant-declaration)
 
 namespace sb::cli {
@@ -28,7 +28,7 @@ namespace {
 const QString windowsLineEnds =
     u"has Windows line endings (CR LF). Save it with LF line endings."_s;
 
-/// Texts would lose the bytes that are not UTF-8.
+/// What sbctl was started with. Stored as raw bytes, because QString can't represent invalid UTF-8.
 struct OwnStart
 {
     std::span<char *> words = {};
@@ -42,7 +42,7 @@ OwnStart &ownStart()
     return start;
 }
 
-/// Returns nothing for a file that can be run but not read.
+/// Returns the start of the file, or an empty array if it's executable but not readable.
 QByteArray headOfProgram(const QString &path)
 {
     constexpr qint64 headBytes = 4096;
@@ -55,7 +55,8 @@ QByteArray firstLineOf(const QByteArray &head)
     return head.split('\n').first();
 }
 
-/// Shells and `env` give a text without a `#!` line to /bin/sh.
+/// Returns whether this is a text file without a `#!` line. Shells and `env` run those with
+/// /bin/sh.
 bool isPlainScript(const QByteArray &head)
 {
     return !head.startsWith("#!") && !head.startsWith(elfMagic) &&
@@ -68,9 +69,10 @@ bool isRunnable(const QString &path)
     return file.isFile() && file.isExecutable();
 }
 
-/// Linux takes a carriage return for a part of the last word of a `#!` line. Perl and Ruby ignore
-/// it behind an option, and Python in the value of -W or -X. `env -S` drops it, but then the
-/// interpreter must take it in all other lines, and shells do not.
+/// Returns whether a script with this `#!` line works despite CR LF line endings. Linux treats the
+/// carriage return as part of the line's last word. Perl and Ruby ignore it after an option, and
+/// Python in the value of -W or -X. `env -S` drops it, but the interpreter must still accept it on
+/// all other lines, which shells don't.
 bool takesWindowsLineEnds(const QString &line)
 {
     static const QRegularExpression known(
@@ -81,7 +83,7 @@ bool takesWindowsLineEnds(const QString &line)
     return line.contains(known);
 }
 
-/// `line` follows the `#!`.
+/// Like validateStart(), for a script. `line` is the text after `#!`.
 QString validateInterpreter(const QByteArray &line)
 {
     const QStringList words =
@@ -89,7 +91,8 @@ QString validateInterpreter(const QByteArray &line)
     if (words.isEmpty())
         return {};
     const QString &interpreter = words.first();
-    // An option or a variable may change where `env` searches.
+    // Skip the `env` checks if it has an option or sets a variable, because either may change where
+    // it searches.
     const bool asksEnv = interpreter.endsWith("/env"_L1) && words.size() > 1 &&
                          !words[1].startsWith(u'-') && !words[1].contains(u'=');
     if (line.endsWith('\r') && !takesWindowsLineEnds(QFile::decodeName(line)))
@@ -97,7 +100,7 @@ QString validateInterpreter(const QByteArray &line)
     if (!isRunnable(interpreter))
         return u"needs the interpreter %1, which was not found or is not executable."_s.arg(
             core::quoted(interpreter));
-    // Linux gives all further words to `env` as one name. macOS splits them.
+    // Linux passes all remaining words to `env` as a single name, whereas macOS splits them.
     if (!core::isMacOs && asksEnv && words.size() > 2)
         return u"passes multiple arguments to “env” in its first line. Use “env -S” instead."_s;
     if (asksEnv && !words[1].contains(u'/') && qEnvironmentVariableIsSet("PATH") &&
@@ -152,7 +155,7 @@ core::Result<int> runInstead(const OtherProgram &program)
     std::vector<char *> words(last.begin(), last.end());
     words.push_back(nullptr);
 
-    // A program inherits ignored signals, and sbctl ignores this one.
+    // Restore SIGPIPE, because sbctl ignores it and programs inherit ignored signals.
     ::sigaction(SIGPIPE, &start.onBrokenPipe, nullptr);
     QByteArray path = QFile::encodeName(program.path);
     ::execve(path.constData(), words.data(), variables.data());

@@ -11,27 +11,27 @@
 
 namespace sb::cli {
 
-/// Keeps the arguments, variables and signals as sbctl has got them, for the other program. Call it
-/// before anything changes them.
+/// Saves the arguments, environment and signal settings that sbctl started with, to pass them on to
+/// the other program. Call this before anything changes them.
 void rememberStart(int argc, char *argv[]);
 
-/// Returns why the executable file at `path` will not start, as far as its beginning tells. The
-/// text continues a sentence about the file. Empty: no cause is known.
+/// Inspects the start of the executable at `path`, and returns why it won't run, or an empty string
+/// if no problem is found. The text continues a sentence that starts with the file's name.
 [[nodiscard]] QString validateStart(const QString &path);
 
 struct OtherProgram
 {
     QString path = {};
-    /// Its name and its arguments. They are the last words of sbctl's own command line.
+    /// The program's name and arguments, which are the last words of sbctl's own command line.
     QStringList words = {};
-    /// Variables that it does not inherit.
+    /// Environment variables that the program must not inherit.
     QStringList without = {};
-    /// No value has a NUL.
+    /// Environment variables to set. The values must not contain NUL.
     std::vector<std::pair<QString, core::SecretBytes>> variables = {};
 };
 
-/// Replaces this process, and returns only an error. Windows cannot do that, so there it waits for
-/// a child and returns its exit code.
+/// Replaces this process with the program, so it only returns on error. Windows can't do that, so
+/// there it starts a child, waits for it and returns its exit code.
 [[nodiscard]] core::Result<int> runInstead(const OtherProgram &program);
 
 } // namespace sb::cli

@@ -9,7 +9,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The child gets these events, too, and decides whether it ends.
+/// Ignores Ctrl+C and Ctrl+Break. The child receives them too, and decides whether to exit.
 BOOL WINAPI leaveToChild(DWORD event)
 {
     return event == CTRL_C_EVENT || event == CTRL_BREAK_EVENT ? TRUE : FALSE;
@@ -17,11 +17,12 @@ BOOL WINAPI leaveToChild(DWORD event)
 
 } // namespace
 
-/// On Windows, sbctl changes none of them, and Qt's texts lose nothing.
+/// There's nothing to save on Windows, where sbctl doesn't change any of this and Qt's strings are
+/// lossless.
 void rememberStart(int /*argc*/, char * /*argv*/[])
 {}
 
-/// Windows goes by the ending of the name, which the search for the command has checked.
+/// Windows goes by the file extension, which the search for the command has already checked.
 QString validateStart(const QString & /*path*/)
 {
     return {};

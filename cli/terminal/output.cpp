@@ -31,7 +31,7 @@ OutputState &state()
 
 bool write(std::FILE *stream, QByteArrayView text)
 {
-    // The data of an empty text may be null, which fwrite does not allow.
+    // An empty view's data may be null, which fwrite doesn't allow.
     if (text.isEmpty())
         return std::fflush(stream) == 0;
     const auto size = static_cast<std::size_t>(text.size());
@@ -49,8 +49,8 @@ std::optional<int> widthAt(int descriptor)
     return columns > 0 ? columns : usualWidth;
 }
 
-/// Breaks a line of a message between words. The indent keeps a further row from passing for a
-/// message of its own. People copy a command at the end, so that command stays in one row.
+/// Word-wraps one line of a message. Continuation lines are indented, so that they can't be
+/// mistaken for separate messages. A command at the end stays on one line, because people copy it.
 QString fittedMessage(const QString &line, int width)
 {
     if (cellsOf(line) <= width)
@@ -68,7 +68,7 @@ QString fittedMessage(const QString &line, int width)
 
 bool writeOutput(QByteArrayView bytes)
 {
-    // Output after a gap would look complete, so nothing follows a failed write.
+    // Stop writing after the first failure, because output with a gap in it would look complete.
     if (state().error == 0 && !write(stdout, bytes))
         state().error = errno;
     return state().error == 0;

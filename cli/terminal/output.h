@@ -8,32 +8,33 @@
 
 namespace sb::cli {
 
-/// Print one line to standard output or standard error. At a terminal, an error that is too long
-/// goes on in further rows.
+/// These print one line to standard output or standard error. At a terminal, long errors are
+/// wrapped.
 void print(const QString &text);
 void printError(const QString &text);
-/// Prints a remark about the output on standard error. Does nothing if the reader of the output has
-/// closed it, like `head`.
+/// Prints a note about the output to standard error. Does nothing if the output's reader has closed
+/// it, as `head` does.
 void printNote(const QString &text);
 
 /// Writes raw bytes. Returns false if standard output has failed.
 bool writeOutput(QByteArrayView bytes);
 
-/// Marks all further output as available only once, so that its loss is always an error.
+/// Marks all further output as irreplaceable, so that failing to write it is always an error.
 void printOnceOnly();
 
 /// True if all output was written. A reader that closes early, such as `head`, is not an error
 /// unless the output was marked with printOnceOnly().
 [[nodiscard]] bool isOutputTaken();
 
-/// Returns the width of the terminal that standard output is, in cells: COLUMNS, else the window's
-/// width. Returns nullopt for a file or a pipe.
+/// Returns the width of standard output's terminal in cells, from COLUMNS or else the window's
+/// size. Returns std::nullopt for a file or a pipe.
 [[nodiscard]] std::optional<int> terminalWidth();
-/// True if a command can ask questions: standard input and output are terminals.
+/// Returns whether a command can prompt, meaning that standard input and output are both terminals.
 [[nodiscard]] bool canAsk();
-/// True if a command can ask beside its output: standard input and error are terminals.
+/// Returns whether a command can prompt even if its output is redirected, meaning that standard
+/// input and error are both terminals.
 [[nodiscard]] bool canAskAside();
-/// Writes to standard output, or to standard error if only that is a terminal.
+/// Writes a prompt to standard output, or to standard error if only that is a terminal.
 void writeQuestion(const QString &text);
 
 } // namespace sb::cli

@@ -11,7 +11,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Returns false after an Interruption. Only on Windows does that end a read by itself.
+/// Waits for input, and returns false after an Interruption. This has to poll, because only on
+/// Windows does an interruption end a blocking read.
 bool waitForInput()
 {
     constexpr int pollMilliseconds = 200;

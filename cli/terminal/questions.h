@@ -1,6 +1,5 @@
-// Questions at the terminal. Call them only if canAsk() or canAskAside() returns true. Input that
-// was typed or pasted before a question is dropped, so that it cannot answer the question by
-// accident.
+// Interactive prompts. Only call them if canAsk() or canAskAside() returns true. Input that was
+// typed or pasted before a prompt is discarded, so that it can't answer the prompt by accident.
 #pragma once
 
 #include <optional>
@@ -9,12 +8,11 @@
 
 namespace sb::cli {
 
-/// Returns the typed line without white space around it. Returns nullopt after Ctrl+D or an
-/// Interruption.
+/// Prompts for a line and returns it trimmed. Returns std::nullopt after Ctrl+D or an Interruption.
 [[nodiscard]] std::optional<QString> askLine(const QString &question);
 
 enum class Usual { Yes, No };
-/// Enter alone means `usual`. Ctrl+D means no.
+/// Asks a yes/no question. Pressing Enter selects `usual`, and Ctrl+D means no.
 [[nodiscard]] bool askYesNo(const QString &question, Usual usual);
 
 } // namespace sb::cli

@@ -19,7 +19,7 @@ using core::SecretBytes;
 
 namespace {
 
-/// The server accepts values of up to 1 MiB. Two bytes are room for a line break.
+/// The server accepts values of up to 1 MiB. The two extra bytes allow for a line break.
 constexpr std::size_t maxSecretLength = 1024 * 1024 + 2;
 
 core::Failure systemFailure(const QString &what)
@@ -75,7 +75,8 @@ Result<std::vector<SecretBytes>> readAllLinesFromStdin()
     const auto all = readAll(process::standardInput);
     if (!all)
         return failure(all);
-    // Passwords and tokens are text. Their file may come from any system, with any text encoding.
+    // Passwords and tokens are text, and their file may come from any system, so convert it from
+    // whatever encoding it uses.
     const auto text =
         codec::fileTextFrom(QByteArrayView(all->data(), static_cast<qsizetype>(all->size())));
     if (!text)

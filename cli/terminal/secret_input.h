@@ -12,7 +12,7 @@
 
 namespace sb::cli {
 
-/// Option of commands that read a password from standard input.
+/// The option that makes a command read a password from standard input.
 inline const QString passwordFromStdin = QStringLiteral("--password-stdin");
 
 using process::promptSecret;
@@ -28,12 +28,12 @@ using process::promptTwice;
 [[nodiscard]] core::Result<std::vector<core::SecretBytes>> readOneOrTwoLinesFromStdin();
 /// Reads a password or token.
 [[nodiscard]] core::Result<core::SecretBytes> readLineFromStdin();
-/// Reads a whole file, byte for byte. An error has `description` in place of the path, if given.
+/// Reads a whole file, byte for byte. If `description` is set, errors use it instead of the path.
 [[nodiscard]] core::Result<core::SecretBytes> readSecretFromFile(const QString &path,
                                                                  const QString &description = {});
 
-/// Extracts a token from a file or from typed input. Removes white space around it and accepts any
-/// text encoding. Returns InvalidValue for text that cannot be a token or a header value.
+/// Extracts a token from a file's content or from typed input. Trims whitespace and accepts any
+/// text encoding. Returns InvalidValue if the text can't be a token or a header value.
 [[nodiscard]] core::Result<core::SecretBytes> tokenIn(const core::SecretBytes &content);
 
 } // namespace sb::cli

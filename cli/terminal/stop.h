@@ -1,5 +1,5 @@
-// How a command ends early. A call that fails ends it from any depth, so its callers need no
-// checks.
+// Ends a command early. A failed call can end the command from any depth, so its callers don't need
+// to check for errors.
 #pragma once
 
 #include "cli/terminal/exit_codes.h"
@@ -10,7 +10,8 @@
 
 namespace sb::cli {
 
-/// Ends the command with this exit code. Whoever throws it has told the user why.
+/// Throw this to end the command with an exit code. The code that throws it must already have
+/// printed the reason.
 struct Stop
 {
     int exitCode = exit_codes::refused;
@@ -21,7 +22,7 @@ struct Stop
 
 [[noreturn]] void stop(const core::Error &error, int exitCode);
 
-/// Returns the value. Without one, prints why and ends the command.
+/// Returns the result's value. If it's an error, prints it and ends the command.
 template <typename T> T orStop(core::Result<T> result, int exitCode = exit_codes::usage)
 {
     if (!result)

@@ -11,8 +11,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Counts the letters to add, remove, replace or swap with their neighbour (the optimal string
-/// alignment distance).
+/// Returns the optimal string alignment distance: the number of insertions, deletions,
+/// substitutions and swaps of adjacent letters.
 qsizetype distanceOf(const QString &left, const QString &right)
 {
     const auto width = static_cast<std::size_t>(right.size()) + 1;
@@ -41,7 +41,7 @@ qsizetype distanceOf(const QString &left, const QString &right)
 QString nearestWord(const QString &typed, const QStringList &known)
 {
     constexpr qsizetype lettersPerMistake = 4;
-    // A longer text is no mistyped word, and the comparison would take long.
+    // Anything longer isn't a mistyped word, and would be slow to compare.
     constexpr qsizetype maxWordLength = 200;
     const QString wanted = typed.toLower();
     if (wanted.isEmpty() || wanted.size() > maxWordLength)
@@ -60,7 +60,7 @@ QString nearestWord(const QString &typed, const QStringList &known)
     }
     if (!nearest.isEmpty())
         return nearest;
-    // The beginning of exactly one word.
+    // Otherwise, accept a prefix that matches exactly one word.
     const auto begins = [&](const QString &word) {
         return word.startsWith(wanted, Qt::CaseInsensitive);
     };

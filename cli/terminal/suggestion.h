@@ -6,11 +6,11 @@
 
 namespace sb::cli {
 
-/// Returns the word of `known` that is nearest to `typed`, or an empty text if none is near.
-/// Ignores letter case.
+/// Returns the word in `known` that is most similar to `typed`, ignoring case, or an empty string
+/// if none is close.
 [[nodiscard]] QString nearestWord(const QString &typed, const QStringList &known);
 
-/// Returns ` Did you mean “word”?` for the nearest word, or an empty text.
+/// Returns ` Did you mean “word”?` for the nearest word, or an empty string.
 [[nodiscard]] QString didYouMean(const QString &typed, const QStringList &known);
 
 } // namespace sb::cli

@@ -15,8 +15,8 @@ using Widths = std::vector<int>;
 
 constexpr int gap = 2;
 
-/// Returns the width that programs have relied on since version 0.1.0. It counts wide characters as
-/// one.
+/// Returns the text's width as scripts have seen it since version 0.1.0, which counts wide
+/// characters as one.
 int charactersOf(const QString &text)
 {
     return static_cast<int>(std::count_if(text.begin(), text.end(), [](QChar c) {
@@ -66,7 +66,8 @@ int totalOf(const Widths &widths)
            gap * (static_cast<int>(widths.size()) - 1);
 }
 
-/// Returns the width of the table if this column shows only the beginning of its details.
+/// Returns the table's width, assuming that column `at` is truncated to a useful minimum if it's a
+/// Detail column.
 int totalWithShort(const std::vector<TableColumn> &columns, const Widths &widths, std::size_t at)
 {
     constexpr int usefulDetailWidth = 14;
@@ -75,8 +76,8 @@ int totalWithShort(const std::vector<TableColumn> &columns, const Widths &widths
     return totalOf(widths) - spare;
 }
 
-/// Leaves out empty optional columns. If the table is too wide, leaves out other empty ones, and
-/// then optional ones, the last one first, until the rest fits.
+/// Removes empty optional columns. While the table is too wide, also removes other empty columns
+/// and then optional ones, starting from the right.
 void leaveOutColumns(std::vector<TableColumn> &columns, Rows &all, Widths &widths, int width)
 {
     const auto isEmpty = [&](std::size_t at) {
@@ -100,7 +101,7 @@ void leaveOutColumns(std::vector<TableColumn> &columns, Rows &all, Widths &width
     }
 }
 
-/// Returns the lines of one row. All columns but the wrapped ones have only the first line.
+/// Returns the lines of one row. Only wrapped columns continue past the first line.
 Rows linesOf(const QStringList &row, const std::vector<TableColumn> &columns, const Widths &widths)
 {
     Rows lines{row};
@@ -119,7 +120,8 @@ Rows linesOf(const QStringList &row, const std::vector<TableColumn> &columns, co
     return lines;
 }
 
-/// Returns the lines of one row, with a further one after a text that is kept whole and too long.
+/// Like linesOf, but if the `isKeptWhole` column's text is too long, the rest of the row moves to a
+/// new line.
 Rows linesAroundWholeText(const QStringList &row, const std::vector<TableColumn> &columns,
                           const Widths &widths)
 {
@@ -135,7 +137,7 @@ Rows linesAroundWholeText(const QStringList &row, const std::vector<TableColumn>
     return lines;
 }
 
-/// Narrows the columns of one kind, always the widest one, down to `least`.
+/// Shrinks the columns of one kind, widest first, until the table fits or they're down to `least`.
 void narrow(const std::vector<TableColumn> &columns, Cut cut, int least, int width, Widths &widths)
 {
     for (int excess = totalOf(widths) - width; excess > 0; --excess) {
@@ -168,7 +170,8 @@ QString fittedTable(std::vector<TableColumn> columns, const Rows &rows, int widt
     Widths widths = widthsOf(all, cells);
     leaveOutColumns(columns, all, widths, width);
 
-    // Every round cuts all columns a little, so that each stays readable as long as possible.
+    // Shrink all columns a little in each round, so that each stays readable for as long as
+    // possible.
     struct Round
     {
         int detail, name, path;

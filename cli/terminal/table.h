@@ -1,4 +1,4 @@
-// Aligned tables, with two spaces between columns. Texts are passed through terminalSafe().
+// Aligned tables, with two spaces between columns. Cells are passed through terminalSafe().
 #pragma once
 
 #include <vector>
@@ -8,17 +8,18 @@
 
 namespace sb::cli {
 
-/// Formats a table for programs: complete texts of any width. Without rows, the result is only the
+/// Formats a table for scripts, without truncating anything. If there are no rows, returns just the
 /// header line.
 [[nodiscard]] QString tableText(const QStringList &head, const std::vector<QStringList> &rows);
 
-/// How a column gets narrower when the table is wider than the terminal. The first kinds lose most.
+/// How a column is truncated when the table is wider than the terminal. Kinds that are listed
+/// earlier are truncated more.
 enum class Cut {
-    /// Explains the row, for example a reason. Loses its end.
+    /// Explanatory text, such as a reason. Truncated at the end.
     Detail,
-    /// Loses its end.
+    /// Truncated at the end.
     Name,
-    /// The end of a path tells most, so it loses its start.
+    /// Truncated at the start, because the end of a path is the most informative part.
     Path,
     Never,
 };
@@ -27,12 +28,12 @@ struct TableColumn
 {
     QString title = {};
     Cut cut = Cut::Name;
-    /// Left out if it is empty, and before any other column is cut.
+    /// An optional column is omitted if it's empty, or before any other column is truncated.
     bool isOptional = false;
-    /// Continues on the next line instead of losing its end.
+    /// Whether to wrap the text instead of truncating it.
     bool isWrapped = false;
-    /// A longer text stays whole, and the rest of its row moves to the next line. This is for names
-    /// that people copy, in at most one column.
+    /// Whether overlong text stays intact and pushes the rest of its row to the next line. Use this
+    /// for names that people copy, in at most one column.
     bool isKeptWhole = false;
 };
 

@@ -5,8 +5,8 @@
 
 namespace sb::cli {
 
-/// Replaces control characters, escape sequences and bidirectional controls by text such as
-/// `\\u001b`. Otherwise a requester could move the cursor, hide text or reverse it.
+/// Replaces control characters, escape sequences and bidirectional controls with text such as
+/// `\\u001b`. Otherwise a requester could move the cursor, or hide or reverse text.
 [[nodiscard]] QString terminalSafe(const QString &text);
 
 } // namespace sb::cli

@@ -20,7 +20,7 @@ std::optional<seconds> durationFromInput(const QString &text)
     if (const qint64 number = text.toLongLong(&isNumber); isNumber)
         return number >= 0 ? std::optional(seconds(number)) : std::nullopt;
     const auto duration = core::durationFromText(text);
-    // A part of a second is a mistake, because no setting is that short.
+    // Reject fractions of a second, because no setting is that short.
     if (!duration || *duration % seconds(1) != std::chrono::milliseconds(0))
         return std::nullopt;
     return std::chrono::duration_cast<seconds>(*duration);
@@ -40,14 +40,14 @@ std::optional<core::Timestamp> timeFromInput(const QString &text, core::Timestam
     constexpr qint64 microsecondsPerMillisecond = 1000;
     if (const auto time = core::timestampFromText(text))
         return time;
-    // A number alone could be a year.
+    // Require a unit, because a bare number could be a year.
     const auto distance =
         text.endsWith(u's') || text.endsWith(u'm') || text.endsWith(u'h') || text.endsWith(u'd')
             ? durationFromInput(text)
             : std::nullopt;
     if (distance)
         return now.plusSeconds(tense == Tense::Past ? -distance->count() : distance->count());
-    // Also with a T or a time zone.
+    // This also accepts a `T` separator and a time zone.
     const QDateTime time = QDateTime::fromString(text, Qt::ISODate);
     if (!time.isValid())
         return std::nullopt;

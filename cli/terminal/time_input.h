@@ -13,21 +13,22 @@ namespace sb::cli {
 /// Accepts `14d`, `1d12h`, `90m` or `1h30m`, and a plain number of seconds.
 [[nodiscard]] std::optional<std::chrono::seconds> durationFromInput(const QString &text);
 
-/// The same for the value of an option. Warns of a small number without a unit, because people mean
-/// hours or days by it.
+/// Like durationFromInput, for an option's value. Warns about a small number without a unit,
+/// because the user probably meant hours or days.
 [[nodiscard]] std::optional<std::chrono::seconds> durationOfOption(const QString &option,
                                                                    const QString &text);
 
-/// Where a duration leads from now.
+/// Whether a duration is counted backward or forward from now.
 enum class Tense { Past, Future };
 
-/// Accepts a duration from `now`, a local date, a local date and time as in tables, and RFC 3339.
+/// Parses a duration relative to `now`, a local date, a local date and time as shown in tables, or
+/// an RFC 3339 timestamp.
 [[nodiscard]] std::optional<core::Timestamp> timeFromInput(const QString &text, core::Timestamp now,
                                                            Tense tense = Tense::Past);
 
-/// The same for the value of an option. Ends the command if it is no time.
+/// Like timeFromInput, for an option's value. Ends the command if it isn't a valid time.
 [[nodiscard]] core::Timestamp timeOfOption(const QString &text, Tense tense);
-/// Returns that time as the server takes it.
+/// Like timeOfOption, but returns the time in the server's format.
 [[nodiscard]] QString timeTextOfOption(const QString &text, Tense tense);
 
 } // namespace sb::cli

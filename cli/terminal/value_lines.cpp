@@ -27,7 +27,8 @@ bool isPlain(QByteArrayView text)
     });
 }
 
-/// A shell that reads the string as a part of a script runs nothing in it.
+/// Encodes `text` as a JSON string. `$` and backticks are escaped too, so that a shell that sources
+/// the output runs nothing in it.
 QByteArray jsonString(const QString &text)
 {
     QString escaped;
@@ -65,15 +66,16 @@ QByteArray wordOf(QByteArrayView value)
     return word;
 }
 
-/// A shell takes a key with other signs than `_` for a command. At a path, it would run the file.
+/// Encodes a key. A shell treats a key with symbols other than `_` as a command, and would run the
+/// file if it's a path, so slashes in paths are escaped.
 QByteArray wordOfKey(const QString &key)
 {
     const bool isPath = key.startsWith(u'/') || key.contains("./"_L1);
     return isPath ? jsonString(key).replace('/', "\\u002f") : wordOf(key.toUtf8());
 }
 
-/// Puts the value into quotes. Single ones are the safest for all readers of such files, but cannot
-/// contain one.
+/// Quotes the value for a shell. Single quotes are safest for all readers of .env files, but can't
+/// be used if the value contains one.
 QByteArray quotedForShell(QByteArrayView value)
 {
     const bool isSingle = !value.contains('\'');
@@ -117,7 +119,7 @@ std::optional<QByteArray> exactLine(const QString &key, QByteArrayView value)
     if (!isVisible)
         return std::nullopt;
     QByteArray line = wordOfKey(key) + '=';
-    // A line that grows would leave a copy of the value behind.
+    // Reserve the space first, because a reallocation would leave a copy of the value in memory.
     line.reserve(line.size() + value.size() + 1);
     return line.append(value).append('\n');
 }

@@ -8,17 +8,17 @@
 
 namespace sb::cli {
 
-/// Returns `KEY=VALUE` with a line break. Values of letters, digits and a few signs are written as
-/// they are. Other text is a JSON string, which most readers of .env files accept. Binary data is
-/// `base64:…`. No output character can move a terminal's cursor.
+/// Returns `KEY=VALUE` with a line break. Values that consist of letters, digits and a few symbols
+/// are written unchanged. Other text becomes a JSON string, which most .env readers accept, and
+/// binary data becomes `base64:…`. Nothing in the output can move a terminal's cursor.
 [[nodiscard]] QByteArray valueLine(const QString &key, QByteArrayView value);
 
-/// Returns `KEY=VALUE` with a line break and exactly this value, for a person to copy. Returns
-/// nullopt if a terminal would not show all of the value.
+/// Returns `KEY=VALUE` with the exact value and a line break, for a person to copy. Returns
+/// std::nullopt if a terminal wouldn't display the whole value.
 [[nodiscard]] std::optional<QByteArray> exactLine(const QString &key, QByteArrayView value);
 
-/// Returns `KEY='VALUE'` with a line break, which gives a shell and systemd exactly this value. The
-/// key must be the name of a variable, and the value must not contain NUL.
+/// Returns `KEY='VALUE'` with a line break, which shells and systemd read as exactly this value.
+/// The key must be a valid variable name, and the value must not contain NUL.
 [[nodiscard]] QByteArray shellLine(const QString &key, QByteArrayView value);
 [[nodiscard]] bool isVariableName(const QString &key);
 

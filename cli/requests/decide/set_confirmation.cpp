@@ -44,8 +44,8 @@ void addToGroup(std::vector<MemberGroup> &groups, const QStringList &lines,
     group->ids.append(member.id);
 }
 
-/// Returns each line of `linesOf` once. A line that doesn't apply to all members follows the
-/// names of its secrets.
+/// Returns each distinct line from `linesOf` once. Lines that don't apply to all members are listed
+/// under the names of the secrets that they apply to.
 template <typename LinesOf>
 QStringList linesOncePerSet(const std::vector<AccessRequest> &members, const LinesOf &linesOf)
 {
@@ -69,7 +69,8 @@ QStringList linesOncePerSet(const std::vector<AccessRequest> &members, const Lin
     return shared + others;
 }
 
-/// Returns who wants the member and why, and anything else that isn't about its keys.
+/// Returns lines that say who requested the member and why, plus any other details that aren't
+/// about its keys.
 QStringList memberFactLines(const AccessRequest &member)
 {
     const core::Timestamp now = core::SystemClock().now();
@@ -127,7 +128,7 @@ QStringList setConfirmationLines(Session &session, const VisibleSet &set,
         return memberFactLines(member) + (withObjections ? objectionLines(member) : QStringList()) +
                voteWarningLines(member, true);
     });
-    // A vote can also release the members that it isn't for, so objections to those count too.
+    // A vote can also release the set's other members, so show the objections to those too.
     for (const AccessRequest &member : set.members) {
         const bool isListed =
             std::ranges::find(listed, member.id, &AccessRequest::id) != listed.end();
@@ -139,12 +140,13 @@ QStringList setConfirmationLines(Session &session, const VisibleSet &set,
         for (const QString &line : objections)
             lines.append(u"    "_s + line);
     }
-    // The blank line ends the remarks about particular secrets.
+    // A blank line separates the remarks from the list of secrets.
     if (lines.size() > 2)
         lines.append(QString());
     for (const QString &line : memberLines(listed))
         lines.append(u"  "_s + line);
-    // Without this, a value that wasn't checked would look like one without findings.
+    // Summarize the value checks, because an unchecked value would otherwise look like one without
+    // findings.
     return lines + linesOncePerSet(listed, [](const AccessRequest &member) {
                return member.valueChecks
                           ? QStringList{terminalSafe(member.valueChecks->summaryText)}
@@ -165,7 +167,7 @@ std::vector<AccessRequest> askWhichMembers(const api::RequestSet &set,
         groups.size() == 1 && std::cmp_equal(groups.front().ids.size(), listed.size());
     std::vector<AccessRequest> selected = listed;
     for (const MemberGroup &group : groups) {
-        // A long list has pushed the concerns off the screen.
+        // Repeat the concerns if a long list has pushed them off the screen.
         if (listed.size() > maxMembersOnScreen)
             printConfirmation(group.lines, true);
         if (isOneQuestion)

@@ -15,9 +15,9 @@ namespace sb::cli {
                                                const std::vector<api::AccessRequest> &listed,
                                                bool withObjections);
 
-/// Asks which of the listed members to approve, and returns them in the same order. Members that
-/// start unselected get a question of their own, which they share if their concerns are the same.
-/// The last question confirms the whole selection.
+/// Asks which of the listed members to approve, and returns them in their original order. Members
+/// that start out unselected get a separate question, and those with the same concerns share one. A
+/// final question confirms the whole selection.
 [[nodiscard]] std::vector<api::AccessRequest>
 askWhichMembers(const api::RequestSet &set, const std::vector<api::AccessRequest> &listed,
                 bool isEmergency);

@@ -23,7 +23,7 @@ using api::AccessRequest;
 
 namespace {
 
-/// One command that decides one set.
+/// The state of a single command that decides a set.
 class SetDecider
 {
 public:
@@ -64,7 +64,7 @@ private:
     const SetDecision &m_decision;
     bool m_asks;
     VisibleSet m_set;
-    /// The members that the caller can decide, in the order of the confirmation.
+    /// The members that the caller can decide, in the order that the confirmation lists them.
     Members m_listed;
     SetComments m_comments;
 };
@@ -112,7 +112,8 @@ void SetDecider::load()
 {
     const QDeadlineTimer end(maxWaitForKeys);
     m_set = m_session.orStop(fetchSet(m_session, m_named));
-    // The warning about a misspelt key must appear before the vote.
+    // Wait briefly for the agent to report the keys, so that a warning about a misspelled key
+    // appears before the vote.
     while (isApproval() && std::ranges::any_of(m_set.members, awaitsReportedKeys) &&
            pausesForKeys(end))
         m_set = m_session.orStop(fetchSet(m_session, m_named));
@@ -135,7 +136,8 @@ void SetDecider::explainSingleVote() const
             m_named.set.value().size));
 }
 
-/// Lists the members. Ends the command if a script can't confirm them.
+/// Lists the members. Ends the command if we're running non-interactively and the list isn't
+/// confirmed.
 void SetDecider::showBeforeApproval() const
 {
     const bool isConfirmed = m_given.has(withoutQuestionOption().name);
@@ -170,7 +172,8 @@ void SetDecider::confirmEnding() const
 {
     if (!m_asks)
         return;
-    // Ending a change also ends the members that the caller couldn't decide.
+    // For changes, show all members, because rejecting or withdrawing one also ends those that the
+    // caller can't decide.
     const Members shown = m_named.isPatch() ? api::inConfirmationOrder(m_set.members) : m_listed;
     QStringList lines = setConfirmationLines(m_session, m_set, shown, true);
     if (m_named.isPatch())
@@ -238,7 +241,8 @@ int SetDecider::approveChangesInEmergency()
         if (response)
             return showResult(*response,
                               u"Emergency approval recorded. Each request must be reviewed."_s);
-        // The server refuses in this way if a member has changed, or has a new warning or comment.
+        // PreconditionFailed means that a member changed or has a new warning or comment, so show
+        // the set again.
         if (!m_asks || response.error().error.code != core::ErrorCode::PreconditionFailed)
             return m_session.reportError(response.error());
         load();
@@ -289,7 +293,7 @@ int SetDecider::decideEach(const Members &selected, const QString &done,
         print((stillPending == 1 ? u"%1 also needs someone else's approval."_s
                                  : u"%1 also need someone else's approval."_s)
                   .arg(stillPending));
-    // After a failed call, the state that we know may be outdated.
+    // Don't print the state after a failed call, because it may be outdated.
     if (!isForPrograms(m_session) && !series.hasFailedCall())
         print(setStateText(m_set.state));
     return exitCode;
@@ -318,7 +322,8 @@ Option wholeSetOption()
 std::optional<int> decideSet(Session &session, const Invocation &given, const AccessRequest &named,
                              const SetDecision &decision)
 {
-    // A set contains no deletes or locked secrets, and the caller refuses these options.
+    // Sets never contain deletes or locked secrets, so leave it to the caller to reject these
+    // options.
     if (!named.set || given.has(deleteOption().name) || given.has(orderOption().name))
         return std::nullopt;
     return SetDecider(session, given, named, decision).run();

@@ -22,10 +22,10 @@ struct SetDecision
     QList<QUuid> only = {};
 };
 
-/// Takes the step for the set that `named` belongs to, and returns the exit code. Returns nullopt
-/// without changing anything if the command should continue with `named` alone: it isn't in a set,
-/// a script has only named this member, or the caller can't take the step and the server should say
-/// why.
+/// Applies the decision to the set that `named` belongs to, and returns the exit code. Returns
+/// std::nullopt without changing anything if the command should continue with just `named`. That
+/// happens if it isn't in a set, if a script named only this member, or if the caller isn't allowed
+/// to take the step and the server should explain why.
 [[nodiscard]] std::optional<int> decideSet(Session &session, const Invocation &given,
                                            const api::AccessRequest &named,
                                            const SetDecision &decision);

@@ -40,8 +40,8 @@ bool confirmNewConcern(const AccessRequest &request, const QString &concern,
     return askToApproveAnyway(request);
 }
 
-/// Shows the members that have comments that the user hasn't seen, and asks whether to go on.
-/// Returns whether the vote should be sent again.
+/// Shows the members with comments that the user hasn't seen, and asks whether to continue. Returns
+/// whether to send the vote again.
 bool confirmNewSetComments(const Session &session, const AccessRequest &request,
                            SetComments &comments)
 {
@@ -67,7 +67,7 @@ bool confirmNewSetComments(const Session &session, const AccessRequest &request,
     return !comments.wereDeclined;
 }
 
-/// Sends a vote on a member of a set of changes, which must name the comments on all members.
+/// Sends a vote on a member of a set of changes. The vote must list the comments on all members.
 client::ApiResult<AccessRequest> sendWithSetComments(const Session &session,
                                                      const AccessRequest &request,
                                                      SeenConcerns seen, const SendApproval &send,
@@ -147,16 +147,17 @@ void confirmDespiteWarnings(const Invocation &given, const AccessRequest &reques
     // Comments come first, because a long one would push the warnings off the screen.
     const QStringList objections = mayAsk ? objectionLines(request) : QStringList();
     QStringList lines = objections + voteWarningLines(request, terminalWidth().has_value());
-    // If the caller cannot approve, the server says why.
+    // If the caller can't approve, skip this and let the server explain why.
     if (lines.isEmpty() || !(request.mayDecide || request.mayUseEmergency.value_or(false)))
         return;
-    // For a locked secret, the question whether to sign the order covers the warnings. Objections
-    // and doubts about keys get their own, because a long order would push them off the screen.
+    // For a locked secret, the prompt to sign the order also covers the warnings. Objections and
+    // doubts about keys get a separate prompt, because a long order would push them off the screen.
     const bool namesKeys = !keyDoubts(request.keyChanges.value_or(api::KeyChanges())).isEmpty();
     const bool warns =
         !request.isSigned() && !std::ranges::all_of(request.warnings, model::isQueueWarning);
     const bool asks = mayAsk && (!objections.isEmpty() || namesKeys || warns);
-    // At a terminal, the question and the result name the request. The question cuts a long title.
+    // At a terminal, the prompt and the result already name the request, so only add its title if
+    // the prompt would truncate it.
     if (const QString title = requestTitle(request);
         !terminalWidth() || title != shortTitle(request))
         lines.prepend(u"Request "_s + title);
@@ -204,7 +205,8 @@ approveAsShown(Session &session, const Invocation &given, const AccessRequest &s
         if (response || !(client::isUnseenWarning(response.error()) ||
                           client::isUnseenComment(response.error())))
             return response;
-        // If this call fails, report the refusal. Its own error could suggest that a vote was cast.
+        // If this fetch fails, report the original refusal, because the fetch's error could suggest
+        // that a vote was cast.
         auto current = fetchRequest(session, shown.id);
         const QString concern =
             current && current->isPending() ? newConcernIn(*current, seen) : QString();

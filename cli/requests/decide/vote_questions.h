@@ -12,29 +12,31 @@ namespace sb::cli {
 
 [[nodiscard]] Option withoutQuestionOption();
 
-/// Whether sbctl may ask before a vote: at a terminal, and without --yes.
+/// Returns whether sbctl may prompt before a vote, which requires a terminal and no --yes.
 [[nodiscard]] bool mayAskBeforeVote(const Invocation &given);
 
-/// Prints the terminal-safe lines of a confirmation. Without a question, they go to standard error.
+/// Prints a confirmation's terminal-safe lines. Unless `asks` is true, they go to standard error.
 void printConfirmation(const QStringList &lines, bool asks);
 
 /// Returns `Bo (bo@example.org): “Please wait”` for each colleague's latest comment. The texts
 /// aren't terminal-safe.
 [[nodiscard]] QStringList colleagueCommentTexts(const api::AccessRequest &request);
 
-/// Returns a terminal-safe line for each colleague's latest comment and each problem value. These
-/// only appear before a question, so they never affect a script.
+/// Returns a terminal-safe line for each colleague's latest comment and each value problem. These
+/// only appear before a prompt, so they never affect a script.
 [[nodiscard]] QStringList objectionLines(const api::AccessRequest &request);
 
-/// Returns a terminal-safe line for each warning and each key that's probably misspelt.
+/// Returns a terminal-safe line for each warning and each key that's probably misspelled.
 [[nodiscard]] QStringList voteWarningLines(const api::AccessRequest &request,
                                            bool withQueueWarnings);
 
-/// Prints the warnings before an approval, and at a terminal also the objectionLines(). It then
-/// asks, unless there are only warnings about the queue, and ends the command if the answer is no.
+/// Prints the warnings before an approval, plus the objectionLines() at a terminal. Then asks for
+/// confirmation, unless the only warnings are about the queue, and ends the command if the user
+/// declines.
 void confirmDespiteWarnings(const Invocation &given, const api::AccessRequest &request);
 
-/// Returns `warning` or `comment` if `current` has one that `seen` doesn't, or else nothing.
+/// Returns `warning` or `comment` if `current` has one that `seen` doesn't, or an empty string
+/// otherwise.
 [[nodiscard]] QString newConcernIn(const api::AccessRequest &current,
                                    const api::AccessRequest &seen);
 
@@ -49,28 +51,28 @@ struct SeenConcerns
 
 using SendApproval = std::function<client::ApiResult<api::AccessRequest>(const SeenConcerns &)>;
 
-/// The comments that the user has been shown on all members of a set of changes. Every vote on a
-/// member must name them.
+/// The comments that the user was shown across all members of a set of changes. Every vote on a
+/// member must list them.
 struct SetComments
 {
     QStringList shownIds = {};
-    /// The user didn't want to go on after a new one.
+    /// Whether the user declined to continue after seeing a new comment.
     bool wereDeclined = false;
 };
 
 /// Approves the request that the user was shown. If the server refuses because of a new warning or
-/// comment, shows it and asks again. Returns nullopt if the user then declines. The votes on one
-/// set share `ofSet`, so that each new comment takes one question.
+/// comment, shows it and asks again. Returns std::nullopt if the user then declines. Votes on the
+/// same set share `ofSet`, so that each new comment only prompts once.
 [[nodiscard]] std::optional<client::ApiResult<api::AccessRequest>>
 approveAsShown(Session &session, const Invocation &given, const api::AccessRequest &shown,
                const SendApproval &send, SetComments *ofSet = nullptr);
-/// The same for one of several votes. Declining is an error.
+/// Like approveAsShown, for one vote in a series. Returns an error if the user declines.
 [[nodiscard]] client::ApiResult<api::AccessRequest>
 approveInSeries(Session &session, const Invocation &given, const api::AccessRequest &shown,
                 const SendApproval &send, SetComments *ofSet = nullptr);
 
-/// Returns the function that sends `vote` for a request, as an approval or as an emergency
-/// approval whose reason is the vote's comment.
+/// Returns a function that sends `vote` as an approval. If `isEmergency` is true, it sends an
+/// emergency approval instead, with the vote's comment as the reason.
 [[nodiscard]] SendApproval approvalSender(Session &session, const QUuid &id,
                                           const client::ApprovalVote &vote, bool isEmergency);
 

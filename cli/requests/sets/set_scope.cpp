@@ -17,7 +17,8 @@ namespace {
 
 QUuid chooseMember(const Session &session, const QUuid &id, bool prefersUnapproved)
 {
-    // Some commands work for people who can't see the request, so they report errors themselves.
+    // Ignore errors, because some commands work for people who can't see the request. The command
+    // reports its own errors.
     const auto named = fetchRequest(session, id);
     // An order is never part of a set, whatever the server claims.
     if (!named || !named->set || keptOrderOf(id))

@@ -1,5 +1,5 @@
-// Helps commands that act on a single request: finds the right member of a set, and says what the
-// command has left out.
+// Helpers for commands that act on a single request. They find the right member of a set, and point
+// out the members that the command didn't cover.
 #pragma once
 
 #include "cli/requests/sets/set_view.h"
@@ -14,9 +14,9 @@ namespace sb::cli {
 /// Like currentMemberId(), but prefers a member that still needs approval.
 [[nodiscard]] QUuid unapprovedMemberId(const Session &session, const QUuid &id);
 
-/// If the request is in a set, says on standard error that the command only covered this member.
+/// If the request is in a set, notes on standard error that the command only covered this member.
 void noteSingleMember(const api::AccessRequest &request);
-/// The same for an ID. Prints nothing if the caller can't fetch the request.
+/// Fetches the request first. Prints nothing if that fails.
 void noteSingleMember(const Session &session, const QUuid &id);
 
 /// Prints `heading` on standard error, followed by the other members that match `isLeft`. Prints

@@ -58,7 +58,7 @@ QString memberChangeText(const AccessRequest &member)
     return keys.join(u", "_s);
 }
 
-/// Returns why a member needs its requester's attention, or nothing.
+/// Returns why a member needs its requester's attention, or an empty string.
 QString memberFailureText(const AccessRequest &member)
 {
     QStringList parts;

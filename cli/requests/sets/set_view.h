@@ -26,13 +26,13 @@ struct VisibleSet
 /// Returns one status for a whole set. It's `executed` only if every member was executed.
 [[nodiscard]] api::RequestStatus statusOfSet(const api::RequestSet &set);
 
-// All of the following texts are terminal-safe.
+// All of the following functions return terminal-safe text.
 
-/// Returns `change 2 secrets in /shop/prod/`. It only names a folder if every member is visible and
-/// in that folder.
+/// Returns a phrase such as `change 2 secrets in /shop/prod/`. The folder is only included if every
+/// member is visible and in that folder.
 [[nodiscard]] QString setAction(const VisibleSet &set);
-/// Returns `1f0c9a77: change 2 secrets in /shop/prod/`. The ID is the set's, or a member's if the
-/// caller may not be able to see the set's first request.
+/// Returns a title such as `1f0c9a77: change 2 secrets in /shop/prod/`. It uses the set's ID, or a
+/// member's if the caller might not be able to see the set's first request.
 [[nodiscard]] QString setTitle(const VisibleSet &set);
 /// Returns the server's sentence about the whole set.
 [[nodiscard]] QString setStateText(const api::RequestSet &set);

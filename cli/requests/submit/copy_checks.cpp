@@ -82,7 +82,7 @@ void checkBeforeReveal(Session &session, const Invocation &given, Copy &copy,
 {
     const api::AccessRequest &request = read.current();
     stopAtOutdatedRead(request);
-    // The agent leaves out keys whose names or values no request can have.
+    // A note means that the agent skipped keys whose names or values aren't allowed in a request.
     if (copy.keys.isEmpty() && !request.note.isEmpty())
         stop(terminalSafe(request.note) + u"\nSpecify the keys to copy."_s, exit_codes::conflict);
     QStringList keys;
@@ -92,7 +92,7 @@ void checkBeforeReveal(Session &session, const Invocation &given, Copy &copy,
         stop(u"The agent found no keys in the secret."_s, exit_codes::notFound);
     copy.foundKeys = keys;
     copy.keysOfRead = request.targetKeys;
-    // The read has shown that the source exists, and its form.
+    // The read has confirmed that the source exists and revealed its form, so refresh its preview.
     copy.source.target.state = api::SecretState::Present;
     previewSide(session, copy.source, api::RequestType::Read, {});
     checkWholeValue(copy);

@@ -1,4 +1,4 @@
-// The two sides of a copy, and the checks that can end it before a value is revealed.
+// The two sides of a copy, and the checks that can abort it before a value is revealed.
 #pragma once
 
 #include "cli/requests/awaited_read.h"
@@ -14,7 +14,7 @@ inline const QString copyReason = QStringLiteral("--reason");
 inline const QString copyRequest = QStringLiteral("--request");
 inline const QStringList onlyValueKey{api::valueKey.toString()};
 
-/// What an application finds under a name: all of the secret, or one of its keys.
+/// Whether a copied value is the whole secret or one of its keys.
 enum class CopyForm { Whole, Key, Unknown };
 
 struct CopySide
@@ -39,7 +39,7 @@ struct CopySide
         return preview.secretForm.isEmpty() && target.state == api::SecretState::Missing;
     }
 
-    /// Returns what `keys` stand for in a request that names `named`.
+    /// Returns the form of `keys` on this side, in a request that lists the keys `named`.
     [[nodiscard]] CopyForm formOf(const QStringList &keys, const QStringList &named) const
     {
         if (keys != onlyValueKey || !(isInAws() || api::factsOf(type()).hasValueKey))
@@ -54,15 +54,15 @@ struct Copy
 {
     CopySide source = {};
     CopySide destination = {};
-    /// Keys of the source. None means all.
+    /// The source keys that the user asked for. Empty means all.
     QStringList keys = {};
-    /// The name that the only key gets. Empty: each key keeps its name.
+    /// The new name for a single copied key. If empty, each key keeps its name.
     QString newName = {};
-    /// The keys that the read names. An earlier read can differ from `keys`.
+    /// The keys that the read request lists. An existing read can differ from `keys`.
     QStringList keysOfRead = {};
-    /// The keys of the source that are copied. Before the read, they may not be known.
+    /// The source keys that are actually copied. They may be unknown until the read is done.
     QStringList foundKeys = {};
-    /// The warnings about the form that the person has seen.
+    /// The warnings about the form that the user has already seen.
     QStringList shownFormWarnings = {};
 
     [[nodiscard]] QStringList renamed(const QStringList &names) const
@@ -79,14 +79,15 @@ struct Copy
         return destination.formOf(newKeys(), newKeys());
     }
 
-    /// The server would take the name that sbctl appends for a reason, so sbctl checks this itself.
+    /// Returns whether a reason may be required. sbctl has to check this itself, because the server
+    /// would accept the secret name that sbctl appends as a reason.
     [[nodiscard]] bool needsReason() const
     {
         return source.isHidden() || source.preview.requireJustification || destination.isHidden() ||
                destination.preview.requireJustification;
     }
 
-    /// Returns the draft of the change with its whole reason.
+    /// Returns the change's draft with the source's name appended to its reason.
     [[nodiscard]] client::RequestDraft withOrigin(client::RequestDraft draft) const
     {
         draft.justification = QStringLiteral("%1 (copy from %2)")
@@ -96,19 +97,22 @@ struct Copy
     }
 };
 
-/// Unlike fetchPreview(), ends the command if the server refuses the draft or does not answer.
+/// Fetches the preview for one side. Unlike fetchPreview(), ends the command if the server rejects
+/// the draft or doesn't respond.
 void previewSide(Session &session, CopySide &side, api::RequestType type, const QStringList &keys);
 
-/// Ends the command if the copy leaves production without --anyway.
+/// Ends the command if the copy goes from production to non-production without --anyway.
 void checkDirection(const Invocation &given, const Copy &copy, bool isFromProduction);
 void checkWholeValue(const Copy &copy);
 
-/// Once the read is approved, a person can replace even a refused --reason.
+/// Removes --reason, so that the user is prompted for another if the server rejects it after the
+/// read was approved. Does nothing with --yes.
 [[nodiscard]] Invocation askingAgainForReason(Invocation given);
 
 void stopAtOutdatedRead(const api::AccessRequest &request);
 
-/// The approval of the read may have taken hours, so the destination is checked again.
+/// Checks the finished read, and checks the destination again, because the approval may have taken
+/// hours.
 void checkBeforeReveal(Session &session, const Invocation &given, Copy &copy,
                        const AwaitedRead &read);
 

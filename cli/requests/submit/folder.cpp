@@ -29,7 +29,7 @@ namespace {
 /// The server only resolves names of secrets, so this key stands in for any secret in a folder.
 const QString standInKey = u"x"_s;
 
-/// Returns the store types in which a name with this ending and prefix is a folder.
+/// Returns the store types in which a name with this prefix and last character refers to a folder.
 QStringList folderTypesFor(QChar ending, const QString &prefix)
 {
     QStringList types = api::providerTypesWith(&api::ProviderType::hasValueKey);
@@ -83,7 +83,8 @@ client::ApiResult<api::ResolvedSecret> resolveIn(Session &session, api::NamePart
 /// Resolves a secret in the folder, so that the server chooses the store by its usual rules.
 api::ResolvedSecret sampleOf(Session &session, const Folder &folder)
 {
-    // With a store in the name, a secret from another store serves just as well.
+    // If the name specifies a store, it doesn't matter whether the sample's key came from another
+    // store.
     auto sample =
         resolveIn(session, folder.typed,
                   folder.secrets.empty() ? standInKey : folder.keyOf(folder.secrets.front()));
@@ -96,7 +97,8 @@ api::ResolvedSecret sampleOf(Session &session, const Folder &folder)
     return session.orStop(std::move(sample));
 }
 
-/// Other stores allow a star in a name.
+/// Returns whether a trailing `*` is part of a secret's name and not a wildcard. Other store types
+/// allow it in names.
 bool isLiteralName(Session &session, const Folder &folder, const QStringList &types)
 {
     if (!folder.name.endsWith(u'*'))
@@ -108,14 +110,15 @@ bool isLiteralName(Session &session, const Folder &folder, const QStringList &ty
         return true;
     if (!folder.secrets.empty())
         return false;
-    // It would be a new secret, unless a store with such folders could be meant too.
+    // Treat it as a new secret's name, unless it could also refer to a folder in a store that has
+    // `*` folders.
     return std::ranges::none_of(types, [&](const QString &type) {
         return !folder.typed.store &&
                resolveIn(session, {.store = type, .path = folder.typed.path}, standInKey);
     });
 }
 
-/// Returns null if no known secret matches.
+/// Returns the known secret that matches `key`, or nullptr. Ends the command if several match.
 const DiscoveredSecret *matchOf(const Folder &folder, const QString &key)
 {
     const QString form = upperCaseForm(key);
@@ -144,7 +147,7 @@ api::ResolvedSecret resolvedFromList(const DiscoveredSecret &secret)
             .state = api::SecretState::Present};
 }
 
-/// Returns the key as it appears in the name of a secret that isn't known.
+/// Returns how to spell `key` in the name of a secret that isn't known.
 QString spellingIn(const Folder &folder, QString key)
 {
     if (key.isEmpty() || key.contains(u'/'))
@@ -168,7 +171,8 @@ RequestTarget targetIn(Session &session, const Invocation &given, const Folder &
         .providerType = folder.providerType, .store = folder.store, .path = folder.typed.path};
     const api::ResolvedSecret secret =
         known ? resolvedFromList(*known) : session.orStop(resolveIn(session, inStore, spelling));
-    // Lock files judge what was typed, not a similar name that the server has listed.
+    // Check lock files against what the user typed, not against a similar name from the server's
+    // list.
     api::NameParts typed = folder.typed;
     typed.path += spelling;
     return resolvedTarget(session, given, api::writeSecretName(typed), secret);
@@ -218,7 +222,7 @@ std::optional<Folder> findFolder(Session &session, const Invocation &given, cons
     const auto otherStores = std::erase_if(folder.secrets, [&](const DiscoveredSecret &secret) {
         return secret.clusterName != folder.store;
     });
-    // The text before the colon may only be a type, which can have several stores.
+    // The text before the colon may just be a store type, which can have several stores.
     const bool namesStore = folder.typed.store && folder.typed.store != folder.providerType;
     if ((otherTypes > 0 && !folder.typed.store) || (otherStores > 0 && !namesStore))
         stopAtUnclearStore(folder);
@@ -234,7 +238,8 @@ QString intendedFolder(Session &session, const RequestTarget &target)
         path.chop(1);
     path = (path.startsWith(u'/') ? u"%1/"_s : u"/%1/"_s).arg(path);
     const QStringList types = folderTypesFor(u'/', path);
-    // With several stores, the server may have placed an unknown name in one of another type.
+    // Also consider paths that start with a slash, because with several stores, the server may have
+    // assigned an unknown name to a store of another type.
     if (target.state != api::SecretState::Missing ||
         (!types.contains(target.draft.targetProviderType) &&
          !target.draft.targetSecretRef.startsWith(u'/')))
@@ -289,7 +294,7 @@ QStringList allKeysIn(const Folder &folder)
     QStringList keys;
     for (const DiscoveredSecret &secret : folder.secrets)
         keys.append(folder.keyOf(secret));
-    // Requests also refresh a secret, so the oldest time is the one that a discovery has set.
+    // Requests also update `lastSeenAt`, so the oldest value is the one set by a discovery.
     const core::Timestamp discovered =
         std::ranges::min_element(folder.secrets, {}, &DiscoveredSecret::lastSeenAt)->lastSeenAt;
     printError(terminalSafe(u"Secrets in %1: %2."_s.arg(folder.name, keys.join(u", "_s))));

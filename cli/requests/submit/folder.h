@@ -1,5 +1,5 @@
-// Folders of secrets, in stores where a secret is usually a single value. A folder works like one
-// secret with keys: each key means one secret directly in it.
+// Folders of secrets, for stores where a secret is usually a single value. A folder behaves like
+// one secret with keys, where each key refers to a secret directly in the folder.
 #pragma once
 
 #include "cli/requests/request_targets.h"
@@ -12,7 +12,7 @@ struct Folder
 {
     /// As typed, such as `/shop/prod/` or `eu:prod-*`.
     QString name = {};
-    /// The typed name. Its path is what the names in the folder start with.
+    /// The parsed `name`. Its path is the prefix that the folder's secrets share.
     api::NameParts typed = {};
     QString providerType = {};
     /// Empty for the unnamed store.
@@ -22,37 +22,38 @@ struct Folder
     /// The known secrets directly in the folder.
     std::vector<api::DiscoveredSecret> secrets = {};
 
-    /// Returns the rest of the secret's name.
+    /// Returns the part of the secret's name after the folder's prefix.
     [[nodiscard]] QString keyOf(const api::DiscoveredSecret &secret) const
     {
         return secret.secretRef.mid(typed.path.size());
     }
 };
 
-/// Returns the form in which keys are compared, and which variables get: `DB_USER` for `db-user`.
+/// Normalizes a key for comparisons and variable names. For example, `db-user` becomes `DB_USER`.
 [[nodiscard]] QString upperCaseForm(QString key);
 
-/// Returns nullopt if the name doesn't mean a folder. Ends the command if it could mean a folder in
-/// more than one store. Only calls the server for a name that ends like a folder.
+/// Returns the folder that `name` refers to, or std::nullopt if it isn't a folder. Ends the command
+/// if the folder could be in more than one store. Only calls the server if the name ends in `/` or
+/// `*`.
 [[nodiscard]] std::optional<Folder> findFolder(Session &session, const Invocation &given,
                                                const QString &name);
 
-/// Returns the folder that a missing parameter's name probably means, or nothing: `/shop/prod/` for
-/// `/shop/prod`, `shop/prod/` or `/shop/prod/*`.
+/// Returns the folder that the user probably meant by a nonexistent parameter's name, or an empty
+/// string. For example, returns `/shop/prod/` for `/shop/prod`, `shop/prod/` or `/shop/prod/*`.
 [[nodiscard]] QString intendedFolder(Session &session, const RequestTarget &target);
 
-/// Returns the command's arguments `key`. Ends the command unless each matches a known secret,
+/// Returns the command's `key` arguments. Ends the command unless each matches a known secret,
 /// because any other word may be a value.
 [[nodiscard]] QStringList keyArgumentsIn(Session &session, const Folder &folder,
                                          const Invocation &given);
 
-/// Returns the key of every known secret, and says how old that knowledge is. Ends the command if
-/// there is none.
+/// Returns the keys of all known secrets in the folder, and prints when they were last discovered.
+/// Ends the command if there are none.
 [[nodiscard]] QStringList allKeysIn(const Folder &folder);
 
-/// Returns a request for each key, with what the options say. A key that matches no known secret
-/// keeps its spelling. Ends the command if a key matches several secrets, or two keys mean the same
-/// one.
+/// Returns a request for each key, with the options applied. A key that matches no known secret
+/// keeps its spelling. Ends the command if a key matches several secrets, or if two keys refer to
+/// the same one.
 [[nodiscard]] RequestTargets targetsIn(Session &session, const Invocation &given,
                                        const Folder &folder, const QStringList &keys);
 

@@ -16,7 +16,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Returns a change that gives the whole secret the value of `key`.
+/// Returns a change that sets the whole secret to the value of `key`.
 std::vector<client::PatchValue> wholeValueOf(const PatchValues &values, const QString &key)
 {
     const auto &own = *std::ranges::find(values.all(), key, &client::PatchValue::keyName);
@@ -61,7 +61,7 @@ int changeFolder(Session &session, Invocation given, const Folder &folder)
                                                     lock::carriesValue(values.outline(keys).all())
                                                         ? PatchValues().outline(wholeKey)
                                                         : PatchValues());
-    // Otherwise people type values for nothing.
+    // Check before prompting, so that the user doesn't type values in vain.
     if (!prompted.isEmpty() && targets.size() > 1)
         checkChangesEarly(session, targets);
     confirmTargets(session, given, targets, api::RequestType::Patch, wholeKey, [&] {

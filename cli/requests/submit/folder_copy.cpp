@@ -32,7 +32,7 @@ QStringList keysToCopy(Session &session, const Invocation &given, const Folder &
 class FolderCopy
 {
 public:
-    /// Ends the command if the copy can't work, before anybody is asked for an approval.
+    /// Ends the command if the copy can't work, before anyone is asked for approval.
     FolderCopy(Session &session, const Invocation &given, const Folder &source,
                const Folder &destination)
         : m_session(session), m_given(given), m_fromText(u" (copy from %1)"_s.arg(source.name)),
@@ -113,7 +113,8 @@ private:
                         std::vector<QStringList>(m_sources.size(), onlyValueKey));
         for (std::size_t at = 0; at < m_reads.size(); ++at) {
             checkDirection(m_given, m_copies[at], m_reads[at].current().isProduction());
-            // With a lock file, this tells whose values these are, or refuses them.
+            // With a lock file, creating the opener shows which secret the values belong to, or
+            // refuses to reveal them.
             (void)m_reads[at].opener();
         }
     }
@@ -123,7 +124,7 @@ private:
         for (std::size_t at = 0; at < m_reads.size(); ++at)
             checkBeforeReveal(m_session, m_given, m_copies[at], m_reads[at]);
         checkChanges(m_session, askingAgainForReason(m_given), m_destinations, m_fromText);
-        // A source may have changed while a question was open.
+        // A source may have changed while a prompt was waiting.
         for (const AwaitedRead &read : m_reads)
             stopAtOutdatedRead(m_session.orStop(fetchRequest(m_session, read.requestId())));
     }
@@ -140,10 +141,10 @@ private:
 
     Session &m_session;
     const Invocation &m_given;
-    /// These follow the reasons of the changes and of the reads.
+    /// Suffixes for the reasons of the changes and of the reads, respectively.
     QString m_fromText;
     QString m_toText;
-    /// The next four have the same order.
+    /// These four are parallel lists, with one element per copied secret.
     RequestTargets m_sources;
     RequestTargets m_destinations;
     std::vector<Copy> m_copies;

@@ -5,8 +5,8 @@
 
 namespace sb::cli {
 
-/// Copies whole values from `source` to the folder that the argument `destination` names. Returns
-/// the exit code.
+/// Copies whole values from `source` to the folder in the `destination` argument. Returns the exit
+/// code.
 [[nodiscard]] int copyFolder(Session &session, const Invocation &given, const Folder &source);
 
 } // namespace sb::cli

@@ -57,7 +57,8 @@ KeysByVariable variablesInUpperCase(const QStringList &keys, QStringList pairs)
     refuseValuesInKeys(keys, {});
     for (const QString &key : keys) {
         const QString name = upperCaseForm(key);
-        // Unlike a pair, a key must also be a valid name for a shell.
+        // Validate the name separately. Names derived from keys must be valid in a shell, but pairs
+        // aren't checked for that.
         (void)orStop(keysOfVariables(QStringList{name}, {}));
         pairs.append(u"%1=%2"_s.arg(name, key));
     }
@@ -75,7 +76,8 @@ ReadGroup readsOfFolder(Session &session, const Invocation &given, const RunSour
     ReadGroup group;
     for (const auto &[name, key] :
          variablesInUpperCase(source.hasKeys() ? source.keys : allKeysIn(folder), source.pairs)) {
-        // Several variables can get the same secret. Without a listing, names are exact.
+        // Several variables can share one secret. If we can't list the folder, keys are compared
+        // exactly.
         const QString form = folder.isVisible ? upperCaseForm(key) : key;
         if (!forms.contains(form)) {
             keys.append(key);
@@ -106,7 +108,7 @@ ReadGroup readOfSecret(Session &session, const Invocation &given, const RunSourc
     return group;
 }
 
-/// Two secrets must not share a variable either.
+/// Ends the command if two secrets would set the same variable.
 void checkDistinctVariables(const std::vector<ReadGroup> &groups)
 {
     QStringList pairs;
@@ -119,7 +121,8 @@ void checkDistinctVariables(const std::vector<ReadGroup> &groups)
     (void)orStop(keysOfVariables({}, pairs));
 }
 
-/// A set has each secret only once, so the variables of a repeated secret are combined.
+/// Merges the groups into one. A set can contain each secret only once, so a repeated secret's
+/// variables are combined.
 ReadGroup combinedReads(const std::vector<ReadGroup> &groups)
 {
     ReadGroup all;
@@ -140,11 +143,12 @@ ReadGroup combinedReads(const std::vector<ReadGroup> &groups)
     return all;
 }
 
-/// Shows the warnings about each `--secret`. The person types one reason for all of them.
+/// Shows the warnings about each `--secret`, and prompts once for a reason that applies to all of
+/// them.
 void confirmReads(Session &session, Invocation given, std::vector<ReadGroup> &groups)
 {
     for (ReadGroup &group : groups) {
-        // The secrets of a folder all have the same key.
+        // All of a folder's secrets use the same key, so the first entry is representative.
         confirmTargets(session, given, group.targets, api::RequestType::Read,
                        keysIn(group.variables.front()));
         if (!given.has(u"--reason"_s))

@@ -14,12 +14,12 @@ inline const QString runSecret = QStringLiteral("--secret");
 inline const QString runAll = QStringLiteral("--all");
 inline const QString runTogether = QStringLiteral("--together");
 
-/// The key of each variable that gets its value from one secret.
+/// Maps variable names to keys, for the variables that come from one secret.
 using KeysByVariable = std::map<QString, QString>;
 
 [[nodiscard]] QStringList keysIn(const KeysByVariable &variables);
 
-/// Reads that are decided together. A single one is an ordinary request.
+/// Reads that are decided together. A group of one is an ordinary request.
 struct ReadGroup
 {
     /// Empty for an existing request.
@@ -28,11 +28,11 @@ struct ReadGroup
     std::vector<KeysByVariable> variables = {};
 };
 
-/// Ends the command for mistakes that can be found without the server.
+/// Ends the command if the options have a mistake that can be detected without the server.
 void checkRunOptions(const Invocation &given);
 
-/// Returns the reads to request, after all questions about them. Ends the command if a variable
-/// can't be set.
+/// Shows any prompts, and returns the reads to request. Ends the command if a variable can't be
+/// set.
 [[nodiscard]] std::vector<ReadGroup> readsOfRun(Session &session, const Invocation &given);
 
 } // namespace sb::cli

@@ -31,7 +31,7 @@ struct UndoableMember
 struct SkippedMembers
 {
     QStringList lines = {};
-    /// False if none of these members changed its secret.
+    /// Whether any of these members may have changed its secret.
     bool mayLeaveChanges = false;
 };
 
@@ -43,7 +43,7 @@ VisibleSet finishedChangesOf(Session &session, const QUuid &id)
     if (!request.isPatch())
         stop(u"This is a set of reads, so there is nothing to undo."_s, exit_codes::conflict);
     VisibleSet set = session.orStop(fetchSet(session, request));
-    // Otherwise the rest would be written after the undo.
+    // The set must be finished, or its remaining members would be written after the undo.
     if (set.state.counts.open() > 0)
         stop(u"This set hasn't finished yet. Withdraw it, or wait for it with “sbctl request "
              u"watch”."_s,
@@ -58,7 +58,7 @@ bool mayHaveChanged(const AccessRequest &member)
     return member.versionAfter.isEmpty() || member.versionBefore != member.versionAfter;
 }
 
-/// Adds a line to `skipped` for each member that can't be undone.
+/// Returns the members that can be undone, and adds a line to `skipped` for each of the others.
 std::vector<UndoableMember> undoableMembersOf(Session &session, const VisibleSet &set,
                                               bool repeatsUndos, SkippedMembers &skipped)
 {
@@ -93,7 +93,8 @@ std::vector<UndoableMember> undoableMembersOf(Session &session, const VisibleSet
     return members;
 }
 
-/// A script must not mistake a partial undo for a complete one, so it needs --yes.
+/// Confirms an undo that skips some members. Scripts need --yes, so that they can't mistake a
+/// partial undo for a complete one.
 void confirmPartialUndo(Session &session, const Invocation &given,
                         const std::vector<UndoableMember> &members, const SkippedMembers &skipped)
 {
@@ -144,7 +145,8 @@ Invocation withOwnNameAsValueKey(Session &session, Invocation given, const Acces
         return upperCaseForm(one.targetSecretRef.section(u'/', -1));
     };
     const QString form = formOf(member);
-    // Otherwise the name could mean another member.
+    // Only do this if the name is unique in the set, because it could otherwise refer to another
+    // member.
     if (std::ranges::count(session.orStop(fetchSet(session, member)).members, form, formOf) != 1)
         return given;
     for (const QString &option : {keyOption, valueFile, valueStdin, generateOption}) {
@@ -196,7 +198,8 @@ void stopAtKeysOfFolder(Session &session, const client::RequestDraft &draft,
 
 void confirmUndoOfMember(Session &session, const Invocation &given, const QUuid &id)
 {
-    // Whoever undoes a delete may not be allowed to see it, and a delete is never in a set.
+    // Ignore a 404: someone who undoes a delete may not be allowed to see it, and deletes are never
+    // in a set.
     auto response = fetchRequest(session, id);
     if (keptOrderOf(id) || (!response && response.error().status == 404))
         return;

@@ -6,26 +6,27 @@
 
 namespace sb::cli {
 
-/// Returns the request itself. But a set keeps the ID of its first request, so if that request has
-/// been corrected, returns the one that has taken its place.
+/// Returns the request to correct, which is usually `request` itself. A set keeps the ID of its
+/// first request, so if that one has been corrected, this returns its replacement.
 [[nodiscard]] api::AccessRequest memberToCorrect(Session &session, api::AccessRequest request);
 
-/// Returns the options with the key `value` in place of the name that a member's secret has in its
-/// folder, because that's the name it was submitted with.
+/// Lets the user refer to a member's value by its secret's name within the folder, since that's how
+/// it was submitted. Returns the options with that name replaced by the key `value`.
 [[nodiscard]] Invocation withOwnNameAsValueKey(Session &session, Invocation given,
                                                const api::AccessRequest &member);
 
-/// Warns if a correction gives one member a reason that others lack. At a terminal, also asks.
+/// Warns if a correction gives one member a different reason from the others. At a terminal, also
+/// asks for confirmation.
 void confirmReasonOfMember(Session &session, const Invocation &given,
                            const api::AccessRequest &member, const QString &reason);
 
-/// Ends the command if a correction adds keys to a member's whole value. Such a key probably means
-/// another secret in the folder, so this lists the request for each one.
+/// Ends the command if a correction adds keys to a member's whole value. Those keys probably refer
+/// to other secrets in the folder, so this lists each secret's request.
 void stopAtKeysOfFolder(Session &session, const client::RequestDraft &draft,
                         const QStringList &keys);
 
-/// Warns if only one member of a set is about to be undone. At a terminal, also asks.
-/// For an undo that has failed, names the change to undo instead.
+/// Warns if only one member of a set is about to be undone. At a terminal, also asks for
+/// confirmation. If `id` is a failed undo, points to the original change instead.
 void confirmUndoOfMember(Session &session, const Invocation &given, const QUuid &id);
 
 /// Requests a new set that undoes the written members of the set that `id` belongs to. `draft` has

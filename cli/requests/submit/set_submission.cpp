@@ -46,7 +46,8 @@ client::ApiResult<void> checkMember(Session &session, client::RequestDraft draft
          exitCode);
 }
 
-/// Withdrawing any member ends a set of changes. Reads are withdrawn one by one.
+/// Withdraws the members submitted so far. For changes, withdrawing one ends the whole set. Reads
+/// are withdrawn individually.
 void withdrawSet(Session &session, const std::vector<AccessRequest> &members)
 {
     if (members.empty())
@@ -67,7 +68,7 @@ void stopIfInterrupted()
         stop(u"Interrupted."_s, exit_codes::refused);
 }
 
-/// Ends the command unless the server has added the request to the set.
+/// Appends the new request to `members`. Ends the command unless the server added it to the set.
 void addMember(Session &session, const RequestTarget &target, client::ApiResult<AccessRequest> made,
                std::vector<AccessRequest> &members)
 {
@@ -92,7 +93,7 @@ void addMember(Session &session, const RequestTarget &target, client::ApiResult<
              exit_codes::refused);
 }
 
-/// Prints each warning once, with the secrets that have it unless all do.
+/// Prints each warning once, and lists the affected secrets unless it applies to all of them.
 void printSharedWarnings(const std::vector<AccessRequest> &members)
 {
     QStringList texts;
@@ -117,7 +118,7 @@ void showSetToPerson(const VisibleSet &set, bool suggestsWatch)
     const AccessRequest &first = set.members.front();
     printSubmittedSet(set, print);
     printSharedWarnings(set.members);
-    // Otherwise the watch prints it.
+    // With --wait, the watch prints the state instead.
     if (suggestsWatch)
         print(setStateText(set.state));
     if (first.requiredApprovals > 1 &&
@@ -132,16 +133,17 @@ void showSetToPerson(const VisibleSet &set, bool suggestsWatch)
         print(u"Next: sbctl request watch "_s + shortIdOf(first.id));
 }
 
-/// Scripts get the first request, whose ID is that of the set.
+/// Shows the set to a script. The output is the first request, whose ID is also the set's.
 void showSetToProgram(Session &session, const VisibleSet &set, bool waits)
 {
     printSubmittedSet(set, printError);
     for (const AccessRequest &member : set.members)
         warnOfMember(member);
-    // JSON output is one document, so with --wait it only has the result.
+    // JSON output must be a single document, so with --wait it only contains the final result.
     if (waits && session.form() == OutputForm::Json)
         return;
-    // The first response describes an incomplete set. It will do if the server has just gone away.
+    // Fetch the request again, because the first response described an incomplete set. Fall back to
+    // that response if the server has just become unavailable.
     const AccessRequest &first = set.members.front();
     (void)showRequest(session, fetchRequest(session, first.id).value_or(first));
 }
@@ -204,7 +206,8 @@ void checkChanges(Session &session, const Invocation &given, RequestTargets &tar
         }
         if (!asksForOtherReason(session, given, checked.error(), draft))
             stopAtRefusedChange(session, targets[at], checked.error());
-        // Each secret may have its own rule, so the new reason is checked for all of them.
+        // Each secret may have its own rule, so start over and check the new reason for all of
+        // them.
         for (RequestTarget &target : targets)
             target.draft.justification = draft.justification;
         at = 0;

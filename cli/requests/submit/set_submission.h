@@ -12,16 +12,18 @@ void checkSetSize(qsizetype size);
 /// Ends the command unless the secrets can be in one set. A single target always passes.
 void checkFitsOneSet(const RequestTargets &targets);
 
-/// Ends the command if the server would refuse one of these changes of whole values. If it only
-/// refuses the reason, a person can give another. `reasonSuffix` is sent after the reason.
+/// Ends the command if the server would refuse one of these whole-value changes. If it only rejects
+/// the reason, the user is prompted for another. `reasonSuffix` is appended to the reason.
 void checkChanges(Session &session, const Invocation &given, RequestTargets &targets,
                   const QString &reasonSuffix = {});
-/// The same before anybody has been asked for values or a reason, so the reason isn't judged.
+/// Like checkChanges(), but for use before the user enters values or a reason, so errors about the
+/// reason are ignored.
 void checkChangesEarly(Session &session, const RequestTargets &targets);
-/// Ends the command if the target's store can't hold this value. checkChanges() sends no values.
+/// Ends the command if the target's store can't hold this value. checkChanges() can't detect that,
+/// because it sends no values.
 void checkValueOfMember(const RequestTarget &target, const core::SecretBytes &value);
 
-/// Sends the request for the target at this position.
+/// Sends the request for the target at the given index.
 using SendMember =
     std::function<client::ApiResult<api::AccessRequest>(std::size_t, const client::RequestDraft &)>;
 
@@ -37,10 +39,10 @@ using SendMember =
 
 /// Prints the set's title and one line per secret.
 void printSubmittedSet(const VisibleSet &set, void (*printLine)(const QString &));
-/// Prints on standard error what only the response to a member's submission reveals.
+/// Prints a member's warnings that only become known once it's submitted, to standard error.
 void warnOfMember(const api::AccessRequest &member);
 
-/// Returns false after saying why the request may still be open.
+/// Withdraws a request. On failure, warns that it may still be open and returns false.
 [[nodiscard]] bool withdrawRequest(Session &session, const QUuid &id);
 
 } // namespace sb::cli

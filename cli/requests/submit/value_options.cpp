@@ -19,8 +19,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Splits `KEY=PATH`. Both parts may contain `=`. The split is at the first `=` after which an
-/// existing file follows.
+/// Splits `KEY=PATH`. Both parts may contain `=`, so this splits at the first `=` that is followed
+/// by an existing file's path.
 std::pair<QString, QString> keyAndPath(const QString &pair)
 {
     const qsizetype first = pair.indexOf(u'=');
@@ -33,7 +33,8 @@ std::pair<QString, QString> keyAndPath(const QString &pair)
     return std::pair(pair.first(first), pair.sliced(first + 1));
 }
 
-/// An empty value usually comes from a program that failed.
+/// Adds a value. Empty values require --allow-empty, because they usually come from a program that
+/// failed.
 void addValue(PatchValues &values, const Invocation &given, const QString &key,
               core::Result<core::SecretBytes> value)
 {
@@ -43,8 +44,8 @@ void addValue(PatchValues &values, const Invocation &given, const QString &key,
     orStop(values.add(key, std::move(value)));
 }
 
-/// Adds the keys of a .env file. A key that another option names gets its value from that, so that
-/// people can type one that the file cannot express.
+/// Adds the keys from a .env file. Other options take precedence for the same key, so that users
+/// can type a value that the file can't express.
 void addEnvFile(PatchValues &values, const Invocation &given)
 {
     const QStringList named = allKeys(values, given);
@@ -67,7 +68,7 @@ void addEnvFile(PatchValues &values, const Invocation &given)
     }
 }
 
-/// Adds the keys whose values the agent makes.
+/// Adds the keys whose values the agent generates.
 void addGenerated(PatchValues &values, const Invocation &given)
 {
     const QStringList keys = given.options.value(generateOption);
@@ -141,7 +142,8 @@ void addEntered(PatchValues &values, const Invocation &given, const QString &pla
     }
     for (const QString &pair : given.options.value(valueFile)) {
         const auto [key, path] = keyAndPath(pair);
-        // People type the value itself in place of the path.
+        // Keep the path out of error messages, because people sometimes type the value itself
+        // there.
         addValue(values, given, key,
                  readSecretFromFile(path, u"the %1 file for “%2”"_s.arg(valueFile, key)));
     }

@@ -21,18 +21,19 @@ inline const QString askNoteOption = QStringLiteral("--ask-note");
 
 [[nodiscard]] bool namesKeys(const Invocation &given);
 
-/// Returns the keys that need no value, and those of a .env file.
+/// Returns the keys that are generated, removed or asked of others, plus the values from
+/// --env-file.
 [[nodiscard]] PatchValues valuesFrom(const Invocation &given);
 
-/// Returns the keys of `values`, and those whose values addEntered() reads.
+/// Returns the keys in `values`, plus those whose values addEntered() will read.
 [[nodiscard]] QStringList allKeys(const PatchValues &values, const Invocation &given);
 
-/// Call it before a value is read. Ends the command unless `outline` may go to these secrets.
-/// Returns the secrets that the person has typed or confirmed.
+/// Ends the command unless `outline` may be sent to these secrets. Call this before reading any
+/// value. Returns the secrets that the user typed or confirmed.
 [[nodiscard]] lock::Secrets prepareForValues(Session &session, const RequestTargets &targets,
                                              const PatchValues &outline);
 
-/// Reads the prompted values first, then those from files, and the one from standard input.
+/// Reads the remaining values: first from prompts, then from files, then from standard input.
 /// `plainPrompt` replaces the usual prompt for the key `value`.
 void addEntered(PatchValues &values, const Invocation &given, const QString &plainPrompt = {});
 

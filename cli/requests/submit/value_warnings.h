@@ -1,4 +1,5 @@
-// Runs the value checks on this machine, so that whoever enters a value hears of a mistake first.
+// Runs the value checks locally, so that whoever enters a value is the first to learn about a
+// mistake.
 #pragma once
 
 #include "cli/requests/patch_values.h"
@@ -6,19 +7,20 @@
 
 namespace sb::cli {
 
-/// Returns a terminal-safe warning if the value looks like a mistake, or no lines. Prints plain
-/// facts, such as a certificate's expiry date, on standard error. `name` is the key, or the secret
-/// if the value is all of it.
+/// Returns a terminal-safe warning if the value looks like a mistake, or an empty list otherwise.
+/// Prints informational findings, such as a certificate's expiration date, to standard error.
+/// `name` is the key, or the secret's name if the value is the whole secret.
 [[nodiscard]] QStringList valueWarnings(const QString &name, const core::SecretBytes &value);
 
-/// Only warns, because the value has already been revealed and nobody can retype it.
+/// Prints a copied value's warnings without prompting, because it has already been revealed and
+/// can't be retyped.
 void warnOfCopiedValue(const QString &name, const core::SecretBytes &value);
 
 /// Returns the secret's name if `key` stands for the whole secret, and the key otherwise.
 [[nodiscard]] QString nameOfValue(const RequestTarget &target, const QString &key);
 
 /// Checks the values that were entered on this machine, except empty ones, which the user has
-/// already allowed. At a terminal, ends the command unless they accept any problems.
+/// already allowed. At a terminal, ends the command unless the user accepts any problems.
 void confirmValues(Session &session, const Invocation &given, const QString &providerType,
                    const PatchValues &values,
                    const std::function<QString(const QString &key)> &nameOf);

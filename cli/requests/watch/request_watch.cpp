@@ -20,7 +20,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Prints what `watch` hasn't said yet about a request that has ended. Returns the exit code.
+/// Prints the final details of a request that has ended. Returns the exit code.
 int showEnd(Session &session, const api::AccessRequest &request)
 {
     const bool isDone = request.status == api::RequestStatus::Executed;
@@ -42,14 +42,14 @@ int showEnd(Session &session, const api::AccessRequest &request)
     return isDone ? showExecution(session, request) : exit_codes::refused;
 }
 
-/// The same for the set that `watched` belongs to.
+/// Like showEnd, for the set that `watched` belongs to.
 int showEndOfSet(Session &session, const api::AccessRequest &watched)
 {
     const VisibleSet set = session.orStop(fetchSet(session, watched));
     const bool isDone = set.state.hasSucceeded();
     const bool isForPerson = !isForPrograms(session);
     if (session.form() == OutputForm::Json) {
-        // A correction takes the place of the watched request.
+        // If the watched request was corrected, show the correction instead.
         const auto current =
             std::ranges::find(set.members, watched.effectiveRef, &api::AccessRequest::effectiveRef);
         const bool isReplaced = watched.correctedById && current != set.members.end();
@@ -68,7 +68,7 @@ int showEndOfSet(Session &session, const api::AccessRequest &watched)
     }
     for (const QString &line : std::as_const(lines))
         (isForPerson ? print : printError)(markedRows(line, terminalWidth()).join(u'\n'));
-    // If a member is locked according to this machine, the server's word isn't enough.
+    // If a local lock file covers a member, verify its execution instead of trusting the server.
     const auto unconfirmed = std::ranges::count_if(set.members, [&](const auto &member) {
         return showExecution(session, member) != exit_codes::done;
     });
@@ -105,7 +105,8 @@ int watchRequest(Session &session, const QUuid &id)
     constexpr std::chrono::milliseconds pollInterval(700);
     QString lastState;
     for (bool hasResponded = false;;) {
-        // Every member has the state of its whole set, even after it has been corrected.
+        // Every member reports the state of its whole set, even after it's corrected, so one call
+        // is enough.
         auto request = fetchRequest(session, id);
         // An outage before the first response isn't retried, because the address may be wrong.
         if (!request && (!hasResponded || !request.error().isTransient() ||
