@@ -80,7 +80,7 @@ ApplicationDiscovery::discover(const domain::CallContext &call, const QUuid &end
                     ErrorCode::Unavailable, u"This Argo CD server is disabled. Enable it first."_s))
               : ask(*opened, project);
     const auto recorded = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {
-        // An abort by the shutdown is no sign of a problem with ArgoCD.
+        // A call that was aborted by a shutdown doesn't indicate a problem with ArgoCD.
         if (!isOff && (found || !m_stop.stop_requested()))
             storage::argocd_endpoints::recordHealth(tx, endpointId,
                                                     found ? QString() : found.error().message);

@@ -8,11 +8,12 @@
 
 namespace sb::services {
 
-/// Returns the fields that are authenticated together with the token. A token cannot be moved to
+/// Returns the fields that are authenticated together with the token, so that it can't be moved to
 /// another endpoint or address.
 [[nodiscard]] crypto::EndpointTokenBinding tokenBindingOf(const api::ArgocdEndpoint &endpoint);
 
-/// Returns Unavailable when the KMS is unavailable, and Internal when the row was modified.
+/// Decrypts the endpoint's token. Returns Unavailable if the KMS is unavailable, and Internal if
+/// the row was tampered with.
 [[nodiscard]] core::Result<gitops::ArgocdAccess> openAccess(crypto::Kms &kms,
                                                             const api::ArgocdEndpoint &endpoint,
                                                             const storage::SealedToken &token);

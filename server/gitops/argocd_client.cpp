@@ -26,7 +26,7 @@ QByteArray pathOf(const domain::ApplicationRef &ref, const QByteArray &behind = 
     QByteArrayList query;
     if (!ref.applicationNamespace.isEmpty())
         query.append("appNamespace=" + encoded(ref.applicationNamespace));
-    // Without the project, ArgoCD returns 403 for an application that does not exist, not 404.
+    // Without the project, ArgoCD returns 403 instead of 404 for an application that doesn't exist.
     if (!ref.projectName.isEmpty())
         query.append("project=" + encoded(ref.projectName));
     return query.isEmpty() ? path : path + '?' + query.join('&');

@@ -20,8 +20,8 @@ namespace {
 
 /// Health messages of pods can be several pages long.
 constexpr qsizetype maxTextLength = 500;
-/// Large lists and resource trees contain some hundred thousand values. The transport limits the
-/// size in bytes.
+/// Large lists and resource trees contain a few hundred thousand JSON values. The size in bytes is
+/// limited by the transport.
 constexpr qsizetype maxValues = 1'000'000;
 
 core::Failure notUnderstood()
@@ -40,8 +40,8 @@ std::optional<JsonNode> nodeAt(const JsonNode &root, std::initializer_list<QStri
     return node;
 }
 
-/// Returns an empty text if the value is absent or not a string. Control characters become spaces,
-/// because users read the text.
+/// Returns the string at `path`, or an empty string if the value is missing or has another type.
+/// Control characters become spaces, because the result is shown to users.
 QString textAt(const JsonNode &root, std::initializer_list<QStringView> path)
 {
     const auto node = nodeAt(root, path);
@@ -103,7 +103,7 @@ ArgocdApplication applicationFrom(const JsonNode &node)
                          .healthMessage = textAt(node, {u"status", u"health", u"message"}),
                          .syncStatus = application.syncStatus,
                          .syncRevision = revisionAt(node)};
-    // A dry run deploys nothing, so it is neither evidence nor a failure.
+    // A dry run deploys nothing, so it counts neither as evidence of a rollout nor as a failure.
     const auto dryRun =
         nodeAt(node, {u"status", u"operationState", u"operation", u"sync", u"dryRun"});
     if (dryRun && dryRun->isBool() && dryRun->toBool())

@@ -13,7 +13,8 @@ namespace sb::gitops {
 
 struct ArgocdApplication : api::ArgocdApplication
 {
-    /// Incomplete in lists. Never contains resources, which need a separate call.
+    /// Only partly filled for applications from a list. Never contains resources, which need a
+    /// separate call.
     domain::RolloutState state = {};
 };
 

@@ -16,23 +16,23 @@ public:
         : m_unitOfWork(unitOfWork), m_kms(kms)
     {}
 
-    /// Uses what a creator may set of `wanted`. Returns InvalidValue for invalid fields (see
-    /// domain/argocd_endpoint_rules) or an unknown environment. Returns Conflict when another
-    /// endpoint has the name, and Unavailable when the KMS is unavailable.
+    /// Creates an endpoint from the client-settable fields of `wanted`. Returns InvalidValue for
+    /// invalid fields (see argocd_endpoint_rules.h) or an unknown environment, Conflict if the name
+    /// is taken, and Unavailable if the KMS is unavailable.
     [[nodiscard]] core::Result<api::ArgocdEndpoint> create(const domain::CallContext &call,
                                                            const api::ArgocdEndpoint &wanted,
                                                            const core::SecretBytes &token) const;
     /// Lists the endpoints by name, without deleted ones.
     [[nodiscard]] core::Result<domain::Page<api::ArgocdEndpoint>>
     list(const domain::PageRequest &page) const;
-    /// Also returns deleted endpoints. Returns NotFound for an unknown ID.
+    /// Returns the endpoint, even if it was deleted. Returns NotFound for an unknown ID.
     [[nodiscard]] core::Result<api::ArgocdEndpoint> get(const QUuid &id) const;
     /// Returns the updated endpoint. Returns NotFound for a deleted endpoint, and
     /// PreconditionFailed when `match` names another revision.
     [[nodiscard]] core::Result<api::ArgocdEndpoint>
     setEnabled(const domain::CallContext &call, const QUuid &id, bool enabled,
                const domain::RevisionMatch &match) const;
-    /// Also deletes the endpoint's mappings and shreds its token. Returns NotFound or
+    /// Deletes the endpoint and its mappings, and shreds its token. Can fail with NotFound or
     /// PreconditionFailed.
     [[nodiscard]] core::Result<void> remove(const domain::CallContext &call, const QUuid &id,
                                             const domain::RevisionMatch &match) const;

@@ -42,7 +42,8 @@ std::optional<api::ArgocdEndpoint> argocd_endpoints::findForUpdate(Transaction &
 
 bool argocd_endpoints::lockLive(Transaction &tx, const QUuid &id)
 {
-    // Stronger than the lock of a foreign key, because deletion is an update of this row.
+    // The lock that a foreign key takes isn't enough, because an endpoint is deleted by updating
+    // its row.
     static const QString lockLiveEndpoint = uR"(
         SELECT FROM argocd_endpoints WHERE id = ? AND deleted_at IS NULL FOR SHARE)"_s;
     return tx.queryRow(lockLiveEndpoint, {id}).has_value();

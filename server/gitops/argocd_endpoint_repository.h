@@ -24,13 +24,13 @@ struct SealedToken
 
 namespace argocd_endpoints {
 
-/// Returns false if a live endpoint has the name. Ignores times, health and revision of
-/// `endpoint`.
+/// Returns false if a live endpoint already has this name. Ignores the timestamps, health and
+/// revision in `endpoint`.
 [[nodiscard]] bool insert(Transaction &tx, const api::ArgocdEndpoint &endpoint,
                           const SealedToken &token);
-/// Also returns deleted endpoints.
+/// Returns the endpoint, even if it was deleted.
 [[nodiscard]] std::optional<api::ArgocdEndpoint> find(Transaction &tx, const QUuid &id);
-/// Also returns deleted endpoints. Locks the row.
+/// Like find(), but locks the row.
 [[nodiscard]] std::optional<api::ArgocdEndpoint> findForUpdate(Transaction &tx, const QUuid &id);
 /// Prevents deletion until the transaction ends. Returns false if the endpoint is not live.
 [[nodiscard]] bool lockLive(Transaction &tx, const QUuid &id);
@@ -40,7 +40,7 @@ namespace argocd_endpoints {
 /// Returns nullopt for a deleted endpoint.
 [[nodiscard]] std::optional<SealedToken> findToken(Transaction &tx, const QUuid &id);
 
-/// Increases the revision.
+/// Enables or disables the endpoint, and increments its revision.
 void setEnabled(Transaction &tx, const QUuid &id, bool enabled);
 /// Marks the endpoint as deleted and removes its token.
 void remove(Transaction &tx, const QUuid &id);

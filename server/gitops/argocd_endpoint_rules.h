@@ -13,11 +13,11 @@ namespace sb::domain {
 /// with a host and without user, query or fragment. Plain HTTP would expose the token.
 core::Result<QString> checkBaseUrl(const QString &url, const QString &pointer);
 
-/// Accepts a host name (RFC 1123) or an empty text. Fails with 422 invalid_value.
+/// Accepts a host name (RFC 1123) or an empty string. Otherwise fails with 422 invalid_value.
 core::Result<void> checkTlsServerName(const QString &name, const QString &pointer);
 
-/// The token is sent in an HTTP header: 1 to 4,096 visible ASCII characters. Fails with 422
-/// invalid_value.
+/// Checks that the token has 1 to 4,096 visible ASCII characters, because it's sent in an HTTP
+/// header. Otherwise fails with 422 invalid_value.
 core::Result<void> checkBearerToken(std::string_view token, const QString &pointer);
 
 } // namespace sb::domain

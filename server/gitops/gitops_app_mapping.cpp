@@ -23,7 +23,7 @@ void checkApplication(const api::GitopsAppMapping &mapping, std::vector<core::Er
             faults.push_back({pointer, u"must be a Kubernetes name of up to %1 characters, using "
                                        u"only a-z, 0-9, “-” and “.”"_s.arg(longest)});
     };
-    // ArgoCD's own tools print NAMESPACE/NAME.
+    // ArgoCD's own tools print NAMESPACE/NAME, so that form gets its own error message.
     if (mapping.applicationName.contains(u'/'))
         faults.push_back(
             {u"/application_name"_s,

@@ -24,8 +24,8 @@ struct ApplicationRef
 /// Returns whether Kubernetes accepts the name for an object (RFC 1123).
 bool isKubernetesName(const QString &name, qsizetype longest = 253);
 
-/// Returns whether the place matches all present rules. A disabled mapping and a mapping without
-/// rules match nothing.
+/// Returns whether the place matches every rule that the mapping sets. A mapping that is disabled
+/// or has no rules matches nothing.
 bool mappingMatches(const api::GitopsAppMapping &mapping, const ScopeTarget &place);
 
 /// Fails with 422 invalid_value and one detail per error: no rule at all, a rule that can never

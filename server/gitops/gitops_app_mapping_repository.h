@@ -20,8 +20,8 @@ namespace app_mappings {
 /// page.
 [[nodiscard]] domain::Page<api::GitopsAppMapping> list(Transaction &tx,
                                                        const domain::PageRequest &page);
-/// Lists live mappings of live endpoints that may match this provider and reference.
-/// domain::mappingMatches makes the decision.
+/// Lists the live mappings of live endpoints that might match this provider and path. The caller
+/// still has to check each one with domain::mappingMatches.
 [[nodiscard]] std::vector<api::GitopsAppMapping>
 listCandidates(Transaction &tx, const QString &providerType, const QString &effectiveRef);
 

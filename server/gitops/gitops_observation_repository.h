@@ -1,4 +1,5 @@
-// Table gitops_observations. The database's clock decides which observations are due or over.
+// Table gitops_observations. The database's clock determines when an observation is due or has
+// timed out.
 #pragma once
 
 #include "server/gitops/rollout_verdict.h"
@@ -46,22 +47,22 @@ namespace observations {
 [[nodiscard]] std::optional<api::GitopsObservation> insert(Transaction &tx, const QUuid &requestId,
                                                            const api::GitopsAppMapping &mapping,
                                                            qint64 timeoutSeconds);
-/// Sorted by application name, newest first.
+/// Lists a request's observations, sorted by application name and then newest first.
 [[nodiscard]] std::vector<api::GitopsObservation> listByRequest(Transaction &tx,
                                                                 const QUuid &requestId);
 
-/// Claims due observations and makes them active. Endpoints take turns, each with its least
-/// recently polled observation first. An endpoint with many observations therefore leaves room
-/// for others. Skips observations that another poller is claiming.
+/// Claims due observations and marks them active. Endpoints take turns, each starting with its
+/// least recently polled observation, so that an endpoint with many observations can't crowd out
+/// the others. Skips observations that another poller is claiming.
 [[nodiscard]] std::vector<ClaimedObservation> claim(Transaction &tx, const PollClaim &wanted);
-/// Stores the result, counts the poll and ends the claim. Sets the time of a terminal state.
-/// Returns false if the claim was lost or the observation is over.
+/// Stores the result, increments the poll count and releases the claim. For a terminal state, also
+/// records when it was reached. Returns false if the claim was lost or the observation has already
+/// ended.
 [[nodiscard]] bool store(Transaction &tx, const QUuid &id, const QUuid &claimId,
                          const PollOutcome &outcome);
 /// Ends the claim without a poll.
 void release(Transaction &tx, const QUuid &id, const QUuid &claimId);
-/// Ends observations past their timeout with the state `applied_unverified`. Returns them, at
-/// most `limit`.
+/// Ends up to `limit` timed-out observations with the state `applied_unverified`, and returns them.
 [[nodiscard]] std::vector<api::GitopsObservation> endOverdue(Transaction &tx, int limit);
 
 } // namespace observations

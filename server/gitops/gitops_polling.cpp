@@ -22,8 +22,9 @@ using storage::Transaction;
 
 namespace {
 
-/// Time budget of one endpoint per batch. Later batches poll what is left. A batch lasts as long as
-/// its slowest endpoint, so the budget is close to the poll interval.
+/// Returns how long one endpoint may be polled in one batch. Any remaining observations are left
+/// for later batches. A batch lasts as long as its slowest endpoint, so the budget stays close to
+/// the poll interval.
 std::chrono::milliseconds groupBudget(std::chrono::milliseconds interval)
 {
     return std::clamp<std::chrono::milliseconds>(interval, std::chrono::seconds(5),
@@ -57,7 +58,8 @@ domain::RolloutProgress progressOf(const api::GitopsObservation &observation)
             .stablePolls = observation.stablePolls};
 }
 
-/// Slightly shorter than the interval, so that the sweeper's jitter does not skip a poll.
+/// Returns the minimum time between two polls of an observation. It's slightly shorter than the
+/// interval, so that the sweeper's jitter doesn't cause a poll to be skipped.
 qint64 restMillis(std::chrono::milliseconds interval)
 {
     return interval.count() * 4 / 5;
@@ -69,7 +71,7 @@ qint64 restMillis(std::chrono::milliseconds interval)
 struct GitopsPolling::Poll
 {
     ClaimedObservation claimed = {};
-    /// False when the time budget was used up first.
+    /// False if the time budget ran out before this observation was polled.
     bool isDone = false;
     /// Skipped because the server seemed unavailable.
     bool isPassedOver = false;
@@ -86,7 +88,7 @@ struct GitopsPolling::Group
     std::optional<storage::SealedToken> token = {};
     std::optional<gitops::ArgocdAccess> access = {};
     std::vector<Poll> polls = {};
-    /// Set after a call to ArgoCD. Empty text means healthy.
+    /// The endpoint's health to record, if known. An empty string means healthy.
     std::optional<QString> health = {};
 };
 
@@ -114,8 +116,8 @@ int GitopsPolling::pollDue(const domain::CallContext &system) const
     };
     for (Group &group : groups) {
         keep([&] { storeHealth(system, group); });
-        // Observations that are stored first are polled first next time. Without this order, a few
-        // broken applications would block all others of their server.
+        // Observations that are stored first are polled first next time, so store the skipped ones
+        // first. Otherwise, a few broken applications would block all the others on their server.
         std::stable_partition(group.polls.begin(), group.polls.end(),
                               [](const Poll &each) { return each.isPassedOver; });
         for (const Poll &each : group.polls)
@@ -189,9 +191,9 @@ void GitopsPolling::pollGroup(Group &group) const
     const auto began = std::chrono::steady_clock::now();
     const auto budget = groupBudget(m_limits.interval);
     const std::stop_token stop = m_stop.get_token();
-    // A single application can cause one error, but two in a row mean that the server is
-    // unavailable. The rest of the batch is then skipped. For a server that was unavailable before,
-    // one error is enough.
+    // One error could be caused by a single application, but two in a row mean that the server is
+    // unavailable, so we skip the rest of the batch. If the server was already unavailable, one
+    // error is enough.
     const int maxFaultsInRow = group.endpoint->healthError.isEmpty() ? 2 : 1;
     int faultsInRow = 0;
     QString lastFault;

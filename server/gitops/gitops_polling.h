@@ -38,7 +38,7 @@ public:
     /// recently polled observations come first. Returns the number of claimed observations. A full
     /// batch means that more may be due.
     int pollDue(const domain::CallContext &system) const;
-    /// Ends observations without a result after their timeout. Returns their number.
+    /// Ends observations that timed out without a result, and returns how many were ended.
     int endOverdue(const domain::CallContext &system) const;
 
     [[nodiscard]] int batch() const { return m_limits.batch; }

@@ -1,5 +1,6 @@
-// ArgoCD endpoints, mappings from secrets to applications, and the status of the applications that
-// a patch affects (docs/gitops.md). No response has the token or certificate of an endpoint.
+// Routes for ArgoCD endpoints, mappings from secrets to applications, and the status of the
+// applications that a patch affects (docs/gitops.md). Responses never include an endpoint's token
+// or certificate.
 #include "server/gitops/application_discovery.h"
 #include "server/gitops/argocd_endpoint_admin.h"
 #include "server/gitops/gitops_app_mapping.h"
@@ -54,7 +55,8 @@ void addArgocdEndpointRoutes(Routes &routes, const services::ArgocdEndpointAdmin
     routes.remove(paths::argocdEndpoint, integrationEdit,
                   [&](const Request &request) { return removeFrom(endpoints, request); });
 
-    // This read uses the credentials of the endpoint, so it needs the permission too.
+    // This route only reads, but it uses the endpoint's credentials, so it also requires the edit
+    // permission.
     routes.get(paths::argocdEndpointApps,
                {.permission = permissions::integrationEdit, .query = {names::project}},
                [&](const Request &request) {

@@ -13,7 +13,7 @@ namespace {
 constexpr qint64 maxResponseSize = 8 * 1024 * 1024;
 constexpr qsizetype maxReasonLength = 300;
 
-/// Uses only the status. The body of an error response is never shown.
+/// Converts an HTTP status to an error. The body of an error response is never shown.
 core::Failure refusal(int status)
 {
     if (status == 401)

@@ -26,11 +26,13 @@ public:
         : m_https(https), m_timeout(timeout)
     {}
 
-    /// Returns the body of a response with status 200. `pathAndQuery` is percent-encoded.
-    /// NotFound, Forbidden and PayloadTooLarge (404, 403, more than 8 MiB) concern the requested
-    /// resource.
-    /// Unavailable, with a sentence for users, covers all other errors: connection, TLS, a
-    /// forbidden address, a rejected token, a redirect, any other status.
+    /// Sends a GET request and returns the response body if the status is 200. `pathAndQuery` must
+    /// be percent-encoded.
+    ///
+    /// NotFound, Forbidden and PayloadTooLarge (404, 403, more than 8 MiB) are errors about the
+    /// requested resource. All other errors become Unavailable, with a message for users:
+    /// connection and TLS errors, a forbidden address, a rejected token, a redirect or any other
+    /// status.
     [[nodiscard]] core::Result<QByteArray> get(const ArgocdAccess &access,
                                                const QByteArray &pathAndQuery,
                                                const std::stop_token &stop) const;

@@ -7,8 +7,8 @@
 
 namespace sb::gitops {
 
-/// Fails with Forbidden if the application belongs to another ArgoCD project than `ref` names.
-/// Other errors are those of the client.
+/// Fails with Forbidden if the application isn't in the ArgoCD project that `ref` names. Errors
+/// from the client are passed on.
 [[nodiscard]] core::Result<domain::RolloutState> observeRollout(const ArgocdClient &client,
                                                                 const domain::ApplicationRef &ref,
                                                                 const std::stop_token &stop);

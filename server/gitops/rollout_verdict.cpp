@@ -12,7 +12,7 @@ namespace {
 
 constexpr int stablePollsWanted = 3;
 
-/// Kinds that read secrets when they start.
+/// Returns whether this kind of resource reads secrets when it starts.
 bool isWorkload(const RolloutResource &resource)
 {
     static const QStringList kinds{
@@ -34,7 +34,7 @@ bool isFailure(const QString &operationPhase)
     return operationPhase == "Failed"_L1 || operationPhase == "Error"_L1;
 }
 
-/// An operation that ended before the patch is ignored.
+/// Returns whether the last operation failed, ignoring one that ended before the patch.
 bool hasFailed(const RolloutState &state, core::Timestamp executedAt)
 {
     return isFailure(state.operationPhase) &&
@@ -49,8 +49,9 @@ bool isSettled(const RolloutState &state)
             isFailure(state.operationPhase));
 }
 
-/// A new revision is no evidence. ArgoCD reports the commit that it has last compared, and that
-/// changes with every commit to the repository.
+/// Returns evidence that the patch was rolled out, if there is any. A new revision doesn't count,
+/// because ArgoCD reports the last commit that it compared, which changes with every commit to the
+/// repository.
 std::optional<api::RolloutEvidence>
 evidenceIn(const RolloutState &state, const RolloutProgress &progress, core::Timestamp executedAt)
 {
@@ -78,7 +79,8 @@ RolloutJudgement judgeRollout(const RolloutState &state, const RolloutProgress &
         !state.syncRevision.isEmpty() && state.syncRevision != progress.baselineRevision;
     progress.movedOn = progress.movedOn || isElsewhere;
     const bool hasDriftedBack = progress.movedOn && !isElsewhere;
-    // The health of an application covers only its direct children, and not their pods.
+    // An application's health only covers its direct children and not their pods, so check new
+    // workloads separately.
     const bool awaitsWorkload = hasNewWorkload(state, executedAt, "Progressing"_L1) ||
                                 hasNewWorkload(state, executedAt, "Degraded"_L1);
     const bool mayBeApplied = isSettled(state) && !awaitsWorkload && !hasDriftedBack;

@@ -1,5 +1,5 @@
-// Decides whether a patch has reached an application. An application may have been healthy and
-// synced before the patch. So `applied` also needs evidence from after the patch.
+// Decides whether a patch has reached an application. The application may already have been healthy
+// and synced before the patch, so `applied` also requires evidence from after the patch.
 #pragma once
 
 #include "shared/api/gitops.h"
@@ -43,11 +43,12 @@ struct RolloutState
 /// The results of earlier polls that a verdict depends on.
 struct RolloutProgress
 {
-    /// The revision in the first poll. Empty before it.
+    /// The revision that the first poll returned. Empty until then.
     QString baselineRevision = {};
-    /// A later poll returned another revision.
+    /// True once a later poll has returned a different revision.
     bool movedOn = false;
-    /// Consecutive settled polls since the soak time ended.
+    /// The number of consecutive polls that found the application settled since the soak time
+    /// ended.
     int stablePolls = 0;
 
     bool operator==(const RolloutProgress &) const = default;
@@ -65,13 +66,16 @@ struct RolloutJudgement
     bool operator==(const RolloutJudgement &) const = default;
 };
 
-/// Judges a poll made at `now`, for a patch executed at `executedAt`.
-/// Applied: healthy, synced, no operation in progress, and there is evidence.
-/// Failed: an operation that ended after the patch, or has no end time, did not succeed.
-/// A revision that changed and then changed back means that the patch was reverted. Nothing seen in
-/// between is evidence.
-/// `soak` is the time that ArgoCD and the cluster may need to notice the patch. Three settled polls
-/// after it count as evidence. Without `soak` they never do.
+/// Evaluates a poll made at `now`, for a patch executed at `executedAt`.
+/// - Applied: the application is settled (healthy, synced and with no operation in progress), and
+///   there is evidence of a rollout.
+/// - Failed: an operation failed, and it either ended after the patch or has no end time.
+///
+/// If the revision changed and then changed back, the patch was reverted, so nothing seen in
+/// between counts as evidence.
+///
+/// `soak` is how long ArgoCD and the cluster may take to notice the patch. After that, three
+/// settled polls count as evidence. Without `soak`, they never do.
 RolloutJudgement judgeRollout(const RolloutState &state, const RolloutProgress &before,
                               core::Timestamp executedAt, core::Timestamp now,
                               std::optional<std::chrono::seconds> soak);

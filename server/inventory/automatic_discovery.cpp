@@ -24,14 +24,18 @@ namespace {
 
 constexpr auto oncePerSecret = 1min;
 constexpr int perCallerAndMinute = 60;
-/// The keys of further secrets are asked for when a voter opens their request.
+/// The maximum number of inspections that one listing triggers. For any further secrets, the keys
+/// are fetched when a voter opens the request.
 constexpr std::size_t perListing = 60;
-/// Its agent may be gone. A new job can go to another.
+/// How long an automatic discovery may stay queued. Its agent may be gone, and a new job can go to
+/// another agent.
 constexpr auto maxWait = 10min;
 
-/// Only some agents can list a store without a name. So the job for such a store goes to `agentId`,
-/// which must be one of these agents. If `place` has the path of a secret, the job is an
-/// inspection. Otherwise it lists the secrets under `prefix`, or all of them.
+/// Builds a discover job. If `place` has a secret's path, the job is an inspection. Otherwise it
+/// lists the secrets under `prefix`, or all of them.
+///
+/// Only some agents can list an unnamed store, so the job for one is assigned to `agentId`, which
+/// must be such an agent.
 api::Job discoveryOf(const QUuid &storeId, const api::Location &place, const QUuid &agentId,
                      const std::optional<QString> &prefix, const QString &knownVersion = {})
 {
@@ -67,7 +71,8 @@ std::optional<QString> unlessEmpty(const QString &text)
     return text.isEmpty() ? std::nullopt : std::optional(text);
 }
 
-/// The agent reads a locked secret only within an order.
+/// Like discovery_jobs::findInspection(), but returns nullopt for a locked secret, which the agent
+/// only reads for a signed order.
 std::optional<storage::Inspection> findAllowedInspection(Transaction &tx, const QUuid &secretId,
                                                          std::chrono::milliseconds recent)
 {
@@ -160,7 +165,8 @@ std::vector<AuditEvent> askForNewKeys(Transaction &tx, const QUuid &storeId,
     if (secretIds.isEmpty())
         return events;
     for (const QUuid &id : storage::discovery_jobs::listRequestedSecrets(tx, storeId)) {
-        // However recent the last answer is, it was about another version.
+        // No minimum interval applies here, because even a recent result was for a different
+        // version.
         const auto inspection =
             secretIds.contains(id) ? findAllowedInspection(tx, id, 0ms) : std::nullopt;
         if (auto asked = inspection ? queueInspection(tx, id, *inspection, 0ms) : std::nullopt) {

@@ -1,4 +1,5 @@
-// Discoveries that the server starts by itself: of each store, and of one secret for its keys.
+// Discoveries that the server starts automatically, either of a whole store or of one secret's
+// keys.
 #pragma once
 
 #include "server/platform/common/caller.h"
@@ -14,21 +15,22 @@
 
 namespace sb::services {
 
-/// Queues a discovery of each store that has had none within its interval, and likewise of each
-/// additional mount that a target names. If a mount's root is denied, its targets are discovered
-/// one by one. `setting` is SB_WORKER_DISCOVER_INTERVAL.
+/// Queues a discovery for each store that hasn't had one within its interval, and does the same for
+/// each additional mount that a target names. If access to a mount's root is denied, its targets
+/// are discovered one by one. `setting` is SB_WORKER_DISCOVER_INTERVAL.
 [[nodiscard]] std::vector<AuditEvent>
 discoverDueStores(storage::Transaction &tx, std::optional<std::chrono::milliseconds> setting);
 
-/// Asks an agent for the keys of a secret that the caller may list. The agent may read the values
-/// for that, without an approval. So this does nothing more than once a minute for a secret, or
-/// more than 60 times a minute for a caller, and nothing for a locked secret. Returns the event if
-/// an agent was asked.
+/// Asks an agent for the keys of a secret that the caller may list. To get them, the agent may read
+/// the values without an approval, so this is limited to once a minute per secret and 60 times a
+/// minute per caller, and locked secrets are skipped. Returns the audit event if an agent was
+/// asked.
 [[nodiscard]] std::optional<AuditEvent>
 askForKeys(storage::Transaction &tx, const domain::Caller &caller, const QUuid &secretId);
 
-/// The same for those of these secrets of a store that have a pending request. Each has a new
-/// version, so its voters would no longer be warned of a misspelt key.
+/// Asks an agent for the keys of each secret in `secretIds` that has a pending request. These
+/// secrets have a new version, so voters would otherwise no longer be warned about a misspelled
+/// key.
 [[nodiscard]] std::vector<AuditEvent> askForNewKeys(storage::Transaction &tx, const QUuid &storeId,
                                                     const QSet<QUuid> &secretIds);
 

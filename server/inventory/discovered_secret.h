@@ -17,10 +17,11 @@
 
 namespace sb::domain {
 
-/// Returns the place that scopes are matched against. The mount comes from the provider
-/// configuration. Project and environment come from the claim that covers the location, if any. So
-/// a grant lists exactly the secrets that it lets a user request.
-/// The SQL in storage/secret_repository applies the same rule. A test compares the two.
+/// Returns the secret's place, which scopes are matched against. The mount comes from the provider
+/// configuration, and the project and environment from the claim that covers the location, if any.
+/// As a result, a grant lets a user list exactly the secrets that it lets them request.
+///
+/// The SQL in secret_repository.cpp applies the same rule, and a test compares the two.
 ScopeTarget placeOf(const api::DiscoveredSecret &secret,
                     const std::vector<EnvironmentClaim> &claims, const QString &defaultMount = {});
 
@@ -30,9 +31,10 @@ struct SecretDates
     std::optional<core::Timestamp> ownDueAt = {};
     bool neverDue = false;
     std::optional<core::Timestamp> expiresAtSource = {};
-    /// Its last change, or else when it was first seen. Unset if it is not present.
+    /// When the secret last changed or, if that's unknown, when it was first seen. Unset if the
+    /// secret isn't present.
     std::optional<core::Timestamp> oldSince = {};
-    /// If false, its value may be older.
+    /// If false, the value may be older than `oldSince`.
     bool isAgeExact = false;
     QString providerType = {};
 };
@@ -41,15 +43,16 @@ struct Due
 {
     api::DueSource source = api::DueSource::None;
     std::optional<core::Timestamp> at = {};
-    /// The date follows from an age that is only a lower bound.
+    /// True if the date is based on an age that is only a lower bound.
     bool mayBeEarlier = false;
 };
 
-/// `maxAgeSeconds` is that of the secret's environment, or 0. In SQL, sb_due_at applies the same
-/// rule. A test compares the two.
+/// Returns the secret's due date and where it comes from. `maxAgeSeconds` is the maximum age for
+/// its environment, or 0. The SQL function sb_due_at applies the same rule, and a test compares the
+/// two.
 Due dueOf(const SecretDates &dates, std::int64_t maxAgeSeconds);
 
-/// Sets the members that a secret in a list and its details share.
+/// Sets the date members that are common to a listed secret and a secret's details.
 template <typename Secret> void setDates(Secret &secret, const SecretDates &dates, const Due &due)
 {
     secret.dueAt = due.at;
@@ -82,26 +85,27 @@ struct DiscoveryReport
     QString providerType = {};
     QJsonObject providerConfig = {};
     std::vector<SecretSighting> items = {};
-    /// Secrets that the agent may not list, and folders, which end with a slash. Their stored state
-    /// stays unchanged.
+    /// Secrets and folders that the agent isn't allowed to list. Folders end with a slash. Their
+    /// stored state is left unchanged.
     QStringList notListed = {};
-    /// The only folders that the agent has looked into. Unset: the whole place.
+    /// If set, the agent only listed these folders. Otherwise it listed the whole place.
     std::optional<QStringList> listedOnly = {};
 
     bool operator==(const DiscoveryReport &) const = default;
 };
 
-/// Merges repeated refs and sorts by ref. The last entry of a ref wins. A time that it lacks is
-/// kept from an earlier entry.
+/// Merges sightings with the same ref, and sorts them by ref. The last sighting wins, but if it has
+/// no creation or update time, the earlier one's is kept.
 std::vector<SecretSighting> foldedByRef(const std::vector<SecretSighting> &sightings);
 
-/// Limit for the names and values of one secret's labels together. Every list of secrets includes
-/// them. Vault, the most generous store with a limit of its own, allows 40 KiB.
+/// Limits the total size of one secret's label names and values, because every list of secrets
+/// includes them. Among the stores that have a limit of their own, Vault's is the highest at 40
+/// KiB.
 inline constexpr qsizetype maxLabelBytes = 64 * 1024;
 [[nodiscard]] bool fitsLabelLimit(const QJsonObject &labels);
 
-/// Returns the known members of a provider configuration that have the right type. Drops everything
-/// else an agent sends, credentials above all.
+/// Returns the members of a provider configuration that are known and have the right type. Anything
+/// else that an agent sends is dropped, most importantly credentials.
 QJsonObject knownProviderConfig(const QString &providerType, const QJsonObject &config);
 
 } // namespace sb::domain

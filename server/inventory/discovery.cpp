@@ -37,7 +37,8 @@ bool isLabelSelector(const QJsonValue &value)
     return std::all_of(labels.begin(), labels.end(), isPlainText);
 }
 
-/// Agents fail a job whose provider configuration has any other key.
+/// Returns whether `value` only has valid options for this provider type. Agents fail a job whose
+/// configuration has any other key.
 bool isProviderConfig(const QString &providerType, const QJsonValue &value)
 {
     if (!value.isObject())
@@ -104,7 +105,7 @@ core::Failure misconfigured(const QString &pointer, const QString &detail)
     return core::failure(core::ErrorCode::InvalidValue, detail, pointer);
 }
 
-/// Names the members of a job in an error as the entry of a target names them.
+/// Rewrites the error's JSON pointers from a job's member names to those of a target entry.
 core::Failure misconfigured(const QString &pointer, core::Error error)
 {
     for (core::ErrorDetail &fault : error.details)
@@ -136,7 +137,7 @@ core::Result<DiscoverTarget> discoverTargetFrom(const QJsonValue &entry, const Q
                           .providerType = object.value(u"provider_type"_s).toString(),
                           .providerConfig = object.value(u"provider_config"_s).toObject()};
     QJsonObject payload = payloadOf(target);
-    // Inserted unconverted, so that checkPayloadForm sees a wrong type.
+    // Copy the raw values, so that checkPayloadForm can detect a wrong type.
     if (object.contains(u"provider_config"_s))
         payload.insert(u"target_provider_config"_s, object.value(u"provider_config"_s));
     if (object.contains(u"scope"_s)) {
@@ -202,7 +203,7 @@ std::chrono::milliseconds discoveryInterval(std::optional<int> ownSeconds,
                                             std::optional<std::chrono::milliseconds> setting,
                                             int found)
 {
-    // Vault and Google take one call for each secret, and may log each call.
+    // Discovering Vault or Google takes one call per secret, and the store may log every call.
     constexpr int secretsPerHour = 500;
     if (ownSeconds)
         return std::chrono::seconds(*ownSeconds);

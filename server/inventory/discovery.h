@@ -13,10 +13,10 @@
 
 namespace sb::domain {
 
-/// Checks the payload of a discover job. Allowed are `target_provider_type` (a supported type),
-/// `target_provider_config`, `cluster_name`, `scope` (a string) and `label_selector` (strings to
-/// strings). An agent would fail the job for anything else. Fails with InvalidValue and a pointer
-/// below `/payload`.
+/// Checks the payload of a discover job. The allowed members are `target_provider_type` (a
+/// supported type), `target_provider_config`, `cluster_name`, `scope` (a string) and
+/// `label_selector` (a map of strings). Anything else would make the agent fail the job. Fails with
+/// InvalidValue and a JSON pointer under `/payload`.
 [[nodiscard]] core::Result<void> checkDiscoveryPayload(const QJsonObject &payload);
 
 /// A store that is discovered at a regular interval.
@@ -42,8 +42,9 @@ struct DiscoverTarget
 [[nodiscard]] core::Result<std::vector<DiscoverTarget>>
 discoverTargetsFrom(const QJsonArray &entries);
 
-/// Returns the time between the automatic discoveries of a store: its own, else the server's
-/// `setting`, else one that grows with the number of secrets that the last one has `found`.
+/// Returns the interval between a store's automatic discoveries. The store's own interval takes
+/// precedence, followed by the server's `setting`. The default grows with `found`, the number of
+/// secrets in the last discovery.
 std::chrono::milliseconds discoveryInterval(std::optional<int> ownSeconds,
                                             std::optional<std::chrono::milliseconds> setting,
                                             int found);

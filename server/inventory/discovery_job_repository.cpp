@@ -9,7 +9,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// NULL if the job names no store, or one that does not exist.
+/// SQL expression for the ID of a discovery's store. NULL if the job doesn't name a store, or the
+/// store doesn't exist.
 const QString storeOfDiscovery = uR"(
     coalesce(store_id, sb_store_called(payload ->> 'target_provider_type', coalesce(scope_cluster, payload ->> 'cluster_name'))))"_s;
 

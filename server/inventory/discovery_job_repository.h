@@ -17,25 +17,26 @@ struct RunningDiscovery
     QUuid id = {};
     api::JobPayload payload = {};
     core::Timestamp claimedAt = {};
-    /// Its agent is new enough to send `listed_only`.
+    /// True if the job's agent is recent enough to send `listed_only`.
     bool reportsFolders = false;
 };
 
-/// What the reports of one claim have said together.
+/// The combined result of all reports posted under one claim.
 struct Listing
 {
     QUuid storeId = {};
     std::optional<QString> kvMount = {};
-    /// The number of secrets in each report, by its first one. An agent may repeat a report.
+    /// The number of secrets in each report, keyed by the report's first secret because an agent
+    /// may send the same report again.
     QJsonObject counts = {};
     int added = 0;
     QStringList notListed = {};
     std::optional<QStringList> listedOnly = {};
-    /// When the claim has begun. `addListing` sets it.
+    /// When the job was claimed. Set by `addListing`.
     core::Timestamp startedAt = {};
 };
 
-/// A secret, and an online agent that can tell its keys.
+/// A secret, and an online agent that can report its keys.
 struct Inspection
 {
     QUuid storeId = {};
@@ -47,26 +48,28 @@ struct Inspection
 
 namespace discovery_jobs {
 
-/// Returns the discoveries that the agent holds and that its report about the store may belong to,
-/// and locks them.
-/// Only without `claimId` can there be several.
+/// Locks and returns the discoveries that the agent has claimed and that its report about `store`
+/// may belong to. There can only be more than one if `claimId` is unset.
 [[nodiscard]] std::vector<RunningDiscovery> lockRunning(Transaction &tx, const QUuid &agentId,
                                                         const std::optional<QUuid> &claimId,
                                                         const api::Store &store);
-/// Returns the store that the agent of a job was to list, if that is certain.
+/// Returns the store that the job's agent was supposed to list, or nullopt if that isn't certain.
 [[nodiscard]] std::optional<QUuid> findStore(Transaction &tx, const QUuid &jobId);
-/// Adds the listing's counts to those so far, and replaces `notListed` and `listedOnly`.
+/// Adds the listing's counts to the job's running totals, and replaces `notListed` and
+/// `listedOnly`.
 void addListing(Transaction &tx, const QUuid &jobId, const Listing &listing);
-/// Returns nullopt if the last claim has posted no report.
+/// Returns nullopt if no report was posted under the job's latest claim.
 [[nodiscard]] std::optional<Listing> findListing(Transaction &tx, const QUuid &jobId);
 void setResult(Transaction &tx, const QUuid &jobId, const api::DiscoveryResult &result);
 
-/// Returns nullopt if no agent can, or if one was asked or has told the keys within `recent`.
+/// Finds an agent to inspect the secret. Returns nullopt if no agent can, or if the keys were
+/// already requested or reported within `recent`.
 [[nodiscard]] std::optional<Inspection> findInspection(Transaction &tx, const QUuid &secretId,
                                                        std::chrono::milliseconds recent);
-/// Returns the secrets of the store's pending requests, except those of undos.
+/// Returns the store's secrets that have a pending request, not counting undos.
 [[nodiscard]] std::vector<QUuid> listRequestedSecrets(Transaction &tx, const QUuid &storeId);
-/// Ends the automatic discoveries that have waited for so long. Returns their IDs.
+/// Expires the automatic discoveries that have been queued for longer than `maxWait`, and returns
+/// their IDs.
 [[nodiscard]] std::vector<QUuid> expireAutomatic(Transaction &tx, std::chrono::seconds maxWait);
 
 } // namespace discovery_jobs

@@ -1,4 +1,4 @@
-// Limits that keep what an agent reports from filling the server's memory or the database.
+// Limits that keep agents' reports from filling up the server's memory or the database.
 #pragma once
 
 #include "shared/core/result.h"
@@ -11,7 +11,7 @@
 
 namespace sb::domain {
 
-/// These two apply to one post, and to all posts of a job together.
+/// Both limits apply to each post, and also to the total of all posts for a job.
 inline constexpr qsizetype maxListedFolders = 10'000;
 inline constexpr qsizetype maxNotListed = 200'000;
 
@@ -24,8 +24,8 @@ inline constexpr qsizetype maxNotListed = 200'000;
 [[nodiscard]] std::vector<core::ErrorDetail> validateOptionSizes(const QJsonObject &config,
                                                                  const QString &pointer);
 
-/// Returns a version or checksum as it's stored. A long one is replaced by its SHA-256, which still
-/// changes whenever the text does.
+/// Returns a version or checksum in the form in which it's stored. A long one is replaced by its
+/// SHA-256 hash, which still changes whenever the original does.
 [[nodiscard]] QString storedVersion(const QString &text);
 
 } // namespace sb::domain

@@ -24,7 +24,7 @@ using codec::Strictness;
 
 namespace {
 
-// Limits in bytes of UTF-8. The three columns share a unique index, so their sum must stay below
+// Limits in UTF-8 bytes. The three columns share a unique index, so their sum must stay below
 // PostgreSQL's limit for an index row (2,704 bytes).
 constexpr qsizetype maxClusterLength = 253;
 constexpr qsizetype maxProviderTypeLength = 64;
@@ -55,7 +55,8 @@ QString nameFrom(ObjectReader &reader, QStringView member, qsizetype longest)
     return name;
 }
 
-/// Returns no elements if there are too many.
+/// Returns the elements of the array `member`. If there are more than `maxCount`, records an error
+/// and returns none.
 std::vector<JsonNode> elementsFrom(ObjectReader &reader, QStringView member, qsizetype maxCount)
 {
     const auto list = reader.array(member);
@@ -77,8 +78,9 @@ QStringList placesFrom(ObjectReader &reader, QStringView member, qsizetype maxCo
     return refs;
 }
 
-/// Copies an object's strings, and passes its other values to `onOther`. To save memory, it stops
-/// copying once the result is over the limit for labels, so later checks still reject it.
+/// Copies an object's string members, and passes all other values to `onOther`. To save memory, it
+/// stops copying once the result exceeds the size limit for labels. The result is then still too
+/// large, so later checks reject it.
 template <typename OnOther> QJsonObject textsFrom(const JsonNode &object, const OnOther &onOther)
 {
     QJsonObject texts;
@@ -106,7 +108,8 @@ QJsonObject labelsFrom(ObjectReader &reader)
     });
 }
 
-/// Reads only what could be an option, because a copy of everything could take 500 MiB.
+/// Reads the provider options. Only members that could be options are copied, because copying
+/// everything could take 500 MiB.
 QJsonObject optionsFrom(ObjectReader &reader, const QString &providerType)
 {
     const auto object = reader.object(u"provider_config");

@@ -1,4 +1,4 @@
-// What the reports of a store's agents mean for its mounts.
+// Derives the state of a store's mounts from its agents' reports.
 #pragma once
 
 #include "shared/api/store.h"
@@ -7,8 +7,8 @@
 
 namespace sb::domain {
 
-/// Sets `reportedMount` and `mountNote`. `agentMounts` has each reported mount once, and an empty
-/// text if an agent reports none.
+/// Sets `reportedMount` and `mountNote`. `agentMounts` contains each reported mount once, plus an
+/// empty string if some agent doesn't report one.
 void judgeMounts(api::Store &store, QStringList agentMounts);
 
 /// Describes the failed discoveries of additional mounts and folders, given their errors by mount

@@ -14,7 +14,7 @@ namespace sb::handlers {
 class Routes;
 
 void addSecretRoutes(Routes &routes, const services::SecretInventory &inventory);
-/// With an empty `pagesUrl`, secrets have no link.
+/// If `pagesUrl` is empty, responses don't include a link to the secret's page.
 void addSecretPageRoutes(Routes &routes, const services::SecretPages &pages,
                          const QString &pagesUrl);
 void addStoreRoutes(Routes &routes, const services::StoreAdmin &stores);

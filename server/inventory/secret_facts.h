@@ -13,33 +13,34 @@ namespace sb::domain {
 
 struct SecretFacts
 {
-    /// When an agent has seen the keys, or has not found the secret. Unset if neither is known.
+    /// When an agent saw the keys, or found that the secret doesn't exist. Unset if neither has
+    /// happened.
     std::optional<core::Timestamp> knownAt = {};
     bool isAbsent = false;
-    /// Since when a secret that has existed is absent.
+    /// When the secret disappeared, if it existed before.
     std::optional<core::Timestamp> goneAt = {};
-    /// The secret is absent, and the last request that has changed it was a delete.
+    /// True if the secret is absent and the last request that changed it was a delete.
     bool isDeleted = false;
-    /// It is one value, which has the key `value`.
+    /// True if the secret holds a single value, which has the key `value`.
     bool isOneValue = false;
-    /// That value is no text.
+    /// True if that single value is binary rather than text.
     bool isBinary = false;
     /// Why a single value that looks like a JSON object cannot be parsed. Otherwise empty.
     QString jsonError = {};
-    /// Those that a request can name.
+    /// The keys that can be used in a request.
     QStringList keys = {};
     int keyCount = 0;
-    /// When a request has last set a key.
+    /// When each key was last set by a request.
     QHash<QString, core::Timestamp> setAt = {};
-    /// An agent has looked for the secret, or has listed its place, and has not found it.
+    /// True if an agent looked for the secret, or listed its place, and didn't find it.
     bool isUnseen = false;
-    /// It was changed outside, and no request has been made and executed since.
+    /// True if the secret had an outside change, and no request has been made and executed since.
     bool isChangedOutside = false;
-    /// An agent is asked for the keys.
+    /// True while waiting for an agent to report the keys.
     bool isRefreshing = false;
 };
 
-/// The request that has deleted a secret.
+/// The request that deleted a secret.
 struct SecretDeletion
 {
     QUuid requestId = {};

@@ -8,12 +8,13 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Gives the locked rows the default mount of their store, which is `into` if that is set. They
-/// must include all namesakes in that store. Returns the number of changed rows.
+/// Assigns their store's default mount to the locked rows that have no mount, and merges
+/// duplicates. If `into` is set, the rows also move to that store. `locked` must include all of the
+/// store's rows with the same paths. Returns the number of changed rows.
 int settleRows(Transaction &tx, const std::vector<Row> &locked, const std::optional<QUuid> &into)
 {
-    // Of the rows of one place, the one with the newest knowledge stays, or else the oldest. The
-    // others leave the unique index first.
+    // When several rows have the same place, we keep the one with the most recent information, or
+    // the oldest in case of a tie. The others are taken out of the unique index first.
     static const QString rankedRows = uR"(
         WITH placed AS (
             SELECT s.*, st.id AS whole_store, st.name AS whole_name, coalesce(s.kv_mount, st.default_mount) AS whole_mount
@@ -23,7 +24,7 @@ int settleRows(Transaction &tx, const std::vector<Row> &locked, const std::optio
             SELECT *, first_value(id) OVER (PARTITION BY whole_store, secret_ref, whole_mount
                                             ORDER BY merged_into IS NOT NULL, status = 'unknown', known_until DESC, first_seen_at, id) AS main_id
             FROM placed))"_s;
-    // What people have set, what a discovery has told, and an open alarm outlive their row.
+    // Users' settings, data from discoveries and any open alarm carry over to the row that is kept.
     static const QString keepSettings = rankedRows + uR"(
         UPDATE secrets s
         SET own_due_at = CASE WHEN NOT s.never_due THEN coalesce(s.own_due_at, lost.own_due_at) END,
@@ -37,7 +38,8 @@ int settleRows(Transaction &tx, const std::vector<Row> &locked, const std::optio
                      array_agg(labels) FILTER (WHERE is_discovered) AS labels
               FROM ranked WHERE id <> main_id AND merged_into IS NULL GROUP BY main_id) AS lost
         WHERE s.id = lost.main_id)"_s;
-    // Another row may know more about the age of the same version, because a request has made it.
+    // A merged row may have better information about the age of the same version, because a request
+    // wrote that version.
     static const QString keepAge = rankedRows + uR"(
         UPDATE secrets s SET changed_at = r.changed_at, is_age_exact = r.is_age_exact, has_older_value = r.has_older_value
         FROM ranked r
@@ -70,8 +72,8 @@ int settleRows(Transaction &tx, const std::vector<Row> &locked, const std::optio
 QUuid secret_identity::findOrAdd(Transaction &tx, const std::optional<QUuid> &storeId,
                                  const api::Location &location)
 {
-    // DO NOTHING would return no row that another transaction has just added. The lock waits for a
-    // rename.
+    // We can't use DO NOTHING, because it wouldn't return a row that another transaction has just
+    // added. Locking the store waits for any rename in progress.
     static const QString addSecret = uR"(
         INSERT INTO secrets AS s (store_id, cluster_name, provider_type, secret_ref, provider_config, status, is_discovered, known_since, known_until)
         VALUES (:store, coalesce((SELECT name FROM stores WHERE id = :store FOR KEY SHARE), ?, ''), ?, ?,
@@ -99,8 +101,8 @@ QUuid secret_identity::mainIdOf(Transaction &tx, const QUuid &id)
 int secret_identity::completePlaces(Transaction &tx, const std::optional<QString> &secretRef,
                                     int limit)
 {
-    // Locks all namesakes, in the order in which a discovery does. With the OFFSET, PostgreSQL
-    // reads no secrets of stores that have no mounts.
+    // Locks all rows with the same path, in the same order as a discovery does. The OFFSET keeps
+    // PostgreSQL from reading the secrets of stores that have no mounts.
     static const QString lockStatement = uR"(
         SELECT s.id FROM secrets s
         WHERE (s.store_id, s.provider_type, s.secret_ref) IN (

@@ -1,6 +1,6 @@
-// Which row of the table secrets a place is. A row is provisional while its mount is not known.
-// Once it is, the row gets it. If another row has that place, one of the two is merged into the
-// other.
+// Maps places to rows of the table secrets. A row is provisional while its mount is unknown, and
+// gets the mount once it's known. If another row already has the resulting place, the two are
+// merged.
 #pragma once
 
 #include "server/platform/database/transaction.h"
@@ -16,15 +16,16 @@ namespace secret_identity {
 [[nodiscard]] QUuid findOrAdd(Transaction &tx, const std::optional<QUuid> &storeId,
                               const api::Location &location);
 
-/// Returns the ID of the row into which this one is merged, or else its own.
+/// Returns the ID of the row that this one was merged into, or `id` if it wasn't merged.
 [[nodiscard]] QUuid mainIdOf(Transaction &tx, const QUuid &id);
 
-/// Gives up to `limit` provisional rows their mount, and merges rows that then have the same.
-/// With `secretRef`, only those of this name. Returns their number.
+/// Fills in the mount of up to `limit` provisional rows, and merges rows that end up with the same
+/// place. If `secretRef` is set, only handles rows with that path. Returns the number of changed
+/// rows.
 int completePlaces(Transaction &tx, const std::optional<QString> &secretRef, int limit);
 
-/// Moves the secrets of the store `from` into the store `into`, and those that have no store and
-/// `name`. Rows of one place are merged.
+/// Moves secrets into the store `into`: those of the store `from`, and those that have the store
+/// name `name` but no store yet. Rows that end up with the same place are merged.
 void moveInto(Transaction &tx, const QUuid &into, const std::optional<QUuid> &from,
               const std::optional<QString> &name);
 

@@ -32,7 +32,8 @@ bool canCover(const domain::Scope &scope)
     });
 }
 
-/// Secrets have only today's name of their store. So a scope with an alias gets a copy with that.
+/// Secret rows only have their store's current name, so for each scope that uses an alias, this
+/// adds a copy with the current name.
 storage::SecretViewer withTodaysNames(Transaction &tx, storage::SecretViewer viewer)
 {
     const QJsonArray scopes = viewer.scopes;

@@ -12,8 +12,8 @@ namespace sb::services {
 /// Returns which secrets the identity may list, limited by its token.
 [[nodiscard]] storage::SecretViewer secretViewerOf(const domain::Caller &identity);
 
-/// Returns whether the place's name is also a folder. That requires the first secret in the folder
-/// to be one that the identity may list, so hidden folders stay hidden.
+/// Returns whether the place's name is also a folder. To keep hidden folders hidden, this is only
+/// true if the identity may list the first secret in the folder.
 [[nodiscard]] bool isVisibleFolder(storage::Transaction &tx, const domain::Caller &identity,
                                    const domain::ScopeTarget &place);
 
@@ -27,7 +27,7 @@ public:
     [[nodiscard]] core::Result<storage::SecretPage>
     list(const domain::CallContext &call, const storage::SecretFilter &filter,
          const storage::SecretPageRequest &page) const;
-    /// Also returns NotFound for secrets that the caller may not see.
+    /// Returns NotFound if the secret doesn't exist or the caller may not see it.
     [[nodiscard]] core::Result<api::DiscoveredSecret> get(const domain::CallContext &call,
                                                           const QUuid &id) const;
     [[nodiscard]] api::SecretsSummary summary(const domain::CallContext &call) const;

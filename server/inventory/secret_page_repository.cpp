@@ -88,8 +88,9 @@ std::optional<SecretRow> secret_pages::find(Transaction &tx, const QUuid &id)
 
 std::optional<domain::SecretDeletion> secret_pages::findDeletion(Transaction &tx, const QUuid &id)
 {
-    // A delete does not explain the loss of a secret that an agent has seen since. A listing from
-    // before the delete can arrive late and move `last_seen_at`, but it leaves `missing_at`.
+    // If an agent has seen the secret since a delete, that delete doesn't explain why it's missing.
+    // We also check `missing_at`, because a listing from before the delete can arrive late and
+    // advance `last_seen_at`, but it leaves `missing_at` alone.
     static const QString findLatest = uR"(
         SELECT n.id, u.display_name, u.email, n.finished_at, n.status = 'executed' AS is_certain
         FROM access_requests n JOIN users u ON u.id = n.requester_id
@@ -111,8 +112,8 @@ std::vector<SecretAtPlace> secret_pages::listNamesakes(Transaction &tx, const QU
                                                        const QString &environment,
                                                        const QString &name)
 {
-    // OFFSET makes PostgreSQL go from the project to its targets, and look up each path. A prefix
-    // may end with its slash or before it.
+    // OFFSET makes PostgreSQL start from the project, go to its targets, and then look up each
+    // path. A target's prefix may or may not end with a slash.
     static const QString listSecrets = u"SELECT"_s + secretPlaceColumns + uR"(
         FROM environments e
         CROSS JOIN LATERAL (SELECT * FROM store_targets WHERE environment_id = e.id OFFSET 0) AS t
@@ -155,7 +156,8 @@ void secret_pages::setDue(Transaction &tx, const QUuid &id, const api::SecretDue
 
 void secret_pages::setWatch(Transaction &tx, const QUuid &id, bool watchesOutsideChanges)
 {
-    // A silenced secret leaves the list of changed ones, and its warning ends.
+    // Turning monitoring off also removes the secret from the list of changed secrets, and clears
+    // its warning.
     static const QString setFlag = uR"(
         UPDATE secrets SET outside_changes = :watches, changed_outside_at = CASE WHEN :watches THEN changed_outside_at END
         WHERE id = ?)"_s;

@@ -1,4 +1,4 @@
-// Reads one row of the table secrets with all that is known about it, and changes its settings.
+// Reads everything that is known about one row of the table secrets, and changes its settings.
 #pragma once
 
 #include "server/inventory/discovered_secret.h"
@@ -14,16 +14,16 @@ namespace sb::storage {
 
 struct SecretRow
 {
-    /// Has the members that are columns.
+    /// Only the members that come from columns are set.
     api::SecretDetails details = {};
-    /// Has no project and no environment yet.
+    /// The project and environment aren't set yet.
     domain::ScopeTarget place = {};
     domain::SecretDates dates = {};
     domain::SecretFacts facts = {};
     bool changeWaits = false;
 };
 
-/// The place has no project and no environment yet.
+/// The place's project and environment aren't set yet.
 struct SecretAtPlace
 {
     QUuid id = {};
@@ -35,21 +35,24 @@ struct SecretAtPlace
 
 namespace secret_pages {
 
-/// Also finds a secret by the ID of a row that is merged into it.
+/// Returns the secret. `id` may also be the ID of a row that was merged into it.
 [[nodiscard]] std::optional<SecretRow> find(Transaction &tx, const QUuid &id);
-/// Returns the latest request that has deleted the secret, or may have.
+/// Returns the latest request that deleted the secret, or may have deleted it.
 [[nodiscard]] std::optional<domain::SecretDeletion> findDeletion(Transaction &tx, const QUuid &id);
-/// Lists the secrets that have `name` below a target of the project's other environments, by
-/// environment. A more precise target may claim some of them.
+/// Lists the secrets whose path is `name` relative to a target of one of the project's other
+/// environments, sorted by environment. Some of them may actually be claimed by a more specific
+/// target.
 [[nodiscard]] std::vector<SecretAtPlace> listNamesakes(Transaction &tx, const QUuid &projectId,
                                                        const QString &environment,
                                                        const QString &name);
-/// Whether a discovery has listed the place of a secret that has no row.
+/// Returns whether a discovery has covered this location, but no secret is known to be present
+/// there.
 [[nodiscard]] bool isUnseen(Transaction &tx, const std::optional<QUuid> &storeId,
                             const api::Location &location);
 void setDue(Transaction &tx, const QUuid &id, const api::SecretDueEdit &due);
 void setWatch(Transaction &tx, const QUuid &id, bool watchesOutsideChanges);
-/// Ends the mark of a change outside. Returns false unless that is the one noticed at this time.
+/// Clears the secret's “changed outside” mark. Returns false unless the mark is for the change that
+/// was detected at `noticedAt`.
 [[nodiscard]] bool acknowledge(Transaction &tx, const QUuid &id, core::Timestamp noticedAt,
                                const QUuid &userId);
 

@@ -31,13 +31,14 @@ namespace permissions = model::permissions;
 
 namespace {
 
-/// Stores take some names that requests do not. Returns the rule, or an empty text.
+/// Stores allow some names that requests don't. Returns the rule that this name breaks, or an empty
+/// string.
 QString ruleAgainstName(const api::Location &where)
 {
-    // Agents of others may list stores of types that no request can have.
+    // Third-party agents may list store types that requests don't support at all.
     if (!api::findProviderType(where.providerType))
         return {};
-    // AWS Secrets Manager allows such a name, but a request would mean the folder.
+    // AWS Secrets Manager allows a trailing slash, but in a request it would refer to the folder.
     if (where.effectiveRef.trimmed().endsWith(u'/'))
         return u"The name must not end with a slash."_s;
     const auto named =
@@ -46,7 +47,8 @@ QString ruleAgainstName(const api::Location &where)
                  : u"The name %1."_s.arg(named.error().details.front().detail);
 }
 
-/// Follows from the caller's rights alone, so it tells nothing of the requests of others.
+/// Returns a note about what the secret's history leaves out. It's based on the caller's
+/// permissions rather than on the requests, so it reveals nothing about other people's requests.
 QString historyNoteFor(const domain::Caller &caller, QDate archivedBefore)
 {
     QStringList sentences;
@@ -70,7 +72,8 @@ QString nameBelow(const domain::EnvironmentClaim &claim, const api::Location &lo
 
 QStringList siblingsOf(Transaction &tx, const domain::Caller &caller, const PlacedSecret &secret)
 {
-    // Nothing tells which of the targets that are whole paths belong together.
+    // If a target is a secret's whole path, there's no way to know which secrets in other
+    // environments correspond to it.
     if (secret.nameInEnvironment.isEmpty())
         return {};
     const domain::ScopeTarget &own = secret.place;

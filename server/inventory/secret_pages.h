@@ -1,4 +1,5 @@
-// The page of one secret, for callers whose secret.list covers it. Others get NotFound.
+// Provides a secret's details page to callers whose secret.list permission covers it. Other callers
+// get NotFound.
 #pragma once
 
 #include "server/inventory/secret_page_repository.h"
@@ -9,9 +10,9 @@ namespace sb::services {
 /// A secret whose place has its project and environment, so that scopes can be matched against it.
 struct PlacedSecret : storage::SecretRow
 {
-    /// Of its environment.
+    /// The maximum age that its environment sets.
     std::int64_t maxAgeSeconds = 0;
-    /// Its path below the target of its environment. Empty without one.
+    /// Its path relative to its environment's target. Empty if it has no environment.
     QString nameInEnvironment = {};
 };
 
@@ -25,17 +26,18 @@ public:
 
     [[nodiscard]] core::Result<api::SecretDetails> get(const domain::CallContext &call,
                                                        const QUuid &id) const;
-    /// Also asks an agent for the keys, within the limits of `askForKeys`.
+    /// Like get(), but also asks an agent for the keys, subject to the limits of `askForKeys`.
     [[nodiscard]] core::Result<api::SecretDetails> refresh(const domain::CallContext &call,
                                                            const QUuid &id) const;
 
-    /// These three return MissingPermission unless project.edit covers the secret.
+    /// The next three methods return MissingPermission unless the caller has project.edit for the
+    /// secret.
     [[nodiscard]] core::Result<api::SecretDetails>
     setDue(const domain::CallContext &call, const QUuid &id, const api::SecretDueEdit &due) const;
     [[nodiscard]] core::Result<api::SecretDetails>
     setWatch(const domain::CallContext &call, const QUuid &id, bool watchesOutsideChanges) const;
-    /// Says that a change outside was in order. Returns PreconditionFailed unless the secret is
-    /// marked for the one that was noticed at this time.
+    /// Confirms that an outside change was legitimate. Returns PreconditionFailed unless the secret
+    /// is marked for the change that was detected at `noticedAt`.
     [[nodiscard]] core::Result<api::SecretDetails>
     acknowledge(const domain::CallContext &call, const QUuid &id, core::Timestamp noticedAt) const;
 

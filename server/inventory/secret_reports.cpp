@@ -34,7 +34,8 @@ namespace {
 
 Q_LOGGING_CATEGORY(discoveryLog, "sb.discovery")
 
-/// More provisional rows than this are left to the sweeper.
+/// The maximum number of provisional rows to complete before storing a listing. The rest are left
+/// to the sweeper.
 constexpr int placesBeforeListing = 5000;
 
 core::Failure outOfScope(const domain::DiscoveryReport &report, const QString &message)
@@ -45,8 +46,9 @@ core::Failure outOfScope(const domain::DiscoveryReport &report, const QString &m
                                .auditResource = u"cluster:"_s + report.clusterName});
 }
 
-/// Returns the store that the agent has listed. That is the one which it calls so, or else the one
-/// for all names of its scope. An agent that sends no `stores` reports one with its listing.
+/// Returns the store that the agent listed: the one that the agent reported under this name or,
+/// failing that, the one that serves all names in the agent's scope. For an agent that doesn't send
+/// `stores`, the listing itself reports the store.
 Result<storage::ServedStore> listedStore(Transaction &tx, const domain::Caller &agent,
                                          const domain::DiscoveryReport &report, AuditEvents &events)
 {
@@ -84,8 +86,8 @@ Result<storage::ServedStore> listedStore(Transaction &tx, const domain::Caller &
                 u"store, or the name is an alias for a store that the agent has never served."_s);
 }
 
-/// Returns the number of secrets that lost their labels. Rejecting the report instead would let
-/// anyone who can label a secret stop the store's discoveries.
+/// Drops labels that exceed the size limit, and returns the number of affected secrets. Rejecting
+/// the report instead would let anyone who can label a secret stop the store's discoveries.
 qint64 dropOversizedLabels(domain::DiscoveryReport &report)
 {
     qint64 count = 0;
@@ -140,9 +142,10 @@ QSet<QUuid> changedAmong(const std::vector<SecretDifference> &differences)
     return ids;
 }
 
-/// A listing of the default mount belongs to the same secrets as a request without a mount. So it
-/// has the store's default, and none while that is not known. An agent with another default has
-/// listed that one.
+/// Sets the mount that the listing is recorded under. A listing of the default mount must refer to
+/// the same secrets as a request without a mount, so it gets the store's default mount, or none
+/// while that's unknown. If the agent has a different default, that's the mount it listed, so we
+/// use that.
 void setMount(domain::DiscoveryReport &report, const api::Store &store, const QString &agentMount,
               const std::optional<storage::RunningDiscovery> &job)
 {
@@ -169,7 +172,8 @@ std::optional<QString> mountOf(const domain::DiscoveryReport &report)
     return mount.isEmpty() ? std::nullopt : std::optional(mount);
 }
 
-/// Older Kubernetes agents may list only some namespaces, without reporting which.
+/// Returns the folders that the listing was limited to, if any. Older Kubernetes agents may list
+/// only some namespaces without reporting which, so we infer them from the listed secrets.
 std::optional<QStringList> foldersOf(const domain::DiscoveryReport &report, bool reportsFolders)
 {
     if (report.listedOnly || reportsFolders || report.providerType != "kubernetes"_L1)
@@ -181,8 +185,8 @@ std::optional<QStringList> foldersOf(const domain::DiscoveryReport &report, bool
     return namespaces;
 }
 
-/// Records each place of the discovery. Returns the secrets that are missing from those that it has
-/// listed whole.
+/// Records each place that the discovery covered. Returns the secrets that are missing from the
+/// places that it listed completely.
 std::vector<SecretDifference> finishDiscovery(Transaction &tx, storage::FinishedDiscovery finished,
                                               const std::vector<domain::DiscoveredPlace> &places)
 {
@@ -192,8 +196,9 @@ std::vector<SecretDifference> finishDiscovery(Transaction &tx, storage::Finished
         finished.place = place;
         finished.notListed = notListed.at(place.prefix);
         storage::secret_states::recordDiscovery(tx, finished);
-        // A secret that a filter leaves out may only have lost a label, and a listing without a job
-        // may be one of several. These gaps count only after a time (markStale).
+        // A secret that a label filter leaves out may only have lost a label, and a listing without
+        // a job may be one of several. In both cases, unlisted secrets are only marked as missing
+        // after a while (see markStale).
         if (finished.startedAt && place.labels.isEmpty())
             std::ranges::move(storage::secret_states::markUnlisted(tx, finished),
                               std::back_inserter(gone));
@@ -201,14 +206,15 @@ std::vector<SecretDifference> finishDiscovery(Transaction &tx, storage::Finished
     return gone;
 }
 
-/// Returns the earliest time at which the agent may have begun to list. Unset: now.
+/// Returns the earliest time at which the agent may have started listing. nullopt means now.
 std::optional<core::Timestamp> startOf(const std::vector<storage::RunningDiscovery> &running,
                                        const std::optional<QUuid> &claimId)
 {
     if (!running.empty())
         return std::ranges::min(running, std::less(), &storage::RunningDiscovery::claimedAt)
             .claimedAt;
-    // A claim that has ended has begun at an unknown time. Its listing only adds secrets.
+    // If the claim has already ended, we don't know when it started, so its listing may only add
+    // secrets.
     return claimId ? std::optional(core::Timestamp{}) : std::nullopt;
 }
 
@@ -240,7 +246,7 @@ storeListing(Transaction &tx, const domain::CallContext &call, domain::Discovery
     const auto served = listedStore(tx, call.actor, report, events);
     if (!served)
         return failure(served);
-    // Jobs are locked before their store, as at their end.
+    // Lock the jobs before their store, in the same order as when a job ends.
     const auto running = storage::discovery_jobs::lockRunning(
         tx, call.actor.id, claimId, {.id = served->storeId, .providerType = report.providerType});
     const auto job = running.size() == 1 ? std::optional(running.front()) : std::nullopt;
@@ -303,7 +309,8 @@ api::DiscoveryResult resultOf(const storage::Listing &listing, int missing)
             .text = sentences.join(u' ')};
 }
 
-/// The result of such a discovery must neither set nor clear a failure of the store itself.
+/// Returns whether this is an automatic discovery of a mount other than the default. Its result
+/// must neither set nor clear a failure of the store itself.
 bool isForAdditionalMount(const api::Job &job, const api::JobPayload &payload,
                           const api::Store &store)
 {
@@ -312,7 +319,7 @@ bool isForAdditionalMount(const api::Job &job, const api::JobPayload &payload,
                store.defaultMount;
 }
 
-/// Records the outcome of a discovery as the state of the store. `note` says why it failed, or what
+/// Records the outcome of a discovery in the store's status. `note` explains why it failed, or what
 /// it left out.
 void noteOutcome(Transaction &tx, const api::Job &job, const api::JobPayload &payload,
                  const api::Store &store, bool hasSucceeded, const QString &note)
@@ -383,7 +390,8 @@ Result<std::vector<QUuid>> takeListing(const UnitOfWork &unitOfWork,
     const QString sentName = report.clusterName;
     const qint64 oversizedLabels = dropOversizedLabels(report);
     const auto idsByRef = unitOfWork.write(call, [&](Transaction &tx) {
-        // An attempt before this one has put the store's own name there.
+        // If the transaction is being retried, the previous attempt replaced this with the store's
+        // own name.
         report.clusterName = sentName;
         return storeListing(tx, call, report, claimId, oversizedLabels);
     });
@@ -415,7 +423,7 @@ AuditEvents takeJobReport(Transaction &tx, const api::Job &job, const JobReport 
 {
     if (!job.secretId)
         return job.type == api::JobType::Discover ? endDiscovery(tx, job, report) : AuditEvents();
-    // A claim that has lapsed has begun at an unknown time.
+    // If the claim has lapsed, we don't know when the agent started, so we ignore the report.
     if (!report.after || !job.claimedAt)
         return {};
     using Kind = domain::SecretReport::Kind;

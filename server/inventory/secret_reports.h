@@ -1,4 +1,4 @@
-// Takes what agents tell about secrets, and notices changes outside the broker.
+// Processes what agents report about secrets, and detects outside changes.
 #pragma once
 
 #include "server/inventory/discovered_secret.h"
@@ -12,22 +12,23 @@ namespace sb::services {
 
 [[nodiscard]] QString secretResource(const QUuid &id);
 
-/// What an agent tells at the end of a job.
+/// What an agent reports at the end of a job.
 struct JobReport
 {
     bool hasSucceeded = false;
-    /// Why it has failed.
+    /// Why the job failed.
     QString error = {};
     /// For a patch: the secret before the write.
     std::optional<domain::SecretState> before = {};
     std::optional<domain::SecretState> after = {};
-    /// `before` follows from a version alone, which a deleted secret of Vault has, too.
+    /// True if `before` was inferred from a version alone. In Vault, a deleted secret has a version
+    /// too.
     bool mayHaveBeenDeleted = false;
 };
 
-/// Stores the listing of an agent in one transaction. Returns one ID per item, in the order of the
-/// items. Returns OutOfScope when the agent does not serve the store, and
-/// InvalidValue for an empty name if the agent has reported no store without one.
+/// Stores an agent's listing in one transaction, and returns one ID per item, in the same order.
+/// Returns OutOfScope if the agent doesn't serve the store, and InvalidField if the store name is
+/// empty but the agent hasn't reported an unnamed store.
 [[nodiscard]] core::Result<std::vector<QUuid>> takeListing(const UnitOfWork &unitOfWork,
                                                            const domain::CallContext &call,
                                                            domain::DiscoveryReport report,
@@ -36,18 +37,20 @@ struct JobReport
 struct TakenPatch
 {
     std::vector<AuditEvent> events = {};
-    /// The request keeps these (storage::TakenWrite).
+    /// To be stored with the request. See storage::TakenWrite.
     QString replacedDates = {};
 };
 
-/// Takes the end of a patch that has succeeded, between the end of its job and that of its request.
+/// Records the result of a successful patch. Call this after its job is finished, but before its
+/// request is.
 [[nodiscard]] TakenPatch takeExecutedPatch(storage::Transaction &tx, const api::Job &job,
                                            const JobReport &report);
-/// Takes the end of any other job, in the transaction that has just ended the job and its request.
+/// Records the result of any job other than a successful patch. Call this in the transaction that
+/// has just finished the job and its request.
 [[nodiscard]] std::vector<AuditEvent> takeJobReport(storage::Transaction &tx, const api::Job &job,
                                                     const JobReport &report);
 
-/// The agent that holds this patch has not found a secret that was known to exist.
+/// Records that the agent running this patch couldn't find a secret that was known to exist.
 [[nodiscard]] std::vector<AuditEvent> takeLoss(storage::Transaction &tx, const api::Job &job);
 
 } // namespace sb::services

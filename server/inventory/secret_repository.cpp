@@ -12,16 +12,19 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// SQL condition: secret `s` lies in the default mount of its store.
+/// SQL condition: secret `s` is in its store's default mount.
 const QString isInDefaultMount = uR"(
     (s.store_id, s.kv_mount) IN (SELECT id, default_mount FROM stores WHERE default_mount IS NOT NULL))"_s;
 
-/// Applies the rule of domain::placeOf and domain::scopeCovers to all scopes of a viewer. Finds the
-/// places that the scopes cover first, and then the secrets in them. A scope with a project or
-/// environment covers the targets of matching environments, where the two agree. Without a mount in
-/// either, such a place is in every mount. Any other place without one is in the default mount.
-/// A place with an `owner` covers only the secrets of that environment, since a more precise target
-/// may claim some of them.
+/// Builds the CTE `place`, with the places that a viewer's scopes cover. Queries then look up the
+/// secrets in those places. This follows the same rule as domain::placeOf and domain::scopeCovers.
+///
+/// A scope with a project or environment covers the targets of matching environments, as far as
+/// scope and target overlap. If neither names a mount, that place spans all mounts. Any other place
+/// without a mount is in the default mount.
+///
+/// A place with an `owner` only covers that environment's secrets, because a more specific target
+/// may claim some of the secrets under its prefix.
 const QString placesOfViewer = uR"(
         WITH scope AS MATERIALIZED (
             SELECT * FROM jsonb_to_recordset(?::jsonb)
@@ -54,7 +57,8 @@ const QString liesThere = uR"((
                           isInDefaultMount + uR"()))
               AND starts_with(s.secret_ref, p.prefix)))"_s;
 
-/// SQL column. As in secret_pages::findDeletion, a delete explains no later loss.
+/// SQL for the column `is_deleted`. As in secret_pages::findDeletion, a delete doesn't count if the
+/// secret was seen after it.
 const QString deletedColumn = uR"(
     CASE WHEN s.status = 'missing' THEN (
         SELECT sb_ends_with_delete(same) AND EXISTS (
@@ -62,7 +66,8 @@ const QString deletedColumn = uR"(
                                             AND n.finished_at >= least(s.last_seen_at, s.missing_at))
         FROM sb_same_secrets(s.id) AS same) END AS is_deleted,)"_s;
 
-/// Without the SELECT, PostgreSQL may read all open requests to answer for a page of secrets.
+/// Without the SELECT around `hasWaitingChange`, PostgreSQL may read all open requests for just one
+/// page of secrets.
 const QString secretColumns = u' ' + columnsOf<api::DiscoveredSecret>(u"s"_s) + u',' +
                               secretDateColumns + u", (SELECT"_s + hasWaitingChange +
                               u") AS change_waits,"_s + deletedColumn +
@@ -85,7 +90,8 @@ void addWords(Conditions &all, const SecretFilter &filter)
         u" LIKE ALL (ARRAY(SELECT jsonb_array_elements_text(?::jsonb)))"_s;
 
     QString text = filter.withKeys ? u"(s.search_text || s.search_keys)"_s : u"s.search_text"_s;
-    // `search_text` begins with the reference, so the mount in front of it gives Vault's name.
+    // `search_text` starts with the reference, so prepending the mount gives the name that Vault
+    // uses.
     if (filter.words.join(QString()).contains(u'/'))
         text = u"concat(lower(s.kv_mount) || '/', "_s + text + u')';
     const QString hasWords = searchedText(u"?"_s, u"?"_s, text) + hasAll;
@@ -109,8 +115,8 @@ void addPrefix(Conditions &all, const QString &prefix)
             {prefix, prefix, prefix, prefix});
 }
 
-/// Returns the conditions for a row `s` of secrets. Those for `dueBefore` only narrow the search,
-/// since the date depends on the secret's environment.
+/// Returns the filter's conditions for a row `s` of secrets. The condition for `dueBefore` is only
+/// a prefilter, because the exact date depends on the secret's environment.
 Conditions conditionsOfSecrets(const SecretFilter &filter)
 {
     Conditions all;
@@ -142,7 +148,7 @@ Conditions conditionsOfSecrets(const SecretFilter &filter)
     return all;
 }
 
-/// `rows` may be one more than the page holds.
+/// Fills the page from `rows`, which has one extra row if there's a next page.
 void fillPage(SecretPage &secrets, const std::vector<Row> &rows, int limit)
 {
     const api::SecretNames names = secret_names::from(rows);
@@ -181,7 +187,7 @@ std::optional<Conditions> plainConditionsOf(const SecretViewer &viewer, const Se
     return all;
 }
 
-/// The beginning of a statement.
+/// The WITH clause of a statement under construction, and its bound values.
 struct SecretLists
 {
     QString sql = {};
@@ -194,11 +200,12 @@ struct SecretLists
     }
 };
 
-/// Returns a list `found` of the matching secrets in the viewer's places, once for each place.
+/// Builds the CTE `found`, with the matching secrets in the viewer's places. A secret appears once
+/// for each place that it's in.
 SecretLists secretsInPlacesOf(const SecretViewer &viewer, const SecretFilter &filter)
 {
-    // OFFSET makes PostgreSQL begin with the places. It expects a search to match one secret, and
-    // would compare every match with every place.
+    // OFFSET makes PostgreSQL start from the places. Otherwise it expects a search to match only
+    // one secret, and compares every match with every place.
     static const QString listFound = uR"(,
         found AS (
             SELECT s.cluster_name, s.secret_ref, s.id, p.owner
@@ -217,15 +224,15 @@ SecretLists secretsInPlacesOf(const SecretViewer &viewer, const SecretFilter &fi
     return lists;
 }
 
-/// Returns a list `seen` of the matching secrets that a viewer may see. For another order than by
-/// name, it has their `environment_id` and `due_at`.
+/// Builds the CTE `seen`, with the matching secrets that the viewer may see. Unless the order is by
+/// name, it includes their `environment_id` and `due_at`.
 SecretLists secretsSeenBy(const SecretViewer &viewer, const SecretFilter &filter,
                           api::SecretOrder order = api::SecretOrder::Name)
 {
     static const QString listMatches =
         u"WITH %1 AS (SELECT s.cluster_name, s.secret_ref, s.id, NULL::uuid AS owner FROM secrets s WHERE %2)"_s;
-    // PostgreSQL expects few rows on both sides, and would compare each with each. It cannot do
-    // that for a full join.
+    // PostgreSQL expects few rows on both sides and would use a nested loop. It can't do that for a
+    // full join, so we use one.
     static const QString listSeen = uR"(,
         seen AS MATERIALIZED (
             SELECT %1 cluster_name, secret_ref, id %2
@@ -249,21 +256,23 @@ SecretLists secretsSeenBy(const SecretViewer &viewer, const SecretFilter &filter
     return lists;
 }
 
-/// SQL for the environment of the secret `:after`, with which the page before has ended.
+/// SQL for the environment of the secret `:after`, which is the last one on the previous page.
 const QString environmentOfCursor =
     u"(SELECT environment_id FROM sb_placed_secrets(ARRAY[sb_secret_id(:after::uuid)]))"_s;
 
-/// Adds a list `sorted`, which is `seen` with a `sort_key`, and a list `start` with the key at
-/// which the page before has ended.
+/// Adds two CTEs: `sorted`, which is `seen` plus a `sort_key`, and `start`, which has the key where
+/// the previous page ended.
 void addSortKeys(SecretLists &lists, const SecretPageRequest &page)
 {
     static const QString byName = uR"(,
         sorted AS (SELECT *, 0::bigint AS sort_key FROM seen), start (sort_key) AS (SELECT 0::bigint))"_s;
-    // A cursor carries this key as a time, so it is from 0 to the end of the year 9999.
+    // Cursors encode this key as a timestamp, so it's clamped to between 0 and the end of the year
+    // 9999.
     static const QString byDate = uR"(,
         sorted AS (SELECT *, greatest(least(sb_us(due_at), 253402300799999999), 0) AS sort_key FROM seen),
         start (sort_key) AS (SELECT ?::bigint))"_s;
-    // Numbers only the environments that occur. So the numbers of another page mean nothing here.
+    // Only the environments that occur in the results are numbered, so the numbers can't be reused
+    // from one page to the next.
     static const QString byProject = uR"(,
         last (environment_id) AS MATERIALIZED )"_s +
                                      environmentOfCursor + uR"(,
@@ -282,7 +291,7 @@ void addSortKeys(SecretLists &lists, const SecretPageRequest &page)
         lists.append(page.order == api::SecretOrder::Project ? byProject : byName);
 }
 
-/// Reads count and page in one statement, because most of the work is finding the secrets.
+/// Reads the total and the page in one statement, because most of the work is finding the secrets.
 SecretPage pageOfSeen(Transaction &tx, const SecretViewer &viewer, const SecretFilter &filter,
                       const SecretPageRequest &page)
 {
@@ -320,13 +329,14 @@ std::int64_t countSeen(Transaction &tx, const SecretViewer &viewer, const Secret
         .integer("total"_L1);
 }
 
-/// No index supports these filters.
+/// Returns whether the filter needs a full table scan, because no index supports it.
 bool readsAllSecrets(const SecretFilter &filter)
 {
     return !filter.words.isEmpty() || filter.status == "missing"_L1;
 }
 
-/// Takes a page by name from an index, if that is faster than `pageOfSeen`.
+/// Reads a page sorted by name from an index. Returns nullopt if that wouldn't be faster than
+/// `pageOfSeen`.
 std::optional<SecretPage> pageFromIndex(Transaction &tx, const SecretViewer &viewer,
                                         const SecretFilter &filter, const SecretPageRequest &page)
 {
@@ -346,8 +356,9 @@ std::optional<SecretPage> pageFromIndex(Transaction &tx, const SecretViewer &vie
         return std::nullopt;
     wanted->values.insert(wanted->values.end(),
                           {page.limit + 1, page.offset, SqlValue("after", page.after)});
-    // Without an index, one statement reads the table once for count and page. But if most secrets
-    // match, sorting them takes as long again, and the next few fill the page anyway.
+    // For a filter that no index supports, `pageOfSeen` reads the table once for both total and
+    // page. But if most secrets match, sorting them takes as long again, and the next few rows fill
+    // the page anyway. So try those rows first.
     const bool readsAll = readsAllSecrets(filter);
     const std::vector<Row> rows =
         tx.query(listSecrets.arg(readsAll ? nextFew : followers, wanted->sql), wanted->values);
@@ -358,8 +369,9 @@ std::optional<SecretPage> pageFromIndex(Transaction &tx, const SecretViewer &vie
     return secrets;
 }
 
-/// Takes a page by project from the next few environments, if their secrets fill it. A viewer of
-/// all secrets would otherwise wait for the environment of each.
+/// Reads a page sorted by project from just the next few environments. Returns nullopt if their
+/// secrets don't fill it. Without this shortcut, a viewer who can see all secrets would have to
+/// wait while the environment of every one is determined.
 std::optional<SecretPage> pageOfNextEnvironments(Transaction &tx, const SecretViewer &viewer,
                                                  const SecretFilter &filter,
                                                  const SecretPageRequest &page)
@@ -394,7 +406,8 @@ SecretPage pageOfSecrets(Transaction &tx, const SecretViewer &viewer, const Secr
                          const SecretPageRequest &page)
 {
     std::optional<SecretPage> found;
-    // With a date, a count of its own would compute all due dates once more.
+    // Both shortcuts count in a separate query. With a due date filter, that would compute all due
+    // dates twice, so we skip them.
     if (!filter.dueBefore && page.order == api::SecretOrder::Name)
         found = pageFromIndex(tx, viewer, filter, page);
     if (!filter.dueBefore && page.order == api::SecretOrder::Project)
@@ -461,7 +474,7 @@ std::optional<ListedSecret> secrets::find(Transaction &tx, const SecretViewer &v
 std::optional<QUuid> secrets::findFirstBelow(Transaction &tx, const QUuid &storeId,
                                              const api::Location &location)
 {
-    // `0` is the character after the slash.
+    // `0` follows `/` in ASCII, so this range contains exactly the paths in the folder.
     static const QString findFirst = uR"(
         SELECT id FROM secrets
         WHERE secret_ref ~>=~ (:ref::text || '/') AND secret_ref ~<~ (:ref::text || '0')

@@ -18,10 +18,10 @@ namespace sb::storage {
 /// Secrets that a user may list.
 struct SecretViewer
 {
-    /// Holds secret.list globally.
+    /// True if the user has secret.list globally.
     bool all = false;
-    /// Scopes of the user's other grants. They hold only known keys with non-empty text. A scope
-    /// with anything else covers nothing and must be left out.
+    /// The scopes of the user's other grants. They may only contain known keys with non-empty
+    /// values. Any other scope covers nothing, and must be left out.
     QJsonArray scopes = {};
 };
 
@@ -33,17 +33,17 @@ struct SecretFilter
     /// The IDs of the stores that have `clusterName` as an alias. Unset if there is none.
     std::optional<QStringList> renamedStores = {};
     std::optional<QString> providerType = {};
-    /// Plain text. No character is a wildcard.
+    /// Matched literally, without wildcards.
     std::optional<QString> refPrefix = {};
-    /// Plain words. The reference, cluster, mount or provider contains each of them, in any letter
-    /// case. A word with a slash may begin with the mount.
+    /// Literal search words. Each must occur in the reference, cluster, mount or provider, ignoring
+    /// case. A word that contains a slash may start with the mount.
     QStringList words = {};
-    /// The words as they were typed, if `words` have them decoded. Either list may match.
+    /// The words as they were typed, if decoding changed them in `words`. Either list may match.
     QStringList typedWords = {};
-    /// What a name among the words has said about the store.
+    /// The store type and store that a secret name among the search words specifies, if any.
     std::optional<QString> typeInName = {};
     std::optional<QUuid> storeInName = {};
-    /// The name of a key may contain a word, too.
+    /// Also search for the words in key names.
     bool withKeys = false;
     std::optional<core::Timestamp> dueBefore = {};
     bool changedOutside = false;
@@ -62,15 +62,15 @@ struct SecretPageRequest
     int offset = 0;
     std::optional<QUuid> after = {};
     api::SecretOrder order = api::SecretOrder::Name;
-    /// SecretPage::lastSortKey of the previous page, for the order by date. Its last secret may
-    /// have another date by now.
+    /// When sorting by due date, the previous page's SecretPage::lastSortKey. We can't look it up
+    /// again, because the due date of that page's last secret may have changed since.
     std::int64_t afterSortKey = 0;
 };
 
 struct ListedSecret : api::DiscoveredSecret
 {
     domain::SecretDates dates = {};
-    /// It is missing because a request has deleted it.
+    /// True if the secret is missing because a request deleted it.
     bool isDeleted = false;
 };
 
@@ -92,10 +92,11 @@ struct SecretPage
     std::vector<ListedSecret> items = {};
     /// Number of secrets that match the filter, on all pages.
     std::int64_t total = 0;
-    /// Id of the last secret if more follow.
+    /// The ID of the page's last secret, if there are more pages.
     std::optional<QUuid> next = {};
     std::int64_t lastSortKey = 0;
-    /// For a search with keys: the secrets in which it could not look for keys.
+    /// For a search that includes keys, the number of secrets whose keys are unknown and couldn't
+    /// be searched.
     std::int64_t withUnknownKeys = 0;
 };
 
@@ -103,7 +104,7 @@ namespace secrets {
 
 [[nodiscard]] SecretPage list(Transaction &tx, const SecretViewer &viewer,
                               const SecretFilter &filter, const SecretPageRequest &page);
-/// Leaves the text empty.
+/// Counts the viewer's secrets that are overdue or changed outside. Leaves `text` empty.
 [[nodiscard]] api::SecretsSummary summarise(Transaction &tx, const SecretViewer &viewer,
                                             core::Timestamp now);
 /// Returns nullopt if the secret does not exist or the viewer may not see it.
@@ -112,9 +113,9 @@ namespace secrets {
 /// Returns the first present secret whose path starts with the location's path and a slash.
 [[nodiscard]] std::optional<QUuid> findFirstBelow(Transaction &tx, const QUuid &storeId,
                                                   const api::Location &location);
-/// Sets up to five keys of each secret that contain one of the words.
+/// Sets each secret's `matchingKeys` to at most five keys that contain one of the words.
 void addMatchingKeys(Transaction &tx, std::vector<ListedSecret> &secrets, const QStringList &words);
-/// Also holds for a row that is not listed.
+/// Returns whether a row with this ID exists, even if lists don't show it.
 [[nodiscard]] bool exists(Transaction &tx, const QUuid &id);
 
 } // namespace secrets

@@ -21,8 +21,9 @@ bool isOtherTime(const QString &providerType, core::Timestamp known, core::Times
     return seen > known.plusSeconds(slackSeconds) || known > seen.plusSeconds(slackSeconds);
 }
 
-/// Vault and Google count from 1 again for a secret that is created again. Azure does not tell
-/// which of the versions of one second is current.
+/// Compares a reported version with the known one, by name and creation time. Names alone aren't
+/// enough: Vault and Google restart at 1 when a secret is recreated, and Azure doesn't report which
+/// of several versions from the same second is current.
 Likeness likenessOf(const KnownState &state, const SecretState &seen)
 {
     const KnownVersion &known = state.version;
@@ -54,7 +55,7 @@ bool mayBeOutdated(const KnownState &known, const SecretReport &report)
     const SecretState &seen = report.seen;
     if (report.kind == Kind::Write || report.kind == Kind::Loss || isStillAs(known, seen))
         return false;
-    // Such a listing contradicts nothing.
+    // A listing without a version to compare can't contradict what we know.
     if (report.kind == Kind::Listing && isPresentIn(known) && seen.exists &&
         seen.version.isEmpty() && likenessOf(known, seen) == Likeness::Unknown)
         return false;
@@ -62,7 +63,8 @@ bool mayBeOutdated(const KnownState &known, const SecretReport &report)
         return true;
     if (!report.startedAt)
         return false;
-    // A listing that can lag counts if the store dates the change after the last report.
+    // A listing can lag behind the store, but we still accept it if the store's timestamp for the
+    // change is later than the last report.
     const auto showsAllUntil =
         std::max(std::optional(report.startedAt->plusSeconds(-report.lagSeconds)), seen.updatedAt);
     return known.knownUntil >= std::min(report.startedAt, showsAllUntil);
@@ -81,7 +83,7 @@ std::optional<SecretDifference> differenceOf(const KnownState &known, const Secr
     return difference;
 }
 
-/// Takes a version that an agent has found, with the age of its value.
+/// Records a version that an agent found, and updates the age of its value.
 void takeVersion(KnownState &state, const SecretState &seen, core::Timestamp now)
 {
     KnownVersion &version = state.version;
@@ -102,7 +104,7 @@ void takeVersion(KnownState &state, const SecretState &seen, core::Timestamp now
     if (!reportedTime)
         return;
     const core::Timestamp oldSince = age.changedAt.value_or(state.firstSeenAt);
-    // Without versions to compare, a later time may be that of a new value.
+    // Without versions to compare, a later timestamp may mean that the value is new.
     if (likeness == Likeness::Unknown && *reportedTime > oldSince) {
         version.hasOlderValue = false;
         age = ageOfSeen;
@@ -126,7 +128,7 @@ void takePresence(KnownState &state, bool exists, core::Timestamp now)
     state.missingAt = state.missingAt.value_or(now);
 }
 
-/// Returns the difference to what the server knew.
+/// Records what an agent saw, and returns how it differs from what the server knew.
 std::optional<SecretDifference> takeObservation(KnownState &state, const SecretState &seen,
                                                 core::Timestamp now)
 {
@@ -143,17 +145,20 @@ ValueDates datesAfterUndo(const KnownState &known, const std::optional<ReplacedD
 {
     const ValueDates &held = known.dates;
     const auto [before, after] = undone.value_or(ReplacedDates{.before = held});
-    // After a later change, the undo may leave that one's value, or may overwrite it.
+    // If the secret was changed again after the undone patch, the undo may or may not overwrite
+    // that later value. So default to the more recent of the two times.
     const core::Timestamp younger = std::max(held.age.changedAt.value_or(known.firstSeenAt),
                                              before.age.changedAt.value_or(known.firstSeenAt));
     ValueDates dates{
         .age = {.changedAt = younger}, .own = held.own, .changedOutsideAt = held.changedOutsideAt};
-    // The undone patch has replaced the values from outside, and they are back.
+    // If the undone patch replaced values from an outside change, those values are back, so restore
+    // the mark too.
     if (!held.changedOutsideAt && !after.changedOutsideAt)
         dates.changedOutsideAt = before.changedOutsideAt;
     if (undone && held.age == after.age)
         dates.age = before.age;
-    // A date that somebody has set since must not hide an earlier one of the restored value.
+    // A due date that someone set in the meantime must not hide an earlier due date of the restored
+    // value.
     const bool wasDueEarlier = before.own.at && (!held.own.at || before.own.at < held.own.at);
     if (held.own == after.own || wasDueEarlier)
         dates.own = before.own;
@@ -166,11 +171,11 @@ bool replacesEveryKey(const DonePatch &patch, const SecretState &after)
     return patch.isOfWholeSecret || (after.keys && std::ranges::all_of(*after.keys, isWritten));
 }
 
-/// Takes a patch that has set or removed keys.
+/// Records a patch that set or removed keys.
 void takeWrittenKeys(KnownState &state, const SecretState &after, const DonePatch &patch,
                      core::Timestamp now)
 {
-    // The agent writes nothing if the secret has the values already.
+    // The agent writes nothing if the secret already has these values.
     const bool hasWritten = !patch.before || !isStillAs(state, after);
     const bool isNewValue = hasWritten && patch.kind == DonePatch::Kind::Change;
     if (hasWritten) {
@@ -194,7 +199,9 @@ void takeWrittenKeys(KnownState &state, const SecretState &after, const DonePatc
     takePresence(state, true, now);
 }
 
-/// A missing secret has kept its dates. But another secret may have had its name in between.
+/// Records a restored secret. A missing secret keeps its dates, but another secret may have used
+/// the name in the meantime. So unless the restored version is the known one, we take the dates
+/// from `deleted`.
 void takeRestored(KnownState &state, const SecretState &restored,
                   const std::optional<ReplacedDates> &deleted, core::Timestamp now)
 {
@@ -234,10 +241,11 @@ ReportEffect afterWrite(KnownState state, const SecretState &after, const DonePa
             .replaced = {.before = before, .after = state.dates}};
 }
 
-/// Returns the names that a request can have, sorted and each once.
+/// Returns the keys that can be used in a request, sorted and without duplicates.
 QStringList requestableKeys(QStringList keys)
 {
-    // A request has at most 253 characters in a name, each of up to two units.
+    // A key in a request has at most 253 characters, each of which takes up to two UTF-16 code
+    // units.
     constexpr qsizetype maxUnits = 2LL * 253;
     keys.removeIf([](const QString &key) {
         return key.trimmed().isEmpty() || key.size() > maxUnits || containsControlCharacter(key);
@@ -265,7 +273,8 @@ std::optional<ReportEffect> afterReport(KnownState known, const SecretReport &re
     const SecretState &seen = report.seen;
     if (mayBeOutdated(known, report))
         return std::nullopt;
-    // No agent has seen the secret, or its store was forgotten.
+    // The status is unknown if no agent has seen the secret or its store was forgotten, so treat
+    // the secret as new.
     if (known.status == api::SecretState::Unknown && seen.exists) {
         known.version = {};
         known.dates.age = {};
@@ -293,7 +302,8 @@ std::optional<ReportEffect> afterReport(KnownState known, const SecretReport &re
 bool hasChangedInListing(const KnownState &known, const SecretState &listed)
 {
     KnownState after = known;
-    // Using the current time would only clamp timestamps that count as changes anyway.
+    // We pass the maximum time as `now`. The real time would only clamp timestamps that count as
+    // changes anyway.
     takeVersion(after, listed, {std::numeric_limits<std::int64_t>::max()});
     return !isPresentIn(known) || after.version != known.version || after.dates != known.dates;
 }
@@ -307,7 +317,7 @@ std::vector<DiscoveredPlace> placesOfDiscovery(const api::JobPayload &payload,
     for (auto tag = tags.begin(); tag != tags.end(); ++tag)
         labels.insert(tag.key(), tag.value());
     QString prefix = payload.scope.value_or(config.value("kvPrefix"_L1).toString());
-    // In a store without folders, a scope can only be the beginning of a name.
+    // In a store without folders, a scope can only be a name prefix.
     const QString &type = payload.providerType;
     prefix = api::foldedName(type, prefix);
     if (api::factsOf(type).hasFolders && !prefix.isEmpty() && !prefix.endsWith(u'/'))
@@ -333,7 +343,7 @@ std::map<QString, QStringList> notListedByPrefix(const std::vector<DiscoveredPla
     std::map<QString, QStringList> byPrefix;
     // The first entry that doesn't sort before the previous place.
     auto from = notListed.cbegin();
-    // Of the folders before `from`, the last one that isn't inside another.
+    // The last folder before `from` that isn't nested in another one.
     QString outermost;
     for (auto place = places.begin(); place != places.end(); ++place) {
         QStringList &entries = byPrefix[place->prefix];

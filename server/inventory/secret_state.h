@@ -1,4 +1,4 @@
-// What an agent tells about one secret, and what that changes in the server's knowledge.
+// What an agent reports about one secret, and how that updates what the server knows.
 #pragma once
 
 #include "shared/api/job_payload.h"
@@ -15,32 +15,34 @@
 
 namespace sb::domain {
 
-/// Never has a value, or the length or digest of one.
+/// A secret as an agent saw it. Never contains a value, or a value's length or digest.
 struct SecretState
 {
     bool exists = true;
-    /// Empty if the agent tells none.
+    /// Empty if the agent didn't report a version.
     QString version = {};
-    /// `keys`, `text` or `binary`. Empty if the agent tells none.
+    /// `keys`, `text` or `binary`. Empty if the agent didn't report a form.
     QString form = {};
     /// Why a single value that looks like a JSON object cannot be parsed. Otherwise empty.
     QString jsonError = {};
-    /// Unset if the agent tells none.
+    /// Unset if the agent didn't report the keys.
     std::optional<QStringList> keys = {};
     /// When the value of this version was written.
     std::optional<core::Timestamp> versionCreatedAt = {};
-    /// The value is at least this old. A tag or a `touch` can move this time.
+    /// The value was written at or before this time. Tagging the secret or running `touch` can
+    /// advance it.
     std::optional<core::Timestamp> updatedAt = {};
     std::optional<core::Timestamp> expiresAt = {};
 };
 
-/// Two versions are the same if they agree in name and time, as far as both have these. In AWS, the
-/// name is enough.
+/// Two versions are the same if their names and times match, ignoring any field that either one
+/// lacks. In AWS, matching names are enough.
 struct KnownVersion
 {
     QString name = {};
     std::optional<core::Timestamp> createdAt = {};
-    /// An undo or a removal has made it, so its time is not that of its value.
+    /// True if an undo or a key removal created this version, so the value is older than the
+    /// version.
     bool hasOlderValue = false;
 
     bool operator==(const KnownVersion &) const = default;
@@ -48,7 +50,7 @@ struct KnownVersion
 
 struct ValueAge
 {
-    /// Unset if nothing but the first sight of the secret tells its age.
+    /// Unset if all we know about the age is when the secret was first seen.
     std::optional<core::Timestamp> changedAt = {};
     /// If false, the value may be older.
     bool isExact = false;
@@ -68,21 +70,21 @@ struct ValueDates
 {
     ValueAge age = {};
     OwnDueDate own = {};
-    /// When an agent has noticed a change outside, of which a value may be left. Unset once
-    /// somebody has acknowledged it.
+    /// When an agent detected an outside change whose values may still be in the secret. Unset once
+    /// someone has acknowledged the change.
     std::optional<core::Timestamp> changedOutsideAt = {};
 
     bool operator==(const ValueDates &) const = default;
 };
 
-/// What a patch keeps for its undo.
+/// The dates that are stored with a patch, so that an undo can restore them.
 struct ReplacedDates
 {
     ValueDates before = {};
     ValueDates after = {};
 };
 
-/// What the server knows of a secret. A missing one keeps its version and dates.
+/// What the server knows about a secret. A missing secret keeps its version and dates.
 struct KnownState
 {
     QUuid id = {};
@@ -91,20 +93,20 @@ struct KnownState
     ValueDates dates = {};
     core::Timestamp firstSeenAt = {};
     core::Timestamp lastSeenAt = {};
-    /// Since when agents look for it in vain.
+    /// When an agent first failed to find the secret.
     std::optional<core::Timestamp> missingAt = {};
     std::optional<core::Timestamp> expiresAt = {};
     QString form = {};
     QString jsonError = {};
-    /// Only the names that a request can have. `keyCount` includes the others.
+    /// Only the keys that can be used in a request. `keyCount` also counts the others.
     std::optional<QStringList> keys = {};
     std::int64_t keyCount = 0;
     std::optional<core::Timestamp> keysKnownAt = {};
-    /// Writes that have ended before this time are part of the knowledge.
+    /// This state reflects all writes that finished before this time.
     std::optional<core::Timestamp> knownSince = {};
-    /// When the last report that counted has arrived.
+    /// When the last accepted report arrived.
     std::optional<core::Timestamp> knownUntil = {};
-    /// An agent may be writing it.
+    /// True if an agent may be writing the secret right now.
     bool isBeingWritten = false;
     QString providerType = {};
 };
@@ -116,15 +118,16 @@ struct DonePatch
     enum class Kind { Change, Removal, Undo, Delete, Restore };
 
     Kind kind = Kind::Change;
-    /// The secret that the agent has replaced, if it tells that.
+    /// The secret before the write, if the agent reported it.
     std::optional<SecretState> before = {};
-    /// `before` follows from a version alone, which a deleted secret of Vault has, too.
+    /// True if `before` was inferred from a version alone. In Vault, a deleted secret has a version
+    /// too.
     bool mayHaveBeenDeleted = false;
     std::optional<core::Timestamp> dueAt = {};
-    /// For an undo or a restore. Unset if a server before version 0.5.0 has executed the undone
-    /// patch.
+    /// For an undo or a restore, the dates stored with the patch that it reverts. Unset if that
+    /// patch was executed by a server older than 0.5.0.
     std::optional<ReplacedDates> undone = {};
-    /// Those that it sets or removes.
+    /// The keys that the patch sets or removes.
     QStringList keys = {};
     bool isOfWholeSecret = false;
 };
@@ -133,32 +136,33 @@ struct SecretReport
 {
     enum class Kind {
         Listing,
-        /// A job has read the secret, and has not changed it.
+        /// A job read the secret without changing it.
         Read,
-        /// An inspection has found the version whose keys the server knew.
+        /// An inspection found the version whose keys the server already knew.
         Confirmation,
-        /// The agent that holds the secret's patch has not found the secret.
+        /// The agent running a patch for the secret couldn't find it.
         Loss,
         Write,
     };
 
     Kind kind = Kind::Listing;
     SecretState seen = {};
-    /// When the agent began to look. Unset: now.
+    /// When the agent started reading. Unset means now.
     std::optional<core::Timestamp> startedAt = {};
-    /// For so long, a listing can still show the state before a change.
+    /// How long after a change a listing can still show the old state.
     std::int64_t lagSeconds = 0;
-    /// For a write.
+    /// Only used for `Kind::Write`.
     DonePatch patch = {};
 };
 
-/// A difference that is a change outside, unless a job explains it.
+/// A difference between a report and what the server knew. It's an outside change unless a job
+/// explains it.
 struct SecretDifference
 {
     QUuid secretId = {};
     /// `changed`, `appeared` or `gone`.
     QString kind = {};
-    /// The next two are from before the report.
+    /// This member and the next describe the state before the report.
     std::optional<core::Timestamp> knownSince = {};
     bool wasAbsent = false;
 };
@@ -167,45 +171,46 @@ struct ReportEffect
 {
     KnownState state = {};
     std::optional<SecretDifference> difference = {};
-    /// For a write.
+    /// Only set for a write.
     ReplacedDates replaced = {};
 };
 
-/// Returns nullopt if the report may be older than what the server knows. So a late report never
-/// hides a newer one.
+/// Applies a report to the known state. Returns nullopt if the report may be older than what the
+/// server knows, so that a late report never overwrites a newer one.
 [[nodiscard]] std::optional<ReportEffect> afterReport(KnownState known, const SecretReport &report,
                                                       core::Timestamp now);
 
-/// Returns false if a listed secret matches what the server knows. Uses only the status, version,
-/// age, first-seen time and type.
+/// Returns whether a listed secret differs from what the server knows. Only uses the status,
+/// version, age, first-seen time and type in `known`.
 [[nodiscard]] bool hasChangedInListing(const KnownState &known, const SecretState &listed);
 
-/// The secrets of a store and mount that a discovery lists.
+/// The part of a store and mount that a discovery lists.
 struct DiscoveredPlace
 {
-    /// Empty, or a folder with a slash at its end.
+    /// Empty, or a folder with a trailing slash.
     QString prefix = {};
     QJsonObject labels = {};
 
     bool operator==(const DiscoveredPlace &) const = default;
 };
 
-/// Reads the payload of a discover job. Agents may take its `scope` for a folder or for the
-/// beginning of a name, so only the folder is certain. With `listedOnly`, the agent has looked into
-/// these folders alone.
+/// Returns the places that a discover job covers. Agents may treat the payload's `scope` either as
+/// a folder or as a name prefix, so only the folder is certain to be covered. If `listedOnly` is
+/// set, the agent only listed those folders.
 std::vector<DiscoveredPlace> placesOfDiscovery(const api::JobPayload &payload,
                                                const std::optional<QStringList> &listedOnly);
 
-/// Returns the entries of `notListed` to store with each place. Storing all of them with every
-/// place would take quadratic space. A place gets the entries in it and the outermost folder above
-/// it. It also gets those between it and its neighbors, so any folder that contains both an entry
-/// and a place still has that entry. The places must be sorted, and none may be inside another, as
-/// placesOfDiscovery returns them.
+/// Returns the entries of `notListed` to store with each place, because storing all of them with
+/// every place would take quadratic space. A place gets the entries inside it, and the outermost
+/// entry that is one of its parent folders. It also gets the entries that sort between it and its
+/// neighbors, so that a folder that contains both an entry and a place still has that entry.
+///
+/// The places must be sorted and not nested, which is how placesOfDiscovery returns them.
 std::map<QString, QStringList> notListedByPrefix(const std::vector<DiscoveredPlace> &places,
                                                  QStringList notListed);
 
-/// Returns `The agent cannot list 2 places.`, or nothing for an empty list. It names none, because
-/// its readers may lack `secret.list`.
+/// Returns a sentence such as `The agent cannot list 2 locations.`, or an empty string for an empty
+/// list. It doesn't name the locations, because its readers may lack `secret.list`.
 QString notListedText(const QStringList &notListed);
 
 } // namespace sb::domain

@@ -1,5 +1,5 @@
-// What agents tell about secrets: the columns of their state in the table secrets, and the tables
-// discoveries and outside_changes. domain::afterReport decides what a report changes.
+// Stores what agents report about secrets, in the state columns of the table secrets and in the
+// tables discoveries and outside_changes. domain::afterReport decides what a report changes.
 #pragma once
 
 #include "server/inventory/discovered_secret.h"
@@ -12,20 +12,20 @@
 
 namespace sb::storage {
 
-/// A discovery that has ended well.
+/// A discovery that finished successfully.
 struct FinishedDiscovery
 {
     api::Store store = {};
     std::optional<QString> kvMount = {};
     domain::DiscoveredPlace place = {};
     QStringList notListed = {};
-    /// Unset: now.
+    /// When the discovery started. Unset means now.
     std::optional<core::Timestamp> startedAt = {};
 };
 
 struct TakenListing
 {
-    /// By reference.
+    /// The secrets' IDs, keyed by reference.
     std::map<QString, QUuid> ids = {};
     std::vector<domain::SecretDifference> differences = {};
 };
@@ -41,15 +41,16 @@ struct GoneMissing
 struct TakenWrite
 {
     std::vector<domain::SecretDifference> differences = {};
-    /// For the column replaced_dates of the request. The caller stores it with the request's end,
-    /// because a second update of that row would check all its foreign keys again.
+    /// The value for the request's replaced_dates column. The caller stores it in the update that
+    /// finishes the request, because a second update of that row would check all its foreign keys
+    /// again.
     QString replacedDates = {};
 };
 
 namespace secret_states {
 
-/// Adds or updates the listed secrets. `sightings` must contain each reference once. `startedAt` is
-/// when the agent began to look. Unset: now.
+/// Adds or updates the listed secrets. `sightings` must not repeat a reference. `startedAt` is when
+/// the agent started listing, and defaults to now.
 [[nodiscard]] TakenListing takeListing(Transaction &tx, const QUuid &storeId,
                                        const domain::DiscoveryReport &report,
                                        const std::vector<domain::SecretSighting> &sightings,
@@ -57,28 +58,30 @@ namespace secret_states {
 /// Records that an agent has no access to the secrets and folders in `notListed`. Known secrets
 /// there do not become missing.
 void excuse(Transaction &tx, const QUuid &storeId, const domain::DiscoveryReport &report);
-/// Takes what a job has seen of one secret without changing it.
+/// Records what a job saw of one secret that it didn't change.
 [[nodiscard]] std::vector<domain::SecretDifference>
 takeReport(Transaction &tx, const QUuid &secretId, const domain::SecretReport &report);
-/// Takes the state that an executed patch has left. Fills in what the request tells of `patch`.
+/// Records the secret's state after an executed patch. The members of `patch` that come from the
+/// request are filled in here.
 [[nodiscard]] TakenWrite takeWrite(Transaction &tx, const QUuid &requestId,
                                    const domain::SecretState &after, domain::DonePatch patch);
 
-/// Marks the secrets of the place as missing that the discovery has neither listed nor excused.
+/// Marks secrets in the discovery's place as missing if the discovery neither listed nor excused
+/// them.
 [[nodiscard]] std::vector<domain::SecretDifference> markUnlisted(Transaction &tx,
                                                                  const FinishedDiscovery &finished);
 void recordDiscovery(Transaction &tx, const FinishedDiscovery &finished);
-/// Marks at most `limit` secrets as missing that nobody has seen or excused for `seconds`, although
-/// a later discovery could have listed them.
+/// Marks up to `limit` secrets as missing if they haven't been seen or excused for `seconds`, even
+/// though a later discovery could have listed them.
 [[nodiscard]] std::vector<GoneMissing> markStale(Transaction &tx, std::int64_t seconds, int limit);
 
-/// Records those differences as changes outside that are watched, and that no request but
-/// `ownRequestId` can explain. Returns their secrets and kinds.
+/// Records differences as outside changes if their secret is monitored and no request explains
+/// them, not counting `ownRequestId`. Returns the secret and kind of each recorded change.
 [[nodiscard]] std::vector<domain::SecretDifference>
 recordOutsideChanges(Transaction &tx, const std::vector<domain::SecretDifference> &differences,
                      const QUuid &jobId, const std::optional<QUuid> &ownRequestId);
 
-/// Drops all that agents have told about the secrets of the store.
+/// Discards everything that agents have reported about the store's secrets.
 void forget(Transaction &tx, const api::Store &store);
 
 } // namespace secret_states

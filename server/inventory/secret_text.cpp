@@ -24,7 +24,7 @@ api::RequestTag dueTag(const Due &due, core::Timestamp now)
     }
     if (left < day)
         return {.text = u"due within a day"_s, .level = u"info"_s};
-    // A week that has just begun has 7 days left, not 6.
+    // Round to the nearest day, so that a week that has just started has 7 days left rather than 6.
     return {.text = u"due in "_s + countText((left + day / 2) / day, u"day"_s) +
                     (due.mayBeEarlier ? u" or earlier"_s : QString()),
             .level = u"info"_s};
@@ -34,7 +34,8 @@ api::RequestTag dueTag(const Due &due, core::Timestamp now)
 
 std::vector<api::RequestTag> secretTags(const SecretAlarms &alarms, core::Timestamp now)
 {
-    // From then on, the messages of a watch list a secret, too.
+    // A secret is tagged as due this far ahead, which is also when monitoring notifications start
+    // to list it.
     constexpr std::int64_t soonSeconds = 30LL * 24 * 3600;
     std::vector<api::RequestTag> tags;
     if (alarms.isDeleted)
@@ -112,7 +113,7 @@ QString deletionText(const SecretDeletion &deletion, bool mayRequest)
     if (!mayRequest)
         return u"A request %1 Anyone allowed to request this secret's deletion can also request an "
                u"undo."_s.arg(action);
-    // The whole ID, because sbctl completes only the IDs of requests that the reader may see.
+    // Print the full ID, because sbctl only completes the IDs of requests that the reader may see.
     return u"A request by %1 %2 To request an undo, run: sbctl request undo %3"_s.arg(
         withDoubledBraces(core::personText(deletion.requesterName, deletion.requesterEmail)),
         action, core::toText(deletion.requestId));

@@ -1,4 +1,5 @@
-// The sentences about secrets. Those on the page of one have placeholders for times.
+// User-facing messages about secrets. Those for a secret's details page contain placeholders for
+// times.
 #pragma once
 
 #include "server/inventory/discovered_secret.h"
@@ -11,31 +12,35 @@ struct SecretAlarms
 {
     Due due = {};
     bool isMissing = false;
-    /// It is missing because a request has deleted it.
+    /// True if the secret is missing because a request deleted it.
     bool isDeleted = false;
     bool changeWaits = false;
     bool isChangedOutside = false;
 };
 
 std::vector<api::RequestTag> secretTags(const SecretAlarms &alarms, core::Timestamp now);
-/// Returns the `text` for these numbers.
+/// Returns the summary's `text`, based on its counts.
 QString alarmsText(const api::SecretsSummary &summary);
-/// Stands beside the count of a search. Empty for 0.
+/// Returns the note about unsearched keys that is shown next to a search's result count. Empty for
+/// 0.
 QString unsearchedKeysText(std::int64_t secretCount);
 
-/// People need the time of such knowledge only once it is an hour old.
+/// Returns whether the information is less than an hour old, in which case users don't need to see
+/// when it was collected.
 bool isFresh(core::Timestamp knownAt, core::Timestamp now);
-/// Says why nothing is known about the keys.
+/// Explains why the keys are unknown.
 QString unknownKeysText(const SecretFacts &facts);
 QString keysText(const SecretFacts &facts, core::Timestamp now);
-/// Only a reader who may request the secret learns which request it was, and whose.
+/// Describes the deletion and how to undo it. The request and its requester are only named if the
+/// reader may request the secret.
 QString deletionText(const SecretDeletion &deletion, bool mayRequest);
-/// The same without the way back, for clients that offer it themselves.
+/// Like deletionText(), but without the undo instructions, for clients that offer an undo
+/// themselves.
 QString deletedByText(const SecretDeletion &deletion, bool mayRequest);
 QString dueText(const Due &due, std::int64_t maxAgeSeconds, core::Timestamp now);
-/// For a value that has last changed at this time or earlier.
+/// Describes the age of a value that last changed at `changedAt` or earlier.
 QString leastAgeText(core::Timestamp changedAt, core::Timestamp now);
-/// Says who must approve a request with these rules.
+/// Describes who must approve a request under these rules.
 QString approvalText(const Resolution &resolution);
 
 } // namespace sb::domain

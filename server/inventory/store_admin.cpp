@@ -44,7 +44,8 @@ QString nameInWords(const api::Store &store)
     return store.name.isEmpty() ? u"without a name"_s : core::quoted(store.name);
 }
 
-/// Such a rule would protect nothing any more, and nobody would notice.
+/// Fails if a rule uses one of `names`. Without the name, the rule would stop protecting anything,
+/// and nobody would notice.
 Result<void> checkNoRuleUses(Transaction &tx, const api::Store &store, const QStringList &names)
 {
     constexpr qsizetype maxNamed = 5;
@@ -63,7 +64,8 @@ Result<void> checkNoRuleUses(Transaction &tx, const api::Store &store, const QSt
                                        : u"For a protected folder, run “sbctl protect” again."_s));
 }
 
-/// An order names its store as the lock file does.
+/// Fails if a lock file covers the store. It can't be renamed then, because orders use the store
+/// name from the lock file.
 Result<void> checkHasNoLock(const storage::StoreRow &store)
 {
     const domain::StoreLocks locks = storage::storeLocksFrom(store.locks);
@@ -92,7 +94,8 @@ Result<void> checkMayMerge(const storage::StoreRow &store, const storage::StoreR
     return checkHasNoLock(other);
 }
 
-/// The rules for `names` begin to apply to other secrets.
+/// The rules that use `names` will start to apply to other secrets, so if there are any, the caller
+/// must be allowed to edit rules.
 Result<void> checkMayMoveRules(Transaction &tx, const domain::Caller &caller,
                                const api::Store &store, const QStringList &names)
 {
@@ -108,7 +111,8 @@ Result<void> checkMayMoveRules(Transaction &tx, const domain::Caller &caller,
         .auditResource = u"store:"_s + core::toText(store.id)});
 }
 
-/// Returns the other store that has the name, if the rename is allowed.
+/// Checks that the rename is allowed. Returns the other store that already has the new name, if
+/// there is one.
 Result<std::optional<storage::StoreRow>> checkRename(Transaction &tx, const domain::Caller &caller,
                                                      const storage::StoreRow &store,
                                                      const api::StoreNameEdit &edit)
@@ -267,8 +271,8 @@ Result<ChangedStore> StoreAdmin::rename(const domain::CallContext &call, const Q
             if (!checked)
                 return failure(checked);
             const std::optional<storage::StoreRow> &other = *checked;
-            // A merge rewrites each request and job of the store that goes, and the older store
-            // usually has far more of them.
+            // Keep the older store. A merge rewrites every request and job of the deleted store,
+            // and the older one usually has far more of them.
             const QUuid kept = other && other->createdAt < store->createdAt ? other->id : id;
             QJsonObject metadata{{u"previous_name"_s, store->name}};
             if (other) {
@@ -334,7 +338,8 @@ Result<bool> StoreAdmin::forget(const domain::CallContext &call, const QUuid &id
                 u"settings."_s.arg(core::quoted(store->agents.front().name)));
         if (const auto free = checkNoRuleUses(tx, *store, namesOf(*store)); !free)
             return failure(free);
-        // Forgetting the store ends the attempts to remove them, and the alert.
+        // Check for temporary database users that haven't been removed yet. Forgetting the store
+        // ends both the attempts to remove them and the alert about them.
         const storage::UnremovedUsers users = storage::stores::unremovedUsers(tx, id);
         if (users.lastEnd && users.names.isEmpty())
             return failure(

@@ -1,4 +1,4 @@
-// Shows stores, and changes what administrators decide about them.
+// Lists stores, and changes the settings that administrators control.
 #pragma once
 
 #include "server/agents/store_repository.h"
@@ -25,23 +25,26 @@ public:
                                                               bool withForgotten) const;
     [[nodiscard]] core::Result<api::Store> get(const QUuid &id) const;
 
-    /// Takes the changeable fields of `edit`.
+    /// Updates the discovery settings from the editable fields of `edit`.
     [[nodiscard]] core::Result<api::Store>
     setDiscovery(const domain::CallContext &call, const QUuid &id, const api::Store &edit) const;
-    /// Returns Conflict unless `mount` is the reported one, or counts already.
+    /// Confirms a new default mount. Returns Conflict unless `mount` is the one that the agents
+    /// report, or is already the default.
     [[nodiscard]] core::Result<api::WithEffect<api::Store>>
     confirmMount(const domain::CallContext &call, const QUuid &id, const QString &mount) const;
-    /// The former name stays an alias. If another store has the name, `edit` must say that the two
-    /// are one, and one of them must have no agents. Returns the store that remains, or Conflict.
-    /// A forgotten store can only be merged into one that is not.
-    /// Returns MissingPermission if rules would reach further, and the caller may not edit them.
+    /// Renames a store, keeping its former name as an alias. If another store has the new name, the
+    /// two are merged. That requires `edit.merge`, and one of them must have no agents. A forgotten
+    /// store can only be merged into one that isn't forgotten.
+    ///
+    /// Returns the remaining store, or Conflict. Returns MissingPermission if rules would apply to
+    /// more secrets and the caller may not edit them.
     [[nodiscard]] core::Result<api::WithEffect<api::Store>>
     rename(const domain::CallContext &call, const QUuid &id, const api::StoreNameEdit &edit) const;
     /// Returns Conflict while a rule or an agent uses the alias.
     [[nodiscard]] core::Result<api::Store> dropAlias(const domain::CallContext &call,
                                                      const QUuid &id, const QString &alias) const;
-    /// Its secrets are listed no longer, but keep their requests. Returns Conflict while the store
-    /// has agents, or a rule uses one of its names.
+    /// Forgets a store. Its secrets are no longer listed, but keep their requests. Returns Conflict
+    /// while the store has agents, or a rule uses one of its names.
     [[nodiscard]] core::Result<bool> forget(const domain::CallContext &call, const QUuid &id) const;
 
 private:

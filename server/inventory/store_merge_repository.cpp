@@ -8,7 +8,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Removes from the store `idle` all that would compete with what the store `served` has.
+/// Removes everything from the store `idle` that would conflict with the store `served` after the
+/// merge.
 void giveWay(Transaction &tx, const QUuid &idle, const QUuid &served)
 {
     static const QString dropTwins = uR"(
@@ -16,7 +17,8 @@ void giveWay(Transaction &tx, const QUuid &idle, const QUuid &served)
         DELETE FROM discoveries d USING discoveries twin
         WHERE d.store_id = :idle AND twin.store_id = :served
           AND (coalesce(d.kv_mount, ''), d.prefix, d.labels::text) = (coalesce(twin.kv_mount, ''), twin.prefix, twin.labels::text))"_s;
-    // A store has one automatic discovery at a time, and this one may wait for a former agent.
+    // Also detach the idle store's open discovery from the schedule. A store only has one automatic
+    // discovery at a time, and this one may be waiting for a former agent.
     static const QString endService = uR"(
         WITH links AS (UPDATE store_agents SET is_current = false WHERE store_id = :idle::uuid)
         UPDATE sync_jobs SET discover_target = NULL
@@ -26,7 +28,7 @@ void giveWay(Transaction &tx, const QUuid &idle, const QUuid &served)
     tx.execute(endService, {{"idle", idle}});
 }
 
-/// Lets the discoveries of `from` go on for `into`, and gives `into` the settings of `from`.
+/// Transfers the discoveries and settings of `from` to `into`.
 void takeOverService(Transaction &tx, const QUuid &from, const QUuid &into)
 {
     static const QString copySettings = uR"(
@@ -51,17 +53,20 @@ void takeOverService(Transaction &tx, const QUuid &from, const QUuid &into)
 
 void store_merges::merge(Transaction &tx, const QUuid &from, const QUuid &into, const QUuid &served)
 {
-    // Each statement sees the approvals and claims for which the one before it has waited.
+    // These are separate statements, so that each one sees the approvals and claims that the
+    // previous one had to wait for.
     static const QString lockRequests = uR"(
         SELECT FROM access_requests WHERE store_id IN (?, ?) AND status IN ('pending', 'approved') ORDER BY id FOR NO KEY UPDATE)"_s;
-    // An agent that holds a job is at work in the right store already.
+    // Only detach jobs that haven't been handed out. An agent that already has a job is working in
+    // the right store.
     static const QString unplaceJobs = uR"(
         UPDATE sync_jobs SET store_id = NULL WHERE store_id IN (?, ?) AND status = 'queued' AND request_id IS NOT NULL AND NOT handed_out)"_s;
     static const QString unplaceRequests = uR"(
         UPDATE access_requests r SET store_id = NULL
         WHERE r.store_id IN (?, ?) AND r.status IN ('pending', 'approved')
           AND NOT EXISTS (SELECT FROM sync_jobs j WHERE j.id = r.job_id AND j.store_id IS NOT NULL))"_s;
-    // An agent's report locks its job before the store, too. A discovery by hand has no `store_id`.
+    // Lock jobs before stores, in the same order as an agent's report does. We find the jobs by
+    // agent, because a manual discovery has no `store_id`.
     static const QString lockDiscoveries = uR"(
         SELECT FROM sync_jobs
         WHERE status = 'claimed' AND job_type = 'discover' AND claimed_by IN (SELECT agent_id FROM store_agents WHERE store_id IN (?, ?))

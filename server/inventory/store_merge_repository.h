@@ -1,4 +1,4 @@
-// Makes one store of two that are the same.
+// Merges two stores that are really the same.
 #pragma once
 
 #include "server/platform/database/transaction.h"
@@ -7,14 +7,16 @@ namespace sb::storage {
 
 namespace store_merges {
 
-/// Deletes the store `from`. Its names, agents, secrets and requests go to `into`. The open
-/// requests of both lose their store, so that they are checked again before an agent gets them.
+/// Deletes the store `from`, and moves its names, agents, secrets and requests to `into`. The open
+/// requests of both stores are detached from their store, so that they're checked again before an
+/// agent gets them.
 ///
-/// `served` is one of the two. `into` ends up with its current agents, its default mount and its
-/// settings. All agents of the other one are former agents.
+/// `served` is either `from` or `into`. The merged store gets its current agents, default mount and
+/// settings. All agents of the other store become former agents.
 void merge(Transaction &tx, const QUuid &from, const QUuid &into, const QUuid &served);
 
-/// Whether two environments claim one location of the store, each under another of its names.
+/// Returns whether two environments claim the same location in the store, using different names for
+/// the store.
 [[nodiscard]] bool hasRivalTargets(Transaction &tx, const QUuid &storeId);
 
 } // namespace store_merges

@@ -28,7 +28,8 @@ void addStoreRoutes(Routes &routes, const services::StoreAdmin &stores)
                    return respondWith(orRefuse(stores.setDiscovery(request.call, id, edit)));
                });
 
-    // Whoever may create agents can give a new store any default mount.
+    // The permission to create agents is enough, because it already lets the caller give a new
+    // store any default mount.
     routes.put(paths::storeDefaultMount,
                {.permission = permissions::agentMint, .needsFreshLogin = true},
                [&](const Request &request) {
@@ -37,7 +38,8 @@ void addStoreRoutes(Routes &routes, const services::StoreAdmin &stores)
                    return respondWith(orRefuse(stores.confirmMount(request.call, id, mount)));
                });
 
-    // Whoever may create agents can give a new store any name.
+    // The permission to create agents is enough, because it already lets the caller give a new
+    // store any name.
     routes.put(paths::storeName, {.permission = permissions::agentMint, .needsFreshLogin = true},
                [&](const Request &request) {
                    const QUuid id = idOf(request);
@@ -53,7 +55,8 @@ void addStoreRoutes(Routes &routes, const services::StoreAdmin &stores)
                     return respondWith(orRefuse(stores.dropAlias(request.call, id, alias)));
                 });
 
-    // A store that is reported again gets its default mount without a confirmation.
+    // This is sensitive too: if a forgotten store is reported again, it gets its default mount
+    // without a confirmation.
     routes.remove(paths::store, {.permission = permissions::agentRevoke, .needsFreshLogin = true},
                   [&](const Request &request) {
                       orRefuse(stores.forget(request.call, idOf(request)));

@@ -21,8 +21,7 @@ Swept markMissingSecrets(const services::UnitOfWork &unitOfWork, std::chrono::se
     const auto missing = unitOfWork.write(
         systemCall(), [&](storage::Transaction &tx) -> core::Result<MaybeAudited<int>> {
             MaybeAudited<int> outcome;
-            // One audit event per store: thousands of secrets can go missing at
-            // once.
+            // Log one audit event per store, because thousands of secrets can go missing at once.
             for (const auto &gone :
                  storage::secret_states::markStale(tx, staleAfter.count(), secretsAtOnce)) {
                 outcome.events.push_back({.action = u"discovery.missing"_s,
@@ -45,7 +44,8 @@ Swept sweepStores(const services::UnitOfWork &unitOfWork,
             auto events = services::acceptFirstMounts(tx);
             const int placed =
                 storage::secret_identity::completePlaces(tx, std::nullopt, secretsAtOnce);
-            // A discovery waits for all places, so that it adopts the rows of requests.
+            // Don't queue discoveries until all provisional rows have their mount, so that a
+            // discovery reuses the rows that requests created.
             if (placed > 0) {
                 events.push_back({.action = u"secret.place"_s,
                                   .resource = u"secret:*"_s,

@@ -8,11 +8,11 @@
 
 namespace sb::sweepers {
 
-/// Marks secrets as missing that partial discoveries have left out for a while.
+/// Marks secrets as missing once partial discoveries have left them out for a while.
 void addInventorySweepers(Sweepers &sweepers, const services::UnitOfWork &unitOfWork,
                           std::chrono::seconds staleAfter, std::chrono::milliseconds interval);
-/// Gives stores their first default mount and provisional secrets their place, and then queues the
-/// discoveries that are due.
+/// Sets the initial default mount of stores, fills in the mount of provisional secrets, and then
+/// queues the discoveries that are due.
 void addStoreSweeper(Sweepers &sweepers, const services::UnitOfWork &unitOfWork,
                      std::optional<std::chrono::milliseconds> discoverInterval);
 

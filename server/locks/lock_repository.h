@@ -14,25 +14,28 @@ namespace sb::storage {
 struct AgentLock
 {
     QUuid agentId = {};
-    /// With only the place of one secret, or none.
+    /// Only contains the place that covers one secret, or no place at all.
     lock::LockFile file = {};
 };
 
-/// Reads rows of sb_store_locks. Their places were checked when the agents reported them.
+/// Parses rows of sb_store_locks. Their places were already validated when the agents reported
+/// them.
 [[nodiscard]] domain::StoreLocks storeLocksFrom(const QJsonObject &byAgent);
 
 namespace locks {
 
 /// Returns an empty file if the agent has reported none.
 [[nodiscard]] lock::LockFile findForUpdate(Transaction &tx, const QUuid &agentId);
-/// Returns false if the agent had reported the same file before.
+/// Stores the agent's lock file. Returns false if it's the same as the stored one.
 [[nodiscard]] bool store(Transaction &tx, const QUuid &agentId, const lock::LockFile &file);
-/// Returns the agents of the secret's store, with only the places that have the secret.
+/// Returns the locks of the agents that serve the secret's store, reduced to the places that
+/// contain the secret.
 [[nodiscard]] domain::StoreLocks listAt(Transaction &tx, const std::optional<QUuid> &storeId,
                                         const api::Location &secret);
-/// Looks only at agents that have a store of the secret's name. Anybody who can create one can
-/// report the public key of another. So those whose store has this name for the server too come
-/// first, and an older agent comes before a newer one, unless it is offline.
+/// Finds the agent that reported this public key, among those that have a store with the secret's
+/// store name. Anyone who can create an agent can report another agent's key, so we rank the
+/// matches: first agents whose store also has this name on the server, then online before offline,
+/// then older before newer.
 [[nodiscard]] std::optional<AgentLock> findByKey(Transaction &tx, const QByteArray &agentKey,
                                                  const api::Location &secret);
 

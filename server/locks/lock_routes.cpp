@@ -7,8 +7,8 @@ namespace sb::handlers {
 
 void addLockRoutes(Routes &routes, const services::UnitOfWork &unitOfWork)
 {
-    // An agent reads a file of 256 KiB. As JSON, and without its aliases, that has up to twice the
-    // size.
+    // An agent accepts a lock file of up to 256 KiB. Converted to JSON with its aliases expanded,
+    // it can be up to twice that size.
     Route report = agentWork;
     report.bodyLimit = qint64{513} * 1024;
 

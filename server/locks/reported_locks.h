@@ -1,4 +1,4 @@
-// Takes the lock files of agents, and checks signatures against them.
+// Stores the lock files that agents report, and checks signatures against them.
 #pragma once
 
 #include "server/platform/transactions/unit_of_work.h"
@@ -6,19 +6,20 @@
 
 namespace sb::services {
 
-/// Stores the lock file of the calling agent. A change is audited. Returns InvalidValue.
+/// Stores the calling agent's lock file, and audits it if it changed. Returns InvalidValue for an
+/// invalid file.
 [[nodiscard]] core::Result<void> reportLock(const UnitOfWork &unitOfWork,
                                             const domain::CallContext &call,
                                             const QJsonObject &content);
 
-/// The agent of an order, and the number of approvals that it wants.
+/// The agent that an order is for, and the number of approvals that its lock file requires.
 struct OrderTarget
 {
     QUuid agentId = {};
     int approvals = 0;
 };
 
-/// Returns NotInLock unless the caller has made the signature, and the agent will count it in this
+/// Returns NotInLock unless the signature is the caller's own and the agent will accept it for this
 /// role.
 [[nodiscard]] core::Result<OrderTarget> checkSignature(storage::Transaction &tx,
                                                        const domain::Caller &caller,

@@ -29,7 +29,7 @@ QString lockedPlaceText(const api::Location &where)
     return path.isEmpty() ? u"all secrets"_s : core::quoted(path);
 }
 
-/// Letter case does not count, as within one lock file.
+/// Returns whether the two locations overlap. Case is ignored, as it is within a single lock file.
 bool shareNames(const api::Location &one, const api::Location &other)
 {
     return one.kvMount == other.kvMount &&
@@ -37,7 +37,7 @@ bool shareNames(const api::Location &one, const api::Location &other)
             other.effectiveRef.startsWith(one.effectiveRef, Qt::CaseInsensitive));
 }
 
-/// True if `agent` takes jobs without an order for a secret that `locking` has locked.
+/// Returns whether `agent` accepts jobs without an order for a secret that `locking` has locked.
 bool bypassesLock(const StoreLock &agent, const StoreLock &locking)
 {
     if (agent.agentId == locking.agentId)

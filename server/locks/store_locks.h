@@ -1,4 +1,4 @@
-// What the lock files of a store's agents say about it. The agents do not rely on any of it.
+// Summarizes the lock files of a store's agents. The agents don't rely on any of this.
 #pragma once
 
 #include "shared/api/access_request.h"
@@ -16,26 +16,27 @@ struct StoreLock
 {
     QUuid agentId = {};
     QString agentName = {};
-    /// It runs with a lock file.
+    /// True if the agent runs with a lock file.
     bool hasLock = false;
-    /// The server has that file.
+    /// True if the server has a copy of that file.
     bool isReported = false;
-    /// Those for the store, or for one secret in it. They name no store and no people.
+    /// The lock file's places for this store, or for one secret in it. They don't include the
+    /// store's name or any people.
     std::vector<lock::Place> places = {};
 };
 
-/// By name. Empty if no agent of the store has a lock file.
+/// Sorted by agent name. Empty if none of the store's agents has a lock file.
 using StoreLocks = std::vector<StoreLock>;
 
 /// Returns an agent that has a locked place.
 [[nodiscard]] std::optional<QUuid> lockingAgentOf(const StoreLocks &locks);
 
-/// Returns NotInLock if every agent would refuse such a job, with or without an order. `locks` must
-/// have only the places of `secret`.
+/// Returns NotInLock if every agent would refuse a job of this type, with or without an order.
+/// `locks` must only contain the places that cover `secret`.
 [[nodiscard]] core::Result<void> checkIsInLocks(const StoreLocks &locks,
                                                 const api::Location &secret, api::RequestType type);
 
-/// Says which agent locks what. Empty if none locks anything.
+/// Describes which agent locks what. Empty if nothing is locked.
 [[nodiscard]] QString lockText(const StoreLocks &locks);
 
 /// Names the agents that would serve a locked secret without an order. Empty if none would.

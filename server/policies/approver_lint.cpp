@@ -20,7 +20,7 @@ QString quorumText(int wanted, int possible)
     return u"This rule needs %1, but %2."_s.arg(needed, voters);
 }
 
-/// Names each group in which a single person can approve.
+/// Returns a warning for each group in which only one person can approve.
 QStringList lonelyApprovers(const api::ApproverGroups &groups,
                             const std::vector<GroupMember> &people)
 {
@@ -39,7 +39,8 @@ QStringList lonelyApprovers(const api::ApproverGroups &groups,
     return texts;
 }
 
-/// Returns the people of the best-staffed area, if no area has enough.
+/// If no area has enough approvers, returns the approvers of the area that has the most. Otherwise
+/// returns nullopt.
 std::optional<std::vector<GroupMember>> tooFewEverywhere(const PolicyVoters &voters)
 {
     std::optional<std::vector<GroupMember>> most;
@@ -53,7 +54,8 @@ std::optional<std::vector<GroupMember>> tooFewEverywhere(const PolicyVoters &vot
     return most;
 }
 
-/// Returns `in “shop/prod” and for secrets without an environment`, or a part of it.
+/// Describes the wanted areas, as in `in “shop/prod” and for secrets without an environment`.
+/// Either part may be missing.
 QString listAreas(const RuleSet &rules, const std::vector<Area> &areas,
                   const std::function<bool(const Area &)> &isWanted)
 {
@@ -80,8 +82,8 @@ QStringList lintApprovers(const PolicyVoters &voters)
         return {};
     const api::Workflow &workflow = voters.workflow();
     const api::ApproverGroups groups = api::groupsOf(workflow);
-    // A finding fails pipelines, so a single approver is none for a workflow that version 0.2.0
-    // could have. For those, sbctl prints a note.
+    // Findings fail pipelines, so we only report a lone approver if the workflow uses a feature
+    // that version 0.2.0 didn't have. For other workflows, sbctl prints a note.
     const bool isNew =
         groups.size() > 1 || workflow.remindAfterSeconds > 0 || workflow.emergencyRoleId;
     QStringList texts;

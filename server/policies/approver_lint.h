@@ -1,13 +1,14 @@
-// Says where a policy has too few approvers.
+// Reports where a policy has too few approvers.
 #pragma once
 
 #include "server/policies/policy_voters.h"
 
 namespace sb::domain {
 
-/// Returns a sentence for each shortage that concerns all requests of the policy.
+/// Returns a sentence for each approver shortage that affects all of the policy's requests.
 [[nodiscard]] QStringList lintApprovers(const PolicyVoters &voters);
-/// Returns a sentence for each further shortage, which concerns only some environments.
+/// Returns a sentence for each shortage that lintApprovers() doesn't report because it only affects
+/// some environments.
 [[nodiscard]] QStringList localShortagesOf(const RuleSet &rules, PolicyVoters voters);
 
 [[nodiscard]] QString noEmergencyRoleText(const api::Workflow &workflow);

@@ -1,4 +1,4 @@
-// What to do about a workflow that can't give out temporary database users.
+// Advice for workflows that can't issue temporary database users.
 #pragma once
 
 #include "shared/api/agent_setup.h"

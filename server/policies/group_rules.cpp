@@ -35,7 +35,7 @@ QString peopleText(QStringList names)
     return u"only "_s + core::enumeration(names);
 }
 
-/// Returns `1 of “security”, but nobody can approve for this role.`
+/// Returns text like `1 of “security”, but nobody can approve for this role.`
 QString shortageText(const api::ApproverGroups &groups, const QStringList &people,
                      bool hasApprovals)
 {
@@ -45,8 +45,8 @@ QString shortageText(const api::ApproverGroups &groups, const QStringList &peopl
         groups.size() > 1 ? u"these roles. Each person counts only once."_s : u"this role."_s);
 }
 
-/// Says `and` only if each of the groups needs an approval. One from a person in two groups can
-/// leave the choice between them.
+/// Lists the groups that the request is waiting for. They're only joined with `and` if each one
+/// needs an approval. After an approval from someone in two groups, either group may be enough.
 QString waitsForText(const QuorumCount &count)
 {
     QStringList names;
@@ -110,7 +110,8 @@ void setQuorum(api::AccessRequest &request, api::Quorum quorum)
 void nameGroupsOfVotes(api::ApproverGroups groups, std::vector<GroupSet> sets,
                        std::vector<api::Approval> &votes)
 {
-    // Voters with the least choice come first. Each takes the group that the others can fill least.
+    // Assign the voters with the fewest groups first. Each one is counted for the group that the
+    // remaining voters are least able to fill.
     const auto choices = [](GroupSet set) {
         return set == 0 ? std::numeric_limits<int>::max() : std::popcount(set);
     };

@@ -1,5 +1,5 @@
-// What people are told about groups of approvers. The database decides whether a request is
-// complete (sb_has_approvals).
+// User-facing descriptions of approver groups. The database decides whether a request has all its
+// approvals (sb_has_approvals).
 #pragma once
 
 #include "shared/api/access_request.h"
@@ -9,16 +9,17 @@ namespace sb::domain {
 /// A set of groups. Bit n stands for the group at index n.
 using GroupSet = unsigned;
 
-/// Most names that an answer has for one group.
+/// The maximum number of names that a response lists for one group.
 inline constexpr int maxNamedOfGroup = 8;
 
-/// A group of a request, as the database sees it.
+/// One of a request's approver groups, as counted by the database.
 struct GroupCount
 {
     api::ApproverGroup group = {};
-    /// Approvals from its members. They may be needed for another group.
+    /// The number of approvals from its members. Some of them may be needed for another group.
     int approvals = 0;
-    /// Names of some who can still vote, sorted. All of them if the group is unreachable.
+    /// The sorted names of some members who can still vote, or of all of them if the group is
+    /// unreachable.
     QStringList people = {};
 };
 
@@ -29,29 +30,31 @@ struct QuorumCount
     int missing = 0;
     /// Groups from which one more approval would reduce `missing`.
     GroupSet open = 0;
-    /// Groups that have too few different people together.
+    /// Groups that, taken together, have too few distinct people to reach their quorum.
     GroupSet unreachable = 0;
 };
 
 [[nodiscard]] api::Quorum quorumOf(const QuorumCount &count, bool isPending);
 
-/// Also sets the numbers of the request, so that programs that know no groups count rightly.
+/// Sets the request's quorum. Also sets its approval counts, so that clients that don't know about
+/// groups still get correct numbers.
 void setQuorum(api::AccessRequest &request, api::Quorum quorum);
 
-/// Sets `groupName` of each vote that a group needs. `sets` has the groups of each voter, or
-/// nothing if there is only one group.
+/// Sets `groupName` on each vote that counts toward a group. `sets` contains each voter's groups,
+/// and is empty if there's only one group.
 void nameGroupsOfVotes(api::ApproverGroups groups, std::vector<GroupSet> sets,
                        std::vector<api::Approval> &votes);
 
-/// Somebody who can approve for some groups.
+/// Someone who can approve for one or more groups.
 struct GroupMember
 {
     QString name = {};
     GroupSet groups = 0;
 };
 
-/// Returns why `people` can never complete the groups, with their names and a way out. Empty if
-/// they can. This is for policies, which have no request that the database could count for.
+/// Explains why `people` can never give all the approvals that the groups need, listing their names
+/// and suggesting a fix. Returns an empty string if they can. This is meant for policies, where
+/// there's no request for the database to evaluate.
 [[nodiscard]] QString shortageOf(const api::ApproverGroups &groups,
                                  const std::vector<GroupMember> &people);
 

@@ -18,7 +18,8 @@ public:
     /// the name is in use.
     [[nodiscard]] core::Result<api::WrittenPolicy> create(const domain::CallContext &call,
                                                           const api::Policy &draft) const;
-    /// Policies name locations of secrets. Callers without any role see none.
+    /// Lists the policies. They reveal where secrets are, so callers without any role get an empty
+    /// list.
     [[nodiscard]] core::Result<domain::KeyPage<api::Policy>>
     list(const domain::CallContext &call, const domain::KeyPageRequest &page) const;
     /// Returns NotFound for an unknown ID, and for callers without any role.
@@ -36,12 +37,12 @@ public:
     /// Returns all findings for the current policies.
     [[nodiscard]] core::Result<std::vector<api::LintFinding>>
     lint(const domain::CallContext &call) const;
-    /// Returns what is worth knowing, but no mistake.
+    /// Returns notes about things that are worth knowing, but aren't necessarily mistakes.
     [[nodiscard]] core::Result<std::vector<api::LintFinding>>
     lintNotes(const domain::CallContext &call) const;
     /// Returns nullopt if there are too many ties to list.
     [[nodiscard]] core::Result<std::optional<std::vector<api::PolicyTie>>> ties() const;
-    /// Returns who can approve requests of the policy, at most maxApproversNamed people. Returns
+    /// Returns up to maxApproversNamed people who can approve the policy's requests. Returns
     /// NotFound for an unknown ID.
     [[nodiscard]] core::Result<std::vector<api::PolicyApprover>> approvers(const QUuid &id,
                                                                            bool inEmergency) const;

@@ -13,13 +13,14 @@ namespace sb::services {
 class PolicyFindings
 {
 public:
-    /// Includes the gaps of watched environments. Only a caller who may list all secrets learns
-    /// what an agent may not list, and which paths begin with their mount.
+    /// Returns all findings, including gaps in the monitoring of environments. Only a caller who
+    /// may list all secrets gets to see what an agent can't list, and which paths start with their
+    /// mount.
     [[nodiscard]] std::vector<api::LintFinding> all(storage::Transaction &tx,
                                                     const domain::Caller &caller) const;
-    /// Returns what need not be a mistake: the rules that have gained reach lately, workflows that
-    /// tell nobody, and for that caller the paths that cover nothing. The holders of grants are
-    /// named only to a caller who may edit grants.
+    /// Returns notes about things that aren't necessarily mistakes, such as rules whose reach has
+    /// recently grown and workflows that notify no one. A caller who may list all secrets also gets
+    /// the paths that cover nothing. Grant holders are only named if the caller may edit grants.
     [[nodiscard]] std::vector<api::LintFinding> notes(storage::Transaction &tx,
                                                       const domain::Caller &caller) const;
     /// Returns the findings that concern the policy.

@@ -46,14 +46,15 @@ Selector withoutOwner(Selector selector)
     return selector;
 }
 
-/// Seconds after a login in which people may vote.
+/// Returns how many seconds after logging in people may still vote.
 std::int64_t oldestLogin(const Workflow &workflow)
 {
     return workflow.freshLoginSeconds == 0 ? std::numeric_limits<std::int64_t>::max()
                                            : workflow.freshLoginSeconds;
 }
 
-/// Whether `other` has several groups, and `one` needs fewer people of one of their roles.
+/// Returns whether `other` has several groups, and `one` needs fewer approvals from one of their
+/// roles.
 bool lacksGroup(const Workflow &one, const Workflow &other)
 {
     if (other.furtherGroups.empty())
@@ -142,7 +143,7 @@ private:
         return {m_places, m_grants, *rule.policy, *rule.workflow};
     }
 
-    /// For requests that no policy matches.
+    /// Returns the choice for requests that no policy matches.
     [[nodiscard]] PolicyChoice defaultChoice() const
     {
         return choosePolicy({}, m_input.workflows, {}, api::RequestType::Read);
@@ -156,7 +157,7 @@ private:
         });
     }
 
-    /// Returns the production environments with a wanted place of the rule.
+    /// Returns the production environments in which the rule has a place that `isWanted` accepts.
     [[nodiscard]] EnvironmentKeys productionOf(const LiveRule &rule, const Bounds &narrower,
                                                const PlaceTest &isWanted) const
     {
@@ -178,8 +179,8 @@ private:
         });
     }
 
-    /// Whether `loser` matches a request for `intended`, and `winner` decides that request for
-    /// `sent`.
+    /// Returns whether `loser` matches a request for the place `intended`, but `winner` wins if
+    /// that request is made for the place `sent`.
     [[nodiscard]] bool takes(const Policy *winner, const ScopeTarget &sent, const Policy &loser,
                              const ScopeTarget &intended) const
     {
@@ -211,7 +212,7 @@ private:
 
     void checkPrefix(const LiveRule &rule)
     {
-        // validateReach() tells of a prefix that matches nothing.
+        // A prefix that matches nothing is reported by validateReach() instead.
         for (const LintFinding &finding : lintPrefix(rule.policy->selector)) {
             if (finding.code == LintCode::PrefixWithoutSlash)
                 report(LintCode::PrefixWithoutSlash, rule, finding.detail);
@@ -222,7 +223,8 @@ private:
     {
         if (m_input.subjects && !m_input.subjects->contains(rule.policy->id))
             return;
-        // Clients know a closed list of codes. This is the nearest one for a single approver, too.
+        // Clients only know a fixed set of codes, and this is also the closest one for having only
+        // a single approver.
         for (const QString &text : lintApprovers(votersOf(rule)))
             report(LintCode::QuorumTooLarge, rule, text);
     }
@@ -239,7 +241,7 @@ private:
             report(LintCode::NeverMatches, rule, timedAccessAdvice(rule.workflow->name));
     }
 
-    /// Returns why no request can match the rule. Empty: some request can.
+    /// Returns why no request can match the rule, or an empty string if some request can.
     [[nodiscard]] QString validateReach(const LiveRule &rule) const
     {
         if (!rule.workflow)
@@ -249,7 +251,8 @@ private:
             !fault.isEmpty())
             return fault;
         const Selector anywhere = withoutOwner(selector);
-        // An environment can still get what no other one claims.
+        // The rule is also reachable if part of its location is unclaimed, because an environment
+        // can still claim that later.
         if (anyPlace(rule, {}, std::bind_front(matchesPlace, selector)) ||
             m_places.anyPlace({.bounds = m_places.boundsOf(anywhere)}, {},
                               std::bind_front(matchesPlace, anywhere)))
@@ -282,7 +285,8 @@ private:
                       withImpliedType(policy.selector, m_input.environments));
     }
 
-    /// Whether the rule is for a folder that belongs entirely to production in today's stores.
+    /// Returns whether the rule is for a folder that belongs entirely to production in the current
+    /// stores.
     [[nodiscard]] bool matchesOnlyProduction(const LiveRule &rule) const
     {
         return !rule.bounds.prefix.isEmpty() && !anyPlace(rule, {}, [&](const ScopeTarget &place) {
@@ -291,7 +295,8 @@ private:
         });
     }
 
-    /// Finds earlier rules that give a part of production less than this one promises.
+    /// Reports higher-ranked rules that apply weaker requirements than this one to part of
+    /// production.
     void checkLaxerInProduction(std::size_t at)
     {
         const Policy &strict = *m_rules[at].policy;
@@ -300,8 +305,8 @@ private:
             if (!lax.workflow || lax.bounds.isDisjointFrom(m_rules[at].bounds) ||
                 !isLaxer(*lax.workflow, *m_rules[at].workflow))
                 continue;
-            // A higher priority is an exception on purpose, unless only the later rule was written
-            // with production in mind.
+            // A higher priority is a deliberate exception, unless only the lower-ranked rule was
+            // written with production in mind.
             if (lax.policy->priority > strict.priority &&
                 (isOnlyForProduction(*lax.policy) || !isOnlyForProduction(strict)))
                 continue;
@@ -319,7 +324,8 @@ private:
                        lax.policy);
             finding.summary = u"This rule does not apply in %1."_s.arg(listed);
             finding.isOtherWeaker = true;
-            // `protect` would no longer accept its own policy with another condition.
+            // Don't suggest this for a protected folder, because `protect` would no longer accept
+            // its own policy with an extra condition.
             if (lax.policy->priority > strict.priority && matchesOnlyProduction(lax) &&
                 !looksLikeProtection(*lax.policy, *lax.workflow)) {
                 finding.suggestedCondition = {
@@ -331,7 +337,9 @@ private:
         }
     }
 
-    /// A protected folder has a copy of the default workflow, which later edits do not reach.
+    /// Reports a rule for production that lacks the default rule's ticket or fresh login. This can
+    /// happen because a protected folder has a copy of the default workflow, which doesn't pick up
+    /// later edits.
     void compareWithDefault(const LiveRule &rule, const PolicyChoice &usual)
     {
         QStringList lacking;
@@ -390,9 +398,9 @@ private:
         }
     }
 
-    /// Returns the first weaker rule after `at` that a request gets by leaving something out, or
-    /// else a weaker default workflow. `leaveOut` returns nullopt where the server does not allow
-    /// that.
+    /// Returns the first weaker rule after `at` that a request gets by omitting something or,
+    /// failing that, the default workflow if it's weaker and gets the request. `leaveOut` performs
+    /// the omission, and returns nullopt if the server wouldn't allow it.
     [[nodiscard]] std::optional<PolicyChoice>
     softerWithout(std::size_t at, const std::vector<Area> &areas,
                   const std::function<std::optional<ScopeTarget>(ScopeTarget)> &leaveOut) const
@@ -417,8 +425,9 @@ private:
         return isSofter(defaultChoice(), {}) ? std::optional(defaultChoice()) : std::nullopt;
     }
 
-    /// Where the server does not know the default mount, agents fill in their own. So a request can
-    /// avoid a rule by leaving out the mount. The server always fills in the store.
+    /// Reports a rule that a request can avoid by omitting the mount. That's possible if the server
+    /// doesn't know the default mount, because agents then fill in their own. Omitting the store
+    /// doesn't help, because the server always fills it in.
     void checkMountBypass(std::size_t at)
     {
         const LiveRule &rule = m_rules[at];
@@ -426,7 +435,8 @@ private:
             return;
         const auto withoutMount = [this](ScopeTarget place) -> std::optional<ScopeTarget> {
             place.location.kvMount.reset();
-            // A store that is not connected yet will tell its default, if another one has.
+            // Assume that a store that isn't connected yet will report its default mount, if any
+            // other store has.
             const bool isFilledIn =
                 std::ranges::any_of(m_input.stores, [&](const RuleStore &store) {
                     return store.defaultMount && place.storeId.value_or(store.id) == store.id;
@@ -446,8 +456,8 @@ private:
                            u"these paths to an environment, or add a rule for any mount."_s;
     }
 
-    /// Whether the rule only passes all requests on to the default workflow, as that of a new
-    /// server.
+    /// Returns whether the rule just sends all requests to the default workflow, like the rule on a
+    /// new server.
     [[nodiscard]] static bool isDefault(const LiveRule &rule)
     {
         return rule.policy->selector.empty() && rule.workflow && rule.workflow->isDefault;
@@ -463,8 +473,9 @@ private:
         return environmentNames(m_input, keys);
     }
 
-    /// A rule for a type seems to cover all its environments. But a request belongs to one without
-    /// targets only if it names it.
+    /// Reports a rule that a request can avoid by omitting the environment. A rule for an
+    /// environment type appears to cover all environments of that type, but a request only belongs
+    /// to an environment without targets if it names that environment.
     void checkMissingTargets(std::size_t at)
     {
         const LiveRule &rule = m_rules[at];
@@ -509,7 +520,7 @@ private:
         });
         if (listed.isEmpty())
             return;
-        // Clients know a closed list of codes. This is the nearest one.
+        // Clients only know a fixed set of codes, so use the closest one.
         LintFinding finding{.code = LintCode::LaxByEnvironment,
                             .detail =
                                 u"No rule covers production in %1, so only the default workflow "
@@ -560,7 +571,7 @@ private:
                (one.allowSelfApproval && !other.allowSelfApproval) ||
                (!one.approverRoleId && one.furtherGroups.empty() && other.approverRoleId) ||
                oldestLogin(one) > oldestLogin(other) ||
-               // These two make no difference where nobody has to approve.
+               // These two settings make no difference if no approval is needed.
                (other.minApprovers > 0 &&
                 (one.maxAccessSeconds > other.maxAccessSeconds ||
                  (one.emergencyRoleId && one.emergencyRoleId != other.emergencyRoleId))) ||

@@ -13,7 +13,7 @@
 
 namespace sb::domain {
 
-/// A prefix in the scope of grants of a role.
+/// A prefix that appears in the scope of a role's grants.
 struct GrantedPrefix
 {
     QString roleName = {};
@@ -24,19 +24,19 @@ struct LintInput : RuleSet
 {
     std::vector<PossibleVoter> voters = {};
     std::vector<GrantedPrefix> grantedPrefixes = {};
-    /// If set, `lintPolicies` counts approvers, which is slow, only for these policies.
+    /// If set, `lintPolicies` only counts approvers for these policies, because counting is slow.
     std::optional<QSet<QUuid>> subjects = {};
 };
 
-/// Returns the findings for enabled policies, ordered by rank. Then follow production
-/// environments that no policy is for, and targets and grants that match no secret.
+/// Returns the findings for enabled policies, ordered by rank. They are followed by findings for
+/// production environments that no policy covers, and for targets and grants that match no secret.
 std::vector<api::LintFinding> lintPolicies(const LintInput &input);
 
 /// Returns a note for each rule that has enough approvers only in some of its environments.
 std::vector<api::LintFinding> findLocalShortages(const LintInput &input);
 
-/// Returns a note for each rule that decides in production without the ticket or the fresh login of
-/// the default rule. Its other policy is the default rule.
+/// Returns a note for each rule that wins in production but doesn't require the ticket or fresh
+/// login that the default rule does. The note's `otherPolicyId` refers to the default rule.
 std::vector<api::LintFinding> findLaxProduction(const LintInput &input);
 
 } // namespace sb::domain

@@ -56,7 +56,7 @@ const Workflow *defaultWorkflow(const std::vector<Workflow> &workflows)
     return found == workflows.end() ? nullptr : &*found;
 }
 
-/// Returns the error in one rule of a selector. Empty: no error.
+/// Returns the error in one key and value of a selector, or an empty string if they're valid.
 QString validateRule(const QString &key, const QString &rule)
 {
     if (key == typeKey && !fromName<api::RequestType>(rule))

@@ -34,8 +34,9 @@ struct Resolution
 /// Returns the scope keys and `type`.
 const QStringList &selectorKeys();
 
-/// Checks a submitted selector. Returns it as checkScope does. Fails with 422 invalid_value and
-/// one detail per unknown key and per invalid value. `pointer` refers to the selector.
+/// Checks a submitted selector, and returns it normalized in the same way as by checkScope. Fails
+/// with 422 invalid_value and one detail for each unknown key and invalid value. `pointer` refers
+/// to the selector.
 core::Result<api::Selector> checkSelector(const api::Selector &selector, const QString &pointer);
 
 /// The order of evaluation: highest priority first, then the oldest, then the lowest id.
@@ -44,19 +45,21 @@ bool ranksBefore(const api::Policy &left, const api::Policy &right);
 bool selectorMatches(const api::Selector &selector, const ScopeTarget &place,
                      api::RequestType type);
 
-/// Points into the arguments of choosePolicy. Null means what nullopt does in a Resolution.
+/// Points into the arguments of choosePolicy. A null pointer means the same as nullopt in a
+/// Resolution.
 struct PolicyChoice
 {
     const api::Policy *policy = nullptr;
     const api::Workflow *workflow = nullptr;
 };
 
-/// The decision alone. `ranked` is in the order of ranksBefore.
+/// Chooses the policy and workflow without building an explanation. `ranked` must be sorted by
+/// ranksBefore.
 PolicyChoice choosePolicy(const std::vector<const api::Policy *> &ranked,
                           const std::vector<api::Workflow> &workflows, const ScopeTarget &place,
                           api::RequestType type);
 
-/// The decision with its explanation. `policies` may be in any order.
+/// Chooses the policy and workflow, and explains the choice. `policies` may be in any order.
 Resolution resolvePolicy(std::vector<api::Policy> policies,
                          const std::vector<api::Workflow> &workflows, const ScopeTarget &place,
                          api::RequestType type);

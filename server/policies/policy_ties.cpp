@@ -16,7 +16,8 @@ using api::Policy;
 
 namespace {
 
-/// Returns the active policies that share their priority with another workflow, in rank order.
+/// Returns the active policies that share their priority with a policy for another workflow, in
+/// rank order.
 std::vector<const Policy *> tieCandidates(const RuleSet &rules)
 {
     QSet<QUuid> enabledWorkflows;
@@ -41,7 +42,8 @@ std::vector<const Policy *> tieCandidates(const RuleSet &rules)
     return candidates;
 }
 
-/// Policies are indexed by path, so checking a place takes longer when many share a path.
+/// Returns the cost of checking one place. Policies are indexed by path, so the cost grows when
+/// many share a path.
 int placeCostOf(const RuleSet &rules)
 {
     constexpr int policiesPerUnit = 100;
@@ -53,7 +55,8 @@ int placeCostOf(const RuleSet &rules)
     return 1 + largest / policiesPerUnit;
 }
 
-/// Indexes the areas that policies match, so that policies far apart are never compared.
+/// Finds ties by indexing the areas that policies match, so that unrelated policies are never
+/// compared.
 class TieFinder
 {
 public:
@@ -61,10 +64,11 @@ public:
         : m_places(rules), m_placeCost(placeCostOf(rules)), m_budget(budget)
     {}
 
-    /// Once this is true, `add` misses ties.
+    /// Once this is true, `add` may miss ties.
     [[nodiscard]] bool isOutOfBudget() const { return m_budget < 0; }
 
-    /// Returns up to `limit` policies that win a tie against this one. Add policies in rank order.
+    /// Adds a policy, and returns up to `limit` policies that win a tie against it. Policies must
+    /// be added in rank order.
     std::vector<const Policy *> add(const Policy &policy, std::size_t limit)
     {
         std::vector<const Policy *> winners;
@@ -94,14 +98,16 @@ public:
     }
 
 private:
-    /// Where the policies of one priority decide. Both members use the same positions.
+    /// The areas in which policies of one priority win. Entries with the same index in both members
+    /// belong together.
     struct Tier
     {
         BoundsIndex areas;
         std::vector<const Policy *> policies;
     };
 
-    /// Whether `policy` matches a request in the area whose deciding policy passes `test`.
+    /// Returns whether the area has a request that `policy` matches and whose winning policy passes
+    /// `test`.
     [[nodiscard]] bool isDecidedBy(const Policy &policy, const Area &area,
                                    const std::function<bool(const Policy &)> &test)
     {

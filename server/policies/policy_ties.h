@@ -1,4 +1,4 @@
-// Finds overlapping policies with the same priority, where only their age picks the workflow.
+// Finds overlapping policies with the same priority, where only their age determines the workflow.
 #pragma once
 
 #include "server/policies/coverage/rule_set.h"
@@ -9,7 +9,8 @@
 
 namespace sb::domain {
 
-/// Every broad policy is checked in every target, so an unlimited search could take minutes.
+/// Limits the search. Every broad policy is checked in every target, which could otherwise take
+/// minutes.
 inline constexpr int tieSearchBudget = 100'000;
 
 /// Returns one note for each policy that loses a tie, in rank order. If the search runs out of

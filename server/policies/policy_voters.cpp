@@ -30,7 +30,8 @@ bool approvesAt(const ScopeTarget &place, const VoterGrant &held)
             }));
 }
 
-/// Adds the new parts of `whole` in which the holder has the role and can approve.
+/// Appends the parts of `whole` in which the holder has the role and can approve, unless `parts`
+/// already has them.
 void addParts(const PlaceSearch &places, const Bounds &whole, const VoterGrant &held,
               std::vector<Bounds> &parts)
 {
@@ -147,7 +148,8 @@ void PolicyVoters::restrictToTypicalRequests()
     dropEmptyAreas();
 }
 
-/// Whether both scopes cover one of the requests. `bounds` are those of both.
+/// Returns whether any request in the areas is covered by both scopes. `bounds` is the intersection
+/// of their bounds.
 bool PolicyVoters::scopesOverlapIn(std::span<const Area> areas, const Bounds &bounds,
                                    const Scope &one, const Scope &other) const
 {
@@ -174,7 +176,8 @@ const Grant *PolicyVoters::approvingGrant(const VoterGrant &held, std::span<cons
     return found == held.voter->grants.end() ? nullptr : &*found;
 }
 
-/// Whether the voter has one of the roles for each request. A null ID is any role that can approve.
+/// Returns whether the voter has one of the roles for every request. A null ID stands for any role
+/// that can approve.
 bool PolicyVoters::holdsEverywhere(const PossibleVoter &voter, const QList<QUuid> &roles) const
 {
     std::vector<Scope> scopes;
@@ -200,11 +203,12 @@ std::vector<GroupMember> PolicyVoters::membersIn(std::span<const Area> areas) co
     });
 }
 
-/// People with grants for different folders or projects do not add up. So this tries the area as a
-/// whole, and then the parts that grants cut out of it.
+/// People with grants for different folders or projects can't be added together. So we try the area
+/// as a whole first, and then the parts that the grants divide it into.
 std::optional<std::vector<GroupMember>> PolicyVoters::findQuorumShortfall(const Area &area) const
 {
-    // Hundreds of grants in one area cut too many parts. Then all who approve in any part count.
+    // Hundreds of grants can divide an area into too many parts. Beyond this limit, we count
+    // everyone who can approve in any part.
     constexpr std::size_t maxSteps = 50'000;
     const std::vector<const VoterGrant *> grants = grantsIn({&area, 1});
     std::size_t steps = 0;

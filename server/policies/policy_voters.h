@@ -31,7 +31,7 @@ struct VoterGrant
 
 struct VoterGrants
 {
-    /// Those of one voter stand together.
+    /// Each voter's grants are adjacent.
     std::vector<VoterGrant> all = {};
     BoundsIndex index = {};
 };
@@ -39,12 +39,13 @@ struct VoterGrants
 [[nodiscard]] VoterGrants grantsOfVoters(const PlaceSearch &places,
                                          const std::vector<PossibleVoter> &voters);
 
-/// Counts the requests that the policy decides. If other policies decide in its place, it counts
-/// those that the policy matches, and so tells who would approve.
+/// Finds who can approve the requests for which the policy wins. If it never wins because other
+/// policies do, this uses the requests that it matches instead, and so shows who would approve
+/// them.
 class PolicyVoters
 {
 public:
-    /// All arguments must outlive this.
+    /// All arguments must outlive this object.
     PolicyVoters(const PlaceSearch &places, const VoterGrants &grants, const api::Policy &policy,
                  const api::Workflow &workflow);
 
@@ -52,19 +53,21 @@ public:
 
     [[nodiscard]] const api::Workflow &workflow() const { return m_workflow; }
 
-    /// The areas that have such requests.
+    /// The areas that contain any of the policy's requests.
     [[nodiscard]] const std::vector<Area> &areas() const { return m_areas; }
 
-    /// From now on, leaves out mounts that no rule knows, and requests that name a project without
-    /// need. Each area then has one environment, or none.
+    /// Makes later calls ignore mounts that no rule names, and requests that name a project
+    /// unnecessarily. Each area then has at most one environment.
     void restrictToTypicalRequests();
 
-    /// Returns people who can approve some requests in the areas, each with the groups for which.
+    /// Returns people who can approve at least some requests in the areas, each with the groups
+    /// that they can approve for.
     ///
-    /// A group with more members than all groups need together cannot be short of people. So the
-    /// search for its members ends there.
+    /// The search for a group's members stops once it has more than all groups need together,
+    /// because that group can't be short of people.
     [[nodiscard]] std::vector<GroupMember> membersIn(std::span<const Area> areas) const;
-    /// If no single request in the area can be approved, returns the most people that one has.
+    /// If no request in the area has enough approvers, returns the largest set of approvers that
+    /// any one request has. Otherwise returns nullopt.
     [[nodiscard]] std::optional<std::vector<GroupMember>>
     findQuorumShortfall(const Area &area) const;
     /// Whether the workflow has an emergency role that nobody holds in the areas.
@@ -72,13 +75,13 @@ public:
 
     /// Returns everyone who can approve at least some of the requests, ordered by name.
     [[nodiscard]] std::vector<api::PolicyApprover> approvers() const;
-    /// The same for those who have the emergency role of the workflow.
+    /// Like approvers(), but for the holders of the workflow's emergency role.
     [[nodiscard]] std::vector<api::PolicyApprover> emergencyApprovers() const;
 
 private:
     [[nodiscard]] bool appliesAt(const ScopeTarget &place) const;
     void dropEmptyAreas();
-    /// Returns the grants of the workflow's roles that can matter in the areas.
+    /// Returns the grants of the workflow's roles that may apply in the areas.
     [[nodiscard]] std::vector<const VoterGrant *> grantsIn(std::span<const Area> areas) const;
     [[nodiscard]] std::vector<GroupMember>
     membersAmong(const std::vector<const VoterGrant *> &grants,
@@ -99,8 +102,8 @@ private:
     bool m_isTypicalOnly = false;
 };
 
-/// For a single policy. One that is not among `rules` decides nothing, so all that it matches
-/// counts.
+/// Returns the approvers for a single policy. A policy that isn't in `rules` never wins, so all
+/// requests that it matches count.
 [[nodiscard]] std::vector<api::PolicyApprover>
 approversOf(const RuleSet &rules, const std::vector<PossibleVoter> &people,
             const api::Policy &policy, const api::Workflow &workflow, bool inEmergency = false);

@@ -1,5 +1,5 @@
-// Policies, targets and grants that reach further once a request without a mount gets the default
-// mount of its store.
+// Policies, targets and grants that apply to more requests once a request without a mount gets its
+// store's default mount.
 #pragma once
 
 #include "server/platform/common/caller.h"
@@ -13,19 +13,20 @@ struct ReachGain
 {
     /// `policy`, `target` or `grant`.
     QString kind = {};
-    /// Of the policy, of the target's environment, or of the granted role.
+    /// The name of the policy, the target's environment or the granted role.
     QString name = {};
-    /// It has `project` with a name in place of `project_id`.
+    /// Has `project` with the project's name instead of `project_id`.
     Scope scope = {};
-    /// Those who have the grant: addresses, and `group NAME`.
+    /// The grant's holders, as email addresses or `group NAME`.
     QStringList holders = {};
-    /// The default mounts that it gains by. Empty before the upgrade.
+    /// The default mounts that extend its reach. Empty before the upgrade.
     QStringList mounts = {};
 };
 
-/// Returns `grant of the role “approver” to “ada@example.org” (environment “prod”)`.
+/// Returns text like `grant of the role “approver” to “ada@example.org” (environment “prod”)`.
 [[nodiscard]] QString reachGainText(const ReachGain &gain);
-/// Returns a sentence that also says what it gains.
+/// Like reachGainText(), but returns a full sentence that also describes what the rule newly
+/// applies to.
 [[nodiscard]] QString reachGainSentence(const ReachGain &gain);
 
 } // namespace sb::domain

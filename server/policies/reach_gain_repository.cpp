@@ -8,9 +8,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// %1 selects the defaults, in which NULL is any store or mount. %2 adds grants. A grant without a
-/// mount gains nothing if its environments have targets: it has covered those, and they take no
-/// other requests.
+/// %1 selects the default mounts, where NULL matches any store or mount. %2 adds more grants. A
+/// grant without a mount gains nothing if its environments have targets, because it already covered
+/// those targets, and such environments accept no other requests.
 const QString listGainsByDefaults = uR"(
     WITH defaults (store, mount, since) AS (%1),
     grants (holder, role_id, scope, created_at) AS (

@@ -22,7 +22,7 @@ using api::Selector;
 
 namespace {
 
-/// Returns null without a rule for the key.
+/// Returns the selector's value for `key`, or null if it has none.
 const QString *ruleOf(const Selector &selector, const QString &key)
 {
     const auto rule = selector.find(key);
@@ -38,7 +38,8 @@ const QString *providerOf(const Selector &selector)
     return ruleOf(selector, providerKey);
 }
 
-/// Returns whether `text` begins with `prefix` in the stores of this type, which may be null.
+/// Returns whether `text` starts with `prefix`, using the case rules of this store type.
+/// `providerType` may be null.
 bool beginsWith(const QString &text, const QString &prefix, const QString *providerType)
 {
     if (!providerType)
@@ -55,7 +56,8 @@ public:
           m_type(ruleOf(selector, environmentTypeKey)),
           m_knownType(m_type ? api::fromName<api::EnvironmentType>(*m_type) : std::nullopt)
     {
-        // Projects are compared as text elsewhere, so only the usual form of an id matches.
+        // Project IDs are compared as strings elsewhere, so only the canonical form of an ID
+        // matches.
         if (const QString *project = ruleOf(selector, projectKey)) {
             const QUuid id = QUuid::fromString(*project);
             m_project = id.toString(QUuid::WithoutBraces) == *project ? id : QUuid();

@@ -1,4 +1,5 @@
-// Judges selectors by their wording. coverage/place_search.h tells which places they reach.
+// Compares selectors by their keys and values alone. To find the places that they match, see
+// coverage/place_search.h.
 #pragma once
 
 #include "shared/api/policy.h"
@@ -14,17 +15,17 @@ bool covers(const api::Selector &whole, const api::Selector &part);
 /// Returns whether some place could match both selectors.
 bool mayOverlap(const api::Selector &one, const api::Selector &other);
 
-/// Adds environment_type to a selector that names an environment, if all of that name have one
-/// type.
+/// Adds environment_type to a selector that names an environment, if all matching environments have
+/// the same type.
 api::Selector withImpliedType(api::Selector selector,
                               const std::vector<api::Environment> &environments);
 
-/// Returns a mistake that keeps the selector from matching any request, or an empty text.
+/// Returns a mistake that keeps the selector from matching any request, or an empty string.
 QString validateSelector(const api::Selector &selector, const std::vector<api::Project> &projects,
                          const std::vector<api::Environment> &environments);
 
-/// Returns whether the selector names at least one environment, directly or by its project or type,
-/// and all of these claim locations.
+/// Returns whether the selector matches at least one environment (by name, project or type), and
+/// all matching environments claim locations.
 bool claimsLocations(const api::Selector &selector,
                      const std::vector<api::Environment> &environments);
 

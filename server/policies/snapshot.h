@@ -1,19 +1,19 @@
-// The rules that a request keeps from its submission on.
+// The rules that a request keeps from the time it's submitted.
 #pragma once
 
 #include "shared/api/access_request.h"
 
 namespace sb::domain {
 
-/// The policy and workflow at the time of submit. Later edits do not change it. The ids may refer
-/// to deleted rows.
+/// The policy and workflow at the time of submission. Later edits don't affect it. The IDs may
+/// refer to deleted rows.
 struct Snapshot
 {
     std::optional<QUuid> policyId = {};
     QString policyName = {};
     QUuid workflowId = {};
     QString workflowName = {};
-    /// 0 approves the request at submit, without votes.
+    /// If 0, the request is approved on submission, without any votes.
     int minApprovers = 1;
     std::optional<QUuid> approverRoleId = {};
     QString approverRoleName = {};
@@ -22,7 +22,7 @@ struct Snapshot
     std::optional<QUuid> emergencyRoleId = {};
     QString emergencyRoleName = {};
     bool allowSelfApproval = false;
-    /// Always true with a pattern.
+    /// Always true if there's a pattern.
     bool requireJustification = true;
     QString justificationPattern = {};
     QString justificationHint = {};
@@ -31,7 +31,7 @@ struct Snapshot
     qint64 wrapTtlCreatedSeconds = 604800;
     qint64 wrapTtlApprovedSeconds = 3600;
     qint64 wrapTtlClaimedSeconds = 300;
-    /// nullopt: a server of version 0.2.0 or older has stored the request.
+    /// Unset if the request was stored by server version 0.2.0 or older.
     std::optional<qint64> revealTtlSeconds = {};
     qint64 requestTtlSeconds = 1209600;
     QStringList notificationChannels = {};

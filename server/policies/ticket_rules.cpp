@@ -8,9 +8,10 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Requesters write the text, and a pattern such as `(a+)+b` could search it for years. PCRE2
-/// counts its steps anew for each start of a match. So there is only one start, and `\K` drops the
-/// text before the ticket. Compiled patterns would count differently, and know no limit of memory.
+/// Wraps the pattern in limits on time and memory. Requesters control the text, and a pattern such
+/// as `(a+)+b` could take years to search it. PCRE2 resets its step count at each start position,
+/// so we anchor the match at a single start and use `\K` to drop the text before the ticket. JIT is
+/// off because it counts steps differently and has no memory limit.
 QRegularExpression boundedSearch(const QString &pattern)
 {
     return QRegularExpression(
@@ -30,7 +31,8 @@ QString ticketAdvice(const Snapshot &rules)
 
 QString validateTicketPattern(const QString &pattern)
 {
-    // The first keeps the pattern from closing the group that the second puts around it.
+    // Compile the pattern on its own too, so that it can't close the group that boundedSearch()
+    // wraps it in.
     for (const QRegularExpression &search : {QRegularExpression(pattern), boundedSearch(pattern)}) {
         if (!search.isValid())
             return u"must be a valid regular expression: "_s + search.errorString();

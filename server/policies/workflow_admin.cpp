@@ -29,7 +29,8 @@ QString workflowResource(const QUuid &id)
     return u"workflow:"_s + id.toString(QUuid::WithoutBraces);
 }
 
-/// Redacts the channels, because a reader of the audit trail could post to their full URLs.
+/// Returns the workflow's audit record. Channels are redacted, because anyone who reads the audit
+/// trail could post to their full URLs.
 QJsonObject recordOf(const Workflow &workflow)
 {
     QJsonObject record = changeableRecordOf(workflow);
@@ -44,7 +45,7 @@ AuditEvent updateEvent(const Workflow &before, const Workflow &after)
 {
     AuditEvent event = changeEvent(u"workflow.update"_s, workflowResource(after.id),
                                    recordOf(before), recordOf(after));
-    // Two URLs on the same host look the same after redaction.
+    // Flag the change explicitly, because two URLs on the same host look the same after redaction.
     if (before.notificationChannels != after.notificationChannels)
         event.metadata.insert(u"notification_channels_changed"_s, true);
     return event;
@@ -60,7 +61,8 @@ Workflow edited(const Workflow &current, const WorkflowEdit &edit)
             field.name != "approver_role_id"_L1)
             workflow.*field.member = current.*field.member;
     });
-    // Programs send back what they have read, which may be the default.
+    // Clients send back the value that they read, which may just be the default. So only store it
+    // if it differs from the effective value.
     workflow.revealTtlSeconds = current.revealTtlSeconds;
     const auto wanted = edit.workflow.revealTtlSeconds;
     if (wanted && *wanted != api::revealTtlOf(workflow))
@@ -136,7 +138,8 @@ Result<void> WorkflowAdmin::checkReferences(Transaction &tx, const Workflow &wor
     return {};
 }
 
-/// Saving a workflow enables its channels again, including those whose receiver was gone.
+/// Returns the saved workflow with its warnings. Also re-enables its channels, including those
+/// whose receiver was gone.
 WrittenWorkflow WorkflowAdmin::written(Transaction &tx, const QUuid &id) const
 {
     WrittenWorkflow written = m_findings.ofWorkflow(tx, storage::workflows::find(tx, id).value());

@@ -14,8 +14,9 @@ namespace sb::services {
 struct WorkflowEdit
 {
     api::Workflow workflow = {};
-    /// Optional fields that the body lacks. Older programs do not know them, so they keep their
-    /// values. Only the description and the approver role are removed, as they always were.
+    /// The optional fields that the request body omits. They keep their values, because older
+    /// clients don't know about them. The exceptions are the description and the approver role,
+    /// which omitting has always cleared.
     QStringList absent = {};
 };
 
@@ -46,13 +47,13 @@ public:
     remove(const domain::CallContext &call, const QUuid &id,
            const domain::RevisionMatch &match) const;
 
-    /// Returns the channels of a new workflow that names none.
+    /// Returns the default channels for a new workflow that doesn't specify any.
     [[nodiscard]] QStringList usualChannels() const;
-    /// Gives them to the workflow of a new installation, unless somebody has edited it.
+    /// Sets usualChannels() on a new installation's workflow, unless someone has edited it.
     void notifyByDefault(const domain::CallContext &system) const;
 
 private:
-    /// Checks that the roles of the further groups exist, keeps them from being deleted, and adds
+    /// Checks that the roles of the further groups exist, locks them against deletion, and fills in
     /// their names.
     [[nodiscard]] core::Result<void> nameGroups(storage::Transaction &tx,
                                                 api::Workflow &workflow) const;

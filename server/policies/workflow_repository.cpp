@@ -39,10 +39,11 @@ std::vector<Workflow> workflowsFrom(const std::vector<Row> &rows)
     return workflows;
 }
 
-/// Each row is either a workflow of `workflows` or a policy of `policies`.
+/// Builds a query that returns the rows of both `workflows` and `policies`. Each result row is
+/// either a workflow or a policy.
 QString selectRules(const QString &workflows, const QString &policies)
 {
-    // Subqueries would read all roles for each row.
+    // Join the roles, because subqueries would read all roles for each row.
     return u"SELECT "_s + columnsOf<Workflow>(u"w"_s) + uR"(,
                approver.name AS approver_role_name, emergency.name AS emergency_role_name,
                p.id AS policy_id, p.name AS policy_name, p.selector, p.workflow_id, p.priority,
@@ -182,8 +183,8 @@ void workflows::remove(Transaction &tx, const QUuid &id)
 
 std::optional<QUuid> workflows::holdDefault(Transaction &tx)
 {
-    // A row that does not exist cannot be locked. Every transaction that sets a default takes this
-    // lock first.
+    // There may be no default row to lock, so every transaction that sets a default takes this
+    // advisory lock first.
     static const QString lockDefault =
         u"SELECT pg_advisory_xact_lock(hashtextextended('default workflow', 0))"_s;
     static const QString findDefault = u"SELECT id FROM workflow_definitions WHERE is_default"_s;

@@ -12,8 +12,8 @@
 
 namespace sb::storage {
 
-/// All that domain::resolvePolicy needs. Of a policy, that is not `isSystem`, `revision` and
-/// `updatedAt`.
+/// Everything that domain::resolvePolicy needs. The policies don't have `isSystem`, `revision` or
+/// `updatedAt` set.
 struct PoliciesAndWorkflows
 {
     std::vector<api::Policy> policies = {};
@@ -22,22 +22,25 @@ struct PoliciesAndWorkflows
 
 namespace workflows {
 
-/// In no order.
+/// Lists all policies and workflows, in no particular order.
 [[nodiscard]] PoliciesAndWorkflows listWithPolicies(Transaction &tx);
-/// Leaves out the policies for other projects, folders and stores, and the workflows that only they
-/// use. domain::resolvePolicy chooses the same rules for the place, but considers fewer.
+/// Like listWithPolicies(), but omits the policies for other projects, folders and stores, and the
+/// workflows that only they use. domain::resolvePolicy then chooses the same rules for the place,
+/// but has fewer to consider.
 [[nodiscard]] PoliciesAndWorkflows listWithPoliciesFor(Transaction &tx,
                                                        const domain::ScopeTarget &place);
-/// Lists all workflows, including disabled ones, by name. Each has the name of its approver
+/// Lists all workflows by name, including disabled ones. Each includes the name of its approver
 /// role.
 [[nodiscard]] std::vector<api::Workflow> list(Transaction &tx);
-/// Same order, page by page. Sort keys: name, id.
+/// Returns one page, in the same order as list(). The sort keys are name and id.
 [[nodiscard]] domain::KeyPage<api::Workflow> page(Transaction &tx,
                                                   const domain::KeyPageRequest &page);
 [[nodiscard]] std::optional<api::Workflow> find(Transaction &tx, const QUuid &id);
-/// Locks the row against edits, and against policies that start to use it.
+/// Returns the workflow and locks its row, which blocks both edits and policies that want to start
+/// using it.
 [[nodiscard]] std::optional<api::Workflow> findForUpdate(Transaction &tx, const QUuid &id);
-/// The same for the workflow of a new installation, while it is as the installation made it.
+/// Like findForUpdate(), for the workflow of a new installation. Returns nullopt once that has been
+/// edited.
 [[nodiscard]] std::optional<api::Workflow> lockAwaitingMailServer(Transaction &tx);
 /// Prevents changes of the workflow until the transaction ends. Returns false if it does not
 /// exist.

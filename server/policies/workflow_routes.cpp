@@ -12,8 +12,8 @@ namespace {
 
 const std::vector<domain::KeyKind> workflowSortKeys{domain::KeyKind::Text, domain::KeyKind::Uuid};
 
-/// Returns the workflow as the caller may see it. The full address of a channel allows posting to
-/// it, so only callers who may edit workflows get it.
+/// Returns the workflow as the caller may see it. Anyone who knows a channel's full address can
+/// post to it, so only callers who may edit workflows get it.
 template <typename Workflow> Workflow shownTo(const domain::Caller &caller, Workflow workflow)
 {
     workflow.revealTtlSeconds = api::revealTtlOf(workflow);

@@ -15,9 +15,9 @@ namespace {
 
 constexpr qsizetype maxWorkflowDescription = 4000;
 constexpr qsizetype maxTicketRuleText = 200;
-/// With less, people could not finish what they confirm.
+/// Any shorter, and people wouldn't have time to finish the action that they logged in to confirm.
 constexpr std::int64_t minFreshLoginSeconds = 60;
-/// With less, the reminder would arrive together with the first message.
+/// Any shorter, and the reminder would arrive together with the first notification.
 constexpr std::int64_t minRemindSeconds = 60;
 
 bool isFreshLoginTime(std::int64_t seconds)

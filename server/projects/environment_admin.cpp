@@ -48,7 +48,7 @@ QJsonObject recordOf(const EnvironmentTarget &target)
     return record;
 }
 
-/// The full URL of a channel allows posting to it.
+/// Redacts the channels, because anyone who knows a channel's full URL can post to it.
 api::WatchRule redacted(api::WatchRule watch)
 {
     watch.notificationChannels = domain::redactedTexts(watch.notificationChannels);
@@ -118,7 +118,8 @@ Result<ChangedEnvironment> EnvironmentAdmin::create(const domain::CallContext &c
     const Environment environment{
         .id = QUuid::createUuid(), .projectId = draft.projectId, .name = *name, .type = draft.type};
     using Created = Audited<ChangedEnvironment>;
-    // Requesters can name an environment without targets, and so get its policies.
+    // This counts as a rule change, because requesters can name an environment without targets to
+    // get its policies.
     return m_unitOfWork.writeRules(call, [&](Transaction &tx) -> Result<Created> {
         const auto scopes = domain::scopesOf(call.actor);
         if (!domain::maySeeProject(scopes, draft.projectId) ||
@@ -308,7 +309,8 @@ Result<api::WrittenEnvironment> EnvironmentAdmin::setWatch(const domain::CallCon
         const Environment after = storage::environments::find(tx, id).value();
         AuditEvent event = changeEvent(u"environment.update"_s, environmentResource(id),
                                        recordOf(*current), recordOf(after));
-        // Two URLs on the same host look the same after redaction.
+        // Flag the change explicitly, because two URLs on the same host look the same after
+        // redaction.
         if (channelsOf(*current) != channelsOf(after))
             event.metadata.insert(u"notification_channels_changed"_s, true);
         return Written{.value = withSavedWatch(tx, after), .events = {std::move(event)}};

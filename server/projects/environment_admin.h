@@ -28,11 +28,11 @@ public:
     [[nodiscard]] core::Result<domain::KeyPage<api::Environment>>
     list(const domain::CallContext &call, const std::optional<QUuid> &projectId,
          const domain::KeyPageRequest &page) const;
-    /// Also returns NotFound for environments that the caller may not see.
+    /// Returns NotFound if the environment doesn't exist or the caller may not see it.
     [[nodiscard]] core::Result<api::Environment> get(const domain::CallContext &call,
                                                      const QUuid &id) const;
-    /// Also releases the claimed locations. Returns NotFound, MissingPermission or
-    /// PreconditionFailed.
+    /// Deletes the environment and releases its claimed locations. Can fail with NotFound,
+    /// MissingPermission or PreconditionFailed.
     [[nodiscard]] core::Result<api::EffectResponse>
     remove(const domain::CallContext &call, const QUuid &id,
            const domain::RevisionMatch &match) const;
@@ -44,8 +44,8 @@ public:
     setTargets(const domain::CallContext &call, const QUuid &id,
                const std::vector<api::EnvironmentTarget> &targets,
                const domain::RevisionMatch &match) const;
-    /// Requests keep the type that they have. Returns NotFound, MissingPermission or
-    /// PreconditionFailed.
+    /// Changes the environment's type. Existing requests keep the old type. Can fail with NotFound,
+    /// MissingPermission or PreconditionFailed.
     [[nodiscard]] core::Result<api::WithEffect<api::Environment>>
     setType(const domain::CallContext &call, const QUuid &id, api::EnvironmentType type,
             const domain::RevisionMatch &match) const;
@@ -66,7 +66,8 @@ private:
     checkClaims(storage::Transaction &tx, const domain::CallContext &call,
                 const api::Environment &environment,
                 const std::vector<api::EnvironmentTarget> &targets) const;
-    /// Adds the warnings about the watch. Channels whose receiver was gone are used again.
+    /// Returns the environment with any warnings about its watch. Also re-enables channels whose
+    /// receiver was gone.
     [[nodiscard]] api::WrittenEnvironment withSavedWatch(storage::Transaction &tx,
                                                          api::Environment environment) const;
 

@@ -67,7 +67,8 @@ core::Failure notNamed(const std::vector<const EnvironmentClaim *> &open, const 
 
 bool targetMatches(const EnvironmentTarget &target, const Location &location)
 {
-    // The path of a whole mount can be a null QString, which does not start with an empty one.
+    // Check for an empty prefix explicitly. The path of a whole mount can be a null QString, for
+    // which startsWith() returns false even with an empty prefix.
     return target.providerType == location.providerType &&
            (!target.clusterName ||
             *target.clusterName == location.clusterName.value_or(QString())) &&

@@ -1,6 +1,6 @@
-// Finds the project and environment of a request. A claimed location belongs to the environment
-// that claims it, whatever the request states. So a requester cannot reach a weaker rule by leaving
-// out the environment.
+// Determines the project and environment of a request. A claimed location belongs to the
+// environment that claims it, regardless of what the request says, so a requester can't get a
+// weaker rule by omitting the environment.
 #pragma once
 
 #include "server/platform/common/location.h"
@@ -21,10 +21,10 @@ struct EnvironmentClaim
 {
     QUuid projectId = {};
     QString environment = {};
-    /// With the name that its store has today, which is empty if the store has only aliases.
+    /// Uses the store's current name, which is empty if the store only has aliases.
     api::EnvironmentTarget target = {};
     api::EnvironmentType environmentType = api::EnvironmentType::Other;
-    /// Of the environment's watch. 0 if it has none.
+    /// The maximum age from the environment's watch, or 0 if it has none.
     std::int64_t maxAgeSeconds = 0;
     QString projectName = {};
 
@@ -36,8 +36,9 @@ using api::ProjectEnvironment;
 /// A target that names a cluster or mount does not match a location without one.
 bool targetMatches(const api::EnvironmentTarget &target, const Location &location);
 
-/// Returns whether `one` wins where both match. The longer prefix wins. Then the target that names
-/// more of cluster and mount wins, and the cluster counts more than the mount.
+/// Returns whether `one` wins over `other` where both match. The longer prefix wins. If the
+/// prefixes are equally long, naming both cluster and mount beats naming only the cluster, which
+/// beats naming only the mount, which beats naming neither.
 bool isMorePrecise(const api::EnvironmentTarget &one, const api::EnvironmentTarget &other);
 
 /// Returns the most precise matching claim, or nullptr.
@@ -47,17 +48,17 @@ const EnvironmentClaim *winningClaim(const std::vector<EnvironmentClaim> &claims
 /// Returns the place with the project and environment of its winning claim, if it has one.
 ScopeTarget claimedPlace(ScopeTarget place, const std::vector<EnvironmentClaim> &claims);
 
-/// Completes `sent` from the winning claim. Fails with 422 environment_mismatch when the two
-/// disagree.
-/// Fails with 422 cluster_ambiguous when another claim would win if the request named its cluster
-/// or mount. An agent fills in an absent cluster or mount, so leaving it out must not lead to a
-/// weaker rule.
+/// Fills in `sent` from the winning claim. Fails with 422 environment_mismatch if the two disagree.
+///
+/// Fails with 422 cluster_ambiguous if another claim would win had the request named that claim's
+/// cluster or mount. An agent fills in a missing cluster or mount, so omitting one must not lead to
+/// a weaker rule.
 core::Result<ProjectEnvironment>
 completeProjectEnvironment(const ProjectEnvironment &sent, const Location &location,
                            const std::vector<EnvironmentClaim> &claims);
 
-/// Returns every place that the request may refer to while it leaves out a cluster or mount that
-/// claims name. Never empty.
+/// Returns every place that the request could refer to. There can be several if it omits a cluster
+/// or mount that claims name. Never empty.
 std::vector<ScopeTarget> candidatePlaces(const ProjectEnvironment &sent, const Location &location,
                                          const std::vector<EnvironmentClaim> &claims);
 
@@ -65,10 +66,11 @@ std::vector<ScopeTarget> candidatePlaces(const ProjectEnvironment &sent, const L
 /// treated as equal. Returns `sent` if no name matches.
 QString spelledAsStored(const QString &sent, const QStringList &environments);
 
-/// Checks a completed belonging against stored data: `project` has the id `projectId`, and
-/// `environments` lists the names of its environments. Fails with 422 invalid_value for:
+/// Checks a completed project and environment against the stored data. `project` is the project
+/// with the ID `belonging.projectId`, and `environments` lists the names of its environments. Fails
+/// with 422 invalid_value for:
 /// - an unknown or archived project
-/// - an environment that the project does not have
+/// - an environment that the project doesn't have
 /// - an environment without a project
 core::Result<void> checkProjectEnvironment(const ProjectEnvironment &belonging,
                                            const std::optional<api::Project> &project,

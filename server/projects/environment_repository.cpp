@@ -33,7 +33,7 @@ const QString selectEnvironment = u"SELECT "_s + columnsOf<Environment>(u"e"_s) 
            w.max_age_seconds, w.outside_changes, w.notification_channels
     FROM environments e LEFT JOIN environment_watches w ON w.environment_id = e.id )"_s;
 
-/// The rule of domain::maySeeEnvironment.
+/// SQL version of domain::maySeeEnvironment.
 const QString isEnvironmentVisible = uR"(
         EXISTS (SELECT FROM jsonb_array_elements(?::jsonb) AS held (scope)
                 WHERE coalesce(held.scope ->> 'project_id', e.project_id::text) = e.project_id::text
@@ -92,8 +92,8 @@ bool environments::lockExisting(Transaction &tx, const QUuid &id)
 std::vector<domain::EnvironmentClaim> environments::listClaimsOn(Transaction &tx,
                                                                  const QStringList &secretRefs)
 {
-    // Looks up the prefixes of the references, because comparing each reference with each target
-    // takes long.
+    // Looks up each reference's prefixes, because comparing every reference with every target is
+    // slow.
     static const QString listTargets = selectClaim + uR"(
         WHERE t.secret_ref_prefix = ANY (ARRAY(
             SELECT DISTINCT left(secret.ref, used.size)
@@ -166,7 +166,8 @@ std::optional<Environment> environments::findForUpdate(Transaction &tx, const QU
 {
     static const QString lockEnvironment = u"SELECT FROM environments WHERE id = ? FOR UPDATE"_s;
 
-    // A separate statement sees targets that were replaced during the wait for the lock.
+    // Read in a separate statement, so that we see any targets that were replaced while we waited
+    // for the lock.
     if (!tx.queryRow(lockEnvironment, {id}))
         return std::nullopt;
     return find(tx, id);
@@ -174,8 +175,8 @@ std::optional<Environment> environments::findForUpdate(Transaction &tx, const QU
 
 std::vector<Environment> environments::listAll(Transaction &tx)
 {
-    // With thousands of environments, one list of all targets is much faster than a query for those
-    // of each environment.
+    // With thousands of environments, one query for all targets is much faster than one query per
+    // environment.
     static const QString listTargets =
         u"SELECT t.environment_id, "_s + columnsOf<EnvironmentTarget>(u"t"_s) + uR"(
         FROM environment_targets t
@@ -189,8 +190,8 @@ std::vector<Environment> environments::listAll(Transaction &tx)
     for (Environment &environment : environments)
         byId.insert(environment.id, &environment);
     for (const Row &row : targets) {
-        // In a transaction that writes, each query has its own snapshot. The environment may have
-        // been deleted in between.
+        // In a write transaction, each query has its own snapshot, so the environment may have been
+        // deleted in between.
         if (Environment *owner = byId.value(row.uuid("environment_id"_L1)))
             owner->targets.push_back(objectFrom<EnvironmentTarget>(row));
     }
@@ -220,7 +221,7 @@ domain::KeyPage<Environment> environments::page(Transaction &tx,
     if (page.after)
         wanted.add(u"(e.project_id, e.name) > (?::uuid, ?::text)"_s,
                    {page.after->at(0), page.after->at(1)});
-    // One row more than requested shows that there is a next page.
+    // Read one more row than requested, to detect a next page.
     wanted.values.emplace_back(page.limit + 1);
     const auto rows = tx.query(pageOfEnvironments.arg(wanted.sql), wanted.values);
     return keyPageOf(environmentsFrom(rows), page.limit, [](const Environment &last) {
@@ -254,7 +255,7 @@ void environments::setType(Transaction &tx, const QUuid &id, api::EnvironmentTyp
 std::vector<std::pair<QString, domain::WatchGap>>
 environments::listWatchGaps(Transaction &tx, domain::WatchOrigin origin)
 {
-    // Without such a watch, the EXISTS spares the search for the gaps of all others.
+    // If no watch has this origin, the EXISTS avoids searching for the gaps of all other watches.
     static const QString listGaps = uR"(
         SELECT * FROM (
             SELECT g.*, p.name || '/' || e.name AS name,

@@ -47,9 +47,9 @@ domain::WatchEdit watchEditFrom(const Request &request)
 
 void addEnvironmentRoutes(Routes &routes, const services::EnvironmentAdmin &environments)
 {
-    // The type and the locations of an environment decide which policy a request gets, and its
-    // watch who hears of changes. So each edit needs a fresh login. The service also checks that
-    // the permission covers the environment.
+    // Every edit needs a fresh login, because an environment's type and locations determine which
+    // policy a request gets, and its watch determines who is notified of changes. The service also
+    // checks that the permission covers the environment.
     const Route edit{.permission = permissions::projectEdit, .needsFreshLogin = true};
 
     routes.get(paths::projectEnvironments, paged, [&](const Request &request) {

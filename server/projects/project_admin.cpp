@@ -93,7 +93,8 @@ Result<api::EffectResponse> ProjectAdmin::setStatus(const domain::CallContext &c
     if (!domain::maySeeProject(domain::scopesOf(call.actor), id))
         return noSuchProject();
     using Changed = MaybeAudited<api::EffectResponse>;
-    // Requesters can name a project that is restored, and so get its policies.
+    // This counts as a rule change, because requesters can name a restored project to get its
+    // policies.
     return m_unitOfWork.writeRules(call, [&](Transaction &tx) -> Result<Changed> {
         const auto current = storage::projects::findForUpdate(tx, id);
         if (!current)

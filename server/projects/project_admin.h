@@ -20,10 +20,11 @@ public:
     /// Lists projects, oldest first.
     [[nodiscard]] core::Result<domain::Page<api::Project>>
     list(const domain::CallContext &call, const domain::PageRequest &page) const;
-    /// Also returns NotFound for projects that the caller may not see.
+    /// Returns NotFound if the project doesn't exist or the caller may not see it.
     [[nodiscard]] core::Result<api::Project> get(const domain::CallContext &call,
                                                  const QUuid &id) const;
-    /// Archived projects accept no new requests. Returns NotFound or MissingPermission.
+    /// Archives or restores a project. Archived projects accept no new requests. Can fail with
+    /// NotFound or MissingPermission.
     [[nodiscard]] core::Result<api::EffectResponse>
     setStatus(const domain::CallContext &call, const QUuid &id, api::ProjectStatus status) const;
 

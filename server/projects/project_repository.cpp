@@ -67,7 +67,7 @@ std::map<QUuid, QString> projects::namesOf(Transaction &tx, const std::vector<QU
 domain::Page<Project> projects::page(Transaction &tx, const std::vector<domain::Scope> &scopes,
                                      const domain::PageRequest &page)
 {
-    // The rule of domain::maySeeProject.
+    // SQL version of domain::maySeeProject.
     static const QString isVisible = uR"(
         EXISTS (SELECT FROM jsonb_array_elements(?::jsonb) AS held (scope)
                 WHERE coalesce(held.scope ->> 'project_id', projects.id::text) = projects.id::text))"_s;
@@ -78,7 +78,7 @@ domain::Page<Project> projects::page(Transaction &tx, const std::vector<domain::
     wanted.add(isVisible, {scopesText(scopes)});
     if (page.after)
         wanted.add(u"(created_at, id) > (sb_ts(?), ?::uuid)"_s, {page.after->time, page.after->id});
-    // One row more than requested shows that there is a next page.
+    // Read one more row than requested, to detect a next page.
     wanted.values.emplace_back(page.limit + 1);
     return pageOf<Project>(tx.query(pageOfProjects.arg(wanted.sql), wanted.values), page.limit,
                            &Project::createdAt);

@@ -26,7 +26,7 @@ namespace projects {
 [[nodiscard]] std::vector<api::Project> listByIds(Transaction &tx, const std::vector<QUuid> &ids);
 /// Omits the projects that do not exist.
 [[nodiscard]] std::map<QUuid, QString> namesOf(Transaction &tx, const std::vector<QUuid> &ids);
-/// Lists the projects that at least one scope admits, oldest first.
+/// Lists the projects that are visible to at least one of the scopes, oldest first.
 [[nodiscard]] domain::Page<api::Project>
 page(Transaction &tx, const std::vector<domain::Scope> &scopes, const domain::PageRequest &page);
 /// Returns false if the name is taken.

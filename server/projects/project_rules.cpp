@@ -65,8 +65,8 @@ bool editsEnvironment(const Scope &scope, const QUuid &projectId, const QString 
            leavesRoom(scope, environmentKey, name);
 }
 
-/// Returns the place of the target. Its prefix stands for all refs that begin with it. The
-/// environment does not own it before it claims it.
+/// Returns the target's place, in which the prefix represents all refs that start with it. The
+/// place isn't marked as owned, because the environment hasn't claimed it yet.
 ScopeTarget placeOf(const EnvironmentClaim &claim)
 {
     return {.projectId = claim.projectId,
@@ -105,7 +105,8 @@ QString validatePrefix(const EnvironmentTarget &target)
         return target.clusterName || target.kvMount
                    ? QString()
                    : u"must not be empty unless cluster_name or kv_mount is set"_s;
-    // Two environments could otherwise claim the same secrets by two spellings.
+    // Require the case-folded form. Otherwise, two environments could claim the same secrets with
+    // different spellings.
     if (const QString folded = api::foldedName(target.providerType, target.secretRefPrefix);
         folded != target.secretRefPrefix)
         return u"must be lowercase because this store is case-insensitive. Use %1"_s.arg(
@@ -215,8 +216,8 @@ core::Result<void> checkMayClaim(const Caller &identity, const EnvironmentClaim 
 {
     const std::vector<Scope> scopes = editScopes(identity);
     const ScopeTarget place = placeOf(wanted);
-    // A claim brings secrets to everybody with a role for the environment. Without a mount, it is
-    // for those in all mounts, which no limited grant covers.
+    // A claim exposes secrets to everyone who has a role for the environment. Without a mount, it
+    // covers the secrets in all mounts, which no scoped grant does.
     const bool isForAllMounts =
         api::hasMounts(wanted.target.providerType) && !wanted.target.kvMount.has_value();
     const EnvironmentClaim *within = winningClaim(claims, place.location);

@@ -18,7 +18,7 @@ namespace sb::domain {
 /// to some projects or environments sees only those.
 std::vector<Scope> scopesOf(const Caller &identity);
 
-/// Return whether one of the scopes applies to the project or environment.
+/// These two functions return whether one of the scopes applies to the project or environment.
 bool maySeeProject(const std::vector<Scope> &scopes, const QUuid &projectId);
 bool maySeeEnvironment(const std::vector<Scope> &scopes, const QUuid &projectId,
                        const QString &name);
@@ -26,11 +26,11 @@ bool maySeeEnvironment(const std::vector<Scope> &scopes, const QUuid &projectId,
 /// Fails with 403 missing_permission unless the identity holds project.edit globally or for exactly
 /// this project.
 core::Result<void> checkMayEditProject(const Caller &identity, const QUuid &projectId);
-/// Same as above, but a project.edit for this environment is enough.
+/// Like checkMayEditProject(), but project.edit for just this environment is also enough.
 core::Result<void> checkMayEditEnvironment(const Caller &identity, const QUuid &projectId,
                                            const QString &name);
-/// Fails with 403 missing_permission if an environment would leave production, and so its rules,
-/// and the identity may not edit policies.
+/// Fails with 403 missing_permission if the change would take an environment out of production, and
+/// therefore out of production's rules, unless the identity may edit policies.
 core::Result<void> checkMayChangeType(const Caller &identity, api::EnvironmentType from,
                                       api::EnvironmentType to);
 
@@ -40,12 +40,13 @@ core::Result<void> checkMayChangeType(const Caller &identity, api::EnvironmentTy
 core::Result<void> checkTargets(const std::vector<api::EnvironmentTarget> &targets,
                                 const QString &pointer);
 
-/// Checks that a user does not take locations from environments that the user may not edit. Fails
-/// with 403 missing_permission unless one of these applies:
+/// Checks that a user doesn't take locations from environments that they may not edit. Fails with
+/// 403 missing_permission unless one of these applies:
 /// - The user holds project.edit globally.
-/// - A project.edit grant covers the whole target, and its scope names a part of the location.
-/// - The target lies within an existing claim, and the user may edit every environment that it
-/// takes locations from.
+/// - A project.edit grant covers the whole target, and its scope names part of the location.
+/// - The target is inside an existing claim, and the user may edit every environment that it takes
+///   locations from.
+///
 /// `claims` are the existing claims of all environments.
 core::Result<void> checkMayClaim(const Caller &identity, const EnvironmentClaim &wanted,
                                  const std::vector<EnvironmentClaim> &claims);

@@ -1,4 +1,5 @@
-// Reads what the names of secrets depend on (shared/api/secret_name.h).
+// Loads the store data that is needed to format and parse secret names (see
+// shared/api/secret_name.h).
 #pragma once
 
 #include "server/platform/database/transaction.h"
@@ -11,31 +12,33 @@ namespace sb::storage {
 
 namespace secret_names {
 
-/// One statement, for any number of names. With a store, the result only writes the names of
-/// secrets in that store, and does not grow with the number of others.
+/// Loads the data for any number of names in one statement. If `storeId` is set, the result can
+/// only format the names of secrets in that store, and its size doesn't depend on the number of
+/// other stores.
 [[nodiscard]] api::SecretNames load(Transaction &tx, const std::optional<QUuid> &storeId = {});
-/// The same for the stores that the text before the colon of a name can mean.
+/// Like load(), for the stores that `store` can refer to. `store` is the part of a name before the
+/// colon.
 [[nodiscard]] api::SecretNames loadCalled(Transaction &tx, const QString &store);
 
-/// Returns a column that saves the statement of `load`, for the stores that the SQL `storeId` gives
-/// for the rows. Only one row has a value, so the SELECT that it stands in must have no LIMIT. It
-/// cannot have FOR UPDATE either.
+/// Returns an SQL column with the same data as `load`, which saves a separate statement. It covers
+/// the stores that the SQL expression `storeId` yields for the rows. Only one row gets a value, so
+/// the SELECT that contains the column must not have a LIMIT. It can't have FOR UPDATE either.
 [[nodiscard]] QString column(const QString &storeId);
-/// The same for a statement with one row.
+/// Like column(), for a statement that returns a single row.
 [[nodiscard]] QString columnOfOneRow(const QString &storeId);
-/// These read that column.
+/// These two functions read the column from column() or columnOfOneRow().
 [[nodiscard]] std::vector<api::NamedStore> storesFrom(std::span<const Row> rows);
 [[nodiscard]] api::SecretNames from(std::span<const Row> rows);
 
-/// For a row with these columns of a request: provider_type, cluster_name, kv_mount, effective_ref
-/// and store_id.
+/// Returns the name of a request's secret. The row must have the request's columns provider_type,
+/// cluster_name, kv_mount, effective_ref and store_id.
 [[nodiscard]] QString ofRequest(const api::SecretNames &names, const Row &row);
 
-/// Returns the present secrets that have the path of one of the readings, and its mount if it has
-/// one. Does not look at their stores.
+/// Returns the present secrets that match the path of one of the readings, and also its mount if it
+/// has one. Stores aren't compared.
 [[nodiscard]] std::vector<QUuid> findPresent(Transaction &tx,
                                              const std::vector<api::NameParts> &readings);
-/// Returns the first few secrets with such an ID.
+/// Returns up to 20 secrets whose ID is in this range.
 [[nodiscard]] std::vector<QUuid> findByIds(Transaction &tx, const core::UuidRange &ids);
 
 } // namespace secret_names

@@ -22,7 +22,7 @@ QString gapPlaceText(const WatchGap &gap, const api::SecretNames &names)
                               .kvMount = gap.kvMount,
                               .effectiveRef = gap.place};
     const QString name = names.nameOf(where);
-    // The whole of the only store has an empty name.
+    // The root of the only store has an empty short name, so use the long name for it.
     return core::quoted(name.isEmpty() ? names.longNameOf(where) : name);
 }
 

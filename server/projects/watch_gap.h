@@ -1,4 +1,4 @@
-// Places that the watch of an environment does not see, so that its silence proves nothing.
+// Places that an environment's watch can't see, so that the absence of alerts proves nothing.
 #pragma once
 
 #include "shared/api/field.h"
@@ -8,7 +8,7 @@
 
 namespace sb::domain {
 
-/// `Protect`: protecting a folder has set the watch, and nobody has edited it since.
+/// `Protect` means that the watch was set by protecting a folder, and nobody has edited it since.
 enum class WatchOrigin { ByHand, Protect };
 
 /// A row of the view watch_gaps.
@@ -19,9 +19,9 @@ struct WatchGap
     QString providerType = {};
     QString clusterName = {};
     QString kvMount = {};
-    /// The name of a secret, or the beginning of names.
+    /// A secret's name, or a name prefix.
     QString place = {};
-    /// For a message: what gapPlaceText() says when it is sent. It is not stored.
+    /// The result of gapPlaceText() at the time a notification is sent. It isn't stored.
     QString placeText = {};
 
     static constexpr auto fields()
@@ -38,20 +38,21 @@ struct WatchGap
 /// Returns a name such as `“eu:shop/”`, in one line of limited length. Empty for a gap without a
 /// place.
 [[nodiscard]] QString gapPlaceText(const WatchGap &gap, const api::SecretNames &names);
-/// Returns sentences that say why nothing is seen there, and what to do.
+/// Explains why the watch can't see this place, and what to do about it.
 [[nodiscard]] QString gapCauseText(const WatchGap &gap);
 
-/// Those in which changes outside are not noticed.
+/// The environments in which outside changes aren't detected.
 struct UnwatchedEnvironments
 {
-    /// As `project/environment`, production first.
+    /// The first few names, as `project/environment`, with production first.
     QStringList firstNames = {};
     qint64 count = 0;
 };
 
-/// Returns sentences that say where changes outside are not noticed, and how to switch that on.
+/// Explains where outside changes aren't detected, and how to turn on monitoring.
 [[nodiscard]] QString unwatchedText(const UnwatchedEnvironments &unwatched);
-/// The same for one environment, as `project/environment`. Empty: for secrets without one.
+/// The same for a single environment, given as `project/environment`. Pass an empty string for
+/// secrets without an environment.
 [[nodiscard]] QString unwatchedText(const QString &environment);
 
 } // namespace sb::domain

@@ -13,7 +13,8 @@ using core::failure;
 
 namespace {
 
-/// An environment gets at most one message a day about what is due.
+/// The minimum is one day, because an environment gets at most one notification a day about due
+/// secrets.
 constexpr std::int64_t minAgeSeconds = 24 * 3600;
 
 core::Result<QStringList> checkChannels(const QStringList &texts)

@@ -1,4 +1,4 @@
-// Rules for what the server watches in an environment.
+// Rules for an environment's monitoring settings, which the code calls its watch.
 #pragma once
 
 #include "shared/api/project.h"
@@ -10,7 +10,7 @@
 
 namespace sb::domain {
 
-/// An absent member stays as it is.
+/// Unset members keep their current value.
 struct WatchEdit
 {
     std::optional<std::int64_t> maxAgeSeconds = {};

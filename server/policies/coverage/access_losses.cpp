@@ -33,7 +33,8 @@ bool appliesIn(const PlaceSearch &places, const Scope &scope, const api::Environ
            places.isReached(places.areasOf(environment), scope);
 }
 
-/// `verb` is in the plural. `rest` follows it, and has placeholders.
+/// Builds a sentence with the loss's holders as its subject. `verb` must be in the plural form.
+/// `rest` follows the verb and may contain placeholders.
 QString sentenceOfLoss(const api::AccessLoss &loss, const QString &verb, const QString &rest)
 {
     constexpr qsizetype maxNamed = 10;
@@ -102,14 +103,16 @@ private:
         const auto &remaining = m_remaining[{was.isGroup, was.holder, was.role}];
         const auto isSame = [&](const NamedHolding *now) { return hasAllSourcesOf(*now, was); };
         const auto isAsWide = [&](const NamedHolding *now) {
-            // A scope with fewer keys can reach fewer mounts.
+            // Require the same number of keys, because a scope with fewer keys can reach fewer
+            // mounts.
             return now->scope.empty() || now->scope == was.scope ||
                    (now->scope.size() == was.scope.size() && covers(now->scope, was.scope));
         };
         if (std::ranges::none_of(remaining, isAsWide)) {
             addLost(was, scopeText(was.scope));
         } else {
-            // Open requests keep their project and environment, so the grant still covers them.
+            // Only new requests are affected. Open requests keep their project and environment, so
+            // the grant still covers them.
             for (const QString &place : placesLostBy(was.scope))
                 addLost(was, u"%1 for new requests in %2"_s.arg(scopeText(was.scope), place));
         }
@@ -174,7 +177,7 @@ private:
             (held.isGroup ? loss.groups : loss.users).append(held.holder);
     }
 
-    /// Returns words for each removed project or environment through which the scope has applied.
+    /// Returns a description of each removed project or environment that the scope applied to.
     const QStringList &placesLostBy(const Scope &scope)
     {
         const auto [known, isNew] = m_places.try_emplace(scope);
@@ -200,7 +203,8 @@ private:
         return places;
     }
 
-    /// Whether another environment within the scope takes over all targets.
+    /// Returns whether another environment in the scope takes over all of the deleted one's
+    /// targets.
     [[nodiscard]] bool hasSuccessor(const Scope &scope, const api::Environment &deleted) const
     {
         return !deleted.targets.empty() &&
@@ -241,12 +245,13 @@ private:
     PlaceSearch m_placesBefore;
     PlaceSearch m_placesAfter;
     bool m_namesHolders;
-    /// By `isGroup`, holder and role.
+    /// The grants that remain afterwards, keyed by `isGroup`, holder and role.
     std::map<std::tuple<bool, QString, QString>, std::vector<const NamedHolding *>> m_remaining;
     std::vector<const api::Environment *> m_deleted;
     QList<QUuid> m_archived;
     std::map<Scope, QStringList> m_places;
-    /// By role, verb and the end of the sentence, so that holders with one fate share it.
+    /// Keyed by role, verb and the rest of the sentence, so that holders with the same outcome
+    /// share one sentence.
     std::map<std::tuple<QString, QString, QString>, api::AccessLoss> m_losses;
 };
 

@@ -1,5 +1,5 @@
-// Who loses a role when objects are removed, and what else depends on them. This only compares two
-// states. Who holds what in each of them is the database's answer.
+// Works out who loses a role when objects are removed, and what else depends on those objects. This
+// only compares two snapshots. The database determines who holds which roles in each one.
 #pragma once
 
 #include "server/platform/common/caller.h"
@@ -14,7 +14,7 @@ namespace sb::domain {
 /// A grant to a user or to a group.
 struct NamedHolding
 {
-    /// An address, or the name of the group.
+    /// The user's email address, or the group's name.
     QString holder = {};
     bool isGroup = false;
     QString role = {};
@@ -37,11 +37,12 @@ struct AccessSnapshot : RuleSet
     std::vector<NamedHolding> holdings = {};
     std::vector<OwnedMapping> mappings = {};
     QList<QUuid> watchedEnvironments = {};
-    /// By the name of the role.
+    /// Each role's permissions, keyed by role name.
     std::map<QString, QStringList> permissions = {};
 };
 
-/// Names holders and scopes only to a caller who may list users or read the audit trail.
+/// Returns the losses between two snapshots. Holders and scopes are only named if the caller may
+/// list users or read the audit trail.
 [[nodiscard]] std::vector<api::AccessLoss>
 lossesBetween(const AccessSnapshot &before, const AccessSnapshot &after, const Caller &caller);
 

@@ -43,15 +43,15 @@ QString productionHint(const PlaceVariants &variants)
         forChanges ? u"Changes"_s : u"Reads"_s);
 }
 
-/// Sets one of the row's flags, and adds the note for it only once.
+/// Sets one of the row's flags. Adds `note` unless the flag was already set.
 void markOnce(CoverageRow &row, bool CoverageRow::*flag, const QString &note)
 {
     if (!std::exchange(row.*flag, true))
         row.note = u"%1 %2"_s.arg(note, row.note).trimmed();
 }
 
-/// Whether a name that suggests production would contradict the place's environment. Someone chose
-/// a type such as `dev` on purpose, so only the folder's own name outweighs that.
+/// Returns whether a production-like name would contradict the place's environment. A type such as
+/// `dev` was chosen on purpose, so only the folder's own name can outweigh it.
 bool mayBelongInProduction(const ScopeTarget &place)
 {
     if (isInProduction(place))
@@ -60,8 +60,8 @@ bool mayBelongInProduction(const ScopeTarget &place)
            api::endOfProduction(place.location.effectiveRef) > 0;
 }
 
-/// Returns the ways to bypass the required approvals. `requests` is the noun for what they apply
-/// to.
+/// Returns a note for each way to bypass the required approvals. `requests` is the noun that the
+/// notes use for the affected requests.
 QStringList shortcutsOf(const RequestVariant &variant, const QString &requests)
 {
     const api::Workflow *workflow = variant.choice.workflow;
@@ -76,7 +76,7 @@ QStringList shortcutsOf(const RequestVariant &variant, const QString &requests)
     return notes;
 }
 
-/// A requester can choose any of the variants, so all of them count.
+/// Returns the notes about shortcuts for all variants, because a requester can choose any of them.
 QStringList shortcutNotes(const PlaceVariants &variants)
 {
     const auto notesOf = [](const std::vector<RequestVariant> &some, const QString &requests) {
@@ -132,7 +132,7 @@ QString mountText(const RequestVariant &variant)
     return mount.isEmpty() ? mount : u"Only in the mount %1."_s.arg(core::quoted(mount));
 }
 
-/// Returns the row without its folder.
+/// Builds a row, except for its folder.
 CoverageRow coverageRowOf(const RuleIndex &index, const PlaceVariants &variants)
 {
     const RequestVariant &change = weakestOf(variants.change, RequestType::Patch);
@@ -159,7 +159,7 @@ CoverageRow coverageRowOf(const RuleIndex &index, const PlaceVariants &variants)
     return row;
 }
 
-/// Returns the rows by their prefixes. A PathClass with the same rules as its parent class counts
+/// Returns the rows, keyed by prefix. A PathClass that has the same rules as its parent is counted
 /// in the parent's row.
 std::map<QString, CoverageRow> rowsByPrefix(const RuleIndex &index, const RuleStore &store,
                                             const SecretArea &area)
@@ -214,16 +214,16 @@ void addCoverageRows(const RuleIndex &index, const RuleStore &store, const Secre
             index.folderOf(placeWithoutOwner(store, area.mount, prefix), rest);
         row.secrets = found.secrets;
     }
-    // The row “(everything else)” goes last, after the rows of the folders that it excludes.
+    // Move the “(everything else)” row to the end, after the folders that it excludes.
     if (rows.contains(QString())) {
         const auto first = all.end() - std::ssize(rows);
         std::rotate(first, first + 1, all.end());
     }
 }
 
-/// Returns a warning if the other mounts of the store have weaker rules than the default mount,
-/// else an empty text. Automatic discoveries list only the default mount, so a policy for that
-/// mount seems to cover the whole store.
+/// Returns a warning if the store's other mounts have weaker rules than its default mount, or an
+/// empty string otherwise. Automatic discoveries only list the default mount, so a policy for that
+/// mount can appear to cover the whole store.
 QString otherMountsGap(const RuleSet &rules, const RuleIndex &index, const RuleStore &store)
 {
     if (!store.defaultMount)
@@ -260,7 +260,7 @@ QStringList gapsOf(const RuleSet &rules, const RuleIndex &index)
     return gaps;
 }
 
-/// Counts the secrets below each folder. The entry for the empty text counts all secrets of the
+/// Counts the secrets under each folder. The entry for the empty string counts all secrets in the
 /// area.
 QHash<QString, int> folderCounts(const SecretArea &area, bool hasSlashes)
 {
@@ -317,7 +317,7 @@ std::vector<api::PathCheck> withoutRepeats(const std::vector<api::PathCheck> &ch
             return other.place == check.place && other.state == check.state &&
                    other.correction == check.correction;
         });
-        // The check of a policy is never dropped, because the lint reports each policy by itself.
+        // Never drop a policy's check, because the lint reports each policy separately.
         if (same == distinct.end() || check.kind == api::RuleKind::Policy) {
             distinct.push_back(check);
             continue;

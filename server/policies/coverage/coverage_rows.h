@@ -1,29 +1,30 @@
-// The coverage: which rules the known secrets have.
+// Computes coverage, which shows the rules that apply to the known secrets.
 #pragma once
 
 #include "server/policies/coverage/rule_set.h"
 
 namespace sb::domain {
 
-/// Whether the caller may list every secret. Only such a caller learns that a rule covers no
-/// secret.
+/// Returns whether the caller may list every secret. Other callers don't get to see that a rule
+/// covers no secrets.
 [[nodiscard]] bool listsAllSecrets(const Caller &caller);
 
-/// Returns the secrets that the caller may list. Every answer to the caller is worked out from
-/// these secrets alone, so no answer reveals another secret.
+/// Returns the secrets that the caller may list. All results for the caller are computed from these
+/// secrets alone, so they can't reveal any others.
 [[nodiscard]] std::vector<SecretArea> secretsListedBy(const Caller &caller, const RuleSet &rules,
                                                       std::vector<SecretArea> secrets);
 
-/// One wrong path is often in a policy, a target and a grant. Drops the checks of targets and
-/// grants that repeat an earlier check, and names their rules in the text of the earlier check.
+/// Merges checks of the same path, because a wrong path is often repeated in a policy, a target and
+/// a grant. A target's or grant's check is dropped if it repeats an earlier one, and its rule is
+/// mentioned in the earlier check's text instead.
 [[nodiscard]] std::vector<api::PathCheck> withoutRepeats(const std::vector<api::PathCheck> &checks);
 
-/// `secrets` are those that the caller may list.
+/// `secrets` must be the secrets that the caller may list.
 [[nodiscard]] api::Coverage coverageOf(const RuleSet &rules, const std::vector<SecretArea> &secrets,
                                        const Caller &caller);
 
-/// Returns the folders whose names contain `search`, in any letter case. In a store without
-/// slashes, a folder ends with `-` or `_`.
+/// Returns the folders whose names contain `search`, ignoring case. In a store whose names can't
+/// contain slashes, a folder ends with `-` or `_`.
 [[nodiscard]] api::FolderList foldersOf(const RuleSet &rules,
                                         const std::vector<SecretArea> &secrets,
                                         const Caller &caller, const QString &search,

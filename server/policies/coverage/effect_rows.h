@@ -5,9 +5,9 @@
 
 namespace sb::domain {
 
-/// `secrets` are the secrets that the caller may list, with the stores that they have in `before`.
-/// In the result, `paths` is empty. `keptRules` is a general sentence without IDs of requests, and
-/// is not yet among `lines`.
+/// Compares the two rule sets. `secrets` are those that the caller may list, with their stores as
+/// of `before`. The result's `paths` is empty. Its `keptRules` is a generic sentence without
+/// request IDs, and hasn't been added to `lines` yet.
 [[nodiscard]] api::Effect effectOf(const RuleSet &before, const RuleSet &after,
                                    const std::vector<SecretArea> &secrets, const Caller &caller);
 

@@ -13,7 +13,8 @@ namespace sb::domain {
 
 namespace {
 
-/// Returns the active projects and their environments without targets, each by its own ID.
+/// Returns the owners that a requester can name, keyed by ID: active projects, and their
+/// environments that have no targets.
 std::map<QUuid, NamedOwner> nameableOwners(const RuleSet &rules)
 {
     std::map<QUuid, NamedOwner> owners;
@@ -101,7 +102,8 @@ bool EmergencyReach::gains(const GrantGroup &grant, const PlaceVariants &then,
     const auto hasRole = [&](const RequestVariant &variant) {
         return hasEmergencyRole(variant.choice.workflow, grant.role);
     };
-    // If the role itself is new here, the comparison of the workflows reports that.
+    // The role must have applied here before. If it's new, the workflow comparison already reports
+    // it.
     const auto gainsFor = [&](api::RequestType type, const auto variants) {
         const bool hadRole =
             owner && !wasNameable

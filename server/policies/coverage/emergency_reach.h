@@ -1,5 +1,5 @@
-// Finds the places that a change puts under an emergency grant. The workflow stays the same there,
-// but more people can approve its requests alone.
+// Finds the places that a change brings under an emergency grant. Their workflow stays the same,
+// but more people can approve their requests single-handedly.
 #pragma once
 
 #include "server/policies/coverage/rule_index.h"
@@ -11,7 +11,7 @@ namespace sb::domain {
 class EmergencyReach
 {
 public:
-    /// All arguments must outlive this.
+    /// All arguments must outlive this object.
     EmergencyReach(const RuleSet &before, const RuleSet &after, const RuleIndex &beforeIndex,
                    const RuleIndex &afterIndex);
 
@@ -25,7 +25,7 @@ public:
                                            const PlaceVariants &now) const;
 
 private:
-    /// What a requester can name for a secret that no target claims.
+    /// A project or environment that a requester can name for a secret that no target claims.
     struct Owner
     {
         NamedOwner after = {};
@@ -41,7 +41,7 @@ private:
     const RuleIndex &m_before;
     const RuleIndex &m_after;
     std::vector<const GrantGroup *> m_grants;
-    /// By project ID.
+    /// Keyed by project ID.
     std::multimap<QUuid, Owner> m_owners;
     bool m_hasChangedOwner = false;
 };

@@ -22,7 +22,8 @@ bool overlapsFolder(const QString &prefix, const QString &folder)
     return prefix.first(length).compare(folder.first(length), Qt::CaseInsensitive) == 0;
 }
 
-/// Stops at the first non-ASCII character, because Qt and PostgreSQL fold those differently.
+/// Returns the longest common prefix, up to the first non-ASCII character. Qt and PostgreSQL fold
+/// the case of non-ASCII characters differently.
 QString commonAsciiPrefix(const QStringList &prefixes)
 {
     constexpr char16_t maxAscii = 0x7f;
@@ -51,7 +52,8 @@ QSet<QUuid> changedIds(const std::vector<Object> &before, const std::vector<Obje
     return changed + QSet<QUuid>(remaining.keyBegin(), remaining.keyEnd());
 }
 
-/// Adds the owners, store and mount that a comparison learns from the policy, whatever its prefix.
+/// Adds the owners, store and mount that the policy mentions. A comparison takes them into account
+/// regardless of the policy's prefix.
 void addMentions(const Policy &policy, QSet<QStringList> &mentions)
 {
     const api::Selector &selector = policy.selector;
@@ -64,6 +66,7 @@ void addMentions(const Policy &policy, QSet<QStringList> &mentions)
                          scopeValue(selector, clusterKey)});
 }
 
+/// Returns whether the policy names a store that doesn't exist yet, without a store type.
 /// PlaceSearch evaluates such a policy for the store types of all targets, in any folder.
 bool awaitsUntypedStore(const RuleSet &rules, const Policy &policy)
 {
@@ -112,11 +115,11 @@ std::optional<QString> changedFolder(const RuleSet &before, const RuleSet &after
 
 void sliceForEffect(RuleSet &before, RuleSet &after, const QString &folder)
 {
-    // A policy for every store and mount adds nothing.
+    // Start with the mention of any store and mount, because it's no reason to keep a policy.
     const QStringList anyMountTypeAndStore{QString(), QString(), QString()};
     QSet<QStringList> mentions{anyMountTypeAndStore};
     QSet<QUuid> unneeded;
-    // The path check of a rule for `shop/` also looks at the rules under `/shop/`.
+    // The path check for a rule for `shop/` also needs the rules under `/shop/`, so keep them.
     const QString rooted = u'/' + folder;
     for (const Policy &policy : after.policies) {
         const QString prefix = prefixOfPolicy(policy);
@@ -152,8 +155,9 @@ bool isLintConclusive(const RuleSet &slice, const QString &folder, const QSet<QU
         if (prefixOfPolicy(policy).size() < folder.size())
             broader.insert(policy.id);
     }
-    // Findings about a broader policy also depend on other folders. If it looks dead or shadowed
-    // in the slice, the lint has skipped its other checks, which might have named a subject.
+    // Findings about a broader policy also depend on other folders. If that policy appears dead or
+    // shadowed in the slice, the lint skipped its other checks, which might have mentioned a
+    // subject.
     return std::ranges::none_of(findings, [&](const api::LintFinding &finding) {
         // Whether a broader policy gets a suggested condition depends on all of its places.
         if (finding.isOtherWeaker && broader.contains(finding.otherPolicyId.value_or(QUuid())))

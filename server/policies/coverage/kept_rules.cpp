@@ -31,8 +31,8 @@ ScopeTarget placeUnder(const RuleSet &rules, const RuleIndex &index, const Scope
     return index.withOwner(std::move(place));
 }
 
-/// Whether the secret now has another environment. A timed access reveals no more values after such
-/// a move.
+/// Returns whether the secret has moved to another environment, after which a timed access can no
+/// longer reveal values.
 bool endsAccess(const ScopeTarget &submitted, const ScopeTarget &now)
 {
     return submitted.projectId != now.projectId || submitted.environment != now.environment ||

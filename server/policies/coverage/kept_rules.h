@@ -1,5 +1,5 @@
-// A request keeps the workflow of its submission, so a stricter rule does not apply to open
-// requests.
+// A request keeps the workflow that it had when it was submitted, so a stricter rule doesn't apply
+// to open requests.
 #pragma once
 
 #include "server/policies/coverage/rule_set.h"
@@ -7,13 +7,13 @@
 
 namespace sb::domain {
 
-/// A request that waits for votes or an agent, or whose timed access runs.
+/// A request that is waiting for votes or an agent, or whose timed access is active.
 struct OpenRequest
 {
     QUuid id = {};
     api::RequestType type = api::RequestType::Patch;
     bool isRunningAccess = false;
-    /// The place that the request got at its submission.
+    /// The request's place at the time it was submitted.
     ScopeTarget place = {};
 };
 

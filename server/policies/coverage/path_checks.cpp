@@ -58,7 +58,7 @@ void addTypedTargets(const RuleSet &before, const RuleSet &after, std::vector<Ty
     }
 }
 
-/// Returns the rules of `after` that are new or changed, and name a path, store or mount.
+/// Returns the rules in `after` that are new or changed and that name a path, store or mount.
 std::vector<TypedPath> typedPaths(const RuleSet &before, const RuleSet &after)
 {
     std::vector<TypedPath> paths;
@@ -102,8 +102,9 @@ Scope placeIn(const Scope &scope)
     return place;
 }
 
-/// Whether `other` does for parameters what `path` does for other secrets. A broader rule doesn't
-/// count, because it may require less. `rooted` is the prefix of `path` with a leading slash.
+/// Returns whether `other` is the counterpart of `path` for names with a leading slash, such as
+/// parameters. A broader rule doesn't count, because it may be less strict. `rooted` is the prefix
+/// of `path` with a leading slash.
 bool standsInFor(const TypedPath &other, const TypedPath &path, const QString &rooted)
 {
     if (!other.isInForce || other.kind != path.kind ||
@@ -114,15 +115,16 @@ bool standsInFor(const TypedPath &other, const TypedPath &path, const QString &r
             scopeValue(other.scope, key) != scopeValue(path.scope, key))
             return false;
     }
-    // Only the first holder is known by name, so a grant with more holders is assumed to include
-    // all of them.
+    // We only know the first holder by name, so we assume that a grant with more holders includes
+    // all of the holders of `path`.
     return path.kind != RuleKind::Grant ||
            (other.rule == path.rule &&
             (other.holders > path.holders ||
              (other.holders == path.holders && other.firstHolder == path.firstHolder)));
 }
 
-/// Returns `the path “a/” in the store “eu”`, with the parts that `known` does not have.
+/// Describes a place, as in `the path “a/” in the store “eu”`. Omits the parts that are the same in
+/// `known`.
 QString placeWords(const Scope &place, const Scope &known)
 {
     QString words;
@@ -190,8 +192,9 @@ public:
             m_spots, [&](const Spot &spot) { return !covered(path, place, spot).empty(); });
     }
 
-    /// Prefixes are literal, so `shop/` doesn't cover the parameter `/shop/db`. Returns advice if
-    /// the rule misses such secrets, and no other rule stands in for it. Otherwise empty.
+    /// Returns advice if the rule misses secrets whose names start with a slash, and no other rule
+    /// stands in for it there. Otherwise returns an empty string. Prefixes are literal, so `shop/`
+    /// doesn't cover the parameter `/shop/db`.
     [[nodiscard]] QString leadingSlashAdvice(const TypedPath &path) const
     {
         const QString prefix = scopeValue(path.scope, refPrefixKey);
@@ -259,7 +262,8 @@ private:
         for (const api::RequestType type : ruledTypes) {
             TypedPath ofType = path;
             const QString typeName = api::toName(type);
-            // An existing key stays, so a rule for one type is only checked for that type.
+            // emplace() keeps an existing key, so a rule for one type is only checked for that
+            // type.
             ofType.scope.emplace(typeKey, typeName);
             std::vector<std::span<const QString>> ranges;
             for (const TypedPath &other : *m_allPaths) {
@@ -268,7 +272,7 @@ private:
                 if (const auto range = covered(other, placeIn(other.scope), spot); !range.empty())
                     ranges.push_back(range);
             }
-            // All ranges are parts of `spot.paths`, so addresses can be compared.
+            // All ranges are subspans of `spot.paths`, so we can compare addresses.
             for (const QString &secret : secrets) {
                 if (std::ranges::none_of(ranges, [&](std::span<const QString> range) {
                         return &secret >= &range.front() && &secret <= &range.back();
@@ -287,7 +291,7 @@ private:
         return static_cast<int>(count);
     }
 
-    /// Returns the spots that the place names, whatever its path.
+    /// Returns the spots that match the place, ignoring its path.
     [[nodiscard]] std::vector<const Spot *> spotsOf(const Scope &place) const
     {
         const Scope store = withRule(place, refPrefixKey, {});
@@ -299,8 +303,9 @@ private:
         return spots;
     }
 
-    /// Looks for a mount at the start of the rule's path. A folder may have the same name as its
-    /// mount, so the rule counts as dead only if the known secrets show that the mount was meant.
+    /// Checks whether the rule's path starts with a mount. A folder may have the same name as its
+    /// mount, so the rule only counts as dead if the known secrets show that its author meant the
+    /// mount.
     void findLeadingMount(const TypedPath &path, PathCheck &check) const
     {
         const auto guesses =
@@ -314,7 +319,8 @@ private:
         }
     }
 
-    /// Returns whether the rule would cover something without the mount in its path.
+    /// Records in `check` that the path starts with a mount, if that's plausible. Returns whether
+    /// the rule would cover any secret without the mount in its path.
     bool noteLeadingMount(const TypedPath &path, const Spot &spot, const api::NameParts &guess,
                           PathCheck &check) const
     {
@@ -333,16 +339,16 @@ private:
         return wouldMatch;
     }
 
-    /// If no spot has the rule's value for `key`, returns a value with which the rule would cover a
-    /// secret. Of several such values, returns the one that is spelt like the rule's value.
-    /// Otherwise returns an empty text.
+    /// Suggests a replacement if no spot has the rule's value for `key`. Returns a value that would
+    /// make the rule cover a secret or, if there are several, the one that is spelled like the
+    /// rule's. Returns an empty string if there's no suggestion.
     [[nodiscard]] QString otherValue(const TypedPath &path, const Scope &place,
                                      const QString &key) const
     {
         const QString typed = scopeValue(place, key);
         if (typed.isEmpty() || !spotsOf({{key, typed}}).empty())
             return {};
-        // `respelledPrefix` compares prefixes, so a slash marks the end of each value.
+        // `respelledPrefix` compares prefixes, so append a slash to mark the end of each value.
         std::vector<QString> fitting;
         for (const Spot &spot : m_spots) {
             const QString value = placeValue(spot.bare, key).value_or(QString());
@@ -355,7 +361,7 @@ private:
         return found.endsWith(u'/') ? found.chopped(1) : QString();
     }
 
-    /// Returns places that the person may have meant, the likeliest first.
+    /// Returns the places that the user may have meant, most likely first.
     [[nodiscard]] std::vector<Scope> guessesFor(const TypedPath &path, const Scope &place) const
     {
         std::vector<Scope> guesses;
@@ -367,7 +373,7 @@ private:
         const auto name = api::readSecretName(prefix);
         for (const Spot *spot : spotsOf(place)) {
             const Location &at = spot->bare.location;
-            // The person may have pasted a secret's whole name, with its store, as the path.
+            // The user may have pasted a secret's full name, including its store, as the path.
             if (name && name->store && (!name->mount || name->mount == at.kvMount) &&
                 (spot->bare.storeNames.contains(*name->store) || *name->store == at.providerType)) {
                 Scope intended = withRule(place, refPrefixKey, name->path);

@@ -5,13 +5,13 @@
 
 namespace sb::domain {
 
-/// Returns the policies, targets and grants in force that cover none of the secrets or are
-/// incomplete, mistakes first. `secrets` must be all known secrets.
+/// Returns the active policies, targets and grants that cover no secrets or are incomplete, with
+/// likely mistakes first. `secrets` must contain all known secrets.
 [[nodiscard]] std::vector<api::PathCheck> pathsWithGaps(const RuleSet &rules,
                                                         const std::vector<SecretArea> &secrets);
 
-/// Returns a check for each rule that a change has written, mistakes first. `isPartial` says that
-/// `secrets` are only those that the caller may list.
+/// Returns a check for each rule that a change added or edited, with likely mistakes first. Set
+/// `isPartial` if `secrets` only contains those that the caller may list.
 [[nodiscard]] std::vector<api::PathCheck> pathsWritten(const RuleSet &before, const RuleSet &after,
                                                        const std::vector<SecretArea> &secrets,
                                                        bool isPartial);

@@ -45,14 +45,15 @@ QString lettersAfter(SortedPaths sorted, const QString &start)
     return letters;
 }
 
-/// Returns the texts that differ from `typed` by one letter at this position.
+/// Returns the strings that differ from `typed` by one edit at position `at`.
 QStringList editsAt(SortedPaths sorted, const QString &typed, qsizetype at, bool withFolders)
 {
     const QString start = typed.first(at);
     const QChar own = typed[at];
     const QString end = typed.sliced(at + 1);
-    // Almost any prefix would match some path if its last letter were dropped or replaced. And a
-    // folder without its closing slash would also cover the folders whose names begin alike.
+    // Don't drop or replace the last letter, because almost any prefix would then match some path.
+    // Keep a folder's trailing slash too, because without it the prefix would also cover other
+    // folders whose names start the same way.
     const bool isFixed =
         own.isDigit() || (end.isEmpty() && (own.isLetter() || (own == u'/' && withFolders)));
     QStringList edits;
@@ -74,15 +75,15 @@ QString withOneEdit(SortedPaths sorted, const QString &plain, bool withFolders)
         return {};
     if (QString known = inKnownCase(sorted, plain); !known.isEmpty())
         return known;
-    // The text may be the whole path of a secret, followed by a slash.
+    // The input may be a secret's full path followed by a slash.
     if (plain.endsWith(u'/') && std::binary_search(sorted.begin(), sorted.end(), plain.chopped(1)))
         return plain.chopped(1);
 
     qsizetype matching = 0;
     while (matching + 1 < plain.size() && !pathsBelow(sorted, plain.first(matching + 1)).empty())
         ++matching;
-    // The wrong letter is usually the first one that no path has at that position. But a wrong
-    // letter can match another path by chance, so the two letters before are tried, too.
+    // The wrong letter is usually the first one that no path has at that position. But it can match
+    // another path by chance, so we also try the two letters before it.
     for (qsizetype at = matching; at >= std::max<qsizetype>(0, matching - 2); --at) {
         for (const QString &edit : editsAt(sorted, plain, at, withFolders)) {
             if (!edit.isEmpty() && !pathsBelow(sorted, edit).empty())

@@ -42,7 +42,8 @@ ScopeTarget placeOfOwner(ScopeTarget place, const Bounds &owner)
     return place;
 }
 
-/// `root` is a store's default mount.
+/// Returns the representative places for `bounds` in one store, without project or environment.
+/// `root` is the store's default mount.
 std::vector<ScopeTarget> barePlacesIn(ScopeTarget root, const Bounds &bounds)
 {
     const QString type = root.location.providerType;
@@ -204,8 +205,8 @@ std::vector<Area> PlaceSearch::areasOf(const api::Environment &environment) cons
                                  {environmentKey, environment.name}});
 }
 
-/// Returns the default mount of each store. People write rules before they connect a store, so an
-/// area without a store has those that it could get.
+/// Returns a place for the default mount of each matching store. People write rules before they
+/// connect a store, so for an area without a store, this returns the stores that it could get.
 std::vector<ScopeTarget> PlaceSearch::rootsOf(const Area &area, const Bounds &bounds) const
 {
     std::vector<ScopeTarget> roots;
@@ -281,7 +282,8 @@ bool PlaceSearch::decides(const Policy &policy, const ScopeTarget &place) const
 const Policy *PlaceSearch::shadowingPolicy(const Policy &policy) const
 {
     const api::Selector &selector = policy.selector;
-    // A higher rule for the whole path spares the search through every store.
+    // Fast path: if a higher-ranked policy covers the whole selector, there's no need to search
+    // every store.
     const ScopeTarget path{.location = {.effectiveRef = scopeValue(selector, refPrefixKey)}};
     const Policy *wider = m_index.choiceAt(path, RequestType::Read).policy;
     if (wider && ranksBefore(*wider, policy) && covers(wider->selector, selector))
@@ -300,7 +302,7 @@ const Policy *PlaceSearch::shadowingPolicy(const Policy &policy) const
     if (std::ranges::any_of(areasOf(selector),
                             [&](const Area &area) { return anyPlace(area, {}, isDecided); }))
         return nullptr;
-    // A rule for all requests waits for later stores.
+    // A policy for all requests isn't shadowed if it would win in a store that is connected later.
     if (selector.empty() && isDecided({}))
         return nullptr;
     const bool isForOneEnvironment =

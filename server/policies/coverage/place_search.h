@@ -1,6 +1,7 @@
-// The places for which requests can be made, with today's stores and targets. Whoever asks what a
-// policy or a grant reaches lets PlaceSearch::anyPlace() offer places, and tests them with the
-// functions that decide a real request. So the answer also holds for secrets that do not exist yet.
+// Searches the places that can be requested, given the current stores and targets. To find out what
+// a policy or grant applies to, have PlaceSearch::anyPlace() generate representative places, and
+// test them with the same functions that decide a real request. That way, the result also applies
+// to secrets that don't exist yet.
 #pragma once
 
 #include "server/policies/coverage/rule_index.h"
@@ -10,14 +11,15 @@
 
 namespace sb::domain {
 
-/// A selector, scope or target, read once for many comparisons. An empty member is not named.
+/// A selector, scope or target, parsed once for repeated comparisons. An empty member matches
+/// anything.
 struct Bounds
 {
     QUuid projectId = {};
     QString environment = {};
     QString environmentType = {};
     QString providerType = {};
-    /// The name that the store has today.
+    /// The store's current name.
     QString store = {};
     QString mount = {};
     QString prefix = {};
@@ -25,14 +27,16 @@ struct Bounds
 
     bool operator==(const Bounds &) const = default;
 
-    /// True: no place lies within both. False proves nothing.
+    /// Returns true only if no place is in both bounds. A result of false doesn't prove that they
+    /// overlap.
     [[nodiscard]] bool isDisjointFrom(const Bounds &other) const;
     [[nodiscard]] Bounds intersection(const Bounds &other) const;
 };
 
 [[nodiscard]] Bounds boundsOfEnvironment(const api::Environment &environment);
 
-/// Spares a large company comparing each of its thousands of targets with each grant.
+/// An index of bounds, so that a large company's thousands of targets don't have to be compared
+/// with every grant.
 class BoundsIndex
 {
 public:
@@ -40,24 +44,24 @@ public:
 
     [[nodiscard]] const Bounds &at(std::size_t position) const { return m_all[position]; }
 
-    /// Returns the positions of those not disjoint from `bounds`, in ascending order.
+    /// Returns the positions of the entries that aren't disjoint from `bounds`, in ascending order.
     [[nodiscard]] std::vector<std::size_t> find(const Bounds &bounds) const;
 
 private:
     std::vector<Bounds> m_all;
     std::multimap<QString, std::size_t, std::less<>> m_byPrefix;
-    /// Those with a project and without a prefix.
+    /// The entries that have a project but no prefix.
     std::multimap<QUuid, std::size_t> m_byProject;
 };
 
-/// The part of a selector that lies in one target, or outside all targets.
+/// The part of a selector that falls within one target, or outside all targets.
 struct Area
 {
     enum class Kind {
         Claimed,
         /// Requesters can name any project here, and any environment without targets.
         Unclaimed,
-        /// The selector has these places once a fitting environment gets them.
+        /// Places that the selector would match once a matching environment claims them.
         Future,
     };
 
@@ -65,46 +69,48 @@ struct Area
     Bounds bounds = {};
 };
 
-/// Environments, by project and name.
+/// A set of environments, identified by project ID and name.
 using EnvironmentKeys = std::set<std::pair<QUuid, QString>>;
 
-/// Returns `“shop/live”, “shop/prod”` for those of active projects.
+/// Lists the environments that belong to active projects, as in `“shop/live”, “shop/prod”`.
 [[nodiscard]] QString environmentNames(const RuleSet &rules, const EnvironmentKeys &keys);
 
 using PlaceTest = std::function<bool(const ScopeTarget &)>;
 
-/// Whether the selector matches the reads or the changes of the place.
+/// Returns whether the selector matches either reads or changes at this place.
 [[nodiscard]] bool matchesPlace(const api::Selector &selector, const ScopeTarget &place);
 
 class PlaceSearch
 {
 public:
-    /// `rules` must outlive this.
+    /// `rules` must outlive this object.
     explicit PlaceSearch(const RuleSet &rules);
 
     [[nodiscard]] const RuleIndex &index() const { return m_index; }
 
-    /// The environments of active projects that have no targets.
+    /// The environments that have no targets and belong to an active project.
     [[nodiscard]] const std::vector<Bounds> &openEnvironments() const { return m_openEnvironments; }
 
     [[nodiscard]] Bounds boundsOf(const Scope &scope) const;
-    /// Returns the areas in which the selector can match today. Some may turn out empty.
+    /// Returns the areas in which the selector can currently match. Some may turn out to be empty.
     [[nodiscard]] std::vector<Area> areasOf(const api::Selector &selector) const;
     [[nodiscard]] std::vector<Area> areasOf(const api::Environment &environment) const;
 
-    /// Returns whether `isWanted` takes a place of the area that lies within `narrower`.
+    /// Returns whether `isWanted` accepts any place that is in both `area` and `narrower`.
     ///
-    /// It offers only the plainest places: the shortest path, and no mount, project or environment
-    /// that the bounds do not need. Whatever matches such a place also matches those that it stands
-    /// for. A selector's keys only guide the search, so `isWanted` must test them.
+    /// Only representative places are tried. They have the shortest path, and no mount, project or
+    /// environment that the bounds don't require. Anything that matches a representative also
+    /// matches all the places that it stands for. A selector's keys only guide the search, so
+    /// `isWanted` must still test them.
     [[nodiscard]] bool anyPlace(const Area &area, const Bounds &narrower,
                                 const PlaceTest &isWanted) const;
 
     /// Whether a grant with this scope covers a place in one of the areas.
     [[nodiscard]] bool isReached(const std::vector<Area> &areas, const Scope &scope) const;
-    /// Whether the policy decides the reads or the changes of the place.
+    /// Returns whether the policy wins for either reads or changes at this place.
     [[nodiscard]] bool decides(const api::Policy &policy, const ScopeTarget &place) const;
-    /// Returns a policy that decides instead, if this one matches requests but can decide none.
+    /// If `policy` matches requests but can never win, returns a policy that wins instead.
+    /// Otherwise returns null.
     [[nodiscard]] const api::Policy *shadowingPolicy(const api::Policy &policy) const;
 
 private:
@@ -114,15 +120,17 @@ private:
 
     const RuleSet &m_rules;
     RuleIndex m_index;
-    /// By each name and alias. Empty for one that means stores with different names.
+    /// Maps each store name and alias to the store's current name. The value is empty if the key
+    /// refers to stores with different names.
     QHash<QString, QString> m_todaysNames;
     BoundsIndex m_targets;
     std::vector<Bounds> m_openEnvironments;
     QStringList m_claimedTypes;
 };
 
-/// Returns the granted scopes that neither name the project nor reach one of its environments. A
-/// project without environments has all that no target claims.
+/// Returns the granted scopes that neither name the project nor cover any place in its
+/// environments. A project without environments is treated as having every place that no target
+/// claims.
 [[nodiscard]] std::vector<Scope> scopesOutsideProject(const RuleSet &rules, const QUuid &projectId);
 
 } // namespace sb::domain

@@ -13,7 +13,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// A store's type and name. An empty one stands for any.
+/// A store's type and name. An empty string matches any type or name.
 using TypeAndName = std::pair<QString, QString>;
 
 TypeAndName storeMentionedIn(const Scope &scope)
@@ -39,7 +39,7 @@ std::vector<RuleStore> placeholderStoresOf(const RuleSet &before, const RuleSet 
                                            const std::vector<const GrantGroup *> &grants)
 {
     std::set<TypeAndName> existing;
-    // The empty mention only counts on a server without stores.
+    // The empty entry only produces placeholders on a server without stores.
     std::set<TypeAndName> mentioned{TypeAndName()};
     // Vault is always tried, because every kind of rule can apply to it.
     std::set<QString> types{u"vault"_s};

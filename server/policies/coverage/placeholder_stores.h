@@ -6,8 +6,8 @@
 
 namespace sb::domain {
 
-/// Returns a placeholder for each store name and type that no store has, but that an enabled
-/// policy, a target or one of the `grants` mentions. A server without stores always gets one.
+/// Returns a placeholder for each store name and type that is mentioned by an enabled policy, a
+/// target or one of the `grants`, but doesn't exist yet. A server without stores always gets one.
 /// Placeholders have a null ID.
 [[nodiscard]] std::vector<RuleStore>
 placeholderStoresOf(const RuleSet &before, const RuleSet &after,

@@ -12,8 +12,8 @@ using namespace Qt::StringLiterals;
 QString ProductionExits::warning() const
 {
     constexpr qsizetype maxNames = 5;
-    // A target can cover the same folder in many stores and mounts. The empty ones would only
-    // distract from those with secrets.
+    // A target can cover the same folder in many stores and mounts. Empty folders would only
+    // distract from those with secrets, so omit them unless all are empty.
     const bool hasSecrets = std::ranges::any_of(
         folders, [](const api::SecretFolder &folder) { return folder.secrets > 0; });
     QStringList names;

@@ -1,4 +1,4 @@
-// Collects the folders that a change takes out of production, and words the warning about them.
+// Collects the folders that a change takes out of production, and builds the warning about them.
 #pragma once
 
 #include "shared/api/coverage.h"
@@ -10,7 +10,7 @@ namespace sb::domain {
 struct ProductionExits
 {
     std::vector<api::SecretFolder> folders = {};
-    /// Some of the folders are missing because the caller may not list them.
+    /// True if `folders` omits some that the caller may not list.
     bool hasHiddenFolder = false;
 
     /// Empty if no folder leaves production.

@@ -15,7 +15,8 @@ using api::Workflow;
 
 namespace {
 
-/// A null `roleId` counts the approvals that any approver can give.
+/// Returns the number of approvals that must come from this role. For a null `roleId`, returns the
+/// number that any approver can give.
 int approvalsOfRole(const Workflow &workflow, const QUuid &roleId)
 {
     int count = 0;
@@ -47,11 +48,11 @@ struct RelaxedSetting
 {
     enum class Severity { Minor, Emergency, Severe };
 
-    /// Follows the name of a folder.
+    /// A phrase that can follow a folder name.
     QString loss = {};
-    /// Follows “allows”.
+    /// A phrase that can follow “allows”.
     QString allowance = {};
-    /// Describes the opposite change. Empty if that isn't stricter either.
+    /// Describes the reverse change. Empty if the reverse change isn't stricter either.
     QString opposite = {};
     Severity severity = Severity::Minor;
 };
@@ -95,8 +96,8 @@ std::vector<RelaxedSetting> relaxedSettings(const Workflow &before, const Workfl
             found.push_back({u"allows more time to reveal"_s, u"more time to reveal"_s,
                              u"less time to reveal"_s});
     }
-    // A fresh login is needed to vote and to reveal. So the setting does not matter for a change
-    // without approvers.
+    // A fresh login only applies to votes and reveals, so the setting doesn't matter for a change
+    // that needs no approval.
     const bool neededLogin =
         before.freshLoginSeconds > 0 && (isRead || api::approvalsNeeded(before) > 0);
     if (neededLogin &&
@@ -126,7 +127,8 @@ std::set<QUuid> approvingRoles(const Workflow &workflow)
     return roles;
 }
 
-/// Returns the roles that lose their say, unless as many other roles replace them.
+/// Returns the roles whose approval is no longer needed, unless at least as many other roles
+/// replace them.
 QStringList droppedRoleNames(const Workflow &before, const Workflow &after)
 {
     std::set<QUuid> rolesBefore = approvingRoles(before);

@@ -21,20 +21,23 @@ namespace {
 struct DecisionCount
 {
     int decided = 0;
-    /// It decides for an unclaimed secret if a request names its project.
+    /// True if the policy can win for some secret, even if only for an unclaimed one whose request
+    /// names the policy's project.
     bool isChoosable = false;
-    /// Secrets that the policy matches, but whose reads or changes another one decides.
+    /// The number of secrets that the policy matches, but for which another policy wins reads or
+    /// changes.
     int taken = 0;
     std::set<const Policy *> takers = {};
     std::set<RequestType> takenTypes = {};
-    /// Decides instead if a request names a project or environment for an unclaimed secret.
+    /// The policy that wins instead if a request for an unclaimed secret names a project or
+    /// environment.
     const Policy *takerByName = nullptr;
 
-    /// Returns whether another policy decides such a request.
+    /// Records `winner` and returns true if it takes a request that `own` also matches.
     bool noteWinner(const Policy &own, const ScopeTarget &place, RequestType type,
                     const Policy *winner)
     {
-        // A rule for all requests is meant for what the others leave.
+        // A policy for all requests is only meant as a fallback, so losing to others doesn't count.
         if (!winner || winner == &own || own.selector.empty() ||
             !selectorMatches(own.selector, place, type))
             return false;
@@ -45,7 +48,8 @@ struct DecisionCount
 
     void add(const Policy &own, const PlaceVariants &variants, int secrets)
     {
-        // Any project can be named for any unclaimed secret, which makes it no secret of that one.
+        // A request can name any project for any unclaimed secret. That doesn't make the secret
+        // part of the project, so variants that only name a project don't count.
         const auto isOwn = [&](const RequestVariant &variant) {
             return variant.choice.policy == &own && (!variant.named || variant.named->environment);
         };
@@ -117,8 +121,9 @@ void countDecisions(const RuleIndex &index, const RuleStore &store, const Secret
     }
 }
 
-/// For a policy that matches no known secret. A rule below an empty protected folder would decide
-/// only in other mounts or stores, which is not what its author expects.
+/// For a policy that matches no known secret, finds the policies that would take precedence for new
+/// secrets. For example, a rule inside an empty protected folder would only win in other mounts or
+/// stores, which its author wouldn't expect.
 void findTakersOfNewSecrets(const PlaceSearch &places, const Policy &policy, DecisionCount &count)
 {
     for (const Area &area : places.areasOf(policy.selector)) {

@@ -13,7 +13,7 @@ void sortPaths(std::vector<QString> &paths)
 
 std::span<const QString> pathsBelow(std::span<const QString> sorted, const QString &prefix)
 {
-    // A quick exit: each rule is tried on each store, and in most stores no path is near the rule's
+    // Fast path: every rule is tried on every store, and most stores have no path near the rule's
     // prefix.
     if (sorted.empty() || sorted.back() < prefix ||
         QStringView(sorted.front()).left(prefix.size()) > prefix)

@@ -1,4 +1,4 @@
-// Sorted lists of the paths of secrets, and their division by the prefixes of rules.
+// Helpers for sorted lists of secret paths, and for grouping paths by the prefixes of rules.
 #pragma once
 
 #include <span>
@@ -9,26 +9,26 @@
 
 namespace sb::domain {
 
-/// Sorts the paths, and keeps each once.
+/// Sorts the paths and removes duplicates.
 void sortPaths(std::vector<QString> &paths);
 
 /// Returns the paths that begin with the prefix.
 [[nodiscard]] std::span<const QString> pathsBelow(std::span<const QString> sorted,
                                                   const QString &prefix);
 
-/// The paths that begin with one of the rules' prefixes, and with no longer one. Each rule treats
-/// all paths of a class like the prefix itself, so one look at the prefix decides for the whole
-/// class.
+/// The paths whose longest matching rule prefix is `prefix`. Every rule treats all paths in a class
+/// the same as the prefix itself, so evaluating the prefix is enough for the whole class.
 struct PathClass
 {
     QString prefix = {};
-    /// The position of the class with the longest prefix that begins this class's prefix. A parent
-    /// stands before its children.
+    /// The index of the closest enclosing class, whose prefix is the longest one that this class's
+    /// prefix starts with. Parents come before their children.
     std::size_t parent = 0;
     std::vector<QString> paths = {};
 };
 
-/// The first class has the empty prefix, and is its own parent.
+/// Groups the paths by their longest matching prefix. The first class has the empty prefix, and is
+/// its own parent.
 [[nodiscard]] std::vector<PathClass> classesOf(QStringList prefixes,
                                                std::span<const QString> sorted);
 

@@ -1,4 +1,4 @@
-// A grant of the role of a protected folder, to a user or a group.
+// A grant of a protected folder's role to a user or a group.
 #pragma once
 
 #include "shared/api/policy.h"
@@ -10,7 +10,7 @@ namespace sb::domain {
 
 struct FolderGrant
 {
-    /// An address, or the name of the group.
+    /// The user's email address, or the group's name.
     QString holder = {};
     /// Null for a group.
     QUuid userId = {};
@@ -18,15 +18,16 @@ struct FolderGrant
     QUuid id = {};
     std::optional<core::Timestamp> endsAt = {};
 
-    /// Names the holder.
+    /// Returns the holder's name, for use in a sentence.
     [[nodiscard]] QString text() const;
     [[nodiscard]] bool hasHolderAmong(const std::vector<FolderGrant> &grants) const;
-    /// Compares holder and scope.
+    /// Returns whether `grants` has one with the same holder and scope.
     [[nodiscard]] bool isAmong(const std::vector<FolderGrant> &grants) const;
 };
 
-/// Returns the end for a new grant: that of the grant which it replaces, or else the latest of its
-/// holder, if all of those end. `held` are the grants so far.
+/// Returns the expiry for a new grant. That's the expiry of the grant that it replaces or, if there
+/// is none, the latest expiry among the holder's grants, provided that they all expire. `held` are
+/// the existing grants.
 [[nodiscard]] std::optional<core::Timestamp> inheritedEnd(const FolderGrant &grant,
                                                           std::vector<FolderGrant> held);
 

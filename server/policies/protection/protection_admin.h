@@ -1,5 +1,5 @@
-// Protects a folder in one step, or takes that back. The services of its objects make each change,
-// with their own checks and audit events.
+// Protects a folder in one step, or removes its protection. Each object is changed through its own
+// service, with that service's checks and audit events.
 #pragma once
 
 #include "server/identity/oidc/group_role_admin.h"
@@ -27,7 +27,8 @@ struct ProtectionParts
     const PolicyAdmin &policies;
 };
 
-/// The routes of the single objects ask for these permissions. Their services check the scopes.
+/// Checks the permissions that the routes for the individual objects require. Their services check
+/// the scopes.
 [[nodiscard]] core::Result<void> checkMayProtect(const domain::Caller &caller);
 
 class ProtectionAdmin
@@ -35,14 +36,16 @@ class ProtectionAdmin
 public:
     explicit ProtectionAdmin(const ProtectionParts &parts) : m_parts(parts) {}
 
-    /// Saves all or nothing. Returns InvalidTarget or ClusterAmbiguous for the folder, InvalidValue
-    /// for the approvers, and the errors of the other services. Returns Conflict for objects that
-    /// were made or changed by hand, and outside a dry run for an objection that is not accepted.
+    /// Protects a folder atomically. Returns InvalidTarget or ClusterAmbiguous for a bad folder,
+    /// InvalidValue for bad approvers, and any error from the other services. Returns Conflict for
+    /// objects that were created or changed manually and, except in a dry run, for an objection
+    /// that wasn't accepted.
     [[nodiscard]] core::Result<api::Protection> protect(const domain::CallContext &call,
                                                         const api::ProtectionInput &input) const;
-    /// Deletes what `protect` has made, unless it was changed by hand or something else uses it.
-    /// Returns NotFound without a protection. Returns Conflict if the policy or the wanted
-    /// environment must stay, while a request needs the role, and for objections as above.
+    /// Deletes the objects that `protect` created, except those that were changed manually or are
+    /// used by something else. Returns NotFound if the folder isn't protected. Returns Conflict if
+    /// the policy or the environment to be deleted has to stay, while a request needs the role, and
+    /// for objections as in `protect`.
     [[nodiscard]] core::Result<api::Protection>
     unprotect(const domain::CallContext &call, const api::ProtectionRemoval &input) const;
 

@@ -26,7 +26,8 @@ ProtectionCatalog::ProtectionCatalog(Transaction &tx, const domain::RuleSet &rul
         const bool isRecorded = m_records.contains(policy.id);
         if (isRecorded || domain::looksLikeProtection(policy, *workflows.value(policy.workflowId)))
             m_policies.push_back(&policy);
-        // According to the record, the folder uses an environment that somebody else created.
+        // The record shows that someone else created this folder's environment, so it can't be
+        // ours.
         if (isRecorded && environmentOf(policy).isNull())
             candidates.remove(environmentTargeting(policy));
     }
@@ -66,7 +67,7 @@ storage::MadeObjects ProtectionCatalog::objectsOf(Transaction &tx, const api::Po
     const api::Workflow &workflow =
         *std::ranges::find(m_rules.workflows, policy.workflowId, &api::Workflow::id);
     const api::Role role = storage::roles::find(tx, workflow.approverRoleId.value()).value();
-    // The policies of a RuleSet lack their revision.
+    // Policies in a RuleSet don't have their revision, so look it up.
     const qint64 revision = storage::policies::find(tx, policy.id).value().revision;
     return {.policyId = policy.id,
             .policyRevision = domain::matchesGeneratedPolicy(policy) ? revision : 0,

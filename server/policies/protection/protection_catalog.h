@@ -1,5 +1,5 @@
-// Finds the objects that belong to protected folders. Recorded IDs and revisions decide where they
-// exist. Objects without a record are recognized by their content.
+// Finds the objects that belong to protected folders. Recorded IDs and revisions are used where
+// they exist. Objects without a record are recognized by their content.
 #pragma once
 
 #include "server/policies/protection/protection_plan.h"
@@ -20,8 +20,9 @@ public:
 
     /// Returns nullptr if the folder has no protection.
     [[nodiscard]] const api::Policy *policyOf(const domain::ProtectedFolder &folder) const;
-    /// `policy` is one of `policies()`. Without a record, the result has no grants, and revision 0
-    /// for each object that differs from what `protect` would create.
+    /// Returns the objects of the protection that `policy` belongs to, which must be one of
+    /// `policies()`. If there's no record, the result has no grants, and has revision 0 for each
+    /// object that differs from what `protect` would create.
     [[nodiscard]] storage::MadeObjects objectsOf(storage::Transaction &tx,
                                                  const api::Policy &policy) const;
     /// Returns the environment that was created for the policy's folder, or a null ID.
@@ -36,7 +37,7 @@ private:
     [[nodiscard]] QUuid environmentTargeting(const api::Policy &policy) const;
 
     const domain::RuleSet &m_rules;
-    /// By policy ID.
+    /// Keyed by policy ID.
     QHash<QUuid, storage::MadeObjects> m_records;
     std::vector<const api::Policy *> m_policies;
     QList<QUuid> m_ownEnvironments;

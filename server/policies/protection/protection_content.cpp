@@ -93,7 +93,7 @@ bool matchesGeneratedWorkflow(const api::Workflow &workflow, const api::Policy &
                   [&](const api::Policy &other) { return other.workflowId == workflow.id; });
     if (isCopyOfRuleInForce())
         return true;
-    // The protection may predate every rule except the default one.
+    // The protection may predate every rule except the default one, so compare with that too.
     std::erase_if(rules.policies, [](const api::Policy &other) { return !other.selector.empty(); });
     return isCopyOfRuleInForce();
 }

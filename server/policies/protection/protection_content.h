@@ -1,5 +1,5 @@
 // Recognizes the objects that `protect` creates by their content. Configuration files have no IDs
-// or revisions, so this is all there is to go on for objects that `sbctl apply` created.
+// or revisions, so that's the only way to identify objects that `sbctl apply` created.
 #pragma once
 
 #include "server/policies/protection/protection_plan.h"
@@ -16,7 +16,8 @@ namespace sb::domain {
 /// Strips every condition except the store, mount and path.
 [[nodiscard]] api::Selector folderSelectorOf(api::Selector selector);
 
-// These check whether `protect` would create the same object. Descriptions are ignored.
+// The next four functions check whether `protect` would create the same object. They ignore
+// descriptions.
 
 /// Accepts any priority, because it depends on the rules that existed at the time.
 [[nodiscard]] bool matchesGeneratedPolicy(const api::Policy &policy);

@@ -1,4 +1,4 @@
-// What a caller must accept before a protection is saved or removed.
+// Objections that a caller must accept before a protection is saved or removed.
 #include "server/policies/protection/protection_plan.h"
 
 namespace sb::domain {
@@ -10,7 +10,7 @@ using core::Result;
 
 namespace {
 
-/// Describes an effect that is weaker although no connected store gets a weaker workflow.
+/// Describes an effect that counts as weaker even though no connected store gets a weaker workflow.
 QString indirectLossText(const api::Effect &effect)
 {
     QStringList sentences;
@@ -33,7 +33,8 @@ std::vector<api::Objection> objectionsTo(const api::Effect &effect, bool weaken)
     const auto add = [&](api::ObjectionCode code, const QString &text, bool isMixed = false) {
         objections.push_back({code, u"weaken"_s, weaken, text, isMixed});
     };
-    // Earlier releases saved these changes without `weaken`, and scripts rely on that.
+    // Mark this objection as accepted, because earlier releases saved such changes without
+    // `weaken`, and scripts rely on that.
     if (effect.isWeaker && !effect.hasWeakerWorkflow)
         objections.push_back({api::ObjectionCode::Weaker, u"weaken"_s, true,
                               indirectLossText(effect), effect.isMixed});
@@ -59,7 +60,8 @@ std::vector<api::Objection> objectionsTo(const api::ProtectionInput &input,
                               .needs = u"anyway"_s,
                               .isAccepted = input.anyway,
                               .text = folder.check.text});
-    // The server knows the members of a group only once they log in.
+    // The server only learns about a group's members when they log in, so a shortage is accepted if
+    // any groups are named.
     if (!shortage.isEmpty())
         objections.push_back({.code = api::ObjectionCode::TooFewApprovers,
                               .needs = u"anyway"_s,

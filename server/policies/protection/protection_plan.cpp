@@ -44,7 +44,8 @@ ScopeTarget widestPlaceOf(const ProtectedFolder &folder)
     return folder.hasAllMounts ? placeWithoutOwner(folder.store, anyOtherMount) : folder.place;
 }
 
-/// Without a path, the name must tell a whole store from its default mount.
+/// Returns the folder's name. Without a path, we use the long form, which distinguishes an entire
+/// store from its default mount.
 QString nameOfFolder(const ProtectedFolder &folder, const RuleSet &rules)
 {
     Location location = folder.place.location;
@@ -53,7 +54,8 @@ QString nameOfFolder(const ProtectedFolder &folder, const RuleSet &rules)
                                            : rules.names.nameOf(location);
 }
 
-/// A folder has got a slash that the name of a secret lacks.
+/// Explains the mistake if the user named a single secret. We append a slash to a folder name, so
+/// the folder doesn't cover that secret.
 void explainSingleSecret(ProtectedFolder &folder, const std::vector<SecretArea> &secrets)
 {
     const QString &prefix = folder.target.secretRefPrefix;
@@ -77,7 +79,8 @@ bool folderHasSecrets(const ProtectedFolder &folder, const std::vector<SecretAre
     });
 }
 
-/// As in the name of a secret, the mount may stand before the path of a known folder.
+/// Treats the start of the path as a mount if that yields a known folder, just as in a secret's
+/// name.
 api::NameParts withMountRead(const api::NameParts &typed, const RuleSet &rules,
                              const std::vector<SecretArea> &secrets)
 {
@@ -97,7 +100,8 @@ api::NameParts withMountRead(const api::NameParts &typed, const RuleSet &rules,
     return isOneMount && !isKnown(typed) ? known.front() : typed;
 }
 
-/// Returns why no secret will ever be in the folder, so that `anyway` cannot help. Empty: one can.
+/// Returns why the folder can never contain a secret, which `anyway` can't override. Returns an
+/// empty string if it can contain one.
 QString validateFolderPath(const ProtectedFolder &folder)
 {
     const QString &path = folder.target.secretRefPrefix;
@@ -109,7 +113,8 @@ QString validateFolderPath(const ProtectedFolder &folder)
     return fault.isEmpty() ? fault : u"The folder path %1."_s.arg(fault);
 }
 
-/// Of several stores, a name means the only one that has the folder, if that is certain.
+/// Resolves a name to a folder in one store. If the name matches several stores, picks the one that
+/// has the folder, provided that it's certain to be the only one.
 Result<ProtectedFolder> theOnlyFolder(const api::NameParts &parts, const RuleSet &rules,
                                       const std::vector<SecretArea> &listed, bool seesAll)
 {
@@ -143,7 +148,7 @@ Result<ProtectedFolder> theOnlyFolder(const api::NameParts &parts, const RuleSet
                        ErrorCode::ClusterAmbiguous);
 }
 
-/// Returns why rules cannot be limited to the folder. Empty: they can.
+/// Returns why rules can't be limited to the folder, or an empty string if they can.
 QString validateFolderLimits(const ProtectedFolder &folder, const RuleSet &rules)
 {
     const RuleStore &store = folder.store;
@@ -174,7 +179,9 @@ FolderOwner withExistingObjects(FolderOwner owner, const RuleSet &rules)
     return owner;
 }
 
-/// An environment that claims more than the folder must not become production with it.
+/// Returns the environment that already claims the folder, if any. A non-production environment
+/// that claims more than the folder is ignored for a production folder, because it must not become
+/// production too.
 std::optional<FolderOwner> claimantOf(const ProtectedFolder &folder, const RuleSet &rules,
                                       bool isProduction)
 {
@@ -191,7 +198,7 @@ std::optional<FolderOwner> claimantOf(const ProtectedFolder &folder, const RuleS
     return std::nullopt;
 }
 
-/// What decides about requests of one type for the folder, or for a part of it.
+/// The policy and workflow for one type of request, in the whole folder or in part of it.
 struct FolderDecider
 {
     PolicyChoice choice = {};
@@ -199,7 +206,8 @@ struct FolderDecider
     bool isForWholeFolder = false;
 };
 
-/// The first two are for changes and reads in the folder itself. They point into `rules`.
+/// Returns the deciders for the folder and its parts. The first two are for changes and reads in
+/// the folder itself. They point into `rules`.
 std::vector<FolderDecider> decidersIn(const ProtectedFolder &folder, const RuleSet &rules)
 {
     const RuleIndex index(rules, rules, Caller());
@@ -228,7 +236,8 @@ std::vector<FolderDecider> decidersIn(const ProtectedFolder &folder, const RuleS
     return deciders;
 }
 
-/// Returns the end of a sentence that names the policies which decide only in parts of the folder.
+/// Returns an “except where” clause about the policies that only win in parts of the folder, or an
+/// empty string.
 QString exceptionsAmong(const std::vector<FolderDecider> &deciders)
 {
     constexpr qsizetype maxNamed = 5;
@@ -261,11 +270,13 @@ QString needsOfFolder(const ProtectedFolder &folder, const std::vector<FolderDec
 struct RivalPolicies
 {
     std::vector<const api::Policy *> outranked = {};
-    /// Each has a requirement that the folder's workflow lacks. It may lack others itself.
+    /// Each of these has a requirement that the folder's workflow lacks, although it may lack other
+    /// requirements itself.
     std::vector<const api::Policy *> kept = {};
 };
 
-/// `own` is the workflow of the folder.
+/// Adds a note that `policy` still applies to its part of the folder. `own` is the folder's
+/// workflow.
 void noteKeptPart(const api::Policy &policy, const RuleSet &rules, const api::Workflow &own,
                   PolicyRank &rank)
 {
@@ -276,7 +287,7 @@ void noteKeptPart(const api::Policy &policy, const RuleSet &rules, const api::Wo
         u"The rule %1 still applies to its part of the folder: requests%2 still need %3."_s.arg(
             core::quoted(policy.name), path.isEmpty() ? path : u" in %1"_s.arg(path),
             api::needsText(kept));
-    // Reads have all the requirements of changes.
+    // Comparing reads is enough, because they have every requirement that changes have.
     if (api::approvalsNeeded(kept) < api::approvalsNeeded(own))
         note += u" That is FEWER approvals than the rest of the folder needs. The rule is kept "
                 u"because the folder's workflow %1. To protect that part too, give the rule a "
@@ -309,20 +320,21 @@ RivalPolicies rivalsIn(const ProtectedFolder &folder, const RuleSet &rules,
                            !lossesOf(*decider.choice.workflow, workflow, decider.type).isEmpty();
         add(stays ? rivals.kept : rivals.outranked, policy);
     }
-    // A policy that is stricter only for reads stays for changes, too.
+    // A policy that is only stricter for reads is kept for changes too.
     std::erase_if(rivals.outranked, [&](const api::Policy *policy) {
         return std::ranges::count(rivals.kept, policy) > 0;
     });
     return rivals;
 }
 
-/// Whether `priority` ties with a kept rule, and one less still outranks all the others.
+/// Returns whether `priority` ties with a kept rule, and `priority - 1` would still outrank all the
+/// others.
 bool canAvoidTie(const ProtectedFolder &folder, RuleSet rules, const RivalPolicies &rivals,
                  const QUuid &ownId, int priority)
 {
     if (std::ranges::count(rivals.kept, priority, &api::Policy::priority) == 0)
         return false;
-    // The folder's policy hides the rules that it already outranks.
+    // Remove the folder's own policy, because it hides the rules that it already outranks.
     std::erase_if(rules.policies, [&](const api::Policy &policy) { return policy.id == ownId; });
     return std::ranges::all_of(decidersIn(folder, rules), [&](const FolderDecider &decider) {
         const api::Policy *policy = decider.choice.policy;
@@ -344,7 +356,8 @@ ProtectedFolder folderInStore(const RuleStore &store, const api::NamedStore &nam
                      .clusterName = folder.place.location.clusterName,
                      .kvMount = folder.place.location.kvMount,
                      .secretRefPrefix = path};
-    // Without a name, rules for all mounts would be rules for all stores of the type.
+    // The store must have a name, because otherwise rules for all its mounts would apply to all
+    // stores of that type.
     folder.hasAllMounts =
         path.isEmpty() && !parts.mount && storeTakesMount(store) && !store.name.isEmpty();
     if (folder.hasAllMounts)
@@ -423,7 +436,7 @@ bool isForOneMountOf(const ProtectedFolder &folder, const api::Policy &policy)
     api::Selector selector = policy.selector;
     const QString mount = scopeValue(selector, mountKey);
     selector.erase(mountKey);
-    // The store may have got another default mount since.
+    // Also match by policy name, because the store's default mount may have changed since.
     return folder.hasAllMounts && isSelectorOf(folder, selector) &&
            (mount == folder.store.defaultMount || policy.name == folder.label);
 }
@@ -433,7 +446,8 @@ std::vector<Scope> grantScopesFor(const ProtectedFolder &folder, const RuleSet &
     std::vector<Scope> scopes{folder.scope};
     if (!folder.hasAllMounts)
         return scopes;
-    // A grant without a mount reaches beyond the default mount only through an environment.
+    // A grant without a mount only applies outside the default mount through an environment, so add
+    // a scope for each such environment.
     for (const EnvironmentClaim &claim : claimsForStore(folder.place, placed.claims, {})) {
         const api::EnvironmentTarget &target = claim.target;
         if (target.providerType != folder.store.providerType ||
@@ -534,7 +548,7 @@ api::Workflow workflowFor(const ProtectedFolder &folder, const RuleSet &before,
 Result<PolicyRank> rankFor(const ProtectedFolder &folder, const RuleSet &rules,
                            const api::Workflow &workflow, const std::optional<api::Policy> &own)
 {
-    // Above the usual priorities of policies by hand, and with room for the folders in between.
+    // Higher than manually created policies usually are, with room in between for nested folders.
     constexpr int usualPriority = 1000;
     const QUuid ownId = own ? own->id : QUuid();
     const RivalPolicies rivals = rivalsIn(folder, rules, workflow, ownId);
@@ -549,7 +563,7 @@ Result<PolicyRank> rankFor(const ProtectedFolder &folder, const RuleSet &rules,
     }
     for (const api::Policy *kept : rivals.kept) {
         noteKeptPart(*kept, rules, workflow, rank);
-        // Of two equal priorities, the older policy wins.
+        // If two priorities are equal, the older policy wins.
         const bool isOlder = !own || kept->createdAt < own->createdAt;
         rank.priority = std::min(rank.priority, kept->priority - (isOlder ? 0 : 1));
         for (const api::Policy *other : rivals.outranked) {
@@ -595,7 +609,8 @@ std::optional<api::Objection> objectionToOutranking(const ProtectedFolder &folde
                       core::quoted(policy->name), core::enumeration(losses))
                 : u"The folder's own rule overrides %1, the rule for its new environment. %2"_s.arg(
                       core::quoted(policy->name), comparisonText(comparison));
-        // Version 0.5.0 saved this without `weaken`, and scripts rely on that.
+        // Mark this as accepted, because version 0.5.0 saved such a change without `weaken`, and
+        // scripts rely on that.
         found = {api::ObjectionCode::Weaker, u"weaken"_s, true, text, !comparison.isRealLoss};
         if (comparison.isRealLoss)
             break;

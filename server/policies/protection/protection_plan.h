@@ -1,4 +1,5 @@
-// Decides which objects protect a folder. All rules come from the functions of real requests.
+// Plans the objects that protect a folder. Rules are always evaluated with the same functions as
+// for real requests.
 #pragma once
 
 #include "server/policies/coverage/rule_set.h"
@@ -9,56 +10,59 @@ namespace sb::domain {
 
 struct ProtectedFolder
 {
-    /// As the server prints it.
+    /// The folder's name, as the server prints it.
     QString name = {};
     /// The name of its workflow and policy.
     QString label = {};
     RuleStore store = {};
-    /// Without an owner.
+    /// Its project and environment aren't set.
     ScopeTarget place = {};
     api::EnvironmentTarget target = {};
     /// The selector of its policy.
     Scope scope = {};
     api::PathCheck check = {};
-    /// Rules without a store's name were written for this store.
+    /// True if the store has or once had no name, so that rules without a store name were written
+    /// for it.
     bool wasNameless = false;
-    /// It is a whole store that has mounts. `place` is then in the default mount.
+    /// True if the folder is an entire store that has mounts. `place` is then in the default mount.
     bool hasAllMounts = false;
 };
 
-/// `named` is the same store with its aliases. The result has no name, label or path check yet.
+/// Returns the folder that `parts` refers to in `store`. `named` is the same store, with its
+/// aliases. The result has no name, label or path check yet.
 [[nodiscard]] ProtectedFolder folderInStore(const RuleStore &store, const api::NamedStore &named,
                                             const api::NameParts &parts);
 
-/// Returns the folder that a typed name means. `secrets` are all known ones, but the result depends
-/// only on those that the caller may list. Fails with InvalidTarget or ClusterAmbiguous.
+/// Resolves a folder name that a user typed. `secrets` must contain all known secrets, but the
+/// result only depends on those that the caller may list. Fails with InvalidTarget or
+/// ClusterAmbiguous.
 [[nodiscard]] core::Result<ProtectedFolder> findFolder(const QString &text, const RuleSet &rules,
                                                        std::vector<SecretArea> secrets,
                                                        const Caller &caller);
 
-/// Whether the selector is the folder's, under any name that its store has had.
+/// Returns whether the selector is for exactly this folder, under any name that its store has had.
 [[nodiscard]] bool isSelectorOf(const ProtectedFolder &folder, api::Selector selector);
-/// The same for the folder or a folder inside it.
+/// Like isSelectorOf(), but also accepts a selector for one of its subfolders.
 [[nodiscard]] bool isForPartOf(const ProtectedFolder &folder, api::Selector selector);
 
-/// Returns the environment that has this very folder as a target. Null if there is none.
+/// Returns the ID of the environment that has exactly this folder as a target, or a null ID.
 [[nodiscard]] QUuid environmentWithTarget(const ProtectedFolder &folder, const RuleSet &rules);
 
-/// Whether the policy has the default mount of a store that shall now be protected as a whole.
-/// Version 0.5.0 saved such a policy for the same name.
+/// Returns whether the folder is an entire store, but the policy only covers its default mount.
+/// Version 0.5.0 saved such a policy when given the same folder name.
 [[nodiscard]] bool isForOneMountOf(const ProtectedFolder &folder, const api::Policy &policy);
 
-/// Returns the scopes that an approver needs for all secrets of the folder, once it has its
-/// environment.
+/// Returns the scopes that an approver needs to cover all secrets in the folder. `placed` are the
+/// rules after the folder has been given its environment.
 [[nodiscard]] std::vector<Scope> grantScopesFor(const ProtectedFolder &folder,
                                                 const RuleSet &placed);
 
-/// Returns a sentence for each environment that keeps a part of a whole store from being
-/// production.
+/// If the folder is an entire store, returns a sentence for each environment that keeps part of it
+/// out of production.
 [[nodiscard]] QStringList partsOutsideProduction(const ProtectedFolder &folder,
                                                  const RuleSet &rules);
 
-/// The environment that a folder shall belong to.
+/// The environment that a folder will belong to.
 struct FolderOwner
 {
     /// The IDs are null for objects that do not exist yet.
@@ -69,66 +73,71 @@ struct FolderOwner
     [[nodiscard]] QString name() const { return project.name + u'/' + environment.name; }
 };
 
-/// `shop/prod/eu/` belongs to the environment `prod-eu` of the project `shop`.
+/// Derives project and environment names from the target's path. For example, `shop/prod/eu/`
+/// belongs to the environment `prod-eu` of the project `shop`.
 [[nodiscard]] FolderOwner ownerNamedAfter(const api::EnvironmentTarget &target, bool isProduction);
 
-/// `extendable` are the environments that may get a further target. Fails with Conflict.
+/// Chooses the folder's environment. `extendable` lists the existing environments that a target may
+/// be added to. Fails with Conflict.
 [[nodiscard]] core::Result<FolderOwner> ownerFor(const ProtectedFolder &folder,
                                                  const RuleSet &rules, bool isProduction,
                                                  const QList<QUuid> &extendable);
 
-/// Returns a copy of the workflow in force, with these approvers. If changes and reads have
-/// different ones, or `placed` has others than `before`, it copies the one that loses least.
-/// `placed` are the rules once the folder has its environment.
+/// Returns a copy of the workflow that currently applies, with these approvers. If changes and
+/// reads have different workflows, or `placed` has different ones than `before`, it copies the one
+/// that loses the fewest requirements. `placed` are the rules after the folder has been given its
+/// environment.
 [[nodiscard]] api::Workflow workflowFor(const ProtectedFolder &folder, const RuleSet &before,
                                         const RuleSet &placed, const QUuid &roleId, int approvals);
 
 struct PolicyRank
 {
     int priority = 0;
-    /// Sentences about the policies that stay in force, and those that are replaced.
+    /// Sentences about which policies still apply and which are replaced.
     QStringList notes = {};
-    /// Those of them about a part that keeps fewer approvals.
+    /// The notes that are about a part of the folder that keeps fewer approvals.
     QStringList warnings = {};
 };
 
-/// Returns a priority above all policies that decide in the folder, but below those for a part
-/// of it that have a requirement which `workflow` lacks. `own` is the folder's policy, if it has
-/// one. Ties with an older policy only if there is no room below it. Fails with Conflict if no
-/// priority fits.
+/// Chooses the priority of the folder's policy. It's above all policies that win in the folder,
+/// except that it stays below those that cover part of the folder and have a requirement that
+/// `workflow` lacks. It only ties with an older policy if there's no room below that one. `own` is
+/// the folder's existing policy, if any. Fails with Conflict if no priority works.
 [[nodiscard]] core::Result<PolicyRank> rankFor(const ProtectedFolder &folder, const RuleSet &rules,
                                                const api::Workflow &workflow,
                                                const std::optional<api::Policy> &own);
 
-/// Warns if the folder's new environment has a policy that the folder's own policy outranks and
-/// falls short of. The effect does not show that, because that policy has never decided there.
+/// Returns an objection if the folder's own policy outranks a policy for its new environment, and
+/// lacks some of that policy's requirements. The effect doesn't show this, because that policy
+/// never applied to the folder.
 [[nodiscard]] std::optional<api::Objection> objectionToOutranking(const ProtectedFolder &folder,
                                                                   RuleSet before,
                                                                   const RuleSet &after,
                                                                   const QUuid &ownPolicyId);
 
-/// Says what requests in the folder need, and in which mounts.
+/// Describes what requests in the folder need, and in which mounts.
 [[nodiscard]] QString needsSentence(const ProtectedFolder &folder, const RuleSet &rules);
 
-/// The same without the mounts. `approvers` follow the name of the role.
+/// Like needsSentence(), but without the mounts. `approvers` are listed after the name of the role.
 [[nodiscard]] QString needsSummary(const ProtectedFolder &folder, RuleSet rules,
                                    const QUuid &roleId, QStringList approvers);
 
 [[nodiscard]] bool isForProduction(const api::Policy &policy);
 
-/// Returns the rules for production that decide the folder's changes and its reads. Empty if
-/// another rule decides either. They point into `placed`.
+/// Returns the production rules that win for the folder's changes and reads, or an empty list if
+/// another rule wins for either. The results point into `placed`.
 [[nodiscard]] std::vector<PolicyChoice> productionRulesOf(const ProtectedFolder &folder,
                                                           const RuleSet &placed);
 
-/// `shortage` says why too few people can approve. It is empty if there are enough.
+/// Returns the objections to protecting the folder. `shortage` explains why too few people can
+/// approve, and is empty if there are enough.
 [[nodiscard]] std::vector<api::Objection> objectionsTo(const api::ProtectionInput &input,
                                                        const ProtectedFolder &folder,
                                                        const api::Effect &effect,
                                                        const QString &shortage);
-/// Returns only those that `weaken` accepts.
+/// Returns only the objections that can be accepted with `weaken`.
 [[nodiscard]] std::vector<api::Objection> objectionsTo(const api::Effect &effect, bool weaken);
-/// Fails with Conflict unless all are accepted.
+/// Fails with Conflict unless all objections are accepted.
 [[nodiscard]] core::Result<void> checkAccepted(const std::vector<api::Objection> &objections);
 
 } // namespace sb::domain

@@ -44,7 +44,7 @@ core::Failure refusalOfEditedPolicy(const api::Policy &policy, qint64 recordedRe
                        core::quoted(policy.name), editedPhrase(recordedRevision)));
 }
 
-/// One attempt, within an enclosing transaction.
+/// One attempt to remove a protection, inside an enclosing transaction.
 class FolderUnprotection
 {
 public:
@@ -74,7 +74,7 @@ public:
     }
 
 private:
-    /// Plans to call `remove` of a service.
+    /// Adds a step that will call the service's `remove`.
     template <typename Service, typename... Arguments>
     void addDeletion(const QString &step, const Service &service, const Arguments &...arguments)
     {
@@ -92,7 +92,7 @@ private:
             u"The %1 %2 is kept because %3."_s.arg(what, core::quoted(name), why));
     }
 
-    /// Takes the locks for rules and grants.
+    /// Takes the locks for rules and grants, and decides what to delete.
     Result<void> plan(Transaction &tx)
     {
         m_change.emplace(tx);
@@ -106,7 +106,7 @@ private:
             !found)
             return found;
         if (!m_made.policyId.isNull()) {
-            // The policies of a RuleSet lack their revision.
+            // Policies in a RuleSet don't have their revision, so look it up.
             const api::Policy policy = storage::policies::find(tx, m_made.policyId).value();
             if (!m_input.policyId && policy.revision != m_made.policyRevision)
                 return refusalOfEditedPolicy(policy, m_made.policyRevision);
@@ -137,7 +137,8 @@ private:
         m_folder = *folder;
         if (const api::Policy *policy = m_catalog->policyOf(*folder))
             m_made = m_catalog->objectsOf(tx, *policy);
-        // Applying a file with renamed objects but without --prune leaves two protections.
+        // Warn about any other protection for this folder. Applying a file with renamed objects but
+        // without --prune leaves two.
         for (const api::Policy *other : m_catalog->policies()) {
             if (other->id != m_made.policyId && domain::isSelectorOf(*folder, other->selector))
                 addProtectionWarning(
@@ -210,13 +211,14 @@ private:
         return {};
     }
 
-    /// Returns whether a grant stays.
+    /// Plans the revocation of the role's grants. Returns whether any grant is kept.
     bool planGrants(Transaction &tx)
     {
         bool isHeld = false;
         for (const FolderGrant &grant : storage::protections::listGrants(tx, m_made.roleId)) {
             const QString id = core::toText(grant.id);
-            // Only a person gives a grant an end.
+            // An expiry can only come from a person, so a grant that has one counts as manually
+            // changed.
             if (!m_made.grantIds.contains(id) || grant.endsAt) {
                 isHeld = true;
                 addProtectionWarning(
@@ -235,7 +237,7 @@ private:
         return isHeld;
     }
 
-    /// Returns why the environment must stay. Empty: it can go.
+    /// Returns why the environment must be kept, or an empty string if it can be deleted.
     QString validateEnvironment(Transaction &tx, const api::Environment &environment) const
     {
         if (environment.targets.size() != 1)
@@ -283,7 +285,8 @@ private:
         addDeletion(u"Delete the environment %1%2"_s.arg(
                         name, environment->watch ? u" and stop monitoring it"_s : QString()),
                     m_parts.environments, environment->id, domain::RevisionMatch());
-        // Its service refuses a caller who has just lost a grant, so it comes first.
+        // Delete the environment first, because its service refuses a caller who has just lost a
+        // grant.
         std::ranges::rotate(m_deletions, m_deletions.end() - 1);
         m_response.notes.append(u"The project %1 is kept."_s.arg(core::quoted(project)));
         return {};
@@ -310,7 +313,7 @@ private:
         m_response.effect = m_change.value().finish(tx, m_call.actor, events);
         m_response.objections = domain::objectionsTo(m_response.effect, m_input.weaken);
         m_response.isSaved = !m_input.dryRun;
-        // A holder can have several grants.
+        // A holder can have several grants, which produce the same lines.
         for (QStringList *lines : {&m_response.steps, &m_response.notes, &m_response.warnings})
             lines->removeDuplicates();
         if (const auto accepted = domain::checkAccepted(m_response.objections);
@@ -323,15 +326,15 @@ private:
     domain::CallContext m_call;
     const api::ProtectionRemoval &m_input;
     std::optional<RuleChange> m_change;
-    /// As they were before.
+    /// The rules before the removal.
     domain::RuleSet m_rules;
     std::optional<ProtectionCatalog> m_catalog;
     /// Unset if the input names the policy.
     std::optional<domain::ProtectedFolder> m_folder;
-    /// Without a policy if only the environment is left.
+    /// Has no policy if only the environment is left.
     storage::MadeObjects m_made;
     bool m_isWorkflowUsed = false;
-    /// The folder's workflow, if it stays although no rule uses it.
+    /// The folder's workflow, if it's kept even though no rule uses it.
     const api::Workflow *m_idleWorkflow = nullptr;
     QStringList m_revokedIds;
     std::vector<std::function<Result<void>()>> m_deletions;

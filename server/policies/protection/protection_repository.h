@@ -1,5 +1,5 @@
-// Tables protections and made_environments: which objects the one step for a folder has made. No
-// request depends on it.
+// Tables protections and made_environments, which record the objects that `protect` created for
+// each folder. No request depends on them.
 #pragma once
 
 #include "server/platform/database/transaction.h"
@@ -13,8 +13,8 @@
 
 namespace sb::storage {
 
-/// An object with another revision was changed by hand. Revision 0 marks an imported object that
-/// differs from what `protect` would create.
+/// The objects that `protect` created. If an object's current revision differs, it was changed
+/// manually. Revision 0 marks an imported object that differs from what `protect` would create.
 struct MadeObjects
 {
     QUuid policyId = {};
@@ -23,26 +23,27 @@ struct MadeObjects
     qint64 workflowRevision = 0;
     QUuid roleId = {};
     qint64 roleRevision = 0;
-    /// Null if the folder uses an environment that somebody has made by hand.
+    /// Null if the folder uses a manually created environment.
     QUuid environmentId = {};
-    /// Of users and of groups.
+    /// Includes grants to both users and groups.
     QStringList grantIds = {};
 };
 
 namespace protections {
 
 [[nodiscard]] std::vector<MadeObjects> list(Transaction &tx);
-/// Replaces the row of the same policy.
+/// Inserts the record, or replaces the existing one for the same policy.
 void put(Transaction &tx, const MadeObjects &made);
 /// Keeps the edit that replaced `oldRevision` from counting as manual. Earlier edits still count.
 void advancePolicyRevision(Transaction &tx, const QUuid &policyId, qint64 oldRevision);
-/// Whoever has made them. A group counts once, without its members.
+/// Lists the role's grants, regardless of who created them. A group is listed once, without its
+/// members.
 [[nodiscard]] std::vector<domain::FolderGrant> listGrants(Transaction &tx, const QUuid &roleId);
 
-/// Returns the environments that were made for folders, and that nobody has changed by hand. Edits
-/// of them then wait for the transaction.
+/// Returns the environments that were created for folders and haven't been changed manually. Locks
+/// them against edits until the transaction ends.
 [[nodiscard]] QList<QUuid> listOwnEnvironments(Transaction &tx);
-/// Records the environment as it is now, with its watch, as such an environment.
+/// Records that `protect` created the environment and its watch, at its current revision.
 void putOwnEnvironment(Transaction &tx, const QUuid &id);
 /// Returns the environments that have no record, but have the watch that `protect` sets. Locks them
 /// against edits until the transaction ends.
@@ -55,7 +56,8 @@ struct EnvironmentUser
     QString name = {};
 };
 
-/// Returns something that names the environment or its whole project, other than these grants.
+/// Returns an object that refers to the environment or to its whole project, ignoring the grants in
+/// `ignoredGrantIds`.
 [[nodiscard]] std::optional<EnvironmentUser> findUserOf(Transaction &tx, const QUuid &environmentId,
                                                         const QStringList &ignoredGrantIds);
 

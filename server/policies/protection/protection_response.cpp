@@ -80,7 +80,8 @@ private:
         if (!workflow || workflow->maxAccessSeconds != 0)
             return;
         const QString advice = domain::timedAccessAdvice(workflow->name);
-        // The lint gives the same advice for a new rule, but only as a note.
+        // The lint gives the same advice for a new rule, but only as a note, so replace that with a
+        // warning.
         m_response.notes.removeIf([&](const QString &note) { return note.endsWith(advice); });
         addProtectionWarning(m_response, advice);
     }
@@ -130,7 +131,8 @@ private:
             m_response.notes.append(u"To undo this, %1."_s.arg(core::enumeration(steps)));
     }
 
-    /// Names the people whose role differs from what the steps suggest.
+    /// Mentions people whose access differs from what the steps suggest, because they still have
+    /// the role or their grant expires.
     void describeHolders(const AccessResults &results)
     {
         const api::Role role = storage::roles::find(m_tx, m_outcome.made.roleId).value();
@@ -151,7 +153,8 @@ private:
         }
     }
 
-    /// Returns a sentence for each group in which the server knows nobody.
+    /// Sets the summary that names the approvers. Returns a warning for each group that has no
+    /// known members.
     QStringList nameApprovers()
     {
         QStringList names;

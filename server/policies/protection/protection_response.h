@@ -1,4 +1,5 @@
-// Says what holds for a folder once it is protected, and what speaks against saving that.
+// Describes the rules that apply to a folder once it's protected, and any objections to saving
+// them.
 #pragma once
 
 #include "server/policies/protection/protection_plan.h"
@@ -12,7 +13,7 @@ struct ProtectionOutcome
     const domain::ProtectedFolder &folder;
     const domain::FolderOwner &owner;
     const domain::RuleSet &before;
-    /// Without a policy if the folder has joined the rule for production.
+    /// Has no policy if the folder has joined the production rule.
     const storage::MadeObjects &made;
     /// The approvers of this call, without scopes.
     const std::vector<domain::FolderGrant> &holders;
@@ -23,10 +24,11 @@ struct ProtectionOutcome
 void describeProtection(storage::Transaction &tx, const domain::CallContext &call,
                         const ProtectionOutcome &outcome, api::Protection &response);
 
-/// Says why an object is off limits, given its revision in MadeObjects: `was changed by hand`.
+/// Returns why an object must not be touched, given its revision in MadeObjects: `was changed
+/// manually` or `has custom settings`.
 [[nodiscard]] QString editedPhrase(qint64 recordedRevision);
 
-/// Adds a note that clients do not fold away.
+/// Adds a note that is also a warning, so that clients don't collapse it.
 void addProtectionWarning(api::Protection &response, const QString &text);
 
 } // namespace sb::services

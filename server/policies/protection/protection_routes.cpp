@@ -6,7 +6,8 @@ namespace sb::handlers {
 
 void addProtectionRoutes(Routes &routes, const services::ProtectionAdmin &protections)
 {
-    // It grants a role, which API tokens may not. The service checks the other permissions.
+    // This requires a session because it grants a role, which API tokens may not do. The service
+    // checks the other permissions.
     routes.post(paths::protections,
                 {.auth = AuthClass::Session, .permission = permissions::policyEdit},
                 [&](const Request &request) {
