@@ -1,5 +1,5 @@
-// Measures what a user notices of the console: the time until the login dialog is ready, the time
-// to filter a long list, and the memory of an idle console. benchmarks/console.py runs it.
+// Measures the console performance that users notice: the time until the login dialog is ready, the
+// time to filter a long list, and the memory use when idle. Run by benchmarks/console.py.
 #include "console/app/console_application.h"
 #include "console/audit/audit_export.h"
 #include "console/requests/inbox_page.h"
@@ -42,7 +42,7 @@ bool waitFor(const std::function<bool()> &condition)
     return true;
 }
 
-/// Measures the longest time without a handled event.
+/// Measures the longest stall of the event loop.
 class Heartbeat
 {
 public:
@@ -67,7 +67,8 @@ private:
     qint64 m_longest = 0;
 };
 
-/// `startedAt` is the CLOCK_MONOTONIC time in milliseconds before the process was created.
+/// Prints the time until the login dialog is ready. `startedAt` is the CLOCK_MONOTONIC time in
+/// milliseconds from just before the process was created.
 int untilLogin(double startedAt)
 {
     const QTemporaryDir settings;
@@ -102,7 +103,7 @@ std::vector<api::AuditEvent> manyEvents(int count)
     return events;
 }
 
-/// Ten of them are alike, and every tenth is a read.
+/// Creates requests in groups of ten similar ones. Every tenth request is a read.
 std::vector<api::AccessRequest> manyRequests(int count)
 {
     const QUuid project = QUuid::createUuid();
@@ -129,11 +130,12 @@ std::vector<api::AccessRequest> manyRequests(int count)
     return requests;
 }
 
-/// Prints the times of the first filter, a further filter, its removal and of `last`. Then
-/// prints the longest time for which the window did not respond.
+/// Prints how long it takes to apply a first filter, apply a second one, clear it, and run `last`.
+/// Then prints the longest time that the window was unresponsive.
 int measure(console::TablePanel &panel, const std::function<void()> &last)
 {
-    // A real user looks at the list before typing. The console prepares the filter in this time.
+    // A real user looks at the list before typing, and the console uses that time to prepare the
+    // filter.
     QElapsedTimer readingTime;
     readingTime.start();
     waitFor([&] { return readingTime.elapsed() > 3000; });
@@ -145,8 +147,8 @@ int measure(console::TablePanel &panel, const std::function<void()> &last)
         // The measured time includes the painting of the result.
         panel.repaint();
         const double millis = static_cast<double>(clock.nsecsElapsed()) / 1e6;
-        // The event loop runs between two actions of a user. The heartbeat also sees the work
-        // that the action has left for it.
+        // Run the event loop between actions, as happens with a real user, so that the heartbeat
+        // also measures any work that the action deferred.
         waitFor([&] { return static_cast<double>(clock.elapsed()) > millis + 200; });
         return millis;
     };
@@ -180,7 +182,7 @@ int inbox(int rows)
     waitFor([&] { return page.isVisible(); });
     console::TablePanel &panel = page.panel();
     static_cast<console::InboxModel &>(panel.filter().table()).setRows(manyRequests(rows));
-    // The page then forms its sets, as it does when rows arrive from a server.
+    // Make the page group its rows into sets, as it does when they arrive from a server.
     Q_EMIT panel.filter().filtersChanged();
     return measure(panel, [&] {
         panel.view().setCurrentIndex(panel.filter().index(panel.filter().rowCount() - 1, 0));

@@ -26,12 +26,13 @@ namespace {
 /// Longest time that a claim waits at the server for a job (Prefer: wait, RFC 7240). The server
 /// allows 30 s, but Envoy by default ends a call after 15 s.
 constexpr auto claimWait = 12s;
-/// Used while a store is excluded. A waiting claim keeps its exclusions, so a shorter wait lets a
-/// store that serves again get jobs sooner.
+/// The wait to use while a store is excluded. A waiting claim keeps its exclusions, so a shorter
+/// wait lets a recovered store get jobs sooner.
 constexpr auto shortClaimWait = 3s;
-/// The server did not wait if its answer arrives faster than this.
+/// If a response arrives faster than this, we assume that the server didn't wait for a job.
 constexpr auto noWait = 1s;
-/// For /readyz and the server. Each job reads the lock file itself.
+/// How often the lock file is checked for /readyz and for reports to the server. Jobs don't depend
+/// on this, because each one reads the file itself.
 constexpr auto lockCheckPause = 2s;
 constexpr auto lockReportPause = 5min;
 
@@ -118,7 +119,8 @@ void Agent::takeNewCertificate()
     }
     if (*certificates == m_transport.clientCertificates && *key == m_transport.clientKey)
         return;
-    // One of the two files may already be replaced and the other not yet.
+    // Check that the key matches the certificate, because only one of the two files may have been
+    // replaced so far.
     QByteArray pem = key->toPem();
     const bool isPair = crypto::isKeyOfCertificate(pem, certificates->first().toPem());
     core::wipe(pem);
@@ -178,11 +180,11 @@ void Agent::renewSecret()
         });
 }
 
-/// The server has the next secret. Running jobs continue with the old one, which is valid for a
-/// day.
+/// Switches to the next secret, which the server has accepted. Running jobs continue with the old
+/// one, which stays valid for a day.
 void Agent::adoptSecret()
 {
-    // Two heartbeats may have renewed it.
+    // Two heartbeats may both have started the renewal, so the secret may already be adopted.
     if (!m_identity->hasNext())
         return;
     if (const auto stored = m_identity->adoptNext(); !stored)
@@ -241,14 +243,16 @@ void Agent::checkLock()
 
 void Agent::beat()
 {
-    // The server may handle two heartbeats in either order, and would then keep the older news.
+    // Send one heartbeat at a time. The server could handle two in either order, and end up with
+    // the older state.
     m_isNextBeatDue = std::exchange(m_isBeating, true);
     if (m_isNextBeatDue)
         return;
     takeNewCertificate();
     renewSecret();
     std::vector<client::ServedStore> stores = m_watch.served();
-    // Requesters see it as the reason why their jobs wait.
+    // Report a lock fault as every store's trouble, so that requesters see why their jobs are
+    // waiting.
     for (client::ServedStore &store : stores)
         store.trouble = m_lockFault.isEmpty() ? store.trouble : m_lockFault;
     m_api.heartbeat(core::versionWord(), stores, m_callContext.get(),
@@ -296,18 +300,19 @@ QByteArray Agent::metricsText() const
 void Agent::noteStore(const QString &name, bool isWell)
 {
     m_metrics.setStore(name, isWell);
-    // Reset once every store gets jobs. By the next fault the server may be a newer version.
+    // Stop assuming an old server once every store gets jobs again, because it may have been
+    // upgraded by the next fault.
     m_isHandedAll = m_isHandedAll && m_watch.isAnyPaused();
     m_isPlain = false;
-    // The heartbeat timer runs once the server has accepted this agent's key.
+    // The heartbeat timer only runs once the server has accepted this agent's key.
     if (!m_beat.isActive())
         return;
     beat();
     claimAfter(0ms);
 }
 
-/// Pauses claims until all stores serve. If they recovered after the claim was sent, no later
-/// signal would end the pause, so it must not begin.
+/// Pauses claims until all stores accept jobs. Does nothing if they have recovered since the claim
+/// was sent, because no later signal would end the pause.
 void Agent::noteOldServer()
 {
     m_isHandedAll = m_watch.isAnyPaused();
@@ -364,8 +369,8 @@ void Agent::run(const ClaimedJob &job, const QStringList &leftOut)
 {
     logJob(LogLevel::Info, u"claimed", job);
     auto *running = new RunningJob(m_surroundings, m_api, job);
-    // This job will be released again. The server fails a job after ten such releases, so the
-    // agent claims nothing more until all stores serve.
+    // The server ignored our exclusions, so this job will be released again. The server fails a job
+    // after ten such releases, so stop claiming until all stores accept jobs.
     if (leftOut.contains(running->store())) {
         noteOldServer();
         logJob(LogLevel::Warning,

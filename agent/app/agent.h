@@ -39,10 +39,11 @@ public:
         return m_isReady && !m_isStopping && storeTroubles().isEmpty() && m_lockFault.isEmpty();
     }
 
-    /// Returns why the lock lets the agent do no job. Empty if it does, or without a lock.
+    /// Returns why the lock prevents the agent from running any job. Empty if the lock works, or if
+    /// there is no lock file.
     [[nodiscard]] const QString &lockFault() const { return m_lockFault; }
 
-    /// Returns the fault of each store that gets no jobs, by the store's name.
+    /// Returns the fault of each faulty store, keyed by store name.
     [[nodiscard]] QMap<QString, QString> storeTroubles() const { return m_watch.troubles(); }
 
     [[nodiscard]] QByteArray metricsText() const;
@@ -55,14 +56,15 @@ private:
     /// agent runs.
     void takeNewCertificate();
     void announceKey();
-    /// Renews the secret that the agent has made itself, once a month.
+    /// Renews the agent's secret once a month, if the agent generated it itself.
     void renewSecret();
     void adoptSecret();
     void useOwnSecret();
-    /// After a 401, which may also have another cause.
+    /// Switches to the identity's other secret after a 401, although the 401 may have another
+    /// cause.
     void tryOtherSecret(const client::ApiError &error);
     void keepSecret();
-    /// Reads the lock file, and tells the server if it has changed.
+    /// Reads the lock file, and reports it to the server if it has changed.
     void checkLock();
     void beat();
     void claim();
@@ -71,7 +73,7 @@ private:
                      const QStringList &leftOut, std::chrono::milliseconds took);
     void noteStore(const QString &name, bool isWell);
     void noteOldServer();
-    /// The claim has asked for no jobs of the stores in `leftOut`.
+    /// Starts the job. `leftOut` lists the stores that the claim asked the server to exclude.
     void run(const client::ClaimedJob &job, const QStringList &leftOut);
     void finish(RunningJob *running, JobOutcome outcome, const QString &error);
     void abandonAll();
@@ -83,14 +85,15 @@ private:
     crypto::RandomSource &m_random;
     StoreWatch m_watch;
     client::TransportSettings m_transport;
-    /// Set if the agent has made its identity itself.
+    /// Set if the agent generated its own identity.
     std::optional<OwnIdentity> m_identity;
     core::SecretBytes m_secret;
     /// Null without a lock file.
     std::unique_ptr<LockGuard> m_lock;
     QString m_lockFault;
     QJsonObject m_reportedLock;
-    /// The file is reported again then, in case the server's database was restored.
+    /// When this expires, the lock file is reported again, in case the server's database was
+    /// restored.
     QDeadlineTimer m_lockReportEnd;
     JobContext m_surroundings;
     client::HttpClient m_http;
@@ -101,14 +104,15 @@ private:
     QTimer m_beat;
     QTimer m_nextClaim;
     QTimer m_lockCheck;
-    /// Context of all pending calls. stop() destroys it, which ends them.
+    /// Context object of all pending calls. stop() destroys it, which cancels them.
     std::unique_ptr<QObject> m_callContext;
     bool m_isBeating = false;
     bool m_isNextBeatDue = false;
     bool m_isClaiming = false;
-    /// The server ignores excluded providers, so no jobs are claimed until all stores serve.
+    /// True while claims are paused because the server ignores exclusions. They resume once all
+    /// stores accept jobs again.
     bool m_isHandedAll = false;
-    /// The server rejects claims that say which jobs the agent wants.
+    /// True if the server rejects claims with exclusions, so we send them without any.
     bool m_isPlain = false;
     QHash<RunningJob *, bool> m_running;
     bool m_isReady = false;

@@ -29,8 +29,8 @@ public:
 
     void setStore(const QString &provider, bool isReady);
 
-    /// Returns the text exposition format 0.0.4. `vaultTokenEnd` is when the Vault token expires
-    /// despite renewals. Unset if it has no such end.
+    /// Returns the metrics in text exposition format 0.0.4. `vaultTokenEnd` is when the Vault token
+    /// expires despite renewals, or unset if it can be renewed indefinitely.
     [[nodiscard]] QByteArray text(std::optional<core::Timestamp> vaultTokenEnd = {}) const;
 
 private:

@@ -79,13 +79,13 @@ const QString printKeyFlag = u"--print-key"_s;
 
 struct CommandLine
 {
-    /// With the flags of settings applied.
+    /// The process environment, with the settings from flags applied on top.
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
-    /// The flags that have no variable.
+    /// The flags that have no corresponding environment variable.
     QMap<QString, QString> flags = {};
 };
 
-/// Returns nullopt after printing a usage error.
+/// Parses the arguments. On a usage error, prints it and returns nullopt.
 std::optional<CommandLine> commandLineFrom(const QStringList &arguments)
 {
     CommandLine given;
@@ -104,7 +104,8 @@ std::optional<CommandLine> commandLineFrom(const QStringList &arguments)
         }
         const QString value = hasValue ? arguments[at].section(u'=', 1) : arguments.value(++at);
         const bool isMissing = at == arguments.size() || (!hasValue && value.startsWith("--"_L1));
-        // An unset variable in a script must not start the agent without its lock.
+        // Reject an empty --lock or --journal, so that an unset variable in a script can't start
+        // the agent without its lock.
         if (isMissing || (isOfLock && value.isEmpty())) {
             printError(u"The %1 flag requires a value.%2"_s.arg(
                 name, isOfLock ? QString() : u" Boolean flags take true or false."_s));
@@ -269,7 +270,8 @@ int runAgent(const QStringList &arguments)
           "SB_OUTBOUND_PROXY"})
         qunsetenv(name);
     outbound::useProxy(reading.proxy);
-    // A program that the kubeconfig names may need the credentials for AWS.
+    // Keep the AWS credentials in the environment if there is a kubeconfig, because its credential
+    // plugin may need them.
     const auto &more = reading.config.more;
     const bool isForOthers = !reading.config.kubernetes.config.isEmpty() ||
                              std::any_of(more.begin(), more.end(), [](const StoreSettings &store) {

@@ -29,7 +29,8 @@ QByteArray statusResponse(const QByteArray &status, const QByteArray &word)
     return httpResponse(status, "application/json", R"({"status":")" + word + R"("})");
 }
 
-/// Lists each store that does not serve, with the cause.
+/// Builds the 503 response for /readyz, which lists the lock's fault and each faulty store with its
+/// cause.
 QByteArray notReady(const QMap<QString, QString> &stores, const QString &lockFault)
 {
     codec::JsonWriter json;
@@ -86,14 +87,15 @@ void LocalServer::drop(QTcpSocket *socket)
 
 void LocalServer::serve(QTcpSocket *socket)
 {
-    // A connection that is closing already has its answer.
+    // If the connection is closing, we have already sent its response.
     if (socket->state() != QTcpSocket::ConnectedState)
         return;
     const QByteArray head = socket->peek(largestHead + 1);
     const bool isWhole = head.contains("\r\n\r\n");
     if (!isWhole && head.size() <= largestHead)
         return;
-    // Unread bytes would reset the connection before the response arrives.
+    // Drain the socket. Closing it with unread bytes would reset the connection before the response
+    // arrives.
     socket->readAll();
     socket->write(isWhole ? responseTo(head.first(head.indexOf("\r\n")))
                           : statusResponse("431 Request Header Fields Too Large", "too_large"));

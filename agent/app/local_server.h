@@ -1,5 +1,6 @@
-// Serves the agent's probes: /healthz, /readyz and /metrics. They need no login. Each connection
-// therefore has one request of limited size and time, and the number of connections is limited.
+// Serves the agent's probes: /healthz, /readyz and /metrics. They need no authentication, so each
+// connection is limited to one request of bounded size and duration, and the number of connections
+// is capped.
 #pragma once
 
 #include "agent/app/agent.h"
@@ -17,7 +18,7 @@ class LocalServer : public QObject
     Q_OBJECT
 
 public:
-    /// Other machines get only the metrics, because /readyz quotes the errors of the stores.
+    /// Other machines only get the metrics, because /readyz includes the stores' error messages.
     enum class Paths { All, OnlyMetrics };
 
     /// `agent` must outlive this object.

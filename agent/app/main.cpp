@@ -11,7 +11,8 @@
 
 int main(int argc, char *argv[])
 {
-    // The memory holds secret values and keys. Forbid core dumps and debuggers of the same user.
+    // Our memory contains secret values and keys, so disable core dumps and stop debuggers of the
+    // same user from attaching.
     ::prctl(PR_SET_DUMPABLE, 0);
     sb::core::chooseUtf8();
     sb::process::blockStopSignals();

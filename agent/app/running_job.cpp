@@ -17,12 +17,12 @@ using client::ApiResult;
 
 namespace {
 
-/// The server accepts a completion after the end of the lease until another agent claims the job.
-/// The agent retries for this long.
+/// How long after the lease expires we keep trying to report the outcome. The server accepts a late
+/// completion until another agent claims the job.
 constexpr auto completionGrace = 60s;
 constexpr auto minRenewal = 200ms;
 
-/// Returns whether the report had names of keys.
+/// Removes all key names from the report. Returns true if there were any.
 bool dropKeys(client::JobReport &report)
 {
     bool hadKeys = std::exchange(report.unchangedKeys, std::nullopt).has_value();
@@ -95,8 +95,8 @@ void RunningJob::renew()
     const auto asked = BootClock::now();
     m_api.renew(m_job.claim, this,
                 [this, asked](const ApiResult<std::chrono::milliseconds> &lease) {
-                    // Counted from the question: a frozen agent may read the answer long after the
-                    // server has sent it.
+                    // Count the lease from when we sent the request, because a suspended agent may
+                    // read the response long after the server sent it.
                     if (lease)
                         setLease(asked, *lease);
                     else if (lease.error().codeName == "claim_lost"_L1)
@@ -107,7 +107,8 @@ void RunningJob::renew()
                 });
 }
 
-/// Another agent may now work on the same target, so this job must not write any more.
+/// Stops the job, unless it is already reporting its outcome. Another agent may now be working on
+/// the same target, so this one must not write anymore.
 void RunningJob::loseLease()
 {
     m_renewal.stop();
@@ -169,15 +170,16 @@ JobOutcome RunningJob::carryOut(const std::stop_token &stop, core::Error &error)
     if (isOfStore)
         QMetaObject::invokeMethod(
             this, [this, error] { Q_EMIT troubled(error); }, Qt::QueuedConnection);
-    // Nobody waits for an inspection, and the server asks again when it needs the keys.
+    // Fail an inspection instead of releasing it. Nobody is waiting for it, and the server asks
+    // again when it needs the keys.
     const bool waitsForStore = isOfStore && !isInspection(m_parsed.value());
     if (result || (!waitsForStore && !stop.stop_requested()))
         return report(api, result, stop);
     return m_isLost ? JobOutcome::Lost : release(api, isOfStore ? error.message : QString(), stop);
 }
 
-/// Retries until the server responds or the lease is long expired, because only this agent knows
-/// the outcome.
+/// Reports the outcome to the server. Only this agent knows it, so we retry until the server
+/// responds or the lease is long expired.
 JobOutcome RunningJob::report(const client::AgentApi &api, const core::Result<JobResult> &result,
                               const std::stop_token &stop)
 {
@@ -206,25 +208,28 @@ JobOutcome RunningJob::report(const client::AgentApi &api, const core::Result<Jo
             return jobReport.succeeded ? JobOutcome::Succeeded : JobOutcome::Failed;
         const client::ApiError &error = response.error();
         const bool isTooLate = BootClock::now() > m_leaseEndsAt.load() + completionGrace;
-        // The same outage may have caused the failure. Without a report, the job runs again.
+        // The outage behind a gateway error may also have caused the job to fail. Don't retry the
+        // report in that case, so that the job runs again.
         const bool isInOutage = !jobReport.succeeded && error.isFromGateway();
         // During a shutdown there is only time for one attempt.
         if (!isTooLate && !isInOutage && retry.allowsRetryAfter(error, stop))
             continue;
-        // A firewall or proxy may object to the names of keys. The outcome must still arrive.
+        // A firewall or proxy may block the report because of the key names in it. The outcome must
+        // still get through, so retry without them.
         const bool isRefused = (!error.isTransient() || error.isFromGateway()) &&
                                error.error.code != core::ErrorCode::ClaimLost;
         if (isRefused && dropKeys(jobReport))
             continue;
-        // Keep reporting a success while a gateway responds in the server's place, for as long as
-        // in any other outage.
+        // If a gateway is responding instead of the server, keep retrying a success report for as
+        // long as in any other outage.
         if (isTooLate || isInOutage || !error.isFromGateway() || !retry.pauseAfter(error, stop))
             return JobOutcome::Lost;
     }
 }
 
-/// Retries until the server responds, the claim is lost, or the program stops. Letting the lease
-/// expire instead would delay the job and count as a failed attempt.
+/// Hands the job back to the server. Retries until the server responds, the claim is lost, or the
+/// program stops. Letting the lease expire instead would delay the job and count as a failed
+/// attempt.
 JobOutcome RunningJob::release(const client::AgentApi &api, const QString &storeTrouble,
                                const std::stop_token &stop) const
 {

@@ -30,7 +30,7 @@ enum class JobOutcome {
 struct JobContext
 {
     const AgentConfig &config;
-    /// Belongs to the agent's thread too.
+    /// Like `transport`, this may only be accessed from the agent's thread.
     const core::SecretBytes &agentSecret;
     /// Belongs to the agent's thread. Each job copies it when it starts.
     const client::TransportSettings &transport;
@@ -60,15 +60,15 @@ public:
     void abandon();
 
 Q_SIGNALS:
-    /// A fault of the job's store. Comes before the job is released, so that the agent does not
-    /// claim it again at once.
+    /// Emitted when the job hits a fault in its store. This happens before the job is released, so
+    /// that the agent doesn't immediately claim it again.
     void troubled(const sb::core::Error &trouble);
-    /// The lock does not allow the job. Comes before the job fails.
+    /// Emitted when the lock doesn't allow the job, before the job is reported as failed.
     void refused(const QString &why);
     void finished(sb::agent::JobOutcome outcome, const QString &error);
 
 private:
-    /// Counts the lease from `since`.
+    /// Restarts the renewal and expiry timers for a lease that began at `since`.
     void setLease(BootClock::time_point since, std::chrono::milliseconds lease);
     void renew();
     void loseLease();
@@ -94,8 +94,8 @@ private:
     std::atomic<bool> m_isLost = false;
     /// Only the job's thread uses it.
     JobState m_state;
-    /// The work is done and its outcome is being reported. A lost lease does not interrupt the
-    /// report.
+    /// True once the work is done and its outcome is being reported. Losing the lease doesn't
+    /// interrupt the report.
     std::atomic<bool> m_isReporting = false;
     std::jthread m_thread;
 };

@@ -48,7 +48,8 @@ std::chrono::milliseconds StoreWatch::Watched::nextPause()
 {
     if (!refusedSince)
         return pause.next();
-    // Each probe may be a failed login, which fills the store's log and alarms its owners.
+    // Back off further the longer the store refuses us. Each probe may be a failed login, which
+    // fills the store's log and alarms its owners.
     const auto refusedFor =
         std::chrono::floor<std::chrono::milliseconds>(BootClock::now() - *refusedSince);
     return std::clamp<std::chrono::milliseconds>(refusedFor / 2, pause.next(), 1min);
@@ -104,12 +105,13 @@ std::vector<client::ServedStore> StoreWatch::served() const
 client::LeftOut StoreWatch::leftOut() const
 {
     client::LeftOut leftOut{.stores = served()};
-    // An older server can only exclude a whole type. That is right if none of its stores works.
+    // An older server can only exclude a whole store type, so also list the types for which none of
+    // the stores works.
     std::map<QString, client::Paused> byType;
     auto entry = leftOut.stores.begin();
     for (const auto &[name, store] : m_stores) {
         entry->paused = store->paused();
-        // Heartbeats report these.
+        // Leave these fields out of the claim. Heartbeats already report them.
         entry->trouble.clear();
         entry->defaultMount.clear();
         const auto known = byType.emplace(entry->type, entry->paused).first;
@@ -208,7 +210,7 @@ void StoreWatch::pauseStore(const QString &name, Watched &store, const core::Err
     else if (!store.refusedSince)
         store.refusedSince = BootClock::now();
     const auto before = std::exchange(store.trouble, trouble);
-    // The next probe of a store that had no fault is minutes away.
+    // If the store was healthy until now, its next probe is minutes away, so bring it forward.
     if (!before || !store.nextProbe.isActive())
         store.nextProbe.start(store.nextPause());
     if (before == trouble)
@@ -226,7 +228,8 @@ void StoreWatch::pauseStore(const QString &name, Watched &store, const core::Err
 void StoreWatch::noteSuccess(const QString &name)
 {
     const auto found = m_stores.find(name);
-    // Reads also succeed while patch jobs wait. They must not reset the pause.
+    // Only reset the backoff if the store has no fault, because reads also succeed while patch jobs
+    // are waiting.
     if (found != m_stores.end() && !found->second->trouble)
         found->second->pause.reset();
 }

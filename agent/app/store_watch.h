@@ -1,8 +1,7 @@
-// Tracks which of the agent's stores can serve jobs. For a store with a fault, nothing is claimed
-// until a probe succeeds. Stores without one are probed every few minutes, because a token can
-// expire while there are no jobs. For a store that can be read but not written, only patch jobs
-// wait. Writes are probed only after a patch was refused, because a store may be read-only on
-// purpose.
+// Tracks which of the agent's stores can serve jobs. No jobs are claimed for a faulty store until a
+// probe succeeds. Healthy stores are probed every few minutes, because a token can expire while
+// there are no jobs. If a store is readable but not writable, only patch jobs wait. Write access is
+// only probed after a patch was refused, because a store may be read-only on purpose.
 #pragma once
 
 #include "agent/jobs/job_execution.h"
@@ -26,7 +25,8 @@ class StoreWatch : public QObject
     Q_OBJECT
 
 public:
-    /// Often enough to warn before the next job, and rare enough for the store's audit log.
+    /// Default probe interval: short enough to warn before the next job, and long enough not to
+    /// flood the store's audit log.
     static constexpr std::chrono::minutes usualPause{5};
 
     /// `stores` and `random` must outlive this object. `pause` is the time between two probes of a
@@ -39,12 +39,12 @@ public:
     /// Starts a probe of each store. A store counts as faulty until its first probe succeeds.
     void start();
 
-    /// Returns the faults by the store's name, in words for the operator.
+    /// Returns each fault as a message for the operator, keyed by store name.
     [[nodiscard]] QMap<QString, QString> troubles() const;
 
-    /// Returns all stores with their faults, for heartbeats. A store with a fault still counts for
-    /// the server, because its jobs wait for it. A store has no fault here until its first probe
-    /// ends, because a slow login is no reason for an alarm.
+    /// Returns all stores with their faults, for heartbeats. Faulty stores are included, because
+    /// their jobs wait for them. No fault is reported until a store's first probe ends, because a
+    /// slow login is no cause for alarm.
     [[nodiscard]] std::vector<client::ServedStore> served() const;
     /// Returns the jobs that a claim must exclude.
     [[nodiscard]] client::LeftOut leftOut() const;
@@ -58,8 +58,8 @@ public:
     /// True if at least one store can serve jobs.
     [[nodiscard]] bool isAnyServing() const;
 
-    /// Reports a fault that a job met. After a `placeTrouble`, a probe finds out whether the whole
-    /// store has it.
+    /// Records a fault that a job ran into. For a `placeTrouble`, starts a probe to find out
+    /// whether the whole store is affected.
     void noteTrouble(const QString &name, const core::Error &trouble);
     void noteSuccess(const QString &name);
 
@@ -81,13 +81,14 @@ private:
         /// Pause between probes. It grows until a job succeeds. Otherwise a store that passes its
         /// probes but fails every job would be retried in a tight loop.
         client::Backoff pause;
-        /// Since when the store has refused all calls. Unset if it works or is only unreachable.
+        /// When the store started refusing all calls. Unset if it works or is merely unreachable.
         std::optional<BootClock::time_point> refusedSince;
         QTimer nextProbe;
         bool isProbing = false;
         /// Another probe was requested during the running one, which may have missed the cause.
         bool isNextProbeDue = false;
-        /// A job paused the store during the running probe, so its success proves nothing.
+        /// A job paused the store while the current probe was running, so that probe's success
+        /// proves nothing.
         bool isProbeOutdated = false;
         /// The first probe has ended.
         bool isProbed = false;

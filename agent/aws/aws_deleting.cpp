@@ -12,7 +12,7 @@ using core::failure;
 WriteStep<void> AwsProvider::remove(const Target &target, const StoredSecret &before,
                                     const std::stop_token &stop)
 {
-    // The longest time that AWS offers.
+    // The longest recovery window that AWS offers.
     constexpr int recoveryDays = 30;
     const auto refusal = [](const QString &why) {
         return notWritten(failure(ErrorCode::InvalidValue, why));

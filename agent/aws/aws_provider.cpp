@@ -28,7 +28,7 @@ using core::SecretBytes;
 namespace {
 
 constexpr std::chrono::seconds cleaningTimeout{5};
-/// Room for 64 KiB in which JSON escapes each byte, and for one page of a listing.
+/// Large enough for a 64 KiB value with every byte JSON-escaped, and for one page of a listing.
 constexpr qint64 maxAwsResponseSize = 4 * 1024 * 1024;
 constexpr qsizetype maxAwsValues = 1'000'000;
 constexpr int awsPageSize = 100;
@@ -39,14 +39,14 @@ const QString previousLabel = u"AWSPREVIOUS"_s;
 /// agents share it.
 const QString ownLabel = u"secret-broker"_s;
 
-/// IDs of all versions that a job writes begin with this text.
+/// Returns the prefix shared by the IDs of all versions that this job writes.
 QString markOf(const QUuid &jobId)
 {
     return QString::fromLatin1(jobId.toRfc4122().toHex()) + u'-';
 }
 
-/// Returns the same ID for each attempt of a job to replace a version, so that AWS stores it once.
-/// AWS accepts 32 to 64 characters.
+/// Returns the ID of the version that replaces `before`. It is the same in every attempt of the
+/// job, so AWS stores the version only once. AWS accepts 32 to 64 characters.
 QString draftId(const QUuid &jobId, const QString &before)
 {
     constexpr qsizetype longest = 64;
@@ -111,20 +111,23 @@ Result<void> checkAwsConfig(const QJsonObject &config)
 Result<void> checkAwsTarget(const Target &target)
 {
     QJsonObject place = target.config;
-    // A read would reveal all members under the name of one.
+    // Only patches may use the whole-value option. A read would reveal all JSON members under a
+    // single key.
     if (!target.patchedKeys.isEmpty())
         place.remove(api::wholeValueOption);
     if (const auto fit = checkAwsConfig(place); !fit)
         return fit;
-    // One secret would have two names, and access rules could match only one of them.
+    // Reject ARNs. They would give a secret a second name, and access rules could only match one of
+    // the two.
     if (target.secretRef.startsWith("arn:"_L1, Qt::CaseInsensitive))
         return failure(ErrorCode::InvalidValue, u"Specify the secret by name, not by ARN."_s);
     const QString fault = api::validateStoreName(u"aws-sm", target.secretRef);
     return fault.isEmpty() ? Result<void>() : failure(ErrorCode::InvalidValue, fault);
 }
 
-/// Adds a filter, so that AWS sends fewer secrets. The agent compares again, because AWS also
-/// returns names that only begin with the value. AWS accepts only these characters.
+/// Adds a filter so that AWS returns fewer secrets, unless the value has characters that AWS
+/// doesn't accept. The agent filters the results again, because AWS also returns names that merely
+/// start with the value.
 void addFilter(JsonWriter &json, QStringView key, const QString &value)
 {
     static const QRegularExpression accepted(u"\\A[a-zA-Z0-9 :_@/+=.-]{1,512}\\z"_s);
@@ -137,14 +140,15 @@ QByteArray awsPageBody(const QString &prefix, const QJsonObject &tags, const QSt
     JsonWriter json;
     json.beginObject().field(u"MaxResults", awsPageSize).key(u"Filters").beginArray();
     addFilter(json, u"name", prefix);
-    // AWS accepts ten filters. The agent compares all tags itself.
+    // AWS accepts at most ten filters, so send only the first tag. The agent compares all tags
+    // itself.
     if (!tags.isEmpty())
         addFilter(json, u"tag-key", tags.keys().first());
     json.endArray().fieldIfPresent(u"NextToken", next).endObject();
     return json.take();
 }
 
-/// Returns an error if the secret lacks a tag of the target.
+/// Returns an error if the secret lacks one of the tags in the target's `tagFilter`.
 Result<void> checkTags(const Target &target, const QJsonObject &tags)
 {
     if (hasTags(tags, target.config.value("tagFilter"_L1).toObject()))
@@ -180,8 +184,9 @@ Result<JsonDocument> AwsProvider::call(const QByteArray &operation, QByteArray b
                      .timeout = timeout,
                      .maxResponseSize = maxAwsResponseSize,
                      .stop = stop,
-                     // The refusal of a second call would hide the effect of the first. A second
-                     // delete could also take a version that was written in between.
+                     // Never resend a write. If the second call were refused, that would hide the
+                     // effect of the first. A second delete could also remove a version written in
+                     // between.
                      .mustNotRepeat = !isRead};
     auto response = m_aws.send(wanted);
     core::wipe(wanted.body);
@@ -222,7 +227,8 @@ Result<bool> AwsProvider::isAtVersion(const Target &target, const QString &versi
     if (const auto fit = checkAwsTarget(target); !fit)
         return failure(fit);
     const auto facts = describe(target.secretRef, stop);
-    // An agent that only reads needs no right to describe a secret.
+    // Forbidden isn't an error here, because a read-only agent doesn't need permission to describe
+    // secrets.
     if (!facts && facts.error().code != ErrorCode::NotFound &&
         facts.error().code != ErrorCode::Forbidden)
         return failure(facts);
@@ -270,7 +276,7 @@ Result<StoredSecret> AwsProvider::read(const Target &target, const std::stop_tok
     auto secret = response ? awsSecretFrom(target, response->root()) : absentOr(response.error());
     if (response && secret)
         secret->times.createdAt = awsTimeIn(response->root(), u"CreatedDate");
-    // AWS sends the same response for a secret that has no value yet.
+    // AWS also responds with NotFound for a secret that exists but has no value yet.
     if (!response && response.error().code == ErrorCode::NotFound)
         secret->isOnlyName = isDescribed || describe(target.secretRef, stop).has_value();
     if (secret && isPending)
@@ -287,7 +293,8 @@ Result<StoredSecret> AwsProvider::readEarlier(const Target &target, const Earlie
 {
     if (const auto fit = checkAwsTarget(target); !fit)
         return failure(fit);
-    // Without an earlier version, the next one shows that the patch has created this very secret.
+    // If the patch created the secret, there is no earlier version. Fetch the version that the
+    // patch wrote instead, to confirm that this is still the same secret.
     const QString id = version.name.isEmpty() ? version.next : version.name;
     const auto response = call("GetSecretValue", bodyFor(target.secretRef, id), stop);
     if (!response && response.error().code == ErrorCode::NotFound)
@@ -301,7 +308,8 @@ Result<StoredSecret> AwsProvider::readEarlier(const Target &target, const Earlie
     const auto now = read(target, stop);
     if (!now)
         return failure(now);
-    // The key `value` would be added to the object, and not replace it.
+    // If the format has changed, restoring would add the key `value` to the JSON object instead of
+    // replacing the object.
     if (earlier && now->exists && isPlainInAws(*earlier) != isPlainInAws(*now))
         return failure(ErrorCode::InvalidValue,
                        u"The secret has switched between plain text and a JSON object, so it now "
@@ -350,15 +358,15 @@ WriteStep<QString> AwsProvider::checkFacts(const Target &target, const Facts &fa
             failure(ErrorCode::InvalidValue,
                     u"This secret is a replica. AWS only accepts changes in region %1."_s.arg(
                         facts.primaryRegion)));
-    // An earlier claim of this job may have written. If another writer has changed the secret since
-    // then, this job must not undo that.
+    // An earlier claim of this job may already have written the value. If another writer has
+    // changed the secret since then, this job must not overwrite that change.
     const QString mark = markOf(target.jobId);
     for (const QString &version : {facts.current, facts.previous}) {
         if (version.startsWith(mark))
             return version;
     }
-    // A draft for one of the latest two versions was never current. An older one may have been
-    // current before the latest two changes, and AWS does not tell.
+    // If our draft was meant to replace one of the latest two versions, it was never current. An
+    // older draft may have been current before the last two changes, and AWS doesn't record that.
     if (facts.own.startsWith(mark) && facts.own != draftId(target.jobId, facts.current) &&
         facts.own != draftId(target.jobId, facts.previous))
         return maybeWritten(failure(ErrorCode::InvalidValue,
@@ -383,11 +391,11 @@ Result<Settled> AwsProvider::settle(const Target &target, const QString &version
         if (own.startsWith(mark))
             return Settled{.outcome = WriteOutcome::Written, .version = own};
     }
-    // At most one version followed the recorded one, and it is not by this job.
+    // At most one version came after the recorded one, and this job didn't write it.
     if (!version.isEmpty() && (facts->current == version || facts->previous == version))
         return Settled{.outcome = WriteOutcome::NotWritten};
-    // A write first adds a draft after the recorded version. AWS deletes the oldest versions first,
-    // so if only the draft is missing, it was never made.
+    // A write starts by adding a draft, which is newer than the recorded version. AWS deletes the
+    // oldest versions first, so if only the draft is missing, it was never created.
     const auto isKept = [&](const QString &id) -> Result<bool> {
         const auto found = call("GetSecretValue", bodyFor(target.secretRef, id), stop);
         if (!found && found.error().code != ErrorCode::NotFound)
@@ -423,7 +431,8 @@ WriteResult AwsProvider::write(const Target &target, const StoredSecret &before,
         if (!isWritten->isEmpty())
             return Written{.version = *isWritten};
     }
-    // Not before the checks: this can fail for a secret that this job has already written.
+    // This must come after the checks above, because it can fail for a secret that this job has
+    // already written.
     auto value = awsValueOf(target, before, content);
     if (!value)
         return notWritten(failure(value));
@@ -458,8 +467,8 @@ WriteResult AwsProvider::replace(const Target &target, const Draft &draft, const
     if (promoted)
         return Written{.version = draft.id};
     const ErrorCode code = promoted.error().code;
-    // Without an answer, the draft may be current. After a fault of the store, the next claim
-    // continues with the same draft.
+    // Keep the draft if there was no response, because it may be current. Also keep it after a
+    // store fault, because the next claim continues with the same draft.
     if (code != ErrorCode::Unavailable && !isStoreTrouble(promoted.error()))
         abandon(target.secretRef, draft.id);
     return isFirst && code != ErrorCode::Conflict ? maybeWritten(failure(promoted))
@@ -494,11 +503,11 @@ Result<void> AwsProvider::stage(const Target &target, const Draft &draft,
              json.field(u"VersionStages", QStringList{ownLabel}).endObject().take(), stop);
     if (staged)
         return {};
-    // An earlier claim has made other random values for the same version of the secret.
+    // An earlier claim already staged this draft with different random values, so use that one.
     if (staged.error().code == ErrorCode::Conflict && target.hasGeneratedValues)
         return {};
-    // Otherwise the values are the same in each claim, so only another version of this program can
-    // have written the same draft with another content.
+    // Without generated values, every claim writes the same content. The conflicting draft can only
+    // come from another version of this program.
     if (staged.error().code == ErrorCode::Conflict)
         return failure(ErrorCode::InvalidValue, u"AWS has already recorded this change with "
                                                 u"different content. Request the change again."_s);
@@ -520,14 +529,16 @@ Result<void> AwsProvider::promote(const QString &name, const QString &draft, con
         return {};
     if (moved.error().code != ErrorCode::InvalidValue && moved.error().code != ErrorCode::NotFound)
         return failure(moved);
-    // AWS gives no code of its own to a label that is on another version.
+    // AWS has no specific error code for a label that is attached to another version, so look up
+    // where the label is.
     const auto facts = describe(name, stop);
     if (!facts)
         return failure(facts);
     // AWS makes the first version of a secret current at once.
     if (facts->current == draft || facts->previous == draft)
         return {};
-    // AWS is eventually consistent, so `before` may only seem to be current. The patch reads again.
+    // AWS is eventually consistent, so `before` may only appear to be current. Report a conflict,
+    // so that the patch reads the secret again.
     return changedMeanwhile();
 }
 
@@ -539,7 +550,7 @@ void AwsProvider::abandon(const QString &name, const QString &draft)
         .field(u"VersionStage", ownLabel)
         .field(u"RemoveFromVersionId", draft)
         .endObject();
-    // The job may be stopped, but this call must still be made.
+    // Pass no stop token, because this cleanup must run even if the job was stopped.
     const auto removed = call("UpdateSecretVersionStage", json.take(), {}, cleaningTimeout);
     if (!removed)
         process::logLine(process::LogLevel::Info, u"sb.agent.aws",
@@ -573,14 +584,16 @@ Result<std::optional<core::Timestamp>> AwsProvider::askCreationOf(const ListedSe
 
 void AwsProvider::addVersionTimes(std::vector<ListedSecret> &listed, const std::stop_token &stop)
 {
-    // A claim lasts at most 15 minutes. The next listing goes on with the other secrets.
+    // Limit the time spent here, because a claim lasts at most 15 minutes. The next listing
+    // continues with the remaining secrets.
     const QDeadlineTimer end(std::chrono::minutes(3));
     const std::scoped_lock lock(m_mutex);
     for (ListedSecret &secret : listed) {
         auto &[version, createdAt] = m_listed[secret.secretRef];
         if (version != secret.version && !secret.version.isEmpty() && !end.hasExpired() &&
             !stop.stop_requested()) {
-            // Without the time, the server takes the age for a lower bound.
+            // A failed lookup is harmless. Without the time, the server treats the secret's age as
+            // a lower bound.
             if (const auto creationTime = askCreationOf(secret, stop)) {
                 version = secret.version;
                 createdAt = *creationTime;
@@ -626,7 +639,7 @@ Result<std::vector<ListedSecret>> AwsProvider::list(const ListTarget &target,
 
 Result<void> AwsProvider::probe(const std::stop_token &stop)
 {
-    // The name need not exist. AWS checks the credentials first.
+    // The secret doesn't need to exist, because AWS checks the credentials first.
     const auto facts = describe(u"secret-broker/probe"_s, stop);
     const bool isAccepted = facts || facts.error().code == ErrorCode::NotFound ||
                             facts.error().code == ErrorCode::Forbidden;

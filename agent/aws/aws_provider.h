@@ -1,5 +1,5 @@
-// AWS Secrets Manager. A write creates a new version beside the current one and then makes it
-// current, if no other writer was faster.
+// AWS Secrets Manager. A write adds a new version next to the current one and then makes it
+// current, unless another writer got there first.
 #pragma once
 
 #include "agent/aws/aws_value.h"
@@ -15,11 +15,11 @@ namespace sb::agent {
 class AwsProvider final : public Provider
 {
 public:
-    /// Makes no call. `random` must outlive this object.
+    /// Doesn't contact AWS. `random` must outlive this object.
     AwsProvider(aws::Settings settings, crypto::RandomSource &random);
 
-    /// A secret that is not a JSON object has the single key `value`. A secret that is marked for
-    /// deletion does not exist.
+    /// Reads the current version. A secret that isn't a JSON object has the single key `value`. A
+    /// secret that is marked for deletion is reported as missing.
     [[nodiscard]] core::Result<StoredSecret> read(const Target &target,
                                                   const std::stop_token &stop) override;
     [[nodiscard]] core::Result<StoredSecret> readEarlier(const Target &target,
@@ -27,7 +27,8 @@ public:
                                                          const std::stop_token &stop) override;
     [[nodiscard]] core::Result<void> checkOnlyValue(const StoredSecret &before, const QString &key,
                                                     const core::SecretBytes &value) const override;
-    /// Unlike a read, this leaves the secret's LastAccessedDate as it is.
+    /// Compares the version using metadata only. Unlike a read, this doesn't update the secret's
+    /// LastAccessedDate.
     [[nodiscard]] core::Result<bool> isAtVersion(const Target &target, const QString &version,
                                                  const std::stop_token &stop) override;
     [[nodiscard]] QString noteOnValue(const StoredSecret &secret, const QString &key,
@@ -46,11 +47,11 @@ public:
     settle(const Target &target, const QString &version, const StoredSecret &now,
            const std::function<Holds(const StoredSecret &)> &holds,
            const std::stop_token &stop) override;
-    /// Returns tags as labels. Asks AWS for the names and tags of the target only. Retries each
-    /// page while AWS is unavailable.
+    /// Lists secrets, with their tags as labels. Asks AWS to filter by the target's name prefix and
+    /// tags. Retries each page while AWS is unavailable.
     [[nodiscard]] core::Result<std::vector<ListedSecret>>
     list(const ListTarget &target, const std::stop_token &stop) override;
-    /// Checks that AWS accepts the credentials. It needs no right for that.
+    /// Checks that AWS accepts the credentials. This needs no permissions.
     [[nodiscard]] core::Result<void> probe(const std::stop_token &stop) override;
 
 private:
@@ -69,7 +70,7 @@ private:
         QString primaryRegion = {};
         bool hasReplicas = false;
         bool isDeleted = false;
-        /// A version has the label AWSPENDING of a rotation.
+        /// True if a version has the AWSPENDING label, which rotations use.
         bool isPending = false;
     };
 
@@ -83,41 +84,42 @@ private:
     [[nodiscard]] core::Result<codec::JsonDocument>
     call(const QByteArray &operation, QByteArray body, const std::stop_token &stop,
          std::chrono::milliseconds timeout = std::chrono::seconds(15));
-    /// Makes a call that may take effect.
+    /// Makes a call that modifies the secret, provided that the claim is still valid.
     [[nodiscard]] WriteStep<void> change(const Target &target, const QByteArray &operation,
                                          QByteArray body, const std::stop_token &stop);
-    /// Fails with NotFound if the secret does not exist.
+    /// Returns the secret's metadata. Fails with NotFound if the secret doesn't exist.
     [[nodiscard]] core::Result<Facts> describe(const QString &name, const std::stop_token &stop);
-    /// Returns the version that this job has written before. Empty if there is none. Fails if the
-    /// job must not change the secret.
+    /// Checks that the job may change the secret. Returns the version that this job has already
+    /// written, or an empty string if there is none.
     [[nodiscard]] WriteStep<QString> checkFacts(const Target &target, const Facts &facts) const;
     [[nodiscard]] core::Result<void> create(const QString &name, const Draft &draft,
                                             const std::stop_token &stop);
     /// Makes the draft current in place of `version`, which is empty for a secret without a value.
     [[nodiscard]] WriteResult replace(const Target &target, const Draft &draft,
                                       const QString &version, const std::stop_token &stop);
-    /// Adds the draft as a version that is not current. Keeps the draft of an earlier claim if the
-    /// job has generated values.
+    /// Adds the draft as a non-current version. If the job has generated values and an earlier
+    /// claim already added the draft, that draft is kept.
     [[nodiscard]] core::Result<void> stage(const Target &target, const Draft &draft,
                                            const std::stop_token &stop);
-    /// Makes the draft current. Returns Conflict if `before` is not the current version any more.
+    /// Makes the draft current. Fails with Conflict if `before` is no longer the current version.
     [[nodiscard]] core::Result<void> promote(const QString &name, const QString &draft,
                                              const QString &before, const std::stop_token &stop);
-    /// Removes the agent's label from a version that never became current. AWS then deletes it in
-    /// time.
+    /// Removes the agent's label from a version that never became current, so that AWS eventually
+    /// deletes it.
     void abandon(const QString &name, const QString &draft);
-    /// Returns when the secret's version was created, or nullopt if the agent may not know.
+    /// Returns when the secret's version was created, or nullopt if the agent lacks permission to
+    /// ask.
     [[nodiscard]] core::Result<std::optional<core::Timestamp>>
     askCreationOf(const ListedSecret &secret, const std::stop_token &stop);
-    /// A listing has only the time of the last change, which a tag moves too. Asks once for each
-    /// version.
+    /// Fills in when each secret's current version was created, asking AWS once per version. A
+    /// listing only has the time of the last change, which tagging updates too.
     void addVersionTimes(std::vector<ListedSecret> &listed, const std::stop_token &stop);
 
     const QString m_region;
     crypto::RandomSource &m_random;
     aws::JsonClient m_aws;
     std::mutex m_mutex;
-    /// Each secret's version in the last listing, with the answer of `askCreationOf`.
+    /// Cache of each secret's version in the last listing, with the result of `askCreationOf`.
     std::map<QString, std::pair<QString, std::optional<core::Timestamp>>> m_listed;
 };
 

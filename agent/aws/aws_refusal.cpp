@@ -49,7 +49,8 @@ QString awsMessageOf(const HttpsResponse &response)
     return message.isEmpty() ? textIn(body->root(), u"Message") : message;
 }
 
-/// Returns by how many seconds this machine's clock is ahead of AWS. Empty without a Date header.
+/// Returns how many seconds this machine's clock is ahead of AWS, or nullopt without a valid Date
+/// header.
 std::optional<qint64> skewOf(const HttpsResponse &response, const QDateTime &now)
 {
     const auto date = response.header("date");
@@ -94,7 +95,7 @@ std::optional<core::Failure> credentialsTrouble(const QString &fault, const QStr
 core::Failure deniedBy(const QString &message, const AwsCall &call)
 {
     const QString right = awsNamesOf(call).iamPrefix + QString::fromLatin1(call.operation);
-    // No IAM policy of the agent overrides these.
+    // The agent's IAM policy can't override any of these, so name the one that has to change.
     for (const QString &barrier : {u"VPC endpoint policy"_s, u"service control policy"_s,
                                    u"resource control policy"_s, u"permissions boundary"_s}) {
         if (message.contains(barrier))
@@ -113,7 +114,7 @@ core::Failure deniedBy(const QString &message, const AwsCall &call)
                    u"secret in the agent's IAM policy."_s.arg(call.region, right));
 }
 
-/// Faults that a healthy store would report again tomorrow.
+/// Converts a permanent Secrets Manager error, meaning one that retrying wouldn't fix.
 core::Failure finalFault(const QString &fault, const QString &message, const AwsCall &call)
 {
     if (fault == "ResourceNotFoundException"_L1)
@@ -142,7 +143,8 @@ core::Failure finalFault(const QString &fault, const QString &message, const Aws
                        QString::fromLatin1(call.operation), fault));
 }
 
-/// Never repeats AWS's message, because validation errors can quote the value.
+/// Converts a Parameter Store error. Never includes AWS's message, because validation errors can
+/// quote the value.
 core::Failure parameterFault(const QString &fault, const QString &message, const AwsCall &call)
 {
     static const QRegularExpression fromKms(u"perform: kms:|Service: (AWS)?KMS"_s,
@@ -208,7 +210,8 @@ core::Failure awsRefusal(const HttpsResponse &response, const AwsCall &call)
     if (response.status >= awsFirstServerFault)
         return failure(ErrorCode::Unavailable,
                        u"%1 returned a server error (%2)."_s.arg(awsNamesOf(call).label, fault));
-    // AWS names a fault in each refusal. A proxy may reject a single large call.
+    // AWS names an error type in every error response, so one without it came from something else.
+    // A 413 doesn't count as a store fault, because a proxy may reject just one large call.
     if (fault.startsWith("status "_L1) && response.status != tooLarge)
         return storeTrouble(
             u"The endpoint did not return an AWS response (%1). Check "

@@ -12,7 +12,8 @@ using process::SettingSource;
 
 namespace {
 
-/// Reads the AWS_* variables only if the agent serves AWS. Other programs may use them here.
+/// Reads the settings of one AWS service. The AWS_* variables are only read if the agent serves it,
+/// because they may be meant for other programs on this machine.
 aws::Settings readAwsService(SettingSource &settings, const QString &regionSetting,
                              const QString &endpointSetting, bool mayBePlain)
 {

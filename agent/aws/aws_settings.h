@@ -8,11 +8,11 @@ namespace sb::agent {
 struct ParameterSettings
 {
     aws::Settings aws = {};
-    /// For new parameters. Empty: the account's default key.
+    /// KMS key for new parameters. If empty, the account's default key is used.
     QString kmsKey = {};
 };
 
-/// In both results, the region is empty if the agent doesn't serve that store.
+/// Both functions return an empty region if the agent doesn't serve that store.
 [[nodiscard]] aws::Settings readSecretsManager(process::SettingSource &settings, bool mayBePlain);
 [[nodiscard]] ParameterSettings readParameterStore(process::SettingSource &settings,
                                                    bool mayBePlain);

@@ -30,7 +30,7 @@ const QString wholeValueAdvice =
     u"To replace the whole secret and remove its other keys, submit the request again with "
     u"“Replace the whole secret” (--whole-value in sbctl)."_s;
 
-/// Forms of a value. The version of a StoredSecret begins with one of them.
+/// Format markers. The `version` of a StoredSecret starts with one of these characters.
 constexpr QLatin1Char jsonText('j');
 constexpr QLatin1Char otherText('t');
 constexpr QLatin1Char jsonBytes('b');
@@ -43,7 +43,8 @@ QLatin1Char formOfValue(const AwsValue &value, bool isJson)
     return isJson ? jsonText : otherText;
 }
 
-/// Returns nullopt unless the bytes are a JSON object, however its file was saved.
+/// Returns the member names if the bytes are a JSON object in any supported file encoding, and
+/// nullopt otherwise.
 std::optional<QStringList> memberNamesIn(const SecretBytes &bytes)
 {
     const auto text = codec::fileTextFrom(viewOf(bytes));
@@ -56,7 +57,8 @@ std::optional<QStringList> memberNamesIn(const SecretBytes &bytes)
     return names;
 }
 
-/// True if `value` seems to be the next version of the file that the JSON object `content` is.
+/// True if `value` looks like a new version of the file that is stored as the JSON object
+/// `content`.
 bool isNextFile(const SecretBytes &content, const SecretBytes &value)
 {
     const auto members = codec::membersOf(viewOf(content));
@@ -66,14 +68,16 @@ bool isNextFile(const SecretBytes &content, const SecretBytes &value)
     const auto own = std::ranges::find(*members, onlyKey, &ObjectMember::name);
     if (own == members->end())
         return names || value.view().find('\n') != std::string_view::npos;
-    // An earlier attempt to replace the file has left it in the key, as a string.
+    // Detect an earlier attempt to replace the file, which left the file in the key `value` as a
+    // string.
     return members->size() > 1 && names && own->text && memberNamesIn(*own->text) &&
            std::ranges::all_of(*members, [&](const ObjectMember &member) {
                return member.name == onlyKey || names->contains(member.name);
            });
 }
 
-/// `content` has the only key of a secret that is no JSON object, or does not exist.
+/// Builds the value from the only key in `content`. Used if the secret isn't a JSON object or
+/// doesn't exist yet.
 Result<AwsValue> plainValueOf(const Target &target, const StoredSecret &before,
                               const SecretBytes &content)
 {
@@ -153,7 +157,8 @@ Result<void> checkFitsAwsForm(const StoredSecret &before, const SecretBytes &val
         return failure(ErrorCode::InvalidValue, why + u" Nothing was written. "_s + advice);
     };
     const bool isBinary = !codec::isPlainText(value.view());
-    // Applications read SecretString or SecretBinary, and would find nothing after a change.
+    // Don't turn a text secret into a binary one. Applications read either SecretString or
+    // SecretBinary, and would find nothing after the switch.
     if (isBinary && !isBinaryInAws(before)) {
         if (codec::fileTextFrom(viewOf(value)))
             return refusal(u"The new value is UTF-16 text."_s,
@@ -198,7 +203,8 @@ Result<AwsValue> awsValueOf(const Target &target, const StoredSecret &before,
     if (value->bytes.isEmpty())
         return failure(ErrorCode::InvalidValue, u"AWS does not accept an empty value."_s);
     const std::size_t most = api::factsOf(u"aws-sm").maxBytes.value();
-    // The size would tell the requester the length of values that they may not see.
+    // Leave the actual size out of the message. It would reveal the length of values that the
+    // requester may not see.
     if (value->bytes.size() > most)
         return failure(
             ErrorCode::InvalidValue,

@@ -14,19 +14,20 @@ struct AwsValue
     core::SecretBytes bytes = {};
 };
 
-/// AWS sends times as fractional seconds since 1970.
+/// Parses a time field. AWS sends times as fractional seconds since 1970.
 [[nodiscard]] std::optional<core::Timestamp> awsTimeIn(const codec::JsonNode &object,
                                                        QStringView name);
 
-/// Parses a GetSecretValue response. A value that is not a JSON object becomes an object with the
-/// single key `value`. So does any value if the target is the whole secret.
+/// Parses a GetSecretValue response. The value is wrapped in an object with the single key `value`
+/// if it isn't a JSON object, or if the target is the whole secret.
 [[nodiscard]] core::Result<StoredSecret> awsSecretFrom(const Target &target,
                                                        const codec::JsonNode &response);
 
-/// Returns a secret that does not exist. If a patch has only the key `value`, that can have bytes.
+/// Returns the StoredSecret for a secret that doesn't exist. It accepts binary data if the patch
+/// only sets the key `value`, or the whole value.
 [[nodiscard]] StoredSecret missingInAws(const Target &target);
 
-/// Returns the version that AWS gave to the secret, or an empty text if it did not exist.
+/// Returns the secret's AWS version ID, or an empty string if the secret doesn't exist.
 [[nodiscard]] QString awsVersionOf(const StoredSecret &secret);
 
 /// True if the secret exists and is not a JSON object.
@@ -35,17 +36,19 @@ struct AwsValue
 /// True if the secret exists and is a SecretBinary.
 [[nodiscard]] bool isBinaryInAws(const StoredSecret &secret);
 
-/// Returns InvalidValue if the new value of the key `value` seems to be meant for the whole secret,
-/// but would only become a member of it. Also if text would become binary.
+/// Checks a new value for the key `value`. Returns InvalidValue if it looks like a replacement for
+/// the whole secret but would only become one of its JSON members, or if a text secret would become
+/// binary.
 [[nodiscard]] core::Result<void> checkFitsAwsForm(const StoredSecret &before,
                                                   const core::SecretBytes &value);
 
-/// Returns what users must know about how the new value of the key `value` is stored, if anything.
+/// Returns a note for users about how the new value of the key `value` is stored, or an empty
+/// string if there is nothing to point out.
 [[nodiscard]] QString noteOnAwsForm(const StoredSecret &secret, const core::SecretBytes &value);
 
-/// Returns the new content in the form that the secret had. A new secret is a JSON object, unless
-/// the target means the whole value or that is binary. Returns InvalidValue if the form has no
-/// other key than `value`, or if the content is too large for AWS.
+/// Converts the new content back to the secret's original format. A new secret is a JSON object,
+/// unless the target is the whole value or the value is binary. Returns InvalidValue if the content
+/// has other keys although the format only allows `value`, or if it is too large for AWS.
 [[nodiscard]] core::Result<AwsValue> awsValueOf(const Target &target, const StoredSecret &before,
                                                 const core::SecretBytes &content);
 

@@ -53,7 +53,8 @@ QByteArray describeParametersBody(const QString &prefix, const QString &next)
 {
     JsonWriter json;
     json.beginObject().field(u"MaxResults", parameterPageSize).fieldIfPresent(u"NextToken", next);
-    // A top-level parameter may be stored without its slash, and the filter would miss it.
+    // Only filter by nested prefixes. A top-level parameter may be stored without its leading
+    // slash, and the filter would miss it.
     if (prefix.count(u'/') > 1) {
         json.key(u"ParameterFilters").beginArray().beginObject();
         json.field(u"Key", u"Name"_s).field(u"Option", u"BeginsWith"_s);
@@ -85,7 +86,8 @@ QStringList parameterLabelsIn(const JsonNode &entry)
     return labels;
 }
 
-/// Starts with the newest version. Names only a few, because a long note is cut off.
+/// Returns a note about labels that stay on older versions, newest first. It names only a few
+/// versions, because long notes are truncated.
 QString parameterLabelNote(const std::map<qint64, QStringList> &labels)
 {
     constexpr qsizetype maxVersions = 3;
@@ -160,7 +162,7 @@ ParameterProvider::ParameterProvider(ParameterSettings settings, crypto::RandomS
 WriteStep<JsonDocument> ParameterProvider::call(aws::Call wanted)
 {
     constexpr qsizetype maxValues = 100'000;
-    // Room for a page of history in which JSON escapes every byte.
+    // Large enough for a page of history with every byte JSON-escaped.
     wanted.maxResponseSize = qint64{4} * 1024 * 1024;
     auto response = m_aws.send(wanted);
     core::wipe(wanted.body);
@@ -378,16 +380,17 @@ ParameterProvider::attributesToKeep(const Target &target, const StoredSecret &be
     return latest;
 }
 
-/// AWS keeps tags and policies if they are omitted.
+/// Builds the PutParameter body. Tags and policies are omitted, because AWS then keeps them.
 QByteArray ParameterProvider::putBody(const Attributes &kept, const SecretBytes &value)
 {
     JsonWriter json;
     json.beginObject().field(u"Name", kept.name).field(u"Overwrite", kept.version > 0);
-    // An omitted type stays as it is. Sending `String` could remove the encryption that another
-    // writer has just turned on.
+    // Omit the type for unencrypted parameters, so that it stays as it is. Sending `String` could
+    // remove encryption that another writer has just turned on.
     if (kept.isSecure)
         json.field(u"Type", u"SecureString"_s).fieldIfPresent(u"KeyId", kept.kmsKey);
-    // An omitted tier follows the account's default, and an upgrade can't be reversed.
+    // Always send the tier. Otherwise the account's default applies, and an upgrade can't be
+    // reversed.
     json.field(u"Tier", kept.isAdvanced ? u"Advanced"_s : u"Standard"_s);
     json.fieldIfPresent(u"Description", kept.description);
     json.fieldIfPresent(u"AllowedPattern", kept.allowedPattern);
@@ -405,7 +408,8 @@ WriteStep<Settled> ParameterProvider::addVersion(const Target &target, const Sto
         return notWritten(parameterTooLarge(before.exists));
     if (!maySend(target))
         return notWritten(claimEnded());
-    // No stop token: after an abort, the next claim could look for the write before it arrives.
+    // Pass no stop token. If we aborted the call, the next claim might check for the write before
+    // it reaches AWS.
     const auto response =
         call({.operation = "PutParameter", .body = putBody(*kept, bytes), .mustNotRepeat = true});
     if (!response)
@@ -459,7 +463,7 @@ Result<std::vector<ListedSecret>> ParameterProvider::list(const ListTarget &targ
     std::vector<ListedSecret> listed;
     QSet<QString> seen;
     QString next;
-    // A page can be empty even though more follow.
+    // Follow the token even after an empty page, because more pages can follow.
     do {
         const auto page = retryProvider<JsonDocument>(
             random(), stop,

@@ -17,14 +17,15 @@ namespace sb::agent {
 class ParameterProvider final : public CloudProvider
 {
 public:
-    /// Makes no call. `random` must outlive this object.
+    /// Doesn't contact AWS. `random` must outlive this object.
     ParameterProvider(ParameterSettings settings, crypto::RandomSource &random);
 
     [[nodiscard]] core::Result<Settled>
     settle(const Target &target, const QString &version, const StoredSecret &now,
            const std::function<Holds(const StoredSecret &)> &holds,
            const std::stop_token &stop) override;
-    /// Fetches no values. Retries each page while AWS throttles the agent.
+    /// Lists parameters without fetching their values. Retries each page while AWS throttles the
+    /// agent.
     [[nodiscard]] core::Result<std::vector<ListedSecret>>
     list(const ListTarget &target, const std::stop_token &stop) override;
     /// Checks that AWS accepts the credentials. Needs no permission.
@@ -35,14 +36,15 @@ private:
     struct Attributes
     {
         qint64 version = 0;
-        /// As AWS spells it, which may be without the leading slash.
+        /// The name as AWS spells it, which may lack the leading slash.
         QString name = {};
         bool isSecure = true;
         QString kmsKey = {};
         bool isAdvanced = false;
         QString description = {};
         QString allowedPattern = {};
-        /// The quoted labels of each version that has any. They stay on that version.
+        /// The quoted labels of each version that has any. A write doesn't move them to the new
+        /// version.
         std::map<qint64, QStringList> labels = {};
         /// Empty unless the parameter has an expiration policy.
         QString expiryNote = {};
@@ -63,25 +65,29 @@ private:
                                                 const core::SecretBytes &bytes,
                                                 const std::stop_token &stop) override;
 
-    /// Sends the call, and wipes its body and the response. Has the errors of awsRefusal().
-    /// `mayHaveWritten` is false if AWS has certainly refused the call.
+    /// Sends the call, then wipes its body and the response. Errors come from awsRefusal().
+    /// `mayHaveWritten` is false if AWS definitely refused the call.
     [[nodiscard]] WriteStep<codec::JsonDocument> call(aws::Call wanted);
     [[nodiscard]] core::Result<codec::JsonDocument>
     query(const QByteArray &operation, QByteArray body, const std::stop_token &stop);
-    /// `version` is a number, or empty for the latest. Sets `exists` to false if there is none.
+    /// Reads one version: `version` is its number, or empty for the latest. Sets `exists` to false
+    /// if there is no such version.
     [[nodiscard]] core::Result<StoredSecret> fetch(const Target &target, const QString &version,
                                                    const std::stop_token &stop);
-    /// Doesn't decrypt the value. Returns NotFound if there is no such version.
+    /// Returns when a version was created, without decrypting its value. Returns NotFound if there
+    /// is no such version.
     [[nodiscard]] core::Result<core::Timestamp>
     creationTimeOf(const QString &name, const QString &version, const std::stop_token &stop);
-    /// Returns Conflict unless the parameter is still as in `before`.
+    /// Returns the attributes that a write must preserve. Fails with Conflict if the parameter has
+    /// changed since `before` was read.
     [[nodiscard]] core::Result<Attributes>
     attributesToKeep(const Target &target, const StoredSecret &before, const std::stop_token &stop);
-    /// Ignores versions after `maxVersion`.
+    /// Returns the attributes of the latest version in the history, ignoring versions after
+    /// `maxVersion`.
     [[nodiscard]] core::Result<Attributes> latestInHistory(const QString &name, qint64 maxVersion,
                                                            const std::stop_token &stop);
-    /// Returns the notes about labels and expiry as of version `read`, or says that they can't be
-    /// checked.
+    /// Returns the notes about labels and expiry as of version `read`, or a note that they couldn't
+    /// be checked.
     [[nodiscard]] QString lookUpHistoryNote(const QString &name, const QString &read,
                                             const std::stop_token &stop);
     [[nodiscard]] static QString historyNoteOf(const Attributes &kept);

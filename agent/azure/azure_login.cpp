@@ -63,7 +63,7 @@ Result<HttpsResponse> askManagedIdentity(const AzureSettings &settings, HttpsReq
     return outbound::HttpsClient(outbound::everyNetwork()).get(request);
 }
 
-/// Some services send numbers as texts.
+/// Reads a numeric field. Some services send numbers as strings.
 qint64 azureNumberIn(const codec::JsonNode &object, QStringView name)
 {
     const auto number = object.member(name);
@@ -91,7 +91,8 @@ Result<AccessToken> logInAtAzure(const AzureSettings &settings, const std::stop_
                    ? failure(response)
                    : failure(ErrorCode::Unavailable, what + u": "_s + response.error().message);
     const auto body = codec::JsonDocument::parseObject(response->body);
-    // A proxy's answer to an application may quote its secret.
+    // Don't quote a plain error body for an application login, because a proxy's response may echo
+    // the client secret.
     const QString plain = isApplication || response->status < 400
                               ? QString()
                               : outbound::plainCauseIn(response->body);
@@ -101,7 +102,8 @@ Result<AccessToken> logInAtAzure(const AzureSettings &settings, const std::stop_
     if (response->status == 200 && root && token && token->isString()) {
         const qint64 left = azureNumberIn(*root, u"expires_in");
         const qint64 end = azureNumberIn(*root, u"expires_on");
-        // A metadata service may tell the whole life of a token that it has kept.
+        // Prefer `expires_on`. For a cached token, a metadata service may report the full lifetime
+        // in `expires_in`.
         return AccessToken{.text = token->toSecret(),
                            .life = std::chrono::seconds(
                                end > 0 ? end - core::SystemClock().now().seconds() : left)};
@@ -112,7 +114,8 @@ Result<AccessToken> logInAtAzure(const AzureSettings &settings, const std::stop_
         u"%1 (status %2). %3"_s
             .arg(what, QString::number(response->status), cause.simplified().left(longest))
             .trimmed();
-    // The metadata service answers 404 and 410 while it is updated.
+    // The metadata service responds with 404 or 410 while it is being updated, so those are
+    // temporary too.
     const bool mayPass = response->status == 200 || response->status == 429 ||
                          response->status >= 500 ||
                          (!isApplication && (response->status == 404 || response->status == 410));

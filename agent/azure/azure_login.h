@@ -1,5 +1,5 @@
-// Logins at Azure: as an application, by a program, or with the managed identity of the machine or
-// service.
+// Logs in to Azure as an application, through an external command, or with the managed identity of
+// the machine or service.
 #pragma once
 
 #include "agent/azure/azure_settings.h"
@@ -7,7 +7,8 @@
 
 namespace sb::agent {
 
-/// Reads the token file again. Returns storeTrouble() or Unavailable.
+/// Fetches an access token, rereading the federated token file each time. Fails with storeTrouble()
+/// or Unavailable.
 [[nodiscard]] core::Result<AccessToken> logInAtAzure(const AzureSettings &settings,
                                                      const std::stop_token &stop);
 

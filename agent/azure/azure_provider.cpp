@@ -30,7 +30,8 @@ const QString unclearRaceNote =
     u"Someone else wrote to the secret at about the same time, and Azure does not report which "
     u"write came first. One of the changes may have been lost. Check the secret's versions."_s;
 
-/// It has the version that the write was to replace, because tools copy tags to later versions.
+/// Returns the value of the job's tag. It includes the version being replaced, because other tools
+/// copy tags to later versions.
 QString jobMarkOf(const Target &target, const QString &version)
 {
     return (target.jobId.toString(QUuid::WithoutBraces) + u' ' + version).trimmed();
@@ -58,7 +59,7 @@ const AzureVersion *findVersion(const std::vector<AzureVersion> &versions, const
     return found == versions.end() ? nullptr : &*found;
 }
 
-/// Returns null if there is none, or if several have the newest time.
+/// Returns the newest version, or null if the list is empty or several versions tie for newest.
 const AzureVersion *onlyNewest(const std::vector<AzureVersion> &versions)
 {
     const auto newest = std::ranges::max_element(versions, {}, &AzureVersion::created);
@@ -67,8 +68,9 @@ const AzureVersion *onlyNewest(const std::vector<AzureVersion> &versions)
     return isAlone ? &*newest : nullptr;
 }
 
-/// `others` were made after the version that the agent had read. Some may be newer than `own`.
-/// Another `current` does not prove that, because Azure does not promise that reads are up to date.
+/// Works out whether `own` replaced another writer's version. `others` were created after the
+/// version that the agent read, and some may be newer than `own`. A `current` other than `own`
+/// doesn't prove that, because Azure doesn't guarantee up-to-date reads.
 WriteRace writeRaceOf(const AzureVersion &own, std::vector<AzureVersion> others,
                       const QString &current)
 {
@@ -83,7 +85,8 @@ WriteRace writeRaceOf(const AzureVersion &own, std::vector<AzureVersion> others,
     return {.note = unclearRaceNote};
 }
 
-/// A new version keeps nothing of the one before by itself.
+/// Prepares the next version. Azure carries nothing over from the previous one, so we copy the
+/// content type and tags.
 AzureVersion nextVersionOf(const AzureVersion &current, const QString &mark)
 {
     AzureVersion next{.name = current.name,
@@ -94,7 +97,7 @@ AzureVersion nextVersionOf(const AzureVersion &current, const QString &mark)
     return next;
 }
 
-/// Whether the patch has set all that the new content has.
+/// True if the patch sets every key in the new content.
 bool isAllNew(const Target &target, const core::SecretBytes &bytes)
 {
     if (target.isWhole)
@@ -106,8 +109,8 @@ bool isAllNew(const Target &target, const core::SecretBytes &bytes)
            });
 }
 
-/// Returns for how many seconds the current value was valid when it was new, or 0 for no limit.
-/// Later versions may have copied its expiry.
+/// Returns the lifetime in seconds that the current value was originally given, or 0 for no limit.
+/// It counts from the first version with this expiry, because later versions may have copied it.
 qint64 lifetimeOf(const AzureVersion &current, std::span<const AzureVersion> versions,
                   std::chrono::seconds newSecretsValid)
 {
@@ -128,7 +131,7 @@ QString expiryNote(const AzureVersion &version)
                : QString();
 }
 
-/// The write has succeeded, so the error must not fail its job.
+/// Only logs the error, because the write has succeeded and the job must not fail.
 void logUnchecked(const QString &why)
 {
     process::logLine(process::LogLevel::Warning, u"sb.agent.job",
@@ -164,7 +167,7 @@ Result<AzureVersion> AzureProvider::currentOf(const QString &name, const std::st
     auto current = m_vault.get(name, {}, stop);
     if (current || current.error().code != ErrorCode::PreconditionFailed)
         return current;
-    // The refusal does not name the version.
+    // The current version is disabled. The error doesn't name it, so find it in the version list.
     auto listed = versionsOf(name, stop);
     if (!listed)
         return failure(listed);
@@ -229,7 +232,8 @@ Result<StoredSecret> AzureProvider::readVersion(const Target &target, const Earl
                                                 const std::stop_token &stop)
 {
     static const QRegularExpression form(u"\\A[A-Za-z0-9]+\\z"_s);
-    // Without an earlier version, the next one shows that the patch has created this very secret.
+    // If the patch created the secret, there is no earlier version. Fetch the version that the
+    // patch wrote instead, to confirm that this is still the same secret.
     const QString id = version.name.isEmpty() ? version.next : version.name;
     const auto earlier = form.match(id).hasMatch() ? m_vault.get(target.secretRef, id, stop)
                                                    : failure(ErrorCode::NotFound, QString());
@@ -333,7 +337,8 @@ WriteStep<Settled> AzureProvider::addVersion(const Target &target, const StoredS
     if (!own)
         return WriteFailure(own.error());
     WriteRace race = checkRace(*own, *known, stop);
-    // A list that lags may have lacked it.
+    // Replacing the version that we read is not a race. It can look like one if a stale version
+    // list didn't include it yet.
     if (race.replaced == before.shownVersion)
         race.replaced.reset();
     return writtenAs(*own, std::move(race));
@@ -397,7 +402,7 @@ Result<Settled> AzureProvider::settle(const Target &target, const QString &versi
     }
     Versions later = std::move(**listed);
     const AzureVersion *read = findVersion(later, version);
-    // The secret was deleted, perhaps with the job's version.
+    // The secret was deleted, possibly along with the job's version, so the outcome is unknown.
     if (!now.exists || (!read && !version.isEmpty()))
         return Settled();
     if (!findVersion(later, now.shownVersion))
@@ -421,7 +426,8 @@ Result<Settled> AzureProvider::settle(const Target &target, const QString &versi
     }
     const AzureVersion written{
         .version = own->version, .created = own->created, .expires = own->expires};
-    // A version of the same second as the one that was read can be older than that.
+    // A version created in the same second as the one we read may actually be older than it, so the
+    // order is unclear.
     const bool mayBeOlder = std::ranges::any_of(later, [&](const AzureVersion &each) {
         return each.created == readAt && each.version != written.version &&
                each.version != now.shownVersion;
@@ -443,11 +449,13 @@ Result<AzureProvider::TimedVersion> AzureProvider::currentVersionOf(const AzureV
     if (!versions)
         return failure(versions);
     const AzureVersion *newest = *versions ? onlyNewest(**versions) : nullptr;
-    // Somebody may have written since the listing.
+    // Use the time from the version list, because someone may have written since the secrets were
+    // listed.
     const TimedVersion current =
         newest ? TimedVersion{.created = newest->created, .name = newest->version}
                : TimedVersion{.created = listed.created};
-    // Until its second has surely passed, another version can get the same time.
+    // Only cache the version once its second has definitely passed. Until then, another version
+    // could get the same timestamp.
     constexpr qint64 maxClockSkewSeconds = 300;
     const std::scoped_lock lock(m_mutex);
     if (listed.created < core::SystemClock().now().seconds() - maxClockSkewSeconds &&
@@ -474,7 +482,8 @@ Result<std::vector<ListedSecret>> AzureProvider::list(const ListTarget &target,
             const auto version = currentVersionOf(entry, stop);
             if (!version)
                 return failure(version);
-            // The time of creation is that of the current version.
+            // In a listing, `created` is the creation time of the current version, not of the
+            // secret.
             const auto added =
                 addListed(listed, ListedSecret{.secretRef = entry.name,
                                                .labels = withoutJobTag(entry.tags),

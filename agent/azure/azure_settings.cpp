@@ -21,7 +21,8 @@ struct AzureCloud
     QStringView authority;
 };
 
-/// A vault names both in its 401, too. Whoever answers there could then ask for other tokens.
+/// Each cloud's vault domain and login authority. A vault also names both in its 401 response, but
+/// trusting that would let whoever responds there request tokens for other resources.
 constexpr std::array azureClouds{
     AzureCloud{.suffix = u".vault.azure.net", .authority = u"https://login.microsoftonline.com"},
     AzureCloud{.suffix = u".vault.usgovcloudapi.net",
@@ -69,7 +70,7 @@ void readAzureLogin(SettingSource &settings, bool mayAskMachine, bool mayBePlain
     } else if (!azure.tokenFile.isEmpty() || !azure.clientSecret.isEmpty()) {
         readAzureApplication(settings, cloud, mayBePlain, azure);
     } else if (settings.text(u"IDENTITY_ENDPOINT"_s)) {
-        // Azure serves this login and the next on the machine itself, without TLS.
+        // Azure serves this endpoint, and the metadata service below, locally and without TLS.
         azure.login = AzureSettings::Login::IdentityEndpoint;
         azure.loginUrl = endpointFrom(settings, u"IDENTITY_ENDPOINT"_s, true, true);
         azure.identityHeader = settings.secretInVariable(u"IDENTITY_HEADER"_s);

@@ -19,22 +19,23 @@ namespace sb::agent {
 struct AzureSettings
 {
     enum class Login {
-        /// An application of Entra ID, with `clientSecret` or else `tokenFile`.
+        /// An Entra ID application, which uses `clientSecret` if it is set and `tokenFile`
+        /// otherwise.
         Application,
         /// App Service and Container Apps, with `identityHeader`.
         IdentityEndpoint,
         /// The metadata service of a machine.
         Machine,
-        /// A program, such as Azure's command line, with `tokenCommand`.
+        /// An external command, such as the Azure CLI, given in `tokenCommand`.
         Command,
     };
 
     /// Empty if this agent does not serve the provider `azure-kv`.
     QUrl vault = {};
     QByteArray caPem = {};
-    /// Zero: new secrets do not expire.
+    /// Lifetime of new secrets. Zero means that they don't expire.
     std::chrono::seconds newSecretsValid = {};
-    /// What tokens are for, such as `https://vault.azure.net`.
+    /// The resource that tokens are requested for, such as `https://vault.azure.net`.
     QString resource = {};
     Login login = Login::Application;
     QUrl loginUrl = {};
@@ -46,7 +47,8 @@ struct AzureSettings
     TokenCommand tokenCommand = {};
 };
 
-/// Reads Azure's own variables only if the agent serves Azure. Other programs may use them here.
+/// Reads the Key Vault settings. Azure's own variables are only read if the agent serves Azure,
+/// because they may be meant for other programs on this machine.
 [[nodiscard]] AzureSettings readAzure(process::SettingSource &settings, bool mayBePlain);
 
 } // namespace sb::agent

@@ -25,7 +25,7 @@ core::Failure azureInvalidResponse()
     return failure(ErrorCode::Unavailable, u"Azure returned an invalid response."_s);
 }
 
-/// `codes` are those of the error and of its inner error.
+/// Converts a 403 response. `codes` has the codes of the error and of its inner error.
 core::Failure azureDenial(const QStringList &codes, const QString &right)
 {
     if (codes.contains(u"ForbiddenByFirewall"_s) || codes.contains(u"ForbiddenByConnection"_s))
@@ -54,7 +54,8 @@ core::Failure azureDenial(const QStringList &codes, const QString &right)
                    u"permission in the key vault."_s.arg(right));
 }
 
-/// Only the words tell it. But the messages of other causes have names such as `db-readonly`.
+/// True if the error says that the vault is read-only. Only the wording reveals this, so we first
+/// rule out other known causes, whose messages can contain names like `db-readonly`.
 bool isVaultReadOnly(const QStringList &codes, const QString &message)
 {
     static const QRegularExpression otherCause(
@@ -65,7 +66,7 @@ bool isVaultReadOnly(const QStringList &codes, const QString &message)
            readOnly.match(codes.join(u' ') + message).hasMatch();
 }
 
-/// Never quotes the message of the response, which may have the value.
+/// Converts an error response. Never quotes its message, which may contain the secret's value.
 core::Failure azureRefusal(const HttpsResponse &response, const QString &right)
 {
     constexpr qsizetype longestCode = 100;
@@ -82,7 +83,8 @@ core::Failure azureRefusal(const HttpsResponse &response, const QString &right)
         return failure(
             ErrorCode::Unavailable,
             u"Azure Key Vault returned a server error (status %1)."_s.arg(response.status));
-    // Such a 404 says nothing about the secret. A proxy may reject a single large call.
+    // A response without an error code isn't from a key vault, so even a 404 says nothing about the
+    // secret. A 413 doesn't count as a store fault, because a proxy may reject just one large call.
     if (codes.front().isEmpty() && response.status != 413)
         return storeTrouble(
             u"The response from SB_AZURE_VAULT_URL does not appear to come from a key vault "
@@ -127,7 +129,7 @@ Result<JsonDocument> azureDocument(Result<HttpsResponse> response, const QString
     return document ? std::move(document) : azureInvalidResponse();
 }
 
-/// Returns nullopt without a valid ID.
+/// Parses a secret or version entry. Returns nullopt if it has no valid ID.
 std::optional<AzureVersion> azureEntryFrom(const JsonNode &entry)
 {
     static const QRegularExpression form(u"\\A/secrets/([A-Za-z0-9-]+)(?:/([A-Za-z0-9]+))?/?\\z"_s);
@@ -264,7 +266,8 @@ Result<AzureVault::Page> AzureVault::page(const QUrl &url, const std::stop_token
             return azureInvalidResponse();
         page.entries.push_back(std::move(*entry));
     }
-    // The token goes with the next call. Azure adds the usual port to its links.
+    // The next call sends our token to this link, so it must point to the same vault. Azure adds
+    // the default port to its links.
     const QUrl &vault = m_settings.vault;
     if (!page.next.isEmpty() &&
         (page.next.scheme() != vault.scheme() || page.next.host() != vault.host() ||

@@ -1,4 +1,4 @@
-// The calls of the REST API of Azure Key Vault, version 7.4.
+// Client for the Azure Key Vault REST API, version 7.4.
 #pragma once
 
 #include "agent/azure/azure_settings.h"
@@ -8,57 +8,59 @@
 
 namespace sb::agent {
 
-/// A version of a secret. Entries of lists have no value, and those of secrets no version.
+/// A version of a secret. List entries have no `value`, and entries in the list of secrets have no
+/// `version` either.
 struct AzureVersion
 {
-    /// As the vault spells it.
+    /// The secret's name as the vault spells it.
     QString name = {};
     QString version = {};
     core::SecretBytes value = {};
     QString contentType = {};
     QJsonObject tags = {};
-    /// Whole seconds since 1970. 0: unset.
+    /// Whole seconds since 1970, or 0 if unset.
     qint64 created = 0;
     qint64 expires = 0;
-    /// It is the private key of a certificate.
+    /// True if the secret is a certificate's private key.
     bool isManaged = false;
     bool isEnabled = true;
-    /// The vault would keep the secret for some days after a delete.
+    /// True if the vault would keep the secret for some days after it is deleted.
     bool isRecoverable = false;
 };
 
-/// Errors are those of Provider, NotFound for a secret or version that does not exist, and
-/// PreconditionFailed for a version that is disabled.
+/// Methods return the same errors as Provider, plus NotFound if a secret or version doesn't exist,
+/// and PreconditionFailed if a version is disabled.
 class AzureVault
 {
 public:
     struct Page
     {
         std::vector<AzureVersion> entries = {};
-        /// Empty for the last page. Other pages can be without entries, too.
+        /// URL of the next page, or empty on the last one. A page can have no entries even if more
+        /// follow.
         QUrl next = {};
     };
 
-    /// Makes no call.
+    /// Doesn't contact Azure.
     explicit AzureVault(AzureSettings settings);
 
     [[nodiscard]] const AzureSettings &settings() const { return m_settings; }
 
-    /// Without a version, it returns the current one.
+    /// Returns the given version, or the current one if `version` is empty.
     [[nodiscard]] core::Result<AzureVersion> get(const QString &name, const QString &version,
                                                  const std::stop_token &stop);
     /// Adds a version, and creates the secret if necessary. See CloudChannel::change().
     [[nodiscard]] WriteStep<AzureVersion> put(const Target &target, const AzureVersion &draft,
                                               const std::stop_token &stop);
-    /// Returns the last version of a deleted secret, without its value. Returns NotFound also while
-    /// Azure is still deleting the secret.
+    /// Returns the last version of a deleted secret, without its value. While Azure is still
+    /// deleting the secret, this returns NotFound.
     [[nodiscard]] core::Result<AzureVersion> getDeleted(const QString &name,
                                                         const std::stop_token &stop);
-    /// Azure completes these two calls after its response.
+    /// Azure completes these two operations asynchronously, after it has responded.
     [[nodiscard]] WriteStep<void> remove(const Target &target, const std::stop_token &stop);
     [[nodiscard]] WriteStep<void> recover(const Target &target, const std::stop_token &stop);
-    /// Returns the first page of the versions of a secret, which have no order. Without a name, it
-    /// is that of all secrets.
+    /// Returns the URL of the first page of a secret's versions, which are unordered. If `name` is
+    /// empty, returns the first page of all secrets instead.
     [[nodiscard]] QUrl firstPage(const QString &name = {}) const;
     [[nodiscard]] core::Result<Page> page(const QUrl &url, const std::stop_token &stop);
 

@@ -29,8 +29,8 @@ namespace {
 
 constexpr std::size_t keyBytes = 32;
 const QString defaultIdentityFile = u"/etc/secret-broker/identity.json"_s;
-/// In the state directory of the service, because the agent writes it. Files with secrets may be
-/// there too. Their names end with `.json`, so no request can name this file.
+/// This is in the service's state directory, because the agent writes it. Secret files may be
+/// stored there too, but their names end in `.json`, so no request can refer to this file.
 const QString ownIdentityFile = u"/var/lib/secret-broker-agent/agent.identity"_s;
 
 /// Reads the client certificate for servers that require one (their setting SB_AGENT_MTLS).
@@ -72,7 +72,8 @@ std::optional<core::SecretBytes> agentSecretIn(const core::SecretBytes &given)
     return isSecret ? std::optional(core::SecretBytes::copyOf(secret)) : std::nullopt;
 }
 
-/// Reads the agent's id and secret into `config`. Returns the fault, or an empty text.
+/// Reads the agent's ID and secret into `config`. Returns an error message, or an empty string on
+/// success.
 QString validateIdentity(const core::SecretBytes &content, AgentConfig &config)
 {
     const auto text =
@@ -108,8 +109,9 @@ void readIdentityFile(SettingSource &settings, const QString &path, AgentConfig 
                             u"--identity-file”, but %1 is not one: %2"_s.arg(path, fault));
 }
 
-/// Reads an identity that the agent has made itself, or the token for making it. Returns false if
-/// there is neither. A token that has been used may be gone.
+/// Reads an identity that the agent generated itself, or the enrollment token for creating one.
+/// Returns false if there is neither. The token isn't read once the agent is enrolled, because it
+/// may be gone by then.
 bool readOwnIdentity(SettingSource &settings, const QString &path, bool hasToken,
                      AgentConfig &config)
 {
@@ -128,8 +130,9 @@ bool readOwnIdentity(SettingSource &settings, const QString &path, bool hasToken
     return true;
 }
 
-/// “sbctl agent rotate” and “agent create” write the usual file, also for a machine whose agent has
-/// made an identity before. The newer one counts.
+/// True if the default identity file is newer than the agent's own, in which case it wins. “sbctl
+/// agent rotate” and “agent create” write the default file even on a machine whose agent has
+/// generated its own identity.
 bool isInstalledLater()
 {
     const QFileInfo installed(defaultIdentityFile);
@@ -142,7 +145,7 @@ void readIdentity(SettingSource &settings, AgentConfig &config)
     const auto id = settings.text(u"SB_AGENT_ID"_s);
     config.agentSecret = settings.secret(u"SB_AGENT_SECRET"_s);
     const auto file = settings.text(u"SB_IDENTITY_FILE"_s);
-    // Both names are always read, so that neither counts as unknown.
+    // Always read both variables, so that neither is reported as unknown.
     const auto tokenFile = settings.text(u"SB_ENROLLMENT_TOKEN_FILE"_s);
     const bool hasToken = settings.text(u"SB_ENROLLMENT_TOKEN"_s) || tokenFile;
     if (!id && config.agentSecret.isEmpty()) {
@@ -175,8 +178,8 @@ void readIdentity(SettingSource &settings, AgentConfig &config)
     config.agentSecret = secret ? std::move(*secret) : core::SecretBytes();
 }
 
-/// SB_AGENT_PRIVATE_KEY_FILE is a file of 32 raw bytes, not one with the variable's text.
-/// SettingSource::secret() would expect that text.
+/// Reads the private key settings. We can't use SettingSource::secret(), because it expects the
+/// file to contain the variable's text, and SB_AGENT_PRIVATE_KEY_FILE contains 32 raw bytes.
 void readKey(SettingSource &settings, AgentConfig &config)
 {
     config.privateKeyFile = settings.text(u"SB_AGENT_PRIVATE_KEY_FILE"_s).value_or(QString());
@@ -213,7 +216,8 @@ void readCadence(SettingSource &settings, AgentConfig &config)
         settings.oneOf(u"LOG_LEVEL"_s, {u"debug"_s, u"info"_s, u"warn"_s, u"error"_s}, 1));
 }
 
-/// A job names its store by type and cluster, so two stores must differ in one of them.
+/// Checks that no two stores have the same type and cluster name, because jobs identify their store
+/// by those two.
 void checkNames(SettingSource &settings, const AgentConfig &config)
 {
     QSet<QString> known;
@@ -239,7 +243,8 @@ void checkNames(SettingSource &settings, const AgentConfig &config)
     }
 }
 
-/// If stores of two types share a name, `STORE:PATH` is ambiguous. Older types may still do so.
+/// Checks that stores of different types don't share a name, which would make `STORE:PATH`
+/// ambiguous. Older store types are still allowed to.
 void checkSharedNames(SettingSource &settings, const AgentConfig &config)
 {
     QMap<QString, QStringList> typesByName{{config.clusterName, config.types()}};
@@ -288,7 +293,7 @@ AgentReading readAgentConfig(const QProcessEnvironment &environment)
     reading.proxy = outbound::readProxy(settings);
     reading.problems = settings.problems();
     reading.warnings += settings.unknownNameWarnings() + settings.quoteWarnings();
-    // Several stores may share a kubeconfig or a CA file.
+    // Several stores may share a kubeconfig or a CA file, and would report the same problem.
     reading.problems.removeDuplicates();
     reading.warnings.removeDuplicates();
     return reading;

@@ -18,7 +18,8 @@
 
 namespace sb::agent {
 
-/// The stores of the variables SB_FILE_ROOT, SB_VAULT_ADDR and so on are in the base.
+/// The base class holds the stores that are configured by variables such as SB_FILE_ROOT and
+/// SB_VAULT_ADDR.
 struct AgentConfig : StoreSettings
 {
     QUrl endpoint = {};
@@ -29,10 +30,10 @@ struct AgentConfig : StoreSettings
 
     QUuid agentId = {};
     core::SecretBytes agentSecret = {};
-    /// File with the identity, if the agent has made it or has to make it. It renews the secret
-    /// there.
+    /// Path of the identity file, if the agent generated its own identity or is about to. Renewed
+    /// secrets are stored there.
     QString identityFile = {};
-    /// For the first start. The agent has no ID until then.
+    /// Used on the first start to enroll. Until then, the agent has no ID.
     core::SecretBytes enrollmentToken = {};
     /// 32 bytes if it is set. Otherwise the key comes from `privateKeyFile`, which is created if it
     /// is missing. Without either, each start generates a new key.
@@ -46,12 +47,13 @@ struct AgentConfig : StoreSettings
     process::ListenAddress localAddress = {};
     std::optional<process::ListenAddress> metricsAddress = {};
     std::chrono::milliseconds heartbeatInterval{30'000};
-    /// Pause after an empty claim that the server answered without waiting.
+    /// Pause after a claim for which the server returned no job without waiting.
     std::chrono::milliseconds claimInterval{5'000};
     int concurrency = 4;
     std::chrono::milliseconds shutdownGrace{15'000};
     process::LogLevel logLevel = process::LogLevel::Info;
-    /// The server learns the names of keys, and may ask for those of any secret.
+    /// If true, the agent reports key names to the server, which may also ask for the key names of
+    /// any secret.
     bool reportsKeyNames = true;
 
     /// The stores of SB_STORES_FILE, each with a name.
@@ -63,8 +65,7 @@ struct AgentReading
     AgentConfig config = {};
     /// For outbound::useProxy().
     std::shared_ptr<const outbound::Proxy> proxy = {};
-    /// One sentence per problem, which names the variable. With any problem the agent must not
-    /// start.
+    /// One sentence per problem, naming the variable. The agent must not start if there are any.
     QStringList problems = {};
     /// Settings that are valid but probably mistakes.
     QStringList warnings = {};
@@ -75,7 +76,7 @@ struct AgentReading
 /// Reads only the settings of the private key.
 [[nodiscard]] AgentReading readKeyConfig(const QProcessEnvironment &environment);
 
-/// Returns the variables by their `--kebab-case` flag. Credentials have no flag.
+/// Maps each `--kebab-case` flag to its environment variable. Credentials have no flag.
 [[nodiscard]] const QMap<QString, QString> &variablesByFlag();
 
 } // namespace sb::agent

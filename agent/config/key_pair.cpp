@@ -26,8 +26,8 @@ Result<X25519KeyPair> pairOf(core::SecretBytes privateKey, const QString &origin
     return X25519KeyPair{.privateKey = std::move(privateKey), .publicKey = *publicKey};
 }
 
-/// Creates the file completely or not at all. Never replaces a file that another agent has just
-/// created: that agent could not open its values without its key.
+/// Creates the key file atomically. Never replaces a file that another agent has just created,
+/// because that agent needs its key to decrypt its values.
 Result<void> makeKeyFile(const QString &path, crypto::RandomSource &random)
 {
     const core::SecretBytes key = random.bytes(crypto::x25519KeyBytes);

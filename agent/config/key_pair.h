@@ -6,9 +6,9 @@
 
 namespace sb::agent {
 
-/// Returns the key pair from the settings, from the file, or a new one for this run. The file has
-/// 32 raw bytes and is created with mode 0600 if it is missing. Errors name the next step for the
-/// operator.
+/// Returns the key pair from the settings or the key file, or generates one for this run. The file
+/// has 32 raw bytes and is created with mode 0600 if it is missing. Error messages tell the
+/// operator what to do next.
 [[nodiscard]] core::Result<crypto::X25519KeyPair> keyPairFrom(const AgentConfig &config,
                                                               crypto::RandomSource &random);
 

@@ -31,7 +31,8 @@ SecretBytes makeOwnSecret(crypto::RandomSource &random)
     return SecretBytes::takeFrom(text);
 }
 
-/// The agent has no probes yet, so only the log shows why it waits.
+/// Logs a failed enrollment attempt. The health endpoints aren't up yet, so only the log shows why
+/// the agent is waiting.
 void noteWaiting(const client::ApiResult<QUuid> &response)
 {
     if (!response && response.error().isTransient())
@@ -127,7 +128,8 @@ Result<void> OwnIdentity::keep()
     if (!std::exchange(m_isOther, false))
         return {};
     if (!m_next.isEmpty()) {
-        // The next secret is in use now, and the one before is in its place.
+        // takeOther() swapped the two, so the next secret is in use and `m_next` holds the previous
+        // one.
         m_before = std::exchange(m_next, {});
         m_madeAt = QDateTime::currentDateTimeUtc();
     }
@@ -144,7 +146,8 @@ Result<void> OwnIdentity::enroll(AgentConfig &config, crypto::RandomSource &rand
         identity->m_path = config.identityFile;
         identity->m_secret = makeOwnSecret(random);
         identity->m_madeAt = QDateTime::currentDateTimeUtc();
-        // The token works once, and only with this secret.
+        // Save the secret before enrolling. The token can only be used once, and is then tied to
+        // this secret.
         if (const auto stored = identity->store(); !stored)
             return stored;
     }

@@ -1,5 +1,6 @@
-// The identity that an agent makes with an enrollment token, and renews. Each step is on disk
-// before the server learns of it, so that the agent can continue after a crash at any point.
+// The identity that an agent generates when it enrolls with a token, and later renews. Each step is
+// saved to disk before the server learns of it, so that the agent can resume after a crash at any
+// point.
 #pragma once
 
 #include "agent/config/agent_config.h"
@@ -21,7 +22,7 @@ public:
 
     [[nodiscard]] const core::SecretBytes &secret() const { return m_secret; }
 
-    /// False for a file of “sbctl agent create”. Its operator rotates the secret.
+    /// False for a file written by “sbctl agent create”, whose secret the operator rotates.
     [[nodiscard]] bool isRenewable() const { return m_madeAt.isValid(); }
 
     /// True if the agent must renew the secret, because it is older than 30 days.
@@ -30,18 +31,20 @@ public:
     /// True if the server may have accepted the next secret already.
     [[nodiscard]] bool hasNext() const { return !m_next.isEmpty(); }
 
-    /// Returns the next secret. Makes and stores it first if there is none.
+    /// Returns the next secret, first generating and storing one if there is none.
     [[nodiscard]] core::Result<core::SecretBytes> prepareNext(crypto::RandomSource &random);
-    /// The server has accepted the next secret.
+    /// Switches to the next secret and saves the change. Call this once the server has accepted it.
     [[nodiscard]] core::Result<void> adoptNext();
 
-    /// Takes the other secret that the server may know: the next one, if an answer was lost, or the
-    /// one before, after a restored backup. Stores nothing. Returns false if there is no other.
+    /// Switches to the other secret that the server may know: the next one if a response was lost,
+    /// or the previous one if a backup was restored. Saves nothing to disk. Returns false if there
+    /// is no other secret.
     [[nodiscard]] bool takeOther();
-    /// The server accepts the present secret. Stores it if it came from `takeOther`.
+    /// Call this when the server accepts the current secret. Saves it if it came from `takeOther`.
     [[nodiscard]] core::Result<void> keep();
 
-    /// Makes the identity with the token of `config`, and sets it there. Waits for the server.
+    /// Enrolls with the token in `config`, and stores the new identity in `config`. Blocks until
+    /// the server responds.
     [[nodiscard]] static core::Result<void> enroll(AgentConfig &config,
                                                    crypto::RandomSource &random);
 

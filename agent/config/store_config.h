@@ -18,7 +18,7 @@ class SettingSource;
 
 namespace sb::agent {
 
-/// At most one store of each type.
+/// Settings for at most one store of each type.
 struct StoreSettings
 {
     /// Name of the stores (`cluster_name`). May be empty.
@@ -33,19 +33,19 @@ struct StoreSettings
     AzureSettings azure = {};
     GoogleSettings google = {};
 
-    /// Returns the types of the stores that are set.
+    /// Returns the types of the configured stores.
     [[nodiscard]] QStringList types() const;
 };
 
 /// Returns the settings that each enable one type of store.
 [[nodiscard]] QStringList storeSettingNames();
 
-/// Reads the variables of stores into `stores`.
+/// Reads the store settings from environment variables into `stores`.
 void readStores(process::SettingSource &settings, bool mayBePlain, StoreSettings &stores,
                 QStringList &warnings);
 
-/// Reads the stores of the file that SB_STORES_FILE names. `environment` has the variables that
-/// they share. The problems name the store.
+/// Reads the stores from the file named in SB_STORES_FILE. `environment` has the variables that
+/// they share. Each reported problem names its store.
 [[nodiscard]] std::vector<StoreSettings> storesFromFile(process::SettingSource &settings,
                                                         const QProcessEnvironment &environment,
                                                         bool mayBePlain, QStringList &warnings);

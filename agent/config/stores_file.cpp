@@ -20,7 +20,7 @@ namespace {
 const QString storesFile = u"SB_STORES_FILE"_s;
 constexpr qsizetype maxStores = 100;
 
-/// One entry of the file. Its settings have the names of the variables.
+/// One entry in the stores file. Its settings are named like the environment variables.
 struct StoreEntry
 {
     QString name = {};
@@ -69,7 +69,8 @@ QStringList storeNamesIn(const QJsonValue &list)
     return names;
 }
 
-/// Also names the stores that a repeated key hides.
+/// Returns warnings about likely YAML mistakes, and names the stores that are lost to a duplicate
+/// key.
 QStringList slipWarnings(const codec::YamlFile &file)
 {
     QStringList warnings;
@@ -89,7 +90,8 @@ QStringList slipWarnings(const codec::YamlFile &file)
     return warnings;
 }
 
-/// An object beside the list may have settings that stores merge. Anything else is likely a slip.
+/// Warns about top-level keys other than `stores`. Objects are exempt, because they may hold
+/// settings that the stores merge in. Anything else is probably a mistake.
 QStringList strayWarnings(const codec::YamlFile &file)
 {
     QStringList warnings;
@@ -116,10 +118,12 @@ bool isOfAwsLogin(const QString &name)
                        [&](const QString &beginning) { return name.startsWith(beginning); });
 }
 
-/// Returns the variables of one store: its own, and those that are no settings of stores.
+/// Returns the environment for one store: its own settings, plus the shared variables that aren't
+/// store settings.
 QProcessEnvironment environmentOf(const StoreEntry &entry, const QProcessEnvironment &shared)
 {
-    // A shared access key would win over the profile or role of the store.
+    // If the store has its own AWS login, drop the shared one. A shared access key would take
+    // precedence over the store's profile or role.
     const bool hasOwnLogin =
         std::any_of(entry.settings.begin(), entry.settings.end(), [](const auto &setting) {
             return isOfAwsLogin(setting.first) ||
@@ -133,7 +137,8 @@ QProcessEnvironment environmentOf(const StoreEntry &entry, const QProcessEnviron
     }
     for (const auto &[name, value] : entry.settings)
         environment.insert(name, value);
-    // A shared file would win over the store's own login, or count as a second one.
+    // Likewise, drop a shared credentials file. It would take precedence over the store's own
+    // login, or count as a second one.
     for (const auto &[login, file] :
          {std::pair(u"SB_GCP_METADATA"_s, u"GOOGLE_APPLICATION_CREDENTIALS"_s),
           std::pair(u"SB_GCP_TOKEN_COMMAND"_s, u"GOOGLE_APPLICATION_CREDENTIALS"_s),
@@ -176,7 +181,7 @@ std::vector<StoreSettings> storesFromFile(SettingSource &settings,
     const auto path = settings.text(storesFile);
     if (!path)
         return stores;
-    // The settings of a store may have secrets.
+    // The file must be private, because a store's settings may contain secrets.
     const auto content = core::readPrivateFile(*path);
     const auto file = content
                           ? codec::readYaml(viewOf(*content), codec::YamlReading::LenientLastKey)

@@ -29,7 +29,8 @@ QString placeOf(const fs::path &directory, const fs::path &root)
     return QString::fromStdString(directory.lexically_relative(root).native());
 }
 
-/// A missing permission is permanent. Other errors may be temporary.
+/// Converts an error from reading a directory. A missing permission is permanent, and other errors
+/// may be temporary.
 core::Failure unreadable(const std::error_code &why, const fs::path &directory,
                          const fs::path &root)
 {
@@ -66,8 +67,8 @@ bool isBundle(const fs::directory_entry &entry)
     return entry.path().native().ends_with(".json");
 }
 
-/// For a hidden directory. One without secrets, such as `.git`, is no gap in the listing. Nor is
-/// one that the agent may not read.
+/// True if a hidden directory contains secret files. If it has none, like `.git`, or the agent
+/// can't read it, we don't report it as a gap in the listing.
 bool hasBundles(const fs::path &directory)
 {
     std::error_code why;
@@ -87,7 +88,7 @@ bool hasValidName(const fs::path &path, const QString &ref)
            last.count(u'.') < last.size();
 }
 
-/// A place that may have secrets, but is not listed.
+/// A path that may contain secrets but is left out of the listing.
 struct FileGap
 {
     QString ref = {};
@@ -114,12 +115,12 @@ std::optional<FileGap> gapOfFolder(const fs::recursive_directory_iterator &entry
     const QString folder = place + u'/';
     const bool isHidden = api::isKeptForFiles(place.section(u'/', -1));
     std::error_code why;
-    // A link that leads nowhere may stand for a directory that is not mounted.
+    // Report dangling links too, because they may point to a directory that isn't mounted.
     if (entry->is_symlink(why) && !isHidden && !entry->is_regular_file(why))
         return FileGap{folder, u"is a link"_s};
     if (!isDirectory(*entry) || isOfFileSystem(entry) || (isHidden && !hasBundles(entry->path())))
         return std::nullopt;
-    // Not even the shortest name in it would be valid.
+    // Skip the folder if even the shortest secret name in it would be invalid.
     if (isHidden || !hasValidName(entry->path(), folder + u'x'))
         return FileGap{folder, invalidName.toString()};
     if (entry.depth() >= deepestListed)

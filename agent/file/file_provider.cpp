@@ -35,7 +35,7 @@ constexpr off_t largestBundle = 64 * 1024 * 1024;
 constexpr std::chrono::seconds maxLockWait(10);
 constexpr std::chrono::milliseconds lockPause(10);
 constexpr const char *lockName = ".lock";
-/// Size of an ordinary secret.
+/// Size of the test file that write probes create, which is that of an ordinary secret.
 constexpr std::size_t trialBytes = 16 * 1024;
 
 /// Converts errno for one secret. Permanent faults become InvalidValue: an unexpected link, a name
@@ -49,8 +49,8 @@ core::Failure systemFailure(const QString &what)
                    what + u": "_s + QString::fromUtf8(std::strerror(why)) + u'.');
 }
 
-/// Converts errno for a file or directory that cannot be opened. For a link, errno has only “Not a
-/// directory” or “Too many levels of symbolic links”.
+/// Converts errno for a file or directory that can't be opened. Links get their own message,
+/// because errno only says “Not a directory” or “Too many levels of symbolic links”.
 core::Failure openFailure(int directory, const QByteArray &name, const QString &what)
 {
     const core::Failure why = systemFailure(what);
@@ -110,7 +110,7 @@ private:
     int m_number;
 };
 
-/// The `/.` also requires the permission to search the directory.
+/// Opens the root directory. Appending `/.` makes this require search permission too.
 Result<Descriptor> openRoot(const QString &root)
 {
     Descriptor directory(
@@ -127,7 +127,8 @@ struct Place
     QByteArray name;
 };
 
-/// Keeps a job inside the root. The agent does not rely on the server's check of the same rule.
+/// True if a path segment can't lead outside the root. The server checks the same rule, but the
+/// agent doesn't rely on that.
 bool isPlainSegment(const QString &segment)
 {
     return !segment.isEmpty() && segment != "."_L1 && segment != ".."_L1 &&
@@ -177,7 +178,7 @@ std::int64_t changeTimeOf(const struct stat &facts)
     return std::int64_t(facts.st_mtim.tv_sec) * 1'000'000'000 + facts.st_mtim.tv_nsec;
 }
 
-/// Bundles with equal bytes have the same version.
+/// Returns a hash of the content, so bundles with the same bytes have the same version.
 QString versionOf(const SecretBytes &content)
 {
     return QString::fromLatin1(crypto::sha256(content.span()).toHex());
@@ -244,8 +245,8 @@ bool writeAll(int descriptor, std::span<const unsigned char> content)
     return true;
 }
 
-/// Returns the time of the change, which is later than that of `before`. The clock of a file system
-/// may stand still for some milliseconds.
+/// Makes sure that the file's modification time is later than that of `before`, and returns it. A
+/// file system's clock may not advance for several milliseconds.
 std::optional<std::int64_t> setChangeTime(int file, const StoredSecret &before)
 {
     struct stat facts = {};
@@ -261,8 +262,8 @@ std::optional<std::int64_t> setChangeTime(int file, const StoredSecret &before)
     return ::futimens(file, times.data()) == 0 ? std::optional(next) : std::nullopt;
 }
 
-/// For a directory in which a file was renamed. That has taken effect, so no fault is a refusal any
-/// more.
+/// Syncs a directory after a file in it was renamed. The rename has already taken effect, so an
+/// error is reported as a possible write.
 WriteStep<void> syncRenamed(int directory)
 {
     if (::fsync(directory) == 0)
@@ -277,8 +278,8 @@ WriteResult replaceAt(const Target &target, const Place &place, const StoredSecr
 {
     std::optional<std::int64_t> changed;
     const int directory = place.directory.number();
-    // A fixed name is safe: the lock excludes other writers. The file of a killed writer is
-    // replaced.
+    // A fixed temporary name is safe, because the lock excludes other writers. Any file left behind
+    // by a killed writer is replaced.
     const QByteArray beside = "." + place.name + ".new";
     ::unlinkat(directory, beside.constData(), 0);
     {
@@ -321,7 +322,8 @@ QByteArray deletedNameOf(const Target &target)
     return ".deleted-" + core::toText(target.deleteRequestId).toLatin1();
 }
 
-/// Returns the `shownVersion` of a file, or an empty text if no regular file has this name.
+/// Returns the `shownVersion` of a file, or an empty string if there is no regular file with this
+/// name.
 Result<QString> shownVersionAt(int directory, const QByteArray &name)
 {
     struct stat facts = {};
@@ -330,14 +332,15 @@ Result<QString> shownVersionAt(int directory, const QByteArray &name)
     return S_ISREG(facts.st_mode) ? QString::number(changeTimeOf(facts)) : QString();
 }
 
-/// Never replaces a file. Sets errno if it returns false.
+/// Renames a file without ever replacing an existing one. On failure, returns false and sets errno.
 bool renameToFreeName(int directory, const QByteArray &from, const QByteArray &to)
 {
     if (::renameat2(directory, from.constData(), directory, to.constData(), RENAME_NOREPLACE) == 0)
         return true;
     if (errno != EINVAL && errno != ENOSYS)
         return false;
-    // NFS lacks that flag. There, only the root's lock keeps writers out between these two calls.
+    // NFS doesn't support RENAME_NOREPLACE, so check first and then rename. Only the root's lock
+    // keeps other writers out between the two calls.
     struct stat facts = {};
     if (::fstatat(directory, to.constData(), &facts, AT_SYMLINK_NOFOLLOW) == 0)
         errno = EEXIST;
@@ -347,7 +350,8 @@ bool renameToFreeName(int directory, const QByteArray &from, const QByteArray &t
 
 enum class FileMove { Delete, Restore };
 
-/// Renames the file of a secret to its deleted name or back, if the file has this `shownVersion`.
+/// Renames a secret's file to its deleted name or back, provided that its `shownVersion` equals
+/// `version`.
 WriteStep<void> moveSecret(const QString &root, const Target &target, FileMove move,
                            const QString &version, const std::stop_token &stop)
 {
@@ -374,7 +378,8 @@ WriteStep<void> moveSecret(const QString &root, const Target &target, FileMove m
         return lostOrRefused(
             systemFailure(u"Could not rename the secret's file within its directory"_s));
     }
-    // A program that ignores the lock may have written the file at the last moment.
+    // A program that ignores the lock may have written the file just before the rename. If so, move
+    // it back.
     if (move == FileMove::Delete && shownVersionAt(directory, to).value_or(version) != version &&
         renameToFreeName(directory, to, from))
         return notWritten(changedMeanwhile());
@@ -460,8 +465,8 @@ WriteResult FileProvider::write(const Target &target, const StoredSecret &before
     const bool isFinal = !written && written.error().code == ErrorCode::InvalidValue;
     if (!isFinal)
         return written;
-    // The fault may concern one secret or the whole root, or be over by now. Test the root, then
-    // try once more.
+    // The error may affect just this secret or the whole root, or may have cleared by now. Test the
+    // root, then try once more.
     if (auto root = tryRoot(m_root); !root)
         return notWritten(failure(root));
     return replace(target, before, content, stop);

@@ -15,20 +15,22 @@ public:
 
     [[nodiscard]] core::Result<StoredSecret> read(const Target &target,
                                                   const std::stop_token &stop) override;
-    /// Atomic: writes and syncs a new file, then renames it, under a lock that all writers of this
-    /// root share. A new secret has mode 0600. A replaced one keeps its readers.
+    /// Writes atomically: writes and syncs a new file, then renames it, under a lock that all
+    /// writers of this root share. A new secret gets mode 0600. A replaced one stays readable by
+    /// the same users.
     [[nodiscard]] WriteResult write(const Target &target, const StoredSecret &before,
                                     const core::SecretBytes &content,
                                     const std::stop_token &stop) override;
-    /// Renames the file to `.deleted-REQUEST_ID` in its directory, where the file keeps its
-    /// readers. No secret has such a name, because it does not end with `.json`.
+    /// Renames the file to `.deleted-REQUEST_ID` in the same directory, which keeps its
+    /// permissions. That name can't clash with a secret, because it doesn't end in `.json`.
     [[nodiscard]] WriteStep<void> remove(const Target &target, const StoredSecret &before,
                                          const std::stop_token &stop) override;
     [[nodiscard]] WriteStep<void> restore(const Target &target, const StoredSecret &deleted,
                                           const std::stop_token &stop) override;
 
-    /// Lists every `<ref>.json` below the root. Follows no link, but names it as left out. The
-    /// version is the modification time, because a digest would reveal something about the content.
+    /// Lists every `<ref>.json` below the root. Links aren't followed, but are reported as left
+    /// out. The version is the modification time, because a digest would reveal something about the
+    /// content.
     [[nodiscard]] core::Result<std::vector<ListedSecret>>
     list(const ListTarget &target, const std::stop_token &stop) override;
 

@@ -33,8 +33,8 @@ ssize_t copyAccessList(int from, int to)
     return set == 0 ? size : -1;
 }
 
-/// A container has no entry for the users of others. Such a user counts as a member only of the
-/// group with the same number.
+/// True if the user is a member of the group. Inside a container, outside users have no passwd
+/// entry, so an unknown user only counts as a member of the group with the same number.
 bool isUserInGroup(uid_t user, gid_t group)
 {
     std::array<char, 16384> texts{};
@@ -77,11 +77,13 @@ bool keepReaders(int made, int directory, const QByteArray &name)
             isOwners || was.st_uid == 0 || (isForGroup && isUserInGroup(was.st_uid, was.st_gid));
         if (!isForAll && ((isForGroup && !isGroups) || !canOwnerRead))
             return refused();
-        // Under another group, its members must not get more rights than all users had before.
+        // If the group couldn't be preserved, give the new group no more permissions than everyone
+        // had before.
         const mode_t group = isGroups ? was.st_mode & S_IRWXG : (was.st_mode & S_IRWXO) << 3;
         if (::fchmod(made, (was.st_mode & (S_IRWXU | S_IRWXO)) | group) != 0)
             return false;
-        // An access list also has entries for the owner and the group, so both must be the same.
+        // An ACL also has entries for the owner and the group, so it is only valid if both were
+        // preserved.
         const ssize_t listed = copyAccessList(old, made);
         return listed == 0 || (listed > 0 && ((isOwners && isGroups) || refused()));
     };

@@ -32,7 +32,7 @@ using outbound::HttpsRequest;
 namespace {
 
 const QString cloudPlatformScope = u"https://www.googleapis.com/auth/cloud-platform"_s;
-/// A SAML assertion is the largest token.
+/// Large enough for a SAML assertion, which is the largest kind of token.
 constexpr qint64 maxGoogleLoginBytes = 256 * 1024;
 
 struct GoogleLogin
@@ -63,7 +63,7 @@ Result<void> checkLoginUrl(const GoogleSettings &settings, const JsonNode &file,
 Result<void> checkExternalAccount(const GoogleSettings &settings, const JsonNode &file)
 {
     const auto source = objectIn(file, u"credential_source");
-    // A source for AWS has a `url`, too.
+    // An AWS source has a `url` too, so recognize it by its `environment_id`.
     if (!textIn(source, u"environment_id").isEmpty() ||
         textIn(source, u"file").isEmpty() == textIn(source, u"url").isEmpty())
         return badGoogleFile(u"Its credential_source must be a file or a url. The agent does not "
@@ -80,7 +80,8 @@ Result<void> checkExternalAccount(const GoogleSettings &settings, const JsonNode
 
 Result<void> checkServiceAccount(const GoogleSettings &settings, const JsonNode &file)
 {
-    // Such a cloud exchanges no tokens. It expects one that the account has signed itself.
+    // Other universes don't exchange tokens. They expect a token that the account signed itself,
+    // which we don't support.
     if (const QString universe = textIn(file, u"universe_domain");
         !universe.isEmpty() && universe != "googleapis.com"_L1)
         return badGoogleFile(
@@ -112,8 +113,9 @@ Result<JsonDocument> googleCredentials(const GoogleSettings &settings)
     return fit ? std::move(file) : failure(fit);
 }
 
-/// OAuth and Google's APIs name the cause in different members. A metadata service uses plain text.
-/// Such a text from a proxy could quote the token that was sent.
+/// Extracts the reason for a failed login. OAuth and Google's APIs put it in different JSON
+/// members. A plain text body is only used for the metadata service, because one from a proxy could
+/// quote the token that we sent.
 QString causeOfLoginRefusal(const outbound::HttpsResponse &response, bool isOfMachine)
 {
     constexpr qsizetype longest = 300;
@@ -128,7 +130,8 @@ QString causeOfLoginRefusal(const outbound::HttpsResponse &response, bool isOfMa
                            : status + u": "_s + parts.join(u": "_s).simplified().left(longest);
 }
 
-/// Sends a POST if there is a body. Returns the body of the answer.
+/// Sends a login request, as a POST if there is a body and as a GET otherwise. Returns the response
+/// body.
 Result<SecretBytes> askForGoogleLogin(const GoogleLogin &login, HttpsRequest request,
                                       QByteArray body = {})
 {
@@ -192,7 +195,8 @@ Result<AccessToken> grantByForm(const GoogleLogin &login, const QString &url,
 
 Result<AccessToken> tokenOfServiceAccount(const GoogleLogin &login, const JsonNode &file)
 {
-    // Google accepts an hour. Less would leave little room for a slow clock.
+    // Google accepts up to an hour. A lifetime much shorter than ours would leave little room for a
+    // slow clock.
     constexpr qint64 validSeconds = 1800;
     const auto encoded = [](const QJsonObject &object) {
         return core::toBase64Url(QJsonDocument(object).toJson(QJsonDocument::Compact));
@@ -204,7 +208,8 @@ Result<AccessToken> tokenOfServiceAccount(const GoogleLogin &login, const JsonNo
                             '.' +
                             encoded({{u"iss"_s, textIn(file, u"client_email")},
                                      {u"scope"_s, cloudPlatformScope},
-                                     // Also if the file names a private endpoint.
+                                     // The audience is always the public endpoint, even if the file
+                                     // names a private one.
                                      {u"aud"_s, u"https://oauth2.googleapis.com/token"_s},
                                      {u"iat"_s, now},
                                      {u"exp"_s, now + validSeconds}});
@@ -227,7 +232,7 @@ Result<SecretBytes> contentOfSource(const GoogleLogin &login, const std::optiona
         return codec::plainBytes(viewOf(SecretBytes::takeFrom(content)));
     }
     HttpsRequest request{.url = QUrl(textIn(source, u"url"))};
-    // Without TLS, it is a service of this machine.
+    // A plain HTTP URL means a service on this machine, so bypass the proxy.
     request.isDirect = request.url.scheme() == "http"_L1;
     if (const auto headers = objectIn(source, u"headers")) {
         for (const auto &header : headers->members())
@@ -237,7 +242,8 @@ Result<SecretBytes> contentOfSource(const GoogleLogin &login, const std::optiona
     return askForGoogleLogin(login, std::move(request));
 }
 
-/// Returns the token by which another provider vouches for this agent (AIP-4117).
+/// Returns the subject token, with which another identity provider vouches for this agent
+/// (AIP-4117).
 Result<SecretBytes> subjectTokenOf(const GoogleLogin &login, const std::optional<JsonNode> &source)
 {
     const auto content = contentOfSource(login, source);

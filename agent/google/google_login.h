@@ -1,5 +1,5 @@
-// Logins at Google: by a service account's key, by workload identity federation, by a program, or
-// with the account of the machine or pod.
+// Logs in to Google with a service account key, workload identity federation, an external command,
+// or the account of the machine or pod.
 #pragma once
 
 #include "agent/google/google_settings.h"
@@ -10,10 +10,11 @@
 
 namespace sb::agent {
 
-/// Returns why no login is possible with the file of the settings. Makes no call.
+/// Checks that the configured credentials file can be used to log in. Doesn't contact Google.
 [[nodiscard]] core::Result<void> checkGoogleCredentials(const GoogleSettings &settings);
 
-/// Reads all files again. Returns storeTrouble() or Unavailable.
+/// Fetches an access token, rereading all files each time. Fails with storeTrouble() or
+/// Unavailable.
 [[nodiscard]] core::Result<AccessToken> logInAtGoogle(const GoogleSettings &settings,
                                                       const std::stop_token &stop);
 

@@ -26,7 +26,7 @@ using core::SecretBytes;
 
 namespace {
 
-/// CRC-32C, as the decimal text that Google uses.
+/// Returns the CRC-32C checksum as a decimal string, which is the format that Google uses.
 QString crc32cOf(const SecretBytes &bytes)
 {
     quint32 sum = 0xFFFFFFFFU;
@@ -56,7 +56,8 @@ Result<JsonDocument> googleDocumentOf(Result<outbound::HttpsResponse> response,
     return document ? std::move(document) : googleInvalidResponse();
 }
 
-/// Returns the name of a secret or the number of a version. The rest has the project's number.
+/// Returns the last segment of a resource name: a secret's name or a version's number. We ignore
+/// the rest, which identifies the project by number.
 QString googleIdOf(const JsonNode &resource)
 {
     return textIn(resource, u"name").section(u'/', -1);
@@ -153,14 +154,15 @@ Result<GoogleProvider::Version> GoogleProvider::newestOf(const QString &name,
 {
     constexpr int maxLag = 500;
     auto newest = access(name, u"latest"_s, stop);
-    // A refusal does not tell the number.
+    // If access was refused, the error doesn't include the version number, so look it up.
     if (newest && !newest->bytes) {
         const auto latest = describe(name, u"latest"_s, stop);
         if (!latest && !hasGoogleError(latest, ErrorCode::NotFound))
             return failure(latest);
         newest = latest ? access(name, googleIdOf(latest->root()), stop) : Version{};
     }
-    // `latest` can lag for hours. Only an access by number is consistent.
+    // `latest` can lag behind for hours, and only access by number is consistent, so probe for
+    // newer versions.
     for (int lag = 0; newest && lag < maxLag; ++lag) {
         auto next = access(name, QString::number(newest->number + 1), stop);
         if (next && next->number == 0)
@@ -213,7 +215,8 @@ Result<StoredSecret> GoogleProvider::contentOf(const Target &target, const std::
 Result<StoredSecret> GoogleProvider::readNewest(const Target &target, const std::stop_token &stop)
 {
     auto secret = contentOf(target, stop);
-    // A read needs no right to describe a version. The server then lacks only its time.
+    // Ignore errors here, because a read doesn't need permission to describe versions. The server
+    // then only misses the creation time.
     if (secret && secret->exists) {
         if (const auto version = describe(target.secretRef, secret->version, stop))
             secret->times.createdAt = googleTimeIn(version->root(), u"createTime");
@@ -240,7 +243,7 @@ Result<StoredSecret> GoogleProvider::readVersion(const Target &target,
                                                  const std::stop_token &stop)
 {
     for (const QString &number : {version.name, version.next}) {
-        // Google would take it for an alias.
+        // Google would treat anything but a number as an alias.
         if (!number.isEmpty() && (number.toLongLong() < 1 || !number.front().isDigit()))
             return failure(ErrorCode::InvalidValue,
                            u"The recorded version is not a valid Google Secret Manager version."_s);
@@ -275,7 +278,7 @@ Result<QString> GoogleProvider::checkTimeOfNext(const QString &name, const Earli
                                                 const std::stop_token &stop)
 {
     const auto next = describe(name, version.next, stop);
-    // Only an access by number is consistent.
+    // Only access by number is consistent, so use that to confirm that the version is really gone.
     if (hasGoogleError(next, ErrorCode::NotFound)) {
         const auto found = access(name, version.next, stop);
         if (!found || found->number == 0)
@@ -302,7 +305,7 @@ Result<void> GoogleProvider::create(const Target &target, const std::stop_token 
             QJsonObject{{u"userManaged"_s, QJsonObject{{u"replicas"_s, replicas}}}};
     else if (m_settings.location.isEmpty())
         body[u"replication"] = QJsonObject{{u"automatic"_s, QJsonObject()}};
-    // This call writes no value, so a lost answer leaves no doubt.
+    // This call writes no value, so a lost response doesn't leave the write in doubt.
     const auto made = googleDocumentOf(
         m_channel
             .change(target, CloudChannel::Method::Post, urlOf(u"?secretId="_s + target.secretRef),
@@ -341,7 +344,7 @@ WriteStep<Settled> GoogleProvider::addVersion(const Target &target, const Stored
     const auto changed = changedMeanwhile();
     bool mayBeAdded = false;
     const auto add = [&]() -> Result<JsonDocument> {
-        // The content, too: a secret that is created again has the same numbers.
+        // Compare the content too, because a recreated secret reuses the same version numbers.
         const auto now = contentOf(target, stop);
         if (!now)
             return failure(now);
@@ -356,7 +359,8 @@ WriteStep<Settled> GoogleProvider::addVersion(const Target &target, const Stored
         mayBeAdded = sent.mayBeDone;
         return googleDocumentOf(std::move(sent.response), u"versions.add"_s);
     };
-    // A secret without a version takes one from an agent that may not create secrets.
+    // Try adding the version first. That way, an agent that isn't allowed to create secrets can
+    // still write to an existing secret with no versions.
     auto added = add();
     if (hasGoogleError(added, ErrorCode::NotFound)) {
         if (!before.version.isEmpty())
@@ -385,7 +389,7 @@ Result<Settled> GoogleProvider::settle(const Target &target, const QString &vers
                                        const std::stop_token &stop)
 {
     const qint64 newest = now.shownVersion.toLongLong();
-    // With a lower number, the secret was deleted, perhaps together with the write.
+    // A lower number means that the secret was deleted, possibly along with the write.
     bool isClear = newest >= version.toLongLong();
     for (qint64 number = version.toLongLong() + 1; number <= newest; ++number) {
         const auto later = access(target.secretRef, QString::number(number), stop);
@@ -408,7 +412,7 @@ Result<std::optional<ListedSecret>> GoogleProvider::withVersion(ListedSecret sec
     const auto latest = retryProvider<JsonDocument>(
         random(), stop, [&] { return describe(secret.secretRef, u"latest"_s, stop); },
         maxPageRetry);
-    // It has no version yet, as Terraform leaves secrets.
+    // The secret has no version yet, which is how Terraform leaves it.
     if (hasGoogleError(latest, ErrorCode::NotFound))
         return std::optional(std::move(secret));
     if (hasGoogleError(latest, ErrorCode::Forbidden)) {
@@ -428,7 +432,7 @@ Result<std::optional<ListedSecret>> GoogleProvider::withVersion(ListedSecret sec
 Result<std::vector<ListedSecret>> GoogleProvider::list(const ListTarget &target,
                                                        const std::stop_token &stop)
 {
-    // Half of the project's quota for metadata, which others need too.
+    // Use only half of the project's metadata quota, because other clients need it too.
     constexpr std::chrono::milliseconds pace{200};
     if (const auto known = checkOptionNames(u"gcp-sm"_s, target.config); !known)
         return failure(known);

@@ -1,5 +1,5 @@
-// Google Secret Manager. Its versions are numbered, so the answer to a write tells whether another
-// writer was faster.
+// Google Secret Manager. Versions are numbered, so the response to a write shows whether another
+// writer got there first.
 #pragma once
 
 #include "agent/google/google_settings.h"
@@ -12,17 +12,18 @@ namespace sb::agent {
 class GoogleProvider final : public CloudProvider
 {
 public:
-    /// Makes no call. `random` must outlive this object.
+    /// Doesn't contact Google. `random` must outlive this object.
     GoogleProvider(GoogleSettings settings, crypto::RandomSource &random);
 
     [[nodiscard]] core::Result<Settled>
     settle(const Target &target, const QString &version, const StoredSecret &now,
            const std::function<Holds(const StoredSecret &)> &holds,
            const std::stop_token &stop) override;
-    /// Needs one more call for each secret. Retries each call while Google is unavailable.
+    /// Lists secrets, which takes one extra call per secret to get its version. Retries each call
+    /// while Google is unavailable.
     [[nodiscard]] core::Result<std::vector<ListedSecret>>
     list(const ListTarget &target, const std::stop_token &stop) override;
-    /// Checks that Google accepts the login and serves the project. It needs no right for that.
+    /// Checks that Google accepts the login and serves the project. This needs no permissions.
     [[nodiscard]] core::Result<void> probe(const std::stop_token &stop) override;
 
 private:
@@ -32,7 +33,7 @@ private:
     {
         /// 0 if there is no version.
         qint64 number = 0;
-        /// The error is PreconditionFailed if Google does not give out this version.
+        /// The value, or PreconditionFailed if Google refuses to return this version.
         core::Result<core::SecretBytes> bytes = {};
     };
 
@@ -45,18 +46,19 @@ private:
                                                 const core::SecretBytes &bytes,
                                                 const std::stop_token &stop) override;
 
-    /// `path` follows `…/secrets`, and is percent-encoded.
+    /// Returns the API URL that has `path` after `…/secrets`. `path` must be percent-encoded.
     [[nodiscard]] QUrl urlOf(const QString &path) const;
-    /// Has the errors of googleRefusal().
+    /// Sends a GET request. Errors come from googleRefusal().
     [[nodiscard]] core::Result<codec::JsonDocument> get(const QString &right, const QString &path,
                                                         const std::stop_token &stop);
     [[nodiscard]] core::Result<codec::JsonDocument>
     describe(const QString &name, const QString &version, const std::stop_token &stop);
-    /// `version` is a number or `latest`.
+    /// Fetches the value of a version. `version` is a number or `latest`.
     [[nodiscard]] core::Result<Version> access(const QString &name, const QString &version,
                                                const std::stop_token &stop);
     [[nodiscard]] core::Result<Version> newestOf(const QString &name, const std::stop_token &stop);
-    /// For a version that Google does not give out. Fails with any other reason than its state.
+    /// Finds out why Google refuses to return a version. Fails if the version is neither disabled
+    /// nor destroyed.
     [[nodiscard]] core::Result<State> stateOf(const QString &name, const Version &version,
                                               const std::stop_token &stop);
     [[nodiscard]] core::Result<StoredSecret> contentOf(const Target &target,
@@ -65,12 +67,13 @@ private:
     [[nodiscard]] core::Result<QString> checkTimeOfNext(const QString &name,
                                                         const EarlierVersion &version,
                                                         const std::stop_token &stop);
-    /// Adds a note if an alias names the version that the write has replaced.
+    /// Adds a note if an alias still points to the version that the write replaced.
     [[nodiscard]] Settled withAliases(const QString &name, Settled written,
                                       const std::stop_token &stop);
-    /// Also succeeds if the secret exists.
+    /// Creates the secret without a version. Also succeeds if it already exists.
     [[nodiscard]] core::Result<void> create(const Target &target, const std::stop_token &stop);
-    /// Returns nullopt for a secret that is not to be reported.
+    /// Fills in the secret's latest version. Returns nullopt if the secret should be left out of
+    /// the listing.
     [[nodiscard]] core::Result<std::optional<ListedSecret>>
     withVersion(ListedSecret secret, const ListTarget &target, const std::stop_token &stop);
 

@@ -14,7 +14,8 @@ using core::failure;
 
 namespace {
 
-/// Returns why Google refuses every call. Empty if the error concerns only this one.
+/// Returns a message if the error means that Google refuses all calls, or an empty string if it
+/// only affects this call.
 QString troubleOfProject(const std::optional<codec::JsonNode> &error)
 {
     static const std::map<QString, QString> causes{
@@ -47,7 +48,8 @@ core::Failure googleDenial(const std::optional<codec::JsonNode> &error, const QS
                            u"Google denied the agent's %1 call (reason: %2). Check the agent's "
                            u"permissions and the project's policies."_s.arg(right, reason));
     }
-    // With rights on single secrets, Google does not tell whether another one exists.
+    // If permissions are granted per secret, Google doesn't reveal whether other secrets exist, so
+    // the name may simply be wrong.
     return failure(
         ErrorCode::Forbidden,
         u"Google reports that the agent does not have the secretmanager.%1 permission. Grant it, "
@@ -74,10 +76,11 @@ core::Failure googleRefusal(const outbound::HttpsResponse &response, const QStri
         return failure(
             ErrorCode::Unavailable,
             u"Google Secret Manager returned a server error (status %1)."_s.arg(response.status));
-    // A proxy may reject a single large call.
+    // This isn't a store fault, because a proxy may reject just one large call.
     if (response.status == 413)
         return failure(ErrorCode::InvalidValue, u"A proxy rejected the value as too large."_s);
-    // Such a 404 says nothing about the secret.
+    // A response without an error status isn't from Secret Manager, so even a 404 says nothing
+    // about the secret.
     if (fault.isEmpty())
         return storeTrouble(
             u"The endpoint's response does not appear to come from Google Secret Manager (status "
@@ -95,7 +98,7 @@ core::Failure googleRefusal(const outbound::HttpsResponse &response, const QStri
     if (fault == "PERMISSION_DENIED"_L1)
         return googleDenial(error, right);
     const bool isOfState = fault == "FAILED_PRECONDITION"_L1;
-    // An objection to a value may quote it.
+    // If Google rejected the value, leave out its message, which may quote the value.
     const QString cause = right == "versions.add"_L1 && !isOfState
                               ? fault
                               : textIn(error, u"message").simplified().left(longest);

@@ -1,4 +1,4 @@
-// The interpretation of refusals by Google Secret Manager.
+// Translates error responses from Google Secret Manager.
 #pragma once
 
 #include "shared/core/result.h"
@@ -9,9 +9,10 @@
 namespace sb::agent {
 
 /// Converts an error response. `right` is the permission that the call needs, such as
-/// `versions.add`. Returns storeTrouble() if no secret can be used, Unavailable if the fault may be
-/// temporary, NotFound, Conflict if the secret already exists, PreconditionFailed for the state of
-/// a version or of its key, and Forbidden or InvalidValue otherwise.
+/// `versions.add`. Returns storeTrouble() if the error affects all secrets, Unavailable if it may
+/// be temporary, NotFound if something is missing, Conflict if the secret already exists,
+/// PreconditionFailed if the state of a version or its key is the cause, and Forbidden or
+/// InvalidValue otherwise.
 [[nodiscard]] core::Failure googleRefusal(const outbound::HttpsResponse &response,
                                           const QString &right);
 

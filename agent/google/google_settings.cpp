@@ -63,7 +63,7 @@ void readGoogleLogin(SettingSource &settings, bool mayAskMachine, GoogleSettings
 
 GoogleSettings readGoogle(SettingSource &settings, bool mayBePlain)
 {
-    // Old projects have a domain before their ID.
+    // The IDs of old projects have a domain prefix.
     static const QRegularExpression form(u"\\A(?:[a-z0-9][a-z0-9.-]*:)?[a-z0-9][a-z0-9-]*\\z"_s);
     GoogleSettings google{.project = settings.text(u"SB_GCP_PROJECT"_s).value_or(QString()),
                           .mayBePlain = mayBePlain};

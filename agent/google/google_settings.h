@@ -20,19 +20,21 @@ struct GoogleSettings
     QString project = {};
     /// Empty for global secrets.
     QString location = {};
-    /// Locations of new global secrets. Empty: Google chooses.
+    /// Replica locations for new global secrets. If empty, Google chooses them.
     QStringList replicas = {};
     QUrl endpoint = {};
     QByteArray caPem = {};
-    /// The login uses this command, or else the file, or else `metadataService`.
+    /// Login methods in order of precedence: the command, the credentials file, the metadata
+    /// service.
     TokenCommand tokenCommand = {};
     QString credentialsFile = {};
     QUrl metadataService = {};
-    /// Whether the addresses in that file may begin with `http`.
+    /// Whether the URLs in the credentials file may use plain `http`.
     bool mayBePlain = false;
 };
 
-/// Reads Google's own variables only if the agent serves Google. Other programs may use them here.
+/// Reads the Secret Manager settings. Google's own variables are only read if the agent serves
+/// Google, because they may be meant for other programs on this machine.
 [[nodiscard]] GoogleSettings readGoogle(process::SettingSource &settings, bool mayBePlain);
 
 } // namespace sb::agent

@@ -32,7 +32,7 @@ Result<DatabaseUserSource *> userSourceOf(const JobTools &tools, const api::JobP
 
 Result<api::RequestedDatabaseUser> requestedUserOf(const api::JobPayload &payload)
 {
-    // Vault puts the name into SQL statements.
+    // Restrict the name to safe characters, because Vault inserts it into SQL statements.
     static const QRegularExpression safeName(uR"(\A[a-z0-9-]{1,64}\z)"_s);
     const auto &user = payload.databaseUser;
     if (!user || !user->name.contains(safeName) || user->seconds < 0 ||
@@ -41,7 +41,8 @@ Result<api::RequestedDatabaseUser> requestedUserOf(const api::JobPayload &payloa
     return *user;
 }
 
-/// Once this succeeds, removing the user is up to the server.
+/// Reports the new user to the server. Once this succeeds, the server is responsible for removing
+/// the user.
 Result<void> recordCreatedUser(const JobTools &tools, const ParsedJob &job,
                                DatabaseUserSource &source, const CreatedDatabaseUser &user,
                                const std::stop_token &stop)
@@ -60,8 +61,8 @@ Result<void> recordCreatedUser(const JobTools &tools, const ParsedJob &job,
     if (recorded)
         return {};
     const core::Error &error = recorded.error().error;
-    // After any other error, the server may have the record. If the lease were gone, it could never
-    // confirm the removal.
+    // Only discard the user if the server definitely refused. After any other error it may have the
+    // record, and could never confirm the removal if the lease were already gone.
     const int status = recorded.error().status;
     if (status == 400 || status == 404 || status == 409 || status == 422)
         discardUser(source, user);
@@ -87,7 +88,8 @@ Result<JobResult> createDatabaseUser(const JobTools &tools, const ParsedJob &job
     auto user =
         (*source)->createUser(work->target, requested->name,
                               job.claimedAt + std::chrono::seconds(requested->seconds), stop);
-    // Only a new claim may try again.
+    // Don't retry within this claim. Report a trouble instead, so that the job is released and a
+    // new claim tries again.
     if (!user && user.error().code == ErrorCode::Unavailable && !stop.stop_requested())
         return placeTrouble(user.error().message);
     if (!user)
@@ -118,7 +120,8 @@ Result<JobResult> removeDatabaseUser(const JobTools &tools, const ParsedJob &job
         tools.random, stop, [&] { return (*source)->hasLease(leaseId, job.payload.issuer, stop); });
     if (!isKnown)
         return explained(u"Could not look up the lease."_s, isKnown.error());
-    // Without this record, the server doesn't count the user as removed.
+    // Tell the server that Vault knows the lease. Without this record, the server doesn't count the
+    // user as removed.
     if (*isKnown) {
         const auto recorded =
             callWithRetry<void>(tools.random, stop, [&](QObject *context, ApiCallback<void> done) {

@@ -19,12 +19,12 @@ using core::Result;
 
 namespace {
 
-/// AWS and Azure show a delete or restore only after a while. Meanwhile, Azure has neither the
-/// secret nor a deleted one.
+/// How long to wait for a delete or restore to become visible in AWS and Azure. In the meantime,
+/// Azure shows neither the secret nor a deleted one.
 constexpr std::chrono::seconds maxDeleteLag{60};
 
-/// One claim of a delete or restore. Each call to the store follows a new read, because a blind
-/// repetition could delete what somebody has written since.
+/// One claim of a delete or restore job. It rereads the secret before each attempt, because a blind
+/// retry could delete what someone has written in the meantime.
 class DeleteJob
 {
 public:
@@ -46,9 +46,10 @@ private:
     [[nodiscard]] bool mayBeUnderWay() const;
     [[nodiscard]] Result<Next> nextOfDelete(const StoredSecret &now) const;
     [[nodiscard]] Result<Next> nextOfRestore(const StoredSecret &now) const;
-    /// Succeeds if the job is to read again, which it also does after a refusal by the store.
+    /// Sends the delete or restore. Success means that the job should read the secret again, which
+    /// it also does if the store refused the call.
     [[nodiscard]] Result<void> send(const StoredSecret &now, const std::stop_token &stop);
-    /// Fails if the job is not to go on, although its secret is not as the job wants it.
+    /// Called while the secret isn't in the desired state yet. Fails if the job should give up.
     [[nodiscard]] Result<void> checkGoesOn() const;
     [[nodiscard]] JobResult resultOfDelete(const KeptVersion &deleted) const;
     [[nodiscard]] JobResult resultOfRestore() const;
@@ -59,14 +60,14 @@ private:
     const api::DeletedVersion &m_named;
     const api::ProviderType &m_store;
     JobState &m_state;
-    /// The secret as this claim has read it before its last call.
+    /// The secret as this claim read it before its last delete or restore call.
     std::optional<client::SecretState> m_before;
-    /// The error of that call.
+    /// The error of the last delete or restore call, if it failed.
     std::optional<core::Error> m_fault;
     bool m_isRecorded = false;
     /// The store has accepted the call.
     bool m_isAccepted = false;
-    /// The last read began after the time for retries.
+    /// True if the last read began after the retry deadline.
     bool m_isLate = false;
 };
 
@@ -80,7 +81,7 @@ bool DeleteJob::isNamed(const QString &version, const VersionTimes &times) const
            m_store.versionTimeSlackSeconds * 1'000'000;
 }
 
-/// Ends a sentence about a version that is not the named one.
+/// Returns the end of a sentence that explains how `version` differs from the one named in the job.
 QString DeleteJob::otherVersionText(const QString &version) const
 {
     if (!m_store.hasReadableVersions)
@@ -91,7 +92,8 @@ QString DeleteJob::otherVersionText(const QString &version) const
                : u"is at version %1, not %2"_s.arg(version, m_named.version);
 }
 
-/// For a store that shows neither the secret nor a deleted one.
+/// True if our call may still be in progress. Used when the store shows neither the secret nor a
+/// deleted one.
 bool DeleteJob::mayBeUnderWay() const
 {
     return m_store.deletesAllVersions && m_state.isInDoubt && (m_isAccepted || !m_isLate);

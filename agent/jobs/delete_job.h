@@ -7,7 +7,8 @@ namespace sb::agent {
 
 [[nodiscard]] bool isDeleteOrRestore(const ParsedJob &job);
 
-/// See executeJob(). api::DeletedVersion describes the results.
+/// Runs a delete or restore job, with the same error handling as executeJob(). api::DeletedVersion
+/// describes the results.
 [[nodiscard]] core::Result<JobResult> deleteOrRestore(const JobTools &tools, const ParsedJob &job,
                                                       JobState &state, const std::stop_token &stop);
 

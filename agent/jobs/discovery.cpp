@@ -17,7 +17,8 @@ using core::Result;
 
 namespace {
 
-/// nginx accepts 1 MiB by default. The difference is room for the rest of the body.
+/// nginx accepts request bodies of up to 1 MiB by default. This leaves room for the rest of the
+/// body.
 constexpr qsizetype maxPartBytes = 900 * 1024;
 
 struct Wanted
@@ -59,11 +60,11 @@ bool hasLabels(const ListedSecret &secret, const QJsonObject &labels)
     return true;
 }
 
-/// Returns a name that the server accepts for a place that is left out. Valid folders above it stay
-/// as they are, so that the place still counts as a gap for a watch of them.
+/// Turns the name of a skipped place into one that the server accepts. Valid parent folders stay
+/// unchanged, so that the place still counts as a gap wherever those folders are monitored.
 QString reportablePlace(const QString &ref)
 {
-    // A unit has up to three bytes in UTF-8.
+    // Each UTF-16 code unit takes up to three bytes in UTF-8.
     constexpr qsizetype maxUnits = 300;
     if (isListable(ref))
         return ref;
@@ -91,8 +92,9 @@ QByteArray itemOf(const ListedSecret &secret)
          .versionCreatedAt = reportableTime(secret.versionCreatedAt)});
 }
 
-/// Splits a report. The server marks a secret as missing by the time since it was last reported,
-/// so a part says nothing about the secrets in other parts.
+/// Splits a report into parts that each fit in one request. This is safe because the server marks a
+/// secret as missing based on when it was last reported, so one part says nothing about the secrets
+/// in other parts.
 std::vector<client::SeenSecrets> partsOf(const Wanted &wanted, const QByteArrayList &items,
                                          const QStringList &notListed)
 {
@@ -112,7 +114,7 @@ std::vector<client::SeenSecrets> partsOf(const Wanted &wanted, const QByteArrayL
     };
     for (const QByteArray &item : items)
         partWithRoom(item.size()).items.append(item);
-    // With quotes, and with a backslash before each byte at worst.
+    // Assume the worst-case JSON size: two quotes, and a backslash before every byte.
     for (const QString &ref : notListed)
         partWithRoom(2 * ref.toUtf8().size() + 2).notListed.append(ref);
     return parts;
@@ -185,7 +187,7 @@ bool isInspection(const ParsedJob &job)
 Result<JobResult> inspect(const JobTools &tools, const ParsedJob &job, JobState &state,
                           const std::stop_token &stop)
 {
-    // The agent does not rely on the server's check of its abilities.
+    // The server checks our abilities too, but the agent doesn't rely on that.
     if (!tools.reportsKeyNames)
         return failure(
             ErrorCode::InvalidValue,

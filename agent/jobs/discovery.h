@@ -5,8 +5,9 @@
 
 namespace sb::agent {
 
-/// Fails if the payload is invalid or the provider can't list its secrets. The server treats
-/// unreported secrets as missing. The returned note names the places that the listing skipped.
+/// Lists the store's secrets and reports them. Fails if the payload is invalid or the provider
+/// can't list its secrets. The server treats unreported secrets as missing. The returned note names
+/// the places that the listing skipped.
 [[nodiscard]] core::Result<JobResult> discover(const JobTools &tools, const ParsedJob &job,
                                                const std::stop_token &stop);
 

@@ -25,11 +25,11 @@ using core::Result;
 
 namespace {
 
-/// Retries per value after the server reports its data key as spent.
+/// How many times to retry a value after the server reports its data key as already used.
 constexpr int maxSpentKeys = 3;
 
-/// Returns the server's objection to the key's name. Empty if it rejected the value for another
-/// reason.
+/// Returns the server's reason for rejecting the key name, or an empty string if it rejected the
+/// value for another reason.
 QString validateName(const client::ApiError &error)
 {
     for (const core::ErrorDetail &detail : error.error.details) {
@@ -39,9 +39,10 @@ QString validateName(const client::ApiError &error)
     return {};
 }
 
-/// Posts one value. Each attempt uses a fresh data key, because each key works once and a lost
-/// answer may have spent it. An answer that a key was spent does not prove that the value arrived.
-/// Returns why the key was skipped, or an empty text. `what` begins an error of the server.
+/// Posts one value. Each attempt uses a fresh data key, because a key only works once and a call
+/// whose response was lost may have used it up. A response that the key was already used doesn't
+/// prove that the value arrived. Returns why the value was skipped, or an empty string. `what` is
+/// the prefix for server errors.
 Result<QString> postValue(const JobTools &tools, const ParsedJob &job, const Work &work,
                           const Bundle::Value &value, const QString &what,
                           const std::stop_token &stop)
@@ -81,8 +82,8 @@ Result<QString> postValue(const JobTools &tools, const ParsedJob &job, const Wor
     }
 }
 
-/// Removes the values that the server would refuse, because sending one takes many times its size
-/// in memory. Returns their quoted keys.
+/// Removes the values that the server would refuse as too large, because sending one takes many
+/// times its size in memory. Returns their quoted keys.
 QStringList dropLargeValues(std::vector<Bundle::Value> &values)
 {
     QStringList keys;

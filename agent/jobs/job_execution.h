@@ -60,9 +60,9 @@ struct JobTools
     /// Returns whether the job's claim is still valid, according to this machine's clock.
     /// Thread-safe.
     std::function<bool()> holdsClaim;
-    /// Fails if the current lock file does not allow the job. That file can change while the server
-    /// or the store keeps a job waiting, so a job calls this after each read of its secret, and
-    /// right before each attempt to write or send a value.
+    /// Fails if the current lock file doesn't allow the job. The file can change while a job waits
+    /// for the server or the store, so jobs call this after each read of their secret, and right
+    /// before each attempt to write or send a value.
     std::function<core::Result<void>()> checkAllowed = [] { return core::Result<void>(); };
     bool reportsKeyNames = false;
     /// Null for a job without an order.

@@ -17,8 +17,8 @@ using core::Result;
 
 namespace {
 
-/// Agrees with listings on whether the secret exists. The server would take a difference for a
-/// change outside.
+/// Returns the secret's state for a report. It must agree with listings on whether the secret
+/// exists, or the server would mistake the difference for an outside change.
 std::optional<client::SecretState> stateOfRead(const JobTools &tools, const Work &work,
                                                const StoredSecret &stored)
 {
@@ -85,9 +85,9 @@ core::Failure noStore(const Stores &stores, const QString &type, const QString &
 
 std::optional<QStringList> reportableKeys(QStringList keys)
 {
-    // 253 characters, each of up to two units.
+    // 253 characters of up to two UTF-16 code units each.
     constexpr qsizetype maxKeyLength = 506;
-    // Three such lists in JSON stay below 1 MiB, which nginx accepts by default.
+    // Three lists of this size stay below 1 MiB as JSON, which is nginx's default limit.
     constexpr qsizetype maxNameBytes = 200 * 1024;
     if (static_cast<std::size_t>(keys.size()) > contract::maxKeysOfRead)
         return std::nullopt;
@@ -137,11 +137,11 @@ Result<void> recordWrite(const JobTools &tools, const ParsedJob &job,
         callWithRetry<void>(tools.random, stop, [&](QObject *context, ApiCallback<void> done) {
             tools.api.recordWrite(job.claim, write, context, std::move(done));
         });
-    // Approvers or an earlier claim have seen a secret, and there is none any more.
+    // The secret existed when the approvers or an earlier claim saw it, but it is gone now.
     if (!recorded && recorded.error().error.code == ErrorCode::WrongState)
         return failure(ErrorCode::InvalidValue, recorded.error().error.message);
-    // A server of an older version does not know the call. It knows `renew`, which proves the
-    // claim.
+    // An older server doesn't have this endpoint. Renew the lease instead, which proves that we
+    // still hold the claim.
     if (!recorded && recorded.error().status == 404) {
         const auto renewed = callWithRetry<std::chrono::milliseconds>(
             tools.random, stop, [&](QObject *context, ApiCallback<std::chrono::milliseconds> done) {

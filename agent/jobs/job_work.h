@@ -21,7 +21,8 @@ struct Work
 /// Returns InvalidValue if the payload is invalid or names a store that this agent does not have.
 [[nodiscard]] core::Result<Work> workFrom(const JobTools &tools, const ParsedJob &job);
 
-/// `fault` is a sentence without its full stop, such as `it has no values`.
+/// Returns the error for an invalid job. `fault` is a sentence without a final period, such as `it
+/// has no values`.
 [[nodiscard]] core::Failure invalidJob(const QString &fault);
 
 [[nodiscard]] core::Failure stopped();
@@ -34,8 +35,7 @@ struct Work
 /// request could use is replaced with an empty string, so that it is still counted.
 [[nodiscard]] std::optional<QStringList> reportableKeys(QStringList keys);
 
-/// Returns the state of the secret after `content` has replaced the content of `before` and become
-/// `version`.
+/// Returns the state of the secret after `content` was written over `before` as the new `version`.
 [[nodiscard]] client::SecretState stateOf(const JobTools &tools, const Work &work,
                                           const StoredSecret &before,
                                           const core::SecretBytes &content, const QString &version,
@@ -52,8 +52,9 @@ struct Work
                                              const client::WriteRecord &write,
                                              const std::stop_token &stop);
 
-/// Posts the values that were read. If the request names no keys, keys whose names the server
-/// rejects are skipped. The requester still gets the other values. Returns a note about those.
+/// Posts the values that were read. If the request names no keys, those whose names the server
+/// rejects are skipped, so that the requester still gets the other values. Returns a note about the
+/// skipped keys.
 [[nodiscard]] core::Result<QString> postAll(const JobTools &tools, const ParsedJob &job,
                                             const Work &work,
                                             const std::vector<Bundle::Value> &values,

@@ -42,7 +42,8 @@ QString lossText(const JobTools &tools, const Work &work, const QString &read,
     keys.removeIf([&](const QString &key) { return other->holdsAsIn(*base, key); });
     if (keys.isEmpty())
         return u"That version did not change any keys."_s;
-    // The readers of a note need no right to list the secret, so it names only the request's keys.
+    // Only name the request's own keys and count the others, because people can read the note
+    // without permission to list the secret.
     const auto others = keys.removeIf([&](const QString &key) { return !work.keys.contains(key); });
     std::ranges::transform(keys, keys.begin(),
                            [](const QString &key) { return core::quoted(key); });
@@ -64,7 +65,7 @@ JobResult withWriteRace(const JobTools &tools, const Work &work, JobResult resul
         result.versionBefore = replaced;
         result.secretBefore = client::SecretState{.exists = true, .version = replaced};
     }
-    // First, because a long note is cut off.
+    // Put the notes about the race first, because long notes are truncated.
     notes << race.note << result.note;
     notes.removeAll(QString());
     result.note = notes.join(u' ');

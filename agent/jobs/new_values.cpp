@@ -21,9 +21,9 @@ using core::Result;
 
 namespace {
 
-/// Attempts to fetch a value that was sealed to another key.
+/// How many times to fetch a value that keeps arriving sealed to another key.
 constexpr int keyAttempts = 3;
-/// The limits of the server.
+/// Matches the server's limit.
 constexpr int maxGeneratedLength = 1024;
 
 /// Opens a sealed value. A plaintext value is rejected as a downgrade. Returns Conflict if the
@@ -45,9 +45,9 @@ Result<NewValue> openWrap(const JobTools &tools, const QUuid &id, const client::
     return NewValue{.key = wrap.keyName, .bytes = std::move(*value)};
 }
 
-/// Another process with this agent's identity, or a restored database, may have replaced the
-/// agent's public key on the server. In that case the agent registers its key again and repeats the
-/// fetch.
+/// Fetches and decrypts one value. Another process with this agent's identity, or a database
+/// restore, may have replaced the agent's public key on the server. In that case, the agent
+/// registers its key again and repeats the fetch.
 Result<NewValue> fetchValue(const JobTools &tools, const ParsedJob &job, const QUuid &id,
                             const QString &what, const std::stop_token &stop)
 {
@@ -116,11 +116,12 @@ Result<std::vector<NewValue>> earlierValuesFor(const JobTools &tools, const api:
     return values;
 }
 
-/// Applications often ask a password for a character of each kind. A text of 12 letters and digits
-/// lacks one in one case of eight. Shorter texts would have to be drawn too often.
+/// From this length on, a generated value has a character of every class, which applications often
+/// require of passwords. By chance, one in eight strings of 12 letters and digits would lack one.
+/// Shorter strings would need too many redraws.
 constexpr int minOfAllKinds = 8;
 
-/// Returns a bit for each kind of characters in the text: capital, small letter, digit, other.
+/// Returns one bit for each character class in the string: uppercase, lowercase, digit and other.
 unsigned kindsIn(std::string_view text)
 {
     unsigned kinds = 0;
@@ -141,14 +142,16 @@ void addSized(QByteArray &text, QByteArrayView part)
     text += part;
 }
 
-/// `values` has the keys of the generated values with the bytes to mark.
+/// Derives the write mark from the private key, the job ID and `values`, which pairs each generated
+/// key with its bytes.
 QString markFor(const JobTools &tools, const QUuid &jobId,
                 const std::vector<std::pair<QString, core::SecretBytes>> &values)
 {
     constexpr std::size_t markBytes = 24;
     if (values.empty())
         return {};
-    // A buffer that grows would leave copies of the secrets behind.
+    // Reserve the full size up front, because a growing buffer would leave copies of the secrets
+    // behind.
     constexpr qsizetype maxSizeLength = 24;
     qsizetype most = maxSizeLength + viewOf(tools.privateKey).size();
     for (const auto &[key, bytes] : values)
@@ -171,12 +174,14 @@ QString markFor(const JobTools &tools, const QUuid &jobId,
 core::SecretBytes randomText(crypto::RandomSource &random, int length, const QByteArray &alphabet)
 {
     const auto characters = static_cast<unsigned>(alphabet.size());
-    // A larger byte is drawn again. Otherwise the first characters would be more likely.
+    // Discard random bytes at or above this limit. Otherwise, the first characters of the alphabet
+    // would be more likely.
     const unsigned fair = 256 - 256 % characters;
     core::SecretBytes text(static_cast<std::size_t>(length));
     const unsigned wanted =
         kindsIn({alphabet.constData(), static_cast<std::size_t>(alphabet.size())});
-    // Drawing the whole text again keeps all texts that have every kind equally likely.
+    // If a class is missing, redraw the whole string. That keeps all strings with every class
+    // equally likely.
     do {
         std::size_t made = 0;
         while (made < text.size()) {
@@ -234,7 +239,8 @@ Result<void> checkNoneIsNewer(const JobTools &tools, const ParsedJob &job, const
     const auto stored = retryProvider<StoredSecret>(tools.random, stop, [&] {
         return work.provider->readEarlier(work.target, {.name = undo->versionAfter}, stop);
     });
-    // Without that version, each key may be newer.
+    // If that version is no longer available, carry on and assume that any key may have a newer
+    // value.
     if (!stored && stored.error().code != ErrorCode::InvalidValue)
         return explained(u"Could not read the values from the change being undone."_s,
                          stored.error());
@@ -299,7 +305,8 @@ Holds holdsValues(const JobTools &tools, const QUuid &jobId, const StoredSecret 
         return Holds::No;
     if (markFor(tools, jobId, made) == earlier->mark)
         return Holds::Yes;
-    // Another agent, or an earlier key of this one, may have made them.
+    // The mark doesn't match, but another agent, or this one with an earlier private key, may have
+    // generated the values.
     return Holds::Unclear;
 }
 

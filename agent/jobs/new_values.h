@@ -23,9 +23,9 @@ struct NewValue
     QString remark = {};
 };
 
-/// Returns `length` characters drawn uniformly from `alphabet`. A text of eight or more characters
-/// includes every class that the alphabet has: uppercase, lowercase, digit and other. `alphabet`
-/// must have 1 to 256 Latin-1 characters.
+/// Returns `length` characters drawn uniformly from `alphabet`. A string of eight or more
+/// characters includes every character class in the alphabet: uppercase, lowercase, digit and
+/// other. `alphabet` must have 1 to 256 Latin-1 characters.
 [[nodiscard]] core::SecretBytes randomText(crypto::RandomSource &random, int length,
                                            const QByteArray &alphabet);
 
@@ -36,8 +36,8 @@ struct NewValue
                                                                const Work &work,
                                                                const std::stop_token &stop);
 
-/// For an undo with `keep_newer`. Fails if one of its keys has a newer value in `now`: one that is
-/// neither what the undone change wrote nor what the undo would restore.
+/// Checks that an undo with `keep_newer` wouldn't overwrite a newer value in `now`. A value is
+/// newer if it is neither what the undone change wrote nor what the undo would restore.
 [[nodiscard]] core::Result<void> checkNoneIsNewer(const JobTools &tools, const ParsedJob &job,
                                                   const Work &work,
                                                   const std::vector<NewValue> &values,

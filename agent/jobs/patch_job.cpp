@@ -19,8 +19,8 @@ using core::Result;
 
 namespace {
 
-/// Attempts at a patch while other writers keep changing the secret. Many, because the patch is
-/// approved and even a busy writer leaves a gap.
+/// How many times to try a patch while other writers keep changing the secret. The number is high
+/// because the patch is already approved, and even a busy writer leaves gaps.
 constexpr int writeAttempts = 40;
 
 /// What a patch needs in each attempt.
@@ -30,31 +30,33 @@ struct PatchJob
     const ParsedJob &job;
     const Work &work;
     const std::vector<NewValue> &values;
-    /// Mark of the values that this claim has made.
+    /// The write mark of the values that this claim generated.
     QString mark = {};
     const std::stop_token &stop;
 };
 
-/// Begins with a space, or is empty.
+/// Returns where the secret was looked for, with a leading space, or an empty string if that is
+/// unknown.
 QString placeText(const StoredSecret &missing)
 {
     return missing.place.isEmpty() ? QString() : u' ' + missing.place;
 }
 
-/// Keys with which a patch has not simply replaced a value, in quotes.
+/// The quoted names of keys for which a patch did something other than simply replace the value.
 struct OddKeys
 {
-    /// The secret did not have them.
+    /// Keys that the secret didn't have before.
     QStringList added = {};
-    /// They hold a string now, and had another type of JSON value.
+    /// Keys that had another JSON type and now hold a string.
     QStringList retyped = {};
-    /// Their objects have lost fields. The names of those are part of the value.
+    /// Keys whose objects lost fields. We don't name the fields, because their names are part of
+    /// the value.
     QStringList reduced = {};
-    /// They were to be removed, and the secret does not have them.
+    /// Keys that were to be removed, but weren't in the secret.
     QStringList absent = {};
 };
 
-/// Returns what the store has to say about the new values and the secret.
+/// Returns the store's notes about the new values and the secret.
 QStringList notesOfStore(const PatchJob &run, const StoredSecret &secret)
 {
     QStringList notes;
@@ -62,13 +64,14 @@ QStringList notesOfStore(const PatchJob &run, const StoredSecret &secret)
         if (!value.asIn)
             notes.append(run.work.provider->noteOnValue(secret, value.key, value.bytes));
     }
-    // Last, because it may end with a command.
+    // The remark goes last, because it may end with a command.
     notes.append(secret.remark);
     notes.removeAll(QString());
     return notes;
 }
 
-/// A new secret or a new key may be the result of a wrong name or setting.
+/// Builds the note about a patch for users. It points out a new secret or new keys, because they
+/// may result from a wrong name or setting.
 QString noteOnPatch(const PatchJob &run, const StoredSecret &before, const OddKeys &keys)
 {
     QStringList notes;
@@ -91,7 +94,8 @@ QString noteOnPatch(const PatchJob &run, const StoredSecret &before, const OddKe
     return (notes + notesOfStore(run, before)).join(u' ');
 }
 
-/// Adds to the note of an undo if it has found another version than the undone change has left.
+/// For an undo, extends the note if the secret was no longer at the version that the undone change
+/// wrote.
 JobResult withUndoNote(const PatchJob &run, JobResult result)
 {
     result.note = QString(run.values.front().remark + u' ' + result.note).trimmed();
@@ -115,16 +119,16 @@ Result<StoredSecret> readForPatch(const JobTools &tools, const Work &work, JobSt
                                          : failure(ErrorCode::InvalidValue, before->whyReadOnly);
 }
 
-/// Returns the record of the claim before if that may have written when the secret had this
-/// version.
+/// Returns the previous claim's write record if that claim may have written on top of `version`,
+/// and null otherwise.
 const client::EarlierWrite *earlierWriteAt(const PatchJob &run, const QString &version)
 {
     const auto &earlier = run.job.earlierWrite;
     return earlier && earlier->version == version ? &*earlier : nullptr;
 }
 
-/// Finds out what became of a write that began at `version`, in this claim or the one before.
-/// Returns nullopt if it had no effect. `now` is from the last read.
+/// Determines the outcome of a write on top of `version`, made by this claim or the previous one.
+/// Returns nullopt if it had no effect. `now` is the result of the last read.
 Result<std::optional<JobResult>> settle(const PatchJob &run, const QString &version,
                                         const StoredSecret &now, JobState &state)
 {
@@ -143,7 +147,8 @@ Result<std::optional<JobResult>> settle(const PatchJob &run, const QString &vers
         state.isInDoubt = false;
         return std::optional<JobResult>();
     case WriteOutcome::Written:
-        // A later version is not the work of this job. The next discovery is to notice it.
+        // If there is a later version, this job didn't write it. Report only ours, so that the next
+        // discovery notices the other one.
         return std::optional(withWriteRace(
             tools, run.work,
             {.note = notesOfStore(run, now).join(u' '),
@@ -180,7 +185,7 @@ bool areKeysAsBefore(const PatchJob &run, const StoredSecret &before, const Stor
                       });
 }
 
-/// A stored secret with the changes of a patch.
+/// A stored secret with a patch's changes applied.
 struct Merged
 {
     Bundle bundle;
@@ -188,10 +193,12 @@ struct Merged
     QString note = {};
 };
 
-/// Returns the stored keys, or why this patch can't be applied to them.
+/// Returns the secret's current keys and values, or an error if this patch can't be applied to
+/// them.
 Result<Bundle> bundleToPatch(const PatchJob &run, const StoredSecret &before)
 {
-    // After a wrong name, a success would say that a key is gone while it is still in use.
+    // Removing or restoring a key requires the secret to exist. If the name is wrong, reporting
+    // success would claim that a key is gone while it is still in use.
     const auto needsSecret = [](const NewValue &value) { return value.asIn != nullptr; };
     if (!before.exists && std::any_of(run.values.begin(), run.values.end(), needsSecret))
         return failure(ErrorCode::InvalidValue,
@@ -238,7 +245,8 @@ Result<Merged> mergedWith(const PatchJob &run, const StoredSecret &before)
                   .note = noteOnPatch(run, before, odd)};
 }
 
-/// Repeats the write while the store is unavailable. One attempt in doubt leaves all in doubt.
+/// Retries the write while the store is unavailable. If any attempt may have written, a failure
+/// says so.
 WriteResult writeWithRetry(const PatchJob &run, const StoredSecret &before,
                            const core::SecretBytes &content)
 {
@@ -259,8 +267,8 @@ WriteResult writeWithRetry(const PatchJob &run, const StoredSecret &before,
     return std::move(*written);
 }
 
-/// Merges the values into the stored secret and writes it. Returns nullopt if the secret has
-/// changed since `before`, which is from the last read, and this patch has had no effect.
+/// Merges the values into the stored secret and writes it. Returns nullopt if this patch had no
+/// effect because the secret has changed since `before` was read.
 Result<std::optional<JobResult>> patchOnce(const PatchJob &run, const StoredSecret &before,
                                            JobState &state)
 {
@@ -298,7 +306,8 @@ Result<std::optional<JobResult>> patchOnce(const PatchJob &run, const StoredSecr
     }
     if (written.error().code != ErrorCode::Conflict)
         return explained(u"Could not write the secret."_s, written.error());
-    // The other writer may be an earlier claim of this job, whose write has arrived late.
+    // The other writer may be an earlier claim of this job whose write arrived late. Unless we can
+    // rule that out, check the store.
     if (!state.isInDoubt && !earlierWriteAt(run, before.shownVersion))
         return std::optional<JobResult>();
     state.isInDoubt = true;
@@ -308,8 +317,8 @@ Result<std::optional<JobResult>> patchOnce(const PatchJob &run, const StoredSecr
     auto settled = settle(run, before.shownVersion, *now, state);
     if (!run.work.provider->bindsWrites())
         return settled;
-    // A store without a history does not tell who has changed the secret. But the write has had no
-    // effect if its keys are as before.
+    // A store without history can't show who changed the secret. But if the patched keys are
+    // unchanged, our write had no effect.
     if (!settled && areKeysAsBefore(run, before, *now)) {
         state.isInDoubt = false;
         return std::optional<JobResult>();
@@ -336,14 +345,16 @@ Result<JobResult> patch(const JobTools &tools, const ParsedJob &job, JobState &s
     if (!before)
         return failure(before);
     const auto values = newValuesFor(tools, job, *work, stop);
-    // The write of an undo can push its own earlier version out of the store.
+    // An undo's own write can push the version that it restores out of the store's history, so this
+    // error doesn't prove that nothing was written.
     if (!values && job.payload.undo && job.earlierWrite &&
         job.earlierWrite->version != before->shownVersion)
         return explained(u"An earlier attempt may already have applied the undo."_s,
                          values.error());
     if (!values)
         return failure(values);
-    // The server may have delayed the values, and settle() compares them with the store.
+    // Check the lock again. The server may have delayed the values, and settle() is about to
+    // compare them with the store.
     if (const auto allowed = tools.checkAllowed(); !allowed)
         return failure(allowed);
     const PatchJob run{.tools = tools,
@@ -363,8 +374,9 @@ Result<JobResult> patch(const JobTools &tools, const ParsedJob &job, JobState &s
                                            .max = std::chrono::milliseconds(250)});
     const bool wasThere = before->exists;
     for (int attempt = 1; attempt <= writeAttempts; ++attempt) {
-        // Somebody has deleted the secret since the job began. Tools that replace a secret create
-        // it again at once, and would find one with the patched keys alone.
+        // If someone deleted the secret after the job began, wait instead of recreating it. Tools
+        // that replace a secret create it again right away, and would find one with only the
+        // patched keys.
         const bool isDeleted = wasThere && !before->exists;
         auto written =
             isDeleted ? Result<std::optional<JobResult>>() : patchOnce(run, *before, state);

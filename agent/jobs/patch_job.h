@@ -1,4 +1,4 @@
-// Patches: merge new values into a secret, once.
+// Patch jobs, which merge new values into a secret without ever applying them twice.
 #pragma once
 
 #include "agent/jobs/job_execution.h"

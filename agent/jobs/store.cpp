@@ -6,7 +6,8 @@ namespace sb::agent {
 
 Stores::const_iterator findStore(const Stores &stores, const QString &type, const QString &cluster)
 {
-    // At most one store of each type is for all clusters: that of the variables.
+    // At most one store of each type serves all clusters: the one configured by environment
+    // variables.
     auto forAll = stores.end();
     auto only = stores.end();
     int number = 0;

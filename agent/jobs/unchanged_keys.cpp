@@ -6,7 +6,8 @@ namespace sb::agent {
 
 namespace {
 
-/// Returns nothing unless both are JSON objects.
+/// Returns the keys that have the same value in both, or an empty list unless both are JSON
+/// objects.
 QStringList equalKeysWithin(const core::SecretBytes &held, const core::SecretBytes &wanted)
 {
     const auto before = Bundle::parse(held);
@@ -14,7 +15,7 @@ QStringList equalKeysWithin(const core::SecretBytes &held, const core::SecretByt
     if (!before || !after)
         return {};
     QStringList keys;
-    // As people see them: the number 1 and the text "1" are one value.
+    // Compare values the way people see them, so the number 1 and the string "1" are equal.
     for (const Bundle::Value &value : after->values({})) {
         if (before->holds(value.key, value.bytes))
             keys.append(value.key);

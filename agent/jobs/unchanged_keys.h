@@ -8,8 +8,9 @@
 
 namespace sb::agent {
 
-/// For a patch of the whole secret, also compares the keys within it. Returns nullopt if the agent
-/// can't compare the values, or must not reveal the result.
+/// Returns the keys whose values wouldn't change. For a patch of the whole secret, also compares
+/// the keys within it. Returns nullopt if the agent can't compare the values, or must not reveal
+/// the result.
 [[nodiscard]] std::optional<QStringList> unchangedKeysOf(const JobTools &tools, const Work &work,
                                                          const std::vector<NewValue> &values,
                                                          const StoredSecret &before);

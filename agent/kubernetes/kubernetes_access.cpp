@@ -63,14 +63,14 @@ SecretBytes fileContent(const QString &path)
     return content;
 }
 
-/// Paths are relative to the kubeconfig.
+/// Reads a path and resolves it relative to the kubeconfig's directory.
 QString pathIn(const QJsonValue &node, const char *name, const QDir &directory)
 {
     const QString path = yamlText(node, name);
     return path.isEmpty() ? path : directory.absoluteFilePath(path);
 }
 
-/// Reads `NAME-data` in base64, or the file that `NAME` names.
+/// Reads the base64 value of `NAME-data`, or else the file that `NAME` points to.
 SecretBytes dataOrFile(const QJsonValue &node, const std::string &name, const QDir &directory)
 {
     const QString encoded = yamlText(node, (name + "-data").c_str());
@@ -148,14 +148,15 @@ CredentialPlugin pluginFrom(const QJsonValue &exec, const QJsonValue &cluster,
 void readUser(const QJsonValue &user, const QJsonValue &cluster, const QDir &directory,
               KubernetesAccess &access)
 {
-    // Without them, the agent would act as another account, often with more rights.
+    // Reject impersonation settings. If we ignored them, the agent would act as a different
+    // account, often with more permissions.
     for (const char *name : {"as", "as-uid", "as-groups", "as-user-extra"}) {
         if (!user[QLatin1StringView(name)].isUndefined())
             throw KubeconfigFault(
                 u"“%1” is not supported. Use an account that has these permissions directly"_s.arg(
                     QString::fromLatin1(name)));
     }
-    // kubectl prefers tokenFile as well.
+    // Like kubectl, prefer tokenFile over token.
     if (const QString file = pathIn(user, "tokenFile", directory); !file.isEmpty())
         access.token = trimmedToken(fileContent(file));
     else

@@ -22,9 +22,9 @@ struct KubernetesSettings
     /// `in-cluster` or the path of a kubeconfig. Empty if this agent does not serve the provider
     /// `kubernetes`.
     QString config = {};
-    /// Context of the kubeconfig. Empty: its current context.
+    /// The kubeconfig context to use. If empty, its current context is used.
     QString context = {};
-    /// Namespaces that a discovery lists. Empty: all, with one call for the whole cluster.
+    /// The namespaces that a discovery lists. If empty, it lists the whole cluster at once.
     QStringList namespaces = {};
     /// No job may name a namespace outside `namespaces`.
     bool refusesOtherNamespaces = false;
@@ -43,14 +43,15 @@ struct CredentialPlugin
     QStringList arguments = {};
     /// Additional variables.
     QProcessEnvironment environment = {};
-    /// KUBERNETES_EXEC_INFO, which tells the program about the cluster.
+    /// The value of KUBERNETES_EXEC_INFO, which describes the cluster to the program.
     QJsonObject info = {};
 };
 
 struct KubernetesAccess
 {
     QUrl server = {};
-    /// Replace the system's root certificates. Empty: the system's are used.
+    /// Certificate authorities to trust instead of the system's root certificates. If empty, the
+    /// system's are used.
     QList<QSslCertificate> authorities = {};
     QString tlsServerName = {};
     /// Empty without a token.
@@ -60,13 +61,14 @@ struct KubernetesAccess
     std::optional<CredentialPlugin> plugin = {};
 };
 
-/// Reads the files again with each call, because tokens and certificates are replaced while the
-/// agent runs. Returns storeTrouble() with the cause and the file. Adds to `warnings` what it
-/// ignores in a kubeconfig.
+/// Loads the server address and credentials. Rereads the files on every call, because tokens and
+/// certificates are replaced while the agent runs. On failure, returns storeTrouble() with the
+/// cause and the file name. Anything that it ignores in a kubeconfig is added to `warnings`.
 [[nodiscard]] core::Result<KubernetesAccess> accessFrom(const KubernetesSettings &settings,
                                                         QStringList *warnings = nullptr);
 
-/// Returns the certificates and key of a PEM text. Returns nullopt if either is missing.
+/// A client certificate chain and its key. clientCertificateFrom() parses them from PEM, and
+/// returns nullopt if either is missing.
 struct ClientCertificate
 {
     QList<QSslCertificate> certificates = {};

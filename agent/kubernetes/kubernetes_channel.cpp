@@ -22,10 +22,10 @@ using core::Result;
 namespace {
 
 constexpr std::chrono::seconds kubernetesTimeout{15};
-/// A Secret of 1 MiB in base64 with its metadata, and one page of a listing.
+/// Large enough for a 1 MiB Secret in base64 with its metadata, and for one page of a listing.
 constexpr qint64 maxKubernetesResponseSize = 16 * 1024 * 1024;
 
-/// Returns the names of the rejected fields. The messages beside them may quote values.
+/// Returns the names of the rejected fields without their messages, which may quote values.
 QString rejectedFields(const JsonNode &status)
 {
     QStringList fields;
@@ -44,14 +44,15 @@ QString denyingPolicy(const QString &message)
     return form.match(message).captured(1);
 }
 
-/// Returns the name of an admission webhook that did not answer the API server.
+/// Returns the name of an admission webhook that didn't respond to the API server.
 QString silentWebhook(const QString &message)
 {
     static const QRegularExpression form(u"failed calling webhook [\"']([^\"']+)[\"']"_s);
     return form.match(message).captured(1);
 }
 
-/// The words of etcd and of the API server. `Too large resource version` is another matter.
+/// True if etcd or the API server rejected the call for its size. We match their exact wording,
+/// because `Too large resource version` is an unrelated error.
 bool isTooLarge(const HttpResponse &response, const QString &message)
 {
     return response.status == 413 || message.contains("request is too large"_L1) ||
@@ -60,7 +61,7 @@ bool isTooLarge(const HttpResponse &response, const QString &message)
 
 core::Failure deniedCall(const QString &message, const QString &action)
 {
-    // The server takes a client whose certificate it does not know for this user.
+    // The API server treats a client with an unknown certificate as `system:anonymous`.
     if (message.contains("system:anonymous"_L1))
         return storeTrouble(u"The Kubernetes API server did not accept this agent's certificate. "
                             u"Check client-certificate in the kubeconfig."_s);
@@ -132,7 +133,7 @@ Result<HttpResponse> KubernetesChannel::send(const KubernetesCall &call,
     auto response = sendOnce(call, stop);
     if (!response || response->status != 401)
         return response;
-    // The files or the plugin may have new credentials.
+    // Log in again and retry, because the files or the plugin may have new credentials.
     m_login.forget();
     m_http.reset();
     response = sendOnce(call, stop);

@@ -1,4 +1,4 @@
-// Calls to a Kubernetes API server, and the interpretation of its answers.
+// Sends calls to a Kubernetes API server and interprets its responses.
 #pragma once
 
 #include "agent/kubernetes/kubernetes_login.h"
@@ -19,19 +19,20 @@ struct KubernetesCall
     QByteArray accept = QByteArrayLiteral("application/json");
 };
 
-/// Not thread-safe. Its connection stays open between the calls.
+/// A connection to the API server, which stays open between calls. Not thread-safe.
 class KubernetesChannel
 {
 public:
     /// `login` must outlive this object.
     explicit KubernetesChannel(KubernetesLogin &login) : m_login(login) {}
 
-    /// Gets the credentials, which can take seconds. Otherwise the first call does it.
+    /// Fetches the credentials, which can take seconds. If you don't call this, the first send()
+    /// does.
     [[nodiscard]] core::Result<void> logIn(const std::stop_token &stop);
 
-    /// Returns answers of every status except 401 as values. After a 401 it repeats the call with
-    /// new credentials. Returns storeTrouble() if there are none or if the server's certificate is
-    /// not trusted, and Unavailable if no answer arrives.
+    /// Sends the call and returns its response, whatever the status, except that a 401 is retried
+    /// with fresh credentials. Returns storeTrouble() if there are no working credentials or the
+    /// server's certificate isn't trusted, and Unavailable if no response arrives.
     [[nodiscard]] core::Result<client::HttpResponse> send(const KubernetesCall &call,
                                                           const std::stop_token &stop);
 
@@ -44,9 +45,10 @@ private:
     std::unique_ptr<client::HttpClient> m_http;
 };
 
-/// Converts an error response. `action` completes the sentence `Kubernetes denies the agent to …`.
-/// Returns NotFound for 404, Conflict for 409, placeTrouble() if an admission webhook does not
-/// respond, Unavailable for other faults that may be temporary, and a final error otherwise.
+/// Converts an error response. `action` completes the sentence `Kubernetes does not allow the agent
+/// to …`. Returns NotFound for 404, Conflict for 409, placeTrouble() if an admission webhook
+/// doesn't respond, Unavailable for other faults that may be temporary, and a permanent error
+/// otherwise.
 [[nodiscard]] core::Failure kubernetesRefusal(const client::HttpResponse &response,
                                               const QString &action);
 [[nodiscard]] core::Failure kubernetesInvalidResponse();

@@ -14,7 +14,7 @@ using core::SecretBytes;
 
 namespace {
 
-/// A new pass is fetched this long before the old one expires.
+/// Credentials are renewed this long before they expire.
 constexpr qint64 renewSeconds = 60;
 
 } // namespace
@@ -58,7 +58,7 @@ Result<KubernetesAccess> KubernetesLogin::get(const std::stop_token &stop)
     auto access = accessFrom(m_settings);
     if (!access || !access->plugin)
         return access;
-    // Other callers wait, so that the program runs once.
+    // Make other callers wait, so that the plugin only runs once.
     const std::lock_guard lock(m_mutex);
     const QDateTime soon = QDateTime::currentDateTimeUtc().addSecs(renewSeconds);
     if (!m_pass || (m_pass->expiresAt.isValid() && m_pass->expiresAt < soon)) {

@@ -17,8 +17,8 @@ class KubernetesLogin
 public:
     explicit KubernetesLogin(KubernetesSettings settings) : m_settings(std::move(settings)) {}
 
-    /// Returns the address with a token or certificate. Returns storeTrouble() with the cause if
-    /// there is none.
+    /// Returns the server address with a token or certificate. If there is neither, returns
+    /// storeTrouble() with the cause.
     [[nodiscard]] core::Result<KubernetesAccess> get(const std::stop_token &stop);
     /// Call after the server rejected the credentials. The next get() runs the plugin again.
     void forget();
@@ -29,7 +29,7 @@ private:
     {
         core::SecretBytes token = {};
         ClientCertificate certificate = {};
-        /// Null: valid until the server rejects them.
+        /// If null, the credentials are valid until the server rejects them.
         QDateTime expiresAt = {};
     };
 

@@ -15,28 +15,29 @@ using codec::JsonNode;
 
 namespace {
 
-/// Kinds whose controllers write their Secrets again, with the API group that they belong to.
+/// API groups and kinds whose controllers overwrite changes to their Secrets.
 constexpr std::array<std::pair<QLatin1StringView, QLatin1StringView>, 3> overwritingKinds{
     {{"external-secrets.io/"_L1, "ExternalSecret"_L1},
      {"bitnami.com/"_L1, "SealedSecret"_L1},
      {"cert-manager.io/"_L1, "Certificate"_L1}}};
 
-/// Manager under which Kubernetes records the changes of this agent: the start of its User-Agent.
+/// The field manager name that Kubernetes records for this agent's changes. It comes from the start
+/// of our User-Agent.
 constexpr auto ownManager = "sb-agent"_L1;
 
 const QString lastApplied = u"kubectl.kubernetes.io/last-applied-configuration"_s;
 
-/// What a client manages in a Secret, by its managedFields.
+/// Which parts of a Secret a client manages, according to managedFields.
 enum class Share {
-    /// Kubernetes does not know the client.
+    /// The client isn't listed in managedFields.
     Unknown,
-    /// Other parts than the patched keys.
+    /// The client manages parts of the Secret, but none of the patched keys.
     Others,
     PatchedKeys,
 };
 
-/// Returns the keys in an entry of managedFields. A client that applies `stringData` manages only
-/// that.
+/// Returns the keys listed in a managedFields entry. A client that applies `stringData` has its
+/// keys listed there instead of under `data`.
 QStringList keysIn(const JsonNode &entry)
 {
     QStringList keys;
@@ -82,7 +83,8 @@ SecretOwner lockedBy(const QString &kind, const QString &name)
                 "at its source."_s.arg(kind, core::quoted(name))};
 }
 
-/// The Secret outlives its source, which somebody may have deleted.
+/// Like lockedBy(), but also explains how to remove the annotation, because the Secret remains even
+/// if someone has deleted its source.
 SecretOwner lockedWhileMarked(const QString &kind, const QString &name, const QString &annotation)
 {
     SecretOwner owner = lockedBy(kind, name);
@@ -98,13 +100,14 @@ SecretOwner restoredBy(const QString &kind, const QString &name)
                       "value at its source too."_s.arg(kind, core::quoted(name))};
 }
 
-/// Returns a remark on tools that apply manifests again and again. They set no owner.
+/// Returns a remark if the Secret comes from a tool that keeps reapplying manifests. Such tools
+/// don't set an owner reference.
 std::optional<SecretOwner> ownerInManifests(const JsonNode &metadata)
 {
     const QString flux = noteIn(metadata, u"labels", u"kustomize.toolkit.fluxcd.io/name");
     if (!flux.isEmpty())
         return restoredBy(u"Flux Kustomization"_s, flux);
-    // The ID begins with the name of the application.
+    // The tracking ID starts with the application's name.
     const QString tracked = noteIn(metadata, u"annotations", u"argocd.argoproj.io/tracking-id");
     const QString argo = tracked.isEmpty()
                              ? noteIn(metadata, u"labels", u"argocd.argoproj.io/instance")
@@ -114,7 +117,7 @@ std::optional<SecretOwner> ownerInManifests(const JsonNode &metadata)
     return std::nullopt;
 }
 
-/// A SealedSecret also writes to Secrets that it does not own, if they have these annotations.
+/// Detects a SealedSecret by its annotations, which let it write to Secrets that it doesn't own.
 std::optional<SecretOwner> sealedOwner(const JsonNode &metadata, const QStringList &keys)
 {
     const auto has = [&](const QString &mark) {
@@ -135,10 +138,12 @@ std::optional<SecretOwner> sealedOwner(const JsonNode &metadata, const QStringLi
     return std::nullopt;
 }
 
-/// `kubectl apply --server-side` and its like leave no other trace than their managedFields.
+/// Returns a remark if the keys come from `kubectl apply --server-side` or a similar tool, which
+/// leave no trace except in managedFields.
 QString remarkOnServerSideApply(const JsonNode &metadata, const QStringList &keys)
 {
-    // An earlier change by this agent has taken the key from the client that applies it.
+    // If this agent changed the key before, it took over ownership, so the applying client's entry
+    // no longer lists the key.
     const bool isOurs = shareOf(metadata, keys, ownManager) == Share::PatchedKeys;
     for (const JsonNode &entry : elementsIn(metadata, u"managedFields")) {
         const QStringList applied = keysIn(entry);
@@ -183,8 +188,8 @@ SecretOwner ownerOf(const JsonNode &metadata, const QString &type, const QString
     auto owner = ownerInReferences(metadata);
     if (owner && !owner->whyReadOnly.isEmpty())
         return *owner;
-    // These controllers can also write Secrets that they do not own. External Secrets then merges
-    // its keys into those of others.
+    // The controllers below can also write Secrets that they don't own. In that case, External
+    // Secrets merges its keys with those of other clients.
     const Share external = shareOf(metadata, keys, "externalsecrets.external-secrets.io/"_L1);
     if (external != Share::Others &&
         noteIn(metadata, u"labels", u"reconcile.external-secrets.io/managed") == "true"_L1)

@@ -10,24 +10,26 @@ namespace sb::agent {
 
 struct SecretOwner
 {
-    /// Why a patch would be undone within minutes. Empty if it would not.
+    /// Explains why a patch would be undone within minutes. Empty if it wouldn't be.
     QString whyReadOnly = {};
-    /// What may undo a patch later. Empty if nothing is known.
+    /// A warning about what may undo a patch later. Empty if we know of nothing.
     QString remark = {};
 };
 
-/// `type` is the type of the Secret, such as `Opaque`. `keys` are those that the patch changes.
+/// Detects what manages the Secret. `type` is the Secret's type, such as `Opaque`, and `keys` are
+/// the keys that the patch changes.
 [[nodiscard]] SecretOwner ownerOf(const codec::JsonNode &metadata, const QString &type,
                                   const QStringList &keys);
 
-/// “kubectl apply” and Argo CD copy the manifest into an annotation, where a replaced or removed
-/// value lives on. Returns what users must know if it has one of `keys`. The agent leaves it alone,
-/// because the next apply needs it to find the keys that the manifest has dropped.
+/// Returns a warning if the last-applied annotation contains one of `keys`. “kubectl apply” and
+/// Argo CD copy the manifest there, so a replaced or removed value survives in it. The agent leaves
+/// the annotation alone, because the next apply needs it to find the keys that were dropped from
+/// the manifest.
 [[nodiscard]] QString remarkOnAppliedValues(const codec::JsonNode &metadata,
                                             const QStringList &keys);
 
-/// Returns whether another client may have changed the Secret after this agent's last write, as far
-/// as the times tell. They have whole seconds.
+/// Returns whether another client may have changed the Secret after this agent's last write,
+/// judging by the timestamps in managedFields, which only have whole seconds.
 [[nodiscard]] bool mayOthersHaveWrittenSince(const codec::JsonNode &metadata);
 
 } // namespace sb::agent

@@ -30,13 +30,14 @@ using core::SecretBytes;
 namespace {
 
 constexpr qsizetype maxListedValues = 2'000'000;
-/// Annotation with the job that wrote the Secret last.
+/// The annotation that names the last job that wrote the Secret.
 const QString jobNote = u"secret-broker/job"_s;
-/// Annotation with the latest writes of agents, newest first: the version that each replaced, a
-/// colon, and its job.
+/// The annotation that lists the latest writes by agents, newest first. Each entry is the replaced
+/// version, a colon, and the job ID.
 const QString writesNote = u"secret-broker/writes"_s;
 constexpr qsizetype maxWritesNoted = 20;
-/// Stands in the version of a StoredSecret if another client may have written after this agent.
+/// Marker in the `version` of a StoredSecret, set if another client may have written after this
+/// agent.
 const QString othersWrote = u"others"_s;
 
 struct SecretPlace
@@ -53,7 +54,8 @@ Result<void> checkNamespace(const QString &name, const QStringList &allowed)
                                          "(SB_KUBERNETES_REFUSE_OTHER_NAMESPACES)."_s.arg(name));
 }
 
-/// These names need no encoding in a path.
+/// Validates the target and splits it into namespace and name. Valid names are safe to use in a URL
+/// path without encoding.
 Result<SecretPlace> secretPlaceOf(const Target &target, const QStringList &allowed)
 {
     if (const auto known = checkOptionNames(u"kubernetes"_s, target.config); !known)
@@ -74,8 +76,8 @@ QByteArray collectionOf(const QString &nameSpace)
            "secrets";
 }
 
-/// Reads a Secret. Its values stay in base64, so that bytes that are no text are kept. `keys` are
-/// those that a patch changes.
+/// Parses a Secret. Its values stay in base64, so that binary data is preserved. `keys` are the
+/// keys that a patch changes.
 Result<StoredSecret> secretIn(const HttpResponse &response, const QStringList &keys)
 {
     StoredSecret secret{.exists = true, .values = ValueForm::Base64};
@@ -102,14 +104,15 @@ Result<StoredSecret> secretIn(const HttpResponse &response, const QStringList &k
         return kubernetesInvalidResponse();
     if (secret.content.isEmpty())
         secret.content = SecretBytes::copyOf(std::string_view("{}"));
-    // The notes are behind the version, for the next write.
+    // Pack our annotations into `version` after the resourceVersion, because the next write needs
+    // them.
     const auto notes = objectIn(metadata->root(), u"annotations");
     secret.shownVersion = textIn(metadata->root(), u"resourceVersion");
     secret.version = QStringList{secret.shownVersion, textIn(notes, jobNote),
                                  mayOthersHaveWrittenSince(metadata->root()) ? othersWrote : u""_s,
                                  textIn(notes, writesNote)}
                          .join(u' ');
-    // As in pageCall().
+    // These are the types that pageCall() excludes from listings.
     secret.isUnlisted =
         type == "helm.sh/release.v1"_L1 || type == "kubernetes.io/service-account-token"_L1;
     SecretOwner owner = ownerOf(metadata->root(), type, keys);
@@ -147,8 +150,9 @@ QString jobIn(const QString &write)
     return write.section(u':', 1);
 }
 
-/// Returns the version after the write of this job. Empty if it has written and only another client
-/// could know the version. nullopt: the notes do not name the job.
+/// Returns the version that this job's write produced. Returns an empty string if the job has
+/// written but only another client could know the version, and nullopt if the annotations don't
+/// mention the job.
 std::optional<QString> versionMadeBy(const QUuid &jobId, const StoredSecret &secret)
 {
     const QString job = core::toText(jobId);
@@ -160,7 +164,7 @@ std::optional<QString> versionMadeBy(const QUuid &jobId, const StoredSecret &sec
             return made;
         made = replacedIn(write);
     }
-    // Older agents note only the job.
+    // Older agents only set the job annotation.
     return secret.version.section(u' ', 1, 1) == job ? std::optional(latest) : std::nullopt;
 }
 
@@ -186,7 +190,7 @@ Result<void> checkKeys(const SecretBytes &changes)
     return {};
 }
 
-/// Kubernetes counts the values only.
+/// Checks the Secret against the size limit. Kubernetes only counts the values.
 Result<void> checkSize(const SecretBytes &content)
 {
     const auto members = codec::membersOf(viewOf(content));
@@ -201,7 +205,8 @@ Result<void> checkSize(const SecretBytes &content)
     const std::size_t most = api::factsOf(u"kubernetes").maxBytes.value();
     if (bytes <= most)
         return {};
-    // The size would tell the requester the length of values that they may not see.
+    // Leave the actual size out of the message. It would reveal the length of values that the
+    // requester may not see.
     return failure(
         ErrorCode::InvalidValue,
         u"The Secret would exceed the Kubernetes limit of %1 bytes, including all its keys."_s.arg(
@@ -223,8 +228,8 @@ QByteArray dataPatch(const QJsonObject &notes, const QString &version, const Sec
     return json.take();
 }
 
-/// Returns the type that makes the Secret usable for an Ingress or for pulling images. Kubernetes
-/// never lets the type change.
+/// Picks the type of a new Secret from its keys, so that an Ingress or an image pull can use it.
+/// Kubernetes doesn't allow changing the type later.
 QString typeFor(const SecretBytes &content)
 {
     const auto members = codec::membersOf(viewOf(content));
@@ -276,8 +281,8 @@ ListedSecret listedSecretFrom(const JsonNode &metadata)
             .updatedAt = lastChange(metadata)};
 }
 
-/// Adds the Secrets of one page. Returns the text that asks for the next page. Empty after the
-/// last.
+/// Adds the Secrets of one page to `listed`. Returns the continue token for the next page, or an
+/// empty string after the last one.
 Result<QString> addPage(const HttpResponse &response, const QString &prefix,
                         std::vector<ListedSecret> &listed)
 {
@@ -297,8 +302,8 @@ Result<QString> addPage(const HttpResponse &response, const QString &prefix,
     return textIn(objectIn(page->root(), u"metadata"), u"continue");
 }
 
-/// The text that asks for the next page is valid for some minutes. The refusal of an old one has a
-/// new one.
+/// Returns the fresh continue token that Kubernetes sends when it rejects an expired one, or `old`
+/// if there is none. Tokens are only valid for a few minutes.
 QString renewedNext(const HttpResponse &refusal, const QString &old)
 {
     const auto status = JsonDocument::parseObject(refusal.text());
@@ -309,7 +314,8 @@ QString renewedNext(const HttpResponse &refusal, const QString &old)
 
 KubernetesCall pageCall(const QString &nameSpace, const QString &next)
 {
-    // Each Secret can have annotations of 256 KiB, and the channel accepts 16 MiB.
+    // Limit a page to 50 Secrets, because each can have 256 KiB of annotations and the channel
+    // accepts 16 MiB.
     QByteArray query = "?limit=50&fieldSelector=type!%3Dhelm.sh%2Frelease.v1,type!%3Dkubernetes.io"
                        "%2Fservice-account-token";
     if (!next.isEmpty())
@@ -345,7 +351,7 @@ Result<Settled> KubernetesProvider::settle(const Target &target, const QString &
 {
     if (const auto made = versionMadeBy(target.jobId, now))
         return Settled{.outcome = WriteOutcome::Written, .version = *made};
-    // Only one write can have replaced that version.
+    // Only one write can replace a given version. If another job's write did, ours had no effect.
     const QStringList writes = notedWrites(now);
     if (std::any_of(writes.begin(), writes.end(),
                     [&](const QString &write) { return replacedIn(write) == version; }))
@@ -359,8 +365,8 @@ WriteResult KubernetesProvider::write(const Target &target, const StoredSecret &
     const auto place = secretPlaceOf(target, m_allowed);
     if (!place)
         return notWritten(failure(place));
-    // An earlier claim of this job has written. If another writer has changed the value since then,
-    // this job must not undo that.
+    // If an earlier claim of this job has already written, don't write again. That could overwrite
+    // a change that someone else has made since.
     if (const auto made = versionMadeBy(target.jobId, before))
         return Written{.version = *made};
     const auto changes =
@@ -402,7 +408,7 @@ WriteResult KubernetesProvider::write(const Target &target, const StoredSecret &
     const core::Failure refusal =
         kubernetesRefusal(*response, before.exists ? u"change this Secret (patch)"_s
                                                    : u"create this Secret, which does not exist"_s);
-    // The API server has not begun with such a call.
+    // A 429 means that the API server didn't start processing the call, so nothing was written.
     constexpr int tooManyCalls = 429;
     return response->status == tooManyCalls ? notWritten(refusal) : lostOrRefused(refusal);
 }
@@ -440,7 +446,7 @@ Result<std::vector<ListedSecret>> KubernetesProvider::list(const ListTarget &tar
         return failure(known);
     const QString prefix = target.scope.value_or(QString());
     QStringList names = m_namespaces.isEmpty() ? QStringList{QString()} : m_namespaces;
-    // A scope with a slash names its namespace.
+    // If the scope has a slash, the part before it is the namespace.
     if (prefix.contains(u'/')) {
         names = {prefix.section(u'/', 0, 0)};
         if (!api::isKubernetesNamespace(names.first()))
@@ -461,7 +467,7 @@ Result<std::vector<ListedSecret>> KubernetesProvider::list(const ListTarget &tar
                            u"Kubernetes does not allow the agent to list Secrets across all "
                            u"namespaces. Specify its namespaces in SB_KUBERNETES_NAMESPACES, or "
                            u"grant this permission in a ClusterRole."_s);
-        // The rest can still be reported.
+        // Skip a forbidden namespace and report the others. Only fail if all of them are forbidden.
         if (done.error().code != ErrorCode::Forbidden || ++denied == names.size())
             return failure(done);
         target.leaveOut(name + u'/', u"permission denied"_s);
@@ -485,7 +491,8 @@ Result<void> KubernetesProvider::probe(const std::stop_token &stop)
     const auto response = channel.send({.target = "/api"}, stop);
     if (!response)
         return failure(response);
-    // A gateway's page can have this status too, and so can a response that was cut.
+    // Check the body too, because a gateway's page or a truncated response can also have status
+    // 200.
     if (response->status == 200) {
         const auto body = JsonDocument::parseObject(response->text());
         const auto kind = body ? body->root().member(u"kind") : std::nullopt;

@@ -92,7 +92,8 @@ QString Journal::load()
         const QByteArray line = m_file.readLine();
         if (m_file.error() != QFileDevice::NoError)
             return m_file.errorString() + u'.';
-        // A crash has torn the line. The agent had not acted on it yet.
+        // An incomplete last line means that a crash interrupted the write. It is safe to drop,
+        // because the agent hadn't acted on it yet.
         const bool isTorn =
             !line.endsWith('\n') && (number > 1 || line.startsWith("{\"at\":") || line.size() < 6);
         if (isTorn)
@@ -154,7 +155,7 @@ QString Journal::write(const QString &type, QJsonObject line)
     line.insert(u"type"_s, type);
     line.insert(u"at"_s, QString::fromLatin1(core::toTextTn(core::SystemClock().now())));
     const QByteArray bytes = QJsonDocument(line).toJson(QJsonDocument::Compact) + '\n';
-    // After a write of which only a part has fitted, QFile knows no reason.
+    // Report errno, because QFile gives no reason after a partial write.
     if (m_file.write(bytes) != bytes.size() || !m_file.flush() || ::fsync(m_file.handle()) != 0)
         return lastSystemError();
     return take(line) ? QString() : u"The agent wrote a line that it cannot read back."_s;
@@ -166,7 +167,8 @@ Result<void> Journal::append(const QString &type, const QString &orderId, QJsonO
         return working;
     const std::lock_guard held(m_mutex);
     line.insert(u"id"_s, orderId);
-    // Nothing may follow half a line.
+    // After a failed write, refuse all further ones, because nothing may be appended after a
+    // partial line.
     if (const QString fault = m_fault.isEmpty() ? write(type, line) : QString(); !fault.isEmpty())
         m_fault = fault + u" Fix the problem and restart the agent."_s;
     return resultOf(m_fault);

@@ -1,5 +1,5 @@
-// The agent's own record of orders: JSON lines that are only ever appended. The agent goes by it,
-// and not by what the server says about earlier work.
+// The agent's own append-only record of orders, stored as JSON lines. The agent trusts this record
+// rather than what the server says about earlier work.
 #pragma once
 
 #include "shared/client/agent_api.h"
@@ -13,26 +13,26 @@
 
 namespace sb::agent {
 
-/// How a patch has ended.
+/// The outcome of a patch.
 struct Ending
 {
-    /// `executed`, `failed`, or `unknown` if it has failed and may have written.
+    /// `executed`, `failed`, or `unknown` if the patch failed but may have written.
     QString outcome = {};
     /// The note, or the error.
     QString text = {};
     QString versionBefore = {};
     QString versionAfter = {};
-    /// The journal sets it.
+    /// Set by the journal.
     core::Timestamp at = {};
 
     [[nodiscard]] bool isExecuted() const { return outcome == u"executed"; }
 };
 
-/// What the journal has about an order that has begun.
+/// What the journal knows about an order that has started.
 struct JournalEntry
 {
     lock::Order order = {};
-    /// For an undo, those of the undone order.
+    /// The order's keys. For an undo, these are the keys of the undone order.
     QStringList keys = {};
     std::optional<core::Timestamp> firstValueAt = {};
     /// Set while a write may have taken effect.
@@ -45,17 +45,19 @@ struct JournalEntry
     }
 };
 
-/// Thread-safe. Each line is on the disk when its call returns. After one error, all calls fail.
+/// Thread-safe. Each line is on disk by the time its call returns. After one error, all further
+/// calls fail.
 class Journal
 {
 public:
     explicit Journal(const QString &path) : m_file(path) {}
 
-    /// Opens or creates the file if that has not succeeded yet. Fails while another process has it,
-    /// and once it was moved or deleted.
+    /// Opens or creates the file, unless it is already open. Fails while another process is using
+    /// the file, or once it has been moved or deleted.
     [[nodiscard]] core::Result<void> check();
 
-    /// The time of its first line. Older orders may have run before.
+    /// Returns the time of the journal's first line. Orders older than that may already have run
+    /// without being recorded here.
     [[nodiscard]] core::Timestamp createdAt() const;
     [[nodiscard]] std::optional<JournalEntry> find(const QString &orderId) const;
     [[nodiscard]] std::vector<JournalEntry> entriesOf(const api::Location &secret) const;
@@ -65,16 +67,17 @@ public:
     [[nodiscard]] core::Result<void> noteFirstValue(const QString &orderId);
     [[nodiscard]] core::Result<void> noteWrite(const QString &orderId,
                                                const client::EarlierWrite &write);
-    /// The last write has had no effect.
+    /// Records that the last write had no effect.
     [[nodiscard]] core::Result<void> noteUnwritten(const QString &orderId);
     [[nodiscard]] core::Result<void> noteEnded(const QString &orderId, const Ending &ending);
 
 private:
-    /// These return the fault, or an empty text.
+    /// These return an error message, or an empty string on success.
     [[nodiscard]] QString open();
     [[nodiscard]] QString load();
     [[nodiscard]] QString write(const QString &type, QJsonObject line);
-    /// Returns false for a line that cannot follow those before it.
+    /// Applies a line to the in-memory entries. Returns false if it is inconsistent with the lines
+    /// before it.
     [[nodiscard]] bool take(const QJsonObject &line);
     [[nodiscard]] core::Result<void> append(const QString &type, const QString &orderId,
                                             QJsonObject line = {});

@@ -48,7 +48,7 @@ Result<void> checkNoLaterPatch(const lock::Order &order, const QStringList &keys
                                const std::vector<JournalEntry> &entries)
 {
     for (const JournalEntry &other : entries) {
-        // A correction may keep the time of its first order.
+        // A correction may keep the `from` time of the original order, so break ties by `made`.
         const bool isLater =
             std::pair(other.order.from, other.order.made) > std::pair(order.from, order.made);
         if (isLater && other.mayHaveWritten() &&

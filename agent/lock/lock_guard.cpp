@@ -16,7 +16,7 @@ using core::Result;
 
 namespace {
 
-/// A link counts with its own place and with that of its target.
+/// True if `path` is inside `root`. For a link, both its own location and its target count.
 bool liesBelow(const QString &path, const QString &root)
 {
     QString folder = QDir(root).canonicalPath();

@@ -1,4 +1,5 @@
-// The lock of a running agent: its file, its journal, and the secrets on which an order works.
+// The lock state of a running agent: its lock file, its journal, and the secrets that orders are
+// currently working on.
 #pragma once
 
 #include "agent/config/agent_config.h"
@@ -17,15 +18,15 @@ public:
     /// `config` must name a lock file, and outlive this object.
     LockGuard(const AgentConfig &config, QByteArray publicKey);
 
-    /// Reads the file anew, so that a change counts at once. Returns placeTrouble() with the reason
-    /// if the agent must do no job.
+    /// Rereads the lock file, so that changes take effect immediately. Returns placeTrouble() with
+    /// the reason if the agent must not run any jobs.
     [[nodiscard]] core::Result<lock::LockFile> current();
 
-    /// Null if the agent has none. It is open after a success of current().
+    /// Returns null if the agent has no journal. The journal is open once current() has succeeded.
     [[nodiscard]] Journal *journal() { return m_journal.get(); }
 
-    /// Waits until no other order works on the secret, and calls `work`. Does not call it if `stop`
-    /// is requested first.
+    /// Waits until no other order is working on the secret, then calls `work`. Returns without
+    /// calling it if `stop` is requested first.
     void runAlone(const api::Location &secret, const std::stop_token &stop,
                   const std::function<void()> &work);
 

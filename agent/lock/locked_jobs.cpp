@@ -14,7 +14,8 @@ using core::Result;
 
 namespace {
 
-/// Returns what the provider will really use for the job, whatever the server calls it.
+/// Returns the location that the provider will actually use for the job, regardless of what the
+/// server calls it.
 Result<api::Location> secretOfJob(const Stores &stores, const ParsedJob &job)
 {
     const api::JobPayload &payload = job.payload;
@@ -40,7 +41,8 @@ Result<void> checkUnsigned(const lock::LockFile &file, const Stores &stores, con
     const lock::Place *place = file.placeOf(*secret);
     const QString name = lock::placeText(*secret);
     if (isInspection(job)) {
-        // An honest server asks that of any secret, so it raises no alert.
+        // An honest server may ask to inspect any secret, so don't return NotInLock, which would
+        // raise an alert.
         if (!place || place->isLocked())
             return failure(
                 core::ErrorCode::InvalidValue,
@@ -60,7 +62,7 @@ Result<void> checkUnsigned(const lock::LockFile &file, const Stores &stores, con
 Result<JobResult> executeUnderLock(LockGuard &guard, const JobTools &tools, const ParsedJob &job,
                                    JobState &state, const std::stop_token &stop)
 {
-    // Neither an order nor a place of the lock file can allow these jobs.
+    // Neither an order nor a place in the lock file can allow deletes or restores.
     if (isDeleteOrRestore(job))
         return lock::notInLock(u"An agent with a lock file cannot delete or restore secrets."_s);
     const auto file = guard.current();

@@ -6,9 +6,9 @@
 
 namespace sb::agent {
 
-/// Like executeJob(), but only for a signed order, a listing, or a job that an `unsigned` place
-/// allows. Returns NotInLock for any other, before it touches a store. A job also ends so if the
-/// file stops allowing it while it runs.
+/// Like executeJob(), but only runs signed orders, listings, and jobs that an `unsigned` place
+/// allows. Returns NotInLock for any other job, before touching a store. A running job also fails
+/// with NotInLock if the file stops allowing it.
 [[nodiscard]] core::Result<JobResult> executeUnderLock(LockGuard &guard, const JobTools &tools,
                                                        const ParsedJob &job, JobState &state,
                                                        const std::stop_token &stop);

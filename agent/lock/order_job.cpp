@@ -18,7 +18,7 @@ using lock::notInLock;
 
 namespace {
 
-/// One claim of an order. No other order works on its secret meanwhile.
+/// One claim of an order. While it runs, no other order works on the same secret.
 class OrderRun final : public SignedJob
 {
 public:
@@ -37,10 +37,12 @@ public:
     Result<JobResult> run(JobState &state, const std::stop_token &stop)
     {
         const auto entry = m_journal.find(m_id);
-        // Without an entry, the server's word stays in the report. The journal may be a new one.
+        // If the journal has no entry, keep what the server said about earlier writes for the
+        // report, because the journal may be new.
         if (entry)
             state.isInDoubt = entry->mayHaveWritten();
-        // First, because it stays true after the order's end, and after a signer has left.
+        // Return a recorded outcome before any other check, because it stays valid after the order
+        // expires or a signer is removed.
         if (entry && entry->ending)
             return resultOf(*entry->ending);
         const auto job = begin(entry);
@@ -65,7 +67,8 @@ public:
     [[nodiscard]] Result<SecretBytes> openNewValue(const QString &key,
                                                    const SecretBytes &sealed) override
     {
-        // There are as many wraps as keys, so none is missing if none comes twice.
+        // Accept each of the order's keys only once. There are as many wraps as keys, so this also
+        // ensures that none is missing.
         if (!m_unopened.removeOne(key))
             return notInLock(u"The values sent by the server do not match those in the order."_s);
         auto value = lock::openValue(m_keys.up, key, viewOf(sealed));
@@ -85,8 +88,8 @@ public:
 
     [[nodiscard]] Result<void> beforeWrite(const client::EarlierWrite &write) override
     {
-        // The write checks this again. Here it keeps a write that will be refused out of the
-        // journal.
+        // The write checks this again, but checking here keeps a write that would be refused out of
+        // the journal.
         if (const auto signers = checkAllowedNow(); !signers)
             return failure(signers);
         return m_journal.noteWrite(m_id, write);
@@ -108,7 +111,8 @@ private:
         return signers;
     }
 
-    /// findStore() may take another store for a name that the agent does not have.
+    /// Checks that the agent has a store with exactly the order's name, because findStore() may
+    /// fall back to another store.
     [[nodiscard]] Result<void> checkHasStore() const
     {
         const QString name = m_order.secret.clusterName.value_or(QString());
@@ -151,12 +155,14 @@ private:
                                             .versionAfter = ending->versionAfter,
                                             .requestedAt = undone.value().order.made,
                                             .executedAt = ending->at};
-        // No order says that its signers knew of newer values.
+        // An order can't confirm that its signers knew about newer values, so never overwrite
+        // those.
         job.payload.keepsNewer = true;
         return job;
     }
 
-    /// Makes all checks that come before the store.
+    /// Runs all the checks that precede accessing the store, records a new order in the journal,
+    /// and returns the job to execute.
     [[nodiscard]] Result<ParsedJob> begin(const std::optional<JournalEntry> &entry)
     {
         const auto signers = checkAllowedNow();
@@ -178,8 +184,9 @@ private:
         return job;
     }
 
-    /// Notes the outcome, unless the job will be claimed again. A missing line does no harm: the
-    /// next claim finds out from the store what became of the last write.
+    /// Records the outcome in the journal, unless the job will be claimed again. Failing to record
+    /// it is harmless, because the next claim determines the outcome of the last write from the
+    /// store.
     void end(const Result<JobResult> &result, const JobState &state, const std::stop_token &stop)
     {
         Result<void> noted;

@@ -6,8 +6,8 @@
 
 namespace sb::agent {
 
-/// Takes nothing from the job but the order, the signatures, the request's ID and the IDs of wraps.
-/// Everything else comes from the order and the journal.
+/// Runs the order. The only things taken from the job are the order itself, the signatures, the
+/// request ID and the wrap IDs. Everything else comes from the order and the journal.
 [[nodiscard]] core::Result<JobResult> executeOrder(LockGuard &guard, const JobTools &tools,
                                                    const ParsedJob &job, JobState &state,
                                                    const std::stop_token &stop);

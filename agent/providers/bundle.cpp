@@ -20,21 +20,21 @@ using core::SecretBytes;
 
 namespace {
 
-/// Returns the end if there is no such member.
+/// Returns an iterator to the member with this name, or end() if there is none.
 template <typename Members> auto memberNamed(Members &members, const QString &name)
 {
     return std::find_if(members.begin(), members.end(),
                         [&](const codec::ObjectMember &member) { return member.name == name; });
 }
 
-/// Strings are the same however they are escaped.
+/// Compares two values. Strings are equal regardless of how they are escaped.
 bool isSameValue(const codec::ObjectMember &one, const codec::ObjectMember &other)
 {
     return one.text && other.text ? one.text->equals(*other.text) : one.json.equals(other.json);
 }
 
-/// Returns the first character of a JSON value, which tells its type. All numbers count as `0`, and
-/// both booleans as `t`.
+/// Returns the first character of a JSON value, which identifies its type. All numbers map to `0`,
+/// and both booleans to `t`.
 char typeOf(std::string_view json)
 {
     const char first = json.front();
@@ -43,8 +43,8 @@ char typeOf(std::string_view json)
     return first == 'f' ? 't' : first;
 }
 
-/// Returns `text` as a JSON value of the same type as `like`. Returns nullopt if it is none, such
-/// as 007 for a number. Blanks count only within objects and arrays.
+/// Parses `text` as a JSON value of the same type as `like`. Returns nullopt if it isn't one, such
+/// as 007 for a number. Extra whitespace is only accepted for objects and arrays.
 std::optional<SecretBytes> valueLike(const SecretBytes &like, const SecretBytes &text)
 {
     constexpr std::string_view begin = "{\"v\":";
@@ -61,8 +61,8 @@ std::optional<SecretBytes> valueLike(const SecretBytes &like, const SecretBytes 
     return isSame && type == typeOf(like.view()) ? std::optional(std::move(json)) : std::nullopt;
 }
 
-/// Returns whether the JSON value `before` is an object with a field that `after` lacks. Each level
-/// is parsed anew, so their number is limited.
+/// Returns whether the JSON value `before` is an object with a field that `after` lacks. The depth
+/// is limited to `levels`, because each level is parsed again.
 bool losesFields(const SecretBytes &before, const SecretBytes &after, int levels = 16)
 {
     if (levels == 0 || typeOf(before.view()) != '{')

@@ -66,7 +66,7 @@ public:
     [[nodiscard]] core::SecretBytes toJson() const;
 
 private:
-    /// Returns the member that `set` would store. `known` is the current one.
+    /// Returns the member that `set` would store. `known` is the existing member, if any.
     [[nodiscard]] codec::ObjectMember memberFor(const QString &key, const core::SecretBytes &value,
                                                 const codec::ObjectMember *known) const;
     /// Replaces the member of the same name, or adds it.

@@ -26,7 +26,7 @@ Result<HttpsResponse> CloudChannel::withToken(const QUrl &url, const Send &send,
         const auto token = m_tokens.token(stop);
         if (!token)
             return core::failure(token);
-        // The settings have decided whether the address may be plain.
+        // Allow plain HTTP here, because the URL was already checked when the settings were read.
         HttpsRequest request{.url = url,
                              .headers = {{"Authorization", "Bearer "_ba.append(viewOf(*token))}},
                              .caPem = m_settings.caPem,
@@ -60,7 +60,8 @@ CloudChannel::Change CloudChannel::change(const Target &target, Method method, c
     bool isSent = false;
     const auto send = [&](HttpsRequest &request) -> Result<HttpsResponse> {
         request.headers.emplace_back("Content-Type", "application/json");
-        // After an abort, the next claim could look for the change before it has arrived.
+        // Never abort a change. If we did, the next claim might check for it before it reaches the
+        // store.
         request.stop = {};
         if (!maySend(target))
             return claimEnded();

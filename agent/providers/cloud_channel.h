@@ -7,14 +7,14 @@
 
 namespace sb::agent {
 
-/// Safe for concurrent use. After a 401 it logs in again and retries the call once. Returns the
-/// response whatever its status. Bodies can contain secret values, so callers must wipe them.
+/// Safe for concurrent use. After a 401, it logs in again and retries the call once. Responses are
+/// returned whatever their status. Bodies can contain secret values, so callers must wipe them.
 class CloudChannel
 {
 public:
     struct Settings
     {
-        /// The service's name at the start of connection errors, such as `Azure Key Vault`.
+        /// The service name that prefixes connection errors, such as `Azure Key Vault`.
         QString name = {};
         QByteArray caPem = {};
         QString caSetting = {};

@@ -22,7 +22,7 @@ using core::SecretBytes;
 
 namespace {
 
-/// For so long after it was sent, a write without an answer may still take effect.
+/// How long after being sent a write without a response may still take effect.
 constexpr auto lateCloudWrite = 60s;
 
 bool isOneValue(const StoredSecret &secret)
@@ -80,7 +80,7 @@ Settled numberedWriteOf(const QString &read, qint64 number)
 Result<QString> checkUndoneVersion(const EarlierVersion &version, core::Timestamp created,
                                    const QString &cloud, const QString &tenant)
 {
-    // The clocks of the store and of the server may differ.
+    // Allow for clock skew between the store and the server.
     constexpr qint64 skewSeconds = 60;
     if ((version.executedAt && created > version.executedAt->plusSeconds(skewSeconds)) ||
         (version.requestedAt && created.plusSeconds(skewSeconds) < *version.requestedAt))
@@ -136,7 +136,8 @@ Result<SecretBytes> CloudProvider::bytesOf(const StoredSecret &before,
         bytes = core::bytesFromBase64(encoded->view()).value();
     }
     const std::size_t most = api::factsOf(m_type).maxBytes.value();
-    // The size would tell the requester the length of values that they may not see.
+    // Leave the actual size out of the message. It would reveal the length of values that the
+    // requester may not see.
     if (bytes.size() > most)
         return failure(
             ErrorCode::InvalidValue,
@@ -169,7 +170,7 @@ std::optional<Settled> CloudProvider::awaitLostWrite(const Target &target, const
     client::Backoff backoff(m_random, {.first = 100ms, .max = 5s});
     const auto end = std::chrono::steady_clock::now() + lateCloudWrite;
     do {
-        // An error proves nothing. The next claim checks again.
+        // Ignore errors, because they prove nothing about the write. The next claim checks again.
         const auto now = readNewest(target, stop);
         auto settled = now ? settle(target, version, *now, holds, stop) : failure(now);
         if (!settled || settled->outcome != WriteOutcome::Written)

@@ -12,19 +12,21 @@ namespace sb::agent {
 /// is a JSON object and the target addresses its members.
 [[nodiscard]] StoredSecret cloudSecretOf(const Target &target, const core::SecretBytes &bytes,
                                          const QString &version);
-/// `place` is as in StoredSecret.
+/// Returns the StoredSecret for a secret that doesn't exist. See StoredSecret::place for `place`.
 [[nodiscard]] StoredSecret missingInCloud(const Target &target, const QString &place);
-/// For a secret whose newest version is disabled, such as after a leak. Only a patch of the whole
-/// content, a delete and a restore work without that version. `cloud` is `Azure` or `Google`.
+/// Returns the read result for a secret whose newest version is disabled, for example after a leak.
+/// Fails unless the job is a patch of the whole content, a delete or a restore, which don't need
+/// that version. `cloud` is `Azure` or `Google`.
 [[nodiscard]] core::Result<StoredSecret>
 disabledInCloud(const Target &target, const QString &version, const QString &cloud);
 
-/// For stores that number their versions: the result of a write that started from version `read`
-/// and created version `number`.
+/// Returns the result of a write that started from version `read` and created version `number`, for
+/// stores that number their versions.
 [[nodiscard]] Settled numberedWriteOf(const QString &read, qint64 number);
-/// A recreated secret starts at version 1 again. So this fails unless `created`, the creation time
-/// of `version.next`, is from the time of its patch. Returns a remark if that is in doubt. `tenant`
-/// is the cloud's word for an account.
+/// Checks that `version.next` was really created by the patch being undone, because a recreated
+/// secret starts at version 1 again. Fails unless its creation time, `created`, matches the time of
+/// the patch, and returns a remark if that is uncertain. `tenant` is the cloud's term for an
+/// account.
 [[nodiscard]] core::Result<QString> checkUndoneVersion(const EarlierVersion &version,
                                                        core::Timestamp created,
                                                        const QString &cloud, const QString &tenant);
@@ -76,7 +78,7 @@ protected:
 private:
     [[nodiscard]] core::Result<core::SecretBytes> bytesOf(const StoredSecret &before,
                                                           const core::SecretBytes &content) const;
-    /// Returns nullopt if the write has not shown up in time.
+    /// Polls for a write whose response was lost. Returns nullopt if it doesn't show up in time.
     [[nodiscard]] std::optional<Settled> awaitLostWrite(const Target &target,
                                                         const QString &version,
                                                         const core::SecretBytes &bytes,

@@ -10,11 +10,11 @@ namespace sb::agent {
 struct CreatedDatabaseUser
 {
     QString leaseId = {};
-    /// Identifies the mount, also among other Vaults.
+    /// Identifies the mount uniquely, even across Vault servers.
     QString issuer = {};
     QString username = {};
     core::SecretBytes password = {};
-    /// The lease has expired by this time.
+    /// The latest time at which the lease can expire.
     BootClock::time_point endsAt = {};
 };
 
@@ -27,17 +27,17 @@ public:
     DatabaseUserSource &operator=(const DatabaseUserSource &) = delete;
     virtual ~DatabaseUserSource() = default;
 
-    /// Creates a user with the target's role that ends by `end`, even if this agent is gone by
-    /// then. `name` appears in its username. Every call can create another user, so never retry it
-    /// within a claim. After an error, it has tried to revoke whatever it created. Unavailable
-    /// means that it created nothing.
+    /// Creates a user with the target's role. The user expires by `end`, even if this agent is gone
+    /// by then, and has `name` in its username. Every call can create another user, so never retry
+    /// within a claim. On an error, it has already tried to revoke whatever it created. Unavailable
+    /// means that nothing was created.
     [[nodiscard]] virtual core::Result<CreatedDatabaseUser>
     createUser(const Target &target, const QString &name, BootClock::time_point end,
                const std::stop_token &stop) = 0;
 
-    /// Returns whether the store knows the lease. That includes an expired one whose user it hasn't
-    /// dropped yet. Like `revokeLease`, returns InvalidValue for a lease from another mount. Also
-    /// does so if the mount is not the `issuer`.
+    /// Returns whether the store knows the lease, including an expired one whose user it hasn't
+    /// dropped yet. Like `revokeLease`, returns InvalidValue for a lease from another mount. It
+    /// also returns InvalidValue if the mount doesn't match `issuer`.
     [[nodiscard]] virtual core::Result<bool> hasLease(const QString &leaseId, const QString &issuer,
                                                       const std::stop_token &stop) = 0;
     /// Returns once the user is dropped. Also succeeds for a lease that the store doesn't know.

@@ -93,7 +93,7 @@ void JsonLayout::append(const QString &name, const SecretBytes &json)
 
 void JsonLayout::remove(std::size_t at)
 {
-    // The first member has no comma before it.
+    // If the second member becomes the first, it must lose its leading comma.
     if (at == 0 && m_members.size() > 1)
         m_members[1].before = m_members.front().before;
     m_members.erase(m_members.begin() + static_cast<std::ptrdiff_t>(at));

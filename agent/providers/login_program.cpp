@@ -87,12 +87,13 @@ Result<AccessToken> logInByCommand(const TokenCommand &command, const std::stop_
     if (!output)
         return failed(output.error().message);
     const QByteArrayView token = viewOf(*output).trimmed();
-    // It goes into a header. A quote is a sign of JSON.
+    // The token goes into a header, so allow only printable ASCII. A quote suggests that the
+    // program printed JSON.
     const auto fits = [](char c) { return c > ' ' && c <= '~' && c != '"'; };
     if (token.isEmpty() || !std::ranges::all_of(token, fits))
         return failed(u"it must print the token and nothing else"_s);
-    // The program does not tell the token's end. If that comes earlier, the store rejects the
-    // token, and the program runs again.
+    // The program doesn't report when the token expires, so assume a lifetime. If it expires
+    // sooner, the store rejects it and we run the program again.
     return AccessToken{.text = SecretBytes::copyOf(std::string_view(token.begin(), token.end())),
                        .life = 10min};
 }

@@ -1,4 +1,4 @@
-// Runs the programs from which the agent gets credentials.
+// Runs the external programs that supply the agent's credentials.
 #pragma once
 
 #include "agent/providers/token_cache.h"
@@ -14,8 +14,9 @@ class SettingSource;
 
 namespace sb::agent {
 
-/// Returns the program's output. The program gets the agent's environment plus `variables`, and its
-/// errors go to the agent's log. A failure's message is a clause, such as `it does not end`.
+/// Runs the program and returns its output. It gets the agent's environment plus `variables`, and
+/// its standard error goes to the agent's log. A failure's message is a clause, such as `it did not
+/// finish in time`.
 [[nodiscard]] core::Result<core::SecretBytes>
 outputOfLoginProgram(const QString &program, const QStringList &arguments,
                      const QProcessEnvironment &variables, const std::stop_token &stop);
@@ -28,7 +29,7 @@ struct TokenCommand
     QStringList words = {};
 };
 
-/// Splits the setting at spaces outside double quotes.
+/// Reads a command from the setting `name`, splitting it at spaces outside double quotes.
 [[nodiscard]] TokenCommand tokenCommandFrom(process::SettingSource &settings, const QString &name);
 
 /// Returns storeTrouble() if the program prints no token.

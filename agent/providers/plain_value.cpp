@@ -24,7 +24,8 @@ QString jsonErrorOf(const SecretBytes &bytes, QString parserMessage)
         return {};
     if (text && (text->form.hasMark || text->form.encoding != codec::TextForm::Encoding::Utf8))
         return u"it must be UTF-8 without a byte order mark"_s;
-    // The column would reveal the length of the values before it.
+    // Remove the column from the message, because it would reveal the length of the values before
+    // it.
     static const QRegularExpression columnAndPeriod(uR"(, column \d+|\.$)"_s);
     return parserMessage.remove(columnAndPeriod);
 }

@@ -16,7 +16,7 @@ namespace sb::agent {
                                                         const QStringList &keys);
 
 [[nodiscard]] core::SecretBytes objectWithValue(const core::SecretBytes &text);
-/// The same with the bytes in base64.
+/// Like objectWithValue(), but encodes the bytes as base64.
 [[nodiscard]] core::SecretBytes objectWithBytes(const core::SecretBytes &bytes);
 
 /// Returns the text of the key `value`. Returns InvalidValue if a patch removed that key or added

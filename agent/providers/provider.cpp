@@ -172,8 +172,9 @@ std::optional<core::Timestamp> reportableTime(const std::optional<core::Timestam
 bool isListable(const QString &secretRef)
 {
     constexpr qsizetype maxRefLength = 1024;
-    // The server has the same rule: no control characters (C0, DEL, C1), no line or paragraph
-    // separators, and no characters that reorder text. Some scripts need the two joiners.
+    // Same rule as on the server: no control characters (C0, DEL, C1), no line or paragraph
+    // separators, and no characters that reorder text. The two zero-width joiners are allowed,
+    // because some scripts need them.
     const auto isHidden = [](QChar c) {
         if (c == u'\u200C' || c == u'\u200D')
             return false;

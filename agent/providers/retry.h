@@ -24,8 +24,8 @@ public:
     /// Waits and returns true after a transient error, unless `stop` is requested.
     [[nodiscard]] bool allowsRetryAfter(const client::ApiError &error, const std::stop_token &stop)
     {
-        // A firewall may return its own page for just this call while lease renewals keep
-        // succeeding, so the job would never end without a limit.
+        // Limit retries after gateway errors. A firewall may block just this call while lease
+        // renewals keep succeeding, and the job would otherwise never end.
         constexpr std::chrono::seconds maxGatewayRetry{15};
         if (error.isFromGateway()) {
             const auto now = std::chrono::steady_clock::now();

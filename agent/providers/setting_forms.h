@@ -13,7 +13,7 @@ class SettingSource;
 
 namespace sb::agent {
 
-/// Accepts https. Accepts http only if `mayBePlain` is set.
+/// Reads a URL from the setting `name`. It must use https, unless `mayBePlain` also allows http.
 [[nodiscard]] QUrl endpointFrom(process::SettingSource &settings, const QString &name,
                                 bool isRequired, bool mayBePlain);
 [[nodiscard]] QList<QSslCertificate> certificatesFrom(process::SettingSource &settings,

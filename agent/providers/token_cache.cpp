@@ -26,8 +26,9 @@ core::Result<core::SecretBytes> TokenCache::token(const std::stop_token &stop)
             u"Could not renew the secret store token. The current token is still valid.",
             [&](auto &json) { json.field(u"error", fresh.error().message); });
     }
-    // A metadata service gives out the same token until shortly before its end, and a login that
-    // fails can take long. Neither is repeated for each call.
+    // Renew five minutes before expiry, but wait up to ten seconds between attempts. A metadata
+    // service returns the same token until shortly before it expires, and a failing login can be
+    // slow, so we don't want to try on every call.
     m_renewAt = std::max(m_end - 5min, std::min(m_end, BootClock::now() + 10s));
     return m_token.clone();
 }

@@ -26,7 +26,7 @@ namespace {
 
 constexpr std::chrono::seconds callTimeout(15);
 
-/// Vault returns all names of a folder in one answer.
+/// Vault returns all names in a folder in a single response.
 constexpr qint64 largestListing = 32 * 1024 * 1024;
 
 Result<HttpResponse> resultOf(client::ApiResult<HttpResponse> response, bool hasSideEffects = false)
@@ -36,7 +36,7 @@ Result<HttpResponse> resultOf(client::ApiResult<HttpResponse> response, bool has
     const client::ApiError &error = response.error();
     if (!error.refusedCertificate.isEmpty())
         return storeTrouble(u"SB_VAULT_CA_FILE: "_s + error.toText());
-    // The answer was too long and would be again.
+    // The response was too large, and retrying wouldn't change that.
     if (error.kind == client::ApiError::Kind::Malformed)
         return failure(ErrorCode::PayloadTooLarge, u"vault: "_s + error.toText());
     if (hasSideEffects && error.isUnsent)
@@ -152,8 +152,8 @@ Result<HttpResponse> callVault(vault::Session &session, VaultChannel &channel,
     }
     if (const auto lives = session.check(*another, vaultMountInfo(mount), send, stop); !lives)
         return failure(lives);
-    // The token is valid, so a policy denied the call, unless the cause has passed since. A denial
-    // fails an approved request, so one more call confirms it.
+    // The token is valid, so either a policy denied the call or the cause was temporary. A denial
+    // fails an approved request, so confirm it with one more call.
     return channel.send(wanted, *another, stop);
 }
 

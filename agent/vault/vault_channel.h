@@ -1,4 +1,4 @@
-// Calls to HashiCorp Vault or OpenBao, and the interpretation of their answers.
+// Sends calls to HashiCorp Vault or OpenBao and interprets their responses.
 #pragma once
 
 #include "agent/vault/vault_settings.h"
@@ -16,7 +16,8 @@
 
 namespace sb::agent {
 
-/// Ends the path of a GET that lists a folder. Proxies such as Envoy refuse Vault's method `LIST`.
+/// Appended to the path of a GET to list a folder. We avoid Vault's `LIST` method, because proxies
+/// such as Envoy refuse it.
 inline constexpr QLatin1StringView vaultListQuery("?list=true");
 
 struct VaultCall
@@ -27,26 +28,28 @@ struct VaultCall
     QByteArray body = {};
     /// Content type of the body. Empty means application/json.
     QByteArray contentType = {};
-    /// As in client::HttpRequest.
+    /// See client::HttpRequest::hasSideEffects.
     bool hasSideEffects = false;
 };
 
-/// Not thread-safe. Its connections stay open, because a listing needs thousands of calls.
+/// A client for Vault that keeps its connections open, because a listing needs thousands of calls.
+/// Not thread-safe.
 class VaultChannel
 {
 public:
-    /// Number of connections that Qt opens to one server, so that no call waits for another.
+    /// The maximum number of parallel calls. It matches the number of connections that Qt opens per
+    /// server, so that no call waits for another.
     static constexpr qsizetype atOnce = 6;
 
     /// `settings` must outlive this object.
     explicit VaultChannel(const VaultSettings &settings);
 
-    /// Returns answers of every status as values. Returns Unavailable if no answer arrives, and
-    /// storeTrouble() if Vault's certificate is not trusted. A call with side effects that was
-    /// never sent returns placeTrouble().
+    /// Sends the call and returns its response, whatever the status. Returns Unavailable if no
+    /// response arrives, and storeTrouble() if Vault's certificate isn't trusted. If a call with
+    /// side effects was never sent, returns placeTrouble().
     [[nodiscard]] core::Result<client::HttpResponse>
     send(const VaultCall &call, const core::SecretBytes &token, const std::stop_token &stop);
-    /// Sends 1 to `atOnce` calls in parallel. The results have the order of `calls`.
+    /// Sends 1 to `atOnce` calls in parallel. The results are in the same order as `calls`.
     [[nodiscard]] std::vector<core::Result<client::HttpResponse>>
     sendAll(const std::vector<VaultCall> &calls, const core::SecretBytes &token,
             const std::stop_token &stop);
@@ -66,9 +69,9 @@ private:
 /// Returns a sender with its own channel. `settings` must outlive it.
 [[nodiscard]] vault::Send ownVaultSender(const VaultSettings &settings);
 
-/// Sends a call with the session's token, and repeats it with another token after a 403. A 403 that
-/// remains comes from a policy. An invalid token is reported as the store's fault. `mount` is one
-/// that every usable token can see.
+/// Sends a call with the session's token, and retries with another token after a 403. If the result
+/// is still a 403, a policy denied the call. An invalid token is reported as a store fault. `mount`
+/// is used to test the token, so every usable token must be able to see it.
 [[nodiscard]] core::Result<client::HttpResponse>
 callVault(vault::Session &session, VaultChannel &channel, const VaultCall &wanted,
           const QString &mount, const std::stop_token &stop);
@@ -83,7 +86,7 @@ callVault(vault::Session &session, VaultChannel &channel, const VaultCall &wante
 [[nodiscard]] QString vaultPath(const QString &path);
 
 /// Converts an error response: Unavailable if the fault may be temporary, storeTrouble() if Vault
-/// is sealed, and a final error otherwise.
+/// is sealed, and a permanent error otherwise.
 [[nodiscard]] core::Failure vaultRefusal(const client::HttpResponse &response);
 [[nodiscard]] core::Failure vaultInvalidResponse();
 

@@ -63,8 +63,9 @@ core::Failure refusalOfCall(const HttpResponse &response, const QString &capabil
     return failure(error);
 }
 
-/// Like refusalOfCall, for a call that runs statements for a new user. The job only waits if it's
-/// certain that none has run. Otherwise `failed` says what went wrong.
+/// Like refusalOfCall(), but for a call that runs SQL statements for a new user. The job only waits
+/// for a retry if it is certain that no statement ran. Otherwise it fails, with `failed` as the
+/// message.
 core::Failure refusalOfStatements(const HttpResponse &response, const QString &capability,
                                   const QString &path, const QString &failed)
 {
@@ -86,7 +87,8 @@ Result<void> checkRoleTarget(const Target &target)
     return checkOptionNames(databaseStoreType, target.config);
 }
 
-/// Fails instead of returning 0, which would make Vault use its default duration.
+/// Returns the whole seconds left until `end`. Fails instead of returning 0, which would make Vault
+/// use its default duration.
 Result<qint64> wholeSecondsUntil(BootClock::time_point end)
 {
     const qint64 seconds = std::chrono::floor<std::chrono::seconds>(end - BootClock::now()).count();
@@ -96,15 +98,15 @@ Result<qint64> wholeSecondsUntil(BootClock::time_point end)
     return seconds;
 }
 
-/// Returns the latest time at which a lease from a response that just arrived can expire. Returns
-/// nullopt unless its duration is at most the `requested` one.
+/// Returns the latest possible expiry of a lease that was just issued. Returns nullopt if its
+/// duration is missing or longer than `requested`.
 std::optional<BootClock::time_point> endOfLease(const std::optional<core::SecretBytes> &duration,
                                                 qint64 requested)
 {
     const qint64 seconds = integerFrom(duration).value_or(0);
     if (seconds < 1 || seconds > requested)
         return std::nullopt;
-    // Vault rounds the duration.
+    // Add a second, because Vault rounds the duration.
     return BootClock::now() + std::chrono::seconds(seconds + 1);
 }
 
@@ -114,8 +116,8 @@ core::SecretBytes secretIn(const std::optional<codec::JsonNode> &object, QString
     return member && member->isString() ? member->toSecret() : core::SecretBytes();
 }
 
-/// A new lease has the role's default duration. The renewal sets the real one, also in the
-/// database. Returns when the lease ends.
+/// Renews the lease so that it lasts until `end`, and returns when it will expire. A new lease has
+/// the role's default duration, and the renewal sets the real one in both Vault and the database.
 Result<BootClock::time_point> renewLeaseUntil(VaultChannel &channel, const QString &leaseId,
                                               const core::SecretBytes &token,
                                               BootClock::time_point end,
@@ -153,7 +155,8 @@ Result<HttpResponse> VaultDatabase::call(VaultChannel &channel, const VaultCall 
     return callVault(m_session, channel, wanted, m_settings.databaseMount, stop);
 }
 
-/// Other engines have `creds/`, too, but Vault can't take back everything that they issue.
+/// Other engines have `creds/` too, but Vault can't revoke everything that they issue, so we insist
+/// on the database engine.
 Result<QString> VaultDatabase::checkMount(VaultChannel &channel, const std::stop_token &stop)
 {
     const QString &mount = m_settings.databaseMount;
@@ -296,7 +299,8 @@ Result<VaultDatabase::UserToken> VaultDatabase::createToken(VaultChannel &channe
     const auto endsAt = endOfLease(
         memberJson(memberJson(response->body, u"auth"_s), u"lease_duration"_s), *seconds);
     core::SecretBytes token = secretIn(auth, u"client_token");
-    // A child token would expire with the agent's own, and a batch token can't be revoked.
+    // Require an orphan service token. A child token would expire with the agent's own, and a batch
+    // token can't be revoked.
     if (token.isEmpty() || !endsAt || !orphan || !orphan->isBool() || !orphan->toBool() ||
         textIn(auth, u"token_type") != "service"_L1)
         return failure(
@@ -355,18 +359,20 @@ Result<CreatedDatabaseUser> VaultDatabase::createUser(const Target &target, cons
     if (!own)
         return failure(own);
     auto user = fetchCredentials(channel, target, *own, stop);
-    // A token role can shorten the token, but that doesn't shorten the expiry in the database.
+    // The token role may have shortened the token's lifetime, which doesn't affect the expiry in
+    // the database, so cap the lease at the token's end.
     const auto earlierEnd = std::min(end, own->endsAt - std::chrono::seconds(1));
     const auto leaseEnd =
         user ? renewLeaseUntil(channel, user->leaseId, own->token, earlierEnd, stop)
              : Result<BootClock::time_point>(failure(user));
     if (!leaseEnd) {
         const bool isLeftBehind = user && !discardUser(*this, *user);
-        // This reaches a user whose response was lost. If it fails, the user expires with the
-        // token, and nobody has seen its password.
+        // Revoking the token also removes a user whose response was lost. If this fails, the user
+        // expires with the token, and nobody has seen its password.
         (void)channel.send({.method = "PUT"_ba, .path = u"/v1/auth/token/revoke-self"_s},
                            own->token, {});
-        // Retries could create any number of users that the server never learns about.
+        // Fail permanently, because retries could create any number of users that the server never
+        // learns about.
         if (isLeftBehind || leaseEnd.error().code == ErrorCode::Unavailable)
             return failure(ErrorCode::InvalidValue, leaseEnd.error().message);
         return failure(leaseEnd);
@@ -401,7 +407,7 @@ Result<bool> VaultDatabase::hasLease(const QString &leaseId, const QString &issu
         return false;
     if (response->status != 200)
         return refusalOfCall(*response, u"update"_s, path);
-    // A gateway's own page can have this status, too.
+    // Check the body too, because a gateway's own page can also have status 200.
     const auto body = codec::JsonDocument::parseObject(response->text());
     if (!body || textIn(objectIn(body->root(), u"data"), u"id") != leaseId)
         return vaultInvalidResponse();

@@ -40,7 +40,8 @@ public:
                                               const std::stop_token &stop) override;
 
 private:
-    /// Vault revokes a lease when the token that created it expires. So each user has its own.
+    /// A token for one database user. Vault revokes a lease when the token that created it expires,
+    /// so each user gets its own.
     struct UserToken
     {
         core::SecretBytes token = {};
@@ -50,7 +51,7 @@ private:
     /// Calls Vault with the agent's own token.
     [[nodiscard]] core::Result<client::HttpResponse>
     call(VaultChannel &channel, const VaultCall &wanted, const std::stop_token &stop);
-    /// Returns the mount's accessor.
+    /// Checks that the mount belongs to the database engine, and returns its accessor.
     [[nodiscard]] core::Result<QString> checkMount(VaultChannel &channel,
                                                    const std::stop_token &stop);
     [[nodiscard]] core::Result<void> checkLeaseId(const QString &leaseId) const;

@@ -9,8 +9,8 @@ using namespace Qt::StringLiterals;
 QString withoutQuotedSql(const QString &error)
 {
     constexpr qsizetype maxLength = 1000;
-    // The group `kept` has the quotations that are known to be names. Vault's passwords have
-    // uppercase letters. Any other match may be the start of a statement.
+    // The `kept` group matches quotations that are known to be names, unlike Vault's passwords,
+    // which have uppercase letters. Any other match may be the start of a statement.
     static const QRegularExpression quotation(
         uR"re((?<kept>(?i:\b(?:role|relation|schema|database|table|user|procedure|parameter) )["'][a-z0-9_.-]+["'](?:@'[\w.%:-]+')?)re"
         uR"re(|["'][\w.-]+["'] is (?:not an allowed role|too long for user name))re"
@@ -30,8 +30,8 @@ QString withoutQuotedSql(const QString &error)
 
 bool isDatabaseUnreachable(const QString &error)
 {
-    // MySQL's error 1040 is "too many connections". It reports a refused login with the same error
-    // as a refused GRANT, which comes after the user was created.
+    // MySQL's error 1040 is "too many connections". We don't match a refused login, because MySQL
+    // uses the same error for a refused GRANT, which happens after the user was created.
     static const QRegularExpression unreachable(
         uR"(\bdial (?:tcp|unix)\b|failed to connect to|unable to (?:start transaction|get connection)|error verifying|\AError 1040\b)"_s);
     return error.contains(unreachable) && !error.contains("failed to execute"_L1);

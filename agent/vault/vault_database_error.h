@@ -1,4 +1,4 @@
-// Interprets the errors of Vault's database engine, which pass on those of the database.
+// Interprets errors from Vault's database engine, which include the database's own errors.
 #pragma once
 
 #include <QString>

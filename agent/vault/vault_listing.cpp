@@ -52,7 +52,7 @@ bool isDeleted(const JsonNode &data, const QString &version)
     return !time || *time <= core::SystemClock().now();
 }
 
-/// True if servers and proxies use the name in a path unchanged.
+/// True if servers and proxies leave the name unchanged when it is used in a path.
 bool isPlainName(const QString &name)
 {
     const QString bare = name.endsWith(u'/') ? name.chopped(1) : name;
@@ -71,7 +71,7 @@ Result<QStringList> namesFrom(const HttpResponse &response)
     if (response.status == 404)
         return QStringList();
     const auto body = codec::JsonDocument::parseObject(response.text(), maxNames);
-    // Only a listing with too many names has that many commas.
+    // Tell an oversized listing from a malformed response: only the former has this many commas.
     if (!body && response.text().count(',') >= maxNames)
         return tooManyNames();
     const auto data = body ? objectIn(body->root(), u"data") : std::nullopt;
@@ -138,7 +138,7 @@ void VaultListing::note(const QString &directory, const QString &name)
     const QString ref = directory + name;
     if (!ref.startsWith(m_place.refPrefix))
         return;
-    // Without a name, `ref` would mean the whole folder.
+    // If the name is empty, append a dot, because `ref` alone would mean the whole folder.
     if (!isPlainName(name) || !isListable(ref))
         m_leaveOut(name.isEmpty() ? ref + u'.' : ref, invalidName.toString());
     else if (!name.endsWith(u'/'))
@@ -157,7 +157,7 @@ QString VaultListing::root() const
 
 core::Failure VaultListing::closed(const QString &capability, const QString &hint) const
 {
-    // The server looks for “(403)” to switch to single folders
+    // The server looks for “(403)” in this message to switch to listing single folders
     // (server/agents/store_repository.cpp).
     return failure(ErrorCode::Forbidden,
                    u"The Vault policy does not allow this agent to list these secrets (403). It "
@@ -169,7 +169,7 @@ Result<void> VaultListing::openDirectories()
 {
     const QStringList directories = takeSome(m_directories);
     const auto responses = ask(directories, vaultListQuery);
-    // The answer exceeded the size limit.
+    // The response exceeded the size limit.
     if (!responses && responses.error().code == ErrorCode::PayloadTooLarge)
         return tooManyNames();
     if (!responses)
@@ -227,7 +227,7 @@ Result<std::vector<ListedSecret>> VaultListing::run(const std::stop_token &stop)
         if (!step)
             return failure(step);
     }
-    // Names without any readable metadata are not a usable inventory.
+    // Fail if no secret's metadata was readable, because names alone aren't a usable inventory.
     if (m_isAnyClosed && !m_isAnyOpen)
         return closed(u"read"_s);
     return std::move(m_listed);

@@ -25,8 +25,8 @@ public:
         QString namespaceHint = {};
     };
 
-    /// Gets at most `VaultChannel::atOnce` paths. Each answer has status 200, 404 if
-    /// nothing exists there, or 403 if a policy denies access.
+    /// Sends GET requests for at most `VaultChannel::atOnce` paths. Each response has status 200,
+    /// 404 if nothing exists there, or 403 if a policy denies access.
     using Ask = std::function<core::Result<std::vector<client::HttpResponse>>(const QStringList &)>;
 
     /// Called for each secret and each folder (with a trailing slash) that cannot be listed.
@@ -36,7 +36,8 @@ public:
         : m_place(std::move(place)), m_ask(std::move(ask)), m_leaveOut(std::move(leaveOut))
     {}
 
-    /// Call it only once. Returns Forbidden if a policy denies access to everything.
+    /// Runs the listing, and may only be called once. Returns Forbidden if a policy denies access
+    /// to everything.
     [[nodiscard]] core::Result<std::vector<ListedSecret>> run(const std::stop_token &stop);
 
 private:

@@ -27,7 +27,8 @@ using core::SecretBytes;
 
 namespace {
 
-/// Vault rejects bodies with more than about 500 keys. No secret below this size has so many.
+/// Secrets up to this size are always written whole. Vault rejects bodies with more than about 500
+/// keys, which a secret this small can't have.
 constexpr std::size_t smallSecret = 4096;
 
 Result<QString> textOf(const QJsonObject &config, const QString &key, const QString &fallback)
@@ -53,7 +54,8 @@ core::Failure lacksCapability(const QString &capability, const QString &path,
                        capability, core::quoted(path), hint));
 }
 
-/// Passes on answers with status 200 and 404. Converts all others to errors.
+/// Passes through responses with status 200 or 404, and converts all others to errors. A 404 for a
+/// missing mount is an error too.
 Result<HttpResponse> found(Result<HttpResponse> response)
 {
     if (!response || response->status == 200)
@@ -67,8 +69,8 @@ Result<HttpResponse> found(Result<HttpResponse> response)
     return response;
 }
 
-/// For status 404. A proxy whose Vault is gone answers with it too, and so does Vault for a
-/// namespace that it lacks. Neither says that a secret does not exist.
+/// Checks that a 404 really means that the secret doesn't exist. A proxy whose Vault is gone also
+/// responds with 404, and so does Vault for an unknown namespace.
 Result<void> checkIsAbsence(const HttpResponse &response)
 {
     const auto errors = memberJson(response.body, u"errors"_s);
@@ -86,12 +88,12 @@ QJsonObject metadataIn(const HttpResponse &response)
     return json ? QJsonDocument::fromJson(viewOf(*json).toByteArray()).object() : QJsonObject();
 }
 
-/// Numbers alone do not tell whether the patch has made this version. Vault counts from 1 again
-/// after all versions of a secret were deleted, and another Vault may have the same path. Returns a
-/// remark if the times leave a doubt.
+/// Checks from its creation time that the patch really created this version. The number alone
+/// doesn't prove it: Vault starts at 1 again after all versions of a secret are deleted, and
+/// another Vault may have the same path. Returns a remark if the times are inconclusive.
 Result<QString> checkIsOfPatch(const HttpResponse &next, const EarlierVersion &version)
 {
-    // The clocks of Vault and of the server may differ.
+    // Allow for clock skew between Vault and the server.
     constexpr qint64 skewSeconds = 60;
     const auto made = core::timestampFromText(metadataIn(next).value("created_time"_L1).toString());
     if (!made)
@@ -112,7 +114,8 @@ Result<QString> checkIsOfPatch(const HttpResponse &next, const EarlierVersion &v
     return QString();
 }
 
-/// Returns why Vault does not give out a version, whose number is `%1`.
+/// Returns a message that explains why a version is unavailable, with `%1` as a placeholder for its
+/// number.
 QString lossOf(const QJsonObject &facts)
 {
     if (facts.value("destroyed"_L1).toBool())
@@ -198,7 +201,8 @@ Result<HttpResponse> VaultProvider::getData(VaultChannel &channel, const Entry &
     auto response = call(channel, {.path = entry.path + query}, stop);
     if (!response || response->status != 403)
         return found(std::move(response));
-    // No policy would help if the mount is wrong. If the lookup itself fails, the denial stands.
+    // Check the mount before blaming the policy, because no policy helps if the mount is wrong. If
+    // that lookup fails too, report the denial.
     if (const auto checked = checkMount(channel, entry.mount, stop);
         !checked && checked.error().code == ErrorCode::InvalidValue)
         return failure(checked);
@@ -228,8 +232,8 @@ Result<std::vector<HttpResponse>> VaultProvider::callAll(VaultChannel &channel,
             auto response = std::exchange(isUsed, true)
                                 ? call(channel, wanted[responses.size()], stop)
                                 : std::move(together);
-            // If the token is no longer valid, repeat the call with another one. Otherwise a policy
-            // denied it.
+            // After a 403, retry with another token if ours is no longer valid. Otherwise, a policy
+            // denied the call.
             if (response && response->status == 403 &&
                 !m_session.check(*token, vaultMountInfo(m_settings.kvMount), send, stop))
                 response = call(channel, wanted[responses.size()], stop);
@@ -248,8 +252,8 @@ Result<std::vector<HttpResponse>> VaultProvider::callAll(VaultChannel &channel,
     return responses;
 }
 
-/// KV version 1 accepts any path. Reads would report every secret as missing, and writes would go
-/// to a place that no application reads.
+/// This check is needed because KV version 1 accepts any path. Reads would report every secret as
+/// missing, and writes would go to a place that no application reads.
 Result<void> VaultProvider::checkMount(VaultChannel &channel, const QString &mount,
                                        const std::stop_token &stop)
 {
@@ -265,15 +269,15 @@ Result<void> VaultProvider::checkMount(VaultChannel &channel, const QString &mou
         const core::Failure why = vaultRefusal(*response);
         if (why.value().code == ErrorCode::Unavailable)
             return why;
-        // The agent may lack the permission for this lookup.
+        // Let it pass, because the agent may just lack permission for this lookup.
         return {};
     }
     const auto body = codec::JsonDocument::parseObject(response->text());
     const auto data = body ? objectIn(body->root(), u"data") : std::nullopt;
     if (!data || !data->member(u"type"))
         return vaultInvalidResponse();
-    // Vault returns the mount that contains the path. The path itself may be a folder of that
-    // mount.
+    // Vault returns the mount that contains the path, so check that `mount` isn't merely a folder
+    // inside it.
     const auto path = data->member(u"path");
     const QString holder = path && path->isString() ? path->toText() : mount + u'/';
     if (!(mount + u'/').endsWith(holder) && !holder.endsWith(mount + u'/'))
@@ -290,8 +294,9 @@ Result<void> VaultProvider::checkMount(VaultChannel &channel, const QString &mou
     return {};
 }
 
-/// Some proxies decode a path before they pass it on. A `?` or `#` then ends the name, and a
-/// backslash may become a slash. Only through such a proxy does Vault find a mount behind them.
+/// Some proxies decode a path before forwarding it, so that `?` or `#` ends the name, and a
+/// backslash may become a slash. To detect this, we look up the mount with that character appended,
+/// which only succeeds through such a proxy.
 Result<void> VaultProvider::checkPathArrives(VaultChannel &channel, const Entry &entry,
                                              const std::stop_token &stop)
 {
@@ -322,7 +327,7 @@ Result<StoredSecret> VaultProvider::read(const Target &target, const std::stop_t
     if (!entry)
         return failure(entry);
     VaultChannel channel(m_settings);
-    // Every job begins with a read.
+    // Checking this here covers writes too, because every job begins with a read.
     if (const auto intact = checkPathArrives(channel, *entry, stop); !intact)
         return failure(intact);
     const auto response = getData(channel, *entry, std::nullopt, stop);
@@ -334,8 +339,8 @@ Result<StoredSecret> VaultProvider::read(const Target &target, const std::stop_t
         if (const auto checked = checkMount(channel, entry->mount, stop); !checked)
             return failure(checked);
     }
-    // For a deleted version Vault answers 404 with metadata. The next write needs its number for
-    // cas.
+    // For a deleted version, Vault responds with 404 and metadata. Keep the version number, which
+    // the next write needs for `cas`.
     if (response->status == 404) {
         if (const auto absent = checkIsAbsence(*response); !absent)
             return failure(absent);
@@ -364,7 +369,7 @@ Result<StoredSecret> VaultProvider::readEarlier(const Target &target, const Earl
         return failure(entry);
     VaultChannel channel(m_settings);
     const auto get = [&](const QString &name) -> Result<HttpResponse> {
-        // Vault would answer version 0 with the latest one.
+        // Reject version 0, for which Vault would return the latest version.
         const qint64 number = name.toLongLong();
         if (number < 1)
             return failure(ErrorCode::InvalidValue,
@@ -449,7 +454,8 @@ WriteResult VaultProvider::write(const Target &target, const StoredSecret &befor
     core::wipe(posted.body);
     if (!response)
         return lostOrRefused(failure(response));
-    // For Vault, a secret still exists while its latest version is deleted.
+    // Vault still considers a secret to exist while its latest version is deleted, so that write
+    // needs “update” rather than “create”.
     if (response->status == 403)
         return notWritten(
             lacksCapability(before.version.toLongLong() > 0 ? u"update"_s : u"create"_s,
@@ -457,7 +463,7 @@ WriteResult VaultProvider::write(const Target &target, const StoredSecret &befor
     return outcomeOf(*response, entry->mount);
 }
 
-/// On a denial this returns nullopt. The POST that follows shows whether the token or a policy
+/// Returns nullopt on a denial too. The POST that follows shows whether the token or a policy
 /// caused it.
 std::optional<WriteResult> VaultProvider::patch(VaultChannel &channel, const Entry &entry,
                                                 const StoredSecret &before,
@@ -488,7 +494,7 @@ std::optional<WriteResult> VaultProvider::patch(VaultChannel &channel, const Ent
 WriteStep<void> VaultProvider::remove(const Target &target, const StoredSecret &before,
                                       const std::stop_token &stop)
 {
-    // A secret that is created again has the same numbers of versions.
+    // Compare the creation time too, because a recreated secret reuses the same version numbers.
     const auto now = read(target, stop);
     if (!now)
         return notWritten(failure(now));
@@ -537,7 +543,7 @@ Result<std::vector<ListedSecret>> VaultProvider::list(const ListTarget &target,
     const auto place = placeOf(target.config);
     if (!place)
         return failure(place);
-    // Vault or a proxy would resolve it, and list a folder outside the agent's prefix or mount.
+    // Vault or a proxy would resolve `..`, and list a folder outside the agent's prefix or mount.
     if (target.scope && (target.scope->startsWith("../"_L1) || target.scope->contains("/../"_L1)))
         return failure(ErrorCode::InvalidValue, u"The scope must not contain a “..” segment."_s);
     // Refs do not include the agent's own prefix. They include the payload's prefix, which a scope
@@ -560,7 +566,8 @@ Result<std::vector<ListedSecret>> VaultProvider::list(const ListTarget &target,
     };
     VaultListing listing(where, ask, target.leaveOut);
     auto secrets = listing.run(stop);
-    // A proxy may block only this mount. The next probe shows whether the whole store is affected.
+    // A proxy may be blocking only this mount, so don't pause the whole store. The next probe shows
+    // whether it is affected.
     if (!secrets && isStoreTrouble(secrets.error()) && place->mount != m_settings.kvMount)
         return placeTrouble(secrets.error().message);
     return secrets;

@@ -1,5 +1,5 @@
-// HashiCorp Vault or OpenBao with KV version 2. Writes whole bundles with `cas` (check-and-set). Of
-// large bundles it sends only the changes.
+// HashiCorp Vault or OpenBao with KV version 2. Writes whole bundles with `cas` (check-and-set).
+// For large bundles, it only sends the changes.
 #pragma once
 
 #include "agent/providers/provider.h"
@@ -33,20 +33,21 @@ public:
     [[nodiscard]] WriteResult write(const Target &target, const StoredSecret &before,
                                     const core::SecretBytes &content,
                                     const std::stop_token &stop) override;
-    /// Deletes only the version of `before`. So a restore revives no version that somebody else has
-    /// deleted.
+    /// Deletes only the version in `before`, so that a restore doesn't revive versions that someone
+    /// else deleted.
     [[nodiscard]] WriteStep<void> remove(const Target &target, const StoredSecret &before,
                                          const std::stop_token &stop) override;
     [[nodiscard]] WriteStep<void> restore(const Target &target, const StoredSecret &deleted,
                                           const std::stop_token &stop) override;
-    /// Reads the version that follows `version`, because a write can only have made that one.
+    /// Checks the version that follows `version`, because that is the only one that our write can
+    /// have created.
     [[nodiscard]] core::Result<Settled>
     settle(const Target &target, const QString &version, const StoredSecret &now,
            const std::function<Holds(const StoredSecret &)> &holds,
            const std::stop_token &stop) override;
-    /// Returns custom metadata as labels, and the current version with its times. Skips secrets
-    /// whose current version is deleted. Retries every single call while Vault is unavailable,
-    /// because a long listing is likely to meet an outage.
+    /// Lists secrets with their current version and its times, and their custom metadata as labels.
+    /// Skips secrets whose current version is deleted. Retries each call while Vault is
+    /// unavailable, because a long listing is likely to run into an outage.
     [[nodiscard]] core::Result<std::vector<ListedSecret>>
     list(const ListTarget &target, const std::stop_token &stop) override;
     /// Checks that Vault is unsealed and accepts the agent's token.
@@ -54,7 +55,8 @@ public:
 
     [[nodiscard]] QString defaultMount() const override { return m_settings.kvMount; }
 
-    /// Set only for a given token, because logins are repeated.
+    /// Only set if the agent was configured with a token. With any other method, it simply logs in
+    /// again.
     [[nodiscard]] std::optional<core::Timestamp> accessEnd() const override
     {
         return m_session.lastDay();
@@ -82,26 +84,27 @@ private:
     /// Returns InvalidValue if Vault reports that the mount is not KV version 2.
     [[nodiscard]] core::Result<void> checkMount(VaultChannel &channel, const QString &mount,
                                                 const std::stop_token &stop);
-    /// Returns InvalidValue if a character of the name does not arrive at Vault as it is.
+    /// Returns InvalidValue if a proxy would alter a character in the name on its way to Vault.
     [[nodiscard]] core::Result<void> checkPathArrives(VaultChannel &channel, const Entry &entry,
                                                       const std::stop_token &stop);
     /// See callVault().
     [[nodiscard]] core::Result<client::HttpResponse>
     call(VaultChannel &channel, const VaultCall &wanted, const std::stop_token &stop);
-    /// Gets a version of the secret, or else its latest. The answer has status 200 or 404.
+    /// Fetches the given version of the secret, or the latest if `version` is unset. The response
+    /// has status 200 or 404.
     [[nodiscard]] core::Result<client::HttpResponse> getData(VaultChannel &channel,
                                                              const Entry &entry,
                                                              std::optional<qint64> version,
                                                              const std::stop_token &stop);
-    /// Sends only the changes. Returns nullopt if Vault accepts no PATCH from this agent.
+    /// Writes only the changes. Returns nullopt if Vault doesn't accept PATCH from this agent.
     [[nodiscard]] std::optional<WriteResult> patch(VaultChannel &channel, const Entry &entry,
                                                    const StoredSecret &before,
                                                    const core::SecretBytes &content,
                                                    const std::stop_token &stop);
-    /// `action` is `delete` or `undelete`.
+    /// Deletes or undeletes one version. `action` is `delete` or `undelete`.
     [[nodiscard]] WriteStep<void> markVersion(const Target &target, const QString &action,
                                               const QString &version, const std::stop_token &stop);
-    /// Runs the calls in parallel. Each answer has status 200, 403 or 404.
+    /// Runs the calls in parallel. Each response has status 200, 403 or 404.
     [[nodiscard]] core::Result<std::vector<client::HttpResponse>>
     callAll(VaultChannel &channel, const std::vector<VaultCall> &wanted,
             const std::stop_token &stop);

@@ -63,7 +63,7 @@ void readVault(SettingSource &settings, bool mayBePlain, VaultSettings &vault)
         return;
     if (vault.address.isEmpty())
         settings.addProblem(u"SB_VAULT_DB_MOUNT"_s, u"needs SB_VAULT_ADDR"_s);
-    // The KV store would disappear without a word.
+    // Reject KV settings, because the KV store would otherwise be dropped silently.
     if (settings.text(u"SB_VAULT_KV_MOUNT"_s) || !vault.kvPrefix.isEmpty())
         settings.addProblem(u"SB_VAULT_DB_MOUNT"_s,
                             u"can't be combined with SB_VAULT_KV_MOUNT or SB_VAULT_KV_PREFIX. To "

@@ -17,7 +17,7 @@ using core::SecretBytes;
 
 namespace {
 
-/// Vault reports a failed check-and-set as status 400 with a text.
+/// True if the check-and-set failed, which Vault only reports as status 400 with a message.
 bool isLostCas(const HttpResponse &response)
 {
     return response.status == 400 && response.text().contains("check-and-set");
@@ -56,7 +56,7 @@ WriteResult outcomeOf(const HttpResponse &response, const QString &mount)
 {
     if (isLostCas(response))
         return notWritten(changedMeanwhile());
-    // KV version 1 answers 204. It has stored the body as an entry of its own.
+    // A 204 means that the mount is KV version 1, which has stored our body as a separate entry.
     if (response.status == 204)
         return maybeWritten(
             failure(ErrorCode::InvalidValue,

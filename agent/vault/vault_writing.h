@@ -1,4 +1,4 @@
-// Bodies that change a secret in KV version 2, and the interpretation of the answers.
+// Builds the request bodies that change a KV version 2 secret, and interprets the responses.
 #pragma once
 
 #include "agent/providers/provider.h"
@@ -9,13 +9,13 @@ namespace sb::agent {
 /// Returns a body that writes `data` only if the secret still has the version of `before`.
 [[nodiscard]] QByteArray versioned(const StoredSecret &before, const core::SecretBytes &data);
 
-/// `metadata` is that of a version, from the answer to a read or a write.
+/// Extracts the times from a version's `metadata`, as found in the response to a read or write.
 [[nodiscard]] VersionTimes versionTimesIn(const std::optional<core::SecretBytes> &metadata);
 
 /// True if the token lacks the capability `patch`, or if Vault does not support PATCH.
 [[nodiscard]] bool isNoPatch(int status);
 
-/// Returns the result of a write. Returns Conflict if another writer was first.
+/// Converts the response to a write. Returns Conflict if another writer got there first.
 [[nodiscard]] WriteResult outcomeOf(const client::HttpResponse &response, const QString &mount);
 
 } // namespace sb::agent

@@ -1,17 +1,23 @@
-// Access for some hours: its words, as in shared/api/access_text.h, and its field.
+// Timed access: its texts, which match shared/api/access_text.h, and its form field.
 import {h, setText, tag, update} from './dom.js';
 import {field} from './forms.js';
 import {secondsUntil} from './time.js';
 import {counted} from './words.js';
 
-/** @param {number} seconds Nothing is rounded, because people approve this time. */
+/**
+ * Formats a duration. Nothing is rounded, because people approve this exact time.
+ * @param {number} seconds
+ */
 function lengthText(seconds) {
   /** @type {[number, string][]} */
   const parts = [[seconds / 86400, 'day'], [seconds % 86400 / 3600, 'hour'], [seconds % 3600 / 60, 'minute'], [seconds % 60, 'second']];
   return parts.filter(([count]) => count >= 1).map(([count, unit]) => counted(Math.floor(count), unit)).join(' ');
 }
 
-/** @param {AccessRequest} request Returns the time that is left, or nothing if no access runs. */
+/**
+ * Returns the remaining access time as text, or an empty string if no access is active.
+ * @param {AccessRequest} request
+ */
 export function accessLeft({access_is_running: isRunning, access_ends_at: end}) {
   const left = isRunning && end ? secondsUntil(end) : 0;
   if (left <= 0) return '';
@@ -30,10 +36,13 @@ export function accessTag(request) {
   return canStart(request) && tag(`Access for ${lengthText(request.access_seconds)}`, 'warning');
 }
 
-/** @param {AccessRequest} request The text can have times, see `withLocalTimes`. */
+/**
+ * Describes the request's timed access. The text can contain timestamps, so pass it through `withLocalTimes`.
+ * @param {AccessRequest} request
+ */
 export function accessText(request) {
   if (!request.access_seconds && !request.access_request_id) return '';
-  // That warning has the duration.
+  // This warning already states the duration, so don't repeat it.
   if (request.warnings.includes('allows_repeated_reveals')) return '';
   if (request.database_access_text) return request.database_access_text;
   const what = request.access_seconds ? `Access for ${lengthText(request.access_seconds)}` : 'Repeat reveal during timed access';
@@ -50,8 +59,9 @@ export function accessField(first = 0) {
   input.addEventListener('change', () => wanted = Number(input.value));
 
   /**
-   * @param {number} [max] That of the workflow, once it is known.
-   * @param {boolean} [isForUser] A temporary database user needs a duration, and its time runs from the approval.
+   * Updates the durations that the user can choose from.
+   * @param {number} [max] The workflow's maximum, once it is known.
+   * @param {boolean} [isForUser] True for a temporary database user, which needs a duration. Its time runs from the approval.
    */
   function limitTo(max, isForUser = false) {
     const min = isForUser && max !== 0 ? 1 : 0;

@@ -1,4 +1,4 @@
-// The person's own account: password, second factor and sessions.
+// The user's own account page: password, second factor and sessions.
 import {get, poster, remove} from './api.js';
 import {button, h, heading, setText, tag, update} from './dom.js';
 import {Slip, ask, faultLine, field, runner, verbatim} from './forms.js';
@@ -52,7 +52,10 @@ export function accountPage() {
   const page = h('div', {class: 'narrow account'}, heading('Your account'), statusLine, fault);
   const run = runner(fault, page);
 
-  /** @param {() => Promise<string | false>} action Returns what has happened. */
+  /**
+   * Wraps an action in a click handler that reloads the page and shows the result.
+   * @param {() => Promise<string | false>} action Returns the status message to show.
+   */
   const act = (action) => () => run(async () => {
     setText(statusLine, '');
     setText(statusLine, await action().finally(reloadPage) || '');

@@ -1,4 +1,4 @@
-// The steps for a new password and a second factor. The server may require them of a new colleague.
+// The steps for choosing a new password and setting up a second factor. The server may require them of new users.
 import {call, isProblem} from './api.js';
 import {copy} from './clipboard.js';
 import {button, h, setText} from './dom.js';
@@ -12,7 +12,7 @@ import {counted} from './words.js';
  * @typedef {object} Newcomer
  * @property {User} user
  * @property {string} password Empty unless it was just typed.
- * @property {() => unknown} [signOut] Only if the step is required. Otherwise the person can cancel it.
+ * @property {() => unknown} [signOut] Only set if the step is required. Otherwise, the user can cancel the step.
  */
 
 /**
@@ -28,13 +28,13 @@ const wayOut = (signOut, cancel) => signOut ? button('Sign out', signOut) : butt
  */
 function post(path, body, prefer) {
   return call(path, {method: 'POST', body, prefer}).catch((error) => {
-    // The session has ended. The page begins with the sign-in again.
+    // The session has ended, so reload the page to start over at the sign-in.
     if (isProblem(error, 'unauthenticated')) location.reload();
     throw error;
   });
 }
 
-/** Asks for a new password twice. `read` throws a Slip unless it can be sent. */
+/** Returns fields that ask for a new password twice. `read` throws a Slip if the password is too short or the two entries differ. */
 export function newPasswordFields() {
   const wanted = h('input', {type: 'password', name: 'new', autocomplete: 'new-password', autofocus: true});
   const again = h('input', {type: 'password', name: 'again', autocomplete: 'new-password'});
@@ -50,7 +50,7 @@ export function newPasswordFields() {
 
 /**
  * @param {Newcomer} newcomer
- * @returns {Promise<string>} The new password, or nothing if the person has cancelled.
+ * @returns {Promise<string>} The new password, or an empty string if the user cancelled.
  */
 export function choosePassword({user, password, signOut}) {
   const current = passwordInput(true);
@@ -65,7 +65,7 @@ export function choosePassword({user, password, signOut}) {
       action: async () => {
         const chosen = wanted.read();
         await post('auth/password', {current_password: password || current.value, new_password: chosen}, 'strong-password');
-        // The change has ended all sessions. If this sign-in fails, the usual one follows and tells why.
+        // Changing the password ended all sessions, so sign in again. If that fails, the regular sign-in follows and shows why.
         const done = () => resolve(chosen);
         await provePassword('auth/browser-login', {email: user.email, password: chosen}, {done, back: done}).catch(done);
       },
@@ -96,7 +96,7 @@ function showRecoveryCodes({recovery_codes: codes, api_tokens: tokens = []}) {
 
 /**
  * @param {Newcomer} newcomer
- * @returns {Promise<boolean>} False if the person has cancelled.
+ * @returns {Promise<boolean>} False if the user cancelled.
  */
 export async function setUpSecondFactor({user, password, signOut}) {
   const title = 'Set up your second factor';

@@ -16,7 +16,7 @@ export function alikePage() {
   const query = new URLSearchParams(location.search);
   const filter = {requester_id: query.get('alike') ?? '', project_id: query.get('project') ?? '', environment: query.get('environment') ?? '',
     limit: String(maxListSize)};
-  /** @type {'approve' | 'reject' | null} A button has led here for this dialog. No address opens it, and neither does Back. */
+  /** @type {'approve' | 'reject' | null} The dialog to open on arrival, if a button asked for one. A URL or the Back button never opens it. */
   let firstDialog = history.state;
   history.replaceState(null, '');
   /** @type {AccessRequest[]} The oldest first. */
@@ -39,14 +39,17 @@ export function alikePage() {
   const decide = (/** @type {'approve' | 'reject'} */ verb) => run(async () => {
     isDeciding = true;
     const now = await decideBatch(members, verb).finally(() => isDeciding = false);
-    // A load that has begun during the votes has counted only some of them.
+    // Discard any load that started during the voting, because it only reflects some of the votes.
     ++lastLoad;
     voted.push(...now);
     if (now.length > 0) setText(statusLine, `You ${verb === 'approve' ? 'approved' : 'rejected'} ${counted(now.length, 'request')}.`);
     reloadData();
   });
 
-  /** @returns {Promise<AccessRequest[]>} Their status goes on until an agent has written them. */
+  /**
+   * Reloads the requests that the user voted on here, because their status keeps changing until an agent has written them.
+   * @returns {Promise<AccessRequest[]>}
+   */
   async function findVoted() {
     if (voted.length === 0) return [];
     const since = new Date(Math.min(...voted.map((each) => Date.parse(each.created_at))) - 1).toISOString();
@@ -85,7 +88,7 @@ export function alikePage() {
   return {title: 'Similar requests', layout: 'beside', content: [title, body], actions, refresh,
     requests: () => [...rows.values()].flat(),
     redraw: drawRows,
-    // The next request is known only once the list is loaded.
+    // Update the link to the next request whenever the inbox loads, because only then is that request known.
     opened: () => followInbox(() => voted.length > 0 && members.length === 0 && update(actions, onwardLink())),
     close() {
       isClosed = true;

@@ -4,7 +4,8 @@ import {problemsOf} from './value_checks.js';
 import {counted} from './words.js';
 
 /**
- * Returns the page of the request's batch. It is the same for requests that may be decided together, and empty for any other request.
+ * Returns the path of the page for the request's batch. Requests that may be decided together have the same path. Returns an empty string if the
+ * request can't be in a batch.
  * @param {AccessRequest} request
  */
 export function alikePath(request) {
@@ -14,11 +15,14 @@ export function alikePath(request) {
   return isPossible ? `?${new URLSearchParams({alike: request.requester_id, project, environment})}` : '';
 }
 
-/** @param {AccessRequest} request Returns the page of the batch that is proposed for it, if any. Batches only have routine requests. */
+/**
+ * Returns the path of the batch that is suggested for the request, or an empty string. Only routine requests are suggested for batches.
+ * @param {AccessRequest} request
+ */
 export const batchPath = (request) => request.summary.is_routine ? alikePath(request) : '';
 
 /**
- * Returns the requests of each row. A set or a batch takes the place of its first request.
+ * Groups the requests into rows. A set or a batch appears at the position of its first request.
  * @param {AccessRequest[]} requests
  * @param {boolean} withBatches
  */
@@ -32,10 +36,16 @@ export function inRows(requests, withBatches) {
   return [...rows.values()];
 }
 
-/** @param {AccessRequest[]} requests A set counts once, because it is one decision. */
+/**
+ * Counts the decisions to make. A set counts once, because it is a single decision.
+ * @param {AccessRequest[]} requests
+ */
 export const countDecisions = (requests) => new Set(requests.map(({id, set}) => set?.id ?? id)).size;
 
-/** @param {AccessRequest[]} batch Returns words such as “change 10 secrets”. */
+/**
+ * Returns a phrase such as “change 10 secrets”.
+ * @param {AccessRequest[]} batch
+ */
 export function actionOfBatch(batch) {
   return `change ${counted(new Set(batch.map(({summary}) => summary.place)).size, 'secret')}`;
 }
@@ -46,10 +56,16 @@ export const hasCommentOrProblem = (request) => Boolean(request.colleague_commen
 /** @param {AccessRequest} request */
 const hasSeriousWarning = (request) => request.warnings.some((code) => warningLevel(request, code) !== 'info');
 
-/** @param {AccessRequest} request True if a confirmation of several requests lists it first. */
+/**
+ * True if the request should be listed first when confirming several requests.
+ * @param {AccessRequest} request
+ */
 export const needsAttention = (request) => request.set ? hasCommentOrProblem(request) || hasSeriousWarning(request) : !request.summary.is_routine;
 
-/** @param {AccessRequest} request In a set, a warning only has this effect in production or without an environment. */
+/**
+ * True if the request starts out unselected in a confirmation. In a set, a warning only causes this in production or if there is no environment.
+ * @param {AccessRequest} request
+ */
 export function startsUnselected(request) {
   const mayBeProduction = isProduction(request) || !request.target_scope.environment_type;
   return request.set && !mayBeProduction ? hasCommentOrProblem(request) : needsAttention(request);

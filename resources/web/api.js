@@ -1,10 +1,10 @@
-// Calls the API of the server that has served this file. The browser adds the login's cookie.
+// Calls the API of the server that served this file. The browser adds the session cookie.
 import {setServerTime} from './time.js';
 
-/** The address of the start page. It has the path of SB_PUBLIC_URL, if any. */
+/** The URL of the start page, including the path of SB_PUBLIC_URL, if it has one. */
 export const root = new URL('../..', import.meta.url);
 
-/** An error of the API (docs/errors.md), `offline` if there was no answer, or `signed_in_again` from `callOnce`. */
+/** An API error (docs/errors.md). The code can also be `offline` if there was no response, or `signed_in_again` from `callOnce`. */
 export class Problem extends Error {
   /**
    * @param {string} code
@@ -15,7 +15,7 @@ export class Problem extends Error {
     super(message);
     this.code = code;
     this.errors = errors;
-    /** For `fresh_login_required`: the seconds for which a proof counts. */
+    /** For `fresh_login_required`: how many seconds a login counts as fresh. */
     this.maxAge = 0;
   }
 
@@ -34,7 +34,10 @@ export function isProblem(error, ...codes) {
   return error instanceof Problem && codes.includes(error.code);
 }
 
-/** @param {unknown} error True if the call may have reached the server and had its effect. */
+/**
+ * True if the call may have reached the server and taken effect despite the error.
+ * @param {unknown} error
+ */
 export const isUnclear = (error) => isProblem(error, 'offline', 'in_progress', 'unavailable', 'internal_error');
 
 /** @typedef {{method?: string, body?: unknown, key?: string, prefer?: string, signal?: AbortSignal, seeHeaders?: (headers: Headers) => void}} Options */
@@ -42,7 +45,7 @@ export const isUnclear = (error) => isProblem(error, 'offline', 'in_progress', '
 const timeoutSignal = () => /** @type {AbortSignalWithTimeout} */ (AbortSignal).timeout(30000);
 const apiFailure = () => new Problem('offline', 'The server is not responding. Check your connection and try again.');
 
-/** @type {Record<string, string | undefined>} What people see in place of the members of a body. */
+/** @type {Record<string, string | undefined>} The names that error messages use for the fields of a request body. */
 const fieldNames = {
   '/code': 'The code',
   '/comment': 'The comment',
@@ -58,10 +61,16 @@ const fieldNames = {
   '/text': 'The comment',
 };
 
-/** @param {string} pointer Into the body of a change. Returns the key that it points to, if any. */
+/**
+ * Returns the secret key that an error refers to, if any.
+ * @param {string} pointer A JSON pointer into the body of a change request.
+ */
 export const keyAt = (pointer) => /^\/key_values(?:_b64)?\/([^/]+)/.exec(pointer)?.[1].replaceAll('~1', '/').replaceAll('~0', '~');
 
-/** @param {{detail: string, errors?: Problem['errors']}} body A lowercase detail is prefixed with the name of its field. */
+/**
+ * Builds the message for an API error. Details that start in lowercase are prefixed with the name of their field.
+ * @param {{detail: string, errors?: Problem['errors']}} body
+ */
 function messageIn({detail, errors = []}) {
   const sentences = errors.map((each) => {
     const key = keyAt(each.pointer);
@@ -74,10 +83,10 @@ function messageIn({detail, errors = []}) {
 /** @param {Response} reply */
 async function problemOf(reply) {
   const body = reply.headers.get('Content-Type') === 'application/problem+json' && await reply.json().catch(() => undefined);
-  // A proxy responds in a different format.
+  // A response that isn't in our error format came from a proxy.
   if (typeof body?.error !== 'string') {
     if (reply.status >= 500) return apiFailure();
-    // Gateways send a page or 404 while they have no server.
+    // Gateways send an HTML page or a 404 while the server is down, so treat those as offline.
     const text = `A proxy or another service responded instead of the server, with status ${reply.status}.`;
     return new Problem(reply.ok || reply.status === 404 ? 'offline' : 'proxy', text);
   }
@@ -87,12 +96,15 @@ async function problemOf(reply) {
   return problem;
 }
 
-/** @param {unknown} body Returns its bytes, which the server limits. */
+/**
+ * Returns the size of the JSON-encoded body in bytes, which is what the server limits.
+ * @param {unknown} body
+ */
 export const sizeOf = (body) => new Blob([JSON.stringify(body)]).size;
 
 /**
  * Makes one call, and throws a Problem unless it succeeds.
- * @param {string} path Behind /api/v1/.
+ * @param {string} path Relative to /api/v1/.
  * @param {Options} options
  */
 export async function send(path, {method = 'GET', body, key, prefer, signal = timeoutSignal()}) {
@@ -109,7 +121,7 @@ export async function send(path, {method = 'GET', body, key, prefer, signal = ti
 }
 
 /**
- * Like `send`, and returns the body. For the steps of signing in, which `get` and `poster` would wait for.
+ * Like `send`, but returns the parsed body. Use it for the sign-in steps, because `get` and `poster` would wait for the sign-in to finish.
  * @param {string} path
  * @param {Options} [options]
  * @returns {Promise<any>}
@@ -123,7 +135,10 @@ export async function call(path, options = {}) {
 /** @type {(error: unknown) => Promise<void>} */
 let recover = (error) => Promise.reject(error);
 
-/** @param {typeof recover} handler Lets the person sign in, so that a call can be repeated, or throws the error. */
+/**
+ * Sets the handler for failed calls.
+ * @param {typeof recover} handler Either lets the user sign in so that the call can be retried, or rethrows the error.
+ */
 export function recoverWith(handler) {
   recover = handler;
 }
@@ -143,7 +158,7 @@ async function callSignedIn(path, options) {
 }
 
 /**
- * For decisions, which are never repeated after a sign-in: it may come hours later, or from another tab.
+ * Like `callSignedIn`, but doesn't retry after a sign-in. Used for decisions, because the sign-in may happen hours later or in another tab.
  * @param {string} path
  * @param {Options} options
  */
@@ -156,10 +171,16 @@ async function callOnce(path, options) {
   }
 }
 
-/** @param {string} path Of a request that is checked right before a decision. */
+/**
+ * Fetches a request to check it right before a decision. Doesn't retry after a sign-in.
+ * @param {string} path
+ */
 export const getOnce = (path) => callOnce(path, {});
 
-/** @param {Headers} headers Returns the cursor for a list's next page, or an empty string. */
+/**
+ * Returns the cursor for a list's next page, or an empty string.
+ * @param {Headers} headers
+ */
 const cursorIn = (headers) => decodeURIComponent(/[?&]cursor=([^&>]+)/.exec(headers.get('Link') ?? '')?.[1] ?? '');
 
 /**
@@ -183,13 +204,16 @@ export async function get(path, query, seeHeaders) {
   return Array.isArray(body) ? [...body, ...rest] : {...body, items: [...body.items, ...rest.items]};
 }
 
-/** @param {string} id Of a request. The answer has `possible_approvers`. */
+/**
+ * Fetches a request, including its `possible_approvers`.
+ * @param {string} id
+ */
 export function getWithApprovers(id) {
   return callSignedIn(`requests/${id}`, {prefer: 'approvers'});
 }
 
 /**
- * Gets the first items of a list. The server ends a page early if a search has looked at many rows.
+ * Fetches the first items of a list. This can take several pages, because the server ends a page early once a search has scanned many rows.
  * @param {string} path
  * @param {Record<string, string>} query
  * @param {{limit: number, maxPages: number}} bounds
@@ -219,8 +243,8 @@ export function remove(path) {
 }
 
 /**
- * Returns a function that posts for one button. Each press has its own Idempotency-Key. If a response
- * is lost, the same call is repeated with the same key, so the server acts only once.
+ * Returns a function that sends the POST requests of one button. Each press gets its own Idempotency-Key. If a response is lost, the call is retried
+ * with the same key, so the server acts only once.
  * @param {{isDecision?: boolean}} options
  */
 export function poster({isDecision = false} = {}) {
@@ -234,7 +258,7 @@ export function poster({isDecision = false} = {}) {
         pending = {text: '', key: ''};
         return result;
       } catch (error) {
-        // The server stores no refusal, so the key can serve the next press, too.
+        // The server doesn't store errors under the key, so the next press can reuse it.
         if (attempt === 3 || !isProblem(error, 'offline', 'in_progress', 'unavailable')) throw error;
         await new Promise((resolve) => setTimeout(resolve, attempt * 500));
       }

@@ -1,4 +1,4 @@
-// Values that a requester asks of others: the colleague's form, the requester's link, and the page that the link opens.
+// Values that a requester asks other people to enter: the colleague's form, the dialog that creates a link, and the page that the link opens.
 import {call, get, isProblem, poster, root, sizeOf} from './api.js';
 import {copy} from './clipboard.js';
 import {button, h, setText, update} from './dom.js';
@@ -22,7 +22,7 @@ function askText(wanted) {
 /**
  * @param {WantedValue} wanted
  * @param {Parameters<typeof checkingPoster>[0]} post
- * @param {number} [maxKiB] Of a file.
+ * @param {number} [maxKiB] The size limit for a file.
  */
 function entry(wanted, post, maxKiB) {
   const postChecked = checkingPoster(post);
@@ -34,11 +34,11 @@ function entry(wanted, post, maxKiB) {
         'The requester has been granted timed access to this secret and can see the new values without another approval.'),
       h('div', {}, value.element, value.tools),
       h('p', {class: 'hint'}, 'The value is not shown here to the requester or the approvers. ',
-        // Only a colleague learns where the value goes.
+        // Only colleagues receive `effective_ref`, and only they could otherwise vote.
         `After you send it, you cannot change it${wanted.effective_ref ? ' or vote on the request' : ''}.`)],
     /**
      * @param {string} path
-     * @param {object} members Those of the body that say where the value belongs.
+     * @param {object} members The body fields that identify where the value belongs.
      */
     async send(path, members) {
       if (value.isEmpty()) throw new Slip(value.input, 'Enter the value, or load it from a file.');
@@ -49,7 +49,7 @@ function entry(wanted, post, maxKiB) {
   };
 }
 
-/** The part of the start page with what colleagues ask of the person. */
+/** The section of the start page that lists the values that colleagues have asked the user for. */
 export function wantedValues() {
   const list = h('div');
   const statusLine = h('p', {role: 'status'});
@@ -98,7 +98,7 @@ export function wantedValues() {
 }
 
 /**
- * @param {string} id Of the request.
+ * @param {string} id The request's ID.
  * @param {string} key
  */
 export async function createLink(id, key) {
@@ -108,7 +108,7 @@ export async function createLink(id, key) {
     'Any earlier link for this key will stop working.';
   const action = async () => {
     const send = () => post(`requests/${id}/links`, {key_name: key});
-    // If the answer was lost, a new link replaces the one that nobody has seen.
+    // If the response was lost, nobody has seen that link, so create a new one to replace it.
     made = await send().catch((error) => isProblem(error, 'already_done') ? poster()(`requests/${id}/links`, {key_name: key}) : Promise.reject(error));
   };
   if (!await ask({title: 'Create link', fields: [h('p', {}, effect)], submit: 'Create link', action})) return;
@@ -118,7 +118,7 @@ export async function createLink(id, key) {
     h('p', {}, 'Send this link only to the person who has the value. It will not be shown again.')]});
 }
 
-/** The page of a link. It needs no account, and opening it uses up nothing. */
+/** Shows the page that a link opens. It needs no account, and merely opening it doesn't use up the link. */
 export async function showLinkPage() {
   window.addEventListener('hashchange', () => location.reload());
   const token = location.hash.slice(1);
@@ -134,7 +134,7 @@ export async function showLinkPage() {
   const post = (/** @type {string} */ path, /** @type {object} */ body) => sizeOf(body) > 64 * 1024
     ? Promise.reject(new Error('Values sent through a link are limited to about 60 KiB. Contact the person who sent you the link.'))
     : call(path, {method: 'POST', body});
-  // As base64, 47 KiB fit into the 64 KiB of a call.
+  // A 47 KiB file still fits in the call's 64 KiB limit once it is base64-encoded.
   const {fields, send} = entry(wanted, post, 47);
   showGate('Enter a value', form({fields, submit: 'Send value', async action() {
     await send('links/enter', {token});

@@ -29,8 +29,8 @@ async function voteOnEach(confirmed, text, setComments) {
 const pause = (/** @type {number} */ ms) => new Promise((resolve) => setTimeout(resolve, ms));
 
 /**
- * An agent may report the keys, and so cause a warning, while the dialog is open. A set takes one call. A batch takes one call at a time,
- * because it may have 50 requests.
+ * Keeps reloading the entries, because an agent may report the keys while the dialog is open, which can add a warning. A set is reloaded with a
+ * single call. A batch is reloaded one request at a time, because it may have 50.
  * @param {Entry[]} entries
  * @param {() => void} changed
  */
@@ -58,9 +58,9 @@ export function attentionText(entries) {
 }
 
 /**
- * Says whether approving the selected members releases a set of changes. Returns nothing if that's uncertain.
+ * Returns a message on whether approving the selected members releases a set of changes, or an empty string if that's uncertain.
  * @param {Entry[]} entries
- * @param {RequestSet} set As it was when all entries were last loaded.
+ * @param {RequestSet} set The set as it was when all entries were last loaded.
  */
 function releaseText(entries, set) {
   const needed = entries.filter((entry) => entry.isOpen && !entry.request.waits_for_set);
@@ -83,10 +83,11 @@ export function submitterLine(first, place) {
 }
 
 /**
- * @param {AccessRequest[]} requests The oldest first, so that a newer value is written last. No other request gets a vote.
+ * Shows the confirmation dialog and casts the votes. Only the requests that are shown get a vote.
+ * @param {AccessRequest[]} requests Oldest first, so that a newer value is written last.
  * @param {'approve' | 'reject'} verb
- * @param {string} [leftOut] Says which requests aren't shown.
- * @returns {Promise<AccessRequest[]>} Those that got a vote.
+ * @param {string} [leftOut] A note about the requests that aren't shown.
+ * @returns {Promise<AccessRequest[]>} The requests that got a vote.
  */
 async function confirmVotes(requests, verb, leftOut) {
   const [first] = requests;
@@ -122,9 +123,9 @@ async function confirmVotes(requests, verb, leftOut) {
   }
 
   /**
-   * Shows the whole set as it is now, and asks the user to review it.
-   * @param {string} id Of the set.
-   * @param {string} message Why, unless there is a new comment.
+   * Shows the current state of the whole set, and asks the user to review it.
+   * @param {string} id The set's ID.
+   * @param {string} message The reason to show, unless there is a new comment.
    */
   async function reviewSet(id, message) {
     const comments = setCommentIds(entries);
@@ -142,7 +143,7 @@ async function confirmVotes(requests, verb, leftOut) {
   }
 
   /**
-   * Votes on the selected requests. If the set has changed meanwhile, it shows the change.
+   * Votes on the selected requests. If the set has changed in the meantime, shows what changed.
    * @param {Entry[]} confirmed
    */
   async function vote(confirmed) {
@@ -185,7 +186,7 @@ async function confirmVotes(requests, verb, leftOut) {
   const effect = isApproval && first.set?.approval_effect;
   const fields = [submitterLine(first, place), leftOut && h('p', {}, leftOut),
     effect && h('p', {class: 'note plain effect'}, withLocalTimes(effect)), release, attention, shared, selectShared,
-    // A required field gets the focus, which must not scroll past the requests.
+    // The required reason field gets the focus, so it goes above the list. Otherwise, the dialog would scroll past the requests.
     ...isApproval ? [list, textField] : [textField, list]];
   const title = `${isApproval ? 'Approve' : 'Reject'} ${first.set ? 'this set' : 'these requests'}?`;
   const closed = ask({title, submit: label(), isDangerous: !isApproval, fields, action});
@@ -200,13 +201,13 @@ async function confirmVotes(requests, verb, leftOut) {
  * @param {'approve' | 'reject'} verb
  */
 export async function decideBatch(batch, verb) {
-  // Ordinary lists have no warnings.
+  // Load each request individually, because ordinary lists don't include warnings.
   const requests = await Promise.all(batch.slice(0, maxSetSize).map(({id}) => get(`requests/${id}`)));
   return confirmVotes(requests, verb, batch.length > maxSetSize ? `Showing the oldest ${maxSetSize} of ${batch.length}.` : '');
 }
 
 /**
- * @param {SetMember[]} members All that the user can see, the oldest first.
+ * @param {SetMember[]} members All the members that the user can see, oldest first.
  * @param {'approve' | 'reject'} verb
  */
 export function voteOnSet(members, verb) {

@@ -1,4 +1,4 @@
-// One request in a confirmation of several: what it shows, and its vote.
+// One entry in the dialog that confirms several requests: what it shows, and how it casts its vote.
 import {alikePath, needsAttention, startsUnselected} from './alike_requests.js';
 import {get, getOnce, isProblem, isUnclear, poster} from './api.js';
 import {changeText, commentIds, newConcernText, reviewAgainText, seenMembers, withSeenEffect} from './confirmation.js';
@@ -24,7 +24,10 @@ export function canDecide(request, verb) {
 /** @param {unknown} error */
 export const isUnseenComment = (error) => isProblem(error, 'precondition_failed') && error.names('/seen_comments');
 
-/** @param {Entry[]} entries Returns the IDs of the comments that they show for a set of changes. */
+/**
+ * Returns the IDs of the comments that the entries show for a set of changes.
+ * @param {Entry[]} entries
+ */
 export const setCommentIds = (entries) => entries.map(({request}) => request).filter(holdsBackSet).flatMap(commentIds);
 
 export class Entry {
@@ -49,7 +52,7 @@ export class Entry {
     const choice = verb === 'emergency' ? h('p', {class: 'choice'}, line) : h('label', {class: 'choice'}, this.tick, line);
     this.element = h('li', {}, choice, this.facts, this.result);
     this.show(request);
-    // Such a member is only listed, so that the approver sees the whole set.
+    // A member that the user can't decide is still listed, so that they see the whole set.
     if (request.set && !canDecide(request, verb)) this.showResult(progressText(request), 'listed');
   }
 
@@ -71,21 +74,22 @@ export class Entry {
     return given + 1 === needed && (!quorum || quorum.groups.some((group) => group.is_open && group.includes_caller));
   }
 
-  /** True if it takes no vote, but has a comment that concerns the votes on the other members. */
+  /** True if the user can't vote on this entry, but it has a comment that is relevant to voting on the other members. */
   get hasOnlyComments() {
     return !this.isOpen && this.verb !== 'reject' && holdsBackSet(this.request) && commentIds(this.request).length > 0;
   }
 
-  /** Whether its keys fit next to its name. */
+  /** True if the request's keys are shown inline, next to its name. */
   get isShort() {
     return Boolean(this.request.set) || this.request.summary.is_routine;
   }
 
-  /** What the line of the request does not say. */
+  /** Returns the details to show below the request's first line. */
   notes() {
     const {request} = this;
     const saysAction = !this.isShort || request.target_keys.length === 0 || request.undoes_id;
-    // A member's last approval has the effect of the whole set, which the dialog states. Its own text assumes that it's the only vote.
+    // Omit the effect of a member's last approval. Its text assumes that this is the only vote, and the dialog already states the effect for the
+    // whole set.
     const saysEffect = this.verb === 'approve' && (!request.set || request.approve_count + 1 < request.required_approvals);
     return /** @type {HTMLElement[]} */ ([reasonBlock(request), ...warningsToDecide(request), saysAction && h('p', {}, actionText(request)),
       ...this.isShort ? shortFacts(request) : keysToDecide(request),
@@ -100,18 +104,18 @@ export class Entry {
     else update(this.facts, ...this.hasOnlyComments ? colleagueComments(this.request) : []);
   }
 
-  /** @param {AccessRequest} request With its warnings. */
+  /** @param {AccessRequest} request Must include its warnings. */
   show(request) {
     const hasNewConcern = Boolean(newConcernText(this.request, request));
     this.request = request;
-    // A warning that is shown above all requests still leaves its mark here.
+    // Tag dangerous warnings here too, even if their text is only shown once above all requests.
     const dangers = request.set ? levelTags(request.summary.tags.filter(({level}) => level === 'danger')) : [];
     update(this.keys, ...this.isShort ? shortKeys(request) : [], ...dangers.map((each) => h('span', {}, ' ', each)));
     this.drawNotes(new Set());
     if (!canDecide(request, this.verb)) {
       this.end(false, `Skipped. ${request.status === 'pending' ? 'It is not waiting for your vote.' : progressText(request)}`);
     } else if (this.verb !== 'reject' && (hasNewConcern || needsAttention(request) && !this.needsAttention)) {
-      // Only once for each concern, because the user may select it again.
+      // Do this only once per concern, because the user may select the request again.
       this.needsAttention = true;
       if (hasNewConcern || startsUnselected(request)) this.tick.checked = false;
       this.element.parentElement?.prepend(this.element);
@@ -119,7 +123,7 @@ export class Entry {
     this.facts.setAttribute('aria-busy', String(this.isRefreshing));
   }
 
-  /** @param {AccessRequest | undefined} request The member as it is now, or nothing if a correction has replaced it. */
+  /** @param {AccessRequest | undefined} request The member's current state, or undefined if a correction has replaced it. */
   showInSet(request) {
     if (!request) {
       this.request = {...this.request, colleague_comments: []};
@@ -133,12 +137,15 @@ export class Entry {
     }
   }
 
-  /** @param {() => Promise<AccessRequest | undefined>} load If it fails, the entry keeps showing what it already has. */
+  /**
+   * Reloads the request. If loading fails, the entry keeps showing what it already has.
+   * @param {() => Promise<AccessRequest | undefined>} load
+   */
   async reload(load) {
     const before = this.request;
     const found = await load().catch(() => before);
     if (this.request !== before || !this.isOpen) return;
-    // Lists omit the correction.
+    // Keep the `correction` that we already have, because lists omit it.
     if (found) this.show(withSeenEffect(before, {correction: before.correction, ...found}));
     else this.end(false, 'Skipped. It is not waiting for your vote.');
   }
@@ -161,22 +168,23 @@ export class Entry {
     this.tick.disabled = true;
     this.drawNotes(new Set());
     this.facts.removeAttribute('aria-busy');
-    // One vote doesn't make a set succeed.
+    // Don't show a set member as a success, because one vote doesn't complete the set.
     this.showResult(text, !hasVote ? 'bad' : this.request.set ? 'plain' : 'good');
   }
 
   /**
+   * Casts the vote.
    * @param {string} text The comment or the reason.
-   * @param {AccessRequest} seen As it was shown when the user confirmed.
+   * @param {AccessRequest} seen The request as it was shown when the user confirmed.
    * @param {string[]} setComments The IDs of the comments that were shown for its set.
-   * @returns {Promise<boolean>} False if each further vote would wait for the same server or login.
+   * @returns {Promise<boolean>} False if voting should stop, because the remaining votes would run into the same server or sign-in problem.
    */
   async vote(text, seen, setComments) {
-    // With the count, nobody gives the last approval without knowing it.
+    // Send the approval count that the user saw, so that nobody gives the last approval without knowing it.
     const body = this.verb === 'approve' ? {comment: text, approve_count: seen.approve_count, ...seenMembers(seen, setComments)} : {reason: text};
     let isSent = false;
     try {
-      // In a set, each vote changes the effect of the next, so only the server's checks apply.
+      // Check for changes before approving, except in a set. There, each vote changes the effect of the next, so we rely on the server's checks.
       const current = this.verb === 'approve' && !seen.set && await getOnce(`requests/${seen.id}`);
       if (current?.may_decide && changeText(seen, current)) {
         this.showResult(reviewAgainText(changeText(seen, current)), 'warning');
@@ -219,7 +227,10 @@ export class Entry {
   }
 }
 
-/** @param {Entry[]} entries Returns them in the order of the confirmation. */
+/**
+ * Returns the entries in the order that the dialog lists them.
+ * @param {Entry[]} entries
+ */
 export function inListOrder(entries) {
   const rank = (/** @type {Entry} */ entry) =>
     [entry.hasOnlyComments || entry.isOpen && entry.needsAttention, entry.isOpen && entry.request.set && entry.request.corrects_id, entry.isOpen, true]
@@ -239,9 +250,9 @@ function appliesText(some, all) {
 }
 
 /**
- * Shows the notes that all open entries share once. In a set, it does the same for notes that only some of them share.
+ * Shows each note that all open entries share just once. In a set, this also applies to notes that only some of them share.
  * @param {Entry[]} entries
- * @param {HTMLElement} place Gets those notes.
+ * @param {HTMLElement} place The container for the shared notes.
  */
 export function drawSharedNotes(entries, place) {
   const open = entries.filter((entry) => entry.isOpen);

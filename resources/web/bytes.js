@@ -1,4 +1,4 @@
-// Bytes as text, also in the two forms of base64 that the API uses.
+// Converts between bytes and text, including the two base64 variants that the API uses.
 
 /** @param {ArrayBuffer | Uint8Array} bytes */
 export function toBase64(bytes) {
@@ -10,14 +10,15 @@ export function toBase64Url(bytes) {
   return toBase64(bytes).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 }
 
-/** @param {string} text In either form. */
+/** @param {string} text Either base64 or base64url. */
 export function fromBase64(text) {
   return Uint8Array.from(atob(text.replaceAll('-', '+').replaceAll('_', '/')), (letter) => letter.charCodeAt(0));
 }
 
 /**
+ * Decodes the bytes, keeping any byte order mark.
  * @param {Uint8Array} bytes
- * @returns {string | undefined} Nothing if they are not text. A byte order mark stays.
+ * @returns {string | undefined} Undefined if the bytes aren't text.
  */
 export function textOf(bytes, encoding = 'utf-8') {
   try {

@@ -1,9 +1,9 @@
-// What an undo does. From shared/api/change_text.cpp.
+// Texts that describe what an undo does. They mirror shared/api/change_text.cpp.
 import {visible} from './words.js';
 
 export const restoreEffect = 'Restoring brings back the deleted secret and its values. No one sees the values.';
 
-/** @param {string} [versionBefore] That of the undone change. */
+/** @param {string} [versionBefore] The secret's version before the change that is being undone. */
 export function undoEffect(versionBefore) {
   if (!versionBefore || versionBefore === '0') {
     return 'The change created the secret, so undoing it removes its keys. The secret itself is kept.';
@@ -12,7 +12,10 @@ export function undoEffect(versionBefore) {
     'No one sees the values.';
 }
 
-/** @param {AccessRequest} request Returns nothing unless it is an undo whose keys don't show what happens to them. */
+/**
+ * Describes the effect of a restore, or of an undo whose key list doesn't already show it. Returns a falsy value for other requests.
+ * @param {AccessRequest} request
+ */
 export function undoText({restores_secret: restores, undone, key_changes: changes}) {
   return restores ? restoreEffect : !changes?.keys.length && undone && undoEffect(undone.version_before);
 }

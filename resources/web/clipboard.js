@@ -11,7 +11,7 @@ for (const type of ['copy', 'cut']) document.addEventListener(type, () => replac
 
 /**
  * @param {string} text
- * @param {() => void} [whenReplaced] Runs when the person copies something else on these pages.
+ * @param {() => void} [whenReplaced] Runs when the user copies something else on these pages.
  */
 export async function copy(text, whenReplaced) {
   try {

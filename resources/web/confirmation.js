@@ -17,7 +17,7 @@ const isAboutQueue = (request, code) => warningLevel(request, code) === 'info';
 export const commentIds = (request) => (request.colleague_comments ?? []).map(({id}) => id);
 
 /**
- * Returns the members of an approval that make the server refuse it if there is more to see.
+ * Returns the fields of an approval that list what the user has seen, so that the server can refuse it if there is anything new.
  * @param {AccessRequest} seen
  * @param {string[]} [setComments] The IDs of the comments that were shown for its set.
  */
@@ -25,7 +25,7 @@ export const seenMembers = (seen, setComments = []) =>
   ({seen_warnings: seen.warnings, seen_comments: [...new Set([...commentIds(seen), ...setComments])]});
 
 /**
- * Says whether there is a new warning, comment or problem value, or returns nothing.
+ * Returns a message if there is a new warning, comment or value problem, and an empty string otherwise.
  * @param {AccessRequest} seen
  * @param {AccessRequest} current
  */
@@ -37,14 +37,14 @@ export function newConcernText(seen, current) {
 }
 
 /**
- * Says why an approval must be confirmed again, or returns nothing.
+ * Returns why an approval must be confirmed again, or an empty string.
  * @param {AccessRequest} seen
  * @param {AccessRequest} current
  */
 export function changeText(seen, current) {
   if (newConcernText(seen, current)) return newConcernText(seen, current);
   if (current.approve_count !== seen.approve_count) return 'The approvals have changed.';
-  // The effect also mentions the queue, which is no reason to ask again.
+  // The effect text also mentions the queue, but a change in the queue is no reason to ask again.
   const [queueBefore, queueNow] = [seen, current].map((request) => request.warnings.filter((code) => isAboutQueue(request, code)).join());
   return queueBefore === queueNow && approvalEffect(current) !== approvalEffect(seen) ? 'The effect of your approval has changed.' : '';
 }
@@ -52,7 +52,8 @@ export function changeText(seen, current) {
 export const reviewAgainText = (/** @type {string} */ change) => `${change || 'This request has changed.'} Review it, then approve again.`;
 
 /**
- * If somebody else has voted, returns `current` with the effect that the user has read. They are told about the change when they confirm.
+ * Returns `current`, but if someone else has voted, keeps the count and effect that the user has read. The user learns about the change when they
+ * confirm.
  * @param {AccessRequest} seen
  * @param {AccessRequest} current
  * @returns {AccessRequest}
@@ -63,8 +64,8 @@ export function withSeenEffect(seen, current) {
 }
 
 /**
- * Not every warning comes with an event, and the page may be five minutes old. So the dialog reloads the request when it opens, while an
- * agent is being asked for the keys, and when the user confirms.
+ * Shows a request's warnings, effect and keys in a dialog, and keeps them current. Not every warning comes with an event, and the page may be five
+ * minutes old, so we reload the request when the dialog opens, while an agent is being asked for the keys, and when the user confirms.
  * @param {AccessRequest} first
  * @param {object} approval
  * @param {Tone | 'production'} approval.tone
@@ -76,7 +77,7 @@ export function liveFacts(first, {tone, effectOf, isAllowed}) {
   const effect = h('p', {class: `note ${tone}`});
   const keys = h('div', {'class': 'remarks', 'aria-live': 'polite'});
   let shown = first;
-  // A background reload can draw a warning out of view or just before a click, so it doesn't count as seen.
+  // What the user is known to have seen. Background reloads don't count, because they can draw a warning out of view or just before a click.
   let seen = first;
   let timer = 0;
 
@@ -112,7 +113,7 @@ export function liveFacts(first, {tone, effectOf, isAllowed}) {
     let message = '';
     try {
       current = await getOnce(`requests/${first.id}`);
-      // If it is no longer allowed, the server explains why, or replays a response that was lost.
+      // Send the approval even if it is no longer allowed. The server then explains why, or replays a response that was lost.
       if (!isAllowed(current) || !changeText(seen, current)) return await send(seen);
     } catch (error) {
       if (!isProblem(error, 'precondition_failed', 'signed_in_again')) throw error;
@@ -126,7 +127,7 @@ export function liveFacts(first, {tone, effectOf, isAllowed}) {
   }
 
   show(first);
-  // While an agent is asked for the keys, the page reloads continuously.
+  // While an agent is being asked for the keys, the request is reloaded continuously anyway.
   if (!first.key_changes?.is_refreshing) reloadQuietly();
   // The keys come last, because a long table scrolls.
   return {elements: [concerns, effect, keys], approve};

@@ -20,7 +20,7 @@ function subject(request) {
  * @param {AccessRequest} request
  * @param {Omit<Parameters<typeof ask>[0], 'action'> & {isDecision?: boolean}} dialog
  * @param {(post: (verb: string, body?: object) => Promise<AccessRequest>) => Promise<AccessRequest>} decide
- * @returns {Promise<AccessRequest | undefined>} The request afterwards, unless the person has cancelled or can no longer see it.
+ * @returns {Promise<AccessRequest | undefined>} The updated request, or undefined if the user cancelled or can no longer see it.
  */
 async function confirm(request, {fields = [], isDecision, ...dialog}, decide) {
   const post = poster({isDecision});
@@ -31,7 +31,7 @@ async function confirm(request, {fields = [], isDecision, ...dialog}, decide) {
     } catch (error) {
       if (!isProblem(error, 'not_pending', 'not_found', 'forbidden')) throw error;
       const current = await get(`requests/${request.id}`).catch((other) => isProblem(other, 'not_found') ? undefined : Promise.reject(other));
-      // Otherwise the dialog closes, and the page explains that the request is gone.
+      // If the request is gone, let the dialog close, and the page explains why. Otherwise, show the error here.
       if (current) throw error.code === 'not_pending' ? new Error(`This is no longer possible. ${progressText(current)}`) : error;
     }
   }});
@@ -45,7 +45,7 @@ export function approve(request) {
   const fields = [...facts.elements, field('Comment', comment, 'Optional. Visible to anyone who can see this request.')];
   const words = request.deletes_secret ? {title: 'Approve this deletion?', submit: 'Approve deletion', isDangerous: true}
     : {title: 'Approve this request?', submit: 'Approve'};
-  // With the count, nobody gives the last approval without knowing it.
+  // Send the approval count that the user saw, so that nobody gives the last approval without knowing it.
   return confirm(request, {...words, fields, isDecision: true}, (post) => facts.approve((seen) => post('approve',
     {approver_id: me().id, comment: comment.value.trim(), approve_count: seen.approve_count, ...seenMembers(seen),
       deletes_secret: request.deletes_secret})));
@@ -73,7 +73,7 @@ export function withdraw(request) {
 
 /** @param {AccessRequest} request */
 export async function endAccess(request) {
-  // A repeat reveal ends the access of the original request's set.
+  // For a repeat reveal, look up the original request, because ending access affects its whole set.
   /** @type {AccessRequest} */
   const {set} = request.set || !request.access_request_id ? request
     : await get(`requests/${request.access_request_id}`).catch((error) => isProblem(error, 'not_found') ? request : Promise.reject(error));

@@ -1,4 +1,4 @@
-// The dialog that requests to delete a secret.
+// The dialog for requesting a secret's deletion.
 import {Problem, call, poster} from './api.js';
 import {h} from './dom.js';
 import {Slip, ask, field, messageOf} from './forms.js';

@@ -1,10 +1,10 @@
-// Builds elements. Texts only ever become text nodes, never HTML.
+// Helpers for building elements. Strings always become text nodes, never HTML.
 
 /**
  * @template {keyof HTMLElementTagNameMap} Tag
  * @param {Tag} kind
  * @param {Record<string, string | number | boolean | undefined | ((event: any) => unknown)>} [attributes]
- *   A function under `onclick` listens to `click`. False and undefined are left out.
+ *   Functions become event listeners, so `onclick` listens to `click`. False and undefined values are omitted.
  * @param {...Child} children
  */
 export function h(kind, attributes = {}, ...children) {
@@ -22,7 +22,7 @@ function present(children) {
   return /** @type {(Node | string)[]} */ (children.filter(Boolean));
 }
 
-/** @param {string} id An element of index.html. */
+/** @param {string} id The ID of an element in index.html. */
 export function part(id) {
   return /** @type {HTMLElement} */ (document.getElementById(id));
 }
@@ -36,9 +36,9 @@ export function fill(parent, ...children) {
 }
 
 /**
- * Like `fill`, but keeps each element that looks the same, so that a live update takes away no
- * selection, scroll position or tap. Listeners of such elements must not hold old data. The focus
- * stays with its `data-key`, or goes to the control that takes its place.
+ * Like `fill`, but reuses elements whose HTML is unchanged, so that a live update doesn't lose a selection, scroll position or tap. Listeners on
+ * reused elements must therefore not capture stale data. The focus stays on the control with the same `data-key`, or moves to the one that takes its
+ * place.
  * @param {Element} parent
  * @param {...(HTMLElement | false | undefined | '')} children
  */
@@ -65,7 +65,7 @@ export function update(parent, ...children) {
 }
 
 /**
- * Changes a text only if it differs, because screen readers read out each change of a live region.
+ * Sets the text only if it differs, because screen readers announce every change to a live region.
  * @param {Element} element
  * @param {string} text
  */
@@ -82,7 +82,10 @@ export function button(label, action, attributes = {}) {
   return h('button', {'type': 'button', 'data-key': label, 'onclick': action, ...attributes}, label);
 }
 
-/** @param {...Child} children The focus goes here when a page or dialog opens. */
+/**
+ * Creates the heading that receives the focus when a page or dialog opens.
+ * @param {...Child} children
+ */
 export function heading(...children) {
   return h('h1', {tabindex: -1}, ...children);
 }

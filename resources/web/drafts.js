@@ -1,4 +1,4 @@
-// What the form for a request begins with: an address, an earlier request, or nothing.
+// The initial contents of the request form, which come from the URL or an earlier request, or are empty.
 import {isOwn, waitsUntil} from './request_text.js';
 import {navigate} from './router.js';
 import {isSetOpen} from './sets.js';
@@ -10,13 +10,14 @@ let handedOver;
 let handedOverSet;
 
 /**
- * @param {AccessRequest} request If it can still be corrected, the form replaces it and its values can stay.
+ * Builds a draft from an earlier request. If that can still be corrected, the draft is a correction, which can keep its values.
+ * @param {AccessRequest} request
  * @returns {Draft}
  */
 export function draftOf(request) {
   const {location: where, target_scope: scope} = request;
   const generated = new Map(Object.entries(request.generated_values ?? {}));
-  // A correction keeps what others have entered.
+  // A correction keeps the values that others have already entered, so don't ask for those again.
   const asked = new Map((request.asked_values ?? []).filter((each) => !each.entered_at || !request.may_correct).map((each) => [each.key_name, each]));
   return {
     type: request.type,
@@ -44,7 +45,10 @@ export async function openForm(draft) {
   handedOver = undefined;
 }
 
-/** @param {SetMember[]} members True if their set of changes ended without a write, and the form for several secrets can repeat all of it. */
+/**
+ * True if the members' set of changes ended without a write, and the form for several secrets can recreate all of it.
+ * @param {SetMember[]} members
+ */
 export function canRepeatSet(members) {
   return members.length > 0 && members.every((each) => {
     const {set} = each;
@@ -62,7 +66,10 @@ export async function openSetForm(members) {
   handedOverSet = undefined;
 }
 
-/** @returns {SeveralDraft} In an address, each secret's keys follow its ID. */
+/**
+ * Returns the initial draft for several secrets. In the URL, each `secret` parameter is followed by its `key` parameters.
+ * @returns {SeveralDraft}
+ */
 export function severalDraft() {
   const secrets = new Map();
   /** @type {DraftKey[]} */
@@ -74,7 +81,10 @@ export function severalDraft() {
   return handedOverSet ?? {secrets};
 }
 
-/** @returns {Draft} Values never come from the address, which histories and logs keep. */
+/**
+ * Returns the initial draft for one secret. Values never come from the URL, because URLs end up in histories and logs.
+ * @returns {Draft}
+ */
 export function firstDraft() {
   const query = new URLSearchParams(location.search);
   const text = (/** @type {string} */ name) => query.get(name) ?? '';

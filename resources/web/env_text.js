@@ -1,10 +1,10 @@
-// Reads and writes .env files by the rules of the console and sbctl (shared/client/env_text.h). A line that programs read
-// differently gives its key without a value, because a wrong password would go unnoticed.
+// Reads and writes .env files with the same rules as the console and sbctl (shared/client/env_text.h). If programs disagree on how to read a line, we
+// return its key without a value, because a wrong password would go unnoticed.
 
 const entry = /^[ \t]*(?:export[ \t]+(?!=))?([\w.-]+)[ \t]*=/;
 
 /**
- * Length and mixed case tell a base64 value from lines such as `SEPARATOR==`.
+ * True if the line is just a base64 value. Its length and mixed case distinguish it from lines such as `SEPARATOR==`.
  * @param {string} line
  * @returns {boolean}
  */
@@ -41,8 +41,8 @@ function quotedValue(quote, inner, behind) {
 }
 
 /**
- * @param {string} text Begins behind the `=`.
- * @returns {{value?: string, fault?: string, length: number}} `length` reaches to the end of the value's last line.
+ * @param {string} text Starts right after the `=`.
+ * @returns {{value?: string, fault?: string, length: number}} `length` extends to the end of the value's last line.
  */
 function valueAt(text) {
   const quoted = /^[ \t]*(?:"((?:\\[^]|[^"\\])*)"|'((?:\\[^]|[^'\\])*)')([^\n]*)/.exec(text);
@@ -54,11 +54,11 @@ function valueAt(text) {
 
 /**
  * @param {string} text
- * @returns {{keys: DraftKey[], unread: number[], wrapped: number[]}} `unread` has the numbers of the lines without a key.
- *   `wrapped` has those among them that look like the end of a base64 value.
+ * @returns {{keys: DraftKey[], unread: number[], wrapped: number[]}} `unread` lists the numbers of the lines without a key.
+ *   `wrapped` lists the ones among them that look like the end of a wrapped base64 value.
  */
 export function readEnv(text) {
-  /** @type {Map<string, DraftKey>} The last line of a key counts. */
+  /** @type {Map<string, DraftKey>} If a key is repeated, its last line wins. */
   const keys = new Map();
   const unread = [];
   const wrapped = [];
@@ -91,10 +91,10 @@ export function readEnv(text) {
 /**
  * @param {string} key
  * @param {string} value
- * @returns {string | undefined} Nothing if shells, dotenv for Node and python-dotenv would not all read this value from it.
+ * @returns {string | undefined} The line, or undefined unless shells, dotenv for Node and python-dotenv would all read this value from it.
  */
 export function envLine(key, value) {
-  // Readers turn \r into \n, and shells replace three characters in double quotes.
+  // Parsers turn \r into \n. A value with a single quote needs double quotes, in which shells interpret dollar signs, backticks and backslashes.
   if (!/^[A-Za-z_]\w*$/.test(key) || value.includes('\r') || value.includes('\'') && /[$`\\]/.test(value)) return undefined;
   const quote = /^[\w.,:/@%+-]+$/.test(value) ? '' : value.includes('\'') ? '"' : '\'';
   const line = `${key}=${quote}${value}${quote}\n`;

@@ -1,23 +1,32 @@
-// What an event of the server can have changed, so that the pages load nothing else. console/session/event_effects.cpp has the same rules.
+// Works out what a server event may have changed, so that pages reload only that. console/session/event_effects.cpp has the same rules.
 import {secondsUntil} from './time.js';
 
-/** @param {RequestEvent} event True for a step of a job, a value or a rollout. Only the page and the notice of its request show it. */
+/**
+ * True for a step of a job, a value or a rollout. These only show up on their request's own page and notice.
+ * @param {RequestEvent} event
+ */
 export function isStep({type, actor, data}) {
-  // A failed rollout gets a tag in the list.
+  // A failed rollout doesn't count as a mere step, because it adds a tag in the list.
   if (type === 'request.gitops_observation_finished') return data.polling_state !== 'failed';
   if (type === 'wrap.retrieve') return actor.startsWith('agent:');
   return /^(job\.|wrap\.|request\.gitops)/.test(type) && type !== 'wrap.expire';
 }
 
-/** @param {RequestEvent} event True for agent activity that has no result yet. */
+/**
+ * True for agent activity that has no result yet.
+ * @param {RequestEvent} event
+ */
 export const isAgentProgress = ({type}) => ['dek.issue', 'secret.inspect', 'job.enqueue', 'job.claim'].includes(type);
 
-/** @param {RequestEvent} event True if a job that inspects the keys of one secret has ended. That can change the warnings on its requests. */
+/**
+ * True if a job that inspects one secret's keys has ended, which can change the warnings on that secret's requests.
+ * @param {RequestEvent} event
+ */
 export const isInspectionResult = (event) => !event.request_id && Boolean(event.secret_id) && !isAgentProgress(event);
 
 /**
- * True for the submission or the vote for which the person follows a request. Whoever follows a request loads it once after that action.
- * A requester who approves their own request may do so in another program.
+ * True for the user's own submission or vote that made us follow the request. These need no reload, because following a request already loads it
+ * once. Self-approvals are excluded, because the requester may give them in another program.
  * @param {RequestEvent} event
  * @param {string} userId
  */
@@ -26,7 +35,8 @@ export function isOwnAction({type, actor, requester_id: requester}, userId) {
 }
 
 /**
- * Other requests for the same secret count too, because they can cause warnings. So do the other members of its set.
+ * True if the event may have changed the request. Events on other requests for the same secret count too, because they can cause warnings, and so do
+ * events on other members of its set.
  * @param {RequestEvent} event
  * @param {AccessRequest} request
  */
@@ -38,19 +48,22 @@ export function mayChangeRequest(event, request) {
 
 /**
  * @param {RequestEvent} event
- * @param {AccessRequest[]} rows Of the lists of requests that wait for a decision or a review.
+ * @param {AccessRequest[]} rows The listed requests that are waiting for a decision or a review.
  */
 export function mayChangeQueue(event, rows) {
   const followsTheDecision = event.type.startsWith('wrap.') || event.type === 'request.transition' && event.data.target === 'executed';
   return !isStep(event) && (!followsTheDecision || rows.some((row) => mayChangeRequest(event, row)));
 }
 
-/** @param {RequestEvent} event True if the person may be able to approve a further request in an emergency. */
+/**
+ * True if the event may add a request that the user can give emergency approval for.
+ * @param {RequestEvent} event
+ */
 export const mayAddEmergency = ({type}) => ['request.submit', 'request.place', 'value.enter'].includes(type);
 
 /**
- * True if the request waits for an agent, or if one of its times has passed since it was loaded.
- * No event, or only a late one, tells what becomes of the request then.
+ * True if the request may change without an event, or with only a late one. That is the case while it waits for an agent, or if one of its deadlines
+ * has passed since it was loaded.
  * @param {AccessRequest} request
  */
 export function changesUnheard(request) {

@@ -1,5 +1,5 @@
-// Learns from the server's event stream (docs/events.md) when requests change. EventSource cannot
-// send the header that the cookie needs, so the stream is read with fetch.
+// Watches the server's event stream (docs/events.md) for changes to requests. We read it with fetch, because EventSource can't send the header that
+// cookie authentication requires.
 import {send} from './api.js';
 import {isAgentProgress, isInspectionResult} from './event_effects.js';
 import {recover} from './session.js';
@@ -8,15 +8,15 @@ import {onReturn} from './tabs.js';
 /** The server sends something at least every 15 seconds. */
 const maxSilenceMs = 35000;
 
-/** Empty while the stream is not open. */
+/** The stream's latest position, or an empty string while it isn't open. */
 let position = '';
 let positionAtCheck = '';
 /** Whether an event unrelated to any request has arrived since the last check. */
 let hasOtherEvents = false;
 
 /**
- * Returns whether the stream has reported every change since the last call. An open transaction in the database holds events back, and the
- * stream's position stands still then. A quiet server looks the same, and can afford the calls.
+ * Returns whether the stream has reported every change since the last call. An open database transaction holds events back, so we return false if the
+ * stream's position hasn't advanced. A quiet server looks the same, but it can afford the extra calls.
  */
 export function checkStream() {
   const hasReportedAll = position !== '' && position !== positionAtCheck && !hasOtherEvents;
@@ -36,7 +36,7 @@ async function listen(changed) {
   try {
     const reply = await send('events', {signal: stream.signal});
     const reader = /** @type {ReadableStream} */ (reply.body).pipeThrough(new TextDecoderStream()).getReader();
-    // Whatever has happened while nobody listened.
+    // Reload everything, to catch up on what happened while we weren't listening.
     changed();
     let rest = '';
     for (let piece = await reader.read(); !piece.done; piece = await reader.read()) {
@@ -48,7 +48,7 @@ async function listen(changed) {
       for (const line of lines.filter((each) => each.startsWith('data: '))) {
         const event = JSON.parse(line.slice(6));
         if (event.request_id || isInspectionResult(event)) changed(event);
-        // A colleague who is asked for a value may not see its request.
+        // A colleague who is asked for a value may not be allowed to see the request, so this event can come without its ID.
         else if (event.type === 'value.ask') changed();
         else if (!isAgentProgress(event)) hasOtherEvents = true;
       }
@@ -60,7 +60,10 @@ async function listen(changed) {
   }
 }
 
-/** @param {number} milliseconds Ends early when the person or the network comes back. */
+/**
+ * Waits, but ends early when the user returns or the network comes back.
+ * @param {number} milliseconds
+ */
 async function pause(milliseconds) {
   const waiting = new AbortController();
   await new Promise((resolve) => {
@@ -71,7 +74,7 @@ async function pause(milliseconds) {
   waiting.abort();
 }
 
-/** @param {(event?: RequestEvent) => void} changed Without an event, anything may have changed, or the server may be away. */
+/** @param {(event?: RequestEvent) => void} changed Called without an event if anything may have changed, or if the server may be down. */
 export async function watchRequests(changed) {
   for (let failures = 0; ; await pause(Math.min(1000 * 2 ** failures, 15000))) {
     if (document.hidden) continue;
@@ -80,7 +83,7 @@ export async function watchRequests(changed) {
       failures = 0;
     } catch {
       ++failures;
-      // Loading the data shows whether the server is away, and keeps the page current without a stream.
+      // Reloading reveals whether the server is down, and keeps the page current without a stream.
       changed();
     }
   }

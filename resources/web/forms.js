@@ -1,7 +1,7 @@
 // Fields, forms and the dialogs that hold them.
 import {button, h, heading, setText} from './dom.js';
 
-/** For names, paths and values, which no keyboard or browser may correct, complete or remember. */
+/** Input attributes for names, paths and values, which keyboards and browsers must not correct, complete or remember. */
 export const verbatim = {autocomplete: 'off', autocapitalize: 'off', autocorrect: 'off', spellcheck: 'false'};
 
 let lastId = 0;
@@ -23,9 +23,9 @@ export function field(label, control, hint) {
 }
 
 /**
- * Lets the person choose one of a few things. The first is chosen unless `first` names another.
- * @param {string} name For screen readers.
- * @param {Record<string, string>} labels By their values.
+ * Creates a radio group. The first option is selected unless `first` names another.
+ * @param {string} name The group's label for screen readers.
+ * @param {Record<string, string>} labels The options' labels, keyed by value.
  * @param {string | null} [first]
  */
 export function choices(name, labels, first) {
@@ -44,7 +44,7 @@ export function choices(name, labels, first) {
   };
 }
 
-/** Something that the person must correct in a field. */
+/** An input error that the user must correct in a specific field. */
 export class Slip extends Error {
   /**
    * @param {HTMLElement} control
@@ -59,7 +59,7 @@ export class Slip extends Error {
 /** The user must read the dialog again before confirming. The message appears in amber at the top, where they start reading. */
 export class NeedsReview extends Error {}
 
-/** The person has cancelled a step that an action needs. There is nothing to tell. */
+/** The user cancelled a step that an action needs. There is no error to show. */
 export class Cancelled extends Error {}
 
 /** @param {unknown} error */
@@ -67,16 +67,15 @@ export function messageOf(error) {
   return error instanceof Error ? error.message : String(error);
 }
 
-/** @returns {HTMLElement} A place for what went wrong, which screen readers read out. */
+/** @returns {HTMLElement} A container for an error message, which screen readers announce. */
 export function faultLine() {
   return h('p', {class: 'note bad', role: 'alert'});
 }
 
 /**
- * Returns a function that runs an action and shows its error. It ignores calls while the action
- * runs, such as the second of two taps.
+ * Returns a function that runs an action and shows its error. Calls are ignored while an action is running, such as the second tap of a double tap.
  * @param {HTMLElement} fault
- * @param {HTMLElement} area Is marked as busy meanwhile.
+ * @param {HTMLElement} area Marked as busy while the action runs.
  */
 export function runner(fault, area) {
   const home = fault.parentElement;
@@ -89,7 +88,7 @@ export function runner(fault, area) {
     try {
       await action();
     } catch (error) {
-      // In a long form, the message must stand where the focus goes.
+      // Show a field's error next to that field. In a long form, it must appear where the focus goes.
       const place = error instanceof Slip && error.control.closest('.field');
       if (place) place.append(fault);
       else if (error instanceof NeedsReview) home?.prepend(fault);
@@ -130,7 +129,7 @@ export function form({fields = [], submit, isDangerous = false, others = [], act
   });
   element.addEventListener('keydown', (event) => {
     if (event.key !== 'Enter') return;
-    // A key that is still down from opening a dialog must not confirm it.
+    // Ignore key repeats, so that an Enter that is still held down from opening a dialog doesn't confirm it.
     if (event.repeat) event.preventDefault();
     else if (event.ctrlKey || event.metaKey) element.requestSubmit();
   });
@@ -138,9 +137,9 @@ export function form({fields = [], submit, isDangerous = false, others = [], act
 }
 
 /**
- * Asks in a dialog. It stays open if the action fails. With an empty `cancel`, it has only one button.
+ * Shows a form in a dialog, which stays open if the action fails. If `cancel` is empty, the dialog has only one button.
  * @param {Omit<FormParts, 'others' | 'action'> & {title: string, cancel?: string, action?: () => unknown}} parts
- * @returns {Promise<boolean>} Whether the action has succeeded.
+ * @returns {Promise<boolean>} Whether the action succeeded.
  */
 export function ask({title, cancel = 'Cancel', action, ...parts}) {
   return new Promise((resolve) => {
@@ -152,7 +151,7 @@ export function ask({title, cancel = 'Cancel', action, ...parts}) {
       dialog.remove();
       resolve(isDone);
     };
-    // What is on its way to the server cannot be cancelled.
+    // The dialog can't be cancelled while a call to the server is in flight.
     const giveUp = () => dialog.querySelector('.busy') || end(false);
     dialog.append(form({...parts, others: [cancel && button(cancel, giveUp)], action: async () => {
       await action?.();
@@ -160,7 +159,8 @@ export function ask({title, cancel = 'Cancel', action, ...parts}) {
     }}));
     dialog.addEventListener('cancel', (event) => dialog.querySelector('.busy') && event.preventDefault());
     dialog.addEventListener('close', () => end(false));
-    // Neither the second half of the double click that opened the dialog nor a key that was typed blindly may answer it.
+    // Briefly ignore double clicks and Enter, so that the dialog isn't confirmed by the rest of the double click that opened it, or by a key pressed
+    // blindly.
     setTimeout(() => dialog.classList.add('settled'), 600);
     dialog.addEventListener('click', (event) => {
       if (event.detail < 2 || dialog.classList.contains('settled')) return;
@@ -181,7 +181,7 @@ export function closeDialogs() {
   for (const dialog of document.querySelectorAll('dialog.question')) /** @type {HTMLDialogElement} */ (dialog).close();
 }
 
-// On iOS, the keyboard covers the page instead of making it smaller. Dialogs fit into the rest.
+// On iOS, the keyboard covers the page instead of shrinking it. Track the visible height, so that dialogs fit in the remaining space.
 window.visualViewport?.addEventListener('resize', () => {
   const {height, scale} = /** @type {VisualViewport} */ (window.visualViewport);
   document.documentElement.style.setProperty('--visible', `${height * scale}px`);

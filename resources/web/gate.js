@@ -1,12 +1,11 @@
-// The gate covers the whole page while the person signs in. The page waits behind it as it was, with
-// everything that was typed.
+// The gate is a dialog that covers the whole page while the user signs in. The page stays intact behind it, including anything that was typed.
 import {fill, h, heading} from './dom.js';
 import {setGateTitle} from './title.js';
 
 const card = h('div', {class: 'card'});
 const gate = h('dialog', {'class': 'gate', 'aria-label': 'Secret Broker'}, h('div', {}, brand(), card));
 let isNeeded = false;
-// Esc and a phone's Back close a dialog, and browsers do not always let a page prevent that.
+// Esc and a phone's Back button close dialogs. Browsers don't always let us prevent that, so we also reopen the gate.
 document.addEventListener('keydown', (event) => isNeeded && event.key === 'Escape' && event.preventDefault());
 gate.addEventListener('cancel', (event) => event.preventDefault());
 gate.addEventListener('close', () => isNeeded && !gate.open && gate.showModal());

@@ -7,13 +7,19 @@ import {navigate} from './router.js';
 import {inPageOrder} from './set_panel.js';
 import {setTags} from './sets.js';
 
-/** @param {AccessRequest[]} members Leaves out those that a correction has replaced, unless no other is loaded. */
+/**
+ * Returns the members that no correction has replaced, or all of them if that would leave none.
+ * @param {AccessRequest[]} members
+ */
 function currentOf(members) {
   const current = members.filter((each) => !each.corrected_by_id);
   return current.length > 0 ? current : members;
 }
 
-/** @param {AccessRequest[]} members Of one row. A set's row leads to the member that most needs a look. */
+/**
+ * Returns the path that a row links to. A set's row links to the member that most needs attention.
+ * @param {AccessRequest[]} members The requests in one row.
+ */
 export function pathOf(members) {
   if (members.length > 1 && !members[0].set) return alikePath(members[0]);
   const oldestFirst = [...currentOf(members)].sort((one, other) => Date.parse(one.created_at) - Date.parse(other.created_at));
@@ -21,7 +27,7 @@ export function pathOf(members) {
 }
 
 /**
- * The row has each member's reason, and shows votes only if they are the same for all.
+ * Builds the row for a set or batch. It shows every member's reason, but only shows the vote count if it is the same for all of them.
  * @param {AccessRequest[]} members
  * @param {Omit<import('./request_rows.js').RowParts, 'path' | 'request'>} parts
  */

@@ -1,4 +1,4 @@
-// The tabs and the list of requests. They outlive the pages: on a wide screen, the list stands beside the open request.
+// The tabs and the list of requests. They persist across pages, because wide screens show the list next to the open request.
 import {alikePath, batchPath, countDecisions, inRows} from './alike_requests.js';
 import {wantedValues} from './asked_values.js';
 import {button, fill, h, heading, part, setText, update} from './dom.js';
@@ -15,7 +15,7 @@ import {setTitle, setTitleCount} from './title.js';
 import {counted} from './words.js';
 
 const step = 50;
-/** As in style.css. */
+/** Matches the breakpoint in style.css. */
 const wide = matchMedia('(min-width: 64rem)');
 
 /** @type {Record<View, {title: string, none: string}>} */
@@ -28,23 +28,23 @@ const views = {
 
 /** @type {View | undefined} */
 let chosenView;
-/** @type {AccessRequest[]} All of them, whatever the search. */
+/** @type {AccessRequest[]} All waiting requests, regardless of the search. */
 let allWaiting = [];
 let counts = {waiting: 0, emergency: 0};
-/** @type {Set<string>} IDs of the person's own requests with values to reveal or a comment to answer. */
+/** @type {Set<string>} IDs of the user's own requests with values to reveal or a comment to reply to. */
 let awaited = new Set();
-/** @type {AccessRequest[] | undefined} All in “Waiting” and “Emergency”. Nothing during a load. */
+/** @type {AccessRequest[] | undefined} All requests in “Waiting” and “Emergency”. Undefined while loading. */
 let queued;
-/** The last load was for a page without the list. */
+/** True if the last load only fetched the counts, because the page didn't show the list. */
 let hasOnlyCounted = false;
-/** @type {{requests: AccessRequest[], running: AccessRequest[], hasOlder: boolean} | undefined} Nothing until the view is loaded. */
+/** @type {{requests: AccessRequest[], running: AccessRequest[], hasOlder: boolean} | undefined} Undefined until the view has loaded. */
 let shown;
 /** @type {Map<string, string>} The place of each set and batch, by the ID of its first request. */
 let places = new Map();
 let limit = step;
 let lastLoad = 0;
 let scrollTop = 0;
-/** Of the row that was opened last. After a decision, the next row has taken it. */
+/** The index of the row that was opened last. After a decision, the next row moves up to this index. */
 let position = -1;
 /** @type {(() => void) | undefined} */
 let whenLoaded;
@@ -86,7 +86,7 @@ function setQueues(waiting, emergency) {
   setTitleCount(counts.waiting);
 }
 
-/** A page without the list shows only the numbers on the tabs. Summaries are most of the server's work for a list. */
+/** Loads only the counts on the tabs, for pages without the list. This skips the summaries, which are most of the server's work for a list. */
 async function refreshCounts() {
   const [{items: waiting}, {items: emergency}, own] = await Promise.all([getOpen('waiting', limit), getOpen('emergency', limit), findAwaited()]);
   awaited = own;
@@ -94,10 +94,13 @@ async function refreshCounts() {
   drawTabs();
 }
 
-/** True if the page shows the list, which has missed changes on another page. */
+/** True if the page shows the list, but the list missed updates while another page was open. */
 export const isListBehind = () => hasOnlyCounted && Boolean(currentLayout());
 
-/** @param {RequestEvent} [event] Without one, anything may have changed. Returns whether the inbox must be refreshed. */
+/**
+ * Records an event, and returns whether the inbox must be refreshed.
+ * @param {RequestEvent} [event] If omitted, anything may have changed.
+ */
 export function noteForInbox(event) {
   const mayChangeWaiting = waitingCache.noteEvent(event);
   if (!event || mayAddEmergency(event)) mayHave.emergency = true;
@@ -135,13 +138,16 @@ async function refreshList() {
   whenLoaded?.();
 }
 
-/** @param {AccessRequest[]} members Of one row. */
+/** @param {AccessRequest[]} members The requests in one row. */
 const isOnPage = (members) => location.href === addressOf(pathOf(members)) || members.some(({id}) => currentPath() === `requests/${id}`);
 
-/** @param {AccessRequest[]} requests A search finds single requests, so that nobody mistakes a part of a batch for the whole. */
+/**
+ * Groups the requests into rows. Search results aren't grouped, so that nobody mistakes part of a batch for the whole.
+ * @param {AccessRequest[]} requests
+ */
 const rowsOf = (requests) => search.value.trim() ? requests.map((each) => [each]) : inRows(requests, view() === 'waiting');
 const groups = () => rowsOf(shown?.requests ?? []);
-/** @param {AccessRequest[]} members Of one row. */
+/** @param {AccessRequest[]} members The requests in one row. */
 const isGroup = (members) => members.length > 1 || Boolean(members[0].set) && !search.value.trim();
 
 /** @param {AccessRequest[]} members */
@@ -193,7 +199,7 @@ export function drawInbox() {
   const decisions = shown && !search.value.trim() ? countDecisions(shown.requests) + shown.running.length : count;
   if (shown) setText(statusLine, `${views[view()].title}: ${counted(decisions, 'request')}`);
   const current = currentLink();
-  // Only for another row, or each update would undo the person's scrolling.
+  // Only scroll when the current row changes. Otherwise, every update would undo the user's scrolling.
   if (current && links().indexOf(current) !== position) current.scrollIntoView({block: 'nearest'});
   if (current) position = links().indexOf(current);
   if (isListAlone()) setTitle(views[view()].title);
@@ -208,7 +214,10 @@ function choose(name) {
   reloadData();
 }
 
-/** @param {AccessRequest} request Was opened by its address, so the list may be another one than its own. */
+/**
+ * Switches to the list that contains the request. One that was opened by its URL may not be in the current list.
+ * @param {AccessRequest} request
+ */
 export function showListOf(request) {
   openSet = request.set?.id;
   if (openSet) drawInbox();
@@ -219,18 +228,24 @@ export function showListOf(request) {
   else if (request.approvals?.some((vote) => vote.approver_id === me().id)) choose('decided');
 }
 
-/** @param {(() => void) | undefined} listener Of the open page. It runs after each load of the list. */
+/**
+ * Sets the open page's listener, which runs after each load of the list.
+ * @param {(() => void) | undefined} listener
+ */
 export function followInbox(listener) {
   whenLoaded = listener;
   if (!listener) openSet = undefined;
 }
 
-/** @param {AccessRequest} request Returns how many requests are proposed with it, including itself. */
+/**
+ * Returns the number of requests in the batch that is suggested for this one, including itself.
+ * @param {AccessRequest} request
+ */
 export function sizeOfBatch(request) {
   return batchPath(request) ? allWaiting.filter((each) => batchPath(each) === batchPath(request)).length : 0;
 }
 
-/** Leads from a decided request to the one that waits after it, or to the list. */
+/** Returns a link from a decided request to the next waiting one, or back to the list. */
 export function onwardLink() {
   const others = (view() === 'waiting' ? groups() : inRows(allWaiting, true))
     .filter((members) => members[0].set ? !isOnPage(members) : location.href !== addressOf(pathOf(members)));
@@ -239,7 +254,10 @@ export function onwardLink() {
     next ? 'Next request' : 'Back to inbox');
 }
 
-/** @param {HTMLAnchorElement} link Keeps the focus, so that the arrow keys go on. */
+/**
+ * Opens a request next to the list. The focus stays in the list, so that the arrow keys keep working.
+ * @param {HTMLAnchorElement} link
+ */
 async function openBeside(link) {
   await navigate(link.href, {replace: true});
   currentLink()?.focus();
@@ -266,7 +284,10 @@ export function startInbox() {
   search.addEventListener('keydown', ({key}) => (key === 'Enter' || key === 'ArrowDown') && links()[0]?.focus());
 }
 
-/** @returns {Page} The list by itself. A wide screen goes on to its first request. */
+/**
+ * Returns the page that shows only the list. On a wide screen, it then opens the first request.
+ * @returns {Page}
+ */
 export function listPage() {
   const name = new URLSearchParams(location.search).get('view') ?? '';
   if (Object.keys(views).includes(name)) choose(/** @type {View} */ (name));
@@ -285,7 +306,7 @@ export function listPage() {
     opened() {
       drawInbox();
       part('scroller').scrollTop = scrollTop;
-      // Not after a change of the window's size: the person has chosen nothing then.
+      // Only check the width on opening. Resizing the window later shouldn't open a request that the user didn't choose.
       if (wide.matches) whenLoaded = openFirst;
       else links()[position]?.focus({preventScroll: true});
       reloadData();

@@ -1,4 +1,4 @@
-// The page at which an invited colleague sets a password.
+// The page where an invited colleague sets a password.
 import {newPasswordFields} from './account_setup.js';
 import {call, isProblem} from './api.js';
 import {h} from './dom.js';
@@ -18,8 +18,8 @@ function offerSignIn(title, error) {
 }
 
 /**
- * Opening the page uses up nothing. Returns only when the colleague is signed in.
- * @returns {Promise<string>} The password, which the step for a second factor needs.
+ * Shows the invitation page. Merely opening it doesn't use up the invitation. Only resolves once the colleague is signed in.
+ * @returns {Promise<string>} The password, which is needed to set up a second factor.
  */
 export async function acceptInvitation() {
   window.addEventListener('hashchange', () => location.reload());

@@ -1,4 +1,4 @@
-// What a request does to the keys of its secret. The server compares them, and writes the notes.
+// Shows what a request does to its secret's keys. The server compares the keys and writes the notes.
 import {h, tag} from './dom.js';
 import {withLocalTimes} from './request_text.js';
 import {visible} from './words.js';
@@ -6,14 +6,17 @@ import {visible} from './words.js';
 /** @type {Record<string, Tone | undefined>} */
 const tones = {new: 'accent', restored: 'accent', removed: 'warning'};
 
-/** @param {KeyChange} change A suspicious key has the color of the warning that it causes. */
+/**
+ * Returns the color for a key. A suspicious key gets the color of the warning that it causes.
+ * @param {KeyChange} change
+ */
 export function keyTone({state, is_suspicious: isSuspicious}) {
   if (!isSuspicious) return tones[state] ?? 'plain';
   return state === 'replaced' ? 'warning' : 'bad';
 }
 
 /**
- * Follows the name of a key. A key that can be read needs no tag.
+ * Returns the tag and note that follow a key's name. A key that is simply present for reading gets no tag.
  * @param {KeyChange} [change]
  * @returns {Child[]}
  */

@@ -8,7 +8,7 @@ import {fileButton, fileText} from './value_files.js';
 import {alphabetText, isDefaultAlphabet, valueKey, visible} from './words.js';
 
 export const maxKeys = 100;
-/** The field of a key offers all of them. */
+/** The most keys to offer as buttons. The key field's suggestions include all of them. */
 const maxKeyButtons = 12;
 
 const kinds = {type: 'Enter', random: 'Random', ask: 'Ask', remove: 'Remove'};
@@ -20,14 +20,14 @@ function kindOf({random, ask: asked, isRemoved}) {
 
 /**
  * @param {DraftKey} first
- * @param {HTMLDataListElement} known The keys of the secret.
- * @param {() => string} impliedKey What an empty key field stands for.
- * @param {() => void} drop Takes the row out of the form.
+ * @param {HTMLDataListElement} known The secret's existing keys.
+ * @param {() => string} impliedKey Returns the key to use if the key field is empty.
+ * @param {() => void} drop Removes the row from the form.
  */
 function keyRow(first, known, impliedKey, drop) {
   const key = h('input', {...verbatim, name: 'key', class: 'secret', list: known.id, value: first.key, placeholder: 'Key'});
   const state = h('span');
-  // A key of the secret may really end with a space.
+  // Don't trim a name that matches an existing key, because a key may really end with a space.
   const keyName = () => [...known.options].some((each) => each.value === key.value) ? key.value : key.value.trim() || impliedKey();
   const kind = h('select', {name: 'kind'}, ...Object.entries(kinds).map(([value, label]) => h('option', {value, selected: value === kindOf(first)}, label)));
   const value = valueField({...first, mayBeEmpty: true});
@@ -60,7 +60,7 @@ function keyRow(first, known, impliedKey, drop) {
       throw new Slip(length, 'A random value must be 8 to 1,024 characters long.');
     }
     if (kind.value === 'random') return {key: name, random: length.valueAsNumber, alphabet: first.alphabet};
-    // The server then keeps a value that has arrived while the form was open.
+    // Send an unchanged ask as “keep”, so that the server keeps any value that arrived while the form was open.
     const isSameAsk = first.isKept && first.ask && [key, email, note].every((input) => input.value === input.defaultValue);
     if (kind.value === 'ask') return isSameAsk ? {key: first.key, isKept: true} : {key: name, ask: {email: email.value.trim(), note: note.value.trim()}};
     if (!value.isEmpty()) return {key: name, ...value.read()};
@@ -82,7 +82,7 @@ function keyRow(first, known, impliedKey, drop) {
       h('div', {class: 'for-values'}, field('Value source', kind), ...Object.values(parts))),
     /**
      * @param {boolean} withValue
-     * @returns {DraftKey | undefined} Nothing for an empty row.
+     * @returns {DraftKey | undefined} Undefined for an empty row.
      */
     read(withValue) {
       const name = keyName();
@@ -94,7 +94,7 @@ function keyRow(first, known, impliedKey, drop) {
 }
 
 /**
- * An empty value is valid, but more often it was forgotten.
+ * Asks the user to confirm empty values. They are valid, but usually mean that the value was forgotten.
  * @param {DraftKey[]} keys
  * @returns {Promise<boolean>} Whether the keys may be sent.
  */
@@ -108,7 +108,7 @@ export async function confirmEmpty(keys) {
 
 /**
  * @param {DraftKey[]} first
- * @param {() => void} changed Runs when keys come or go without typing.
+ * @param {() => void} changed Runs when keys are added or removed other than by typing.
  */
 export function keyRows(first, changed) {
   /** @type {ReturnType<typeof keyRow>[]} */
@@ -123,7 +123,7 @@ export function keyRows(first, changed) {
   const summary = h('p', {class: 'hint'});
   const addButton = button('Add key', () => add({key: ''}).key.focus());
 
-  /** A secret with a single value needs nothing but the field for it. Any other key stays in view, so that the user can remove it. */
+  /** For a single-value secret, shows only the value field. Any other key stays visible, so that the user can remove it. */
   function followMode() {
     const isSingle = mode === 'single' && rows.length === 1 && rows[0].keyName() === valueKey;
     element.classList.toggle('single', isSingle);
@@ -180,7 +180,10 @@ export function keyRows(first, changed) {
     }});
   }
 
-  /** @param {string} name Goes into the first row without a key. Returns that field. */
+  /**
+   * Puts the name in the first row without a key, adding a row if necessary. Returns that row's key field.
+   * @param {string} name
+   */
   function take(name) {
     const {key} = rows.find((row) => !row.key.value) ?? add({key: ''});
     key.value = name;
@@ -194,7 +197,9 @@ export function keyRows(first, changed) {
 
   return {
     element,
-    /** The keys so far, whatever is wrong with their rows. The implied key only counts once the secret is known to hold a single value. */
+    /**
+     * Returns the keys entered so far, without validating their rows. The implied key only counts once the secret is known to hold a single value.
+     */
     peek: () => rows.filter((row) => row.keyName() && (row.key.value || mode === 'single'))
       .map((row) => ({key: row.keyName(), isRemoved: row.isRemoved()})),
     asksOthers: () => rows.some((row) => row.isAsked()),

@@ -20,7 +20,10 @@ export function askedHint(request, key) {
 export const randomText = ({length, alphabet}) =>
   `${length} characters${isDefaultAlphabet(alphabet) ? '' : ` from ${alphabetText(alphabet)}`}`;
 
-/** @param {AccessRequest} request Returns only what the rows don't already show. */
+/**
+ * Describes the secret's last update, leaving out what the rows already show.
+ * @param {AccessRequest} request
+ */
 function lastUpdateText(request) {
   const {last_change_at: at, last_change_by: by} = request.history ?? {};
   if (!at) return '';
@@ -37,7 +40,7 @@ function lastUpdateText(request) {
  */
 function keyRow(request, key, change, source) {
   const setAt = change?.last_set_at;
-  // The note of such a key only repeats the time.
+  // If the key has a last-set time, skip its note, which would only repeat that time.
   const note = setAt ? undefined : change?.note;
   const marks = findingMarks(request, key);
   return h('tr', {class: change?.is_suspicious ? `suspicious ${keyTone(change)}` : problemsOf(request, key).length > 0 && 'problem warning'},
@@ -47,7 +50,10 @@ function keyRow(request, key, change, source) {
     h('td', {class: 'hint'}, setAt && h('time', {datetime: setAt, title: `Last set by a request on ${exact(setAt)}`}, `last set ${ago(setAt)}`)));
 }
 
-/** @param {AccessRequest} request Suspicious keys and problem values come first, because a long table scrolls. */
+/**
+ * Builds the table. Suspicious keys and value problems come first, because a long table scrolls.
+ * @param {AccessRequest} request
+ */
 export function keyTable(request) {
   if (createsDatabaseUser(request)) return false;
   const generated = new Map(Object.entries(request.generated_values ?? {}));

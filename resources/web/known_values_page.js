@@ -1,4 +1,4 @@
-// The report of the values that a person knows and that may still be in use, as a list of work.
+// The report of values that a person knows and that may still be in use, shown as a to-do list.
 import {get, isProblem} from './api.js';
 import {h, heading, setText, tag} from './dom.js';
 import {Slip, field, form, verbatim} from './forms.js';
@@ -46,7 +46,7 @@ export function knownValuesPage() {
   async function load() {
     const address = email.value.trim();
     history.replaceState(null, '', addressOf(`${knownValuesPath}&${new URLSearchParams({email: address})}`));
-    // The rows of one person must not stand below the address of another.
+    // Clear the old rows first, so that one person's rows never appear under another's email address.
     work.show([]);
     for (const line of [summary, gaps]) setText(line, '');
     let hasMore = false;
@@ -67,6 +67,6 @@ export function knownValuesPage() {
   const choice = form({submit: 'Show report', action: load,
     fields: [field('Email address', email, 'Optional. Leave empty for all disabled accounts.')]});
   choice.classList.add('report');
-  // Each report is an audit event, so live updates do not repeat it.
+  // This page has no live updates, because running the report is recorded as an audit event.
   return {title, content: [heading(title), choice, summary, work.element, gaps], actions, opened: () => choice.requestSubmit()};
 }

@@ -1,4 +1,4 @@
-// The fields for the time before which nothing is written, and for a due date, in the reader's clock.
+// The “Not before” and due date fields, which use the user's local time.
 import {h} from './dom.js';
 import {Slip, field} from './forms.js';
 
@@ -16,7 +16,7 @@ export function laterField(first) {
     element: h('div', {class: 'for-values'},
       field('Not before', input, 'Optional, in your local time. Leave empty to write the values once approved.')),
     read() {
-      // Half a time has no value, and must not count as none.
+      // A partly entered time has an empty `value`, but must not be treated as no time at all.
       if (input.validity.badInput) throw new Slip(input, 'Enter both a date and a time, or clear both.');
       if (!input.value) return undefined;
       if (input.value === firstText) return first;
@@ -30,7 +30,7 @@ export function laterField(first) {
 }
 
 /**
- * A secret is due from the beginning of the day.
+ * Creates the due date field. A secret is due from the start of that day.
  * @param {string | undefined} first
  * @param {string} [hint]
  */

@@ -1,11 +1,14 @@
-// Texts of users, with their web addresses as links. The rule is that of the console (console/texts/link_text.h).
+// Renders user-written text, turning URLs into links. The rules match the console's (console/texts/link_text.h).
 import {h} from './dom.js';
 
 const candidates = /(?<![\p{L}\p{N}_:/])https?:\/\/[^\p{White_Space}<>"“”]+/giu;
-/** No user name and no other letters in the host, so that an address leads where it seems to. */
+/** Allow no user name and only ASCII in the host, so that a link leads where it appears to. */
 const plain = /^[A-Za-z]+:\/\/[A-Za-z0-9.-]+(:[0-9]+)?([/?#][^\\\ufffd\p{Cc}\p{Cf}\p{Default_Ignorable_Code_Point}]*)?$/u;
 
-/** @param {string} address Loses the punctuation of the sentence around it. */
+/**
+ * Strips trailing punctuation that belongs to the surrounding sentence.
+ * @param {string} address
+ */
 function withoutPunctuation(address) {
   let unopened = address.split(')').length - address.split('(').length;
   let end = address.length;
@@ -29,7 +32,7 @@ export function prose(text = '') {
   for (const {0: candidate, index = 0} of text.matchAll(candidates)) {
     const href = withoutPunctuation(candidate);
     if (!isPlain(href)) continue;
-    // With a direction of its own, the text before it cannot turn it around.
+    // Give the link its own text direction, so that the text before it can't reverse it.
     element.append(text.slice(done, index), h('a', {href, dir: 'ltr', target: '_blank', rel: 'noopener noreferrer'}, href));
     done = index + href.length;
   }

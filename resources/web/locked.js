@@ -1,4 +1,4 @@
-// Locked secrets. The pages come from the server, so they must neither sign nor see a value.
+// Locked secrets. These pages are served by the server, so they must never sign requests or see values.
 import {h, setText, tag} from './dom.js';
 
 const programs = 'sbctl or the console';
@@ -22,7 +22,7 @@ export function forBrowsers(request) {
   return request.order ? {...request, may_decide: false, may_use_emergency: false, may_correct: false, may_undo: false} : request;
 }
 
-/** @param {AccessRequest} request As the server has sent it. */
+/** @param {AccessRequest} request The request as the server sent it, before `forBrowsers`. */
 export function lockRemark(request) {
   const steps = [request.may_decide ? 'approve it' : request.may_use_emergency && 'give emergency approval',
     request.may_correct && 'correct it', request.may_undo && 'undo it'].filter(Boolean);
@@ -33,13 +33,13 @@ export function lockRemark(request) {
 }
 
 /**
- * Says in the form that its secret is locked, and hides the fields for values.
+ * Shows a note in the form if its secret is locked, and hides the value fields.
  * @param {() => object | undefined} target
  * @param {HTMLElement} values
  */
 export function formLock(target, values) {
   const element = h('p', {class: 'note bad', role: 'status'});
-  /** @type {Set<string>} A later preview that fails unlocks nothing. */
+  /** @type {Set<string>} The targets known to be locked. We remember them, so that a failed preview doesn't make one look unlocked. */
   const locked = new Set();
   const isLocked = () => locked.has(JSON.stringify(target()));
   return {

@@ -24,7 +24,10 @@ import {severalPage} from './several_page.js';
 import {followShortcut, showShortcuts} from './shortcuts.js';
 import {setTitleCount} from './title.js';
 
-/** @param {string} path The server knows the same pages, in shared/contract/browser_routes.h. */
+/**
+ * Returns the page for a path. The server lists the same pages in shared/contract/browser_routes.h.
+ * @param {string} path
+ */
 function pageAt(path) {
   if (path === 'login') history.replaceState(null, '', addressOf(''));
   const query = new URLSearchParams(location.search);
@@ -44,7 +47,7 @@ function showHeader() {
 }
 
 const pollMs = 30000;
-/** While events tell of each change, only one in so many polls loads. console/session/live_updates.cpp also waits five minutes. */
+/** While the event stream reports every change, only one in this many polls reloads. That is five minutes, as in console/session/live_updates.cpp. */
 const pollsPerLoad = 10;
 let pollsSinceLoad = 0;
 
@@ -52,7 +55,7 @@ const pageLoads = reloader(refreshPage);
 const inboxLoads = reloader(refreshInbox);
 const noticeLoads = reloader(refreshNotices);
 
-/** @param {RequestEvent} [event] Without one, anything may have changed. */
+/** @param {RequestEvent} [event] If omitted, anything may have changed. */
 function followChange(event) {
   if (!event || mayChangePage(event)) pageLoads.afterChange();
   if (noteForNotices(event)) noticeLoads.afterChange();
@@ -64,16 +67,19 @@ function followAction() {
   for (const each of [pageLoads, noticeLoads, inboxLoads]) each.afterAction();
 }
 
-/** True if something that the person sees can change without an event. */
+/** True if something that the user sees can change without an event. */
 function needsPolling() {
   const onPage = requestsOfPage();
-  // Who sees a request only for an emergency, or is only asked for its value, hears no event of its end.
+  // Users who only see a request as emergency approvers, or were only asked for a value, get no event when it ends.
   return !onPage || mayHave.emergency || mayHave.wanted || [...onPage, ...listedRequests(), ...followedRequests()].some(changesUnheard);
 }
 
 let isCounting = false;
 
-/** A background tab has no event stream and loads nothing but this count. Sessions expire at a fixed time, so polling never extends one. */
+/**
+ * Updates the count in the title. A background tab has no event stream and loads nothing else. Sessions expire at a fixed time, so polling never
+ * extends one.
+ */
 async function refreshTitleCount() {
   if (isCounting || !holds('secret.approve')) return;
   isCounting = true;
@@ -85,7 +91,7 @@ async function refreshTitleCount() {
 function poll() {
   if (document.hidden) refreshTitleCount();
   if (checkStream() && !hasFailedLoad() && !needsPolling() && ++pollsSinceLoad < pollsPerLoad) {
-    // Keeps texts such as “5 minutes left” true.
+    // Redraw anyway, to keep texts such as “5 minutes left” current.
     drawInbox();
     redrawPage();
   } else {
@@ -94,7 +100,7 @@ function poll() {
   }
 }
 
-/** False for somebody who has chosen a list, and reloads it or opens it in a new tab. */
+/** True if the user just arrived at the start page or the sign-in. False if they chose a list and then reloaded it or opened it in a new tab. */
 function hasJustArrived() {
   const [{type}] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType('navigation'));
   return currentPath() === 'login' || location.href === addressOf('') && type === 'navigate' && !document.referrer.startsWith(addressOf(''));
@@ -127,7 +133,7 @@ async function start() {
   setInterval(poll, pollMs);
 }
 
-// A browser may keep a page that was left, and show it again after a sign-out.
+// Clear the page on leaving, because the browser may cache it and show it again after a sign-out.
 window.addEventListener('pagehide', () => {
   discardPage();
   fill(part('notices'));

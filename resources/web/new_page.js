@@ -40,7 +40,7 @@ export function targetOf({ref, place, isWhole}) {
 }
 
 /**
- * Returns the keys of a preview.
+ * Returns the key fields for a preview request.
  * @param {DraftKey[]} rows
  * @param {boolean} isChange
  */
@@ -55,7 +55,7 @@ export function bodyOf({type, ref, place, keys, isWhole, justification, accessSe
   const values = keys.filter((each) => !each.base64).map(({key, value, random, alphabet, isKept, isRemoved, ask}) =>
     [key, isRemoved ? {remove: true} : random ? {generate: {length: random, alphabet}} : isKept ? {keep: true} : ask ? askOf(ask) : value]);
   const body = {
-    // The server refuses the request if another tab has signed in somebody else.
+    // Send our user ID, so that the server refuses the request if someone else has signed in from another tab.
     requester_id: me().id,
     ...targetOf({ref, place, isWhole}),
     justification,
@@ -65,7 +65,7 @@ export function bodyOf({type, ref, place, keys, isWhole, justification, accessSe
     corrects_id: corrects,
     ...type === 'read' ? {target_keys: keys.map(({key}) => key)} : {key_values: Object.fromEntries(values), key_values_b64: Object.fromEntries(files)},
   };
-  // The server would end the connection, and the browser would not tell why.
+  // Check the size here, because the server would just close the connection, and the browser wouldn't say why.
   if (sizeOf(body) > 4 * 1024 * 1024) {
     throw new Error('These values are too large for one request (the limit is about 3 MiB). Split them across several requests.');
   }
@@ -86,7 +86,7 @@ export function newPage() {
   const valueKeyNote = h('p', {class: 'hint'});
   const place = placeFields(first.place, (provider) => wholeField.hidden = provider !== 'aws-sm');
   const hasValueKey = () => typesWithValueKey.includes(place.peek().provider);
-  // A place that came with a secret does not belong to another path.
+  // True if the place was filled in from a chosen secret. It is then cleared when the user edits the path.
   let isPlaceOfSecret = place.hasProvider();
   const picker = secretPicker(first.ref, {
     chosen(secret) {
@@ -97,7 +97,7 @@ export function newPage() {
       preview.check();
     },
     typeFound(provider) {
-      // The person may have begun to fill in the place meanwhile.
+      // Don't overwrite the place if the user has started filling it in meanwhile.
       if (place.hasProvider()) return;
       place.set({...place.peek(), provider});
       isPlaceOfSecret = true;
@@ -131,7 +131,7 @@ export function newPage() {
   let maxAccess;
   const isForDatabaseUser = () => place.peek().provider === databaseUserType;
 
-  /** A temporary database user is always a read of both keys, with a duration. */
+  /** Updates the form for the request type. A temporary database user is always a read of both keys, with a duration. */
   function followType() {
     write.disabled = isForDatabaseUser();
     keys.element.hidden = write.disabled || lock.isLocked();
@@ -172,7 +172,7 @@ export function newPage() {
     const ref = picker.input.value.trim();
     if (lock.isLocked()) throw new Slip(picker.input, lockedSecretText);
     followType();
-    // In these stores, the keys that a change should have depend on what the secret holds.
+    // In these stores, the right keys for a change depend on what the secret holds, so wait for the preview.
     if (write.checked && hasValueKey()) await preview.loadNow();
     const draft = {type: read.checked ? 'read' : 'patch', ref, place: place.read(), keys: isForDatabaseUser() ? [] : keys.read(write.checked),
       isWhole: isWhole(), dueAt: write.checked ? due.read() : undefined,
@@ -187,7 +187,10 @@ export function newPage() {
     await navigate(`requests/${request.id}`, {replace: true});
   }
 
-  /** @param {unknown} error Leads to the field that the server has refused. */
+  /**
+   * Rethrows a server error, attaching it to the field that the server rejected.
+   * @param {unknown} error
+   */
   function explain(error) {
     if (!(error instanceof Problem)) throw error;
     if (error.names('/justification')) throw new Slip(justification, error.message);
@@ -221,9 +224,9 @@ export function newPage() {
   followType();
   element.addEventListener('change', followType);
   for (const type of ['input', 'change']) element.addEventListener(type, preview.check);
-  // Whoever types a whole path gets its keys, too. If the search fails, sending repeats it and shows why.
+  // Look up a fully typed path too, so that its keys are offered. Errors are ignored, because submitting repeats the search and shows them.
   picker.input.addEventListener('change', () => place.hasProvider() || picker.chooseTyped().catch(() => {}));
-  // On a phone, the keyboard's Enter means “next field” to most people.
+  // Don't submit on Enter, because most people expect it to mean “next field” on a phone.
   element.addEventListener('keydown', (event) => event.key === 'Enter' && event.target instanceof HTMLInputElement && event.preventDefault());
 
   return {
@@ -231,7 +234,7 @@ export function newPage() {
     content: [h('div', {class: 'narrow'}, heading(title), element)],
     async refresh() {
       if (isFirstLoad && first.secretId) await chooseLinked(first.secretId);
-      // Sending shows what is wrong with a name.
+      // Ignore an invalid name here. Submitting the form shows what is wrong with it.
       if (isFirstLoad && !place.hasProvider()) await picker.chooseTyped().catch((error) => error instanceof Slip || Promise.reject(error));
       isFirstLoad = false;
       preview.check();

@@ -1,4 +1,4 @@
-// Notices below the page. Each follows a request that the person has created or decided, to its end.
+// The notices below the page. Each one tracks a request that the user created or decided, until it ends.
 import {get, isProblem} from './api.js';
 import {button, h, part, update} from './dom.js';
 import {isOwnAction, isStep} from './event_effects.js';
@@ -10,18 +10,21 @@ import {visible} from './words.js';
 
 /** @type {Map<string, AccessRequest>} By ID, the oldest first. */
 const followed = new Map();
-/** @type {Map<string, AccessRequest>} Those with a value in their justification. Only the answer to a submission says so. */
+/** @type {Map<string, AccessRequest>} Requests whose justification contains a value. Only the response to a submission reports that. */
 const exposed = new Map();
-/** @type {Set<string>} Members of batches and sets. Their page shows them, so only a failure gets a notice. */
+/** @type {Set<string>} IDs of batch and set members. Their own page shows them, so they only get a notice if they fail. */
 const quiet = new Set();
-/** @type {Set<string>} Those of `followed` that may have changed since their last load. */
+/** @type {Set<string>} IDs of the `followed` requests that may have changed since they were last loaded. */
 const stale = new Set();
-/** More would take too much of a phone's screen. The others go on, and return if they fail. */
+/** More notices would take up too much of a phone's screen. The others are still followed, and reappear if they fail. */
 const maxShown = 2;
-/** Each costs a call whenever anything may have changed. One confirmation decides up to this many. */
+/** Each followed request costs a call whenever anything may have changed. The limit matches the most that one confirmation can decide. */
 const maxFollowed = 50;
 
-/** @param {AccessRequest} request For a set of changes, only one member is followed, and its notice is about the whole set. */
+/**
+ * Returns the request's set if it is a set of changes. We follow only one of its members, whose notice covers the whole set.
+ * @param {AccessRequest} request
+ */
 const setOf = (request) => request.type === 'patch' ? request.set : undefined;
 
 /** @param {AccessRequest} request */
@@ -36,7 +39,10 @@ function isOpen(request) {
   return set ? isSetOpen(set) : isRequestOpen(request);
 }
 
-/** @param {AccessRequest} request Returns the followed request that stands for it. */
+/**
+ * Returns the followed request that represents this one: either itself or a member of its set.
+ * @param {AccessRequest} request
+ */
 const followedFor = (request) => [...followed.values()].find((each) => each.id === request.id || setOf(each) && each.set?.id === request.set?.id);
 /** @param {AccessRequest} request */
 const isOnPage = (request) => currentPath() === `requests/${request.id}`;
@@ -50,13 +56,16 @@ export function follow(request, isQuiet = false) {
   }
   followed.delete(followedFor(request)?.id ?? '');
   followed.set(request.id, request);
-  // An agent may have been faster than the server's answer.
+  // Reload it once, because an agent may have acted before the server's response reached us.
   stale.add(request.id);
   for (const {id} of [...followed.values()].filter(isOpen).slice(0, -maxFollowed)) followed.delete(id);
   draw();
 }
 
-/** @param {AccessRequest} request Its own page has loaded it and shows it, so only a failure keeps its notice. */
+/**
+ * Called when the request's own page has loaded and shown it. If it has ended, its notice is only kept for a failure.
+ * @param {AccessRequest} request
+ */
 export function seen(request) {
   const before = followedFor(request);
   if (!before) return;
@@ -95,7 +104,7 @@ function progressNotice(request) {
 }
 
 function draw() {
-  // On a phone, the page of a request may have its result out of sight.
+  // Show failures even on the request's own page, because on a phone the result may be out of view.
   const others = [...followed.values()].filter((each) => hasGoneWrong(each) || !quiet.has(each.id) && !isOnPage(each));
   others.sort((one, other) => Number(hasGoneWrong(one)) - Number(hasGoneWrong(other)));
   update(part('notices'),
@@ -103,13 +112,16 @@ function draw() {
     ...[...exposed.values()].map((each) => notice(each, exposed, 'bad', warningText(each, 'value_in_justification'))));
 }
 
-/** @param {RequestEvent} [event] Without one, anything may have changed. Returns whether the notices must be refreshed. */
+/**
+ * Records an event, and returns whether the notices must be refreshed.
+ * @param {RequestEvent} [event] If omitted, anything may have changed.
+ */
 export function noteForNotices(event) {
   const isAffected = (/** @type {AccessRequest} */ request) => !event || !isOwnAction(event, me().id) &&
     (request.id === event.request_id || Boolean(event.set_id) && setOf(request)?.id === event.set_id && !isStep(event));
   const ids = [...followed.values()].filter(isAffected).map(({id}) => id);
   for (const id of ids) stale.add(id);
-  // After a failure, only a refresh removes its message.
+  // Always refresh if there is no event, because only a refresh clears the error message from a failed load.
   return !event || ids.length > 0;
 }
 
@@ -119,7 +131,7 @@ export async function refreshNotices() {
   draw();
   const all = [...followed.values()].filter((each) => isOpen(each) && stale.has(each.id));
   stale.clear();
-  // The page loads its request by itself. The person may leave before that load ends, so the request stays stale.
+  // Skip the request on the current page, which loads it itself. It stays stale, because the user may leave before that load finishes.
   for (const {id} of all.filter(isOnPage)) stale.add(id);
   const due = all.filter((each) => !isOnPage(each));
   await Promise.all(due.map(async ({id}) => {

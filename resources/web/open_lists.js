@@ -9,10 +9,16 @@ import {waitingList} from './waiting_list.js';
 export const waitingCache = waitingList(maxListSize);
 const waitingFilter = {may_decide: 'true', with_reviews: 'true'};
 
-/** These lists are mostly empty. False while the last load was empty, and no event can have added a row. */
+/**
+ * Whether each of these lists may have rows. They are usually empty, so we skip loading one while its last load was empty and no event can have added
+ * a row.
+ */
 export const mayHave = {emergency: true, wanted: true, mine: true};
 
-/** @param {AccessRequest[]} requests Among equal ones the oldest come first, so a new request moves no row away from under a finger. */
+/**
+ * Sorts the most urgent requests first. Ties are sorted oldest first, so that a new request doesn't move a row that the user is about to tap.
+ * @param {AccessRequest[]} requests
+ */
 const byUrgency = (requests) => requests.reverse().sort((one, other) => other.summary.urgency - one.summary.urgency);
 
 /**
@@ -34,7 +40,7 @@ export async function unlessEmpty(name, load) {
 
 /**
  * @param {'waiting' | 'emergency'} name
- * @param {number} limit Rows that the person has asked for. It limits the number of calls.
+ * @param {number} limit The number of rows that the user asked for, which limits the number of calls.
  * @param {Record<string, string>} [more]
  * @returns {Promise<{items: AccessRequest[], hasMore: boolean}>}
  */
@@ -47,7 +53,7 @@ export function getOpen(name, limit, more) {
 
 /**
  * @param {'waiting' | 'emergency'} name
- * @param {number} limit Rows that the person has asked for. It limits the number of calls.
+ * @param {number} limit The number of rows that the user asked for, which limits the number of calls.
  * @param {Record<string, string>} [filter]
  */
 export async function findOpen(name, limit, filter) {
@@ -56,25 +62,28 @@ export async function findOpen(name, limit, filter) {
 }
 
 /**
- * @param {boolean} isMine Otherwise those on which the person has voted.
+ * @param {boolean} isMine True for the user's own requests, false for the ones that they voted on.
  * @param {number} limit
  * @param {Record<string, string>} filter
  */
 export async function findPast(isMine, limit, filter) {
   const whose = {...filter, ...withSummary, ...isMine ? {requester_id: me().id} : {decided_by_me: 'true'}};
-  /** @type {[{items: AccessRequest[], hasMore: boolean}, AccessRequest[], AccessRequest[]]} What awaits the person is shown even if many requests are newer. */
+  /**
+   * Load requests that need the user's attention separately, so that they are shown even if there are many newer ones.
+   * @type {[{items: AccessRequest[], hasMore: boolean}, AccessRequest[], AccessRequest[]]}
+   */
   const [newest, tasks, accesses] = await Promise.all([getFirst('requests', whose, {limit, maxPages: limit / 10}),
     isMine ? get('requests', {...whose, awaits_me: 'true'}) : [],
     get('requests', {...filter, ...withSummary, running_access: 'true', limit: String(maxListSize)})]);
   const all = [...new Map([...newest.items, ...tasks].map((each) => [each.id, each])).values()];
   const rank = (/** @type {AccessRequest} */ request) => isMine ? Number(tasks.some(({id}) => id === request.id)) + Number(isOpen(request)) : 0;
-  // Whoever cannot approve has no tab “Decided” for the accesses of others.
+  // Other people's access normally appears under “Decided”. Users who can't approve don't have that tab, so they see it here.
   const runs = accesses.filter((each) => isOwn(each) === isMine || !holds('secret.approve'));
   return {requests: all.filter(({id}) => !runs.some((each) => each.id === id)).sort((one, other) => rank(other) - rank(one)),
     running: runs, hasOlder: newest.hasMore};
 }
 
-/** Bypasses the cache, which relies on events. */
+/** Counts the waiting decisions. Bypasses the cache, which relies on events. */
 export const countWaiting = async () => countDecisions((await getFirst('requests', waitingFilter, {limit: maxListSize, maxPages: 1})).items);
 
 export async function findAwaited() {

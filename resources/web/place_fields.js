@@ -1,4 +1,4 @@
-// Where a secret is. A known secret fills these fields, so most people never open them.
+// The fields that say where a secret is. Choosing a known secret fills them in, so most users never open them.
 import {get} from './api.js';
 import {h, setText} from './dom.js';
 import {Slip, field, verbatim} from './forms.js';
@@ -19,10 +19,10 @@ export function placeFields(first, providerChosen) {
   const mountField = field('KV mount', mount);
   const tagNote = h('p', {class: 'hint'});
   let {tags} = first;
-  // The provider whose store without a name has the chosen secret.
+  // The store type, if the chosen secret is in that type's unnamed store.
   let unnamedStoreType = '';
   const hasUnnamedStore = () => unnamedStoreType !== '' && unnamedStoreType === provider.value;
-  // Whoever wrote a link may have chosen the store, so the person must see it before typing a value.
+  // Expand the fields if they are prefilled. A link's author may have chosen the store, so the user must see it before typing a value.
   const open = Boolean(first.provider || first.cluster || first.mount);
   const element = h('details', {open}, h('summary', {}, 'Store, project and environment'), h('div', {class: 'pairs'},
     field('Provider', provider), field('Store', cluster), mountField, field('Project', project), field('Environment', environment)), tagNote);
@@ -50,7 +50,10 @@ export function placeFields(first, providerChosen) {
   }
   set(first);
 
-  /** @returns {Place} Also without a provider. */
+  /**
+   * Returns the current place, even if no provider is chosen yet.
+   * @returns {Place}
+   */
   const peek = () => ({provider: provider.value, cluster: cluster.value.trim(), mount: mountField.hidden ? '' : mount.value.trim(),
     isStoreUnnamed: hasUnnamedStore() && !cluster.value.trim(), tags: tagsToSend(), project: project.value, environment: environment.value.trim()});
 

@@ -5,11 +5,11 @@ import {messageOf} from './forms.js';
 import {warningRemarks, withLocalTimes} from './request_text.js';
 import {holds} from './session.js';
 
-/** The person may not list the secret, or sending will say what is wrong. */
+/** Preview errors that we don't show. Either the user isn't allowed to list the secret, or submitting will explain what is wrong. */
 const refusals = ['missing_permission', 'invalid_field', 'invalid_value', 'invalid_target', 'cluster_ambiguous'];
 
 /**
- * @param {() => {target?: object, keys: object}} read The members of the body. Without a secret, there is no target.
+ * @param {() => {target?: object, keys: object}} read Returns the fields of the request body. `target` is unset until a secret is entered.
  * @param {(preview?: RequestPreview) => void} show
  * @param {number} [pause] Milliseconds between polls while an agent is being asked for the keys.
  */
@@ -36,16 +36,16 @@ export function previewer(read, show, pause = 1000) {
     if (question !== asked || !element.isConnected) return;
     const hasFailed = error && !isProblem(error, ...refusals);
     preview = response;
-    // The next refresh of the page asks again.
+    // Forget the failed query, so that the page's next refresh retries it.
     if (hasFailed) asked = {...asked, keys: ''};
     if (preview?.key_changes.is_refreshing) timer = setTimeout(load, pause, body);
     else element.removeAttribute('aria-busy');
     draw(hasFailed ? messageOf(error) : '');
-    // The response may have settled which key the form means.
+    // Check again, because the response may have determined the form's implied key.
     if (!hasFailed) check();
   }
 
-  /** Asks only if the secret or the keys differ, because each question can make an agent read the secret. */
+  /** Requests a new preview, but only if the secret or the keys have changed, because each preview can make an agent read the secret. */
   function check() {
     const {target, keys} = read();
     const question = {target: JSON.stringify(target ?? null), keys: JSON.stringify(keys)};

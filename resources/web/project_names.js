@@ -1,4 +1,4 @@
-// Names of projects, which requests have only as IDs.
+// Looks up project names, because requests only include the project's ID.
 import {get, isProblem} from './api.js';
 
 /** @type {Map<string, string>} */

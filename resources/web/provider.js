@@ -1,12 +1,12 @@
-// The way to the identity provider and back, as sbctl goes it: the code that comes back is worthless
-// without a verifier that never leaves this browser.
+// The redirect to the identity provider and back, using the same flow as sbctl. The returned code is useless without a verifier that is kept only in
+// this browser.
 import {root} from './api.js';
 import {toBase64Url} from './bytes.js';
 
 /**
  * @typedef {object} Errand
  * @property {number} [maxAge] Set for a fresh login in the same session.
- * @property {boolean} inNewTab This page has something that leaving it would lose.
+ * @property {boolean} inNewTab True if leaving this page would lose something, so the sign-in needs a new tab.
  */
 
 /** @typedef {Errand & {verifier: string, at: number}} BegunLogin */
@@ -28,13 +28,13 @@ function currentPage() {
  * @param {Errand} errand
  */
 export async function goToProvider(methods, errand) {
-  // Browsers open a tab only during the click, so before anything is awaited.
+  // Browsers only let us open a tab during the click, so do it before any `await`.
   const tab = errand.inNewTab ? window.open() : null;
-  // The provider's page must not be able to send this one elsewhere.
+  // Don't let the provider's page redirect this one.
   if (tab) tab.opener = null;
   const verifier = randomText();
   const state = randomText();
-  // Not sessionStorage: on a phone, the provider's app hands back to a new tab.
+  // We can't use sessionStorage, because on a phone, the provider's app returns to a new tab.
   localStorage.setItem(prefix + state, JSON.stringify({...errand, inNewTab: Boolean(tab), verifier, at: Date.now()}));
   const challenge = toBase64Url(await crypto.subtle.digest('SHA-256', new TextEncoder().encode(verifier)));
   const query = new URLSearchParams({challenge, state, return_to: currentPage()});
@@ -43,7 +43,7 @@ export async function goToProvider(methods, errand) {
 }
 
 /**
- * Removes a login from the browser's storage, together with those that nobody has finished.
+ * Returns the login with this state and removes it from storage. Also removes expired logins that were never finished.
  * @param {string} state
  */
 function takeLogin(state) {
@@ -58,7 +58,7 @@ function takeLogin(state) {
 }
 
 /**
- * Takes the provider's response out of the address, if the browser has just come back with one.
+ * Reads the provider's response from the URL and removes it, if the browser has just returned with one.
  * @returns {{errand?: Errand, proof?: {code: string, verifier: string}, fault: string} | undefined}
  */
 export function takeResponse() {
@@ -67,7 +67,7 @@ export function takeResponse() {
   if (!state) return undefined;
   history.replaceState(null, '', location.pathname + location.search);
   const login = takeLogin(state);
-  // Anybody can write such an address, so its texts count only for a login that began here.
+  // Anyone can craft such a URL, so only trust its contents for a login that started here.
   if (!login) return {fault: 'This sign-in was started in a different browser or at a different URL. Sign in again here.'};
   const code = response.get('code');
   if (code) return {errand: login, proof: {code, verifier: login.verifier}, fault: ''};

@@ -1,20 +1,20 @@
-// Decides when a part of the page is loaded again, so that many open windows do not overload the server.
+// Throttles reloads of each part of the page, so that many open windows don't overload the server.
 import {part, setText} from './dom.js';
 import {messageOf} from './forms.js';
 
-/** So much of a load is the network's time, which costs the server nothing. */
+/** The part of each load that we attribute to the network, which costs the server nothing. */
 const networkMs = 50;
 const minRestMs = 1000;
 const maxRestMs = 10000;
-/** Between two loads that the person causes, for example by typing. */
+/** The pause between two loads that the user triggers, for example by typing. */
 const pauseMs = 250;
 
-/** @type {Map<() => unknown, string>} Why the last load of a part has failed. */
+/** @type {Map<() => unknown, string>} The error message of each part whose last load failed. */
 const problems = new Map();
 
 /**
- * Returns the rest after two loads. One slow answer must not hold up the page, and a costly list is slow each time.
- * console/session/change_follower.cpp has the same rule.
+ * Returns how long to rest before the next load, based on the faster of the last two. One slow response must not hold up the page, whereas an
+ * expensive list is slow every time. console/session/change_follower.cpp has the same rule.
  * @param {number} loadMs
  * @param {number} loadBeforeMs
  */
@@ -24,7 +24,10 @@ export const restAfter = (loadMs, loadBeforeMs) =>
 /** True while the page says that it may be out of date. */
 export const hasFailedLoad = () => problems.size > 0;
 
-/** @param {() => unknown} refresh Runs at once. The page shows its failure. */
+/**
+ * Runs `refresh` immediately, and shows any failure on the page.
+ * @param {() => unknown} refresh
+ */
 export async function load(refresh) {
   try {
     await refresh();
@@ -36,7 +39,10 @@ export async function load(refresh) {
   setText(part('connection'), problems.size > 0 ? `This page may be out of date. ${problem}` : '');
 }
 
-/** @param {() => unknown} refresh Loads one part. All that happens during a load or a rest leads to one more load. */
+/**
+ * Returns a throttled reloader. All changes during a load or the rest after it are coalesced into one more load.
+ * @param {() => unknown} refresh Loads one part of the page.
+ */
 export function reloader(refresh) {
   let isStale = false;
   let hasActed = false;
@@ -48,7 +54,7 @@ export function reloader(refresh) {
 
   async function loadIfDue() {
     clearTimeout(timer);
-    // The event stream reports a change when the tab is shown again.
+    // A hidden tab can skip the load, because the event stream reports a change when it is shown again.
     if (!isStale || isLoading || document.hidden) return;
     const start = performance.now();
     const wait = (hasActed ? pauseEnd : restEnd) - start;
@@ -61,7 +67,7 @@ export function reloader(refresh) {
     await load(refresh);
     const end = performance.now();
     pauseEnd = end + pauseMs;
-    // The result of the person's action is about to arrive.
+    // After a user action, only pause briefly, because its result is about to arrive.
     restEnd = isForAction ? pauseEnd : end + restAfter(end - start, loadBeforeMs);
     loadBeforeMs = end - start;
     isLoading = false;

@@ -1,4 +1,4 @@
-// The parts of a request's page that only show something.
+// The read-only parts of a request's page.
 import {accessText} from './access.js';
 import {undoText} from './change_text.js';
 import {h, tag} from './dom.js';
@@ -11,8 +11,9 @@ import {findingMarks} from './value_checks.js';
 import {nameText, personText, storeText, typesWithValueKey, valueKey, visible} from './words.js';
 
 /**
+ * Returns a labeled item for a definition list, or false if there is no content.
  * @param {string} name
- * @param {...Child} content Without any, there is no fact.
+ * @param {...Child} content
  */
 export function fact(name, ...content) {
   return content.some(Boolean) && h('div', {}, h('dt', {}, name), h('dd', {}, ...content));
@@ -21,10 +22,16 @@ export function fact(name, ...content) {
 /** @param {string} time */
 export const timeAgo = (time) => h('time', {class: 'hint', datetime: time, title: exact(time)}, ago(time));
 
-/** @param {...Child} content Written by users. It scrolls, so that a long text cannot push the warnings out of view. */
+/**
+ * Wraps user-written content in a scrolling box, so that a long text can't push the warnings out of view.
+ * @param {...Child} content
+ */
 const userText = (...content) => h('div', {class: 'user-text', tabindex: 0}, ...content);
 
-/** @param {AccessRequest} request Users can take a colleague's name, so the email address is always shown. */
+/**
+ * Shows the requester's reason. Their email address is always included, because users can take a colleague's name.
+ * @param {AccessRequest} request
+ */
 export function reasonBlock({requester_name: name = '', requester_email: email = '', justification}) {
   const hasName = Boolean(name && email) && !name.includes('@');
   return h('div', {class: 'reason'},
@@ -36,11 +43,18 @@ export function reasonBlock({requester_name: name = '', requester_email: email =
 const commentHeader = (comment, verb = 'commented') => h('p', {class: 'hint'},
   h('strong', {}, personText(comment.author_name, comment.author_email)), ` ${verb} `, timeAgo(comment.created_at));
 
-/** @param {AccessRequest} request Returns the latest comment of each colleague. */
+/**
+ * Shows the latest comment from each colleague.
+ * @param {AccessRequest} request
+ */
 export const colleagueComments = ({id, colleague_comments: comments = []}) => comments.map((comment) => h('div', {class: 'remark warning comment'},
   commentHeader(comment, comment.request_id === id ? 'commented' : 'commented on the previous request'), userText(prose(comment.text))));
 
-/** @param {AccessRequest} request The newest comment comes first, because the others may scroll out of view. */
+/**
+ * Shows what a correction changed, and the comments on the previous request. The newest comment comes first, because the others may scroll out of
+ * view.
+ * @param {AccessRequest} request
+ */
 export function correctionBlocks({correction, colleague_comments: shownAbove = []}) {
   if (!correction) return [];
   const {changes} = correction;
@@ -51,7 +65,10 @@ export function correctionBlocks({correction, colleague_comments: shownAbove = [
     userText(...comments.reverse().flatMap((comment) => [commentHeader(comment), prose(comment.text)])))];
 }
 
-/** @param {AccessRequest} request Returns its keys for one line. A batch mostly replaces keys, so only a set says so. */
+/**
+ * Shows the request's keys on one line. Batches mostly replace keys, so only sets show the “replaced” tag.
+ * @param {AccessRequest} request
+ */
 export function shortKeys(request) {
   const generated = Object.keys(request.generated_values ?? {});
   const isPlain = typesWithValueKey.includes(request.location.provider_type) && request.target_keys.join() === valueKey;
@@ -65,7 +82,10 @@ export function shortKeys(request) {
   });
 }
 
-/** @param {AccessRequest} request Every confirmation shows these. */
+/**
+ * Returns the warnings and comments that every confirmation dialog shows.
+ * @param {AccessRequest} request
+ */
 export function warningsToDecide(request) {
   return [Boolean(missedTimeText(request)) && h('p', {class: 'remark accent'}, missedTimeText(request)), ...warningRemarks(request),
     ...colleagueComments(request), ...correctionBlocks(request)];
@@ -77,7 +97,10 @@ const dueNote = ({due_at: due}) => due && h('p', {}, `After this change, the sec
 /** @param {AccessRequest} request */
 export const keysToDecide = (request) => [keyTable(request), dueNote(request), undoText(request) && h('p', {}, undoText(request))];
 
-/** @param {AccessRequest} request Has its keys beside its name. */
+/**
+ * Returns the remaining details for a request whose keys are shown inline, next to its name.
+ * @param {AccessRequest} request
+ */
 export function shortFacts(request) {
   const random = new Set(Object.values(request.generated_values ?? {}).map(randomText));
   return [dueNote(request), request.value_checks && h('p', {class: 'hint'}, request.value_checks.summary_text),
@@ -93,7 +116,10 @@ function databaseUsers({database_users: users = [], folded_users_text: folded}) 
   return [...lines(false), Boolean(folded) && h('details', {}, h('summary', {}, folded), ...lines(true))];
 }
 
-/** @param {AccessRequest} request Most requests have none of these. */
+/**
+ * Returns the details that only some requests have.
+ * @param {AccessRequest} request
+ */
 export function optionalFacts(request) {
   return [
     fact('Undo', undoText(request)),
@@ -108,7 +134,7 @@ export function optionalFacts(request) {
 
 /**
  * @param {AccessRequest} request
- * @param {string} project Its name.
+ * @param {string} project The project's name.
  * @param {TimelineEvent[]} events
  */
 export function details(request, project, events) {

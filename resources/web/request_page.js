@@ -34,15 +34,18 @@ import {undo, undoAgain} from './undo.js';
 const withoutDecisions = (request) => ({...request, may_decide: false, may_cancel: false, may_reject: false, may_correct: false, may_use_emergency: false});
 
 /**
- * @param {string} id From the address.
+ * @param {string} id The ID from the URL.
  * @returns {Page}
  */
 export function requestPage(id) {
   /** @type {AccessRequest} */
   let request;
-  /** @type {{found: AccessRequest, project: string, events: TimelineEvent[], members: SetMember[], place: string}} What the last load has brought. */
+  /**
+   * The result of the last load.
+   * @type {{found: AccessRequest, project: string, events: TimelineEvent[], members: SetMember[], place: string}}
+   */
   let loaded;
-  /** A button in the inbox has led here to approve a set. No address opens that dialog, and neither does Back. */
+  /** True if the user clicked a set's Approve button in the inbox. A URL or the Back button never opens that dialog. */
   let opensDialog = history.state === 'approve';
   history.replaceState(null, '');
   let hasVoted = false;
@@ -75,11 +78,11 @@ export function requestPage(id) {
     if (decided) {
       hasVoted = decision !== withdraw && decision !== approveInEmergency;
       if (decision !== closeReview) follow(decided);
-      // Until the details have arrived, no button offers the same decision again.
+      // Hide the decision buttons until the reload arrives, so that the same decision isn't offered again.
       ++lastLoad;
       request = withoutDecisions(decided);
       drawState();
-      // The result stands at the top.
+      // Scroll to the top, where the result is shown.
       if (!isClosed) scrollToTop();
     }
     reloadData();
@@ -88,11 +91,11 @@ export function requestPage(id) {
   /** @param {import('./set_panel.js').SetDecision} decision */
   const decideSet = (decision) => run(async () => {
     const {set} = /** @type {SetMember} */ (request);
-    // The page may be five minutes old.
+    // Reload the members first, because the page may be five minutes old.
     const members = await loadMembersToDecide(set.id);
     if (!isClosed && members.length > 0 && await decision(members)) {
       hasVoted = !isOwn(request);
-      // Until the details have arrived, no button offers the same decision again.
+      // Hide the decision buttons until the reload arrives, so that the same decision isn't offered again.
       ++lastLoad;
       loaded = {...loaded, members: members.map(withoutDecisions)};
       request = withoutDecisions(request);
@@ -128,7 +131,7 @@ export function requestPage(id) {
     const {set} = request;
     update(tags, ...set ? setTags(set, loaded.members) : [...summaryTags(request), statusTag(request)],
       h('span', {class: 'hint'}, 'Requested ', timeAgo(request.created_at), firstRequestText(request) && ` · ${firstRequestText(request)}`));
-    // The server has no value left then, but the person has.
+    // After the last reveal, the server has no values left and the request is closed, but this page still holds them.
     const isBelow = values.hasAny() && !isOpen(request);
     progress.className = `note ${isBelow && !reviewText(request) ? 'accent' : resultTone(request)}`;
     setText(effect, request.may_decide && !set ? approvalEffect(request) : '');
@@ -197,7 +200,7 @@ export function requestPage(id) {
     fill(actions);
   }
 
-  /** @returns {Promise<typeof loaded | undefined>} Nothing if the user can't see the request. They may lose that right between two calls. */
+  /** @returns {Promise<typeof loaded | undefined>} Undefined if the user can't see the request. They may lose access between two calls. */
   async function find() {
     if (!/^[0-9a-f-]{36}$/i.test(id)) return undefined;
     try {
@@ -206,7 +209,7 @@ export function requestPage(id) {
       const hasValues = isOwn(found) && !found.order && found.type === 'read' && (found.status === 'executed' || !values.element.hidden);
       const [project, events, members] = await Promise.all([projectName(found.target_scope.project_id), get(`requests/${id}/timeline`),
         found.set ? loadMembers(found.set.id) : [], hasValues && values.load()]);
-      // The state of the set must match the list of its members.
+      // Take the set's state from the members, so that it matches the list that we show.
       return {found: {...found, set: members[0]?.set ?? found.set}, project, events, members, place: await sharedPlace(found)};
     } catch (error) {
       if (isProblem(error, 'not_found', 'invalid_id')) return undefined;
@@ -242,7 +245,7 @@ export function requestPage(id) {
 
   function shownRequests() {
     if (body.hidden) return [];
-    // There are no events for members that the user can't see.
+    // There are no events for members that the user can't see, so return undefined to make the page poll.
     return request.set && isSetOpen(request.set) && loaded.members.length < request.set.size ? undefined : [request, ...loaded.members];
   }
 
@@ -256,7 +259,7 @@ export function requestPage(id) {
     redraw: draw,
     follows: (event) => request ? [request, ...loaded.members].some((each) => mayChangeRequest(event, each) && (each === request || !isStep(event)))
       : event.request_id === id.toLowerCase() || !isStep(event),
-    // While an access runs, the values can be revealed again.
+    // While timed access is active, leaving loses nothing, because the values can be revealed again.
     loss: () => request && accessLeft(request) ? '' : values.loss(),
     conceal: values.conceal,
     close() {

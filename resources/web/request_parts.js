@@ -12,7 +12,7 @@ import {visible} from './words.js';
 
 /** @param {AccessRequest} request */
 export function remarks(request) {
-  // The progress has these already.
+  // Skip the warnings that the progress text already covers.
   const warnings = request.warnings.filter((code) => code !== 'values_missing' && (request.status !== 'approved' || code !== 'no_live_agent'));
   const texts = (/** @type {Tone} */ tone, /** @type {(string | undefined)[]} */ all) =>
     all.map((text) => Boolean(text) && h('p', {class: `remark ${tone}`}, text));
@@ -40,7 +40,10 @@ export function secretLink(request) {
   return request.may_see_secret ? h('a', link, secretText(request)) : h('span', {}, secretText(request));
 }
 
-/** @param {AccessRequest} request The secret in its sentence leads to its page. */
+/**
+ * Returns the sentence that describes the request, with the secret's name linked to its page.
+ * @param {AccessRequest} request
+ */
 export const sentence = (request) => h('span', {}, ...sentenceParts(request, () => secretLink(request)));
 
 /** @param {AccessRequest} request */

@@ -1,4 +1,4 @@
-// Requests as rows of two lines. The person and the secret are never cut; the reason may be.
+// Shows requests as two-line rows. The requester and the secret are never truncated, but the reason may be.
 import {h, tag} from './dom.js';
 import {isOwn, requesterName, secretText, statusTag, summaryTags} from './request_text.js';
 import {addressOf} from './router.js';
@@ -6,15 +6,15 @@ import {memberTag} from './sets.js';
 import {exact, shortAge, timeLeft} from './time.js';
 import {counted} from './words.js';
 
-/** The most that the API returns at once. */
+/** The maximum number of items that the API returns at once. */
 export const maxListSize = 1000;
-/** For the query of each list that gives rows. */
+/** Add this to the query of any list that is shown as rows. */
 export const withSummary = {with_summary: 'true'};
 
 /**
  * @typedef {object} RowParts
- * @property {string} path Where the row leads.
- * @property {AccessRequest} request Gives the person, the reason and the age.
+ * @property {string} path The page that the row links to.
+ * @property {AccessRequest} request Provides the requester, the reason and the age.
  * @property {string} action
  * @property {string} place
  * @property {Child[]} tags
@@ -24,7 +24,7 @@ export const withSummary = {with_summary: 'true'};
 /** @param {AccessRequest} request */
 function votes({status, approve_count: given, required_approvals: needed, quorum, set}) {
   const title = `${given} of ${needed} approvals${quorum?.waits_for ? `, waiting for ${quorum.waits_for}` : ''}`;
-  // The row of a set also counts secrets.
+  // A set's row also shows a count of secrets, so spell out that this one counts approvals.
   const text = `${given} of ${set ? counted(needed, 'approval') : needed}`;
   return status === 'pending' && needed > 0 && h('span', {'role': 'img', 'aria-label': title, title}, text);
 }
@@ -42,7 +42,7 @@ export function rowLink({path, request, action, place, tags, isCurrent = false})
 /**
  * @param {AccessRequest} request
  * @param {boolean} [isCurrent]
- * @param {boolean} [awaitsReply] The user requested it, and has yet to answer a comment.
+ * @param {boolean} [awaitsReply] True if this is the user's own request and they have yet to reply to a comment.
  */
 export function row(request, isCurrent, awaitsReply) {
   const tags = request.summary.tags.filter(({code}) => !awaitsReply || code !== 'comment');

@@ -1,4 +1,4 @@
-// What the pages say about a request. Its progress, warnings and the effect of an approval come from the server.
+// Texts that describe a request. Its progress, warnings and the effect of an approval come from the server.
 import {accessLeft, accessTag} from './access.js';
 import {h, tag} from './dom.js';
 import {isUnchecked, lockedTag, uncheckedText} from './locked.js';
@@ -16,9 +16,15 @@ export const deletesOrRestores = (request) => Boolean(request.deletes_secret || 
 export const createsDatabaseUser = (request) => request.location.provider_type === databaseUserType;
 /** @param {AccessRequest} request */
 export const isReadyToReveal = (request) => request.status === 'executed' && Boolean(request.values_expire_at);
-/** @param {AccessRequest} request Something is still to happen. */
+/**
+ * True if the request is still waiting for a decision, an agent or a reveal.
+ * @param {AccessRequest} request
+ */
 export const isOpen = (request) => ['pending', 'approved'].includes(request.status) || isReadyToReveal(request);
-/** @param {AccessRequest} request True for a change whose set hasn't been written completely. It must not look like a success. */
+/**
+ * True for a change whose set hasn't been completely written, and which therefore must not look like a success.
+ * @param {AccessRequest} request
+ */
 export const isSetUnfinished = ({type, set}) => type === 'patch' && set !== undefined && set.counts.executed < set.size;
 /** @param {AccessRequest} request */
 export const secretText = (request) => visible(request.secret_name);
@@ -61,15 +67,21 @@ function toneOf(request) {
 
 /** @param {AccessRequest} request */
 export const reviewText = ({emergency}) => emergency && !emergency.reviewed_at ? ' This emergency approval has not been reviewed yet.' : '';
-/** @param {AccessRequest} request An emergency is no success until somebody has reviewed it. */
+/**
+ * Returns the color of the request's result. An emergency approval doesn't look like a success until someone has reviewed it.
+ * @param {AccessRequest} request
+ */
 export const resultTone = (request) => reviewText(request) ? 'bad' : toneOf(request);
 
-/** @param {AccessRequest} request Unless its votes, its access or another tag say the same. */
+/**
+ * Returns a tag for the request's status, unless its vote count, its access or another tag already shows that.
+ * @param {AccessRequest} request
+ */
 export function statusTag(request) {
   if (request.status === 'pending' || request.undo) return false;
   if (accessLeft(request)) return accessTag(request);
   const label = request.status === 'cancelled' ? 'withdrawn' : request.status;
-  // In a set, red must single out the members that failed. An unreviewed emergency has its own tag.
+  // In a set, reserve red for the members that failed. An unreviewed emergency has its own tag.
   const isPlain = hasFailedRollout(request) || request.set && request.status === 'executed' && reviewText(request);
   return tag(isReadyToReveal(request) ? 'ready to reveal' : label, isPlain ? 'plain' : resultTone(request));
 }
@@ -85,18 +97,27 @@ const levels = {warning: 'warning', danger: 'bad'};
 /** @param {Tag} apiTag */
 const rankOf = ({level}) => ['warning', 'danger'].indexOf(level);
 
-/** @param {Tag[]} tags Returns each text once, the most serious first. */
+/**
+ * Renders the tags without duplicates, most serious first.
+ * @param {Tag[]} tags
+ */
 export function levelTags(tags) {
   return [...new Map(tags.map((each) => [each.text, each])).values()].sort((one, other) => rankOf(other) - rankOf(one))
     .map(({text, level, code}) => tag(text, code === 'production' ? 'production' : levels[level] ?? 'plain'));
 }
 
-/** @param {AccessRequest} request What is unusual about it. */
+/**
+ * Returns tags for whatever is unusual about the request.
+ * @param {AccessRequest} request
+ */
 export function summaryTags({summary, order, deletes_secret: deletes}) {
   return [...levelTags(summary.tags.map((each) => deletes && each.text === 'delete' ? {...each, level: 'danger'} : each)), lockedTag(order)];
 }
 
-/** @param {AccessRequest} request Returns its time if that still lies ahead. */
+/**
+ * Returns the request's “not before” time if it is still in the future.
+ * @param {AccessRequest} request
+ */
 export function waitsUntil({not_before: time}) {
   return time && secondsUntil(time) > 0 ? time : undefined;
 }
@@ -113,12 +134,18 @@ export function missedTimeText(request) {
   return isLate ? 'The scheduled time has passed, so the change will be written immediately after the last approval.' : '';
 }
 
-/** @param {string} text From the server. `{time:…}` stands for a time, and `{{` for `{`. */
+/**
+ * Replaces time placeholders with local times.
+ * @param {string} text From the server. `{time:…}` stands for a time, and `{{` for `{`.
+ */
 export function withLocalTimes(text) {
   return withoutDirections(text.replace(/\{\{|\{time:([^{}]+)\}/g, (_, time) => time ? planned(time) : '{'));
 }
 
-/** @param {AccessRequest} request What has happened, and what is next. */
+/**
+ * Describes what has happened to the request, and what comes next.
+ * @param {AccessRequest} request
+ */
 export function progressText(request) {
   const {status, progress_text: text} = request;
   if (isUnchecked(request)) return uncheckedText;
@@ -149,7 +176,7 @@ export const warningLevel = (request, code) => request.warning_levels?.[request.
  */
 export function warningRemarks(request, codes = request.warnings) {
   const toneOfCode = (/** @type {string} */ code) => code === 'deletes_secret' ? 'bad' : levels[warningLevel(request, code)] ?? 'plain';
-  // The title and the keys of an undo already say that it is one.
+  // Skip the undo warning, because the title and the keys already show that the request is an undo.
   return codes.filter((code) => code !== 'undoes_a_change').map((code) => h('p', {class: `remark ${toneOfCode(code)}`}, warningText(request, code)));
 }
 

@@ -1,5 +1,5 @@
-// The values of a read. Each leaves the server once, at a press of Reveal. It is then only in this
-// page's memory, and in the document only while it is shown.
+// The values of a read. The server hands out each one only once, when the user clicks Reveal. After that, it only exists in this page's memory, and
+// is only in the DOM while it is shown.
 import {get, isProblem, poster} from './api.js';
 import {fromBase64, textOf} from './bytes.js';
 import {copy} from './clipboard.js';
@@ -17,7 +17,7 @@ import {counted, visible} from './words.js';
  * @property {string} text Base64 if the value is binary.
  * @property {boolean} isBinary
  * @property {boolean} [isShown]
- * @property {boolean} [isCopied] It is what the person has copied last.
+ * @property {boolean} [isCopied] True if it is part of what the user copied last.
  * @property {boolean} [isSaved]
  */
 
@@ -45,9 +45,12 @@ function stateText({isCopied, isSaved, isBinary, text}) {
 export function revealedValues(requestId, wiped) {
   /** @type {Wrap[]} */
   let wraps = [];
-  /** @type {Map<string, Held>} By the ID of the wrap. */
+  /** @type {Map<string, Held>} The revealed values, keyed by wrap ID. */
   const held = new Map();
-  /** @type {Map<string, ReturnType<typeof poster>>} Values whose answer has not arrived. The same call gets them for a minute. */
+  /**
+   * Reveals whose response hasn't arrived. Repeating the same call within a minute still returns the value.
+   * @type {Map<string, ReturnType<typeof poster>>}
+   */
   const asked = new Map();
   const list = h('ul', {class: 'values'});
   const all = h('div', {class: 'buttons'});
@@ -61,7 +64,7 @@ export function revealedValues(requestId, wiped) {
     list, fault, statusLine, all);
   const run = runner(fault, element);
   const listening = new AbortController();
-  /** False once the person has turned away, so that a late answer stays hidden. */
+  /** False once the user has switched away, so that a value that arrives late stays hidden. */
   let isWatched = false;
 
   const nameOf = (/** @type {Wrap} */ wrap) => visible(wrap.key_name ?? 'Value');
@@ -71,12 +74,12 @@ export function revealedValues(requestId, wiped) {
   async function reveal(wanted) {
     isWatched = true;
     for (const wrap of wanted) {
-      // A value would be lost on a page that the person has left.
+      // Stop if the user has left the page, because any value revealed now would be lost.
       if (listening.signal.aborted) return;
       const post = asked.get(wrap.id) ?? poster();
       asked.set(wrap.id, post);
       const {value} = await post(`requests/${requestId}/wraps/${wrap.id}/consume`).catch((error) => {
-        // After any other error, the server may have given the value out, and only the same key gets it.
+        // After any other error, keep the poster. The server may have handed out the value, and only the same Idempotency-Key can retrieve it.
         if (isProblem(error, 'wrap_consumed', 'wrap_expired') || error instanceof Cancelled) asked.delete(wrap.id);
         throw error;
       });
@@ -103,7 +106,7 @@ export function revealedValues(requestId, wiped) {
 
   /**
    * @param {string} text
-   * @param {string[]} ids Of the values in the text. They are safe to wipe only while the clipboard has it.
+   * @param {string[]} ids The IDs of the values in the text. They are only safe to wipe while it is on the clipboard.
    */
   async function copyValues(text, ids) {
     const mark = (/** @type {boolean} */ isCopied) => {
@@ -117,7 +120,7 @@ export function revealedValues(requestId, wiped) {
   /**
    * @param {string} name
    * @param {Uint8Array} bytes
-   * @param {string[]} ids Of the values in the file.
+   * @param {string[]} ids The IDs of the values in the file.
    */
   function save(name, bytes, ids) {
     download(name, bytes);
@@ -186,7 +189,7 @@ export function revealedValues(requestId, wiped) {
       wraps = await get(`requests/${requestId}/wraps`);
       draw();
     },
-    /** @param {string} text Goes above the values. */
+    /** @param {string} text The note to show above the values. */
     showNote(text) {
       note.hidden = !text;
       setText(note, text);
@@ -197,7 +200,10 @@ export function revealedValues(requestId, wiped) {
       return count === 0 ? '' : `You have not copied ${counted(count, 'revealed value')}. ` +
         `You will need a new request to see ${count === 1 ? 'it' : 'them'} again.`;
     },
-    /** A value that the clipboard does not have stays in memory, because nobody can be asked now. A download may have been cancelled. */
+    /**
+     * Wipes the values that are on the clipboard, and hides the rest. Those stay in memory, because we can't ask the user right now. That includes
+     * saved values, because the download may have been cancelled.
+     */
     conceal() {
       const before = held.size;
       for (const [id, value] of held) {

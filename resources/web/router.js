@@ -1,4 +1,4 @@
-// Shows the page that the address names, and asks before leaving one would lose something.
+// Shows the page for the current URL, and asks for confirmation before leaving a page would lose something.
 import {root} from './api.js';
 import {fill, h, part} from './dom.js';
 import {isStep} from './event_effects.js';
@@ -12,7 +12,7 @@ let page;
 let address = '';
 let reloadTimer = 0;
 
-/** @param {string} path Without a slash in front, such as `new`. */
+/** @param {string} path A path without a leading slash, such as `new`. */
 export function addressOf(path) {
   return new URL(path, root).href;
 }
@@ -42,22 +42,22 @@ export function redrawPage() {
   page?.redraw?.();
 }
 
-/** Has the page and the list of requests loaded again, as after a change on the server. */
+/** Reloads the page's data and the list of requests, as if something had changed on the server. */
 export function reloadData() {
   window.dispatchEvent(new Event('stale'));
 }
 
-/** The same without the list. */
+/** Like `reloadData`, but doesn't reload the list. */
 export function reloadPage() {
   window.dispatchEvent(new Event('stalepage'));
 }
 
-/** On a wide screen, the page scrolls by itself. */
+/** Resets both scroll containers, because on a wide screen, the page scrolls separately. */
 export function scrollToTop() {
   part('scroller').scrollTop = part('page').scrollTop = 0;
 }
 
-/** For data that an agent is about to report. No event tells of that. */
+/** Schedules a reload for data that an agent is about to report, because no event announces it. */
 export function reloadSoon() {
   clearTimeout(reloadTimer);
   reloadTimer = setTimeout(reloadPage, 1500);
@@ -67,7 +67,7 @@ export function concealPage() {
   page?.conceal?.();
 }
 
-/** Takes the page and all that it holds away, without a question. */
+/** Removes the page and everything in it, without asking. */
 export function discardPage() {
   page?.close?.();
   page = undefined;
@@ -97,7 +97,7 @@ export async function mayLeave() {
 
 /**
  * @param {string} path
- * @param {{replace?: boolean, state?: string}} how With `replace`, Back does not lead to the current page.
+ * @param {{replace?: boolean, state?: string}} how With `replace`, Back doesn't return to the current page.
  */
 export async function navigate(path, {replace = false, state} = {}) {
   if (!await mayLeave()) return;
@@ -106,7 +106,7 @@ export async function navigate(path, {replace = false, state} = {}) {
   show();
 }
 
-/** The browser has changed the address already, so a question must put it back first. */
+/** Handles Back and Forward. The browser has already changed the URL, so we must restore it before asking whether to leave. */
 async function followHistory() {
   if (!page?.loss?.()) {
     show();
@@ -132,7 +132,7 @@ export function startRouter(pages) {
   pageAt = pages;
   document.addEventListener('click', followLink);
   document.addEventListener('visibilitychange', () => document.hidden && concealPage());
-  // With another program in front, the page may still be visible.
+  // Also conceal on blur, because the page may still be visible while another program is in front.
   window.addEventListener('blur', concealPage);
   window.addEventListener('popstate', followHistory);
   window.addEventListener('beforeunload', (event) => page?.loss?.() && event.preventDefault());

@@ -1,11 +1,11 @@
-// Asks for the second factor of a password: a code of the app, a recovery code or a security key.
+// Asks for the second factor after a password: an authenticator code, a recovery code or a security key.
 import {call, isProblem} from './api.js';
 import {fromBase64, toBase64} from './bytes.js';
 import {button, h} from './dom.js';
 import {Slip, field, form, verbatim} from './forms.js';
 import {showGate} from './gate.js';
 
-/** Returns a code for the signature of a security key. */
+/** Has the security key sign a challenge, and exchanges the signature for a code. */
 async function codeOfSecurityKey() {
   const {challenge} = await call('auth/second-factor/security-keys/challenge');
   const credential = /** @type {PublicKeyCredential} */ (await navigator.credentials
@@ -22,7 +22,7 @@ async function codeOfSecurityKey() {
 }
 
 /**
- * Sends a password. If the account has a second factor, shows the step for it and sends both.
+ * Sends a password. If the account has a second factor, asks for it and then sends both.
  * @param {string} path
  * @param {object} body
  * @param {{done: () => void, back: () => void}} then

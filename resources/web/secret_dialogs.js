@@ -7,7 +7,10 @@ import {dueField} from './later_field.js';
 import {navigate} from './router.js';
 import {visible} from './words.js';
 
-/** @param {SecretDetails} secret Leads to the form, with random values for the chosen keys. */
+/**
+ * Asks which keys to rotate, then opens the request form with random values for them.
+ * @param {SecretDetails} secret
+ */
 export async function rotate(secret) {
   const ticks = secret.keys.map(({name}) => h('input', {type: 'checkbox', value: name, checked: secret.keys.length === 1}));
   const chosen = () => ticks.filter((tick) => tick.checked).map((tick) => ['key', tick.value]);

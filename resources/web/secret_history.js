@@ -1,4 +1,4 @@
-// Who has changed and read a secret, and what has happened to it outside.
+// A secret's history: who changed and read it, and any outside changes.
 import {get} from './api.js';
 import {button, h, update} from './dom.js';
 import {choices, faultLine, runner} from './forms.js';
@@ -15,7 +15,7 @@ const step = 50;
 /** @type {Record<string, Tone | undefined>} */
 const tones = {changed: 'good', undone: 'good', read: 'accent'};
 
-/** @param {string} id Of the secret. */
+/** @param {string} id The secret's ID. */
 export function secretHistory(id) {
   const filter = choices('Filter history', {all: 'All', patch: 'Changes', read: 'Reads'});
   const list = h('ol', {class: 'thread'});
@@ -48,7 +48,10 @@ export function secretHistory(id) {
       entry.may_undo && button('Undo…', askForUndo, {'class': 'quiet', 'data-key': `undo ${entry.id}`, 'aria-describedby': `entry-${entry.id}`}));
   }
 
-  /** @param {SecretDetails} secret The pages cannot sign the undo of a locked one. */
+  /**
+   * Loads the history. Locked secrets get no Undo buttons, because these pages can't sign requests.
+   * @param {SecretDetails} secret
+   */
   async function load({is_locked: isLocked, history_note: note}) {
     const number = ++lastLoad;
     const type = filter.read();

@@ -1,4 +1,4 @@
-// One secret: its keys, who must approve, what is open, its history, and where it is. Never its values.
+// The page for one secret: its keys, who must approve, its open requests, its history and its location. It never shows values.
 import {get, isProblem, poster} from './api.js';
 import {requestDelete} from './delete_dialog.js';
 import {button, fill, h, heading, setText, tag, update} from './dom.js';
@@ -16,13 +16,13 @@ import {ago, exact} from './time.js';
 import {setTitle} from './title.js';
 import {counted, databaseUserType, storeText, visible} from './words.js';
 
-/** More would push the history out of sight. */
+/** The number of keys shown initially. More would push the history out of view. */
 const fewKeys = 8;
 
 /**
- * Returns nothing if there is no such secret for the person.
- * @param {string} id From the address.
- * @param {boolean} [asksAgent] For the names of the keys. The server audits that.
+ * Returns the secret's details, or undefined if it doesn't exist or the user can't see it.
+ * @param {string} id The ID from the URL.
+ * @param {boolean} [asksAgent] Whether to ask an agent for the key names, which the server records in the audit trail.
  * @returns {Promise<SecretDetails | undefined>}
  */
 export async function findSecret(id, asksAgent = false) {
@@ -84,7 +84,7 @@ function keyItem(secret, {name, last_set_at: time}) {
 }
 
 /**
- * @param {string} id From the address.
+ * @param {string} id The ID from the URL.
  * @returns {Page}
  */
 export function secretPage(id) {
@@ -150,8 +150,8 @@ export function secretPage(id) {
 
   async function refresh() {
     const load = ++lastLoad;
-    // Only once, or a page that stays open would have the secret read every minute.
-    // A load beside that call would not learn that an agent is asked, so it waits.
+    // Only ask the agent once, or a page left open would have the secret read every minute. Other loads wait for that call, because they wouldn't
+    // otherwise learn that an agent is being asked.
     asking = asking ?? findSecret(id, true).catch((error) => {
       asking = undefined;
       throw error;

@@ -32,7 +32,7 @@ export function secretPart({secret_name: secretName, location: where, project_na
   /** @type {PartState} */
   let state = 'open';
   let demand = '';
-  // An answer was lost. No later refusal says what became of that call.
+  // True once a response was lost, so the request may exist. A later error says nothing about that earlier call.
   let mayExist = false;
   let hasBegun = firstKeys.length > 0;
   const keys = keyRows(firstKeys, () => preview.check());
@@ -57,7 +57,8 @@ export function secretPart({secret_name: secretName, location: where, project_na
     keys.show(found, keyModeOf(where.provider_type, found));
     demand = found?.justification_hint ?? demand;
     changed();
-    // The key of a plain value is implied, except for malformed JSON, which the user must choose to replace.
+    // If the secret has exactly one key, prefill it. A plain value's key is implied instead, except for malformed JSON, which the user must
+    // explicitly choose to replace.
     if (hasBegun || found?.secret_keys.length !== 1 || keys.peek().length > 0 || found.secret_form !== 'keys') return;
     hasBegun = true;
     keys.take(found.secret_keys[0]);
@@ -65,14 +66,14 @@ export function secretPart({secret_name: secretName, location: where, project_na
 
   /**
    * @param {PartState} last
-   * @param {...Child} result Takes the place of the values.
+   * @param {...Child} result Shown in place of the value fields.
    */
   function end(last, ...result) {
     state = last;
     preview.close();
     leave.remove();
     keys.clear();
-    // It keeps the body of a call that has failed.
+    // Drop the old poster, because it keeps the body of a failed call, including the values.
     post = poster();
     fill(body, ...result);
     changed();
@@ -85,7 +86,8 @@ export function secretPart({secret_name: secretName, location: where, project_na
   }
 
   /**
-   * @param {unknown} error Is thrown again if the next secrets would fail too.
+   * Shows the error on this secret, and rethrows it if the remaining secrets would fail too.
+   * @param {unknown} error
    * @param {boolean} mayHaveCreated
    */
   function explain(error, mayHaveCreated) {
@@ -107,7 +109,7 @@ export function secretPart({secret_name: secretName, location: where, project_na
 
   return {
     name,
-    /** The members of a set must have the same one. */
+    /** Identifies the secret's store and environment, which all members of a set must share. */
     home: JSON.stringify([where.provider_type, where.cluster_name, project, environment]),
     element: h('div', {'class': 'part', 'role': 'group', 'aria-labelledby': title.id}, h('div', {class: 'title'}, title, leave), body),
     keys,
@@ -115,11 +117,11 @@ export function secretPart({secret_name: secretName, location: where, project_na
     state: () => state,
     demand: () => demand,
     mayExist: () => mayExist,
-    /** In some stores, the keys that a change should have depend on what the secret holds. */
+    /** In some stores, the right keys for a change depend on what the secret holds, so load a fresh preview. */
     updatePreview: () => typesWithValueKey.includes(where.provider_type) && preview.loadNow(),
     showSent,
     /**
-     * Returns the problems with its values, or nothing if the server would refuse the request. It creates nothing.
+     * Checks the request without creating it. Returns the problems with its values, or undefined if the server would refuse it.
      * @param {Entries} entered
      * @param {number} [setSize]
      */
@@ -143,7 +145,7 @@ export function secretPart({secret_name: secretName, location: where, project_na
       }
     },
     /**
-     * Keeps the values, because they're needed again if a later member fails.
+     * Sends the request as a member of a set. Keeps the values, because they're needed again if a later member fails.
      * @param {Entries} entered
      * @param {{set_size: number} | {set_id: string}} link
      * @returns {Promise<AccessRequest>}

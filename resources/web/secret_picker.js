@@ -1,4 +1,4 @@
-// The field for a secret's name or path. It offers the secrets that agents have found.
+// The field for a secret's name or path. It suggests the secrets that agents have found.
 import {Problem, get} from './api.js';
 import {fill, h, setText} from './dom.js';
 import {Slip, field, messageOf, newId, verbatim} from './forms.js';
@@ -8,7 +8,10 @@ import {visible} from './words.js';
 
 const maxOffered = 6;
 
-/** @param {string} text It has no store, mount or encoding, so it is the same as a name and as a path. */
+/**
+ * True if the text has no store, mount or percent-encoding, so it means the same as a name and as a path.
+ * @param {string} text
+ */
 const isPlainPath = (text) => !/:|\/\/|%[0-9a-f]{2}/i.test(text);
 
 /**
@@ -40,13 +43,13 @@ export function secretPicker(ref, {chosen, typeFound, edited}) {
 
   /**
    * @param {KnownSecret[]} secrets
-   * @param {number} [at] The one that Enter takes.
+   * @param {number} [at] The index of the suggestion that Enter selects.
    */
   function offer(secrets, at = secrets.length === 1 ? 0 : -1) {
     [offers, marked] = [secrets, at];
     fill(list, ...offers.map((secret, index) => h('li', {
       'id': `${list.id}-${index}`, 'role': 'option', 'aria-selected': String(index === marked),
-      // The field keeps the focus.
+      // Keep the focus in the input field.
       'onmousedown': (event) => event.preventDefault(),
       'onclick': () => choose(secret),
     }, h('span', {}, visible(secret.secret_name)), ' ', h('span', {class: 'hint'}, placeText(secret)))));
@@ -83,11 +86,11 @@ export function secretPicker(ref, {chosen, typeFound, edited}) {
     /** @type {ResolvedSecret | undefined} */
     const secret = await get('secret-names', {secret_name: typed}).catch((error) => {
       if (!(error instanceof Problem) || !['not_found', 'invalid_target', 'cluster_ambiguous'].includes(error.code)) throw error;
-      // The person can choose the store of a path below.
+      // An unresolved plain path isn't an error, because the user can choose its store below.
       if (!isPlainPath(typed)) throw new Slip(input, error.message);
     });
     if (!secret || typed !== input.value.trim()) return;
-    // The submission finds the store of a path by the same rules.
+    // If an unknown secret was typed as a plain path, only set the store type. Submitting finds the store by the same rules.
     if (secret.state !== 'present' && secret.location.effective_ref === typed) typeFound(secret.location.provider_type);
     else choose(knownSecretOf(secret));
     if (secret.state === 'missing') {
@@ -117,7 +120,7 @@ export function secretPicker(ref, {chosen, typeFound, edited}) {
     element,
     input,
     choose,
-    /** Chooses the only known secret with the typed path, or else the secret that the text names. */
+    /** Selects the known secret with the typed path if there is exactly one. Otherwise, resolves the text as a secret name. */
     async chooseTyped() {
       const typed = input.value.trim();
       if (!typed) return;

@@ -1,4 +1,4 @@
-// What the pages say about a secret.
+// Texts that describe a secret.
 import {levelTags} from './request_text.js';
 import {storeText, visible} from './words.js';
 

@@ -1,4 +1,4 @@
-// The secrets that the person may list: what needs somebody, and all of them by project and environment.
+// The secrets that the user may list: the ones that need attention, and all of them by project and environment.
 import {get} from './api.js';
 import {button, h, heading, setText, tag, update} from './dom.js';
 import {choices, field, verbatim} from './forms.js';
@@ -12,7 +12,7 @@ import {counted, storeText, visible} from './words.js';
 import {workList} from './work_list.js';
 
 const step = 100;
-/** From then on, the server's tags and messages name a secret, too. */
+/** How far ahead the “Due” filter looks. The server's tags and messages start mentioning a secret at the same point. */
 const dueSoonSeconds = 30 * 86400;
 
 /** @param {KnownSecret} secret */
@@ -54,14 +54,17 @@ function groups(secrets, rows) {
 const taskOf = (secret, withEnvironment) => ({id: secret.id, name: visible(secret.secret_name), secretId: secret.id,
   changeWaits: Boolean(secret.change_waits), link: rowLink(secret, withEnvironment)});
 
-/** Developers and auditors start at the secrets. But the mail that asks for a value leads to the start page. */
+/**
+ * True if the user should start on the secrets page, as developers and auditors do. Not if they were asked for a value, because that email links to
+ * the start page.
+ */
 export async function startsAtSecrets() {
   if (!holds('secret.request') && !holds('request.read_all') || !holds('secret.list') || holds('secret.approve')) return false;
   const [secrets, wanted] = await Promise.all([get('secrets', {limit: '1'}), get('wanted-values')]);
   return secrets.total > 0 && wanted.length === 0;
 }
 
-/** @returns {Promise<HTMLElement[]>} A warning for each store whose secrets may be missing in the list. */
+/** @returns {Promise<HTMLElement[]>} A warning for each store whose secrets may be missing from the list. */
 async function storeWarnings() {
   /** @type {{provider_type: string, name: string, health?: string, health_text?: string}[]} */
   const stores = holds('agent.list') ? await get('stores', {limit: '1000'}) : [];
@@ -99,7 +102,7 @@ export function secretsPage() {
 
   controls.addEventListener('input', () => {
     limit = step;
-    // Back then leads from a secret to the same search.
+    // Keep the search in the URL, so that going back from a secret restores it.
     history.replaceState(null, '', `?${new URLSearchParams({search: search.value, show: filter.read()})}`);
     reloadPage();
   });
@@ -138,7 +141,7 @@ export function secretsPage() {
     title,
     content: [top, alarms, controls, count, gaps, h('div', {}, work.element, below)],
     actions,
-    // On a phone, the keyboard would cover the list.
+    // Don't focus the search on a phone, where the keyboard would cover the list.
     opened: () => matchMedia('(pointer: coarse)').matches || search.focus(),
     refresh,
   };

@@ -1,4 +1,4 @@
-// Who is signed in, and what happens when the server wants a sign-in.
+// Tracks who is signed in, and handles the server's demands for a sign-in.
 import {choosePassword, setUpSecondFactor} from './account_setup.js';
 import {call, isProblem, recoverWith, root} from './api.js';
 import {fill, h, part} from './dom.js';
@@ -11,16 +11,19 @@ import {notifyTabs, onReturn, onSessionChange} from './tabs.js';
 
 /** @type {User | undefined} */
 let user;
-/** @type {Promise<void> | undefined} The steps in the gate that calls wait for. */
+/** @type {Promise<void> | undefined} The sign-in steps in progress, which other calls wait for. */
 let recovery;
 let lastInput = 0;
 
-/** The person who is signed in. Pages open only after the sign-in. */
+/** Returns the signed-in user. Pages only open after the sign-in, so there always is one. */
 export function me() {
   return /** @type {User} */ (user);
 }
 
-/** @param {string} permission In any scope. */
+/**
+ * True if the user has the permission in any scope.
+ * @param {string} permission
+ */
 export function holds(permission) {
   return me().permissions.includes(permission);
 }
@@ -31,8 +34,8 @@ function findSession() {
 }
 
 /**
- * Loads the pages anew, so that nothing of a person stays in memory.
- * @param {string} [address] By default the current one.
+ * Reloads the app, so that none of the user's data stays in memory.
+ * @param {string} [address] Defaults to the current URL.
  * @returns {Promise<never>}
  */
 function startOver(address) {
@@ -58,12 +61,12 @@ const changedNote = () =>
   h('p', {class: 'note good'}, 'Password changed. Sign in with your new password. Any API tokens you have are still valid.');
 
 /**
- * Shows every step that is missing until the person can work.
- * @param {Child} [note] Stands above the sign-in.
- * @param {string} [password] If the person has just typed it.
+ * Walks the user through all remaining steps until they have a usable session.
+ * @param {Child} [note] Shown above the sign-in form.
+ * @param {string} [password] The password, if the user has just typed it.
  */
 async function establish(note, password = '') {
-  // If the server is not responding, the new page reports that.
+  // If the server is not responding, reload anyway, and the new page reports that.
   const giveUp = () => signOut().catch(() => startOver());
   for (let found = await findSession(); ; found = await findSession()) {
     if (!found) {
@@ -84,13 +87,13 @@ async function establish(note, password = '') {
   }
 }
 
-/** Otherwise the rest of what somebody is typing would go to the gate. */
+/** Waits until the user stops typing. Otherwise, their remaining keystrokes would go into the sign-in form. */
 async function pauseInTyping() {
   while (Date.now() - lastInput < 1500) await new Promise((resolve) => setTimeout(resolve, 250));
 }
 
 /**
- * Lets the person sign in if the error of a call asks for that. Throws any other error.
+ * Lets the user sign in if a call failed because a sign-in is required. Rethrows any other error.
  * @param {unknown} error
  */
 export function recover(error) {
@@ -100,12 +103,15 @@ export function recover(error) {
     concealPage();
     await pauseInTyping();
     await establish();
-    // A load that has waited for the sign-in would count as slow, and earn a long rest.
+    // Reload as if after a user action. A load that waited for the sign-in would otherwise count as slow, and delay the next one.
     reloadData();
   });
 }
 
-/** @param {() => Promise<void>} steps Run once for all calls that are refused meanwhile. */
+/**
+ * Runs the steps once, and shares the result with all calls that are refused in the meantime.
+ * @param {() => Promise<void>} steps
+ */
 function shareGate(steps) {
   recovery = recovery ?? steps().finally(() => {
     recovery = undefined;
@@ -114,7 +120,7 @@ function shareGate(steps) {
   return recovery;
 }
 
-/** Calls wait meanwhile, because the change ends the session. Returns whether the password is changed. */
+/** Lets the user change their password, and returns whether they did. Other calls wait meanwhile, because the change ends the session. */
 export async function changePassword() {
   let isChanged = false;
   await shareGate(async () => {
@@ -127,8 +133,8 @@ export async function changePassword() {
 export const addSecondFactor = () => setUpSecondFactor({user: me(), password: ''}).finally(closeGate);
 
 /**
- * Finishes a login if the browser comes from the identity provider.
- * @returns {Promise<string>} Why it has failed, or nothing.
+ * Completes a login if the browser has just returned from the identity provider.
+ * @returns {Promise<string>} Why it failed, or an empty string.
  */
 async function finishProviderLogin() {
   const {errand, proof, fault = ''} = takeResponse() ?? {};
@@ -137,7 +143,7 @@ async function finishProviderLogin() {
   let reason = fault;
   try {
     if (proof && isProof) await call('auth/oidc/fresh-login', {method: 'POST', body: proof});
-    // Another tab may have been faster. A second session would only push the first out of the cookie.
+    // Skip this if another tab has already signed in. A second session would only replace the first in the cookie.
     else if (proof && !await findSession()) await signInWithCode(proof);
   } catch (error) {
     reason = messageOf(error);
@@ -148,7 +154,7 @@ async function finishProviderLogin() {
   }
   if (reason) return reason;
   notifyTabs(isProof ? 'proven' : 'signed-in');
-  // If the browser refuses, the person can work in this tab, too.
+  // If the browser refuses to close this tab, the user can keep working in it.
   if (errand.inNewTab) window.close();
   return '';
 }
@@ -161,8 +167,8 @@ function noteOfSignOut() {
 }
 
 /**
- * Returns when somebody is signed in.
- * @param {string} [password] Of a person who has just signed in with it.
+ * Resolves once someone is signed in.
+ * @param {string} [password] The user's password, if they have just signed in with it.
  */
 export async function startSession(password) {
   await establish(faultNote(await finishProviderLogin()) || noteOfSignOut(), password);

@@ -11,10 +11,16 @@ import {requesterName, secretText, withLocalTimes} from './request_text.js';
 import {me} from './session.js';
 import {loadMembers, loadMembersToDecide, sharedPlace} from './sets.js';
 
-/** @param {SetMember[]} members The server ends a set of changes as a whole. A set of reads only groups the decision. */
+/**
+ * True for a set of changes, which the server ends as a whole. A set of reads only groups the decision.
+ * @param {SetMember[]} members
+ */
 const isChange = (members) => members[0].type === 'patch';
 
-/** @param {SetMember[]} members Returns those that an emergency approval would cover. For changes, it must cover all that need approval. */
+/**
+ * Returns the members that an emergency approval would cover. For changes, it must cover all that need approval, or none.
+ * @param {SetMember[]} members
+ */
 export function emergencyMembers(members) {
   const covered = members.filter((each) => canDecide(each, 'emergency'));
   return covered.length > 0 && isChange(covered) && covered.length < covered[0].set.needs_approval ? [] : covered;
@@ -27,7 +33,7 @@ function secretNames(members) {
 }
 
 /**
- * Ends a set of changes with one call on any member. If that one was just corrected, the call goes to another.
+ * Ends a set of changes with a single call on any member. If that member was just corrected, retries with another.
  * @param {SetMember[]} members
  * @param {(member: SetMember) => boolean | undefined} isAllowed
  * @param {(id: string) => Promise<AccessRequest>} send
@@ -80,7 +86,7 @@ export async function approveSetInEmergency(first) {
   const attention = h('p', {class: 'note warning total', role: 'status'});
   const shared = h('div', {class: 'alike remarks'});
   const list = h('ul', {class: 'alike'});
-  /** @type {SetMember[]} Those that are shown and still need the approval. */
+  /** @type {SetMember[]} The members that are shown and still need the approval. */
   let seen = [];
   /** @type {string[]} */
   let seenComments = [];
@@ -106,7 +112,10 @@ export async function approveSetInEmergency(first) {
     for (; seen.length > 0; seen.shift()) await post(`requests/${seen[0].id}/emergency`, {reason: text, ...seenMembers(seen[0])});
   }
 
-  /** @param {unknown} error Shows the set as it is now, if a change to it caused the refusal. */
+  /**
+   * If the approval was refused because the set changed, shows its current state. Rethrows other errors.
+   * @param {unknown} error
+   */
   async function explain(error) {
     if (!isProblem(error, 'precondition_failed', 'not_pending', 'signed_in_again')) throw error;
     const [before, commentsBefore] = [seen, seenComments];
@@ -119,7 +128,7 @@ export async function approveSetInEmergency(first) {
 
   show(first);
   const effect = h('p', {class: 'note bad'}, emergencyEffect, isChange(first) && ' The secrets will be written one by one.');
-  // The reason doesn't get the focus, which would scroll past the requests.
+  // The reason field doesn't get the focus, because the dialog would then scroll past the requests.
   const fields = [submitterLine(first[0], await sharedPlace(first[0])), effect, attention, shared, list, field('Reason', reason, noValue)];
   return ask({...emergencyWords, fields, action() {
     if (!reason.value.trim()) throw new Slip(reason, 'Explain why this cannot wait.');

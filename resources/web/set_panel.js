@@ -14,7 +14,7 @@ import {counted} from './words.js';
 const hasFailed = (member) => member.status === 'failed' || member.outcome === 'unknown' || Boolean(member.rollout_failure);
 
 /**
- * Returns failures first, then the members that need attention, because a long list scrolls.
+ * Sorts failures first, then the members that need attention, because a long list scrolls.
  * @template {AccessRequest} Member
  * @param {Member[]} members
  */
@@ -28,7 +28,7 @@ export function inPageOrder(members) {
  * @param {boolean} isCurrent
  */
 function memberItem(member, isCurrent) {
-  // The title says that the set is for production, and the keys show what is new or wrong with them.
+  // Omit redundant tags. The title already says that the set is for production, and the keys show what is new or wrong with them.
   const tags = member.summary.tags.filter(({code, level}) => level !== 'info' && code !== 'production' && code !== 'value_problem');
   const state = member.status !== 'pending' ? statusTag(member)
     : member.set.needs_approval < member.set.size && h('span', {class: 'hint'}, member.waits_for_set ? 'waiting for the rest' : 'needs approval');
@@ -60,7 +60,7 @@ export function setPanel() {
   return {
     element,
     /**
-     * @param {SetMember} request The one in the page's address. If it has been corrected, it is not among the members.
+     * @param {SetMember} request The member in the page's URL. If it has been corrected, it is not among `members`.
      * @param {SetMember[]} members
      */
     draw(request, members) {
@@ -77,7 +77,8 @@ export function setPanel() {
         emergencyMembers(members).length === 0 && members.some((each) => each.may_use_emergency && !each.waits_for_set) &&
           'Emergency approval must cover the whole set, and you can only give it for some of its secrets.'].filter(Boolean).join(' '));
       others.hidden = !others.textContent;
-      // Links in emails lead to the first member. Failures and concerns at the top matter more than where that one is.
+      // Scroll to the current member, unless it is the first one. Emails link to that member, and the failures and concerns at the top matter more
+      // than its position.
       const current = /** @type {HTMLElement | null} */ (list.querySelector('[aria-current]'));
       if (isFirstDraw && current && request.id !== set.id) list.scrollTop = current.offsetTop + current.offsetHeight - list.clientHeight;
     },

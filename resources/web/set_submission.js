@@ -6,7 +6,10 @@ import {isSetOpen} from './sets.js';
 
 /** @typedef {{name: string, send: (link: {set_size: number} | {set_id: string}) => Promise<AccessRequest>}} Member */
 
-/** @param {string} id Of a set. Throws unless it has ended with nothing written. */
+/**
+ * Withdraws a set. Throws unless it has ended with nothing written.
+ * @param {string} id The set's ID.
+ */
 async function withdraw(id) {
   try {
     await poster()(`requests/${id}/cancel`, {actor_id: me().id});
@@ -22,7 +25,7 @@ export function setSubmitter(isAbandoned) {
   /** The ID of a set that could not be withdrawn yet. */
   let leftOver = '';
 
-  /** Runs before anything else is submitted, so that no secret gets two requests. */
+  /** Withdraws a partly submitted set. Runs before anything else is submitted, so that no secret gets two requests. */
   async function withdrawLeftOver() {
     if (!leftOver) return;
     await withdraw(leftOver).catch((error) => Promise.reject(

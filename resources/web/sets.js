@@ -5,12 +5,12 @@ import {projectName} from './project_names.js';
 import {hasFailedRollout, levelTags, requesterName, reviewText} from './request_text.js';
 import {visible} from './words.js';
 
-/** From shared/api/request_set.h. It is also the most requests in a batch. */
+/** From shared/api/request_set.h. This is also the maximum size of a batch. */
 export const maxSetSize = 50;
 
 /**
  * Returns the current members that the user can see, oldest first, with everything that a confirmation shows.
- * @param {string} id Of the set.
+ * @param {string} id The set's ID.
  * @returns {Promise<SetMember[]>}
  */
 export async function loadMembers(id) {
@@ -18,21 +18,27 @@ export async function loadMembers(id) {
 }
 
 /**
- * Like `loadMembers`, and adds what each pending correction changed, which lists omit.
- * @param {string} id Of the set.
+ * Like `loadMembers`, but also loads what each pending correction changed, which lists omit.
+ * @param {string} id The set's ID.
  */
 export async function loadMembersToDecide(id) {
   return Promise.all((await loadMembers(id)).map(async (each) =>
     each.corrects_id && each.status === 'pending' ? {...each, correction: (await get(`requests/${each.id}`)).correction} : each));
 }
 
-/** @param {AccessRequest} request The last vote writes a whole set of changes, so a comment on any pending member concerns every vote. */
+/**
+ * True for a pending member of a set of changes. The last vote writes the whole set, so a comment on such a member is relevant to every vote.
+ * @param {AccessRequest} request
+ */
 export const holdsBackSet = ({set, type, status}) => set !== undefined && type === 'patch' && status === 'pending';
 
 /** @param {RequestSet} set */
 export const isSetOpen = ({counts}) => counts.pending + counts.approved > 0;
 
-/** @param {RequestSet} set True if a member failed, or if the set ended with only some of its members executed. */
+/**
+ * True if a member failed, or if the set ended with only some of its members executed.
+ * @param {RequestSet} set
+ */
 export function hasSetFailed(set) {
   const {executed, failed, unknown} = set.counts;
   return failed + unknown > 0 || !isSetOpen(set) && executed > 0 && executed < set.size;
@@ -40,7 +46,7 @@ export function hasSetFailed(set) {
 
 /**
  * @param {RequestSet} set
- * @param {AccessRequest[]} members Those that are loaded.
+ * @param {AccessRequest[]} members The members that are loaded.
  * @returns {Tone}
  */
 export function setTone(set, members) {
@@ -50,7 +56,10 @@ export function setTone(set, members) {
   return set.counts.rejected > 0 ? 'bad' : 'muted';
 }
 
-/** @param {RequestSet} set Returns nothing while it waits for votes. */
+/**
+ * Returns the set's status, or an empty string while it is waiting for votes.
+ * @param {RequestSet} set
+ */
 function statusText(set) {
   const {size, counts} = set;
   const submitted = Object.values(counts).reduce((sum, count) => sum + count);
@@ -61,7 +70,10 @@ function statusText(set) {
   return counts.rejected > 0 ? 'rejected' : counts.cancelled > 0 ? 'withdrawn' : 'expired';
 }
 
-/** @param {RequestSet} set For a row that shows only one member, whose own status may hide the failure of another. */
+/**
+ * Returns a tag about the whole set for a row that shows only one member, whose own status could hide another member's failure.
+ * @param {RequestSet} set
+ */
 export const memberTag = (set) => hasSetFailed(set) ? tag(`set: ${statusText(set)}`, 'bad') : tag(`set of ${set.size}`, 'plain');
 
 /**
@@ -76,8 +88,8 @@ export function setTags(set, members) {
 }
 
 /**
- * Returns the environment that the requests of a set or a batch share, or else their store.
- * @param {AccessRequest} request One of them.
+ * Returns the environment that the requests of a set or a batch share, or their store if they have none.
+ * @param {AccessRequest} request Any one of the requests.
  */
 export async function sharedPlace({target_scope: scope, location: where}) {
   const environment = [await projectName(scope.project_id), scope.environment].filter(Boolean).join('/');

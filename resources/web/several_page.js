@@ -1,4 +1,4 @@
-// One form for changes of several secrets. They share a reason, and each gets its own request, either separately or as part of a set.
+// A single form for changing several secrets. They share a reason, and each gets its own request, either separately or as part of a set.
 import {Problem} from './api.js';
 import {fill, h, heading, setText} from './dom.js';
 import {severalDraft} from './drafts.js';
@@ -17,7 +17,10 @@ import {maxSecretsInForm} from './work_list.js';
 /** @typedef {import('./secret_part.js').PartState} PartState */
 /** @typedef {{part: ReturnType<typeof secretPart>, entered: import('./secret_part.js').Entries}} Change */
 
-/** @param {SecretDetails} [secret] Returns nothing if the form can change it. */
+/**
+ * Returns why the form can't change the secret, or false if it can.
+ * @param {SecretDetails} [secret]
+ */
 function whyLeftOut(secret) {
   if (!secret) return 'One of the linked secrets does not exist, or you do not have permission to view it.';
   const why = secret.is_locked ? lockedSecretText : !secret.may_request && 'You cannot request this secret.';
@@ -54,12 +57,15 @@ export function severalPage() {
   const send = /** @type {HTMLElement} */ (element.querySelector('.buttons button'));
   const fault = /** @type {HTMLElement} */ (element.querySelector('[role=alert]'));
   element.classList.add('card', 'new', 'several');
-  // On a phone, the keyboard's Enter means “next field” to most people.
+  // Don't submit on Enter, because most people expect it to mean “next field” on a phone.
   element.addEventListener('keydown', (event) => event.key === 'Enter' && event.target instanceof HTMLInputElement && event.preventDefault());
 
   const createdText = () => `You created ${counted(inState('sent').length, 'request')}.`;
 
-  /** Once it's selected, the option stays in view, and the server explains why a value from someone else can't be in a set. */
+  /**
+   * True if the secrets can be submitted as a set. Once selected, the option stays visible even if someone else is asked for a value, and the server
+   * explains why a set doesn't allow that.
+   */
   function offersSet() {
     const open = inState('open');
     return open.length > 1 && inState('sent').length === 0 &&
@@ -71,7 +77,7 @@ export function severalPage() {
   function changed() {
     const open = inState('open');
     togetherField.hidden = !offersSet();
-    // The last secret may have been left out after its refusal.
+    // Clear the error once no secret is left, because the last one may have been left out after it was refused.
     if (open.length === 0) setText(fault, '');
     setText(statusLine, open.length === 0 && inState('sent').length > 0 ? createdText() : '');
     setText(send, isSet() ? `Create a set of ${open.length}` : `Create ${counted(open.length, 'request')}`);
@@ -81,7 +87,7 @@ export function severalPage() {
   }
 
   /**
-   * @param {Change['part']} part The one at which checking or sending has stopped.
+   * @param {Change['part']} part The secret at which checking or sending stopped.
    * @param {unknown} error
    */
   function stopAt(part, error) {
@@ -116,7 +122,10 @@ export function severalPage() {
 
   const refusalText = (/** @type {Change['part'][]} */ refused) => `Fix or leave out ${refused.map((part) => part.name).join(', ')}.`;
 
-  /** @param {Change[]} changes Every question comes before the first request, so that no set waits half-submitted. */
+  /**
+   * Checks and sends the changes. All confirmations come before the first request, so that a set never waits half-submitted.
+   * @param {Change[]} changes
+   */
   async function checkAndSend(changes) {
     const asSet = isSet();
     await sets.withdrawLeftOver();
@@ -133,7 +142,7 @@ export function severalPage() {
   }
 
   /**
-   * Anything typed meanwhile would be shown, but not sent.
+   * Disables the form while `work` runs, because anything typed in the meantime would be shown but not sent.
    * @template T
    * @param {() => Promise<T>} work
    */
@@ -156,7 +165,7 @@ export function severalPage() {
   async function load() {
     const wanted = linked.slice(0, maxSecretsInForm);
     const found = await Promise.all(wanted.map(([id]) => findSecret(id)));
-    // All parts together must stay below the server's limit of calls while they wait for agents.
+    // Poll more slowly if there are many secrets, so that together they stay below the server's rate limit while waiting for agents.
     const pause = Math.max(1000, 300 * found.length);
     parts = found.flatMap((secret, at) => secret && !whyLeftOut(secret) ? [secretPart(secret, wanted[at][1], {pause, changed})] : []);
     const reasons =

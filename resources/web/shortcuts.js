@@ -1,10 +1,10 @@
-// The keys of the console. A control names its own in aria-keyshortcuts, so a key does only what the page offers.
+// Keyboard shortcuts, which match the console's. Each control declares its own in aria-keyshortcuts, so a key can only do what the page offers.
 import {h} from './dom.js';
 import {ask} from './forms.js';
 import {stepInList} from './inbox.js';
 import {currentLayout} from './router.js';
 
-/** Dictation types letters, too. */
+/** The localStorage key for turning single-key shortcuts off, which is needed because dictation software types letters too. */
 const switchedOff = 'sb.shortcuts-off';
 
 const meanings = [
@@ -29,9 +29,12 @@ export function showShortcuts() {
     h('label', {class: 'choice'}, isOn, 'Enable single-key shortcuts in this browser')]});
 }
 
-/** @param {KeyboardEvent} event Returns its key as aria-keyshortcuts spells it, or nothing if it belongs to a field or the browser. */
+/**
+ * Returns the pressed key in aria-keyshortcuts notation, or an empty string if it belongs to a field or the browser.
+ * @param {KeyboardEvent} event
+ */
 function keyOf({key, target, ctrlKey, metaKey, altKey, shiftKey}) {
-  // A form has texts that a stray key must not lose.
+  // Disable shortcuts while a form is shown, so that a stray key can't discard what the user has typed.
   if (altKey || document.querySelector('dialog[open], main form')) return '';
   if (ctrlKey || metaKey) return key === 'k' ? '/' : '';
   if (!(target instanceof Element) || target.matches('input, textarea, select')) return '';
@@ -51,7 +54,7 @@ export function followShortcut(event) {
   const control = /** @type {HTMLElement[]} */ ([...document.querySelectorAll('[aria-keyshortcuts]')])
     .find((each) => each.getAttribute('aria-keyshortcuts')?.split(' ').includes(key) && each.getClientRects().length > 0);
   if (event.repeat || !control && key !== '?') return;
-  // The letter would land in the field that gets the focus.
+  // Otherwise, the letter would be typed into the field that gets the focus.
   event.preventDefault();
   if (!control) showShortcuts();
   else if (control instanceof HTMLInputElement) control.focus();

@@ -1,4 +1,4 @@
-// The steps in which people prove who they are: to begin a session, or again for a fresh login.
+// The steps in which users prove who they are, either to start a session or for a fresh login.
 import {call, isProblem} from './api.js';
 import {button, h} from './dom.js';
 import {Cancelled, Slip, field, form, messageOf, verbatim} from './forms.js';
@@ -12,7 +12,10 @@ export function passwordInput(autofocus = false) {
   return h('input', {type: 'password', name: 'password', autocomplete: 'current-password', autofocus});
 }
 
-/** @param {string} email Tells a password manager whose password a form is about. */
+/**
+ * Returns a hidden field that tells password managers which account a form is for.
+ * @param {string} email
+ */
 export function accountInput(email) {
   return h('input', {name: 'email', autocomplete: 'username', value: email, hidden: true});
 }
@@ -39,9 +42,9 @@ function passwordForm(email, autofocus, {done, back}) {
 
 /**
  * @param {object} situation
- * @param {User} [situation.before] Whose session has ended on this page.
+ * @param {User} [situation.before] The user whose session ended on this page.
  * @param {Child} situation.note
- * @param {() => Promise<unknown>} situation.findSession Whether another tab has signed in.
+ * @param {() => Promise<unknown>} situation.findSession Checks whether another tab has signed in.
  * @returns {Promise<string>} The password, if one was typed. The next steps may need it.
  */
 export async function signIn({before, note, findSession}) {
@@ -55,7 +58,7 @@ export async function signIn({before, note, findSession}) {
     onReturn(checkSession, listening.signal);
     const show = () => {
       const provider = methods.identity_provider;
-      // After a session has ended, no field gets the focus: the person may be typing a value.
+      // After a session has ended, don't focus any field, because the user may be in the middle of typing a secret value.
       const passwords = passwordForm(before?.email ?? '', !before && !provider, {done: resolve, back: show});
       showGate(before ? 'Sign in again' : 'Sign in',
         before && h('p', {}, 'Your session has ended. Sign in to continue where you left off.'),
@@ -71,7 +74,7 @@ export async function signIn({before, note, findSession}) {
 }
 
 /**
- * Begins the session for the code of the identity provider.
+ * Exchanges the identity provider's code for a session.
  * @param {{code: string, verifier: string}} proof
  */
 export async function signInWithCode(proof) {
@@ -91,7 +94,7 @@ export async function signInWithCode(proof) {
 }
 
 /**
- * Gets the fresh login that a vote or a value needs. Throws Cancelled if the person does not want to.
+ * Asks for the fresh login that a vote or a reveal needs. Throws Cancelled if the user declines.
  * @param {User} user
  * @param {number} maxAge
  */
@@ -110,7 +113,7 @@ export async function proveAgain(user, maxAge) {
         submit: 'Continue',
         action: () => {
           if (!password.value) throw new Slip(password, 'Enter your password.');
-          // If the session has ended meanwhile, the repeated call leads to the sign-in.
+          // If the session has ended in the meantime, carry on. The retried call then leads to the sign-in.
           return provePassword('auth/fresh-login', {password: password.value}, {done, back: show})
             .catch((error) => isProblem(error, 'unauthenticated') ? done() : Promise.reject(error));
         },
@@ -118,7 +121,7 @@ export async function proveAgain(user, maxAge) {
       const withProvider = {
         submit: `Continue with ${methods.identity_provider}`,
         action: () => {
-          // A phone may freeze this tab meanwhile, so that it misses the message from the other tab.
+          // Also continue when the user returns, because a phone may freeze this tab, so that it misses the other tab's message.
           onReturn(done, listening.signal);
           return goToProvider(methods, {maxAge, inNewTab: true});
         },

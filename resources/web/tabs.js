@@ -12,14 +12,14 @@ export function notifyTabs(change) {
 /**
  * @param {SessionChange} change
  * @param {() => unknown} listener
- * @param {AbortSignal} [signal] Ends the listening.
+ * @param {AbortSignal} [signal] Removes the listener when aborted.
  */
 export function onSessionChange(change, listener, signal) {
   channel.addEventListener('message', (event) => event.data === change && listener(), {signal});
 }
 
 /**
- * @param {() => unknown} listener Runs whenever the person comes back to this tab.
+ * @param {() => unknown} listener Runs whenever the user returns to this tab.
  * @param {AbortSignal} [signal]
  */
 export function onReturn(listener, signal) {

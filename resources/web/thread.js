@@ -1,11 +1,11 @@
-// The thread of a request: what has happened, in the server's words, and then who is still missing.
+// A request's thread: what has happened, as described by the server, followed by the approvals that are still missing.
 import {h} from './dom.js';
 import {prose} from './links.js';
 import {timeAgo} from './request_facts.js';
 import {isSetUnfinished, reviewText} from './request_text.js';
 import {counted, nameText, withoutDirections} from './words.js';
 
-/** @type {Record<string, Tone | undefined>} By the action of the audit trail. */
+/** @type {Record<string, Tone | undefined>} Keyed by audit action. */
 const tones = {'request.approve': 'good', 'request.reject': 'bad', 'request.emergency': 'bad', 'request.comment': 'warning'};
 
 /**
@@ -56,7 +56,8 @@ function stillMissing({status, quorum, possible_approvers: possible, emergency, 
 export function threadItems(request, events) {
   const comments = events.filter(({type}) => type === 'request.comment');
   const isColleagues = (/** @type {TimelineEvent} */ event) => request.colleague_comments?.some(({id}) => id === event.data?.comment_id);
-  // The page shows the submission and each colleague's latest comment further up. Once a comment has a reply, the thread needs it for context.
+  // Leave out the submission and each colleague's latest comment, which the page shows further up. Once a comment has a reply, keep it in the thread
+  // for context.
   const isShownAbove = (/** @type {TimelineEvent} */ event) => event.type === 'request.submit' ||
     comments.includes(event) && comments.slice(comments.indexOf(event)).every(isColleagues);
   return [...events.filter((event) => event.text && !isShownAbove(event)).map((event) => happened(event, request)), ...stillMissing(request)];

@@ -1,9 +1,12 @@
-// Times in words, by the server's clock and in the reader's time zone.
+// Formats times, using the server's clock and the user's time zone.
 import {counted} from './words.js';
 
 let serverIsAhead = 0;
 
-/** @param {string | null} header The header Date of an answer. It has whole seconds. */
+/**
+ * Records the offset between our clock and the server's.
+ * @param {string | null} header A response's Date header, which only has whole seconds.
+ */
 export function setServerTime(header) {
   const difference = Date.parse(header ?? '') - Date.now();
   if (!Number.isNaN(difference)) serverIsAhead = Math.abs(difference) < 5000 ? 0 : difference;
@@ -16,7 +19,7 @@ export function secondsUntil(time) {
 
 /**
  * @param {number} seconds
- * @param {(days: number) => number} round A week that has just begun has 7 days left, not 6.
+ * @param {(days: number) => number} round How to round days. A week that has just begun should have 7 days left, not 6.
  */
 function span(seconds, round = Math.floor) {
   const minutes = Math.floor(seconds / 60);
@@ -37,12 +40,18 @@ export function ago(time) {
   return seconds < 60 ? 'just now' : `${span(seconds)} ago`;
 }
 
-/** @param {string} time Something has happened then or earlier. */
+/**
+ * Like `ago`, for something that happened at this time or earlier.
+ * @param {string} time
+ */
 export function atLeastAgo(time) {
   return -secondsUntil(time) < 60 ? 'just now or earlier' : `at least ${ago(time)}`;
 }
 
-/** @param {string} time For a narrow column. */
+/**
+ * Returns an abbreviated age for a narrow column.
+ * @param {string} time
+ */
 export function shortAge(time) {
   const minutes = Math.floor(-secondsUntil(time) / 60);
   if (minutes >= 1440) return `${Math.floor(minutes / 1440)} d`;
@@ -55,7 +64,10 @@ export function exact(time) {
   return new Date(time).toLocaleString(undefined, {dateStyle: 'medium', timeStyle: 'short'});
 }
 
-/** @param {string} time Has the day of the week and the zone, because people plan by it. */
+/**
+ * Formats a scheduled time. It includes the weekday and the time zone, because people plan around it.
+ * @param {string} time
+ */
 export function planned(time) {
   const year = new Date(time).getFullYear() === new Date().getFullYear() ? undefined : 'numeric';
   return new Date(time).toLocaleString(undefined,

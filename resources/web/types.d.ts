@@ -1,14 +1,14 @@
-// The types that the modules share. Objects of the API have only the members that the pages use.
+// Types shared by the modules. API objects only declare the fields that the pages use.
 
 type Child = Node | string | false | null | undefined;
 type Tone = 'plain' | 'accent' | 'good' | 'warning' | 'bad' | 'muted';
 type KeyMode = 'keys' | 'implied' | 'single';
 type View = 'waiting' | 'emergency' | 'mine' | 'decided';
 
-/** TypeScript 4.8 does not know this function yet. */
+/** TypeScript 4.8 doesn't declare AbortSignal.timeout() yet. */
 type AbortSignalWithTimeout = typeof AbortSignal & {timeout(milliseconds: number): AbortSignal};
 
-/** An event of the stream that is about a request. */
+/** An event about a request, from the event stream. */
 interface RequestEvent {
   type: string;
   actor: string;
@@ -24,23 +24,23 @@ interface RequestEvent {
 interface Page {
   title: string;
   content: Child[];
-  /** The list of requests is the whole page, or stands beside it on a wide screen. Unset: there is no list. */
+  /** With `list`, the request list is the whole page. With `beside`, it is shown next to the page on a wide screen. If unset, there is no list. */
   layout?: 'list' | 'beside';
-  /** Stands below the page, always at the same place. */
+  /** The buttons below the page, which are always in the same position. */
   actions?: HTMLElement;
-  /** Loads the data: at first, and whenever a request may have changed. */
+  /** Loads the page's data. Called initially, and whenever a request may have changed. */
   refresh?(): Promise<void>;
-  /** Whether the event can have changed the page. Unset: every event can, except a step. */
+  /** Whether the event may have changed the page. If unset, every event counts, except for steps (see `isStep`). */
   follows?(event: RequestEvent): boolean;
-  /** The requests that the page shows. Unset: events do not tell of all that the page shows, so it is loaded every 30 seconds. */
+  /** The requests that the page shows. If unset, events don't cover everything on the page, so it is reloaded every 30 seconds. */
   requests?(): AccessRequest[] | undefined;
-  /** Draws texts such as “5 minutes left” again, without a load. */
+  /** Redraws texts such as “5 minutes left” without reloading any data. */
   redraw?(): void;
-  /** The page is in the document now. */
+  /** Called once the page is in the document. */
   opened?(): void;
-  /** What is lost if the person leaves now. Empty: nothing. */
+  /** Describes what the user would lose by leaving now, or returns an empty string if nothing. */
   loss?(): string;
-  /** The person looks at something else, or the session has ended. */
+  /** Hides sensitive content. Called when the user switches away, or the session has ended. */
   conceal?(): void;
   close?(): void;
 }
@@ -164,7 +164,7 @@ interface KeyChanges {
 
 interface Undo {
   at: string;
-  /** Absent if the person may not see the undo. */
+  /** Absent if the user isn't allowed to see the undo. */
   request_id?: string;
 }
 
@@ -386,14 +386,14 @@ interface RequestPreview extends Warned {
   justification_hint?: string;
 }
 
-/** Where a secret is. Empty members are left to the server. */
+/** Where a secret is. The server fills in any empty fields. */
 interface Place {
   provider: string;
   cluster: string;
-  /** Without this, an empty `cluster` leaves the store to the server. */
+  /** Selects the unnamed store. Without this, an empty `cluster` lets the server choose the store. */
   isStoreUnnamed?: boolean;
   mount: string;
-  /** Those that an earlier request has required of its secret in AWS. They have no field. */
+  /** The AWS tags that an earlier request required of its secret. The form has no field for them. */
   tags?: Record<string, string>;
   project: string;
   environment: string;
@@ -410,19 +410,19 @@ interface DraftKey extends Entered {
   key: string;
   /** The length of a random value. */
   random?: number;
-  /** The characters of a random value, if an earlier request has named them. */
+  /** The characters to use for a random value, if an earlier request specified them. */
   alphabet?: string;
-  /** The server has a value for this key, from the corrected request. */
+  /** True if the server already has a value for this key, from the request being corrected. */
   isKept?: boolean;
   /** The key is removed from the secret. */
   isRemoved?: boolean;
-  /** Who enters the value. Without an address, somebody with a link. */
+  /** Who is asked to enter the value. Without an email address, it is anyone with a link. */
   ask?: {email?: string; note?: string};
-  /** Why a pasted line gave no value. */
+  /** Why no value could be read from a pasted line. */
   fault?: string;
 }
 
-/** What the form for a request holds. */
+/** The contents of the request form. */
 interface Draft {
   type: string;
   ref: string;
@@ -438,11 +438,11 @@ interface Draft {
   secretId?: string;
   /** The ID of the request that this one replaces. */
   corrects?: string;
-  /** It's based on a member of a set. */
+  /** True if the draft is based on a member of a set. */
   isFromSet?: boolean;
 }
 
-/** What the form for several secrets begins with. */
+/** The initial contents of the form for several secrets. */
 interface SeveralDraft {
   /** The keys of each secret, by its ID. */
   secrets: Map<string, DraftKey[]>;

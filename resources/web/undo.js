@@ -1,4 +1,4 @@
-// The dialog that requests the keys of an executed change as they were before it, or a deleted secret back.
+// The dialog for requesting an undo, which reverts the keys of an executed change or restores a deleted secret.
 import {Problem, get, poster} from './api.js';
 import {restoreEffect, undoEffect} from './change_text.js';
 import {h} from './dom.js';
@@ -13,8 +13,8 @@ import {visible} from './words.js';
 const changedSince = 'Someone has changed the secret since then. The undo may overwrite newer values for these keys.';
 
 /**
- * @param {AccessRequest} request The change to undo, or an undo that the new one repeats.
- * @param {boolean} isAgain It is an undo. The new one replaces it if it is still open.
+ * @param {AccessRequest} request The change to undo, or an earlier undo to repeat.
+ * @param {boolean} isAgain True if `request` is an earlier undo. The new one replaces it if it is still open.
  */
 async function askForUndo(request, isAgain) {
   const path = `requests/${isAgain ? request.undoes_id : request.id}/undo`;

@@ -1,4 +1,4 @@
-// The server's checks for common mistakes in values: what approvers are shown, and what the person who enters a value is asked.
+// The server's checks for common mistakes in values: the findings that approvers see, and the confirmation shown to whoever enters a value.
 import {isProblem, keyAt} from './api.js';
 import {h} from './dom.js';
 import {Cancelled, ask} from './forms.js';
@@ -19,7 +19,7 @@ const findingsOf = (request, key) => (request.value_checks?.findings ?? []).filt
 export const problemsOf = (request, key) => findingsOf(request, key).filter(({level}) => level !== 'info');
 
 /**
- * Follows the state of a key. A value without findings gets no mark, because it may still be wrong.
+ * Returns the findings to show after a key's state. A value without findings gets no “OK” mark, because it may still be wrong.
  * @param {AccessRequest} request
  * @param {string} key
  */
@@ -29,7 +29,7 @@ export function findingMarks(request, key) {
 }
 
 /**
- * The routes that take `check_values` have no other precondition.
+ * True if the server refused a body because of its value checks. The routes that take `check_values` have no other precondition.
  * @param {unknown} error
  * @returns {error is import('./api.js').Problem}
  */
@@ -38,8 +38,8 @@ export const isValueRefusal = (error) => isProblem(error, 'precondition_failed')
 /**
  * Returns the problems for which the server refused a body with `check_values`, and throws any other error.
  * @param {unknown} error
- * @param {DraftKey[]} keys Those that were sent. The user has already confirmed the empty ones.
- * @param {string} [secret] Its name, if the form has several.
+ * @param {DraftKey[]} keys The keys that were sent. The user has already confirmed the empty ones.
+ * @param {string} [secret] The secret's name, if the form has several.
  * @returns {ValueProblem[]}
  */
 export function problemsIn(error, keys, secret) {
@@ -47,13 +47,16 @@ export function problemsIn(error, keys, secret) {
   return error.errors.flatMap(({pointer, detail}) => {
     const key = keyAt(pointer) ?? keys[0].key;
     const isConfirmed = keys.some((each) => each.key === key && each.value === '');
-    // The user never typed the key of a plain value.
+    // Don't label a plain value with its key, which the user never typed.
     const isPlain = keys.length === 1 && key === valueKey;
     return isConfirmed ? [] : [{label: [secret, !isPlain && visible(key)].filter(Boolean).join(' ') || 'Value', text: detail}];
   });
 }
 
-/** @param {ValueProblem[]} problems Throws Cancelled unless the user wants to send the values anyway. */
+/**
+ * Shows the problems, and throws Cancelled unless the user wants to send the values anyway.
+ * @param {ValueProblem[]} problems
+ */
 export async function confirmProblems(problems) {
   if (problems.length === 0) return;
   const isOne = new Set(problems.map(({label}) => label)).size === 1;
@@ -64,11 +67,12 @@ export async function confirmProblems(problems) {
 }
 
 /**
- * Returns a function that sends a body with `check_values`. If the server finds a problem, it asks, and sends the body again without.
+ * Returns a function that sends a body with `check_values`. If the server finds a problem, it asks the user, and then resends the body without the
+ * check.
  * @param {(path: string, body: object) => Promise<any>} post
  */
 export function checkingPoster(post) {
-  // If the response to a confirmed body is lost, checking it again would replace its Idempotency-Key, and create a duplicate.
+  // The body that the user has confirmed. If its response is lost, checking it again would change its Idempotency-Key and create a duplicate.
   let confirmed = '';
   return async (/** @type {string} */ path, /** @type {object} */ body, /** @type {DraftKey[]} */ keys) => {
     const text = JSON.stringify([path, body]);
@@ -81,7 +85,7 @@ export function checkingPoster(post) {
     }
     confirmed = text;
     const result = await post(path, body);
-    // It contains the values.
+    // Clear our copy, because it contains the values.
     confirmed = '';
     return result;
   };

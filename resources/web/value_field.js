@@ -4,12 +4,15 @@ import {button, h, setText} from './dom.js';
 import {field, verbatim} from './forms.js';
 import {fileButton, refuseEmpty} from './value_files.js';
 
-/** A password field would drop the line breaks of a certificate, and browsers would offer to save it. */
+/** Returns a masked textarea. A password field would drop a certificate's line breaks, and browsers would offer to save its value. */
 export function hiddenText(rows = 1) {
   return h('textarea', {...verbatim, name: 'value', class: 'secret masked', rows, wrap: 'off', translate: 'no'});
 }
 
-/** @param {string} value What the dots do not show. */
+/**
+ * Describes what the masking hides, such as line breaks and invisible characters.
+ * @param {string} value
+ */
 function hintFor(value) {
   const lines = value.split('\n').length;
   return [lines > 1 && `${lines} lines.`, value !== value.trim() && 'Starts or ends with a space or line break.',
@@ -20,7 +23,7 @@ function hintFor(value) {
 export function valueField({value = '', fault, rows, maxKiB, mayBeEmpty}) {
   const input = hiddenText(rows);
   input.value = value;
-  /** @type {Entered} The field turns \r into \n. An untouched value keeps it. */
+  /** @type {Entered} Kept separately, because the field turns \r into \n, and an untouched value must keep its \r. */
   let entered = {value};
   const hint = h('span', {class: fault && 'fault', role: 'status'}, fault ?? hintFor(value));
   const toggle = button('Show', () => show(input.classList.contains('masked')), {class: 'quiet'});
@@ -49,7 +52,7 @@ export function valueField({value = '', fault, rows, maxKiB, mayBeEmpty}) {
     hold({base64: toBase64(bytes)},
       `From ${name}, ${bytes.length.toLocaleString('en')} bytes. ${hintFor(textOf(bytes) ?? '')} Type to replace it.`, 'loaded');
   };
-  // An earlier file would be sent unseen.
+  // If a file is refused, also drop any earlier file, which would otherwise be sent without the user noticing.
   const refuse = (/** @type {string} */ message) => hold(entered.base64 === undefined ? entered : {}, message, 'fault');
   input.addEventListener('input', () => hold({value: input.value}, hintFor(input.value)));
 
@@ -60,7 +63,7 @@ export function valueField({value = '', fault, rows, maxKiB, mayBeEmpty}) {
     hide: () => show(false),
     isEmpty: () => !entered.value && !entered.base64,
     isFromFile: () => entered.base64 !== undefined,
-    /** A pasted line or a file has given no value. */
+    /** True if no value could be read from a pasted line or a file. */
     hasFault: () => hint.classList.contains('fault'),
     read: () => entered,
     clear() {

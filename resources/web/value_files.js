@@ -4,14 +4,14 @@ import {h} from './dom.js';
 import {messageOf} from './forms.js';
 import {visible} from './words.js';
 
-/** The server's limit for one value. */
+/** The server's size limit for one value, in KiB. */
 const largestValue = 1024;
 
 /**
- * A button that asks for a file.
- * @param {(bytes: Uint8Array, name: string) => void} take The name is in quotes. It may throw an error for the person.
+ * Creates a button that asks for a file.
+ * @param {(bytes: Uint8Array, name: string) => void} take Receives the content and the quoted file name. It may throw an error to show to the user.
  * @param {(message: string) => void} refuse
- * @param {number} [maxKiB] A larger file is not read.
+ * @param {number} [maxKiB] Larger files are refused without being read.
  */
 export function fileButton(take, refuse, maxKiB = largestValue) {
   const input = h('input', {type: 'file', hidden: true});
@@ -25,7 +25,7 @@ export function fileButton(take, refuse, maxKiB = largestValue) {
     } catch (error) {
       refuse(error instanceof DOMException ? `Could not read ${name}. ${error.message}` : messageOf(error));
     }
-    // Otherwise, the same file could not be chosen again.
+    // Reset the input, or the same file couldn't be chosen again.
     input.value = '';
   });
   return h('span', {}, h('button', {'type': 'button', 'class': 'quiet', 'aria-label': 'Load file…', 'onclick': () => input.click()},
@@ -41,7 +41,8 @@ export function refuseEmpty(bytes, name) {
 }
 
 /**
- * Reads UTF-8, and UTF-16 with a byte order mark, as PowerShell writes it. A guess would change letters.
+ * Decodes UTF-8, or UTF-16 with a byte order mark, as PowerShell writes it. We don't guess other encodings, because a wrong guess would change
+ * characters.
  * @param {Uint8Array} bytes
  * @param {string} name
  */
@@ -60,6 +61,6 @@ export function fileText(bytes, name) {
 export function download(name, bytes) {
   const href = URL.createObjectURL(new Blob([/** @type {BlobPart} */ (bytes)], {type: 'application/octet-stream'}));
   h('a', {href, download: name}).click();
-  // Some browsers read it only after a question.
+  // Keep the URL for a while, because some browsers only read it after prompting the user.
   setTimeout(() => URL.revokeObjectURL(href), 60000);
 }

@@ -16,8 +16,8 @@ const maxSecretsPerUpdate = 20;
  */
 
 /**
- * The server sorts by creation time and ID, descending. Date would lose the microseconds, so times are compared as text.
- * The fraction varies in length, and a space sorts before its digits.
+ * Returns a key that sorts like the server's order: by creation time and ID, descending. Times are compared as strings, because Date would lose the
+ * microseconds. The fraction varies in length, which works because a space sorts before digits.
  * @param {AccessRequest} request
  */
 const sortKeyOf = (request) => `${request.created_at.replace('Z', '')} ${request.id}`;
@@ -35,7 +35,7 @@ async function fillUp({query, rows, cursor}, size) {
 }
 
 /**
- * Returns nothing if a full reload is cheaper.
+ * Reloads the rows of the given secrets. Returns undefined if a full reload is cheaper.
  * @param {CachedRows} cache
  * @param {string[]} secretIds
  * @param {number} size
@@ -65,10 +65,14 @@ export function waitingList(size) {
   let loadCount = 0;
 
   return {
-    /** @param {RequestEvent} [event] Without one, anything may have changed. Returns whether the list may have changed. */
+    /**
+     * Records an event, and returns whether the list may have changed.
+     * @param {RequestEvent} [event] If omitted, anything may have changed.
+     */
     noteEvent(event) {
       if (event && !isInspectionResult(event) && (cache ? !mayChangeQueue(event, cache.rows) : isStep(event))) return false;
-      // Assigning a store can move a request away from a secret that the event doesn't name. An event of a set can affect all its members.
+      // Some events need a full reload. Assigning a store can move a request away from a secret that the event doesn't name, and an event for a set
+      // can affect all its members.
       if (!event?.secret_id || event.set_id || event.type === 'request.place' || staleSecrets.size >= maxSecretsPerUpdate) needsFullReload = true;
       else staleSecrets.add(event.secret_id);
       return true;

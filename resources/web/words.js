@@ -1,4 +1,4 @@
-// Words that the pages share with the console and sbctl. A test compares the providers with theirs.
+// Terms that the pages share with the console and sbctl. A test checks that the list of store types matches theirs.
 
 /** From shared/api/provider_types.h. */
 export const storeTypeNames = new Map([
@@ -12,12 +12,12 @@ export const storeTypeNames = new Map([
   ['vault-db', 'Vault database users'],
   ['other', 'Other store'],
 ]);
-/** In its stores, secrets are roles that can only be read, and each read creates a temporary database user. */
+/** The store type whose secrets are read-only roles. Each read creates a temporary database user. */
 export const databaseUserType = 'vault-db';
-/** In their stores, the key “value” is the whole content of a secret. */
+/** The store types in which the key “value” is the whole content of a secret. */
 export const typesWithValueKey = ['azure-kv', 'gcp-sm', 'aws-params'];
 export const valueKey = 'value';
-/** In its stores, a change that names no key means the plain value. */
+/** The store type in which a change that names no key sets the plain value. */
 export const parameterType = 'aws-params';
 
 /**
@@ -33,16 +33,19 @@ export function storeText({provider_type: provider, cluster_name: store, kv_moun
   return [storeTypeNames.get(provider) ?? provider, store, mount].filter(Boolean).join(' · ');
 }
 
-/** @param {string} [alphabet] Of a random value. */
+/** @param {string} [alphabet] The characters of a random value. */
 export const isDefaultAlphabet = (alphabet) => !alphabet || /^[A-Za-z0-9]{62}$/.test(alphabet);
 
-/** @param {string} [alphabet] Of a random value. A small one makes it easy to guess, so people must see it. */
+/**
+ * Describes a random value's alphabet. Users must see it, because a small one makes the value easy to guess.
+ * @param {string} [alphabet]
+ */
 export function alphabetText(alphabet) {
   return isDefaultAlphabet(alphabet) ? 'letters and digits' : `“${alphabet}”`;
 }
 
 /**
- * Spells out the characters of a key or path that have no shape, so that two names never look alike.
+ * Escapes the invisible characters in a key or path, so that two different names never look the same.
  * @param {string} name
  */
 export function visible(name) {
@@ -50,7 +53,7 @@ export function visible(name) {
 }
 
 /**
- * Some people can give themselves the name of a colleague, so the address stands beside it.
+ * Formats a person's name with their email address, because some users can give themselves a colleague's name.
  * @param {string} [name]
  * @param {string} [email]
  */
@@ -59,11 +62,14 @@ export function personText(name = '', email = '') {
   return !name || name.includes('@') ? email : `${nameText(name)} (${email})`;
 }
 
-/** @param {string} text Returns it without the characters that change the direction of what follows. */
+/**
+ * Removes the control characters that change the direction of the following text.
+ * @param {string} text
+ */
 export const withoutDirections = (text) => text.replace(/[\u202a-\u202e\u2066-\u2069]/g, '');
 
 /**
- * Returns a name that is short, and cannot turn the rest of its sentence around.
+ * Truncates a long name, and removes characters that could reverse the direction of the rest of its sentence.
  * @param {string} name
  */
 export function nameText(name) {

@@ -5,7 +5,7 @@ import {holds} from './session.js';
 import {maxSetSize} from './sets.js';
 import {counted} from './words.js';
 
-/** Approvers decide as many with one confirmation. */
+/** The most that approvers can decide with one confirmation. */
 export const maxSecretsInForm = maxSetSize;
 
 /**
@@ -13,12 +13,12 @@ export const maxSecretsInForm = maxSetSize;
  * @property {string} id
  * @property {string} name For screen readers.
  * @property {string} secretId
- * @property {string} [key] The form begins with it.
+ * @property {string} [key] The key to prefill in the form.
  * @property {boolean} changeWaits
  * @property {HTMLElement} link
  */
 
-/** @param {HTMLElement} actions Gets the button that opens the form. */
+/** @param {HTMLElement} actions The container for the button that opens the form. */
 export function workList(actions) {
   const mayChange = holds('secret.request') && holds('secret.list');
   /** @type {Task[]} */
@@ -68,7 +68,7 @@ export function workList(actions) {
   return {
     element: h('div', {class: 'work-list'}, selectAll, lists),
     /**
-     * @param {Task[]} now A row that is not shown is not changed, whatever its tick was.
+     * @param {Task[]} now The rows to show. Rows that aren't shown are never included in the change, even if they were selected.
      * @param {(rows: HTMLElement[]) => HTMLElement[]} [group] Arranges the rows in sections, instead of one list.
      */
     show(now, group) {
