@@ -22,7 +22,7 @@ namespace {
 
 constexpr int renewalGraceSeconds = 24 * 3600;
 
-/// Returns the new agent with its checked fields.
+/// Validates the requested fields, and returns them as a new agent with a fresh ID.
 Result<api::Agent> checkedAgent(const api::Agent &wanted)
 {
     const auto name = domain::checkName(wanted.name, u"/name"_s);
@@ -103,7 +103,8 @@ Result<InvitedAgent> AgentEnrollment::invite(const domain::CallContext &call,
     if (!agent)
         return failure(agent);
     return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<InvitedAgent>> {
-        // Nobody learns this secret. The agent replaces the secret with its own when it enrolls.
+        // This placeholder secret is never disclosed. The agent replaces it with its own when it
+        // enrolls.
         auto event = create(tx, *agent, crypto::makeAgentSecret(m_random));
         if (!event)
             return failure(event);
@@ -148,7 +149,7 @@ Result<void> AgentEnrollment::renew(const domain::CallContext &call, QByteArrayV
     const auto renewed =
         m_unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<bool>> {
             const QByteArray current = storage::agents::secretHashForUpdate(tx, call.actor.id);
-            // The agent repeats a call whose answer was lost.
+            // The agent is retrying a call whose response was lost.
             if (current == secretHash)
                 return MaybeAudited<bool>{};
             // An administrator may have replaced `usedSecret` because that secret was stolen. The

@@ -21,17 +21,16 @@ struct RotatedSecret
     QUuid id = {};
     /// Returned only once, like the first secret.
     core::SecretBytes secret = {};
-    /// End of the old secret's validity. Empty when the old secret is already invalid.
+    /// When the old secret expires. Empty if it is already invalid.
     std::optional<core::Timestamp> previousValidUntil = {};
 };
 
-/// An agent that makes its own secret at its first start.
+/// An agent that will generate its own secret when it first starts.
 struct InvitedAgent
 {
     QUuid id = {};
     QString name = {};
-    /// The enrollment token. The server returns the token only once, and accepts it for only one
-    /// secret.
+    /// The enrollment token. It is returned only once, and can be used to register only one secret.
     core::SecretBytes token = {};
     core::Timestamp expiresAt = {};
 };
@@ -39,30 +38,29 @@ struct InvitedAgent
 class AgentEnrollment
 {
 public:
-    /// `failedAttempts` counts the calls with a wrong token. `failedAttempts` must outlive this
-    /// object.
+    /// `failedAttempts` counts calls with an invalid token, and must outlive this object.
     AgentEnrollment(const UnitOfWork &unitOfWork, crypto::RandomSource &random,
                     const FailedAttempts *failedAttempts = nullptr)
         : m_unitOfWork(unitOfWork), m_random(random), m_failedAttempts(failedAttempts)
     {}
 
     /// Creates an agent with the name, scope and key of `agent`. Returns InvalidValue for a blank
-    /// name, a key of the wrong size, or a scope that can never match. Returns Conflict when the
-    /// name is in use, or the scope has an alias of a store.
+    /// name, a key of the wrong size, or a scope that can never match. Returns Conflict if the name
+    /// is taken, or if the scope refers to a store by an alias.
     [[nodiscard]] core::Result<MintedAgent> mint(const domain::CallContext &call,
                                                  const api::Agent &agent) const;
-    /// Creates an agent like `mint`, with a token in place of a secret.
+    /// Creates an agent like `mint`, but returns an enrollment token instead of a secret.
     [[nodiscard]] core::Result<InvitedAgent>
     invite(const domain::CallContext &call, const api::Agent &agent, int validSeconds) const;
-    /// Sets the first secret of the agent that `token` belongs to. The agent may repeat the call
-    /// with the same `secretHash`. Otherwise returns AgentAuthRejected for a token that is unknown,
-    /// used or expired.
+    /// Sets the first secret of the agent that `token` belongs to. Returns AgentAuthRejected if the
+    /// token is unknown, used or expired, except that the agent may repeat a successful call with
+    /// the same `secretHash`.
     [[nodiscard]] core::Result<storage::EnrolledAgent> enroll(const domain::CallContext &call,
                                                               const QByteArray &token,
                                                               const QByteArray &secretHash) const;
-    /// Sets a new secret that the calling agent has made itself. The old secret stays valid for a
-    /// day. The call may be repeated. Returns WrongState if `usedSecret`, with which the agent
-    /// calls, was already replaced.
+    /// Sets a new secret that the calling agent generated itself. The old secret stays valid for a
+    /// day. The call is safe to repeat. Returns WrongState if `usedSecret`, which the agent
+    /// authenticated with, has already been replaced.
     [[nodiscard]] core::Result<void> renew(const domain::CallContext &call,
                                            QByteArrayView usedSecret,
                                            const QByteArray &secretHash) const;

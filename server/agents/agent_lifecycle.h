@@ -1,4 +1,4 @@
-// Lifecycle of an agent after its creation: public key, heartbeats and revocation.
+// Manages an agent after it has been created: its public key, heartbeats and revocation.
 #pragma once
 
 #include "server/agents/agent_repository.h"
@@ -19,20 +19,20 @@ public:
     /// Returns NotFound for an unknown ID.
     [[nodiscard]] core::Result<api::Agent> get(const QUuid &id) const;
 
-    /// Stores the X25519 key of the calling agent. Returns InvalidField unless the key has 32
-    /// bytes. Every call is audited, even without a change. `usedSecret` is the secret with which
-    /// the agent has called. Returns AgentAuthRejected if the agent has meanwhile set another key
-    /// with a newer secret.
+    /// Stores the calling agent's X25519 key. Every call is audited, even if the key is unchanged.
+    /// `usedSecret` is the secret that the agent authenticated with. Returns InvalidField unless
+    /// the key is 32 bytes long, and AgentAuthRejected if the agent has since set a different key
+    /// using a newer secret.
     [[nodiscard]] core::Result<void> setPublicKey(const domain::CallContext &call,
                                                   const QByteArray &key,
                                                   QByteArrayView usedSecret) const;
 
-    /// Updates last_seen_at and what the agent reports. A stale agent becomes active again.
+    /// Updates last_seen_at and stores what the agent reported. A stale agent becomes active again.
     [[nodiscard]] core::Result<void> heartbeat(const domain::CallContext &call,
                                                const storage::Heartbeat &beat) const;
 
-    /// Revokes the agent for good and returns its jobs to the queue. Repeated calls have no effect.
-    /// Returns NotFound.
+    /// Permanently revokes the agent and returns its jobs to the queue. Repeated calls have no
+    /// effect. Returns NotFound for an unknown agent.
     [[nodiscard]] core::Result<void> revoke(const domain::CallContext &call, const QUuid &agentId,
                                             const std::optional<QString> &reason) const;
 

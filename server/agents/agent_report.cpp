@@ -28,7 +28,8 @@ QJsonObject storeFrom(ObjectReader &outer, const JsonNode &node)
     const QString type = reader.requiredText(u"provider_type");
     const QString cluster = reader.text(u"cluster_name").value_or(QString());
     QString paused = reader.text(u"paused").value_or(QString());
-    // An unknown value pauses all jobs too. It could be of any length, so it isn't stored.
+    // Any unknown value is treated as "all". It could be of any length, so we don't store it as
+    // sent.
     if (!paused.isEmpty() && paused != "patches"_L1)
         paused = u"all"_s;
     const QString trouble = domain::failureReason(reader.text(u"trouble").value_or(QString()));
@@ -40,8 +41,8 @@ QJsonObject storeFrom(ObjectReader &outer, const JsonNode &node)
     if (const QString fault = cluster.isEmpty() ? QString() : domain::validateClusterName(cluster);
         !fault.isEmpty())
         reader.fault(reader.pointerTo(u"cluster_name"), fault);
-    // An agent can work with a mount that no request may name, such as `team/data`. Such an agent
-    // must stay online, so its mount counts as unknown.
+    // An agent may use a mount that isn't valid in a request, such as `team/data`. That agent must
+    // stay online, so we treat its mount as unknown instead of rejecting the report.
     if (!domain::validateMountPath(mount).isEmpty())
         mount.clear();
     if (const auto read = reader.finish(); !read)
@@ -83,8 +84,8 @@ QStringList abilitiesFrom(ObjectReader &reader)
     // `remove`, `undo` and `orders` build on `versions` and `generate`.
     if (reported.contains(accepted[0]) && reported.contains(accepted[1]))
         accepted << u"remove"_s << u"undo"_s << u"orders"_s;
-    // A job or warning that asks for `any_names` does not also ask for `remove` and `undo`. So
-    // `any_names` counts only together with both.
+    // Jobs and warnings that check for `any_names` don't also check for `remove` and `undo`, so we
+    // only accept `any_names` from an agent that has both.
     if (accepted.contains(u"undo"_s) && reported.contains(u"remove"_s) &&
         reported.contains(u"undo"_s))
         accepted << api::anyNamesAbility.toString();

@@ -1,4 +1,4 @@
-// What agents report about themselves with heartbeats and claims (docs/agent-protocol.md).
+// Parses what agents report about themselves in heartbeats and claims (docs/agent-protocol.md).
 #pragma once
 
 #include "shared/codec/json_reader.h"
@@ -10,10 +10,10 @@
 
 namespace sb::handlers {
 
-/// Returns the member `stores`, if the body has one. The reader records the faults.
+/// Returns the body's `stores` member, if present. Validation errors are recorded in `reader`.
 [[nodiscard]] std::optional<QJsonArray> storesFrom(codec::ObjectReader &reader);
-/// Returns the member `abilities`. Leaves out words that this server does not know, and abilities
-/// that build on an ability which the agent lacks.
+/// Returns the body's `abilities` member. Omits abilities that this server doesn't know, and those
+/// that depend on an ability that the agent lacks.
 [[nodiscard]] QStringList abilitiesFrom(codec::ObjectReader &reader);
 
 } // namespace sb::handlers

@@ -10,10 +10,10 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The only algorithm for the public keys of agents.
+/// The only supported algorithm for agents' public keys.
 const QString keyAlgorithm = u"x25519"_s;
 
-/// Selects agents, with the members of api::Agent that are computed and not stored.
+/// Selects agents, including the members of api::Agent that are computed rather than stored.
 const QString selectAgent = u"SELECT "_s + columnsOf<api::Agent>() + uR"(,
            coalesce(stores, '[]'::jsonb) AS stores,
            CASE WHEN linked_stores IS NULL AND scope_clusters IS NULL AND status <> 'revoked' AND coalesce(linked_at, last_seen_at) IS NOT NULL

@@ -1,4 +1,4 @@
-// Tables agents and issued_deks.
+// Queries for the `agents` and `issued_deks` tables.
 #pragma once
 
 #include "server/platform/common/page.h"
@@ -17,8 +17,8 @@
 
 namespace sb::storage {
 
-/// The store types and store names in an agent's scope, whichever key the scope uses for them, such
-/// as `cluster` or `clusters`. nullopt if the scope sets no limit.
+/// The store types and store names in an agent's scope, regardless of how the scope spells its keys
+/// (such as `cluster` or `clusters`). A member is nullopt if the scope doesn't restrict it.
 struct AgentScopeColumns
 {
     std::optional<QStringList> providers = {};
@@ -29,16 +29,16 @@ struct EnrolledAgent
 {
     QUuid id = {};
     QString name = {};
-    /// False if the agent repeats a call.
+    /// False if the agent is repeating an earlier enrollment call.
     bool isNew = false;
 };
 
 struct Heartbeat
 {
-    /// If unset, the stored version of the agent stays.
+    /// If unset, the agent's stored version is left unchanged.
     std::optional<QString> version = {};
-    /// The agent's stores as in docs/agent-protocol.md. A store that does not work has the member
-    /// `trouble`. Unset for older agents, which report no stores.
+    /// The agent's stores, in the format of docs/agent-protocol.md. A store that isn't working has
+    /// a `trouble` member. Unset for older agents, which don't report their stores.
     std::optional<QJsonArray> stores = {};
     QStringList abilities = {};
 };
@@ -57,7 +57,7 @@ struct IssuedDek
 {
     /// Keyed fingerprint of the wrapped key.
     QByteArray fingerprint = {};
-    /// Key of the KMS that unwraps the data key.
+    /// ID of the KMS key that unwraps the data key.
     QString kmsKeyId = {};
     /// Common prefix of all data keys wrapped with this key version. See
     /// crypto::Kms::generationMark.
@@ -69,30 +69,30 @@ namespace agents {
 /// Returns false if the name is taken.
 [[nodiscard]] bool insert(Transaction &tx, const api::Agent &agent,
                           const AgentScopeColumns &columns, const QByteArray &secretHash);
-/// Lets an agent that insert() has just created replace its secret once, by showing the token with
-/// this hash. Returns when the token expires.
+/// Allows a newly inserted agent to replace its secret once, by presenting the token with this
+/// hash. Returns the token's expiry time.
 [[nodiscard]] core::Timestamp allowEnrollment(Transaction &tx, const QUuid &id,
                                               const QByteArray &tokenHash, int validSeconds);
 /// Removes agents with this name whose token has expired unused, so that the name is free.
 /// Returns their ids.
 [[nodiscard]] std::vector<QUuid> forgetExpiredEnrollment(Transaction &tx, const QString &name);
-/// Sets the first own secret of an agent, and ends its token. Returns the agent's ID and name.
-/// The same call with the same secret has the same result, also after the token has expired.
-/// Returns nullopt for a token that is unknown, used or expired.
+/// Sets the first secret that an agent generated itself, and uses up its token. Returns the agent's
+/// ID and name, or nullopt if the token is unknown, used or expired. Repeating a successful call
+/// with the same secret returns the agent again, even after the token has expired.
 [[nodiscard]] std::optional<EnrolledAgent> enroll(Transaction &tx, const QByteArray &tokenHash,
                                                   const QByteArray &secretHash);
 [[nodiscard]] std::optional<api::Agent> find(Transaction &tx, const QUuid &id);
 [[nodiscard]] std::optional<api::Agent> findForUpdate(Transaction &tx, const QUuid &id);
 /// Returns an empty array if the agent has no public key.
 [[nodiscard]] QByteArray publicKeyOf(Transaction &tx, const QUuid &id);
-/// Oldest first, keyset (created_at, id).
+/// Lists agents, oldest first, with keyset pagination on (created_at, id).
 [[nodiscard]] domain::Page<api::Agent> list(Transaction &tx, const domain::PageRequest &page);
-/// Returns false if the secret with this hash was replaced, and the agent has already set
-/// another key with its current secret.
+/// Stores the agent's public key. Returns false if the secret with `usedSecretHash` has been
+/// replaced, and the agent has already set a different key using its current secret.
 [[nodiscard]] bool setPublicKey(Transaction &tx, const QUuid &id, const QByteArray &key,
                                 const QByteArray &usedSecretHash);
-/// Marks the public key as set with the current secret, so that an older secret cannot replace the
-/// key. For an agent that has renewed its secret itself.
+/// Marks the public key as having been set with the current secret, so that an older secret can't
+/// be used to replace it. Called when an agent renews its own secret.
 void keepPublicKey(Transaction &tx, const QUuid &id);
 /// Sets last_seen_at to now, makes a stale agent active and stores what it reports. Returns false
 /// if the agent is revoked or unknown.
@@ -100,16 +100,17 @@ void keepPublicKey(Transaction &tx, const QUuid &id);
 void revoke(Transaction &tx, const QUuid &id);
 /// Returns the hash of the current secret, and locks the agent. Empty for an unknown agent.
 [[nodiscard]] QByteArray secretHashForUpdate(Transaction &tx, const QUuid &id);
-/// Sets a new secret. The current secret stays valid for `graceSeconds`, and a still older one
-/// ends at once. Returns the end of the grace period, or nullopt if `graceSeconds` is 0.
-/// Changes nothing if the agent already has this secret.
+/// Sets a new secret. The current secret stays valid for `graceSeconds`, and any older one is
+/// invalidated immediately. Returns the end of the grace period, or nullopt if `graceSeconds` is 0.
+/// Does nothing if the agent already has this secret.
 [[nodiscard]] std::optional<core::Timestamp>
 rotateSecret(Transaction &tx, const QUuid &id, const QByteArray &secretHash, int graceSeconds);
-/// Counts the agents that would get the job of the request.
+/// Counts the agents that are eligible for the request's job.
 [[nodiscard]] AgentMatches countMatching(Transaction &tx, const api::AccessRequest &request);
 [[nodiscard]] api::AgentStats countByStatus(Transaction &tx);
-/// Marks active agents as stale that were last seen, or created and never seen, more than `seconds`
-/// ago. Skips agents that have yet to enroll. Returns the ids of the marked agents.
+/// Marks active agents as stale if they haven't been seen for more than `seconds`, counting from
+/// creation for agents that were never seen. Skips agents that have yet to enroll. Returns the IDs
+/// of the marked agents.
 [[nodiscard]] std::vector<QUuid> markStale(Transaction &tx, int seconds);
 /// Revokes agents whose enrollment token has expired unused. Returns their ids.
 [[nodiscard]] std::vector<QUuid> revokeUnenrolled(Transaction &tx);
@@ -120,13 +121,13 @@ enum class DekUse { Spent, Unknown, Now };
 struct DekSpending
 {
     DekUse use = DekUse::Unknown;
-    /// For `Now`: key of the KMS that unwraps the data key. Empty if the key of the KMS was not
+    /// For `DekUse::Now`, the ID of the KMS key that unwraps the data key. Empty if it wasn't
     /// recorded.
     QString kmsKeyId = {};
 };
 
-/// Marks the data key as used, if that key was issued to this agent, is valid and is unused. The
-/// row lock decides between concurrent calls.
+/// Marks the data key as used, provided that it was issued to this agent and is still valid and
+/// unused. The row lock ensures that only one of several concurrent calls succeeds.
 [[nodiscard]] DekSpending spendDek(Transaction &tx, const QByteArray &fingerprint,
                                    const QUuid &agentId);
 

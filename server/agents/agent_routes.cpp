@@ -21,7 +21,7 @@ constexpr std::int64_t maxGraceSeconds = 7 * 24 * 3600;
 constexpr std::int64_t usualTokenSeconds = 3600;
 constexpr std::int64_t minTokenSeconds = 60;
 
-/// `x25519` is the only algorithm of keys, so its name is checked but not stored.
+/// `x25519` is the only supported key algorithm, so we validate the field but don't pass it on.
 void checkAlgorithm(ObjectReader &reader)
 {
     const auto algorithm = reader.text(u"public_key_algorithm");
@@ -39,7 +39,7 @@ api::Agent newAgentFrom(const Request &request)
     return agent;
 }
 
-/// Reads the SHA-256 of a secret that an agent has made: 64 hexadecimal digits.
+/// Reads the SHA-256 of an agent-generated secret, given as 64 hexadecimal digits.
 QByteArray secretHashFrom(ObjectReader &reader)
 {
     constexpr qsizetype hashBytes = 32;
@@ -58,7 +58,8 @@ Response secretResponse(JsonWriter &json, const QUuid &agentId, int status)
     return response;
 }
 
-/// Shortens a long reason. Rejecting it would leave the agent with its access.
+/// Reads the reason for a revocation. An overlong reason is truncated, because rejecting the call
+/// would let the agent keep its access.
 std::optional<QString> revokeReasonFrom(ObjectReader &body)
 {
     constexpr qsizetype maxLength = 4000;

@@ -35,7 +35,8 @@ bool isGoodEntry(const QJsonValue &entry)
     return !text.trimmed().isEmpty() && text.size() <= 253 && !containsControlCharacter(text);
 }
 
-/// Reads a text or a list of texts. Returns nullopt for any other value and for an invalid entry.
+/// Reads a string or a list of strings. Returns nullopt for any other value, or if an entry is
+/// invalid.
 std::optional<QStringList> entriesOf(const QJsonValue &value)
 {
     const QJsonArray list = value.isArray() ? value.toArray() : QJsonArray{value};
@@ -57,7 +58,7 @@ core::Failure refuse(std::vector<core::ErrorDetail> faults)
         core::Error{.code = core::ErrorCode::InvalidValue, .details = std::move(faults)});
 }
 
-/// Accepts the 36-character form only.
+/// Parses a UUID, accepting only the 36-character form.
 std::optional<QUuid> uuidOf(const QString &text)
 {
     const QUuid uuid = QUuid::fromString(text);
@@ -117,7 +118,8 @@ AgentScope agentScopeFromStored(const QJsonObject &scope)
             list = entries;
             continue;
         }
-        // The scope has two spellings of one key. Only values in both lists count.
+        // The scope has two spellings of the same key, so keep only the values that are in both
+        // lists.
         list->removeIf([&](const QString &entry) { return !entries.contains(entry); });
     }
     return read;
@@ -130,7 +132,8 @@ core::Result<JobTarget> jobTargetFrom(const QJsonObject &agentScope)
     for (auto rule = agentScope.begin(); rule != agentScope.end(); ++rule) {
         const QString key = rule.key();
         const QString pointer = core::jsonPointer(u"/agent_scope"_s, key);
-        // The plural keys are for agents. A job names one provider and one cluster.
+        // The plural keys are only valid in an agent's scope. A job targets one provider and one
+        // cluster.
         const bool isPlural = key == u"providers"_s || key == u"clusters"_s;
         const Bound bound = isPlural ? Bound::None : boundOf(key);
         if (key == u"agent_id"_s) {

@@ -1,4 +1,4 @@
-// Matches jobs to agents: the scope of an agent against the target of a job.
+// Matches jobs to agents by comparing an agent's scope with a job's target.
 #pragma once
 
 #include "shared/core/result.h"
@@ -12,8 +12,8 @@
 
 namespace sb::domain {
 
-/// An agent's scope, whichever spelling its keys have, such as `cluster` or `clusters`. A member is
-/// nullopt if the scope does not limit that member.
+/// An agent's scope, regardless of how its keys are spelled (such as `cluster` or `clusters`). A
+/// member is nullopt if the scope doesn't restrict it.
 struct AgentScope
 {
     std::optional<QStringList> providers = {};
@@ -32,18 +32,19 @@ struct JobTarget
     bool operator==(const JobTarget &) const = default;
 };
 
-/// Reads the scope of a new agent. Keys are `provider`, `provider_type` or `providers`, and
-/// `cluster`, `cluster_name` or `clusters`. Each holds a text or a list of texts; only one alias of
-/// a key may be present.
-/// Fails with 422 invalid_value and one detail per error below `/scope`. Unknown keys are errors:
-/// ignoring a misspelled limit would leave the agent unlimited.
+/// Parses the scope of a new agent. The keys are `provider`, `provider_type` or `providers`, and
+/// `cluster`, `cluster_name` or `clusters`. Each value is a string or a list of strings, and only
+/// one spelling of each key may be present.
+/// Fails with 422 invalid_value and one detail per error under `/scope`. Unknown keys are errors,
+/// because ignoring a misspelled restriction would leave the agent unrestricted.
 core::Result<AgentScope> normaliseAgentScope(const QJsonObject &scope);
 
-/// Reads a stored scope. A known key with a damaged value matches no job.
+/// Parses a stored scope. If a known key has a corrupt value, the scope matches no job.
 AgentScope agentScopeFromStored(const QJsonObject &scope);
 
-/// Reads the `agent_scope` of a new job: `provider` (or `provider_type`), `cluster_name` (or
-/// `cluster`) and `agent_id`, each a text. Fails with 422 invalid_value below `/agent_scope`.
+/// Parses the `agent_scope` of a new job: `provider` (or `provider_type`), `cluster_name` (or
+/// `cluster`) and `agent_id`, all strings. Fails with 422 invalid_value and details under
+/// `/agent_scope`.
 core::Result<JobTarget> jobTargetFrom(const QJsonObject &agentScope);
 
 bool mayServe(const AgentScope &scope, const QUuid &agentId, const JobTarget &target);

@@ -10,8 +10,8 @@
 
 namespace sb::handlers {
 
-/// Returns the id of the claim, or nullopt without the header. Fails with 400 invalid_header if the
-/// header is no UUID.
+/// Returns the claim ID, or nullopt if the header is missing. Fails with 400 invalid_header if it
+/// isn't a valid UUID.
 [[nodiscard]] core::Result<std::optional<QUuid>> claimIdOf(const http::Request &request);
 /// Like claimIdOf, but also fails with 400 invalid_header if the header is missing.
 [[nodiscard]] core::Result<QUuid> requiredClaimIdOf(const http::Request &request);

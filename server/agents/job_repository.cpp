@@ -19,22 +19,24 @@ api::Job jobWithResultFrom(const Row &row)
     return job;
 }
 
-/// Ends with `j.request_id =`.
+/// Selects a job that an agent holds a live lease on. It ends with `j.request_id =`, and the caller
+/// appends the operand.
 const QString selectLeasedJob = selectJob + uR"(
         WHERE j.status = 'claimed' AND j.claimed_by = :agent AND j.claim_expires_at > now()
           AND (:claim::uuid IS NULL OR j.claim_id = :claim) AND j.request_id = )"_s;
 
-/// Index expression of job `c` (0102_stores_as_rows.sql).
+/// The lane of job `c`. Jobs for the same agents share a lane. This is the index expression from
+/// 0102_stores_as_rows.sql.
 const QString laneOf = uR"(
     sb_job_lane(c.store_id, c.scope_provider, c.scope_cluster, c.scope_agent, c.payload, c.job_type, c.generates, c.write_version,
                 c.required_ability) COLLATE "C")"_s;
 
-/// The lane of job `c`, its place there, and the columns that `isForMe` reads.
+/// The lane of job `c`, its position in that lane, and the columns that `isForMe` reads.
 const QString laneColumns = uR"(
     %lane AS lane, c.id, c.status, c.created_at, c.store_id, c.scope_provider, c.scope_cluster, c.scope_agent, c.payload, c.job_type, c.generates,
     c.write_version, c.required_ability)"_s;
 
-/// A recursive table with the first queued job of each lane. Reads no other job.
+/// A recursive CTE that yields the first queued job of each lane without reading any other jobs.
 const QString firstOfLanes = uR"(
     lanes AS (
         (SELECT %columns FROM sync_jobs c
@@ -49,17 +51,17 @@ const QString firstOfLanes = uR"(
 const QString typeOfJob = u"coalesce(c.scope_provider, c.payload ->> 'target_provider_type', '')"_s;
 const QString nameInJob = u"coalesce(c.scope_cluster, c.payload ->> 'cluster_name')"_s;
 
-/// Whether the agent's store `own` is that of job `c`. A discovery may leave its store open,
-/// because its report names the one that was listed.
+/// Whether the agent's store `own` is the store of job `c`. A discovery doesn't have to specify its
+/// store, because its report says which one was listed.
 const QString isStoreOfJob = uR"(
     CASE WHEN c.store_id IS NOT NULL OR c.job_type <> 'discover' THEN own.store_id = c.store_id
          WHEN own.provider_type <> %type THEN false
          WHEN %name IS NULL THEN own.reported_name = '' OR own.of_type = 1
          ELSE own.store_id = sb_store_called(%type, %name) END)"_s;
 
-/// Whether agent `me` may run job `c`. The same for all jobs of a lane. A request that can have a
-/// store waits until it has got it, because its rules are checked then. Spaces separate the
-/// required abilities.
+/// Whether agent `me` may run job `c`. The result is the same for all jobs in a lane. If a request
+/// can be linked to a store, its job waits until it has been, because that is when its rules are
+/// checked. `required_ability` is a space-separated list.
 const QString isForMe = uR"(
     (c.scope_agent IS NULL OR c.scope_agent = me.id)
     AND (c.required_ability IS NULL OR jsonb_exists_all(:abilities, string_to_array(c.required_ability, ' ')))
@@ -74,14 +76,16 @@ const QString isForMe = uR"(
 const QString isSameSecret = uR"(
     other.secret_id = ANY (sb_same_secrets(c.secret_id)) AND other.finished_at IS NULL AND other.job_type = 'patch')"_s;
 
-/// The abilities that the agent offers for changes of the store of job `c`. NULL if it takes none.
+/// The abilities that the agent offers for changes to the store of job `c`, or NULL if it doesn't
+/// accept changes there.
 const QString offeredForChanges = uR"(
     CASE WHEN NOT jsonb_exists(:no_patches_of, %type) AND NOT EXISTS (SELECT FROM own WHERE own.store_id = c.store_id AND own.paused IS NOT NULL)
          THEN :abilities::jsonb END)"_s;
 
-/// Whether job `c` can run now. The `created_at` of a job is when it becomes due: at its approval,
-/// or at its named time. A lapsed claim keeps its turn, because its agent may have written. The
-/// request is not joined, because PostgreSQL would then often check the whole queue and sort it.
+/// Whether job `c` can run now. A job's `created_at` is when it becomes due: either at approval or
+/// at its scheduled time. A lapsed claim keeps its turn, because its agent may already have
+/// written. We look up the request in a subquery, because with a join PostgreSQL would often scan
+/// and sort the whole queue.
 const QString isReady = uR"(
     (c.not_before IS NULL OR c.not_before <= now())
     AND (c.request_id IS NULL
@@ -209,8 +213,8 @@ const QString claimPattern = uR"(
                       FROM me, own, claimed c WHERE %store ORDER BY own.reported_name LIMIT 1) AS agents_name
         FROM claimed j)"_s;
 
-/// Whether a delete has or may have removed the secret of job `j` since the submission of the job's
-/// request. A restore of that delete makes no difference.
+/// Whether a delete removed, or may have removed, the secret of job `j` after the job's request was
+/// submitted. This is true even if the secret has since been restored.
 const QString isOvertakenByDelete = uR"(
     EXISTS (SELECT FROM access_requests n
             WHERE n.secret_id = ANY (sb_same_secrets(j.secret_id)) AND n.deletes_secret AND (n.status = 'executed' OR n.outcome = 'unknown')
@@ -246,7 +250,7 @@ void jobs::insert(Transaction &tx, const api::Job &job)
 
 bool jobs::insertScheduled(Transaction &tx, const api::Job &job, const Schedule &schedule)
 {
-    // The lock waits for a merge, which may delete the store.
+    // FOR KEY SHARE makes us wait for any concurrent merge, which may delete the store.
     static const QString insertScheduledJob = uR"(
         INSERT INTO sync_jobs (id, job_type, agent_scope, scope_provider, scope_cluster, scope_agent, payload, correlation_id,
                                store_id, secret_id, is_automatic, required_ability, discover_target)
@@ -289,7 +293,8 @@ std::optional<api::Job> jobs::findForUpdate(Transaction &tx, const QUuid &id)
 
 std::optional<api::Job> jobs::lockWithRequest(Transaction &tx, const QUuid &id)
 {
-    // PostgreSQL evaluates the WHERE before it locks the job, and returns the job's newest version.
+    // PostgreSQL evaluates the WHERE clause before it locks the job, so the request is locked
+    // first. It returns the newest version of the job's row.
     static const QString lockJob = selectJob + uR"(
         WHERE j.id = ?
           AND (j.request_id IS NULL OR EXISTS (SELECT FROM access_requests r WHERE r.id = j.request_id FOR NO KEY UPDATE))
@@ -354,7 +359,8 @@ std::optional<api::Job> jobs::claim(Transaction &tx, const Claimer &claimer)
                                                {"claim", claimer.newClaimId},
                                                {"lease_seconds", claimer.leaseSeconds}});
     auto job = objectFrom<api::Job>(row);
-    // An agent that sends no stores and has no name for this one reads the name that was typed.
+    // Replace the store name in the payload with the agent's own name for that store. If the agent
+    // doesn't report its stores and has no name for this one, it gets the name that the user typed.
     if (const auto name = row ? row->optionalText("agents_name"_L1) : std::nullopt) {
         job->payload.remove("cluster_name"_L1);
         if (!name->isEmpty())
@@ -365,9 +371,9 @@ std::optional<api::Job> jobs::claim(Transaction &tx, const Claimer &claimer)
 
 QSet<QUuid> jobs::agentsToWake(Transaction &tx)
 {
-    // Any agent may take a discovery without a store. It wakes all of them, but only for ten
-    // seconds after it has become free. If none takes it, it would otherwise wake them after each
-    // commit.
+    // Any agent may take a discovery that has no store, so it wakes all agents, but only for ten
+    // seconds after it becomes available. Otherwise, a discovery that no agent takes would wake
+    // them after every commit.
     static const QString listAgents = expanded(uR"(
         WITH RECURSIVE %firsts
         SELECT DISTINCT unnest(
@@ -445,7 +451,8 @@ bool jobs::isOvertaken(Transaction &tx, const QUuid &jobId)
 jobs::Recorded jobs::recordWrite(Transaction &tx, const QUuid &jobId, const QUuid &agentId,
                                  const QUuid &claimId, const WriteRecord &record)
 {
-    // The claim has looked for a delete, too. But a merge of stores can bring one to light later.
+    // The claim already checked for a delete, but we check again because a merge of stores can
+    // reveal one later.
     static const QString keepRecord = uR"(
         WITH held AS (
             SELECT id, :creates AND found_secret AS is_deleted, %1 AS is_overtaken
@@ -459,7 +466,7 @@ jobs::Recorded jobs::recordWrite(Transaction &tx, const QUuid &jobId, const QUui
             FROM held WHERE j.id = held.id AND NOT held.is_deleted AND NOT held.is_overtaken)
         SELECT is_deleted, is_overtaken FROM held)"_s.arg(isOvertakenByDelete);
 
-    // A null text would count as no record.
+    // A null string would be stored as NULL, which means that no write was recorded.
     const QString version = record.version.isEmpty() ? u""_s : record.version;
     const auto row = tx.queryRow(keepRecord, {{"creates", !record.exists.value_or(true)},
                                               jobId,

@@ -1,4 +1,5 @@
-// Table sync_jobs: the agents' job queue. The database's clock decides whether a lease is live.
+// Queries for the `sync_jobs` table, which is the agents' job queue. Lease expiry is judged by the
+// database's clock.
 #pragma once
 
 #include "server/platform/common/page.h"
@@ -27,7 +28,7 @@ struct Schedule
     std::optional<QString> requiredAbility = {};
 };
 
-/// Agent that claims a job, with the limits for claiming a lapsed job again.
+/// The agent that is claiming a job, and the limits on reclaiming a job whose lease has lapsed.
 struct Claimer
 {
     QUuid agentId = {};
@@ -39,10 +40,10 @@ struct Claimer
     QStringList exceptProviders = {};
     /// Providers whose patches are skipped.
     QStringList exceptPatchesOf = {};
-    /// The stores that the claim reports, each with its member `paused`. If unset, the stores of
-    /// the agent's last heartbeat count.
+    /// The stores reported in the claim, each with its `paused` member. If unset, the stores from
+    /// the agent's last heartbeat are used.
     std::optional<QJsonArray> stores = {};
-    /// What the agent can do, in the words of docs/agent-protocol.md.
+    /// The agent's abilities, as named in docs/agent-protocol.md.
     QStringList abilities = {};
 };
 
@@ -50,11 +51,11 @@ struct Claimer
 struct WriteRecord
 {
     QString version = {};
-    /// True if the secret exists, false if the agent will create the secret. Unset if the agent
-    /// does not say.
+    /// True if the secret exists, false if the agent will create it. Unset if the agent didn't
+    /// report this.
     std::optional<bool> exists = {};
-    /// The mark by which an agent can later recognise this write in the store. Empty if the agent
-    /// sends no mark.
+    /// A marker that lets an agent recognize this write in the store later. Empty if the agent
+    /// didn't send one.
     QString mark = {};
 };
 
@@ -69,12 +70,11 @@ struct JobFilter
 
 namespace jobs {
 
-/// Inserts a queued discovery with the id, scopes, payload and correlation id of `job`. The job of
-/// a request is inserted with its approval (requests::approveAtQuorum).
+/// Inserts a queued discovery with the ID, scopes, payload and correlation ID of `job`. A request's
+/// job is instead inserted when the request is approved (requests::approveAtQuorum).
 void insert(Transaction &tx, const api::Job &job);
-/// Like `insert`, for a discovery that repeats. Inserts nothing while a job for the target is
-/// queued or claimed. Returns whether the job was inserted. The database decides between two
-/// servers.
+/// Like `insert`, but for a recurring discovery. Inserts nothing while a job for the same target is
+/// queued or claimed, even if two servers try at once. Returns whether the job was inserted.
 [[nodiscard]] bool insertScheduled(Transaction &tx, const api::Job &job, const Schedule &schedule);
 
 [[nodiscard]] std::optional<api::Job> find(Transaction &tx, const QUuid &id);
@@ -85,30 +85,31 @@ void insert(Transaction &tx, const api::Job &job);
 /// request first. All transactions lock request, job and wraps in this order.
 [[nodiscard]] std::optional<api::Job> findLiveByRequestForUpdate(Transaction &tx,
                                                                  const QUuid &requestId);
-/// Newest first, keyset (created_at, id).
+/// Lists jobs, newest first, with keyset pagination on (created_at, id).
 [[nodiscard]] domain::Page<api::Job> list(Transaction &tx, const JobFilter &filter,
                                           const domain::PageRequest &page);
 
-/// Claims the oldest job that the agent may run. Returns nullopt for a revoked agent. A job
-/// must meet these conditions:
-/// - The job is queued, or claimed with a lapsed lease and attempts left.
-/// - The agent serves the job's store, and has the abilities that the job needs. The payload of the
-///   result has the agent's name for that store.
-/// - For a patch: no other patch of the secret is claimed, and no patch that became due earlier
-///   waits. The waiting patch would later overwrite this one. Patches that are due at the same time
-///   run in the order of their approvals.
-/// - For a read: the patches of the secret that became due earlier have ended, or no agent can take
-///   the next of these patches. In that case, the job records that it ran before a waiting change.
+/// Claims the oldest job that the agent may run. Returns nullopt for a revoked agent. A job must
+/// meet these conditions:
+/// - It is queued, or its lease has lapsed and it has attempts left.
+/// - The agent serves the job's store and has the abilities that the job needs. The returned
+///   payload refers to that store by the agent's name for it.
+/// - For a patch: no other patch of the secret is claimed, and no patch that became due earlier is
+///   still waiting, since that patch would later overwrite this one. Patches that are due at the
+///   same time run in the order they were approved.
+/// - For a read: all of the secret's patches that became due earlier have finished, or no agent can
+///   take the next of them. In the latter case, the job records that it ran ahead of a waiting
+///   change.
 /// - The job's request is approved and not overdue, and the requester is not disabled.
-/// Of two concurrent claims for one secret, one fails with a unique violation (StorageError)
-/// and can be repeated. The values of the request are kept for at least the time that its workflow
-/// allows for claimed jobs.
+/// If two claims for the same secret run concurrently, one fails with a unique violation
+/// (StorageError) and can be retried. The request's values are kept for at least as long as its
+/// workflow allows for claimed jobs.
 [[nodiscard]] std::optional<api::Job> claim(Transaction &tx, const Claimer &claimer);
-/// Returns the agents to wake for jobs that are due or whose lease has lapsed: the agents of the
-/// job's store, or for a job without a store, the agents that may take the job. `claim` may still
-/// give these agents nothing.
+/// Returns the agents to wake because a job is due or its lease has lapsed. These are the agents
+/// that serve the job's store or, if the job has no store, the agents that may take it. `claim` may
+/// still find no job for them.
 [[nodiscard]] QSet<QUuid> agentsToWake(Transaction &tx);
-/// Returns the request's job and locks the job, if `agentId` holds a live lease. If `claimId` is
+/// Locks and returns the request's job if `agentId` holds a live lease on it. If `claimId` is
 /// given, the lease must belong to that claim.
 [[nodiscard]] std::optional<api::Job>
 findLeasedByRequestForUpdate(Transaction &tx, const QUuid &requestId, const QUuid &agentId,
@@ -120,23 +121,23 @@ enum class Lock { None, Row };
                                                        const QUuid &agentId,
                                                        const std::optional<QUuid> &claimId,
                                                        Lock lock);
-/// Extends a live lease to now + `leaseSeconds`, but at most to `maxSeconds` after the claim.
-/// Returns the end of the lease, which never moves back. Returns nullopt if the claim is not live.
+/// Extends a live lease to now + `leaseSeconds`, but no further than `maxSeconds` after the claim.
+/// A lease is never shortened. Returns its expiry time, or nullopt if the claim is not live.
 [[nodiscard]] std::optional<core::Timestamp> renew(Transaction &tx, const QUuid &jobId,
                                                    const QUuid &agentId, const QUuid &claimId,
                                                    int leaseSeconds, int maxSeconds);
 /// Counts the claim as an attempt, and notes that an agent may write the values of a patch.
 /// Called when the claim is first used to fetch or post a value.
 void markUsed(Transaction &tx, const QUuid &jobId);
-/// Returns whether another request has deleted the job's secret, or may have, since the job's
-/// request was submitted. A secret that has the name now need not be the one that was meant.
+/// Returns whether another request deleted, or may have deleted, the job's secret after the job's
+/// request was submitted. If so, a secret that currently has that name may not be the intended one.
 [[nodiscard]] bool isOvertaken(Transaction &tx, const QUuid &jobId);
 enum class Recorded {
     Yes,
     /// There is no live lease under this claim.
     ClaimLost,
-    /// The agent would create a secret that the approvers or an earlier claim have known to exist.
-    /// Nothing is recorded.
+    /// The agent is about to create the secret, but the approvers or an earlier claim knew it to
+    /// exist, so it must have been deleted. Nothing is recorded.
     Deleted,
     /// See `isOvertaken`. Nothing is recorded.
     Overtaken,
@@ -144,12 +145,11 @@ enum class Recorded {
 /// Stores what an agent records before it writes. Counts the claim as an attempt, like `markUsed`.
 [[nodiscard]] Recorded recordWrite(Transaction &tx, const QUuid &jobId, const QUuid &agentId,
                                    const QUuid &claimId, const WriteRecord &record);
-/// Removes the record of a write, because the agent of the present claim has reported that the job
-/// has written nothing.
+/// Clears the write record. Called when the agent with the current claim reports that the job wrote
+/// nothing.
 void settleWrite(Transaction &tx, const QUuid &jobId);
-/// Returns nullopt if no agent can have written the values of the job. Otherwise returns the
-/// version that the secret had before that write, or an empty text if no agent has recorded the
-/// version.
+/// Returns the version that the secret had before the job's write, or an empty string if no agent
+/// recorded it. Returns nullopt if no agent could have written the job's values.
 [[nodiscard]] std::optional<QString> versionIfWritten(Transaction &tx, const QUuid &jobId);
 
 enum class Claim { Forget, KeepClaimer };
@@ -163,8 +163,8 @@ void postpone(Transaction &tx, const QUuid &jobId, int pauseSeconds, const QStri
 /// the job was not live.
 [[nodiscard]] bool finish(Transaction &tx, const QUuid &jobId, api::JobStatus status,
                           const QString &text);
-/// Ends the live job of an expired or withdrawn request with the status `expired`. Returns whether
-/// the request had a live job.
+/// Sets the live job of an expired or withdrawn request to `expired`. Returns whether the request
+/// had a live job.
 bool expireByRequest(Transaction &tx, const QUuid &requestId);
 
 /// Lists jobs with a lapsed lease, oldest lease first. The rows are not locked.

@@ -26,25 +26,24 @@ struct LapseVerdict
     /// The new counters of the job.
     int attempts = 0;
     int idleClaims = 0;
-    /// nullopt: the job returns to the queue. Otherwise the job and its request fail with this
-    /// reason.
+    /// The reason that the job and its request fail with, or nullopt if the job returns to the
+    /// queue.
     std::optional<QString> failureReason = {};
 
     bool operator==(const LapseVerdict &) const = default;
 };
 
-/// Decides what happens to a job that its agent released, for example on shutdown. The release does
-/// not count as an attempt, even if the agent had fetched a value. The release counts as an idle
-/// claim.
+/// Decides what happens to a job that its agent released, for example on shutdown. The release
+/// counts as an idle claim rather than an attempt, even if the agent had fetched a value.
 LapseVerdict afterRelease(const api::Job &job, const ClaimLimits &limits);
 
-/// Returns the seconds before any agent may claim a job after its `troubles`-th release for a store
-/// problem. The first retry is immediate, because another agent may succeed. The delay then doubles
-/// from 1 s up to 60 s.
+/// Returns how many seconds a job is delayed after it has been released `troubles` times because of
+/// a store problem. The first retry is immediate, because another agent may succeed. The delay then
+/// doubles from 1 s up to 60 s.
 int pauseAfterTrouble(int troubles);
 
-/// Decides what happens to a job that its agent released because of a store problem. Such a claim
-/// never counts. The job ends when its request expires.
+/// Decides what happens to a job that its agent released because of a store problem. These claims
+/// never count toward the limits, so the job is retried until its request expires.
 LapseVerdict afterStoreTrouble(const api::Job &job);
 
 /// Decides what happens to a job whose lease expired. `job.attempts` already includes the current

@@ -27,16 +27,16 @@ std::pair<StoreHealth, QString> healthAndText(const api::Store &store, const Hea
         return {StoreHealth::Offline, u"All of its agents are offline."_s};
     if (!store.trouble.isEmpty())
         return {StoreHealth::Failing, store.trouble};
-    // Some agents lack the right to list, on purpose. If no automatic discovery runs, a secret that
-    // a request has reached shows that the store works, despite a failed discovery.
+    // Some agents are deliberately not allowed to list secrets. So if no automatic discovery runs,
+    // a failed discovery doesn't count against a store in which a request has reached a secret.
     const bool isListed = store.autoDiscover && facts.canBeDiscovered;
     if (store.discoveryNote.startsWith(failedDiscoveryNote({})) &&
         (isListed || store.secretCount == 0))
         return {StoreHealth::Failing, store.discoveryNote};
     if (store.secretCount > 0)
         return {StoreHealth::Working, foundSecretsText(store)};
-    // The discovery has found no secret. Any other note means that the agent lacks the right to
-    // list the places that matter.
+    // No secrets were found. That's fine unless the discovery left some other note, which means
+    // that the agent isn't allowed to list the relevant places.
     const bool isEmpty = store.discoveryNote.isEmpty() || store.discoveryNote == foldersOnlyNote();
     if (facts.isDiscovered)
         return {isEmpty ? StoreHealth::Working : StoreHealth::Failing, foundSecretsText(store)};

@@ -1,5 +1,5 @@
-// Whether a store works. An online agent is no proof, because the agent's mount or rights may be
-// wrong.
+// Determines whether a store works. Having an online agent isn't enough, because the agent's mount
+// or permissions may be wrong.
 #pragma once
 
 #include "shared/api/store.h"
@@ -18,7 +18,7 @@ struct HealthFacts
 
 /// Returns the `discoveryNote` of a store whose last discovery has failed.
 [[nodiscard]] QString failedDiscoveryNote(const QString &error);
-/// Returns the note of a store whose default mount is discovered folder by folder.
+/// Returns the `discoveryNote` for a store whose default mount is discovered folder by folder.
 [[nodiscard]] QString foldersOnlyNote();
 
 /// Sets `health` and `healthText`.
@@ -27,7 +27,8 @@ void judgeHealth(api::Store &store, const HealthFacts &facts);
 /// Returns `Agent::statusText`.
 [[nodiscard]] QString agentStatusText(const api::Agent &agent);
 
-/// Returns a warning that names these temporary database users, or an empty string for none.
+/// Returns a warning that lists these temporary database users, or an empty string if there are
+/// none.
 [[nodiscard]] QString unremovedUsersText(const QStringList &usernames);
 
 } // namespace sb::domain

@@ -10,8 +10,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The approved requests `r` without a store that agent `a` might serve. Their types stand in for
-/// the agent's store types, if neither the agent's scope nor a report gives these types.
+/// The approved requests `r` that have no store and that agent `a` might serve. Their types are
+/// used as the agent's store types if neither its scope nor a report specifies any.
 const QString requestsForAgent = uR"(
     access_requests r WHERE a.linked_stores IS NULL AND a.scope_providers IS NULL AND r.store_id IS NULL AND r.status = 'approved'
                         AND (r.cluster_name IS NULL OR r.cluster_name = ANY (a.scope_clusters)))"_s;
@@ -36,8 +36,8 @@ LinkState store_links::check(Transaction &tx, const QUuid &agentId,
                (SELECT true FROM access_requests WHERE store_id IS NULL AND status = 'approved' ORDER BY created_at LIMIT 1) AS has_unplaced
         FROM (SELECT) AS one LEFT JOIN agents a
             ON a.id = ? AND a.linked_at IS NOT NULL AND coalesce(?::jsonb, a.linked_stores) IS NOT DISTINCT FROM a.linked_stores)"_s;
-    // Only agents whose store types are unknown need this query. As a statement of its own, the
-    // query costs the other agents nothing.
+    // Only agents whose store types are unknown need this query. It is a separate statement so that
+    // it costs other agents nothing.
     static const QString findChanges = uR"(
         SELECT FROM agents a
         WHERE a.id = ? AND (EXISTS (SELECT FROM stores WHERE created_at > a.linked_at) OR EXISTS (SELECT FROM %1)))"_s
@@ -117,9 +117,9 @@ std::vector<domain::KnownStore> store_links::listKnown(Transaction &tx, const QU
 api::Store store_links::addStore(Transaction &tx, const QString &providerType, const QString &name,
                                  bool autoDiscover)
 {
-    // `unnamed`: an open request for the store without a name may carry the new store's name. The
-    // request loses that name, so that voters do not expect the request to reach the new store.
-    // `adopted` skips a forgotten store that comes back, because that store still has its secrets.
+    // `unnamed`: an open request for the unnamed store may carry the new store's name. We clear
+    // that name so that voters don't expect the request to go to the new store.
+    // `adopted`: skips a forgotten store that is being restored, because it still has its secrets.
     static const QString addRow = uR"(
         WITH added AS (
             INSERT INTO stores AS s (id, provider_type, name, auto_discover, created_at) VALUES (:id, ?, ?, ?, clock_timestamp())
@@ -189,7 +189,7 @@ std::vector<ServedStore> store_links::listServed(Transaction &tx, const QUuid &a
 
 void store_links::rename(Transaction &tx, const QUuid &storeId, const QString &name)
 {
-    // An order keeps the name that people have signed.
+    // Signed orders keep the store name that they were signed with.
     static const QString renameRequests = uR"(
         UPDATE access_requests SET cluster_name = ? WHERE store_id = ? AND status IN ('pending', 'approved') AND order_text = '')"_s;
     static const QString renameStore = uR"(

@@ -1,4 +1,4 @@
-// Tables store_agents and store_aliases, and the names in the table stores.
+// Queries for the `store_agents` and `store_aliases` tables, and for the names in `stores`.
 #pragma once
 
 #include "server/agents/store_links.h"
@@ -10,15 +10,15 @@
 
 namespace sb::storage {
 
-/// The stored facts about an agent from which `domain::linkStores` decides the agent's stores.
+/// The stored data about an agent that `domain::linkStores` uses to determine its stores.
 struct LinkedAgent
 {
     domain::AgentScope scope = {};
     QStringList typesNeedingName = {};
-    /// The `stores` that the agent has last reported. Unset if the agent has never sent `stores`.
+    /// The `stores` that the agent last reported. Unset if it has never sent any.
     std::optional<QJsonArray> stores = {};
-    /// The store types of approved requests that have no store, and that this agent might serve.
-    /// Filled only if neither the agent's scope nor a report gives the agent's types.
+    /// The store types of approved requests that have no store yet and that this agent might serve.
+    /// Only filled in if the agent's types aren't known from its scope or from a report.
     QStringList waitingTypes = {};
 };
 
@@ -29,7 +29,7 @@ struct ServedStore
     QString name = {};
     QString reportedName = {};
     bool takesScope = false;
-    /// As the agent reports it. May be empty.
+    /// The default mount as reported by the agent. May be empty.
     QString defaultMount = {};
 };
 
@@ -46,36 +46,38 @@ struct StoreAlias
 struct AliasUser
 {
     QString agentName = {};
-    /// Its scope has the alias but not the current name, so reporting that name would not help.
+    /// The agent's scope contains the alias but not the store's current name, so making it report
+    /// the current name wouldn't help.
     bool mustBeReplaced = false;
 };
 
 struct LinkState
 {
-    /// Taking the agent's report would change none of the agent's links to stores.
+    /// Applying the agent's report wouldn't change any of its links to stores.
     bool isSettled = false;
-    /// At least one approved request, for whatever agent, has no store yet.
+    /// At least one approved request has no store yet. It needn't be a request for this agent.
     bool hasRequestWithoutStore = false;
 };
 
 namespace store_links {
 
-/// Compares `stores` with the agent's last report. The entries of `stores` must lack `trouble` and
-/// `paused`, as after `services::withoutHealth`.
+/// Compares `stores` with the agent's last report. The entries must not contain `trouble` or
+/// `paused`, so pass them through `services::withoutHealth` first.
 [[nodiscard]] LinkState check(Transaction &tx, const QUuid &agentId,
                               const std::optional<QJsonArray> &stores);
 /// Locks the agent's row, and then calls `lockNames`. Returns nullopt if the agent is revoked or
 /// unknown.
 [[nodiscard]] std::optional<LinkedAgent> lockAgent(Transaction &tx, const QUuid &agentId);
-/// Locks the names of all stores. A transaction calls this first if it adds, renames or forgets a
-/// store, or links an agent to a store.
+/// Locks the names of all stores. Call this first in any transaction that adds, renames or forgets
+/// a store, or links an agent to one.
 void lockNames(Transaction &tx);
-/// Waits for transactions that have called `lockNames`, and blocks `lockNames` until this
-/// transaction ends. Calls of `holdNames` do not block each other.
+/// Takes the `lockNames` lock in shared mode: waits for transactions that have called `lockNames`,
+/// and blocks further calls to it until this transaction ends. Calls to `holdNames` don't block
+/// each other.
 void holdNames(Transaction &tx);
 [[nodiscard]] std::vector<domain::KnownStore> listKnown(Transaction &tx, const QUuid &agentId);
-/// Adds a store, or brings back a forgotten store. A new store gets the secrets that have its type
-/// and name, but no store yet.
+/// Adds a store, or restores a forgotten one. A new store adopts the secrets that match its type
+/// and name but have no store yet.
 [[nodiscard]] api::Store addStore(Transaction &tx, const QString &providerType, const QString &name,
                                   bool autoDiscover);
 /// Saves the agent's report and links. Each link must have a `storeId`. The agent's links to other
@@ -85,21 +87,21 @@ void save(Transaction &tx, const QUuid &agentId, const std::optional<QJsonArray>
 [[nodiscard]] std::vector<ServedStore> listServed(Transaction &tx, const QUuid &agentId,
                                                   const QString &providerType);
 
-/// The former name becomes an alias. The store's secrets and open requests get the new name, except
-/// signed requests.
+/// Renames the store and keeps its former name as an alias. Its secrets and open requests get the
+/// new name, except for signed requests.
 void rename(Transaction &tx, const QUuid &storeId, const QString &name);
-/// Returns the aliases among these names, in all types.
+/// Returns those of `names` that are aliases, for any store type.
 [[nodiscard]] std::vector<StoreAlias> listAliases(Transaction &tx, const QStringList &names);
 void dropAlias(Transaction &tx, const QUuid &storeId, const QString &alias);
-/// Returns an agent that serves the store under `name`: the agent reports that name, or
-/// has the store through that name in its scope.
+/// Returns an agent that serves the store under `name`, either because it reports that name or
+/// because its scope gives it the store by that name.
 [[nodiscard]] std::optional<AliasUser> findAgentUsing(Transaction &tx, const QUuid &storeId,
                                                       const QString &name);
-/// Returns the store that has `name` as its name or alias, even a forgotten store. Otherwise
-/// returns the store that the name means (sb_store_called).
+/// Returns the store that has `name` as its name or alias, even if it is forgotten. Falls back to
+/// the store that the name resolves to (sb_store_called).
 [[nodiscard]] std::optional<QUuid> findHolder(Transaction &tx, const QString &providerType,
                                               const QString &name);
-/// Returns e.g. `policy` and `grant` if such rules use one of the names.
+/// Returns the kinds of rules, such as `policy` and `grant`, that use any of the names.
 [[nodiscard]] QStringList kindsOfRules(Transaction &tx, const QString &providerType,
                                        const QStringList &names);
 

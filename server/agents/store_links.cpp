@@ -31,9 +31,9 @@ bool isNameInScope(const AgentScope &scope, const QString &name)
     return !scope.clusters || scope.clusters->contains(name);
 }
 
-/// Returns the store without a name that may get the name in `link`, or null. That store must be
-/// the only one of its type, and the agent must have served it. Each other agent of the store must
-/// still serve it, under that name or under no name.
+/// Returns the unnamed store that may be given the name in `link`, or null. It must be the only
+/// store of its type, and the agent must have served it. All of its other agents must still serve
+/// it, either under that name or without a name.
 const KnownStore *storeToName(const StoreLink &link, const std::vector<KnownStore> &known,
                               const QUuid &agentId)
 {
@@ -53,8 +53,8 @@ const KnownStore *storeToName(const StoreLink &link, const std::vector<KnownStor
     return std::ranges::all_of(only->servers, mayAgree) ? &*only : nullptr;
 }
 
-/// A store that the agent reports, and the known store that the report means. `store` is null if
-/// the report means a new store.
+/// A store that the agent reports, and the known store that it resolves to. `store` is null if the
+/// reported store is new.
 struct WantedLink
 {
     StoreLink link = {};
@@ -78,8 +78,8 @@ WantedLink wantedLinkOf(const ReportingAgent &agent, const ReportedStore &report
                 return one.agentId == agent.id || one.effectiveName == link.effectiveName;
             });
     }
-    // If no store has the reported name, the name means the store that the agent has already served
-    // under that name.
+    // If no store has the reported name, use the store that the agent has previously served under
+    // that name.
     for (const KnownStore &each : known) {
         const StoreServer *own = serverOf(each, agent.id);
         if (!store && own && each.providerType == reported.providerType &&
@@ -94,9 +94,10 @@ WantedLink wantedLinkOf(const ReportingAgent &agent, const ReportedStore &report
     return {.link = link, .store = store, .own = serverOf(*store, agent.id)};
 }
 
-/// Whether `one` loses its store to another entry of the same report. An agent that reports two
-/// names of one store really has two stores. The entry with the store's present name keeps the
-/// store, or else the entry with the name that the agent has used so far.
+/// Returns whether `one` loses its store to another entry in the same report. If an agent reports
+/// two names that resolve to the same store, it actually has two different stores. The entry with
+/// the store's current name wins or, failing that, the one with the name that the agent has used so
+/// far.
 bool isDisplaced(const WantedLink &one, const std::vector<WantedLink> &wanted)
 {
     const QString &name = one.link.reported.name;
@@ -115,8 +116,8 @@ QStringList storesLeftOut(const ReportingAgent &agent, const QString &type,
 {
     QStringList names;
     for (const KnownStore &store : known) {
-        // While an agent sends no `stores`, its link to the store without a name is only a guess.
-        // So the agent's first report may leave that store out.
+        // Until an agent sends `stores`, its link to the unnamed store is only a guess, so its
+        // first report is allowed to omit that store.
         const bool isCertain = agent.hasSentStores || (agent.sendsStores && !store.name.isEmpty());
         if (isCertain && store.providerType == type && serverOf(store, agent.id) &&
             std::ranges::count(wanted, &store, &WantedLink::store) == 0)
@@ -125,7 +126,7 @@ QStringList storesLeftOut(const ReportingAgent &agent, const QString &type,
     return names;
 }
 
-/// Returns why the agent does not get the store, or an empty text if the agent gets the store.
+/// Returns the reason why the agent can't be linked to the store, or an empty string if it can.
 QString linkRefusalOf(const ReportingAgent &agent, const WantedLink &one,
                       const std::vector<WantedLink> &wanted, const std::vector<KnownStore> &known)
 {
@@ -136,9 +137,9 @@ QString linkRefusalOf(const ReportingAgent &agent, const WantedLink &one,
                            (one.store && !one.own && one.store->isReportedByName)))
         return wrongNameNote(type, name, {one.link.effectiveName});
     const QStringList had = storesLeftOut(agent, type, wanted, known);
-    // Under an earlier version of the server, an agent may have moved from the store without a name
-    // to a named store. If that agent stops reporting the name, it must not get its former store
-    // back: the named store would come under the former store's rules.
+    // Under an earlier server version, an agent may have moved from the unnamed store to a named
+    // one. If it then stops reporting the name, it must not get its former store back, because the
+    // former store's rules would then be applied to the named store.
     const bool goesBack = name.isEmpty() && agent.typesNeedingName.contains(type) && one.own &&
                           !one.own->isServing && !had.isEmpty();
     if (one.own && !goesBack)
@@ -215,8 +216,8 @@ StoreLinks linkStores(ReportingAgent agent, const std::vector<ReportedStore> &re
         if (!agent.scope.providers || agent.scope.providers->contains(type))
             wanted.push_back(wantedLinkOf(agent, store, isOnlyOne, known));
     }
-    // If two entries mean one store, the entry that reports the name wins against the entry that
-    // takes the name from the agent's scope.
+    // If two entries resolve to the same store, the one that reports the name explicitly wins over
+    // the one that takes it from the agent's scope.
     std::ranges::stable_partition(wanted, [](const WantedLink &one) {
         return one.link.effectiveName == one.link.reported.name;
     });
@@ -227,8 +228,8 @@ StoreLinks linkStores(ReportingAgent agent, const std::vector<ReportedStore> &re
         if (!store.mayBeNew && (!one.store || one.store->isForgotten))
             continue;
         const QString refusal = linkRefusalOf(agent, one, wanted, known);
-        // From now on, the agent must report a name for this type. Otherwise a refused agent would
-        // get the store by leaving out the name, or by waiting.
+        // From now on, the agent must report a name for this type. Otherwise, an agent that was
+        // refused could get the store by omitting the name, or just by waiting.
         if (agent.sendsStores && (!store.name.isEmpty() || !refusal.isEmpty()))
             agent.typesNeedingName.append(store.providerType);
         if (!refusal.isEmpty()) {

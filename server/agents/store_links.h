@@ -1,9 +1,9 @@
 // Decides which stores an agent serves. Nothing else ties an agent to a store.
 //
-// An agent keeps the stores that it has served. The agent gets a further store only under a name
-// that its scope allows, and only while it reports all stores of that type that it has ever served.
-// Under any other name, the agent's machine may reach another store than the store whose rules
-// apply.
+// An agent keeps the stores that it has served. It gets an additional store only under a name that
+// its scope allows, and only while it still reports every store of that type that it has ever
+// served. Otherwise, the agent's machine might be connected to a different store than the one whose
+// rules are applied.
 #pragma once
 
 #include "server/agents/agent_targeting.h"
@@ -21,10 +21,11 @@ struct ReportedStore
     QString providerType = {};
     /// Empty for a store without a name.
     QString name = {};
-    /// If the agent's scope has a name that no store has, requests for that name go to this store.
-    bool takesScope = false;
-    /// False if the server only guesses that the agent has a store of this type. A guess creates no
+    /// If the agent's scope contains a name that no store has, requests for that name go to this
     /// store.
+    bool takesScope = false;
+    /// False if the server is only guessing that the agent has a store of this type. A guess never
+    /// creates a store.
     bool mayBeNew = true;
 };
 
@@ -34,8 +35,8 @@ struct StoreServer
     QUuid agentId = {};
     /// The name that the agent has last reported for the store.
     QString reportedName = {};
-    /// Equals `reportedName`, unless the agent reports no name and its scope has exactly one name.
-    /// Then this is the name in the scope.
+    /// Same as `reportedName`, unless the agent reports no name and its scope contains exactly one,
+    /// in which case that name is used.
     QString effectiveName = {};
     /// The agent still serves the store, and is not revoked.
     bool isServing = false;
@@ -50,8 +51,8 @@ struct KnownStore
     bool isForgotten = false;
     /// An agent serves the store now, and reports a name for the store.
     bool isReportedByName = false;
-    /// For a store without a name: all its present and former agents. For a named store: at most
-    /// the agent whose report is being taken.
+    /// For an unnamed store, all of its current and former agents. For a named store, at most the
+    /// agent whose report is being processed.
     std::vector<StoreServer> servers = {};
 };
 
@@ -59,10 +60,10 @@ struct ReportingAgent
 {
     QUuid id = {};
     AgentScope scope = {};
-    /// The store types for which the agent must report a name. For these types, the only name in
-    /// the agent's scope no longer replaces a missing name.
+    /// The store types for which the agent must report a name. For these types, a missing name no
+    /// longer defaults to the only name in the agent's scope.
     QStringList typesNeedingName = {};
-    /// The agent sends `stores`. Otherwise `impliedStores` has guessed the agent's stores.
+    /// True if the agent sends `stores`, false if `impliedStores` had to guess them.
     bool sendsStores = false;
     /// The agent has sent `stores` in an earlier call.
     bool hasSentStores = false;
@@ -74,15 +75,15 @@ struct StoreLink
     QString effectiveName = {};
     /// Unset for a new store.
     std::optional<QUuid> storeId = {};
-    /// The store has no name and gets `effectiveName`, because all its agents now agree on that
-    /// name.
+    /// The store is unnamed and will be given `effectiveName`, because all of its agents now agree
+    /// on that name.
     bool namesStore = false;
 };
 
 struct StoreLinks
 {
     std::vector<StoreLink> links = {};
-    /// Why the agent gets no jobs of a store that it reports, or which name the agent should
+    /// Explains why the agent gets no jobs for a store that it reports, or which name it should
     /// report.
     QString note = {};
     QStringList typesNeedingName = {};
@@ -93,10 +94,10 @@ struct StoreLinks
 /// Reads the `stores` of a heartbeat or claim. Leaves out types that the server does not know.
 [[nodiscard]] std::vector<ReportedStore> reportedStoresFrom(const QJsonArray &stores);
 
-/// Guesses the stores of an agent that sends no `stores`. For each type, these are the stores that
-/// the agent's scope names, else the stores that the agent serves or has just listed, else the
-/// store without a name. `listed` is the store of a listing that has just arrived. `workedTypes`
-/// are the types that the agent has just listed or is about to get a job for.
+/// Guesses the stores of an agent that doesn't send `stores`. For each type, uses the first of
+/// these that exists: the stores named in the agent's scope, the stores that it serves or has just
+/// listed, or the unnamed store. `listed` is the store of a listing that has just arrived.
+/// `workedTypes` are the types that the agent has just listed or is about to get a job for.
 [[nodiscard]] std::vector<ReportedStore>
 impliedStores(const QUuid &agentId, const AgentScope &scope, const std::vector<KnownStore> &known,
               const QStringList &workedTypes, const std::optional<ReportedStore> &listed);

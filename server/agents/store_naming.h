@@ -12,21 +12,23 @@ struct NamingFacts
     /// The store has no agents, and another store of its type may be the same store under a new
     /// name.
     bool mayHaveSuccessor = false;
-    /// Only for a store without a name: the store names that policies or targets for its type use,
-    /// but that no store has.
+    /// For an unnamed store, the store names that policies or targets for its type refer to but
+    /// that don't exist. Empty for other stores.
     QStringList unknownNames = {};
 };
 
-/// Returns an empty text if all is well.
+/// Returns a note about problems with the store's name, or an empty string if there are none.
 [[nodiscard]] QString nameNoteOf(const NamingFacts &facts);
 
-/// Returns the note of an agent that takes jobs for any name, while rules name stores.
+/// Returns the note for an agent that accepts jobs for any store name, even though some rules refer
+/// to specific stores.
 [[nodiscard]] QString anyNameNote();
 
 // The following functions return the note for an agent that reports a store of `type` as `name`.
-// `store` is the name that the store in question has on the server today.
+// `store` is that store's current name on the server.
 
-/// The agent gets no jobs, because it is the agent of the stores `expected`.
+/// The agent gets no jobs for the reported store, because it is assigned to the stores in
+/// `expected`.
 [[nodiscard]] QString wrongNameNote(const QString &type, const QString &name,
                                     const QStringList &expected);
 /// The agent gets no jobs, because `name` is an alias of a store that the agent has never served.
@@ -35,10 +37,10 @@ struct NamingFacts
 /// The agent gets no jobs, because the agent also reports `store` under another name.
 [[nodiscard]] QString displacedNameNote(const QString &type, const QString &name,
                                         const QString &store);
-/// The agent serves `store`, although no store has `name`.
+/// The agent serves `store`, even though no store is called `name`.
 [[nodiscard]] QString unknownNameNote(const QString &type, const QString &name,
                                       const QString &store);
-/// The agent serves `store` only because that is the one name in its scope.
+/// The agent serves `store` only because that is the only name in its scope.
 [[nodiscard]] QString missingNameNote(const QString &type, const QString &store);
 
 } // namespace sb::domain

@@ -37,9 +37,10 @@ std::vector<AuditEvent> prepareStore(storage::Transaction &tx, domain::StoreLink
     return withEffectsOf(tx, FirstFact::Name, {{.storeId = found->id, .event = event}});
 }
 
-/// A new default moves rights, so an administrator must confirm it. The correction of a mount that
-/// nothing has used or named needs no confirmation, although a scoped grant without `kv_mount`
-/// follows the default to the new mount.
+/// Handles an agent that reports a different default mount. Changing the default moves permissions,
+/// so normally we only record the report, and an administrator must confirm it. If nothing has used
+/// or referred to the mount yet, we correct it without confirmation, even though a scoped grant
+/// without `kv_mount` follows the default to the new mount.
 AuditEvent takeOtherMount(storage::Transaction &tx, const api::Store &store)
 {
     if (!storage::stores::mayCorrectMount(tx, store.id, store.reportedMount))
@@ -100,8 +101,8 @@ std::vector<AuditEvent> takeReportedStores(storage::Transaction &tx, const QUuid
 
     std::vector<AuditEvent> events;
     for (domain::StoreLink &link : links.links) {
-        // A new store gets automatic discoveries only if the agent sends `stores`. For an older
-        // agent, people keep deciding when a discovery runs.
+        // A new store gets automatic discovery only if the agent sends `stores`. With an older
+        // agent, discoveries are still started manually.
         for (AuditEvent &event : prepareStore(tx, link, known, sent.has_value()))
             events.push_back(std::move(event));
     }

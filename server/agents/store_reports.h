@@ -1,4 +1,4 @@
-// Keeps the stores in step with what agents report.
+// Keeps the stores in sync with what agents report.
 #pragma once
 
 #include "server/agents/store_links.h"
@@ -17,16 +17,17 @@ namespace sb::services {
 /// Returns the `stores` of a heartbeat or claim without the members `trouble` and `paused`.
 [[nodiscard]] std::optional<QJsonArray> withoutHealth(const std::optional<QJsonArray> &stores);
 
-/// Links the agent to its stores, and adds or names stores where needed. `stores` comes from
-/// `withoutHealth`. If `stores` is unset, the agent's last report counts. `listed` is the store of
-/// a listing, and counts only for an agent that has never sent `stores`.
+/// Links the agent to its stores, adding or naming stores as needed. `stores` must come from
+/// `withoutHealth`. If it is unset, the agent's last report is used. `listed` is the store of a
+/// listing, and is only used for an agent that has never sent `stores`.
 [[nodiscard]] std::vector<AuditEvent>
 takeReportedStores(storage::Transaction &tx, const QUuid &agentId,
                    const std::optional<QJsonArray> &stores,
                    const std::optional<domain::ReportedStore> &listed = {});
 
-/// Gives each store without a default mount the mount that all its agents report. A first default
-/// mount moves no rights from another mount, so no administrator has to confirm it.
+/// For each store that has no default mount, adopts the mount that all of its agents report.
+/// Setting the first default mount doesn't move permissions away from another mount, so an
+/// administrator doesn't have to confirm it.
 [[nodiscard]] std::vector<AuditEvent> acceptFirstMounts(storage::Transaction &tx);
 
 } // namespace sb::services

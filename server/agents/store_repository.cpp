@@ -23,7 +23,8 @@ QString ofLastDiscovery(const QString &value, const QString &target)
          ORDER BY j.created_at DESC LIMIT 1))"_s.arg(value, target);
 }
 
-/// Unlike a count of the store's secrets, this subquery is cheap enough for each sweep.
+/// The number of secrets that the last discovery of `target` found. Unlike counting the store's
+/// secrets, this is cheap enough to run in every sweep.
 QString lastFoundColumn(const QString &target)
 {
     return ofLastDiscovery(u"(j.result ->> 'found')::integer"_s, target) + u" AS last_found "_s;
@@ -35,14 +36,16 @@ const QString isRootDenied = ofLastDiscovery(
     uR"(j.status = 'failed' AND strpos(j.error, '(403)') > 0 AND j.payload #>> '{target_provider_config,kvMount}' = m.mount)"_s,
     u"m.target"_s);
 
-/// What is discovered automatically, each with the `discover_target` of its jobs:
+/// CTEs for everything that is discovered automatically, each row with the `discover_target` of its
+/// jobs:
 ///
-/// - `additional_mounts`: the mounts besides each store's default. A store has none until its
-///   default is known, because the same secrets could otherwise be recorded both with and without
-///   a mount.
-/// - `mounts`: those and the default mounts.
-/// - `folders`: the folder part of each target's prefix, in each mount whose root is denied. The
-///   agent has to list that folder anyway. An empty one is the root, and shares the mount's jobs.
+/// - `additional_mounts`: the mounts other than each store's default. A store has none until its
+///   default is known, because the same secrets could otherwise be recorded both with and without a
+///   mount.
+/// - `mounts`: the additional and the default mounts.
+/// - `folders`: the folder part of each target's prefix, in each mount whose root the agent may not
+///   list. The agent has to list that folder anyway. An empty prefix means the root, and shares the
+///   mount's jobs.
 const QString withDiscoveredPlaces = uR"(
     WITH additional_mounts AS MATERIALIZED (
         SELECT DISTINCT s.id AS store_id, t.kv_mount AS mount, 'store:' || s.id || '/' || t.kv_mount AS target
@@ -61,14 +64,14 @@ const QString withDiscoveredPlaces = uR"(
         CROSS JOIN LATERAL (SELECT coalesce(substring(t.secret_ref_prefix FROM '^.*/'), '') AS prefix) AS f
         WHERE EXISTS (SELECT FROM denied_mounts)))"_s.arg(isRootDenied);
 
-/// The error of the mount or folder `m`, or NULL. An expired job keeps the store's last error in
-/// `note`.
+/// The error from the last discovery of the mount or folder `m`, or NULL. For an expired job, the
+/// store's last error is in `note`.
 const QString lastMountError = ofLastDiscovery(
     u"CASE WHEN j.status <> 'succeeded' THEN coalesce(j.error, j.note, '') END"_s, u"m.target"_s);
 
-/// StoreRow::mountErrors of the store `s`. A mount whose root is denied only has the error of one
-/// of its folders. The EXISTS avoids reading every target unless some discovery failed recently
-/// (tst_inventory_plans). After two days, watch_gaps reports the mount.
+/// StoreRow::mountErrors for the store `s`. If the agent may not list a mount's root, the error of
+/// one of the mount's folders is used instead. The EXISTS avoids reading every target unless some
+/// discovery failed recently (tst_inventory_plans). After two days, watch_gaps reports the mount.
 const QString mountErrorsColumn = uR"(
     CASE WHEN EXISTS (SELECT FROM sync_jobs WHERE job_type = 'discover' AND status IN ('failed', 'expired')
                                               AND created_at > now() - interval '2 days' AND discover_target LIKE 'store:%')
@@ -114,7 +117,7 @@ const QString selectStore = withDiscoveredPlaces + uR"(,
                             lastFoundColumn(u"'store:' || s.id"_s) + u", "_s + mountErrorsColumn +
                             isDiscoveredColumn + storeColumns + u" FROM"_s + storesWithAgents;
 
-/// Reads only what the health depends on.
+/// Reads only the columns that the store's health depends on, and computes the health.
 StoreRow judgedStoreFrom(const Row &row)
 {
     auto store = objectFrom<StoreRow>(row);
@@ -136,7 +139,7 @@ StoreRow storeFrom(const Row &row)
     store.agentMounts = row.textList("agent_mounts"_L1);
     store.locks = row.jsonObject("locks"_L1);
     store.mountErrors = row.jsonObject("mount_errors"_L1);
-    // The store's own note already says this.
+    // The store's `discoveryNote` already reports the default mount's error.
     if (store.discoveryNote.startsWith(domain::failedDiscoveryNote({})))
         store.mountErrors.remove(store.defaultMount);
     store.aliases = row.textList("aliases"_L1);
@@ -166,8 +169,8 @@ std::vector<api::Store> stores::listOtherMountsOf(Transaction &tx, const QUuid &
 
 std::vector<api::Store> stores::acceptFirstMounts(Transaction &tx)
 {
-    // Once each store has its default mount, the EXISTS keeps PostgreSQL from reading the reports
-    // of all agents. Without MATERIALIZED, it may read them again for each new store.
+    // Once every store has a default mount, the EXISTS saves PostgreSQL from reading all agents'
+    // reports. MATERIALIZED keeps it from rereading them for each new store.
     static const QString acceptMounts = uR"(
         WITH reported AS MATERIALIZED (SELECT store_id, report ->> 'default_mount' AS mount FROM served_stores),
              agreed AS MATERIALIZED (SELECT store_id, min(mount) AS mount FROM reported GROUP BY store_id
@@ -185,7 +188,8 @@ std::vector<api::Store> stores::acceptFirstMounts(Transaction &tx)
 
 bool stores::mayCorrectMount(Transaction &tx, const QUuid &id, const QString &mount)
 {
-    // Each request has a row in `secrets`. A row without a store may still come to this one.
+    // Every request has a row in `secrets`, so checking that table covers requests too. Rows
+    // without a store count as well, because they may still be assigned to this one.
     static const QString findUnused = uR"(
         SELECT s.id FROM stores s
         WHERE s.id = ?
@@ -253,8 +257,8 @@ std::vector<StoreRow> stores::listAll(Transaction &tx)
 
 QMap<QString, int> stores::countByHealth(Transaction &tx)
 {
-    // `judgeHealth` only needs to know whether a store has any secret. With EXISTS, PostgreSQL
-    // would expect an early match, and read the whole table for an empty store.
+    // `judgeHealth` only needs to know whether a store has any secrets. We avoid EXISTS, because
+    // PostgreSQL would expect an early match and scan the whole table for an empty store.
     static const QString listStores = uR"(
         SELECT served.*, (SELECT (x.store_id = s.id)::integer FROM secrets x WHERE x.status = 'present' AND x.store_id >= s.id
                           ORDER BY x.store_id LIMIT 1) AS secret_count, )"_s +
@@ -269,8 +273,8 @@ QMap<QString, int> stores::countByHealth(Transaction &tx)
 
 std::vector<IdleDiscovery> stores::listIdle(Transaction &tx)
 {
-    // A job that has expired in the queue counts only if an agent has tried it. A job for a former
-    // default mount does not count.
+    // When computing `idle_ms`, ignore a job that expired without any agent trying it, and a job
+    // for a former default mount.
     static const QString listDiscoveries = withDiscoveredPlaces + uR"(
         SELECT d.*, s.discover_interval_seconds,
                CASE WHEN (newest.status <> 'expired' OR newest.store_troubles > 0) AND (newest.mount = d.mount) IS NOT FALSE
@@ -316,8 +320,9 @@ FolderDiscoveries stores::countFolderDiscoveries(Transaction &tx, const QUuid &i
 
 std::vector<DueStore> stores::listDue(Transaction &tx, const QStringList &ids)
 {
-    // An agent runs one discovery at a time, so that it has room for requests. Retries for an
-    // additional mount don't count, or a broken mount would hold up the default one.
+    // An agent runs only one discovery at a time, to leave room for requests. Retries for an
+    // additional mount don't count as running, because otherwise a broken mount would hold up the
+    // default one.
     static const QString listStores = uR"(
         WITH due AS MATERIALIZED (SELECT * FROM stores WHERE jsonb_exists(?::jsonb, id::text))
         SELECT DISTINCT ON (s.id) a.id AS agent_id, )"_s +

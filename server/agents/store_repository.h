@@ -1,4 +1,4 @@
-// Table stores, and the view served_stores.
+// Queries for the `stores` table and the `served_stores` view.
 #pragma once
 
 #include "server/agents/store_naming.h"
@@ -15,18 +15,17 @@
 
 namespace sb::storage {
 
-/// A store with what all its agents report.
+/// A store, combined with what its agents report.
 struct StoreRow : api::Store
 {
-    /// The default mounts that the store's agents report, each once. The empty text stands for
+    /// The distinct default mounts that the store's agents report. An empty string stands for
     /// agents that report none.
     QStringList agentMounts = {};
     /// The store has a name, or has an agent that can list a store without a name.
     bool canBeDiscovered = true;
     /// The rows of sb_store_locks, by agent. Empty if no agent of the store has a lock file.
     QJsonObject locks = {};
-    /// How many secrets the store's last automatic discovery has found. 0 if that discovery has
-    /// failed.
+    /// The number of secrets that the store's last automatic discovery found, or 0 if it failed.
     int lastFound = 0;
     domain::NamingFacts naming = {};
     /// The errors of the last automatic discoveries of additional mounts and folders, by mount
@@ -48,20 +47,21 @@ struct IdleDiscovery
     /// `store:ID/MOUNT//HASH` for a prefix.
     QString target = {};
     std::optional<int> ownIntervalSeconds = {};
-    /// As in StoreRow.
+    /// See `StoreRow::lastFound`.
     int lastFound = 0;
-    /// Time since the last automatic discovery was queued. Unset if there was none, if that
-    /// discovery was for another default mount, or if it has expired before any agent tried it.
+    /// Time since the last automatic discovery was queued. Unset if there was none, if it was for a
+    /// different default mount, or if it expired before any agent tried it.
     std::optional<std::chrono::milliseconds> idleFor = {};
 };
 
-/// The folders that are discovered instead of a store's default mount, because its root is denied.
+/// The folders that are discovered instead of a store's default mount when the agent isn't allowed
+/// to list the mount's root.
 struct FolderDiscoveries
 {
     std::int64_t total = 0;
-    /// Those whose last discovery failed.
+    /// The number of folders whose last discovery failed.
     std::int64_t failed = 0;
-    /// What their last successful discoveries left out.
+    /// What the folders' last successful discoveries left out.
     QStringList notListed = {};
 };
 
@@ -73,49 +73,51 @@ struct DueStore
     QUuid agentId = {};
 };
 
-/// The temporary database users of a store that are not confirmed as removed.
+/// A store's temporary database users whose removal hasn't been confirmed.
 struct UnremovedUsers
 {
     QStringList names = {};
-    /// When the last lease expires, including those of users confirmed by hand. Unset if all have.
+    /// When the last lease expires, including the leases of users whose removal was confirmed
+    /// manually. Unset if all leases have expired.
     std::optional<core::Timestamp> lastEnd = {};
 };
 
 namespace stores {
 
-/// Returns the stores for which the agent reports another default mount than the server has stored.
-/// `reportedMount` of each store is the mount that the agent reports.
+/// Returns the stores for which the agent reports a different default mount than the server has
+/// stored. Each store's `reportedMount` is set to the mount that the agent reports.
 [[nodiscard]] std::vector<api::Store> listOtherMountsOf(Transaction &tx, const QUuid &agentId);
-/// Gives each store without a default mount the mount that all its agents report. Returns the
-/// stores that have got a mount.
+/// For each store that has no default mount, adopts the mount that all of its agents report.
+/// Returns the stores that were changed.
 [[nodiscard]] std::vector<api::Store> acceptFirstMounts(Transaction &tx);
-/// Returns whether all agents of the store report `mount`, and nothing depends on its default yet:
-/// the store has no secret or request, and no policy, target or grant names either mount. Hold
-/// store_links::lockNames, for which submissions wait.
+/// Returns whether all of the store's agents report `mount` and nothing depends on the default
+/// mount yet: the store has no secrets or requests, and no policy, target or grant refers to either
+/// mount. The caller must hold store_links::lockNames, which blocks new submissions.
 [[nodiscard]] bool mayCorrectMount(Transaction &tx, const QUuid &id, const QString &mount);
 
 /// Locks the store's row. A transaction that changes many secrets of a store calls this first, so
 /// that two such transactions cannot deadlock.
 [[nodiscard]] std::optional<api::Store> lock(Transaction &tx, const QUuid &id);
 
-/// Also finds a forgotten store.
+/// Returns the store, even if it is forgotten.
 [[nodiscard]] std::optional<StoreRow> find(Transaction &tx, const QUuid &id);
-/// Oldest first, keyset (created_at, id).
+/// Lists stores, oldest first, with keyset pagination on (created_at, id).
 [[nodiscard]] domain::Page<StoreRow> list(Transaction &tx, const domain::PageRequest &page,
                                           bool withForgotten = false);
-/// Oldest first, without forgotten ones.
+/// Lists all stores except forgotten ones, oldest first.
 [[nodiscard]] std::vector<StoreRow> listAll(Transaction &tx);
-/// Counts the stores for each word of api::StoreHealth, without forgotten stores. Unlike `listAll`,
-/// this function counts no secrets.
+/// Counts the stores for each api::StoreHealth value, excluding forgotten ones. Unlike `listAll`,
+/// this doesn't count their secrets.
 [[nodiscard]] QMap<QString, int> countByHealth(Transaction &tx);
-/// Least recently queued first.
+/// Lists the idle discoveries, least recently queued first.
 [[nodiscard]] std::vector<IdleDiscovery> listIdle(Transaction &tx);
 [[nodiscard]] FolderDiscoveries countFolderDiscoveries(Transaction &tx, const QUuid &id);
-/// Returns those of the stores `ids` that an agent can list now.
+/// Returns the stores among `ids` that an agent can list right now.
 [[nodiscard]] std::vector<DueStore> listDue(Transaction &tx, const QStringList &ids);
 
 void setDiscovery(Transaction &tx, const QUuid &id, bool isOn, std::optional<int> intervalSeconds);
-/// Also removes the note of the last discovery, which was about another mount.
+/// Sets the default mount and clears the last discovery's note, which referred to a different
+/// mount.
 void setDefaultMount(Transaction &tx, const QUuid &id, const QString &mount);
 /// Records the end of a discovery.
 void noteDiscovery(Transaction &tx, const QUuid &id, bool hasSucceeded, const QString &note);

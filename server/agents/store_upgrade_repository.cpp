@@ -13,9 +13,10 @@ bool store_upgrade::isDone(Transaction &tx)
 
 std::vector<NameAfterUpgrade> store_upgrade::listNames(Transaction &tx)
 {
-    // Before the upgrade, a request with a name could reach a store without a name, or the store of
-    // an agent with that name in its scope. A store without a name that no agent serves now may be
-    // the same as any store whose agent already existed when the row without a name was created.
+    // Before the upgrade, a request that named a store could go to an unnamed store, or to the
+    // store of an agent with that name in its scope. An unnamed store that no agent serves anymore
+    // may be identical to any store whose agent already existed when the unnamed store's row was
+    // created.
     static const QString listAll = uR"(
         WITH used AS (
             SELECT provider_type, name FROM store_rules

@@ -1,5 +1,5 @@
-// What the migrations have decided about the names of stores, and about the stores of agents. The
-// results are only true right after the migrations.
+// Reports what the migrations decided about store names and about which stores agents serve. The
+// results are only accurate right after the migrations have run.
 #pragma once
 
 #include "server/platform/database/transaction.h"
@@ -8,14 +8,14 @@
 
 namespace sb::storage {
 
-/// Before the upgrade, requests for `name` have reached `store`, or may have. An empty text stands
-/// for the store without a name.
+/// Records that before the upgrade, requests for `name` went to `store`, or may have. An empty
+/// string stands for the unnamed store.
 struct NameAfterUpgrade
 {
     QString providerType = {};
     QString name = {};
     QString store = {};
-    /// `name` is now an alias of `store`. Otherwise requests for `name` wait.
+    /// True if `name` is now an alias of `store`. If false, requests for `name` are on hold.
     bool isAlias = false;
 };
 
@@ -23,8 +23,7 @@ namespace store_upgrade {
 
 [[nodiscard]] bool isDone(Transaction &tx);
 [[nodiscard]] std::vector<NameAfterUpgrade> listNames(Transaction &tx);
-/// Counts the executed requests that name no store, and to which the migrations could not give a
-/// store.
+/// Counts the executed requests that name no store and that the migrations couldn't assign to one.
 [[nodiscard]] qint64 countWithoutStore(Transaction &tx);
 /// Returns the name and the note of each agent that has lost a store and has not reported since.
 [[nodiscard]] QStringList listEndedTies(Transaction &tx);

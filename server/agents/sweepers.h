@@ -5,9 +5,9 @@
 
 namespace sb::sweepers {
 
-/// Marks agents as stale that have sent no heartbeat for `staleAfter`. For an agent that has never
-/// sent a heartbeat, the time counts from the agent's creation. Also revokes agents whose
-/// enrollment token has expired unused.
+/// Adds a sweeper that marks agents as stale if they haven't sent a heartbeat for `staleAfter`,
+/// counting from creation for agents that never sent one. It also revokes agents whose enrollment
+/// token expired unused.
 void addAgentSweepers(Sweepers &sweepers, const services::UnitOfWork &unitOfWork,
                       std::chrono::seconds staleAfter, std::chrono::milliseconds interval);
 

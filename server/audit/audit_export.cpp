@@ -26,9 +26,9 @@ constexpr int rowsPerScan = 5000;
 /// Rows examined per step of measure(), which only reads their time and position.
 constexpr int rowsPerSlice = 50'000;
 
-/// Waits until the horizon has passed the matching rows that are committed now. Rows of later
-/// transactions do not count, because a busy server always has some beyond the horizon. Neither do
-/// rows after the export's limit.
+/// Waits until the horizon has passed all matching rows that are already committed. Rows from later
+/// transactions are ignored, because a busy server always has some beyond the horizon. So are rows
+/// past the export's limit.
 Result<void> awaitHeldRows(const UnitOfWork &unitOfWork, const ExportRequest &request)
 {
     using Clock = std::chrono::steady_clock;
@@ -62,7 +62,8 @@ Result<void> AuditExport::check() const
             return failure(ErrorCode::Unavailable,
                            u"Cannot export because the database was moved and some events would be "
                            u"missing. An administrator must run “sb-server migrate”."_s);
-        // A position with `seq` 0 lies between rows, as at the beginning of an event stream.
+        // A position with `seq` 0 falls between rows. An event stream starts at such a position,
+        // for example.
         const bool isKnown = m_position.seq == 0
                                  ? m_position <= storage::audit_stream::horizon(tx)
                                  : storage::audit_stream::hasRowAt(tx, m_position) ||
@@ -75,7 +76,8 @@ Result<void> AuditExport::check() const
                            contract::query_names::cursor);
         return {};
     });
-    // A reader with a cursor comes again, and then gets the rest.
+    // Don't wait if there is a cursor. That client will call again, and get the held-back rows
+    // then.
     return !fits || m_request.after ? fits : awaitHeldRows(m_unitOfWork, m_request);
 }
 
@@ -110,16 +112,18 @@ std::vector<domain::ChangeEvent> AuditExport::list(Transaction &tx)
     m_given += std::ssize(events);
     m_position = std::ssize(events) < limit ? scanned->last : events.back().position;
     m_isOver = m_request.limit && m_given >= *m_request.limit;
-    // There was no match in so many rows, so the requested time range may lie elsewhere.
+    // A whole scan found no match, so the requested time range may be elsewhere in the trail.
+    // Locate it before scanning further.
     const bool hasTime = m_request.filter.since || m_request.filter.until;
     if (events.empty() && hasTime && m_bounds == Bounds::Unknown)
         m_bounds = Bounds::Measuring;
     return events;
 }
 
-/// Finds the positions of the requested time range. The trail is read in the order of positions,
-/// but times have their own index. Both orders differ by up to the duration of a transaction, so
-/// every row of the time range is examined. That is cheaper than returning the rows.
+/// Finds the range of positions that covers the requested time range. The trail is read in position
+/// order, but times have a separate index. The two orders can differ by up to the duration of a
+/// transaction, so we examine every row in the time range. That is still cheaper than returning the
+/// rows.
 void AuditExport::measure(Transaction &tx)
 {
     const auto from = m_span ? m_span->next : std::nullopt;

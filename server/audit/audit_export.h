@@ -15,7 +15,7 @@ struct ExportRequest
     storage::AuditFilter filter = {};
     /// Starts after this row, or at the beginning when absent.
     std::optional<domain::EventPosition> after = {};
-    /// Largest number of rows.
+    /// Maximum number of rows.
     std::optional<qint64> limit = {};
 };
 
@@ -30,8 +30,9 @@ public:
           m_position(m_request.after.value_or(domain::EventPosition{}))
     {}
 
-    /// Returns an error if the export would miss rows. Call this before the answer begins. Without
-    /// `after`, it waits a few seconds for rows that an open transaction holds back.
+    /// Returns an error if the export would miss rows. Call this before starting the response.
+    /// Without `after`, it waits a few seconds for any rows that are held back by an open
+    /// transaction.
     [[nodiscard]] core::Result<void> check() const;
     /// Returns the next rows. The result can be empty before the end, so call it until isOver().
     /// The first call fixes the end of the export: rows committed later are not included. Returns

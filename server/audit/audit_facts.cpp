@@ -21,7 +21,7 @@ QString withCapital(QString text)
     return text;
 }
 
-/// Returns the label of a member of the metadata.
+/// Returns the display label for a metadata member.
 QString labelOfMember(const QString &member)
 {
     static const QHash<QString, QString> labels{
@@ -85,7 +85,8 @@ QString labelOfMember(const QString &member)
     return withCapital(label.replace(u'_', u' '));
 }
 
-/// Any other member can have a text that only looks like the ID of one of our objects.
+/// Returns whether the member contains the ID of one of our objects. Other members may contain
+/// strings that merely look like one.
 bool holdsOurId(const QString &member)
 {
     static const QStringList foreign{u"client_id"_s,   u"external_id"_s, u"owner_team_id"_s,
@@ -110,7 +111,8 @@ QString wordsOfText(const QString &member, const QString &text, const NamedObjec
     const auto id = core::uuidFromText(text);
     if (!id || !holdsOurId(member))
         return withDoubledBraces(text);
-    // Many requests have the same secret.
+    // Show a short ID for unknown objects, and for those that belong to a request. The latter are
+    // named after their secret, which many requests share.
     const NamedObject object = objects.value(*id);
     if (object.kind.isEmpty() || !object.requestId.isNull())
         return text.left(8);
@@ -140,7 +142,7 @@ QString wordsOfValue(const QString &member, const QJsonValue &value, const Named
     return parts.join(!list.isEmpty() && list.first().isObject() ? u"; "_s : u", "_s);
 }
 
-/// Adds what an edit has changed, e.g. `Priority` and `100 → 200`.
+/// Adds a fact for each field that an edit changed, such as `Priority` with `100 → 200`.
 void addChangedFacts(api::AuditEvent &event, const NamedObjects &objects)
 {
     const QJsonObject before = event.metadata.value("before"_L1).toObject();
@@ -174,7 +176,7 @@ QString effectNote(const QJsonObject &effect)
     return sentences.join(u' ');
 }
 
-/// Returns why an attempt has failed, or what a change means.
+/// Returns a note that explains why an attempt failed, or what effect a change had.
 QString noteOfEvent(const api::AuditEvent &event, const NamedObjects &objects,
                     QStringList &usedMembers)
 {
@@ -184,7 +186,7 @@ QString noteOfEvent(const api::AuditEvent &event, const NamedObjects &objects,
         return wordsOfValue(member, data.value(member), objects);
     };
     if (event.status != api::AuditStatus::Success) {
-        // `error` is a code if there is a reason.
+        // Prefer `reason`. When it is present, `error` only contains a code.
         QString why = take(data.contains("reason"_L1) ? u"reason"_s : u"error"_s);
         const QString kind = take(u"error_kind"_s);
         usedMembers.append(u"error"_s);
@@ -230,7 +232,7 @@ void addFacts(api::AuditEvent &event, const NamedObjects &objects, QStringList u
                                                    .arg(data.value("required"_L1).toInt())});
     for (auto member = data.begin(); member != data.end(); ++member) {
         const QString key = member.key();
-        // The `before` of an archive is a day.
+        // In an archive event, `before` is a date rather than an object's previous state.
         const bool isChange =
             (key == "before"_L1 || key == "after"_L1) && member.value().isObject();
         const QString text = wordsOfValue(key, member.value(), objects);

@@ -1,5 +1,5 @@
-// The metadata of an audit event for people: names instead of IDs, and words instead of the names
-// of members.
+// Formats an audit event's metadata for people, with names instead of IDs and labels instead of
+// member names.
 #pragma once
 
 #include "server/audit/named_objects.h"

@@ -11,12 +11,13 @@ class AuditQuery
 public:
     explicit AuditQuery(const UnitOfWork &unitOfWork) : m_unitOfWork(unitOfWork) {}
 
-    /// Lists the events, newest first, in words with the names that the reader may fetch.
+    /// Lists the events, newest first. Each is described in words, using only the names that the
+    /// reader is allowed to see.
     [[nodiscard]] core::Result<domain::Page<api::AuditEvent>>
     list(const domain::Caller &reader, const storage::AuditFilter &filter,
          const domain::PageRequest &page) const;
 
-    /// Lists every actor of the trail once, sorted by the actor's text.
+    /// Lists the distinct actors in the trail, sorted by actor string.
     [[nodiscard]] core::Result<domain::KeyPage<api::AuditActor>>
     listActors(const domain::KeyPageRequest &page) const
     {

@@ -28,7 +28,7 @@ storage::AuditFilter auditFilterFrom(const Request &request)
             .withoutJobSteps = orRefuse(flagQuery(request, names::withoutJobSteps))};
 }
 
-/// Returns whether Accept lists `application/x-ndjson`, whatever its weight.
+/// Returns whether the Accept header lists `application/x-ndjson`, regardless of its q-value.
 bool wantsLines(const Request &request)
 {
     const QByteArray accepted = request.header("accept").value_or(QByteArray());
@@ -39,8 +39,7 @@ bool wantsLines(const Request &request)
     return false;
 }
 
-/// Returns the event as an object without line breaks. Its `position` is where an export can
-/// resume.
+/// Returns the event as a single-line JSON object. An export can be resumed from its `position`.
 QByteArray lineOf(const domain::ChangeEvent &event)
 {
     codec::JsonWriter json;

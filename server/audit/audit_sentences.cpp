@@ -80,7 +80,8 @@ public:
         restart();
         addActor();
         const QString name = model::auditActionName(m_event.action);
-        // A refusal without an action has the code of its error.
+        // A refused call that has no action of its own is recorded with its error code as the
+        // action.
         if (isDenied() && m_data.value("error"_L1) == m_event.action)
             text += u" made a call that the server refused."_s;
         else
@@ -96,7 +97,8 @@ public:
 private:
     [[nodiscard]] bool isDenied() const { return m_event.status == api::AuditStatus::Denied; }
 
-    /// Whoever is refused can have given the ID of another kind of object.
+    /// Returns the object with this ID, or an empty one if it isn't of `kind`. A refused caller may
+    /// have passed the ID of a different kind of object.
     [[nodiscard]] NamedObject known(const QString &kind, const QUuid &id) const
     {
         const NamedObject object = m_objects.value(id);
@@ -178,7 +180,8 @@ private:
         return true;
     }
 
-    /// A chosen name with spaces could pass for a part of the sentence, so it stands in quotes.
+    /// Appends a name and records its range. A user-chosen name with spaces could be mistaken for
+    /// part of the sentence, so it is quoted.
     void mark(QString name, const QString &kind, const QUuid &id = {})
     {
         if (std::none_of(name.cbegin(), name.cend(), [](QChar each) { return each.isSpace(); }))
@@ -202,13 +205,15 @@ private:
         text += name;
     }
 
-    /// `ownName` is what the event calls the object. Without any name, the ID's start stands in.
+    /// Appends an object's name. `ownName` is the name recorded in the event. If there is no name
+    /// at all, the start of the ID is used.
     void addObject(const QString &kind, const QUuid &id, const QString &ownName)
     {
         const NamedObject object = known(kind, id);
         if (!object.address.isEmpty())
             return addPerson(object, id);
-        // An event has the name of its time, but an environment without its project.
+        // Prefer the name in the event, which is what the object was called at the time.
+        // Environments are the exception, because their name in the event lacks the project.
         const bool isOwnBetter =
             object.name.isEmpty() || (!ownName.isEmpty() && kind != "environment"_L1);
         const QString name = isOwnBetter ? ownName : object.name;
@@ -242,7 +247,8 @@ private:
 
     void addResource()
     {
-        // A user's address of today is in the sentence, so that of the event stays a fact.
+        // The sentence shows a user's current email address. If the event recorded a different one,
+        // leave it unused so that it is listed as a fact.
         const QString email = m_data.value("email"_L1).toString();
         if (m_object.address.isEmpty() || m_object.address == email)
             usedMembers.append(u"email"_s);
@@ -264,7 +270,7 @@ private:
         } else if (second.endsWith("_id"_L1)) {
             addObject(first, QUuid(value), {});
         } else {
-            // As `role` and `role_id`.
+            // A name may have its ID in a companion member, such as `role` and `role_id`.
             const QUuid id(take(second + u"_id"_s));
             mark(value, first, known(first, id).kind.isEmpty() ? QUuid() : id);
         }
@@ -338,7 +344,7 @@ private:
     const NamedObjects &m_objects;
     const TypedId m_actor;
     const TypedId m_resource;
-    /// Of the resource. Empty if it is not known.
+    /// The object that the event's resource refers to. Empty if it is unknown.
     const NamedObject m_object;
     QJsonObject m_data;
 };

@@ -100,8 +100,8 @@ bool audit_stream::hasRowAt(Transaction &tx, domain::EventPosition position)
 std::vector<domain::ChangeEvent> audit_stream::listChanges(Transaction &tx,
                                                            domain::EventPosition after, int limit)
 {
-    // Runs after each commit. With subqueries instead of joins, and with values that PostgreSQL
-    // does not know when it plans, one plan serves all calls.
+    // This query runs after every commit. It uses subqueries instead of joins, and hides its
+    // parameter values from the planner, so that PostgreSQL can use one plan for all calls.
     static const QString idOfResource = uR"(
         CASE WHEN e.resource ~ '^[a-z]+:[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$' THEN split_part(e.resource, ':', 2)::uuid END)"_s;
     static const QString listEvents = selectEvents + uR"(,
@@ -197,8 +197,8 @@ std::vector<domain::ChangeEvent> audit_stream::listMatching(Transaction &tx,
                                                             domain::EventPosition after, int rows,
                                                             int limit)
 {
-    // The inner LIMIT keeps the filter away from the table. While the table has no statistics,
-    // PostgreSQL would read all rows of an action or actor for each page.
+    // The inner LIMIT stops PostgreSQL from pushing the filter down to the table. Otherwise, until
+    // the table has statistics, it would read all rows of an action or actor for every page.
     static const QString listEvents = selectEvents +
                                       uR"(, coalesce(u.email, a.name, s.name) AS actor_display
         FROM (SELECT *, api_request_id AS request_id
@@ -231,7 +231,8 @@ std::vector<domain::ChangeEvent> audit_stream::listMatching(Transaction &tx,
 
 bool audit_stream::hasGapAfter(Transaction &tx, domain::EventPosition position)
 {
-    // Only later archives count, because a restore gives all rows new positions.
+    // Only consider archive events after `position`. Earlier ones may refer to outdated positions,
+    // because a restore gives all rows new ones.
     static const QString listLater = uR"(
         SELECT metadata ->> 'last_position' AS last FROM audit_events WHERE action = '%1' AND (xid, seq) > (?::xid8, ?::bigint))"_s
                                          .arg(archiveAction);

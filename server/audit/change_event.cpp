@@ -10,7 +10,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The permission that shows events of a resource type, the part before the colon in `<type>:<id>`.
+/// Maps each resource type (the part before the colon in `<type>:<id>`) to the permission that is
+/// needed to see its events.
 const QHash<QString, QString> &permissionsByType()
 {
     using namespace model::permissions;

@@ -26,14 +26,16 @@ struct ChangeEvent
     /// The access request of the event: the resource itself, or the request of a wrap or job. Taken
     /// from the resource, not from the correlation id, which clients can choose.
     std::optional<QUuid> accessRequest = {};
-    /// The secret of that request, or the one whose keys a job inspects.
+    /// The secret of that request, or the secret whose keys a job inspects.
     std::optional<QUuid> secretId = {};
 };
 
-/// Returns whether the identity may see an event that belongs to no access request. Users always
-/// see events of their own account. `audit.read` shows everything. Otherwise the permission that
-/// manages or lists the resource is needed. Each permission must be held globally.
-/// Events of an access request are shown to users who may see the request.
+/// Returns whether `listener` may see an event that doesn't belong to an access request. Users
+/// always see events about their own account, and `audit.read` shows everything. Other events
+/// require the permission that manages or lists the resource. Each permission must be held
+/// globally.
+/// Returns false for the events of an access request, which are shown to whoever may see the
+/// request.
 [[nodiscard]] bool mayReceive(const Caller &listener, const ChangeEvent &event);
 
 } // namespace sb::domain

@@ -1,5 +1,5 @@
-// What the report of known values reads, and the table unchanged_keys. Only that report may read
-// the table: it would tell a requester that a guess was right.
+// Queries for the known-values report, and for the `unchanged_keys` table. Only that report may
+// read the table, because it would reveal to a requester that they guessed a value correctly.
 #pragma once
 
 #include "server/audit/known_value_rules.h"
@@ -9,11 +9,11 @@
 
 namespace sb::storage {
 
-/// Without a member, all disabled users.
+/// Selects the users to report on. If neither member is set, selects all disabled users.
 struct ExposedUserFilter
 {
     std::optional<QUuid> userId = {};
-    /// As domain::normalisedEmail returns it.
+    /// Normalized with domain::normalisedEmail.
     std::optional<QString> email = {};
 
     [[nodiscard]] bool namesUser() const { return userId || email; }
@@ -23,7 +23,7 @@ struct ExposedUsers
 {
     std::set<QUuid> ids = {};
     std::map<QUuid, QString> emails = {};
-    /// None of them has acted before this time.
+    /// When the oldest of these accounts was created. None of the users can have acted before then.
     core::Timestamp since = {};
 };
 
@@ -33,13 +33,15 @@ void addUnchangedKeys(Transaction &tx, const QUuid &requestId, const QStringList
 
 [[nodiscard]] ExposedUsers findExposedUsers(Transaction &tx, const ExposedUserFilter &filter);
 
-/// Lists the secrets of the requests in which the users have a part, by path and ID, and without
-/// those requests. `from` has the path and the ID of the first.
+/// Lists the secrets of all requests that the users took part in, sorted by path and ID. The
+/// requests themselves aren't loaded. `from` contains the path and ID of the first secret to
+/// return.
 [[nodiscard]] std::vector<domain::SecretPast> listSecrets(Transaction &tx,
                                                           const ExposedUsers &exposedUsers,
                                                           const std::optional<QStringList> &from);
 
-/// Returns the secrets with their changes, and with the reads that the users have revealed.
+/// Returns copies of `secrets` with their requests filled in: the changes, and the reads that the
+/// users revealed.
 [[nodiscard]] std::vector<domain::SecretPast>
 withRequests(Transaction &tx, const ExposedUsers &exposedUsers,
              std::span<const domain::SecretPast> secrets);

@@ -13,7 +13,7 @@ using api::KnownValueState;
 
 namespace {
 
-/// The notes of unclear rows. docs/reference/audit.md explains each.
+/// The notes for rows whose state is unclear. docs/reference/audit.md explains each one.
 namespace doubts {
 constexpr QStringView outside = u"changed outside";
 constexpr QStringView missing = u"secret is missing";
@@ -26,32 +26,36 @@ constexpr QStringView noStore = u"store unknown";
 constexpr QStringView notRemoved = u"removal not confirmed";
 } // namespace doubts
 
-/// The clock of a store may be ahead of the database's by so much.
+/// How far a store's clock may be ahead of the database's.
 constexpr std::int64_t storeClockSeconds = 300;
 
-/// The secret after one change. The first stage is the secret before all that the server knows.
+/// The state of the secret after one change. The first stage is its state before anything that the
+/// server knows about.
 struct SecretStage
 {
-    /// Null if no request has made the stage. Any key may then have any of its earlier values.
+    /// The change that produced this stage. Null if no request did, in which case any key may have
+    /// any of its earlier values.
     const PastRequest *change = nullptr;
     QString version = {};
     QStringView doubt = {};
 };
 
-/// The value of one key. It may equal those that were made in the stages from `oldest` to `stage`.
+/// The value of one key. It may equal any value that was written in the stages from `oldest` to
+/// `stage`.
 struct StagedValue
 {
     std::size_t oldest = 0;
-    /// The stage that has made it. It identifies the value.
+    /// The stage that wrote the value. This serves as the value's identity.
     std::size_t stage = 0;
     /// Why `oldest` is before `stage`.
     QStringView doubt = {};
-    /// The key has gone with its secret. No agent can compare its next value with the last one,
-    /// to which `oldest` still reaches.
+    /// The key was deleted along with its secret, so no agent can compare its next value with the
+    /// previous one. `oldest` still covers that previous value.
     bool isLost = false;
 };
 
-/// A user has learnt the value that a key had in one of the stages from `first` to `last`.
+/// Records that a user learned the value that a key had in one of the stages from `first` to
+/// `last`.
 struct ValueExposure
 {
     QUuid userId = {};
@@ -61,7 +65,7 @@ struct ValueExposure
     bool isWhole = false;
     std::size_t first = 0;
     std::size_t last = 0;
-    /// The user has given a value that may never have reached the store.
+    /// The user supplied a value that may never have reached the store.
     bool isInDoubt = false;
 };
 
@@ -87,8 +91,8 @@ bool touchesKey(const PastRequest &change, const QString &key)
     return change.isWhole || change.keys.contains(key);
 }
 
-/// Returns who has given the value for a key of the change. Nobody has seen a random value, or the
-/// value that an undo sets back.
+/// Returns who supplied the value for one of the change's keys. Returns nullopt for a removed key,
+/// and for values that nobody saw: generated ones, and those that an undo restores.
 std::optional<ValueExposure> supplierOfKey(const PastRequest &change, const QString &key)
 {
     if (change.undoesId || change.generatedKeys.contains(key) || change.removedKeys.contains(key))
@@ -102,7 +106,7 @@ std::optional<ValueExposure> supplierOfKey(const PastRequest &change, const QStr
                          .at = asked->enteredAt.value_or(change.createdAt)};
 }
 
-/// The same for a key that the change names, or that lies within its whole value.
+/// Like `supplierOfKey`, but also handles a key that is part of a whole-secret value.
 std::optional<ValueExposure> supplierAround(const PastRequest &change, const QString &key)
 {
     return supplierOfKey(change, change.isWhole ? api::valueKey.toString() : key);
@@ -114,7 +118,7 @@ class SecretStages
 public:
     explicit SecretStages(const SecretPast &secret) : m_secret(secret)
     {
-        // Of equal times, a change outside came before the job that has noticed it.
+        // Breaks ties between equal times. An outside change sorts before the job that detected it.
         enum class Kind { Outside, Request, Report };
         std::multimap<std::pair<core::Timestamp, Kind>, const PastRequest *> moments;
         for (const core::Timestamp at : secret.outsideChanges)
@@ -139,7 +143,9 @@ public:
             else
                 m_stages.push_back({.doubt = doubts::outside});
         }
-        // A deletion can be taken back. And a secret that is created again can repeat its versions.
+        // A missing secret's values may still be in use, because a deletion can be undone. And a
+        // recreated secret can reuse its version numbers, so we also check the time of the last
+        // write.
         if (secret.isMissing)
             m_stages.push_back({.doubt = doubts::missing});
         else if (secret.changedAt > lastEnd.plusSeconds(storeClockSeconds))
@@ -177,7 +183,7 @@ public:
 
     [[nodiscard]] ExposureVerdict verdictOn(const ValueExposure &exposure)
     {
-        // The requests of such a secret may have gone to several stores.
+        // Without a known store, the secret's requests may have gone to different stores.
         if (!m_secret.hasStore)
             return {.state = KnownValueState::Unclear, .doubt = doubts::noStore};
         if (!exposure.isWhole)
@@ -193,14 +199,15 @@ public:
             if (verdict.state > worst.state)
                 worst = verdict;
         }
-        // The keys that have kept their values may not exist.
+        // The keys that seem to have kept their values may not actually exist, so we can't be sure.
         if (!areKeysKnown && hasOtherValue && worst.state == KnownValueState::Current)
             return {.state = KnownValueState::Unclear, .doubt = doubts::someKeys};
         return worst;
     }
 
 private:
-    /// A version that no request has left is a change outside, also where nobody watches.
+    /// Records an observed version. A version that no request produced counts as an outside change,
+    /// even if the secret isn't monitored.
     void takeVersion(const QString &version)
     {
         if (version.isEmpty())
@@ -223,7 +230,8 @@ private:
             return;
         takeVersion(request.versionFound);
         if (request.isChange) {
-            // After a change in doubt, nobody can tell who has made another version.
+            // If the change is in doubt, keep the previous version, because we can't tell who wrote
+            // a different one.
             const bool isDone = request.effect == PastRequest::Effect::Done;
             m_stages.push_back({.change = &request,
                                 .version = isDone ? request.versionLeft : m_stages.back().version});
@@ -232,8 +240,9 @@ private:
         m_stageOf.emplace(request.id, m_stages.size() - 1);
     }
 
-    /// A read that overlaps changes has the values from before or after each. Its version tells
-    /// which.
+    /// Returns the first and last stage that the read may have seen. A read that overlaps changes
+    /// may have seen the values from before or after each of them. Its version, if known, narrows
+    /// this down.
     [[nodiscard]] std::pair<std::size_t, std::size_t> stagesOfRead(const PastRequest &read) const
     {
         if (const auto placed = m_stageOf.find(read.id); placed != m_stageOf.end())
@@ -255,7 +264,8 @@ private:
                                : std::pair(fitting.front(), fitting.back());
     }
 
-    /// The empty name stands for all keys that no change has named.
+    /// Returns the keys that the secret may have. The empty name stands for all keys that no change
+    /// mentions.
     [[nodiscard]] QStringList possibleKeys() const
     {
         QStringList keys{QString()};
@@ -265,8 +275,8 @@ private:
         return keys;
     }
 
-    /// Returns the value that the change of this stage has found. `earlier` has the key's value in
-    /// each stage before that.
+    /// Returns the value that the change at `stage` found before it wrote. `earlier` contains the
+    /// key's value in each preceding stage.
     [[nodiscard]] StagedValue foundValue(std::size_t stage,
                                          const std::vector<StagedValue> &earlier) const
     {
@@ -280,7 +290,8 @@ private:
                 .isLost = change.hasFoundNothing};
     }
 
-    /// `earlier` has the key's value in each stage before the next.
+    /// Returns the key's value in the next stage. `earlier` contains its value in all preceding
+    /// stages.
     [[nodiscard]] StagedValue nextValue(const QString &key,
                                         const std::vector<StagedValue> &earlier) const
     {
@@ -328,7 +339,8 @@ private:
         while (values.size() < m_stages.size())
             values.push_back(nextValue(key, values));
         const StagedValue &now = values.back();
-        // A later reveal of the key would prove that it is back.
+        // A key that was deleted with its secret counts as replaced, unless a later reveal of that
+        // key proves that it is back.
         if (now.isLost && (exposure.by != api::KnownBy::Revealed || exposure.isWhole ||
                            !values[exposure.first].isLost))
             return {.state = KnownValueState::Replaced};
@@ -352,15 +364,17 @@ private:
 
     const SecretPast &m_secret;
     std::vector<SecretStage> m_stages{SecretStage{}};
-    /// Those that may have written.
+    /// The changes that were, or may have been, written.
     std::vector<const PastRequest *> m_changes;
     const PastRequest *m_lastChange = nullptr;
-    /// The stage that a change has made or a read has seen. Lacks reads that overlap a change.
+    /// Maps each request to the stage that it produced (for a change) or saw (for a read). Reads
+    /// that overlap a change aren't included.
     std::map<QUuid, std::size_t> m_stageOf;
     std::map<QString, std::vector<StagedValue>> m_values;
 };
 
-/// An undo may bring a known value back, so it does not count.
+/// Returns an open change that would replace the row's value with one that its user didn't supply.
+/// An undo doesn't count, because it may bring back a known value.
 std::optional<QUuid> openChangeFor(const api::KnownValue &row, const SecretPast &secret)
 {
     for (const PastRequest &change : secret.requests) {
@@ -401,7 +415,8 @@ ExposureVerdict verdictOnDatabaseUser(api::DatabaseUserState state)
     return {.state = KnownValueState::Unclear, .doubt = doubts::notRemoved};
 }
 
-/// A change of the whole secret also replaces its key `value`, so that row comes first.
+/// Ranks rows by urgency. For the same state, a whole-secret row ranks higher, because changing the
+/// whole secret also replaces its `value` key.
 auto urgencyOfRow(const api::KnownValue &row)
 {
     return std::tuple(static_cast<KnownValueState>(row.state), row.allKeys, row.knownAt);

@@ -1,5 +1,5 @@
-// Who knows a value of a secret, and whether that value is still in use. The server has no values,
-// so it concludes that from the requests and from what agents have reported.
+// Works out who knows a secret's values, and whether those values are still in use. The server
+// doesn't have the values, so it infers this from requests and from agents' reports.
 #pragma once
 
 #include "shared/api/asked_value.h"
@@ -17,7 +17,7 @@ namespace sb::domain {
 /// A read or a change of the secret.
 struct PastRequest
 {
-    /// `InDoubt`: an agent may have written the change, and has not said so.
+    /// `InDoubt` means that an agent may have written the change but hasn't confirmed it.
     enum class Effect { None, InDoubt, Done };
 
     QUuid id = {};
@@ -25,13 +25,13 @@ struct PastRequest
     api::ProjectEnvironment owner = {};
     bool isChange = false;
     Effect effect = Effect::Done;
-    /// It may still be written.
+    /// The change may still be written.
     bool isOpen = false;
     core::Timestamp createdAt = {};
-    /// An agent has read or written between these two times.
+    /// The agent's read or write happened between these two times.
     core::Timestamp begunAt = {};
     core::Timestamp endedAt = {};
-    /// The version that the agent has found, and the one that it has left. Empty if not told.
+    /// The secret's version before and after the agent's work. Empty if the agent didn't report it.
     QString versionFound = {};
     QString versionLeft = {};
 
@@ -40,19 +40,19 @@ struct PastRequest
     /// Set if the read has created a temporary database user.
     std::optional<api::DatabaseUserState> databaseUser = {};
 
-    // For a change.
+    // For a change, the keys that it affects.
     QStringList keys = {};
-    /// Its only key, `value`, replaces the whole secret.
+    /// The change has the single key `value`, which replaces the whole secret.
     bool isWhole = false;
     QStringList generatedKeys = {};
     QStringList removedKeys = {};
     api::AskedValues askedValues = {};
     std::optional<QUuid> undoesId = {};
-    /// Unset if the agent has not compared the values.
+    /// The keys whose new value equaled the old one. Unset if the agent didn't compare the values.
     std::optional<QStringList> unchangedKeys = {};
-    /// The agent has found no secret, or one without keys.
+    /// The agent found that the secret didn't exist or had no keys.
     bool hasFoundNothing = false;
-    /// The agent has not told what it has found, and the request before was a delete.
+    /// The agent didn't report what it found, and the previous request was a delete.
     bool mayHaveFoundNothing = false;
 };
 
@@ -60,31 +60,33 @@ struct SecretPast
 {
     QUuid id = {};
     api::Location location = {};
-    /// False if nobody can tell to which of the stores its requests went.
+    /// False if it's unknown which store the secret's requests went to.
     bool hasStore = true;
     bool isMissing = false;
-    /// The version that an agent has reported last, and when.
+    /// The version that an agent last reported, and when.
     QString version = {};
     std::optional<core::Timestamp> reportedAt = {};
-    /// When its value was written last, as far as the server knows.
+    /// When the secret's value was last written, as far as the server knows.
     std::optional<core::Timestamp> changedAt = {};
-    /// Unset unless the server has the names of all its keys.
+    /// The secret's key names. Unset unless the server knows all of them.
     std::optional<QStringList> keys = {};
-    /// When changes outside were noticed. Only watched secrets have them.
+    /// When outside changes were detected. These are only recorded for monitored secrets.
     std::vector<core::Timestamp> outsideChanges = {};
-    /// Oldest first. Reads of other users need not be among them.
+    /// Oldest first. Reads by other users may be omitted.
     std::vector<PastRequest> requests = {};
 };
 
-/// Returns a row for each key of the secret that one of the users knows or has known, without the
-/// names of the secret and the user. In doubt, a value is never `Replaced`.
+/// Returns a row for each key of the secret whose current or former value one of the users knows.
+/// The names of the secret and the user aren't filled in. If there is any doubt, a value is never
+/// reported as `Replaced`.
 [[nodiscard]] std::vector<api::KnownValue> knownValuesIn(const SecretPast &secret,
                                                          const std::set<QUuid> &userIds);
 
-/// Counts the rows of one secret.
+/// Adds one secret's rows to the counts in `summary`.
 void addToSummary(api::KnownValueSummary &summary, const std::vector<api::KnownValue> &rows);
 
-/// Without an address, the sentence is about all disabled users.
+/// Returns the summary as a sentence about the user with `email`, or about all disabled users if
+/// `email` is empty.
 [[nodiscard]] QString knownValuesSentence(const api::KnownValueSummary &summary,
                                           const QString &email, bool isIncomplete);
 

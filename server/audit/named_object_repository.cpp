@@ -10,8 +10,9 @@ using namespace Qt::StringLiterals;
 domain::NamedObjects named_objects::find(Transaction &tx, const QSet<QUuid> &ids, NameRights rights)
 {
     static const QString withWanted = u"WITH wanted (id) AS (SELECT unnest(?::uuid[])) "_s;
-    // The trail itself and the access report name all users, agents and SCIM tokens. Everybody with
-    // a grant without a scope may list the other objects.
+    // These names need no permission check. The audit trail and the access report already show the
+    // names of all users, agents and SCIM tokens, and anyone with an unscoped grant may list the
+    // other objects.
     static const QString findNames = withWanted + uR"(
         SELECT id, 'user' AS kind, display_name AS name, email AS address FROM users WHERE id = ANY (ARRAY(TABLE wanted))
         UNION ALL SELECT id, 'agent', name, '' FROM agents WHERE id = ANY (ARRAY(TABLE wanted))
@@ -23,7 +24,8 @@ domain::NamedObjects named_objects::find(Transaction &tx, const QSet<QUuid> &ids
         UNION ALL SELECT id, 'argocd_endpoint', name, '' FROM argocd_endpoints WHERE id = ANY (ARRAY(TABLE wanted)) AND deleted_at IS NULL
         UNION ALL SELECT e.id, 'environment', p.name || '/' || e.name, ''
                   FROM environments e JOIN projects p ON p.id = e.project_id WHERE e.id = ANY (ARRAY(TABLE wanted)))"_s;
-    // A value or a job names its request itself. A caller can choose an event's correlation ID.
+    // A wrap's or job's request is taken from its own row rather than from the event's correlation
+    // ID, which the caller can choose.
     static const QString findSecrets =
         withWanted + u"SELECT found.*, "_s + secret_names::column(u"found.store_id"_s) + uR"(
         FROM (SELECT part.*, jsonb_build_object('request_type', r.type, 'deletes_secret', r.deletes_secret,

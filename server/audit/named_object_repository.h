@@ -8,7 +8,7 @@
 
 namespace sb::storage {
 
-/// The names that not every reader of the audit trail may learn.
+/// Which names the reader may see. Access to the audit trail alone doesn't grant these.
 struct NameRights
 {
     bool requests = false;
@@ -17,7 +17,7 @@ struct NameRights
 
 namespace named_objects {
 
-/// Leaves out the IDs of objects that are gone, or that `rights` hides.
+/// Looks up the objects with these IDs. Omits those that no longer exist or that `rights` hides.
 [[nodiscard]] domain::NamedObjects find(Transaction &tx, const QSet<QUuid> &ids, NameRights rights);
 
 } // namespace named_objects

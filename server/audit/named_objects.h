@@ -11,15 +11,16 @@ struct NamedObject
 {
     /// The type in an event's resource, such as `user` or `wrap`.
     QString kind = {};
-    /// For a request, and for its values and jobs: the name of the request's secret.
+    /// The object's name. For a request and its values and jobs, this is the name of the request's
+    /// secret.
     QString name = {};
-    /// Of a user.
+    /// For a user, the email address.
     QString address = {};
-    /// Of a value.
+    /// For a value, the name of its key.
     QString keyName = {};
-    /// The request itself, or that of a value or a job.
+    /// The ID of the request itself, or of the request that a value or job belongs to.
     QUuid requestId = {};
-    /// What that request is, with the members of an event's metadata, such as `request_type`.
+    /// Describes that request with the same members as an event's metadata, such as `request_type`.
     QJsonObject request = {};
 };
 

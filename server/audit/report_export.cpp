@@ -44,7 +44,8 @@ QJsonObject recordOfFilter(const storage::ReportFilter &filter)
     return metadata;
 }
 
-/// Some permissions take effect only in a grant without a scope.
+/// Shows what the grant actually allows. Some permissions only take effect in an unscoped grant, so
+/// they are removed from a scoped one.
 void showEffect(api::AccessReportRow &grant)
 {
     if (grant.scope.isEmpty()) {
@@ -91,7 +92,8 @@ QStringList accountWarnings(Transaction &tx, const std::optional<QStringList> &p
     return warnings;
 }
 
-/// Returns a sentence if the time from `since` on reaches into an archive.
+/// Returns a note if requests made after `since` may have been archived, or an empty string
+/// otherwise.
 QString archiveNoteOf(Transaction &tx, const std::optional<core::Timestamp> &since,
                       const QString &effect)
 {
@@ -103,7 +105,8 @@ QString archiveNoteOf(Transaction &tx, const std::optional<core::Timestamp> &sin
                                                                     effect);
 }
 
-/// Returns sentences if the period reaches into an archive, or into what a restore has lost.
+/// Returns a note if the period overlaps archived data or data that was lost in a restore, or an
+/// empty string otherwise.
 QString gapNoteOf(Transaction &tx, const storage::ReportFilter &period, const QString &effect)
 {
     const QString archived = archiveNoteOf(tx, period.since, effect);
@@ -116,7 +119,8 @@ QString gapNoteOf(Transaction &tx, const storage::ReportFilter &period, const QS
         .trimmed();
 }
 
-/// Returns the rows of one secret that follow the cursor, by key and user.
+/// Returns one secret's rows that come after the cursor, with names filled in and sorted by key and
+/// user.
 std::vector<api::KnownValue> namedRowsOf(const domain::SecretPast &secret,
                                          const storage::ExposedUsers &exposedUsers,
                                          const api::SecretNames &names,
@@ -137,7 +141,8 @@ std::vector<api::KnownValue> namedRowsOf(const domain::SecretPast &secret,
     return rows;
 }
 
-/// The first page goes through all secrets, for the counts of its summary.
+/// Builds one page of the known-values report. The first page processes all secrets, because its
+/// summary needs the totals.
 KnownValuesPage knownValuesPageOf(Transaction &tx, const storage::ExposedUsers &exposedUsers,
                                   const domain::KeyPageRequest &page)
 {
@@ -172,7 +177,8 @@ KnownValuesPage knownValuesPageOf(Transaction &tx, const storage::ExposedUsers &
 
 } // namespace
 
-/// A caller can make up a cursor. So a further page gets an event too, unless its export has one.
+/// Audits an export. A caller could skip the first page by making up a cursor, so later pages are
+/// audited too, unless the same export already has a recent event.
 Result<void> ReportExport::audit(const domain::CallContext &call, const AuditEvent &event,
                                  bool isNewExport) const
 {
@@ -248,7 +254,7 @@ Result<KnownValuesPage> ReportExport::knownValues(const domain::CallContext &cal
                                                   const storage::ExposedUserFilter &filter,
                                                   const domain::KeyPageRequest &page) const
 {
-    // The route has asked for audit.read.
+    // The route has already checked audit.read.
     if (!domain::hasRoutePermission(call.actor, model::permissions::requestReadAll))
         return domain::lacksGlobally(model::permissions::requestReadAll);
     const storage::ExposedUsers exposedUsers = m_unitOfWork.readOnce(

@@ -1,5 +1,5 @@
-// Exports the reports for auditors, page by page. No page leaves the server without an audit event
-// of its export.
+// Exports the reports for auditors, page by page. A page is only returned once its export has been
+// recorded in the audit trail.
 #pragma once
 
 #include "server/audit/known_value_repository.h"
@@ -21,14 +21,15 @@ using RequestsReportPage = ReportPage<api::RequestReportRow, domain::PageCursor>
 struct KnownValuesPage
 {
     api::KnownValueReport report = {};
-    /// The path and the ID of the last row's secret, its key and its user. Empty on the last page.
+    /// The cursor of the last row: its secret's path and ID, its key and its user. Empty on the
+    /// last page.
     std::optional<QStringList> next = {};
 };
 
 class ReportExport
 {
 public:
-    /// `passwordUsers` is set if only these addresses may log in with a password.
+    /// If `passwordUsers` is set, only those email addresses may log in with a password.
     ReportExport(const UnitOfWork &unitOfWork, std::optional<QStringList> passwordUsers)
         : m_unitOfWork(unitOfWork), m_passwordUsers(std::move(passwordUsers))
     {}
@@ -36,7 +37,8 @@ public:
     [[nodiscard]] core::Result<AccessReportPage> access(const domain::CallContext &call,
                                                         const std::optional<QUuid> &projectId,
                                                         const domain::KeyPageRequest &page) const;
-    /// Has no rows, and so is no export.
+    /// Returns only the access report's warnings. There are no rows, so this isn't audited as an
+    /// export.
     [[nodiscard]] api::Report<api::AccessReportRow> accessWarnings() const;
     [[nodiscard]] core::Result<RequestsReportPage> requests(const domain::CallContext &call,
                                                             const storage::ReportFilter &filter,

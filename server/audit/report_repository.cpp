@@ -13,7 +13,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// About the grant `g` of the user `h`.
+/// Whether user `h` has grant `g` through a group, but can bypass the identity provider by logging
+/// in with a password.
 const QString passwordKeepsRole = uR"(
     g.from_group AND h.enabled AND h.password_hash IS NOT NULL AND coalesce(jsonb_exists(:password_users::jsonb, h.email), true))"_s;
 
@@ -143,7 +144,7 @@ DoubtfulAccounts reports::doubtfulAccounts(Transaction &tx,
 domain::Page<api::RequestReportRow> reports::requests(Transaction &tx, const ReportFilter &filter,
                                                       const domain::PageRequest &page)
 {
-    // Subqueries, because PostgreSQL may answer a join by reading a whole table, for every page.
+    // We use subqueries because with a join, PostgreSQL might scan a whole table for every page.
     static const QString listRequests = uR"(
         SELECT r.id, r.created_at, (SELECT u.email FROM users u WHERE u.id = r.requester_id) AS requester, r.type,
                coalesce((SELECT p.name FROM projects p WHERE p.id = r.project_id), r.project_id::text) AS project,
@@ -239,7 +240,8 @@ reports::lostPeriod(Transaction &tx, const ReportFilter &filter)
 bool reports::hasRecentEvent(Transaction &tx, const QString &actor, const QString &action,
                              const QJsonObject &filter)
 {
-    // The trail adds members of its own, such as the name of a token.
+    // Compare only the filter's members, because the audit trail adds metadata of its own, such as
+    // the token's name.
     static const QString findEvent = uR"(
         SELECT FROM audit_events
         WHERE action = ? AND occurred_at > now() - interval '1 hour' AND actor = ? AND status = 'success'

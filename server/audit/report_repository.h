@@ -1,4 +1,4 @@
-// The rows of the reports for auditors. A page takes one statement, which finds everything by
+// Queries for the auditors' reports. Each page takes a single statement, which finds everything by
 // index.
 #pragma once
 
@@ -18,9 +18,9 @@ struct ReportFilter
 {
     std::optional<QUuid> projectId = {};
     std::optional<QString> environmentType = {};
-    /// By the time of the submission. Inclusive.
+    /// Earliest submission time (inclusive).
     std::optional<core::Timestamp> since = {};
-    /// Exclusive.
+    /// Latest submission time (exclusive).
     std::optional<core::Timestamp> until = {};
 };
 
@@ -36,31 +36,36 @@ struct ReportedGroupRole
     bool isEmergencyRole = false;
 };
 
-/// Addresses of enabled accounts whose access can differ from what the identity provider says.
+/// Email addresses of enabled accounts whose access may differ from what the identity provider
+/// says.
 struct DoubtfulAccounts
 {
-    /// They have a role only through a group, and can log in with a password.
+    /// Accounts that have a role only through a group, and can log in with a password.
     QStringList withPassword = {};
-    /// They were enabled while SCIM had no token.
+    /// Accounts that SCIM has deactivated, but that were enabled while there was no SCIM token.
     QStringList deactivated = {};
-    /// A group gives them a role that they lack. Servers up to version 0.6.0 left that behind when
-    /// a direct grant was removed.
+    /// Accounts that lack a role that one of their groups gives them. Servers up to version 0.6.0
+    /// caused this when a direct grant was removed.
     QStringList regaining = {};
-    /// They have an API token and a role only through a group, and SCIM does not manage them.
+    /// Accounts that have an API token and a role only through a group, and that SCIM doesn't
+    /// manage.
     QStringList withToken = {};
-    /// A suspended membership would give them a role, and no login has named their groups since.
+    /// Accounts with a suspended membership that would give them a role, and whose groups no login
+    /// has reported since.
     QStringList unconfirmed = {};
 };
 
-/// `passwordUsers` is set if only these addresses may log in with a password.
+/// In the following functions, if `passwordUsers` is set, only those email addresses may log in
+/// with a password.
 namespace reports {
 
-/// Lists the grants that hold now, by e-mail address and ID. Leaves out those with a scope of
-/// `leftOut`.
+/// Lists the grants that are currently in effect, sorted by email address and ID. Omits grants
+/// whose scope is in `leftOut`.
 [[nodiscard]] domain::KeyPage<api::AccessReportRow>
 grants(Transaction &tx, const std::vector<api::Scope> &leftOut,
        const std::optional<QStringList> &passwordUsers, const domain::KeyPageRequest &page);
-/// By group and role, with the same filter.
+/// Lists the roles given to groups, sorted by group and role. Omits those whose scope is in
+/// `leftOut`.
 [[nodiscard]] std::vector<ReportedGroupRole> groupRoles(Transaction &tx,
                                                         const std::vector<api::Scope> &leftOut);
 [[nodiscard]] DoubtfulAccounts doubtfulAccounts(Transaction &tx,
@@ -69,13 +74,14 @@ grants(Transaction &tx, const std::vector<api::Scope> &leftOut,
 [[nodiscard]] domain::Page<api::RequestReportRow>
 requests(Transaction &tx, const ReportFilter &filter, const domain::PageRequest &page);
 
-/// Returns the latest day before which an archive has taken requests. Invalid if none has.
+/// Returns the latest cutoff date of any archive that contains requests, or an invalid date if
+/// there is none.
 [[nodiscard]] QDate archivedBefore(Transaction &tx);
-/// Returns from when to when restores have lost data, for those restores whose loss reaches into
-/// the period of `filter`.
+/// Returns the start and end of the time in which data was lost to restores. Only considers
+/// restores whose loss overlaps the period in `filter`.
 [[nodiscard]] std::optional<std::pair<core::Timestamp, core::Timestamp>>
 lostPeriod(Transaction &tx, const ReportFilter &filter);
-/// Returns whether the audit trail has an export with this filter from the last hour.
+/// Returns whether the audit trail shows an export by `actor` with this filter in the last hour.
 [[nodiscard]] bool hasRecentEvent(Transaction &tx, const QString &actor, const QString &action,
                                   const QJsonObject &filter);
 

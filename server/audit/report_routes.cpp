@@ -18,7 +18,8 @@ storage::ReportFilter reportFilterFrom(const Request &request)
                                      request, names::environmentType)),
                                  .since = orRefuse(timeQuery(request, names::since)),
                                  .until = orRefuse(timeQuery(request, names::until))};
-    // An empty report would look like a period in which nothing has happened.
+    // Reject an empty range, because the empty report would look like a period in which nothing
+    // happened.
     if (filter.since && filter.until && *filter.until <= *filter.since)
         http::refuse(core::ErrorCode::InvalidQuery, u"must be later than “since”"_s, names::until);
     return filter;

@@ -17,7 +17,7 @@ class Routes;
 void addAuditRoutes(Routes &routes, const services::AuditQuery &query,
                     const services::UnitOfWork &unitOfWork,
                     const services::Authentication &authentication);
-/// `passwordUsers` is set if only these addresses may log in with a password.
+/// If `passwordUsers` is set, only those email addresses may log in with a password.
 void addReportRoutes(Routes &routes, const services::UnitOfWork &unitOfWork,
                      const std::optional<QStringList> &passwordUsers);
 

@@ -33,12 +33,12 @@ namespace sb::handlers {
 
 class Routes;
 
-/// What the server tells people about the ways to log in.
+/// The login options that the server advertises.
 struct LoginOffer
 {
-    /// Name of the identity provider for people.
+    /// The identity provider's display name.
     QString providerName = {};
-    /// The server's address for people. Empty if it is not configured.
+    /// The server's public URL. Empty if it isn't configured.
     QString publicUrl = {};
     /// Whether everybody can use a password.
     bool hasPasswords = true;

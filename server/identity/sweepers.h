@@ -6,11 +6,11 @@
 
 namespace sb::sweepers {
 
-/// Removes the grants whose time has ended.
+/// Adds a sweeper that removes expired grants.
 void addGrantSweepers(Sweepers &sweepers, const services::GrantAdmin &grants,
                       std::chrono::milliseconds interval);
-/// Asks the identity provider about each session after `checkEvery`. This needs a thread of its
-/// own, because the provider can be slow.
+/// Adds a sweeper that rechecks each session with the identity provider every `checkEvery`. It
+/// needs its own thread, because the provider can be slow.
 void addSessionChecks(Sweepers &sweepers, const services::OidcRenewal &renewal,
                       std::chrono::milliseconds checkEvery);
 

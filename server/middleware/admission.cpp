@@ -26,7 +26,8 @@ namespace {
 
 Q_LOGGING_CATEGORY(admissionLog, "sb.login")
 
-/// Only logins count, because a proxy's own health checks have no client.
+/// Returns whether this is a login from a trusted proxy that lacks `header`. Only logins are
+/// checked, because a proxy's own health checks have no client to report.
 bool isProxiedLoginWithout(const char *header, const http::Request &request,
                            const TrustedProxies &proxies)
 {
@@ -102,10 +103,12 @@ http::Sender Admission::senderOf(const http::Request &request) const
                                 services::addressBlock(clientAddress(request, m_rules.proxies)),
                             .claimed = credential.isEmpty() ? 0 : qHash(credential)};
     };
-    // A probe must not wait behind an export from the same address.
+    // These calls get no sender, because a probe must not have to wait behind an export from the
+    // same address.
     if (request.route->workerPool == http::WorkerPool::Stream)
         return {};
-    // Many agents can share an address, and a call without a valid secret never reaches a handler.
+    // Identify agents by secret rather than by address, since many can share an address. A call
+    // without a valid secret never reaches a handler.
     if (request.route->auth == http::AuthClass::Agent)
         return {.claimed = qHash(request.header("x-agent-secret").value_or(QByteArray()))};
     // The body of a login is its credential.
@@ -125,8 +128,8 @@ Result<void> Admission::admit(http::Request &request) const
     return checkFreshLogin(request);
 }
 
-/// Everybody behind the proxy then counts as one client, so wrong passwords of one person can keep
-/// all others out.
+/// Warns once if the proxy setup hides clients' addresses. Everyone behind the proxy then counts as
+/// one client, so one person's wrong passwords can lock out all the others.
 void Admission::warnOfUnknownProxy(const http::Request &request) const
 {
     const char *header =
@@ -235,7 +238,8 @@ Result<domain::Caller> Admission::identifyUser(const http::Request &request) con
 
 Result<domain::Caller> Admission::identifyScim(const http::Request &request) const
 {
-    // Okta sends what the administrator has typed, which may be the token alone.
+    // Okta sends the header exactly as the administrator typed it, which may be the token without
+    // `Bearer`.
     const QByteArray typed = request.header("authorization").value_or(QByteArray());
     return m_scimTokens.identify(request.call, http::bearerTokenOf(request).value_or(typed));
 }

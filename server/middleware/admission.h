@@ -1,4 +1,5 @@
-// Checks before a handler receives a request: credential, permission and query parameters.
+// The checks that run before a request reaches its handler: credential, permission and query
+// parameters.
 #pragma once
 
 #include "server/identity/login/authentication.h"
@@ -23,7 +24,7 @@ struct AdmissionRules
     /// development only.
     bool allowUserId = false;
     AgentCertificates agentCertificates = AgentCertificates::Ignored;
-    /// For routes with `needsFreshLogin`. 0: every login is enough.
+    /// The maximum login age for routes with `needsFreshLogin`. If 0, any login is accepted.
     std::int64_t freshLoginSeconds = 0;
     http::SessionCookie cookie = {};
 };
@@ -40,11 +41,13 @@ public:
     /// Sets the caller's address and identity in `request.call`. Returns an error if the caller may
     /// not use the route. Does not need the body.
     [[nodiscard]] core::Result<void> admit(http::Request &request) const;
-    /// The same for a call that changes nothing in the end, and so needs no fresh login.
+    /// Like `admit`, but without requiring a fresh login. For calls that won't end up changing
+    /// anything.
     [[nodiscard]] core::Result<void> authenticate(http::Request &request) const;
-    /// Checks whether the caller that `request.call` already names may use the route.
+    /// Checks whether the caller that is already set in `request.call` may use the route.
     [[nodiscard]] static core::Result<void> checkActor(const http::Request &request);
-    /// Needs no database, and so cannot know the owner of an API token.
+    /// Identifies who sent the request without using the database, so it can't determine the owner
+    /// of an API token.
     [[nodiscard]] http::Sender senderOf(const http::Request &request) const;
 
 private:

@@ -20,15 +20,15 @@ TokenBuckets::Taken CallRates::take(const domain::CallContext &call)
                 return Unaudited<Micros>{AuditExemption::LoginCounters,
                                          storage::call_rates::spend(tx, key, perMinute(), calls)};
             });
-        // Recording used calls cannot fail with an error.
+        // value() is safe, because recording calls never returns an error.
         const std::chrono::duration<double, std::ratio<60>> minutes = untilFull.value();
         return m_here.adopt(key, minutes.count() * perMinute());
     };
     const TokenBuckets::Taken everywhere = share(taken.toShare);
     if (everywhere.isAdmitted)
         return everywhere;
-    // A rejected call is not counted. Otherwise a client slightly above the limit would always be
-    // rejected.
+    // Refund the rejected call. Otherwise, a client that is slightly above the limit would always
+    // be rejected.
     TokenBuckets::Taken refused = share(-1);
     refused.isAdmitted = false;
     return refused;

@@ -1,6 +1,6 @@
-// Rate limit per identity across all servers (SB_RATE_LIMIT). Each server counts locally and shares
-// the calls of an identity once per second through the database. So most calls do not wait for a
-// shared counter, and each server learns what the others admitted.
+// Rate limit per identity across all servers (SB_RATE_LIMIT). Each server counts locally, and syncs
+// an identity's calls through the database once per second. That way, most calls don't wait for a
+// shared counter, but each server still learns what the others have admitted.
 #pragma once
 
 #include "server/platform/common/token_buckets.h"

@@ -49,7 +49,8 @@ QStringList nodesOf(const http::Request &request, ProxyHeader header)
     const bool isForwarded = header == ProxyHeader::Forwarded;
     const QByteArrayView wanted = isForwarded ? "forwarded" : "x-forwarded-for";
     QStringList nodes;
-    // Reads all lines of the header. The client may have sent its own before the proxy's.
+    // Read every occurrence of the header, because the client may have sent its own before the
+    // proxy's.
     for (const auto &[name, value] : request.headers) {
         if (name != wanted)
             continue;

@@ -1,4 +1,4 @@
-// Client address of a request that came through proxies.
+// Determines the client's address for a request that came through proxies.
 #pragma once
 
 #include "server/platform/http/request.h"
@@ -10,8 +10,8 @@
 
 namespace sb::middleware {
 
-/// Header that the proxies write. The other header is ignored: proxies forward it as the client
-/// sent it.
+/// The header that the proxies write. The other one is ignored, because proxies pass it on just as
+/// the client sent it.
 enum class ProxyHeader { XForwardedFor, Forwarded };
 
 struct TrustedProxies

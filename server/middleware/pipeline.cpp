@@ -58,7 +58,8 @@ void addLocation(Response &response, const http::Request &request)
                                                       response.resourceId.toLatin1());
 }
 
-/// Both ways in which a handler refuses give the same error.
+/// Calls the handler and converts a thrown Refusal into an error, so that throwing and returning an
+/// error have the same result.
 Result<Response> resultOf(const http::Handler &handler, const http::Request &request)
 {
     try {
@@ -113,7 +114,7 @@ Response Pipeline::runStep(const http::Request &request, http::WorkerPool worker
             addLocation(response, request);
         } else {
             error = result.error();
-            // Audits refusals that occurred outside a unit of work. Those of unauthenticated
+            // Audit refusals that occurred outside a unit of work. Refusals of unauthenticated
             // callers are counted elsewhere.
             if (request.call.actor.kind != domain::IdentityKind::Anonymous)
                 m_parts.unitOfWork.auditRefusal(request.call, *error);
@@ -141,7 +142,8 @@ Response Pipeline::runStep(const http::Request &request, http::WorkerPool worker
 Result<Response> Pipeline::run(http::Request &request) const
 {
     const auto admitted = m_parts.admission.admit(request);
-    // Authenticated callers without permission count, too: each refusal adds an audit row.
+    // Count the call even if an authenticated caller lacks permission, because each refusal adds an
+    // audit row.
     auto limited = m_parts.rateLimit.count(request);
     if (!limited)
         return failure(limited);
@@ -181,7 +183,7 @@ Result<Response> Pipeline::runOnce(const http::Request &request, const QByteArra
                 return failure(result);
             fresh = std::move(*result);
             return services::CallResponse{.status = fresh.status,
-                                          // A response that is not stored needs no copy.
+                                          // A secret response isn't stored, so don't copy it.
                                           .body = call.isSecret ? QByteArray() : fresh.body,
                                           .resourceId = fresh.resourceId,
                                           .entityTag = entityTagOf(fresh)};
@@ -190,7 +192,8 @@ Result<Response> Pipeline::runOnce(const http::Request &request, const QByteArra
         return failure(response);
     if (!response->isReplayed)
         return fresh;
-    // The caller may have lost the right to see the response, or uses another token than before.
+    // Recheck access before replaying. The caller may have lost the right to see the response, or
+    // may be using a different token.
     if (request.route->replayCheck) {
         if (const auto allowed = resultOf(request.route->replayCheck, request); !allowed)
             return failure(allowed);
@@ -208,7 +211,8 @@ Result<QString> Pipeline::checkHead(const http::Request &request) const
             return copy.call.actor.actor();
         if (copy.call.actor.kind == domain::IdentityKind::Anonymous)
             return failure(admitted);
-        // No other step counts this call, and its refusal adds an audit row.
+        // Apply the rate limit here, because no other step will count this call, and refusing it
+        // adds an audit row.
         if (const auto limited = m_parts.rateLimit.count(copy); !limited)
             return failure(limited);
         m_parts.unitOfWork.auditRefusal(copy.call, admitted.error());

@@ -29,16 +29,20 @@ class Pipeline
 public:
     explicit Pipeline(PipelineParts parts) : m_parts(std::move(parts)) {}
 
-    /// Never throws and always returns a response. Runs again for a call that waits.
+    /// Handles a call. Never throws, and always returns a response. If the call has to wait, this
+    /// runs again later.
     [[nodiscard]] http::Response handle(http::Request &request) const;
-    /// Handles a call that is a part of another one. The outer call counts for the rate limit and
-    /// audits. Throws the exceptions of handlers.
+    /// Handles a call that is nested in another one. Rate limiting and auditing are left to the
+    /// outer call. Exceptions from handlers are propagated.
     [[nodiscard]] http::Response handleInner(http::Request &request) const;
-    /// The same for a call that will be saved, which may also need a fresh login.
+    /// Like `handleInner`, but for a call whose changes will be saved, so it may also require a
+    /// fresh login.
     [[nodiscard]] core::Result<http::Response> performInner(http::Request &request) const;
-    /// Returns the response of `handleInner` if the caller of the outer call may not use the route.
+    /// Returns the error response that `handleInner` would give if the outer call's caller may not
+    /// use the route. Returns nullopt if they may.
     [[nodiscard]] static std::optional<http::Response> refuseInner(const http::Request &request);
-    /// Performs the checks that need no body. Returns the caller's name in the audit trail.
+    /// Performs the checks that don't need the body. Returns the caller's name as it appears in the
+    /// audit trail.
     [[nodiscard]] core::Result<QString> checkHead(const http::Request &request) const;
 
 private:

@@ -17,10 +17,10 @@ public:
     /// `unitOfWork` must outlive this object.
     RateLimit(const services::UnitOfWork &unitOfWork, int perMinute);
 
-    /// Counts a call once, however often it runs while it waits. Returns nullopt if the call may
-    /// continue and RateLimited with Retry-After if not. Routes that hide the limit from agents get
-    /// a 204 instead. Adds the remaining quota of users to `request.responseHeaders` (RateLimit and
-    /// RateLimit-Policy of draft-ietf-httpapi-ratelimit-headers). Callable from any thread.
+    /// Counts a call once, no matter how often it reruns while waiting. Returns nullopt if the call
+    /// may continue, and otherwise RateLimited with Retry-After, or a 204 on routes that hide the
+    /// limit from agents. Adds a user's remaining quota to `request.responseHeaders` (RateLimit and
+    /// RateLimit-Policy from draft-ietf-httpapi-ratelimit-headers). Callable from any thread.
     [[nodiscard]] core::Result<std::optional<http::Response>> count(http::Request &request);
 
 private:

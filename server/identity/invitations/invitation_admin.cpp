@@ -27,7 +27,8 @@ using storage::Transaction;
 
 namespace {
 
-/// Creates the account, or locks the one whose invitation the actor may renew. Returns its ID.
+/// Creates the invitee's account and returns its ID. If the account exists, locks it and checks
+/// that the actor may renew its invitation.
 Result<QUuid> accountToInvite(Transaction &tx, const domain::Caller &actor, const QString &email,
                               const QString &name, std::vector<AuditEvent> &events)
 {
@@ -41,7 +42,7 @@ Result<QUuid> accountToInvite(Transaction &tx, const domain::Caller &actor, cons
         return user.id;
     }
     const auto holder = storage::users::findByEmail(tx, email);
-    // The lock waits for somebody who is accepting the earlier invitation.
+    // The lock makes us wait if someone is accepting the earlier invitation right now.
     const auto locked = holder ? storage::users::findForUpdate(tx, holder->user.id) : std::nullopt;
     if (!locked || locked->user.email != email)
         return domain::addressTaken(email);
@@ -69,7 +70,7 @@ Result<api::AccessResult> grantToInvitee(Transaction &tx, const domain::CallCont
         return failure(role);
     const api::UserRole grant{
         .id = QUuid::createUuid(), .userId = userId, .roleId = roleId, .grantedBy = actor.actor()};
-    // A renewal keeps the end that the grant has got since.
+    // When renewing an invitation, keep any expiry that has been set on the grant in the meantime.
     const bool isNew =
         !storage::user_roles::findSame(tx, grant).ending && storage::user_roles::insert(tx, grant);
     if (isNew)
@@ -97,7 +98,8 @@ Result<Audited<api::WithAccess<api::Invitation>>>
 InvitationAdmin::inviteIn(Transaction &tx, const domain::CallContext &call,
                           storage::InvitationRow row, const api::Invitee &invitee) const
 {
-    // The lock keeps account and role from gaining permissions between their checks and the link.
+    // The lock prevents the account and the role from gaining permissions between our checks and
+    // the creation of the link.
     storage::user_roles::lockChanges(tx);
     const auto actor = currentActor(tx, call, model::permissions::userEdit);
     if (!actor)

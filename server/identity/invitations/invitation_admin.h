@@ -1,5 +1,5 @@
-// Invites colleagues. With passwords, an invitation creates an account and a link into it. With an
-// identity provider, it only says where to sign in.
+// Invites colleagues. With password login, an invitation creates an account and a link for setting
+// its password. With an identity provider, it only says where to sign in.
 #pragma once
 
 #include "server/identity/invitations/invitation_repository.h"
@@ -13,9 +13,9 @@ namespace sb::services {
 struct InvitationSettings
 {
     bool hasMailServer = false;
-    /// Empty: there is no page that a link could open.
+    /// The base URL for invitation links. Empty if there is no page that a link could open.
     QString pagesUrl = {};
-    /// Where people sign in with the identity provider. Empty without one.
+    /// Where people sign in with the identity provider. Empty if there is no provider.
     QString providerLoginUrl = {};
     bool providerCreatesUsers = true;
 };
@@ -23,7 +23,7 @@ struct InvitationSettings
 struct CreatedInvitation
 {
     api::WithAccess<api::Invitation> invitation = {};
-    /// Empty if a mail has it.
+    /// The link to share with the invitee. Empty if it is sent by email.
     core::SecretBytes url = {};
 };
 
@@ -37,12 +37,13 @@ public:
           m_settings(std::move(settings))
     {}
 
-    /// Creates an invitation, or replaces an unused one. Returns InvalidValue, Conflict for any
-    /// other account, and WrongState if nobody could use the invitation. A role has the errors of
-    /// a grant. A renewal can fail with Escalation (domain::checkMayTakeOver).
+    /// Creates an invitation, or replaces an unused one. Returns InvalidValue for invalid input,
+    /// Conflict if the address belongs to an account that can't be invited, and WrongState if
+    /// nobody could use the invitation. Giving a role can fail in the same ways as a grant, and a
+    /// renewal can fail with Escalation (domain::checkMayTakeOver).
     [[nodiscard]] core::Result<CreatedInvitation> invite(const domain::CallContext &call,
                                                          const api::Invitee &invitee) const;
-    /// Returns NotFound, also for an invitation that was replaced.
+    /// Returns NotFound if the invitation is unknown or has been replaced.
     [[nodiscard]] core::Result<api::Invitation> get(const QUuid &id) const;
     [[nodiscard]] domain::Page<api::Invitation> list(const domain::PageRequest &page) const;
 

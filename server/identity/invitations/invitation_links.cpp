@@ -47,7 +47,7 @@ Result<void> InvitationLinks::accept(const domain::CallContext &call,
                                      const core::SecretBytes &password,
                                      domain::PasswordStrength strength) const
 {
-    // Without a link, nobody makes the server hash a password.
+    // Check the link first, so that nobody can make the server hash a password without one.
     const auto opened = open(call, token);
     if (!opened)
         return failure(opened);
@@ -57,12 +57,13 @@ Result<void> InvitationLinks::accept(const domain::CallContext &call,
     const QString owner = userResource(opened->userId);
 
     const auto accepted = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {
-        // A renewal locks the user first, too, and so sees this password or replaces this link.
+        // A renewal also locks the user first, so it either sees this password or replaces this
+        // link.
         if (!storage::users::findForUpdate(tx, opened->userId) ||
             !storage::invitations::accept(tx, crypto::sha256(token.span())))
             return deadInvitation();
         storage::users::setPassword(tx, opened->userId, hash, false);
-        // Attempts from before there was a password must not lock its owner out.
+        // Failed logins from before the account had a password must not lock its owner out.
         storage::login_counters::clear(tx, m_fingerprints.ofLoginSubject(opened->email));
         return Audited<bool>(true, AuditEvent{.action = u"user.accept_invitation"_s,
                                               .resource = owner,

@@ -1,4 +1,5 @@
-// What the holder of an invitation's link can do: see whose account it is, and set its password.
+// Lets the holder of an invitation link see whose account it is for, and set that account's
+// password.
 #pragma once
 
 #include "server/identity/login/password_rules.h"
@@ -12,7 +13,7 @@ namespace sb::services {
 class InvitationLinks
 {
 public:
-    /// Calls that one address may make in a minute, on each server.
+    /// The limit for each IP address, counted separately on each server.
     static constexpr int callsPerMinute = 30;
 
     /// Both arguments must outlive this object.
@@ -20,12 +21,13 @@ public:
         : m_unitOfWork(unitOfWork), m_fingerprints(fingerprints)
     {}
 
-    /// Changes nothing. Returns RateLimited, or the same NotFound for every link that does not
-    /// work.
+    /// Looks up the invitation without changing anything. Returns RateLimited for too many calls,
+    /// and the same NotFound error for every link that doesn't work.
     [[nodiscard]] core::Result<api::OpenedInvitation> open(const domain::CallContext &call,
                                                            const core::SecretBytes &token) const;
-    /// Has the errors of `open`, and InvalidValue for the password. Only a success uses the link
-    /// up. It opens no session. Slow, because it hashes the password.
+    /// Sets the account's password, but doesn't open a session. The link is only used up on
+    /// success. Returns the same errors as `open`, plus InvalidValue for an unacceptable password.
+    /// Slow, because it hashes the password.
     [[nodiscard]] core::Result<void> accept(const domain::CallContext &call,
                                             const core::SecretBytes &token,
                                             const core::SecretBytes &password,

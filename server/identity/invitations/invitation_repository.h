@@ -1,4 +1,4 @@
-// Table invitations: the newest invitation of each person.
+// Queries for the `invitations` table, which contains each person's most recent invitation.
 #pragma once
 
 #include "server/identity/invitations/invitation_rules.h"
@@ -13,7 +13,8 @@ struct InvitationRow
     QString email = {};
     QUuid inviterId = {};
     bool hasMail = false;
-    /// These three are empty with an identity provider, and the last one also without a mail.
+    /// The next three members are empty with an identity provider. `sealedLink` is also empty if no
+    /// email is sent.
     std::optional<QUuid> userId = {};
     QByteArray linkHash = {};
     QByteArray sealedLink = {};
@@ -21,29 +22,32 @@ struct InvitationRow
 
 namespace invitations {
 
-/// Adds the invitation and queues its mail. It replaces that of the same account, or without an
-/// account that of the same address. Returns whether there was one. The caller must hold
-/// user_roles::lockChanges.
+/// Adds the invitation and queues its email. Replaces any earlier invitation for the same account
+/// or, if there is no account, for the same address. Returns whether one was replaced. The caller
+/// must hold user_roles::lockChanges.
 bool put(Transaction &tx, const InvitationRow &invitation);
 [[nodiscard]] std::optional<api::Invitation> find(Transaction &tx, const QUuid &id);
 /// Oldest first.
 [[nodiscard]] domain::Page<api::Invitation> list(Transaction &tx, const domain::PageRequest &page);
-/// Returns whether the user has an invitation that nobody has accepted. It may have ended.
+/// Returns whether the user has an invitation that was never accepted, even if its link no longer
+/// works.
 [[nodiscard]] bool hasUnused(Transaction &tx, const QUuid &userId);
 
-/// Returns nothing if the link is unknown, used, replaced, ended or expired.
+/// Returns nullopt if the link is unknown, used, replaced, invalidated or expired.
 [[nodiscard]] std::optional<api::OpenedInvitation> findByLink(Transaction &tx,
                                                               const QByteArray &linkHash);
-/// Uses the link up. Returns false in the same cases. The caller must lock the user's row.
+/// Marks the link as used. Returns false in the cases where `findByLink` returns nullopt. The
+/// caller must lock the user's row.
 [[nodiscard]] bool accept(Transaction &tx, const QByteArray &linkHash);
-/// Ends the link into this account, if there is one.
+/// Invalidates the invitation link for this account, if there is one.
 void endFor(Transaction &tx, const QUuid &userId);
-/// Ends the links that this user has made, and returns their number.
+/// Invalidates the links that this user created, and returns how many there were.
 int endAllBy(Transaction &tx, const QUuid &inviterId);
 
-/// Returns nothing if the mail is outdated, because its invitation was replaced or has ended.
+/// Returns nullopt if the email is outdated because its invitation was replaced or is no longer
+/// valid.
 [[nodiscard]] std::optional<domain::InvitationMail> findMail(Transaction &tx, const QUuid &mailId);
-/// Deletes the encrypted link of a mail that gets no further attempt.
+/// Deletes the encrypted link of an email once there will be no more delivery attempts.
 void forgetLink(Transaction &tx, const QUuid &mailId);
 
 } // namespace invitations

@@ -9,7 +9,8 @@ namespace sb::handlers {
 void addInvitationRoutes(Routes &routes, const services::InvitationAdmin &invitations,
                          const services::InvitationLinks &links)
 {
-    // API tokens may neither set passwords nor grant roles, and an invitation can do both.
+    // This requires a session, because API tokens may neither set passwords nor grant roles, and an
+    // invitation can do both.
     routes.post(paths::invitations,
                 {.auth = AuthClass::Session,
                  .permission = permissions::userEdit,
@@ -32,7 +33,7 @@ void addInvitationRoutes(Routes &routes, const services::InvitationAdmin &invita
                    return respondWith(orRefuse(invitations.get(idOf(request))));
                });
 
-    // The secret of a link is in the body, which no log has.
+    // The link's token is sent in the body, which is never logged.
     routes.post(paths::invitationOpen, {.auth = AuthClass::Public, .bodyLimit = smallBodyLimit},
                 [&](const Request &request) {
                     const auto body = orRefuse(request.jsonObject());

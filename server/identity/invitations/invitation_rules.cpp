@@ -69,7 +69,8 @@ core::Result<void> checkRenewable(const InviteesAccount &account)
 {
     if (auto usable = checkIsEnabledPerson(account.user); !usable)
         return usable;
-    // An account that was linked and unlinked has no password, but its owner may have worked in it.
+    // Also check for a past login: an account that was linked and then unlinked has no password,
+    // but its owner may have used it.
     if (!account.hasUnusedInvitation || account.hasPassword || account.isLinked ||
         account.user.lastLoginAt)
         return refuseInvitee(u"%1 already has an account and cannot be invited. If they have lost "

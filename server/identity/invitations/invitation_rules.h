@@ -1,4 +1,4 @@
-// Who can be invited, and what has become of an invitation.
+// Rules for who can be invited, and for an invitation's status.
 #pragma once
 
 #include "shared/api/invitation.h"
@@ -9,21 +9,22 @@ namespace sb::domain {
 
 inline constexpr qint64 invitationSeconds = 3LL * 24 * 3600;
 
-/// The account that has the address of an invitation.
+/// The existing account that has the invitee's email address.
 struct InviteesAccount
 {
     api::User user = {};
-    /// An invitation has created it, and nobody has accepted one.
+    /// The account was created by an invitation, and no invitation for it has been accepted.
     bool hasUnusedInvitation = false;
     bool hasPassword = false;
     bool isLinked = false;
 };
 
-/// Fails with Conflict unless an invitation has created the account, and nobody has a way into it.
+/// Fails with Conflict unless the account was created by an invitation and nobody has a way to log
+/// in to it.
 core::Result<void> checkRenewable(const InviteesAccount &account);
 
-/// Fails with Conflict or WrongState if a login with the identity provider could not succeed.
-/// `user` has the address. `createsUsers` is SB_OIDC_CREATE_USERS.
+/// Fails with Conflict or WrongState if the invitee couldn't log in with the identity provider.
+/// `user` is the account with their email address, if any. `createsUsers` is SB_OIDC_CREATE_USERS.
 core::Result<void> checkCanUseProvider(const std::optional<api::User> &user, bool createsUsers);
 
 struct InvitationFacts
@@ -32,19 +33,19 @@ struct InvitationFacts
     bool isEnded = false;
     bool isExpired = false;
     bool hasMail = false;
-    /// The mail was delivered or given up.
+    /// The email was delivered, or the server gave up on it.
     bool isMailFinished = false;
     QString mailError = {};
 };
 
-/// Returns the invitation with its status, the text of that, and the error of its mail.
+/// Returns the invitation with its status, status text and email error filled in.
 [[nodiscard]] api::Invitation withStatus(api::Invitation invitation, const InvitationFacts &facts);
 
-/// What the mail of an invitation has. All members are empty with an identity provider.
+/// The contents of an invitation email. All members are empty with an identity provider.
 struct InvitationMail
 {
     QByteArray sealedLink = {};
-    /// Is decrypted only for an attempt.
+    /// The plaintext link, which is only decrypted for a delivery attempt.
     QString link = {};
     std::optional<core::Timestamp> expiresAt = {};
 };

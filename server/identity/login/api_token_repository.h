@@ -1,5 +1,5 @@
-// Table api_tokens: credentials of programs, stored as hashes. Look-ups and lists leave out the
-// logins of trusts.
+// Queries for the `api_tokens` table, which stores the hashes of programs' credentials. Lookups and
+// lists exclude the tokens that were issued through a trust.
 #pragma once
 
 #include "server/platform/common/page.h"
@@ -27,10 +27,10 @@ void insert(Transaction &tx, const api::ApiToken &token, const QByteArray &hash,
 [[nodiscard]] std::vector<api::ApiToken> listLive(Transaction &tx, const QUuid &userId, int limit);
 /// Returns false if the token was already revoked.
 [[nodiscard]] bool revoke(Transaction &tx, const QUuid &id);
-/// Returns the number of tokens that were live.
+/// Revokes all of the user's live tokens, and returns how many there were.
 int revokeAllOf(Transaction &tx, const QUuid &userId);
-/// Records that the token is used. Skips the write if the last one is less than a minute old or
-/// another session is making it.
+/// Records that the token was used. Skips the write if the previous one was less than a minute ago,
+/// or if another transaction is doing it right now.
 void rememberUse(Transaction &tx, const QUuid &id);
 
 } // namespace api_tokens

@@ -22,8 +22,9 @@ Result<domain::Caller> found(const std::optional<domain::Caller> &identity)
     return *identity;
 }
 
-/// An agent may use its previous secret for some time after a rotation. An empty hash belongs to no
-/// agent. Comparing with zeros instead, to which no secret hashes, makes the timing the same.
+/// Returns whether `hash` matches the agent's current secret or its previous one, which stays valid
+/// for a while after a rotation. An empty stored hash must never match. To keep the timing the
+/// same, we compare against zeros instead, which no secret hashes to.
 bool isSecretOf(const QByteArray &hash, const QByteArray &current, const QByteArray &previous)
 {
     const QByteArray nobodys(hash.size(), '\0');
@@ -133,8 +134,8 @@ std::optional<storage::AgentCredential> Authentication::findAgent(const QUuid &a
         .value();
 }
 
-/// All IDs without a live agent count as one subject. Otherwise a client could create an audit row
-/// for every invented ID.
+/// All IDs that don't belong to a live agent count as a single subject. Otherwise, a client could
+/// create an audit row for every ID that it makes up.
 core::Failure Authentication::refuseAgent(const domain::CallContext &call,
                                           const QUuid &agentId) const
 {

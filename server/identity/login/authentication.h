@@ -22,18 +22,18 @@ public:
     /// invalid credential.
     [[nodiscard]] core::Result<domain::Caller> bearer(const domain::CallContext &call,
                                                       const QByteArray &credential) const;
-    /// Returns the account for which this server has signed a login token. It asks no database, so
-    /// the login may have ended.
+    /// Returns the account that a login token was issued for, if this server signed it. This
+    /// doesn't query the database, so the session may already have ended.
     [[nodiscard]] std::optional<QUuid> accountOfLogin(const QByteArray &credential) const;
-    /// Reads the current state of an identity during long calls, by its session or token. Returns
-    /// Unauthenticated when the credential is no longer valid, or when the password must be changed
-    /// or a second factor set up first.
+    /// Reloads an identity from its session or token, for use during long-running calls. Returns
+    /// Unauthenticated if the credential is no longer valid, or if the user must first change their
+    /// password or set up a second factor.
     [[nodiscard]] core::Result<domain::Caller> renewed(const domain::Caller &identity) const;
-    /// Returns the user without any proof. Only for SB_ALLOW_USER_ID_PARAM, which requires
-    /// SB_ENV=dev.
+    /// Returns the user without authenticating them. Only for SB_ALLOW_USER_ID_PARAM, which
+    /// requires SB_ENV=dev.
     [[nodiscard]] core::Result<domain::Caller> byUserId(const QUuid &userId) const;
-    /// Returns AgentAuthRejected for an unknown agent, a revoked agent and a wrong secret, with the
-    /// same timing.
+    /// Authenticates an agent. Returns AgentAuthRejected for an unknown agent, a revoked agent or a
+    /// wrong secret, and takes the same time in each case.
     [[nodiscard]] core::Result<domain::Caller>
     agent(const domain::CallContext &call, const QUuid &agentId, const QByteArray &secret) const;
     /// Returns AgentAuthRejected and counts the call like one with a wrong secret.

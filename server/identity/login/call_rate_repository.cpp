@@ -8,7 +8,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Time until one call is available again. Rounded down, so that a minute covers the whole quota.
+/// The time it takes to replenish one call. Rounded down, so that the whole quota fits in a minute.
 qint64 microsPerCall(int perMinute)
 {
     return 60'000'000 / perMinute;

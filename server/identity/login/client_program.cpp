@@ -9,7 +9,8 @@ namespace {
 
 constexpr qsizetype maxPartLength = 100;
 
-/// Rejects the comments of browsers, such as `(X11; Linux x86_64)`.
+/// Returns whether `text` looks like a hostname rather than a browser's comment, such as `(X11;
+/// Linux x86_64)`.
 bool isHostName(QStringView text)
 {
     return !text.isEmpty() && text.size() <= maxPartLength &&
@@ -19,7 +20,8 @@ bool isHostName(QStringView text)
            });
 }
 
-/// Every browser calls itself Mozilla, and also names those that it wants to be taken for.
+/// Returns the browser's name, or an empty string if it isn't a known browser. Every browser calls
+/// itself Mozilla and also names the browsers that it imitates, so the order of the checks matters.
 QString browserIn(QStringView userAgent)
 {
     static constexpr std::array<std::pair<QStringView, QStringView>, 6> marks{

@@ -1,4 +1,4 @@
-// The program that calls, by its header User-Agent.
+// The calling program, as identified by its User-Agent header.
 #pragma once
 
 #include <QString>
@@ -8,14 +8,14 @@ namespace sb::domain {
 
 struct ClientProgram
 {
-    /// For example `sbctl`. Empty if the client does not say it.
+    /// For example, `sbctl`. Empty if the client doesn't send it.
     QString name = {};
-    /// Name of its machine. Empty if the client does not say it.
+    /// The client's hostname. Empty if the client doesn't send it.
     QString host = {};
 };
 
-/// Reads `name/version (host)`, as this project's programs write it, and the name of any other
-/// program.
+/// Parses `name/version (host)`, the format that this project's programs send. For any other
+/// program, only the name is extracted.
 [[nodiscard]] ClientProgram clientProgramFrom(QStringView userAgent);
 
 } // namespace sb::domain

@@ -1,4 +1,5 @@
-// Table failed_attempts: keeps wrong credentials from flooding the audit trail.
+// Queries for the `failed_attempts` table, which keeps failed authentication from flooding the
+// audit trail.
 #pragma once
 
 #include "server/platform/database/transaction.h"
@@ -17,17 +18,17 @@ struct FailedAttempt
     QByteArray subject = {};
     /// Address of the caller, or of the network that counts as one caller.
     QString address = {};
-    /// Same as in the audit row.
+    /// The action and resource, as in the audit row.
     QString action = {};
     QString resource = {};
 };
 
-/// Minutes that no further attempts followed.
+/// The result of deleting per-minute counters that weren't followed by further attempts.
 struct FinishedAttempts
 {
     int minutes = 0;
 
-    /// Attempts of one subject from one address that no audit row has reported.
+    /// Attempts on one subject from one address that no audit row has reported yet.
     struct Unreported
     {
         FailedAttempt like = {};
@@ -40,11 +41,11 @@ struct FinishedAttempts
 namespace failed_attempts {
 
 /// Counts an attempt in the current minute. Returns nullopt if this minute already has an audit
-/// row. Otherwise returns the number of attempts in earlier minutes that no row has reported.
-/// The caller's row must report them.
+/// row. Otherwise returns the number of unreported attempts from earlier minutes, which the caller
+/// must include in its audit row.
 [[nodiscard]] std::optional<int> count(Transaction &tx, const FailedAttempt &attempt);
-/// Deletes at most `limit` minutes that no further attempts followed. The caller must report
-/// their remaining attempts.
+/// Deletes up to `limit` per-minute counters that weren't followed by further attempts. The caller
+/// must audit their unreported attempts.
 [[nodiscard]] FinishedAttempts takeFinished(Transaction &tx, int limit);
 
 } // namespace failed_attempts

@@ -26,7 +26,7 @@ void FailedAttempts::record(const domain::CallContext &call, const QString &subj
                                          .address = addressBlock(call.peerAddress),
                                          .action = event.action,
                                          .resource = event.resource};
-    // The counter update returns no errors.
+    // The result can be ignored, because the counter update never returns an error.
     (void)m_unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<bool>> {
         const auto unreported = storage::failed_attempts::count(tx, attempt);
         if (!unreported)

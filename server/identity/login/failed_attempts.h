@@ -1,5 +1,5 @@
-// Audits failed authentication. Each subject and address gets at most one row per minute, which
-// contains the number of attempts without a row.
+// Audits failed authentication. Each combination of subject and address gets at most one row per
+// minute, which includes the number of attempts that didn't get a row of their own.
 #pragma once
 
 #include "server/identity/login/failed_attempt_repository.h"
@@ -15,9 +15,9 @@ public:
         : m_unitOfWork(unitOfWork), m_key(key)
     {}
 
-    /// Counts an attempt. `subject` is the target of the attempt, such as an e-mail address or an
-    /// agent ID. Only its keyed fingerprint is stored. Callers must limit the subjects that a
-    /// client can invent, because each one can leave a permanent row.
+    /// Counts an attempt. `subject` is the target of the attempt, such as an email address or an
+    /// agent ID. Only its keyed fingerprint is stored. Callers must limit how many subjects a
+    /// client can make up, because each one can leave a permanent row.
     ///
     /// The first attempt in a minute writes `event` with the status `denied` and the actor
     /// `anonymous`.
@@ -28,7 +28,8 @@ private:
     const FingerprintKey &m_key;
 };
 
-/// Returns the events for attempts that no later attempt has reported.
+/// Returns audit events for the attempts that are still unreported because no later attempt
+/// followed.
 [[nodiscard]] std::vector<AuditEvent> unreportedEvents(const storage::FinishedAttempts &finished);
 
 } // namespace sb::services

@@ -9,7 +9,7 @@ using namespace Qt::StringLiterals;
 CountedLogin login_counters::raise(Transaction &tx, const LoginAttemptKey &key,
                                    const LockRule &rule)
 {
-    // After the end of a lock, or when the count is too old, a new count starts.
+    // The count restarts when a lock has ended or the count is too old.
     static const QString raiseCounter = uR"(
         INSERT INTO login_counters AS c (subject, place, failures) VALUES (?, ?, 1)
         ON CONFLICT (subject, place) DO UPDATE SET
@@ -109,8 +109,8 @@ login_counters::locksOf(Transaction &tx, const std::vector<QByteArray> &subjects
 
 bool login_counters::clear(Transaction &tx, const QByteArray &subject)
 {
-    // Origins with a successful login stay recorded. Their owners can log in while an attacker
-    // guesses passwords from elsewhere.
+    // Keep the record of which origins had a successful login, so that the owner can still log in
+    // from them while an attacker guesses passwords elsewhere.
     static const QString clearCounters = uR"(
         UPDATE login_counters SET failures = 0, counted_since = now(), locked_until = NULL
         WHERE subject = ? AND failures > 0)"_s;

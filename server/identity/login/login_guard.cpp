@@ -9,11 +9,13 @@ using storage::LoginAttemptKey;
 
 namespace {
 
-/// Marks the counter for all addresses, as in sql/migrations/0029. No real address has this text.
+/// The origin of the counter that covers all addresses, as in sql/migrations/0029. It can't collide
+/// with a real address.
 const QString allAddresses = QStringLiteral("*");
 const QString allCodes = QStringLiteral("*codes");
 
-/// An address with an earlier login has a count of its own, which others cannot use up.
+/// Returns the key for counting authenticator codes. An address with an earlier login has its own
+/// count, which others can't use up.
 LoginAttemptKey attemptKeyForCodes(const LoginAttemptKey &here, bool isKnown)
 {
     return {here.subject, isKnown ? allCodes + u' ' + here.origin : allCodes};

@@ -1,5 +1,5 @@
-// Counts wrong passwords per e-mail address. The limit is low for each client address and high for
-// all addresses together. So an attacker cannot easily lock out the owner.
+// Counts wrong passwords per email address. The limit is low for each client address but high for
+// all addresses combined, so that an attacker can't easily lock out the owner.
 #pragma once
 
 #include "server/identity/login/login_counter_repository.h"
@@ -8,20 +8,20 @@
 
 namespace sb::services {
 
-/// Limit for one client address, and for one session that changes its password.
+/// The limit for one client address, and for password changes in one session.
 inline constexpr storage::LockRule lockRule{};
 
-/// Limit for wrong codes of an authenticator app, from one known address or from all new addresses
-/// together. Only somebody who knows the password can try one, so a strict limit locks out no owner
-/// who has kept it secret.
+/// The limit on wrong authenticator codes, either from one known address or from all new addresses
+/// combined. Trying a code requires the password, so a strict limit can't lock out an owner who has
+/// kept their password secret.
 inline constexpr storage::LockRule codeRule{.attempts = 20, .lockSeconds = 24 * 3600};
 
 struct GuardedLogin
 {
-    /// Seconds until an existing lock ends. The attempt was then not counted.
+    /// Seconds until an existing lock ends. If this is set, the attempt wasn't counted.
     std::optional<int> lockedSeconds = {};
-    /// Whether this attempt locked the e-mail for its client address. `locksStrangers` is a lock
-    /// for all client addresses from which this e-mail has never logged in.
+    /// Whether this attempt locked the account for its own client address (`locksAddress`), or for
+    /// all addresses that the account has never logged in from (`locksStrangers`).
     bool locksAddress = false;
     bool locksStrangers = false;
 };
@@ -29,8 +29,8 @@ struct GuardedLogin
 class LoginGuard
 {
 public:
-    /// `fingerprints` must outlive this object. `maxFailures` wrong passwords within an hour lock
-    /// an e-mail for all addresses from which it has never logged in.
+    /// `fingerprints` must outlive this object. After `maxFailures` wrong passwords within an hour,
+    /// an account is locked for all addresses that it has never logged in from.
     LoginGuard(const FingerprintKey &fingerprints, int maxFailures)
         : m_fingerprints(fingerprints), m_everywhere{.attempts = maxFailures, .countSeconds = 3600}
     {}
@@ -38,17 +38,18 @@ public:
     /// Counts an attempt before the password is verified. It works the same for unknown accounts.
     [[nodiscard]] GuardedLogin count(storage::Transaction &tx, const QString &email,
                                      const QString &address) const;
-    /// Counts a code of an authenticator app before it is verified, after a correct password.
-    /// Each address with an earlier login has a count of its own.
+    /// Counts an authenticator code after the password was accepted, but before the code is
+    /// verified. Each address with an earlier login has its own count.
     [[nodiscard]] storage::CountedLogin countCode(storage::Transaction &tx, const QString &email,
                                                   const QString &address) const;
-    /// Take back an attempt of `count` or `countCode` that was no failure: the code was still
-    /// missing, or nobody could verify it.
+    /// These undo `count` and `countCode` for an attempt that wasn't a failure, because the code
+    /// hadn't been entered yet or couldn't be verified.
     void takeBack(storage::Transaction &tx, const QString &email, const QString &address) const;
     void takeBackCode(storage::Transaction &tx, const QString &email, const QString &address) const;
     /// Resets the counters after a successful login.
     void succeeded(storage::Transaction &tx, const QString &email, const QString &address) const;
-    /// Treats all other addresses as new, because logins from there needed less than from now on.
+    /// Treats all other addresses as new again, because logins from them required less proof than
+    /// is needed from now on.
     void distrustOthers(storage::Transaction &tx, const QString &email,
                         const QString &address) const;
 
@@ -57,12 +58,13 @@ private:
     storage::LockRule m_everywhere;
 };
 
-/// For an attempt that was no failure. `undo(tx)` lowers its counters.
+/// Uncounts an attempt that turned out not to be a failure, by running `undo(tx)` in its own
+/// transaction.
 template <typename Undo>
 void takeBackAttempt(const UnitOfWork &unitOfWork, const domain::CallContext &call,
                      const Undo &undo)
 {
-    // This write cannot be rejected.
+    // The result can be ignored, because this write never returns an error.
     (void)unitOfWork.write(call, [&](storage::Transaction &tx) -> core::Result<Unaudited<bool>> {
         undo(tx);
         return Unaudited<bool>{AuditExemption::LoginCounters, true};

@@ -1,4 +1,4 @@
-// Pages for people who log in with a browser. They load nothing.
+// Pages for people who log in with a browser. They don't load any other resources.
 #pragma once
 
 #include "server/platform/http/route.h"
@@ -11,23 +11,25 @@ struct LoginPage
 {
     QString title = {};
     QString text = {};
-    /// A code that the person types into the program that asked. Empty: there is none.
+    /// A code for the person to enter in the program that started the login. May be empty.
     QString code = {};
-    /// The start page for browsers, if the person may want to begin again there. May be empty.
+    /// A link to the web interface's start page, in case the person wants to start over there. May
+    /// be empty.
     QString startPage = {};
-    /// For administrators. May be empty.
+    /// The request ID to give to an administrator. May be empty.
     QString requestId = {};
 };
 
-/// The page on which a login ends. It needs no script.
+/// Returns the page that is shown at the end of a login. It has no script.
 [[nodiscard]] http::Response loginPage(const LoginPage &page);
 
-/// A page with this HTML. `script` is the only script that browsers run there. It can call this
-/// server. Empty: there is none.
+/// Returns a page with this HTML. `script` may be empty. It is the only script that the browser
+/// will run on the page, and it may call this server.
 [[nodiscard]] http::Response pageOf(const QString &title, const QString &html,
                                     const QByteArray &script = {});
 
-/// Format of errors for routes that a browser opens. Only faults of the server get a page.
+/// Formats errors for routes that a browser opens. Returns a page for server errors (5xx), and
+/// nullopt for all others.
 [[nodiscard]] std::optional<http::Response> loginErrorPage(const http::ShownError &error);
 
 } // namespace sb::handlers

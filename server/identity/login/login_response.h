@@ -6,13 +6,14 @@
 
 namespace sb::handlers {
 
-/// The answer of every route that opens a session for a program.
+/// Builds the response for any route that opens a session for a program.
 [[nodiscard]] http::Response loginResponse(const services::OpenedSession &session);
 
-/// Refuses a login for a cookie that no page of this server has asked for. Otherwise another site
-/// could log a person in to an account of its own.
+/// Refuses a cookie login unless it was requested by one of this server's own pages. Otherwise,
+/// another site could log a person in to an account that it controls.
 void requireOwnPage(const http::SessionCookie &cookie, const http::Request &request);
-/// The answer of every route that opens a session for the pages. No script gets the token.
+/// Builds the response for any route that opens a session for the web interface. The token is sent
+/// in a cookie that scripts can't read.
 [[nodiscard]] http::Response cookieResponse(const http::SessionCookie &cookie,
                                             const http::Request &request,
                                             const services::OpenedSession &session);

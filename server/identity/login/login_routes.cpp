@@ -42,7 +42,7 @@ void addLoginRoutes(Routes &routes, const services::PasswordService &passwords,
         return loginResponse(openPasswordSession(passwords, sessions, request));
     });
 
-    // The pages get a cookie in place of the token.
+    // The web interface gets a cookie instead of the token.
     routes.post(paths::browserLogin, login, [&](const Request &request) {
         requireOwnPage(cookie, request);
         return cookieResponse(cookie, request, openPasswordSession(passwords, sessions, request));

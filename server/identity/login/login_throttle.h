@@ -14,10 +14,10 @@ public:
         : m_unitOfWork(unitOfWork), m_perMinute(perMinute)
     {}
 
-    /// Counts one attempt of the client address. Returns RateLimited with a Retry-After time above
-    /// the limit.
+    /// Counts one attempt from the client's address. Returns RateLimited with a Retry-After time if
+    /// the limit is exceeded.
     [[nodiscard]] core::Result<void> admit(const domain::CallContext &call) const;
-    /// Takes back an attempt that succeeded or wasn't a guess. Many colleagues can share one
+    /// Refunds an attempt that succeeded or wasn't a guess, because many colleagues may share one
     /// address.
     void refund(storage::Transaction &tx, const QString &address) const;
 

@@ -5,7 +5,8 @@
 
 namespace sb::handlers {
 
-/// A preference rather than a body field, which older servers would reject.
+/// Returns the password strength that the client asked for. It is sent in the Prefer header,
+/// because older servers would reject an unknown field in the body.
 [[nodiscard]] inline domain::PasswordStrength requestedStrength(const http::Request &request)
 {
     return preferenceOf(request, "strong-password") ? domain::PasswordStrength::Strong

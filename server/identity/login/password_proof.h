@@ -1,4 +1,4 @@
-// The password and the second factor in the body of a call that asks for them again.
+// The password and second-factor code from the body of a call that requires reauthentication.
 #pragma once
 
 #include "server/platform/http/request.h"

@@ -54,7 +54,8 @@ QByteArrayList obviousWords(const QString &email)
 
 bool isEasyToGuess(std::span<const unsigned char> password, const QString &email)
 {
-    // zxcvbn takes a C string, so an embedded NUL would hide the rest.
+    // Strip NUL bytes, because zxcvbn takes a C string and would ignore everything after the first
+    // one.
     core::SecretBytes rated(maxRatedBytes + 1);
     const auto prefix = password.first(std::min(password.size(), maxRatedBytes));
     std::remove_copy(prefix.begin(), prefix.end(), rated.data(), 0);

@@ -38,7 +38,7 @@ void recordLock(const UnitOfWork &unitOfWork, const domain::CallContext &call,
                            .metadata = {{u"address"_s, call.peerAddress},
                                         {u"locked"_s, locked},
                                         {u"seconds"_s, rule.lockSeconds}}};
-    // This write cannot be rejected.
+    // The result can be ignored, because this write never returns an error.
     (void)unitOfWork.write(
         call, [&](Transaction &) -> Result<Audited<bool>> { return Audited<bool>(true, event); });
 }
@@ -76,7 +76,8 @@ core::Failure disableFirst()
         u"(sbctl user reset-second-factor). Then try again."_s);
 }
 
-/// Whether the account is still as it was when its password was verified.
+/// Returns whether the account's password, and whether it has a second factor, are unchanged since
+/// the password was verified.
 bool isSame(const storage::UserWithPassword &verified, const storage::UserWithPassword &now)
 {
     return now.passwordHash == verified.passwordHash &&
@@ -108,7 +109,8 @@ Result<ProvenUser> PasswordService::prove(const domain::CallContext &call, const
     // (invariant S10).
     const bool isRight =
         crypto::verifyPassword(stored ? stored->passwordHash : QString(), password);
-    // The answer does not show which accounts may use a password.
+    // A restricted account gets the same error as a wrong password, so the response doesn't reveal
+    // which accounts may use one.
     const bool isAllowed =
         use == PasswordUse::Link || !m_parts.onlyFor || m_parts.onlyFor->contains(email);
     if (stored && isRight && stored->user.enabled && isAllowed)
@@ -130,17 +132,19 @@ Result<PasswordService::Account> PasswordService::countLogin(const domain::CallC
     return m_parts.unitOfWork.write(call, [&](Transaction &tx) -> Result<Unaudited<Account>> {
         Account account;
         account.counted = m_parts.guard.count(tx, email, call.peerAddress);
-        // A locked attempt checks no password. If it counted, one script with an old password would
-        // block everyone at its address. Unknown accounts are locked too, so this reveals nothing.
+        // No password is checked during a lock, so refund the attempt. Otherwise, one script with
+        // an old password would block everyone at its address. Unknown accounts get locked too, so
+        // this reveals nothing.
         if (account.counted.lockedSeconds)
             m_parts.throttle.refund(tx, call.peerAddress);
-        // Also during a lock, because the audit event names the account.
+        // Look up the account even during a lock, because the audit event refers to it.
         account.stored = storage::users::findByEmail(tx, email);
         return Unaudited<Account>{AuditExemption::LoginCounters, std::move(account)};
     });
 }
 
-/// The password is right. What follows may show that the account has a second factor.
+/// Continues a login once the password has been verified. From here on, errors may reveal that the
+/// account has a second factor.
 Result<ProvenUser> PasswordService::proven(const domain::CallContext &call, const Account &account,
                                            PasswordUse use, const core::SecretBytes &code) const
 {
@@ -186,7 +190,8 @@ Result<RightCode> PasswordService::checkCode(const domain::CallContext &call, co
     const auto typed = domain::secondFactorCodeFrom(code);
     if (!typed)
         return failure(wrongCode());
-    // Nobody can guess a recovery code, so owners can always log in with one.
+    // Recovery codes can't be guessed, so they skip the lockout, and the owner can always log in
+    // with one.
     if (typed->isRecovery)
         return m_parts.secondFactors.check(user.id, *typed);
     const auto counted = m_parts.unitOfWork.write(
@@ -244,7 +249,7 @@ core::Failure PasswordService::refuse(const domain::CallContext &call, const QSt
                        u"Login failed. Only emergency accounts can log in with a password. Use "
                        "the identity provider: sbctl login --sso"_s);
     QString text = u"Login failed. Check your email address and password."_s;
-    // This depends only on the typed text, so it does not tell which accounts exist.
+    // This hint depends only on what was typed, so it doesn't reveal which accounts exist.
     if (const QString pasted = api::validateTypedAddress(email);
         use == PasswordUse::Login && !pasted.isEmpty())
         text += u" The account name %1."_s.arg(pasted);
@@ -338,7 +343,8 @@ Result<void> PasswordService::change(const domain::CallContext &call,
             const auto now = storage::users::findForUpdate(tx, call.actor.id);
             if (const auto actor = currentActor(tx, call); !actor)
                 return failure(actor);
-            // Of two concurrent changes, the second was verified against the old password.
+            // Comparing the hash catches a concurrent change, in which case we verified against an
+            // outdated password.
             if (!isRight || !now || now->passwordHash != known)
                 return refuseOwner(call, wrongPassword(u"/current_password"_s), u"auth.password"_s);
             storage::users::setPassword(tx, call.actor.id, hash, false);

@@ -1,4 +1,4 @@
-// Passwords and second factors: the proof of a login, and the change of a password.
+// Verifies passwords and second factors for logins, and changes passwords.
 #pragma once
 
 #include "server/identity/login/failed_attempts.h"
@@ -19,15 +19,16 @@ struct PasswordParts
     const LoginThrottle &throttle;
     const LoginGuard &guard;
     const SecondFactorCheck &secondFactors;
-    /// Normalised e-mail addresses that may log in with a password. nullopt: all
+    /// The normalized email addresses that may log in with a password, or nullopt if all may
     /// (SB_PASSWORD_LOGIN).
     std::optional<QStringList> onlyFor = {};
 };
 
-/// What a proven password is for.
+/// Why a password is being verified.
 enum class PasswordUse {
     Login,
-    /// The owner links the account to an identity of the identity provider. Always possible.
+    /// The owner is linking the account to their identity at the identity provider. This is allowed
+    /// even if password login is restricted.
     Link,
 };
 
@@ -36,23 +37,25 @@ class PasswordService
 public:
     explicit PasswordService(const PasswordParts &parts) : m_parts(parts) {}
 
-    /// Proves a user for SessionService::open. Returns InvalidCredentials for every wrong
-    /// combination, with the same timing. Returns LockedOut while the e-mail is locked for this
-    /// client address, and RateLimited after too many attempts from it. Slow, because it hashes the
-    /// password.
+    /// Verifies a user's credentials for SessionService::open. Returns InvalidCredentials for any
+    /// wrong combination, always with the same timing. Returns LockedOut while the account is
+    /// locked for this client address, and RateLimited after too many attempts from that address.
+    /// Slow, because it hashes the password.
     ///
-    /// `code` is the second factor, or empty. An account that has one needs it: without a code,
-    /// this returns SecondFactorRequired, and with a wrong one InvalidCredentials at `/code`. Both
-    /// only after a correct password. Such an account cannot be linked, which returns Conflict.
+    /// `code` is the second factor, and may be empty. If the account has a second factor, a missing
+    /// code returns SecondFactorRequired, and a wrong one returns InvalidCredentials at `/code`.
+    /// Both errors are only returned after a correct password. An account with a second factor
+    /// can't be linked, and trying to returns Conflict.
     [[nodiscard]] core::Result<ProvenUser>
     prove(const domain::CallContext &call, const QString &email, const core::SecretBytes &password,
           PasswordUse use = PasswordUse::Login, const core::SecretBytes &code = {}) const;
 
-    /// Proves again that the caller is the owner of the account, for changes that a stolen session
-    /// must not allow. `ProvenUser::confirm` must run in the transaction of the change. Returns the
-    /// errors of `prove` about the password and the code, and WrongState for a login with the
-    /// identity provider, which may have asked for more than a password. After five failures this
-    /// session gets LockedOut, but no other session does. Slow, because it hashes the password.
+    /// Reauthenticates the caller before a change that must not be possible with a stolen session.
+    /// `ProvenUser::confirm` must run in the same transaction as the change. Returns the same
+    /// password and code errors as `prove`. Returns WrongState if the caller logged in with the
+    /// identity provider, which may have required more than a password. After five failures this
+    /// session gets LockedOut, but other sessions are unaffected. Slow, because it hashes the
+    /// password.
     [[nodiscard]] core::Result<ProvenUser> proveAgain(const domain::CallContext &call,
                                                       const core::SecretBytes &password,
                                                       const core::SecretBytes &code) const;
@@ -90,8 +93,8 @@ private:
     [[nodiscard]] core::Result<RightCode> checkCode(const domain::CallContext &call,
                                                     const api::User &user,
                                                     const core::SecretBytes &code) const;
-    /// `user` is the account, if it exists. The typed address is never recorded, because people
-    /// also type passwords into that field.
+    /// Audits a refused login. `user` is the account, if it exists. The address that was typed is
+    /// never recorded, because people sometimes type their password into that field.
     void recordRefusal(const domain::CallContext &call, const QString &email, const QString &kind,
                        const std::optional<QUuid> &user = {}) const;
     [[nodiscard]] core::Failure refuse(const domain::CallContext &call, const QString &email,

@@ -33,7 +33,7 @@ Result<void> checkMayManageSessions(const domain::Caller &actor, const QUuid &us
 
 } // namespace
 
-/// The lock waits for a session that is being opened.
+/// Locking the user's row makes us wait for any session that is being opened.
 Result<void> SessionAdmin::lockSessions(Transaction &tx, const domain::CallContext &call,
                                         const QUuid &userId) const
 {

@@ -1,4 +1,4 @@
-// The sessions of a user, to look at and to end.
+// Lists and ends a user's sessions.
 #pragma once
 
 #include "server/platform/common/page.h"
@@ -6,9 +6,9 @@
 
 namespace sb::services {
 
-/// People manage their own sessions while they are logged in. Holders of `user.edit`, who may also
-/// disable users, manage those of everybody. All other callers get NotFound, and Forbidden for the
-/// owner of their API token.
+/// Logged-in users manage their own sessions. Holders of `user.edit`, who can also disable users,
+/// manage everyone's. Other callers get NotFound, or Forbidden if they use an API token to access
+/// its owner's sessions.
 class SessionAdmin
 {
 public:
@@ -18,15 +18,15 @@ public:
     [[nodiscard]] core::Result<domain::Page<api::UserSession>>
     list(const domain::CallContext &call, const QUuid &userId,
          const domain::PageRequest &page) const;
-    /// Ends one session at once, on all servers. Returns NotFound unless it is live.
+    /// Ends one session immediately, on all servers. Returns NotFound unless the session is live.
     [[nodiscard]] core::Result<void> end(const domain::CallContext &call, const QUuid &userId,
                                          const QUuid &sessionId) const;
-    /// Ends all sessions but the one that makes this call, and returns their number.
+    /// Ends all of the user's sessions except the calling one, and returns how many were ended.
     [[nodiscard]] core::Result<int> endOthers(const domain::CallContext &call,
                                               const QUuid &userId) const;
 
 private:
-    /// Returns an error unless the caller may end sessions of this user.
+    /// Locks the user's row. Returns an error unless the caller may end this user's sessions.
     [[nodiscard]] core::Result<void> lockSessions(storage::Transaction &tx,
                                                   const domain::CallContext &call,
                                                   const QUuid &userId) const;

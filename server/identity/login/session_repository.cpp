@@ -42,7 +42,7 @@ domain::Page<api::UserSession> sessions::listOf(Transaction &tx, const QUuid &us
 bool sessions::renewProof(Transaction &tx, const QUuid &id,
                           const std::optional<core::Timestamp> &provenAt)
 {
-    // The clock of the identity provider may be a little ahead.
+    // Cap the time at now(), because the identity provider's clock may be slightly ahead.
     static const QString renewSession = uR"(
         UPDATE sessions SET proven_at = greatest(proven_at, least(now(), coalesce(sb_ts(?::bigint), now())))
         WHERE id = ? AND revoked_at IS NULL AND expires_at > now())"_s;
@@ -73,7 +73,7 @@ int sessions::revokeAllOf(Transaction &tx, const QUuid &userId, const std::optio
 {
     static const QString removeLoginCodes = u"DELETE FROM login_codes WHERE user_id = ?"_s;
 
-    // A login on its way would open a session afterwards.
+    // Delete pending login codes, or a login in progress could open a new session afterwards.
     tx.execute(removeLoginCodes, {userId});
     return revokeOpenOf(tx, userId, except);
 }

@@ -1,4 +1,5 @@
-// Table sessions: one row per login. Its id is the `jti` claim of the login token.
+// Queries for the `sessions` table, which has one row per login. A row's ID is the `jti` claim of
+// the login token.
 #pragma once
 
 #include "server/platform/common/page.h"
@@ -13,7 +14,8 @@ namespace sb::storage {
 
 namespace sessions {
 
-/// Also stores where the session begins, from the call that the transaction serves.
+/// Inserts a session. Its login method, address and client program are taken from the transaction's
+/// call.
 void insert(Transaction &tx, const QUuid &id, const QUuid &userId, core::Timestamp expiresAt);
 /// Lists the live sessions of the user, oldest first.
 [[nodiscard]] domain::Page<api::UserSession> listOf(Transaction &tx, const QUuid &userId,
@@ -27,12 +29,14 @@ void insert(Transaction &tx, const QUuid &id, const QUuid &userId, core::Timesta
 /// Ends a live session of the user and returns it. Returns nullopt if there is none.
 [[nodiscard]] std::optional<api::UserSession> revokeOf(Transaction &tx, const QUuid &userId,
                                                        const QUuid &id);
-/// Ends all live sessions of the user but `except`, and returns their number.
+/// Ends all of the user's live sessions other than `except`, cancels any logins in progress, and
+/// returns the number of sessions ended.
 int revokeAllOf(Transaction &tx, const QUuid &userId, const std::optional<QUuid> &except = {});
-/// The same, but a login that is on its way still opens its session.
+/// Like `revokeAllOf`, but a login that is in progress can still open its session.
 int revokeOpenOf(Transaction &tx, const QUuid &userId, const std::optional<QUuid> &except = {});
-/// Ends the live sessions that belong to a session of the identity provider, and those of
-/// `userId` whose session there is unknown. Returns the user of each.
+/// Ends the live sessions that belong to `providerSession` at the identity provider, as well as any
+/// provider logins of `userId` whose provider session is unknown. Returns the user of each ended
+/// session.
 [[nodiscard]] std::vector<QUuid> revokeOfProvider(Transaction &tx, const QString &providerSession,
                                                   const std::optional<QUuid> &userId);
 /// Records that the session is used.

@@ -14,7 +14,7 @@ namespace {
 
 constexpr std::int64_t microsPerSecond = 1'000'000;
 
-/// Refuses a proof that does not hold (any more).
+/// Returns the error for a proof that is invalid or no longer valid.
 core::Failure refuseProof(const ProvenUser &user, const QString &auditAction)
 {
     core::Error refusal = user.refusal.value_or(
@@ -36,8 +36,9 @@ Result<OpenedSession> SessionService::open(const domain::CallContext &call,
     const QString resource = userResource(user.id);
 
     auto opened = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<api::User>> {
-        // The lock orders this login with a change of the password and with disabling the user.
-        // Both end all sessions, so this one must not open after them with an old proof.
+        // The lock serializes this login with password changes and with disabling the user. Both of
+        // those end all sessions, so this session must not be opened afterwards with an outdated
+        // proof.
         auto now = storage::users::findForUpdate(tx, user.id);
         if (!now || !now->user.enabled || !user.confirm(tx, *now))
             return refuseProof(user, u"auth.login"_s);

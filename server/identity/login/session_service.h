@@ -1,4 +1,5 @@
-// Login sessions. Every way to log in proves who a user is and opens the session here.
+// Manages login sessions. Every login method first proves who the user is, and then opens the
+// session here.
 #pragma once
 
 #include "server/identity/users/user_repository.h"
@@ -19,15 +20,16 @@ namespace sb::services {
 struct ProvenUser
 {
     QUuid id = {};
-    /// Runs in the transaction that opens the session, while the user's row is locked. Returns
-    /// whether the proof still holds: the password may have changed since it was verified. May
-    /// write in `tx`. A retried transaction calls it again.
+    /// Returns whether the proof is still valid, since the password may have changed after it was
+    /// verified. Runs in the transaction that opens the session, with the user's row locked, and
+    /// may write to `tx`. It is called again if the transaction is retried.
     std::function<bool(storage::Transaction &tx, const storage::UserWithPassword &now)> confirm =
         {};
-    /// Returned if the proof no longer holds. By default, a text about the password.
+    /// The error to return if the proof is no longer valid. Defaults to a message about the
+    /// password.
     std::optional<core::Error> refusal = {};
-    /// When the person proved their identity elsewhere. Empty for a password, which is proven now,
-    /// and if the identity provider does not tell.
+    /// When the person authenticated at the identity provider. Empty if the provider doesn't report
+    /// it, and for a password, which was verified just now.
     std::optional<core::Timestamp> provenAt = {};
     /// Refresh token of the identity provider, encrypted. Empty if there is none.
     QByteArray refreshToken = {};
@@ -37,7 +39,7 @@ struct ProvenUser
 
 struct OpenedSession
 {
-    /// The bearer of later calls.
+    /// The bearer token for later calls.
     core::SecretBytes token = {};
     core::Timestamp expiresAt = {};
     api::User user = {};
@@ -52,13 +54,13 @@ public:
         : m_unitOfWork(unitOfWork), m_jwt(jwt), m_clock(clock), m_lifetime(lifetime)
     {}
 
-    /// Opens a session. Returns InvalidCredentials, and audits it, when the proof no longer holds
-    /// or the user is disabled. A user who must change the password gets a session that allows
+    /// Opens a session. Returns and audits InvalidCredentials if the proof is no longer valid or
+    /// the user is disabled. A user who must change their password gets a session that allows
     /// little else (see http::Route::duringPasswordChange).
     [[nodiscard]] core::Result<OpenedSession> open(const domain::CallContext &call,
                                                    const ProvenUser &user) const;
-    /// Records that the caller has proven their identity again in this session. `user` is the
-    /// proof. Returns its refusal if it no longer holds or belongs to somebody else.
+    /// Records that the caller has reauthenticated in this session, with `user` as the proof.
+    /// Returns `user.refusal` if the proof is no longer valid or belongs to someone else.
     [[nodiscard]] core::Result<void> renew(const domain::CallContext &call,
                                            const ProvenUser &user) const;
     /// Ends the caller's session. Repeated calls have no effect.

@@ -43,7 +43,7 @@ void SessionUses::note(const domain::CallContext &call)
             return Unaudited<bool>{AuditExemption::LastSeen, true};
         });
     } catch (const storage::StorageError &error) {
-        // The call itself may only read, and a read-only database still serves it.
+        // Don't fail the call. It may only need to read, which still works on a read-only database.
         qCInfo(sessionUsesLog, "Could not record when a session was last used: %s", error.what());
     }
 }

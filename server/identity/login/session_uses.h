@@ -1,4 +1,5 @@
-// Records when sessions were last used, for the lists that people see. Most calls write nothing.
+// Records when sessions were last used, for display in session lists. Most calls don't write
+// anything.
 #pragma once
 
 #include "server/platform/transactions/unit_of_work.h"
@@ -17,9 +18,9 @@ public:
     /// `unitOfWork` must outlive this object.
     explicit SessionUses(const UnitOfWork &unitOfWork) : m_unitOfWork(unitOfWork) {}
 
-    /// Records the use of the caller's session, unless this server has done so in the last 5
-    /// minutes. Has no effect for callers without a session. A database that accepts no writes is
-    /// no error here. Callable from any thread.
+    /// Records that the caller's session was used, unless this server has already done so in the
+    /// last 5 minutes. Does nothing for callers without a session, and doesn't fail if the database
+    /// rejects writes. Callable from any thread.
     void note(const domain::CallContext &call);
 
 private:

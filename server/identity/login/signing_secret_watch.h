@@ -1,5 +1,5 @@
-// Detects servers of one database that sign logins with different secrets. Such servers reject each
-// other's logins, so behind a load balancer many calls fail. Each server logs a warning.
+// Detects servers that share a database but sign logins with different secrets. They reject each
+// other's logins, so many calls fail behind a load balancer. Each server logs a warning.
 #pragma once
 
 #include "server/platform/sweepers/sweeper.h"

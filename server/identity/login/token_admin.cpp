@@ -63,7 +63,8 @@ Result<QStringList> permissionsOfNewToken(Transaction &tx, const domain::Caller 
                                           const QUuid &ownerId,
                                           const std::optional<QStringList> &wanted)
 {
-    // A token of their own may keep what its maker holds only within a scope.
+    // No escalation check is needed here: a user's own token may include permissions that they hold
+    // only within a scope.
     if (ownerId == maker.id && !wanted)
         return storage::user_roles::permissionsOf(tx, ownerId);
     QStringList permissions = wanted ? *wanted : storage::user_roles::permissionsOf(tx, ownerId);

@@ -18,15 +18,15 @@ struct MadeToken
     core::SecretBytes secret = {};
 };
 
-/// Returns the permissions that a new token or trust of `ownerId` keeps: `wanted`, or else all that
-/// the owner has now. Returns Escalation as TokenAdmin::add. Call it after
-/// storage::user_roles::lockChanges.
+/// Returns the permissions for a new token or trust of `ownerId`: `wanted` if given, or otherwise
+/// all of the owner's current permissions. Returns Escalation in the same cases as TokenAdmin::add.
+/// Call storage::user_roles::lockChanges first.
 [[nodiscard]] core::Result<QStringList>
 permissionsOfNewToken(storage::Transaction &tx, const domain::Caller &maker, const QUuid &ownerId,
                       const std::optional<QStringList> &wanted);
 
 /// Users manage their own tokens. Holders of `user.edit` also manage the tokens of service
-/// accounts. For the tokens of other users they get Forbidden, and all other callers get NotFound.
+/// accounts, but get Forbidden for other people's tokens. All other callers get NotFound.
 class TokenAdmin
 {
 public:
@@ -35,10 +35,10 @@ public:
         : m_unitOfWork(unitOfWork), m_random(random)
     {}
 
-    /// Without a list of permissions, the token keeps those that its owner has now. It gains
-    /// nothing that the owner is granted later. Returns InvalidValue for an invalid name, lifetime
-    /// or permission. Returns Escalation for a listed permission that the caller does not hold
-    /// globally, and for a service account as domain::checkMayTakeOver.
+    /// Creates a token. If no permissions are listed, it gets its owner's current permissions, but
+    /// none that the owner is granted later. Returns InvalidValue for an invalid name, lifetime or
+    /// permission. Returns Escalation if the caller doesn't hold a listed permission globally or,
+    /// for a service account, if domain::checkMayTakeOver fails.
     [[nodiscard]] core::Result<MadeToken> add(const domain::CallContext &call, const QUuid &userId,
                                               const api::NewApiToken &token) const;
     /// Lists the tokens that are not revoked, oldest first.
@@ -49,16 +49,16 @@ public:
     /// revoked. A call with one of the user's own tokens can only revoke that same token.
     [[nodiscard]] core::Result<void> revoke(const domain::CallContext &call, const QUuid &userId,
                                             const QUuid &tokenId) const;
-    /// Revokes all tokens of a user, and deletes the trusts. Not for calls with one of the user's
-    /// own tokens.
+    /// Revokes all of a user's tokens and deletes their trusts. Returns Forbidden if the call is
+    /// made with one of that user's own tokens.
     [[nodiscard]] core::Result<api::RevokedAccess> revokeAll(const domain::CallContext &call,
                                                              const QUuid &userId) const;
 
 private:
     [[nodiscard]] core::Result<api::User>
     findManaged(storage::Transaction &tx, const domain::Caller &manager, const QUuid &userId) const;
-    /// Sets the permissions of a token without its own list, as older servers made them, to those
-    /// that its owner has now.
+    /// Older servers created tokens without their own list of permissions. For such a token, fills
+    /// in the owner's current permissions.
     void addPermissions(storage::Transaction &tx, api::ApiToken &token) const;
 
     const UnitOfWork &m_unitOfWork;

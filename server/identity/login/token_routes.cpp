@@ -1,5 +1,5 @@
-// API tokens and sessions of a user. Users need no permission for their own, so the services check
-// access.
+// Routes for a user's API tokens and sessions. Users don't need a permission to manage their own,
+// so access is checked in the services.
 #include "server/identity/login/session_admin.h"
 #include "server/identity/login/token_admin.h"
 #include "server/identity/routes.h"

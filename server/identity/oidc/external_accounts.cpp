@@ -37,8 +37,9 @@ QString causeOf(LinkReason reason)
     return u"administrator"_s;
 }
 
-/// Begins with the old address, so that people recognise the account in the audit trail. No mail
-/// can reach it, because the domain does not exist (RFC 2606).
+/// Returns a replacement email address for a user who has left. It starts with the old address, so
+/// that people recognize the account in the audit trail, and ends in `.invalid`, so that no email
+/// can reach it (RFC 2606).
 QString formerAddress(const api::User &leaver)
 {
     constexpr qsizetype maxAddressLength = 254;
@@ -88,7 +89,7 @@ FoundAccount ExternalAccounts::known(Transaction &tx, const QUuid &userId,
                                      const ExternalPerson &person) const
 {
     const api::User before = storage::users::findForUpdate(tx, userId).value().user;
-    // The link may have ended while this login waited for the lock.
+    // The link may have been removed while this login was waiting for the lock.
     if (storage::user_identities::findUser(tx, person.issuer, person.subject) != userId)
         return {.fault = LoginFault::Busy};
     if (isShutOut(tx, storage::scim_users::findByAccount(tx, userId)))
@@ -103,7 +104,7 @@ std::vector<AuditEvent> ExternalAccounts::follow(Transaction &tx, const api::Use
                                                  const ExternalPerson &person,
                                                  const QString &cause) const
 {
-    // The setting names these accounts by their address.
+    // Emergency accounts are configured by email address, so the provider must not change them.
     if (isForEmergencies(user))
         return {};
     const QString email = person.email.isEmpty() ? user.email : person.email;
@@ -137,13 +138,13 @@ FoundAccount ExternalAccounts::created(Transaction &tx, const ExternalPerson &pe
     const api::User user{
         .id = QUuid::createUuid(), .email = person.email, .displayName = person.displayName};
     if (!storage::users::insert(tx, user, {})) {
-        // Another login has created a user with this address since the search. If it was the same
-        // person, the account is there now.
+        // Another login created a user with this address after our lookup. If it was the same
+        // person, their account exists now.
         const auto userId = storage::user_identities::findUser(tx, person.issuer, person.subject);
         return userId ? known(tx, *userId, person)
                       : FoundAccount{.fault = LoginFault::AddressTaken};
     }
-    // The same person has logged in at the same moment with another address.
+    // The same person logged in concurrently with a different email address.
     if (!storage::user_identities::insert(tx, person.issuer, person.subject, user.id))
         return {.fault = LoginFault::Busy};
     storage::user_identities::setExternalId(tx, person.issuer, user.id, person.externalId);
@@ -158,7 +159,7 @@ FoundAccount ExternalAccounts::created(Transaction &tx, const ExternalPerson &pe
                         .actor = userResource(user.id)}}};
 }
 
-/// Logs in a person whose account SCIM has created.
+/// Handles the first login of a person whose account was created by SCIM.
 FoundAccount ExternalAccounts::firstLogin(Transaction &tx, const QUuid &userId,
                                           const ExternalPerson &person) const
 {
@@ -168,7 +169,8 @@ FoundAccount ExternalAccounts::firstLogin(Transaction &tx, const QUuid &userId,
     auto event = isForEmergencies(user)
                      ? std::nullopt
                      : link(tx, userId, person.issuer, person.subject, LinkReason::Scim);
-    // The account already belongs to another subject of the provider.
+    // The account is an emergency account, or is already linked to a different subject at the
+    // provider.
     if (!event)
         return {.fault = LoginFault::NoAccount};
     event->actor = userResource(userId);
@@ -177,8 +179,9 @@ FoundAccount ExternalAccounts::firstLogin(Transaction &tx, const QUuid &userId,
     return found;
 }
 
-/// SCIM has created an account for a person before a login told that they already had one. SCIM
-/// manages the older account from now on, and the other one is closed.
+/// Merges a person's two accounts, for when SCIM created one before a login revealed that they
+/// already had another. SCIM manages the older account from now on, and the one that it created is
+/// closed.
 void ExternalAccounts::unite(Transaction &tx, storage::ProvisionedUser provisioned,
                              FoundAccount &found, const LastAdmin &lastAdmin) const
 {
@@ -219,7 +222,7 @@ FoundAccount ExternalAccounts::sameAddress(Transaction &tx, const storage::UserW
         return {.fault = LoginFault::AddressTaken};
     if (!user.user.enabled)
         return {.fault = LoginFault::Disabled};
-    // Such a link removes the password.
+    // Linking by verified email removes the password, so emergency accounts are excluded.
     if (m_rules.linksVerifiedEmail && person.isEmailVerified && !isForEmergencies(user.user)) {
         auto event = link(tx, userId, person.issuer, person.subject, LinkReason::VerifiedEmail);
         if (!event)
@@ -270,7 +273,8 @@ bool isShutOut(Transaction &tx, const std::optional<storage::ProvisionedUser> &u
     return user && !user->scim.active && storage::scim_tokens::hasAny(tx);
 }
 
-/// Returns whether the account was closed for another person, who had the address before.
+/// Returns whether `holder` is the closed account of a different person who used to have this email
+/// address.
 bool ExternalAccounts::isLeaverWithAddress(Transaction &tx, const api::User &holder,
                                            const ExternalPerson &person) const
 {
@@ -278,7 +282,9 @@ bool ExternalAccounts::isLeaverWithAddress(Transaction &tx, const api::User &hol
            isSomebodyElse(tx, holder.id, person);
 }
 
-/// Returns false if the provider has never named the account's owner, or not in the same way.
+/// Returns whether the account is known to belong to someone other than `person`. Returns false if
+/// the provider has never identified the account's owner, or has only done so by a different kind
+/// of ID.
 bool ExternalAccounts::isSomebodyElse(Transaction &tx, const QUuid &userId,
                                       const ExternalPerson &person) const
 {
@@ -308,7 +314,7 @@ AuditEvent ExternalAccounts::freeAddress(Transaction &tx, const api::User &leave
 void ExternalAccounts::endAccess(Transaction &tx, const QUuid &userId, QJsonObject &metadata) const
 {
     storage::user_identities::removePassword(tx, userId);
-    // It protected only that password.
+    // The second factor only protected the password that we just removed.
     metadata.insert(u"second_factor_removed"_s, storage::second_factors::remove(tx, userId));
     metadata.insert(u"sessions_ended"_s, storage::sessions::revokeAllOf(tx, userId));
     metadata.insert(u"tokens_revoked"_s, storage::api_tokens::revokeAllOf(tx, userId));
@@ -324,11 +330,13 @@ std::optional<AuditEvent> ExternalAccounts::link(Transaction &tx, const QUuid &u
     QJsonObject metadata{
         {u"issuer"_s, issuer}, {u"subject"_s, subject}, {u"cause"_s, causeOf(reason)}};
     if (reason == LinkReason::OwnersPassword) {
-        // Logins with such a password could only change it. Without it, they would not be limited.
+        // Sessions opened with an initial password are only allowed to change it. Removing the
+        // password would lift that restriction, so end them.
         if (storage::user_identities::removeInitialPassword(tx, userId))
             metadata.insert(u"sessions_ended"_s, storage::sessions::revokeOpenOf(tx, userId));
     } else {
-        // The account may get the roles of the person's groups now.
+        // The account may now gain the roles of the person's groups, so nobody else must keep a way
+        // in.
         endAccess(tx, userId, metadata);
     }
     return AuditEvent{.action = u"user.link"_s,

@@ -1,5 +1,6 @@
-// Accounts of people whom an identity provider names, at a login or over SCIM. Only the provider's
-// own IDs find an account. An e-mail address does not, because it can be given to somebody else.
+// Manages the accounts of people who come from an identity provider, through a login or SCIM.
+// Accounts are identified only by the provider's own IDs, not by email address, because an address
+// can be reassigned to someone else.
 #pragma once
 
 #include "server/identity/oidc/id_token_rules.h"
@@ -20,7 +21,7 @@ struct AccountRules
     bool createsUsers = true;
     /// An account with the same e-mail address is linked if the provider has verified the address.
     bool linksVerifiedEmail = false;
-    /// Normalised addresses of accounts for emergencies. The provider has no power over them.
+    /// Normalized email addresses of the emergency accounts. The provider has no control over them.
     QStringList emergencyUsers = {};
     RequestEnder endRequests = {};
 };
@@ -30,10 +31,11 @@ struct FoundAccount
     /// Set if the person cannot log in. No other member is valid then.
     std::optional<domain::LoginFault> fault = {};
     QUuid userId = {};
-    /// The account has the person's e-mail address, but it is linked only after a proof of its
+    /// The account has the person's email address, but will only be linked once they enter its
     /// password.
     bool needsPassword = false;
-    /// Another account of the person, which is closed now. Its groups belong to `userId`.
+    /// A second account of the same person, which has just been closed. Its groups now belong to
+    /// `userId`.
     std::optional<QUuid> closed = {};
     std::vector<AuditEvent> events = {};
 };
@@ -41,7 +43,8 @@ struct FoundAccount
 /// Why an identity may be linked to an existing account.
 enum class LinkReason { OwnersPassword, VerifiedEmail, Scim, Administrator };
 
-/// Returns whether SCIM keeps the user out. Without a SCIM token, only administrators decide.
+/// Returns whether SCIM blocks the user from logging in. If there is no SCIM token, that is up to
+/// administrators alone.
 [[nodiscard]] bool isShutOut(storage::Transaction &tx,
                              const std::optional<storage::ProvisionedUser> &user);
 
@@ -58,18 +61,18 @@ public:
         return storage::scim_users::isUsed(tx);
     }
 
-    /// Finds, creates or links the account of a person who logs in, and updates its name and
-    /// address. The caller writes the events in the same transaction, and rolls it back after a
-    /// fault.
+    /// Finds, creates or links the account of a person who is logging in, and updates its name and
+    /// email address. The caller must write the events in the same transaction, and roll it back if
+    /// `fault` is set.
     [[nodiscard]] FoundAccount find(storage::Transaction &tx, const domain::ExternalPerson &person,
                                     const std::optional<LastAdmin> &lastAdmin) const;
-    /// Finds or creates the account of a person whom SCIM names for the first time. Returns
-    /// Conflict if another account has the address, or if the account already belongs to a user of
-    /// SCIM.
+    /// Finds or creates the account for a person that SCIM is provisioning for the first time.
+    /// Returns Conflict if another account has the email address, or if the account already belongs
+    /// to a SCIM user.
     [[nodiscard]] core::Result<FoundAccount> provision(storage::Transaction &tx,
                                                        const domain::ExternalPerson &person) const;
-    /// Gives the account the person's name and address. Keeps an address that another user has.
-    /// Does not change accounts for emergencies.
+    /// Updates the account's name and email address to match the person's. Keeps the old address if
+    /// another user has the new one. Emergency accounts are never changed.
     [[nodiscard]] std::vector<AuditEvent> follow(storage::Transaction &tx, const api::User &user,
                                                  const domain::ExternalPerson &person,
                                                  const QString &cause) const;
@@ -79,14 +82,15 @@ public:
         return m_rules.emergencyUsers.contains(user.email);
     }
 
-    /// Ends all ways into the account that somebody else may know: the password with its second
-    /// factor, sessions and API tokens. Adds to `metadata` what has ended.
+    /// Revokes every credential of the account that someone else might know: the password and its
+    /// second factor, sessions and API tokens. Records what was revoked in `metadata`.
     void endAccess(storage::Transaction &tx, const QUuid &userId, QJsonObject &metadata) const;
 
-    /// Links an identity to an account. Unless its owner has proven the password, this ends all
-    /// other ways into the account, because somebody else may know them, and removes the second
-    /// factor of the password. Otherwise it only removes a password that the owner has never
-    /// replaced, with its sessions. Returns nullopt if one of both is already linked.
+    /// Links an identity to an account. Unless the owner proved the password, this revokes all of
+    /// the account's other credentials, including the password's second factor, because someone
+    /// else may know them. If the owner did prove it, this only removes a password that they never
+    /// replaced, along with its sessions. Returns nullopt if the identity or the account is already
+    /// linked.
     [[nodiscard]] std::optional<AuditEvent> link(storage::Transaction &tx, const QUuid &userId,
                                                  const QString &issuer, const QString &subject,
                                                  LinkReason reason) const;

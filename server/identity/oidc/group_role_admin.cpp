@@ -34,7 +34,8 @@ AuditEvent groupRoleEvent(const QString &action, const api::GroupRole &role)
                          {u"scope"_s, scope}}};
 }
 
-/// The names come from the provider, so they are compared exactly and need no other rules.
+/// Validates a group name. These names come from the provider and are compared exactly, so they
+/// don't need any stricter rules.
 Result<void> checkGroup(const QString &group)
 {
     if (group.trimmed().isEmpty() || domain::characterCount(group) > maxGroupLength ||

@@ -1,4 +1,4 @@
-// Administration of roles that groups of the identity provider give.
+// Manages the roles that are granted to the identity provider's groups.
 #pragma once
 
 #include "server/identity/oidc/group_roles.h"
@@ -12,15 +12,15 @@ class GroupRoleAdmin
 public:
     explicit GroupRoleAdmin(const UnitOfWork &unitOfWork) : m_unitOfWork(unitOfWork) {}
 
-    /// Gives everybody in the group the role, at once. Returns the existing one if the group
-    /// already has this role with this scope. Returns InvalidValue and Escalation like
-    /// GrantAdmin::add.
+    /// Grants the role to everyone in the group, effective immediately. If the group already has
+    /// this role with this scope, returns the existing grant. Returns InvalidValue and Escalation
+    /// like GrantAdmin::add.
     [[nodiscard]] core::Result<api::GroupRoleResponse> add(const domain::CallContext &call,
                                                            const api::GroupRole &role) const;
     /// Oldest first.
     [[nodiscard]] domain::Page<api::GroupRole> list(const domain::PageRequest &page) const;
-    /// Takes the role from everybody who has it only through this group. Returns NotFound, or
-    /// LastAdmin when no administrator would be left.
+    /// Revokes the role from everyone who has it only through this group. Returns NotFound for an
+    /// unknown ID, or LastAdmin if no administrator would be left.
     [[nodiscard]] core::Result<api::AccessResponse> remove(const domain::CallContext &call,
                                                            const QUuid &id) const;
 

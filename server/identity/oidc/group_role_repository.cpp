@@ -26,8 +26,9 @@ std::optional<api::GroupRole> groupRoleFrom(const std::optional<Row> &row)
     return row ? std::optional(objectFrom<api::GroupRole>(*row)) : std::nullopt;
 }
 
-/// %1 in `change` selects the user, or everybody. With one statement for both cases, a login could
-/// get the plan for the whole company.
+/// Runs `change` for one user or for all, and returns the affected grants. %1 in `change` is
+/// replaced with the user filter. If both cases shared a statement, a login could end up with the
+/// query plan for the whole company.
 std::vector<NamedGrant> changeGrantsOf(Transaction &tx, const QString &change,
                                        const std::optional<QUuid> &userId)
 {
@@ -117,8 +118,8 @@ void group_roles::bind(Transaction &tx, const domain::ScimGroup &group)
 
 void group_roles::rename(Transaction &tx, const domain::ScimGroup &group, const QString &before)
 {
-    // A role that the new name gives already is not needed twice. Another group may get the old
-    // name.
+    // Roles that the new name already has aren't renamed, to avoid duplicates. We delete them
+    // instead, because another group may be given the old name.
     static const QString removeOldName =
         u"DELETE FROM group_roles WHERE scim_group_id = ? AND group_name = ?"_s;
     static const QString renameGroupRoles = uR"(
@@ -144,7 +145,8 @@ bool group_roles::isUsed(Transaction &tx)
 void group_roles::setGroups(Transaction &tx, const QString &issuer, const QUuid &userId,
                             const QStringList &groups)
 {
-    // The last login counts. After a change of the provider, the groups of the old one end.
+    // Only the most recent login counts, so after switching providers, the old provider's groups
+    // are cleared.
     static const QString setGroupsOfUser = uR"(
         UPDATE user_identities SET groups = CASE WHEN issuer = ? THEN ?::jsonb END
         WHERE user_id = ?)"_s;
@@ -155,8 +157,9 @@ void group_roles::setGroups(Transaction &tx, const QString &issuer, const QUuid 
 std::vector<NamedGrant> group_roles::removeLapsed(Transaction &tx,
                                                   const std::optional<QUuid> &userId)
 {
-    // A grant has lapsed if no row of a group stands beside it. A join would read all memberships
-    // for each grant while the statistics know nothing of a new group (test_plans).
+    // A grant has lapsed if its GROUP BY bucket contains no row from `group_roles`. We avoid a
+    // join, which would read all memberships for each grant until the statistics include a new
+    // group (test_plans).
     static const QString removeLapsedGrants = uR"(
         DELETE FROM user_roles WHERE from_group AND id = ANY (ARRAY(
             SELECT unnest(array_agg(id)) FROM (

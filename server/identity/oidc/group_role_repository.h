@@ -1,5 +1,5 @@
-// Table group_roles, and the grants in user_roles that follow from it. The view user_groups has the
-// groups of each user.
+// Queries for the `group_roles` table and the grants in `user_roles` that are derived from it. The
+// `user_groups` view lists each user's groups.
 #pragma once
 
 #include "server/identity/scim/scim_group.h"
@@ -33,22 +33,23 @@ namespace group_roles {
 [[nodiscard]] std::vector<api::GroupRole> listOfRole(Transaction &tx, const QUuid &roleId);
 /// Returns false if there was none.
 [[nodiscard]] bool remove(Transaction &tx, const QUuid &id);
-/// Binds the roles with the name of a new group to it.
+/// Binds a new SCIM group to the existing group roles that have its name.
 void bind(Transaction &tx, const domain::ScimGroup &group);
-/// Gives the roles of a group its new name. Roles that are not bound to it keep theirs.
+/// Updates the group name in the roles that are bound to this SCIM group. Roles that aren't bound
+/// to it keep the old name.
 void rename(Transaction &tx, const domain::ScimGroup &group, const QString &before);
-/// Returns whether groups give any role, or have given one that somebody still has.
+/// Returns whether any group has a role, or any user still has a grant that came from a group.
 [[nodiscard]] bool isUsed(Transaction &tx);
 
-/// Stores the groups that the provider has named for a person.
+/// Stores the groups that the provider reported for a person.
 void setGroups(Transaction &tx, const QString &issuer, const QUuid &userId,
                const QStringList &groups);
-/// Deletes the grants from groups that no group gives any more, of one user or of all.
+/// Deletes the group-derived grants that no group provides anymore, for one user or for all.
 [[nodiscard]] std::vector<NamedGrant> removeLapsed(Transaction &tx,
                                                    const std::optional<QUuid> &userId);
-/// Puts back a deleted grant, as one that comes from a group.
+/// Reinserts a deleted grant, marked as coming from a group.
 void restore(Transaction &tx, const api::UserRole &grant);
-/// Adds the grants that groups give, of one user or of all, unless the user has them already.
+/// Adds any group-derived grants that are missing, for one user or for all.
 [[nodiscard]] std::vector<NamedGrant> addMissing(Transaction &tx,
                                                  const std::optional<QUuid> &userId);
 

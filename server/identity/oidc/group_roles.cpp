@@ -16,7 +16,7 @@ Q_LOGGING_CATEGORY(groupRolesLog, "sb.login")
 
 AuditEvent withGroupAsCause(AuditEvent event, GroupSource source)
 {
-    // Over SCIM, the identity provider itself is the actor.
+    // With SCIM, we leave the actor alone, because it is the identity provider itself.
     if (source == GroupSource::Login)
         event.actor = u"system"_s;
     event.metadata.insert(u"cause"_s, source == GroupSource::Login
@@ -61,7 +61,8 @@ bool GroupRoles::keepsLastAdmin(storage::Transaction &tx, const api::UserRole &l
         return false;
     const bool canBeGranted = lastAdmin.checkGranting().has_value();
     storage::group_roles::restore(tx, lapsed);
-    // All permissions may come from several roles. The one that can grant the others is enough.
+    // An administrator's permissions may be spread over several roles. It's enough to keep the one
+    // that lets them grant the others.
     if (lastAdmin.check() || (!canBeGranted && lastAdmin.checkGranting()))
         return true;
     (void)storage::user_roles::remove(tx, lapsed.id);
@@ -71,7 +72,8 @@ bool GroupRoles::keepsLastAdmin(storage::Transaction &tx, const api::UserRole &l
 void GroupRoles::follow(storage::Transaction &tx, const domain::ScimGroup &group,
                         const QString &before) const
 {
-    // The roles of a group with an ID of the provider name that ID.
+    // If the group has an external ID, its roles refer to that ID rather than to its name, so there
+    // is nothing to update.
     if (!group.externalId.isEmpty() || group.displayName == before)
         return;
     if (before.isEmpty())

@@ -1,5 +1,5 @@
-// Grants that follow from the groups of the identity provider. Grants by administrators are never
-// changed here.
+// Maintains the grants that are derived from the identity provider's groups. Grants made by
+// administrators are never changed here.
 #pragma once
 
 #include "server/identity/oidc/group_role_repository.h"
@@ -11,11 +11,11 @@
 
 namespace sb::services {
 
-/// Who has told the groups: the person's login, or the identity provider over SCIM.
+/// Where the groups came from: the person's login, or the identity provider through SCIM.
 enum class GroupSource { Login, Scim };
 
-/// Deletes a grant. If a group gives the same, its grant takes that place at once, with an event.
-/// Returns false if the grant did not exist.
+/// Deletes a grant. If a group provides the same grant, a group-derived one immediately takes its
+/// place, and an event is added to `events`. Returns false if the grant didn't exist.
 [[nodiscard]] bool removeDirectGrant(storage::Transaction &tx, const api::UserRole &grant,
                                      std::vector<AuditEvent> &events);
 
@@ -25,27 +25,28 @@ enum class GroupSource { Login, Scim };
 class GroupRoles
 {
 public:
-    /// Returns whether groups give any roles. Without that, nothing here has an effect.
+    /// Returns whether any roles are granted through groups. If not, nothing in this class has any
+    /// effect.
     [[nodiscard]] bool areUsed(storage::Transaction &tx) const
     {
         return storage::group_roles::isUsed(tx);
     }
 
-    /// Stores the groups that a login has told.
+    /// Stores the groups that were reported at a login.
     void remember(storage::Transaction &tx, const QString &issuer, const QUuid &userId,
                   const QStringList &groups) const
     {
         storage::group_roles::setGroups(tx, issuer, userId, groups);
     }
 
-    /// The roles of a group of SCIM stay with it when it gets another name. `before` is empty for a
-    /// new group.
+    /// Keeps a SCIM group's roles attached to it when it is renamed. `before` is the old name, or
+    /// empty for a new group.
     void follow(storage::Transaction &tx, const domain::ScimGroup &group,
                 const QString &before) const;
 
-    /// Adds and removes grants, of one user or of all, until they match the stored groups. Keeps a
-    /// grant without which no administrator would be left. `lastAdmin` was created before any row
-    /// was locked.
+    /// Adds and removes grants, for one user or for all, until they match the stored groups. Keeps
+    /// a grant if removing it would leave no administrator. `lastAdmin` must have been created
+    /// before any row was locked.
     [[nodiscard]] std::vector<AuditEvent> apply(storage::Transaction &tx,
                                                 const std::optional<QUuid> &userId,
                                                 const LastAdmin &lastAdmin,

@@ -17,7 +17,7 @@ namespace {
 
 /// The limit of OpenID Connect Core 1.0.
 constexpr qsizetype maxSubjectLength = 255;
-/// The longest time that OpenID Connect Back-Channel Logout 1.0 recommends.
+/// The longest logout token lifetime that OpenID Connect Back-Channel Logout 1.0 recommends.
 constexpr std::int64_t logoutSeconds = 120;
 
 core::Failure claimFault(const QString &message)
@@ -50,7 +50,7 @@ std::optional<std::int64_t> timeIn(const QJsonObject &claims, QLatin1StringView 
     return static_cast<std::int64_t>(value.toDouble());
 }
 
-/// Checks what all tokens of the provider have in common.
+/// Checks the issuer, audience and times, which all of the provider's tokens have.
 Result<void> checkIssued(const QJsonObject &claims, const ExpectedIdToken &expected)
 {
     const QString issuer = claims.value("iss"_L1).toString();
@@ -62,7 +62,7 @@ Result<void> checkIssued(const QJsonObject &claims, const ExpectedIdToken &expec
     return checkTokenTimes(claims, expected.now);
 }
 
-/// Returns an ID that the provider has chosen, or an empty text if it is not usable.
+/// Returns the provider-assigned ID in the claim `name`, or an empty string if it isn't usable.
 QString idIn(const QJsonObject &claims, const QString &name)
 {
     const QString id = claims.value(name).toString();
@@ -81,15 +81,15 @@ QString firstName(const QJsonObject &claims)
     return {};
 }
 
-/// Some providers send the word instead of the value.
+/// Some providers send the string "true" instead of a boolean.
 bool isTrue(const QJsonValue &claim)
 {
     return claim.toBool() || claim.toString() == "true"_L1;
 }
 
-/// Providers leave the claim out for people without groups. For people in too many groups, they say
-/// where the groups are (OpenID Connect Core 1.0, 5.6.2), or only that there are some (Microsoft
-/// Entra ID).
+/// Returns the person's groups, or nullopt if they are unknown. Providers omit the claim for people
+/// who have no groups. For people with too many groups, they either say where to fetch them (OpenID
+/// Connect Core 1.0, 5.6.2) or only that there are some (Microsoft Entra ID).
 std::optional<QStringList> groupsIn(const QJsonObject &claims, const QString &name)
 {
     if (claims.value("_claim_names"_L1).toObject().contains(name) ||
@@ -98,7 +98,7 @@ std::optional<QStringList> groupsIn(const QJsonObject &claims, const QString &na
     return textsOfClaim(claims.value(name));
 }
 
-/// Returns an empty text if the claim is no valid address.
+/// Returns an empty string if the claim isn't a valid email address.
 QString addressIn(const QJsonObject &claims, QLatin1StringView name)
 {
     return checkExistingEmail(claims.value(name).toString(), {}).value_or(QString());
@@ -151,13 +151,13 @@ bool isSubject(const QString &text)
 
 Result<LoggedOut> loggedOutBy(const QJsonObject &claims, const ExpectedIdToken &expected)
 {
-    // The events, and the absence of a nonce, tell a logout token from an ID token.
+    // A logout token differs from an ID token by having `events` and no `nonce`.
     const QJsonObject events = claims.value("events"_L1).toObject();
     if (!events.value("http://schemas.openid.net/event/backchannel-logout"_L1).isObject() ||
         claims.contains("nonce"_L1))
         return claimFault(u"The token is not a logout token."_s);
     QJsonObject whole = claims;
-    // Providers that follow a draft of the standard leave the end out.
+    // Providers that implement a draft of the standard omit `exp`, so derive it from `iat`.
     if (const auto issued = timeIn(claims, "iat"_L1); issued && !claims.contains("exp"_L1))
         whole.insert(u"exp"_s, static_cast<qint64>(*issued + logoutSeconds));
     if (const auto fit = checkIssued(whole, expected); !fit)

@@ -1,5 +1,5 @@
-// Checks of the claims that an identity provider has signed (OpenID Connect Core 1.0,
-// 3.1.3.7), and the person that they describe.
+// Validates the claims that an identity provider has signed (OpenID Connect Core 1.0, 3.1.3.7), and
+// extracts the person that they describe.
 #pragma once
 
 #include "shared/core/result.h"
@@ -26,7 +26,7 @@ struct ExpectedIdToken
 /// Allowed difference between the clocks of the provider and this server.
 inline constexpr std::int64_t clockLeewaySeconds = 60;
 
-/// Returns the texts of a claim that is one text or a list.
+/// Returns the values of a claim that is either a single string or a list of strings.
 [[nodiscard]] QStringList textsOfClaim(const QJsonValue &claim);
 
 /// Fails with InvalidValue, and a message for an administrator, unless the token is valid at `now`.
@@ -37,19 +37,20 @@ inline constexpr std::int64_t clockLeewaySeconds = 60;
 [[nodiscard]] core::Result<void> checkIdToken(const QJsonObject &claims,
                                               const ExpectedIdToken &expected);
 
-/// Returns whether a text can be the provider's ID of a person.
+/// Returns whether `text` is a valid subject, which is the provider's ID for a person.
 [[nodiscard]] bool isSubject(const QString &text);
 
-/// Whom a logout concerns. One of both can be empty.
+/// Identifies who is being logged out. Either member may be empty, but not both.
 struct LoggedOut
 {
     QString subject = {};
-    /// The provider's ID of the session that ends.
+    /// The provider's ID for the session that is ending.
     QString session = {};
 };
 
-/// Returns whom a logout token names (OpenID Connect Back-Channel Logout 1.0, 2.6).
-/// `expected.nonce` is not used. Fails with InvalidValue and a message for an administrator.
+/// Validates a logout token and returns who is being logged out (OpenID Connect Back-Channel Logout
+/// 1.0, 2.6). `expected.nonce` is not used. Fails with InvalidValue and a message for an
+/// administrator.
 [[nodiscard]] core::Result<LoggedOut> loggedOutBy(const QJsonObject &claims,
                                                   const ExpectedIdToken &expected);
 
@@ -58,19 +59,20 @@ struct ExternalPerson
 {
     QString issuer = {};
     QString subject = {};
-    /// Normalised. Empty if the provider sent none that is valid.
+    /// Normalized. Empty if the provider didn't send a valid address.
     QString email = {};
     bool isEmailVerified = false;
-    /// The user name if it is an address, for a new account of a person without an e-mail address.
-    /// Normalised.
+    /// The normalized username, if it is an email address. Used to create an account for a person
+    /// who has no `email`.
     QString addressAsName = {};
-    /// Empty if the provider sent none that is valid.
+    /// Empty if the provider didn't send a valid name.
     QString displayName = {};
-    /// When the person last logged in at the provider, if it tells.
+    /// When the person last logged in at the provider, if the provider reports it.
     std::optional<core::Timestamp> provenAt = {};
-    /// nullopt if they are unknown, which does not mean that there are none.
+    /// The person's groups, or nullopt if they are unknown, which isn't the same as having none.
     std::optional<QStringList> groups = {};
-    /// Without the claim, the person has no groups, or the provider tells them only over SCIM.
+    /// If the claim is missing, either the person has no groups or the provider only reports them
+    /// through SCIM.
     bool hasGroupsClaim = false;
     /// The provider's ID of the person in SCIM. May be empty.
     QString externalId = {};
@@ -78,18 +80,19 @@ struct ExternalPerson
     QString session = {};
 };
 
-/// Returns when the person last logged in at the provider (claim `auth_time`). Returns nullopt if
-/// the provider does not tell, or names a time after `now`: some count in milliseconds. Only for
-/// claims that the provider has signed, because this proves an identity.
+/// Returns when the person last logged in at the provider (the `auth_time` claim). Returns nullopt
+/// if the claim is missing or later than `now`, which happens with providers that use milliseconds.
+/// Only pass claims that the provider has signed, because the result serves as proof of identity.
 [[nodiscard]] std::optional<core::Timestamp> loginTimeIn(const QJsonObject &claims,
                                                          std::int64_t now);
 
-/// Whether the provider has let a person pass who had to log in again. Not all providers heed the
-/// age (OpenID Connect Core 1.0, 3.1.3.7).
+/// Returns whether the login is older than `maxAgeSeconds`, meaning that the provider let someone
+/// through who should have had to log in again. Not all providers honor `max_age` (OpenID Connect
+/// Core 1.0, 3.1.3.7).
 [[nodiscard]] bool isOldLogin(const core::Timestamp &provenAt, int maxAgeSeconds, std::int64_t now);
 
-/// Leaves out when the person logged in (see `loginTimeIn`). The arguments name the claims with the
-/// groups and with the ID in SCIM.
+/// Extracts the person from the claims, except for `provenAt` (see `loginTimeIn`). The other
+/// arguments are the names of the claims that contain the groups and the SCIM ID.
 [[nodiscard]] ExternalPerson personIn(const QJsonObject &claims, const QString &groupsClaim,
                                       const QString &externalIdClaim = QStringLiteral("sub"));
 

@@ -43,7 +43,7 @@ Result<api::AccessResponse> IdentityAdmin::link(const domain::CallContext &call,
     if (m_issuer.isEmpty())
         return failure(ErrorCode::WrongState,
                        u"No identity provider is configured on this server. Set SB_OIDC_ISSUER."_s);
-    // A stolen session must not become a way to log in for good.
+    // Otherwise, a stolen session could be turned into a permanent way to log in.
     if (userId == call.actor.id)
         return failure(ErrorCode::Forbidden,
                        u"To link your own account, log in with the identity provider and enter "
@@ -52,7 +52,8 @@ Result<api::AccessResponse> IdentityAdmin::link(const domain::CallContext &call,
         return failure(ErrorCode::InvalidValue, u"must be 1 to 255 characters"_s, u"/subject"_s);
     return m_unitOfWork.write(
         call, [&](Transaction &tx) -> Result<MaybeAudited<api::AccessResponse>> {
-            // Its lock keeps the user from gaining permissions between this check and the link.
+            // LastAdmin takes a lock that prevents the user from gaining permissions between our
+            // check and the link.
             const LastAdmin lastAdmin(tx);
             const auto actor = currentActor(tx, call, model::permissions::userEdit);
             if (!actor)
@@ -102,8 +103,8 @@ Result<api::AccessResponse> IdentityAdmin::unlink(const domain::CallContext &cal
             return failure(actor);
         if (!storage::users::findForUpdate(tx, userId))
             return notFound(u"user");
-        // Without the link, the account has no roles of groups and can get a password. The next
-        // login with the provider can bring the roles back.
+        // Unlinking could enable a takeover: the account loses its group roles and can then be
+        // given a password, and the next login with the provider can bring those roles back.
         if (const auto may = checkMayTakeOver(tx, *actor, userId); !may)
             return failure(may);
         const auto identity = storage::user_identities::find(tx, m_issuer, userId);

@@ -17,17 +17,17 @@ public:
         : m_unitOfWork(unitOfWork), m_issuer(std::move(issuer)), m_accounts(AccountRules{})
     {}
 
-    /// Returns NotFound for an unknown user and for one without a link.
+    /// Returns NotFound if the user is unknown or isn't linked.
     [[nodiscard]] core::Result<api::UserIdentity> get(const QUuid &userId) const;
-    /// Links the user to the person with this subject, who can then log in as the user. Replaces
-    /// another link, which ends the user's sessions. Returns NotFound, or Conflict if the person is
-    /// linked to another user. Returns WrongState for a service account or without an identity
-    /// provider, Forbidden for the caller's own account, and Escalation
-    /// (domain::checkMayTakeOver).
+    /// Links the user to the person with this subject, who can then log in as the user. Any
+    /// existing link is replaced, which ends the user's sessions. Returns NotFound for an unknown
+    /// user, Conflict if the person is linked to another user, WrongState for a service account or
+    /// if there is no identity provider, Forbidden for the caller's own account, and Escalation if
+    /// domain::checkMayTakeOver fails.
     [[nodiscard]] core::Result<api::AccessResponse>
     link(const domain::CallContext &call, const QUuid &userId, const QString &subject) const;
-    /// Removes the link and ends the user's sessions. Returns NotFound, and Escalation as `link`
-    /// does.
+    /// Removes the link and ends the user's sessions. Returns NotFound if there is no link, and
+    /// Escalation in the same cases as `link`.
     [[nodiscard]] core::Result<api::AccessResponse> unlink(const domain::CallContext &call,
                                                            const QUuid &userId) const;
 

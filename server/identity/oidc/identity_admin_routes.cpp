@@ -1,4 +1,4 @@
-// Links from accounts and groups of the identity provider to users and roles.
+// Routes that link the identity provider's accounts to users, and its groups to roles.
 #include "server/identity/oidc/group_role_admin.h"
 #include "server/identity/oidc/identity_admin.h"
 #include "server/identity/roles/access_response.h"
@@ -16,7 +16,7 @@ void addUserIdentityRoutes(Routes &routes, const services::IdentityAdmin &identi
         return respondWith(orRefuse(identities.get(idOf(request))));
     });
 
-    // Whoever links an account decides who can log in as its owner, so this needs the same as
+    // Linking an account decides who can log in as its owner, so this has the same requirements as
     // setting a password.
     routes.put(paths::userIdentity,
                {.auth = AuthClass::Session, .permission = permissions::userEdit},

@@ -1,5 +1,5 @@
-// The identity provider got another address, and with it another issuer. People would count as
-// strangers until their accounts are linked to the new one.
+// Migrates links after the identity provider's URL, and therefore its issuer, has changed. Until
+// their accounts are linked to the new issuer, people would be treated as strangers.
 #pragma once
 
 #include "server/platform/transactions/unit_of_work.h"
@@ -11,13 +11,14 @@ namespace sb::services {
 struct MovedLinks
 {
     int moved = 0;
-    /// Addresses of accounts that stay with the old issuer, because the person or the account has
-    /// another link at the new one.
+    /// Email addresses of the accounts that stay with the old issuer, because the person or the
+    /// account already has a link at the new one.
     QStringList left = {};
 };
 
-/// Moves all links of accounts from one issuer to another. The provider must have kept its IDs of
-/// the people. Returns NotFound, with the issuers that have links, if `from` has none.
+/// Moves all account links from one issuer to another. The provider must have kept the same IDs for
+/// its users. If `from` has no links, returns NotFound with a message that lists the issuers that
+/// do.
 [[nodiscard]] core::Result<MovedLinks> moveLinks(const UnitOfWork &unitOfWork,
                                                  const domain::CallContext &system,
                                                  const QString &from, const QString &to);

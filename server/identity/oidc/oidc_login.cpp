@@ -28,21 +28,22 @@ namespace {
 Q_LOGGING_CATEGORY(providerLoginLog, "sb.login")
 
 constexpr std::size_t stateBytes = 32;
-/// Time for the person to log in at the provider, with a second factor.
+/// How long the person has to log in at the provider, including any second factor.
 constexpr int loginSeconds = 600;
-/// Time for a program to fetch its session.
+/// How long a program has to exchange the code for a session.
 constexpr int codeSeconds = 60;
-/// Time for a person to type the code, or the password of the account that is linked.
+/// How long a person has to type the code, or the password of the account being linked.
 constexpr int typedCodeSeconds = 300;
 
-/// Writes why a login failed, for administrators.
+/// Logs why a login failed, for administrators.
 void logLoginFault(const domain::CallContext &call, const QString &reason)
 {
     qCWarning(providerLoginLog, "Login with the identity provider failed. %s Request ID: %s",
               qUtf8Printable(reason), qUtf8Printable(call.requestId));
 }
 
-/// The groups of the last login count then.
+/// Logs that the user's groups couldn't be determined. The groups from their previous login remain
+/// in effect.
 void logUnknownGroups(const domain::CallContext &call, const QString &reason)
 {
     qCWarning(providerLoginLog, "Could not determine a user's groups because %s Request ID: %s",
@@ -129,10 +130,12 @@ LoginStep OidcLogin::resume(const domain::CallContext &call, const ProviderRespo
     if (!asked || !*asked)
         return {.fault = LoginFault::Expired};
     const AskingProgram &program = (*asked)->program;
-    // Otherwise somebody could begin a login, and talk another person into finishing it.
+    // The login must finish in the browser that started it. Otherwise, someone could start a login
+    // and trick another person into finishing it.
     if (!crypto::equalInConstantTime((*asked)->browserHash, crypto::sha256(response.browser))) {
-        // On a phone, the provider's app may return to a different browser. The user can start
-        // again on the same page there. A program's port must not receive a stranger's login.
+        // On a phone, the provider's app may return to a different browser. If one of our pages
+        // started the login, send the user back to it so that they can try again. A program's port
+        // must not receive a stranger's login, so drop the program in that case.
         return {.fault = LoginFault::OtherBrowser,
                 .program = program.returnTo.isEmpty() ? std::nullopt : std::optional(program)};
     }
@@ -189,7 +192,7 @@ Result<OidcLogin::Identified> OidcLogin::identify(const domain::CallContext &cal
                                        .now = now});
     if (!fit)
         return failure(fit);
-    // Read this before the user info is added, which is not signed.
+    // Read this before merging in the user info, which isn't signed.
     const auto provenAt = domain::loginTimeIn(*claims, now);
     const auto isWhole = addUserInfo(call, *claims, tokens->accessToken);
     if (!isWhole)
@@ -201,7 +204,8 @@ Result<OidcLogin::Identified> OidcLogin::identify(const domain::CallContext &cal
     else if (!person.groups)
         logUnknownGroups(call, u"there are too many to fit in a token. Configure the provider to "
                                u"send only the groups assigned to the application."_s);
-    // Without it, the person could get a second account, which SCIM cannot disable.
+    // Without an external ID, the person could end up with a second account that SCIM can't
+    // disable.
     if (person.externalId.isEmpty())
         return failure(ErrorCode::InvalidValue,
                        u"The provider did not send the %1 claim (SB_OIDC_EXTERNAL_ID_CLAIM)."_s.arg(
@@ -209,7 +213,7 @@ Result<OidcLogin::Identified> OidcLogin::identify(const domain::CallContext &cal
     return Identified{.person = std::move(person), .tokens = std::move(*tokens)};
 }
 
-/// Some providers tell only the subject in the ID token.
+/// Some providers put nothing but the subject in the ID token.
 Result<bool> OidcLogin::addUserInfo(const domain::CallContext &call, QJsonObject &claims,
                                     const core::SecretBytes &accessToken) const
 {
@@ -223,7 +227,8 @@ Result<bool> OidcLogin::addUserInfo(const domain::CallContext &call, QJsonObject
     }
     if (!more)
         return failure(more);
-    // OpenID Connect Core 1.0, 5.3.2: another subject is another person.
+    // User info with a different subject belongs to a different person (OpenID Connect Core 1.0,
+    // 5.3.2).
     if (!more->isEmpty() && more->value("sub"_L1) != claims.value("sub"_L1))
         return failure(ErrorCode::InvalidValue,
                        u"The provider returned user info for a different subject."_s);
@@ -318,9 +323,10 @@ Result<ProvenPerson> OidcLogin::prove(const domain::CallContext &call, const QBy
                         },
                     .provenAt = found->provenAt,
                     .refreshToken = found->refreshToken,
-                    // Shows an administrator whether the login ends when the person leaves.
+                    // Lets an administrator see whether this session will end when the person
+                    // leaves.
                     .metadata = {{u"refresh_token"_s, !found->refreshToken.isEmpty()}}};
-    // Shows an administrator how the provider writes the names.
+    // Lets an administrator see how the provider spells the group names.
     if (found->groups)
         user.metadata.insert(u"groups"_s, QJsonArray::fromStringList(*found->groups));
     return ProvenPerson{.user = std::move(user), .providerSession = found->providerSession};
@@ -371,7 +377,8 @@ std::vector<AuditEvent> OidcLogin::followGroups(Transaction &tx, const storage::
     if (login.groups)
         m_groupRoles.remember(tx, m_parts.provider.settings().issuer, login.userId, *login.groups);
     std::vector<AuditEvent> events;
-    // Without a token, SCIM can no longer report that somebody has left a group.
+    // If there is no SCIM token, SCIM can no longer report that someone left a group, so the
+    // login's groups have to do that.
     if (login.groups && login.hasGroupsClaim && lastAdmin) {
         const auto changed = storage::scim_groups::followLogin(tx, login.userId, *login.groups,
                                                                !storage::scim_tokens::hasAny(tx));
@@ -380,7 +387,8 @@ std::vector<AuditEvent> OidcLogin::followGroups(Transaction &tx, const storage::
     }
     if (!lastAdmin || !m_groupRoles.areUsed(tx))
         return events;
-    // The login may have given the account to a user of SCIM, who is in other groups.
+    // This login may have attached the account to a SCIM user who is in different groups, so always
+    // reapply the group roles.
     const auto ofRoles = m_groupRoles.apply(tx, login.userId, *lastAdmin);
     events.insert(events.end(), ofRoles.begin(), ofRoles.end());
     return events;

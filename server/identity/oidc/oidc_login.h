@@ -1,9 +1,10 @@
-// Logins with the company's identity provider (OpenID Connect, authorization code with PKCE). This
-// server is the provider's client. Programs get a code of this server and exchange it for a
-// session. They never see the provider's tokens.
+// Handles logins with the company's identity provider (OpenID Connect, authorization code flow with
+// PKCE). This server is the provider's client. Programs get a code from this server and exchange it
+// for a session, so they never see the provider's tokens.
 //
-// All progress is in the database, so each step can reach another server. A function either calls
-// the provider or uses the database, never both, so a slow provider ties up no database connection.
+// All state is kept in the database, so each step can be handled by a different server. Each
+// function either calls the provider or uses the database, never both, so a slow provider doesn't
+// tie up a database connection.
 #pragma once
 
 #include "server/identity/login/password_service.h"
@@ -27,9 +28,9 @@ struct OidcLoginRules
     QString callbackUrl = {};
     /// Separated by spaces.
     QString scopes = {};
-    /// Claim with the person's groups.
+    /// The name of the claim that contains the person's groups.
     QString groupsClaim = {};
-    /// Claim that is the person's externalId in SCIM.
+    /// The name of the claim that contains the person's SCIM externalId.
     QString externalIdClaim = {};
     AccountRules accounts = {};
 };
@@ -46,7 +47,7 @@ struct OidcLoginParts
     const core::Clock &clock;
 };
 
-/// The provider's answer, from the query of the callback.
+/// The provider's response, taken from the callback's query string.
 struct ProviderResponse
 {
     QString state = {};
@@ -63,10 +64,10 @@ struct ProviderResponse
 /// Where the person's browser goes next.
 struct LoginStep
 {
-    /// The provider's login page. Empty if the login has ended.
+    /// The provider's login page. Empty if the login has finished or failed.
     QUrl provider = {};
     std::optional<domain::LoginFault> fault = {};
-    /// The program that asked, unless the login is unknown.
+    /// The program that started the login. Unset if the login is unknown.
     std::optional<domain::AskingProgram> program = {};
     /// The code for the program.
     QByteArray code = {};
@@ -100,10 +101,10 @@ public:
 
     /// Counts a login attempt. Returns false if the caller's address has made too many.
     [[nodiscard]] bool mayBegin(const domain::CallContext &call) const;
-    /// Calls the provider, unless its metadata is cached.
+    /// Returns the provider's metadata, calling the provider unless it is cached.
     [[nodiscard]] core::Result<oidc::Metadata> fetchMetadata() const;
     /// Begins a login. `program` must have passed domain::checkProgram. `browser` is the secret
-    /// that the browser got at an earlier login. It gets a new one if that is empty.
+    /// that the browser got during an earlier login. If it is empty, a new one is generated.
     [[nodiscard]] LoginStep begin(const domain::CallContext &call,
                                   const domain::AskingProgram &program, const QByteArray &browser,
                                   const core::Result<oidc::Metadata> &metadata) const;
@@ -120,18 +121,19 @@ public:
                                    const domain::AskingProgram &program,
                                    const core::Result<Identified> &identified) const;
 
-    /// Proves a user for SessionService::open. Returns InvalidCredentials for an unknown, expired
-    /// or used code and for a wrong verifier.
+    /// Verifies a login code for SessionService::open. Returns InvalidCredentials if the code is
+    /// unknown, expired or used, or if the verifier is wrong.
     ///
-    /// An existing account with the person's e-mail address is linked once, after a proof of its
-    /// password. Without `password`, this returns Conflict at `/password`, and the code stays
-    /// valid.
+    /// If an account with the person's email address already exists, they must enter its password
+    /// once to link it. Without `password`, this returns Conflict at `/password`, and the code
+    /// stays valid.
     [[nodiscard]] core::Result<ProvenPerson>
     prove(const domain::CallContext &call, const QByteArray &code, const QByteArray &verifier,
           const std::optional<core::SecretBytes> &password) const;
 
 private:
-    /// Returns whether the provider has told everything.
+    /// Adds missing claims from the provider's user info. Returns false if that request failed and
+    /// only the groups are still missing.
     [[nodiscard]] core::Result<bool> addUserInfo(const domain::CallContext &call,
                                                  QJsonObject &claims,
                                                  const core::SecretBytes &accessToken) const;
@@ -145,7 +147,7 @@ private:
                                           const core::SecretBytes &password) const;
     /// Returns a LastAdmin if the login can change who is an administrator.
     [[nodiscard]] std::optional<LastAdmin> lastAdminFor(storage::Transaction &tx) const;
-    /// Makes the roles of a user match the groups.
+    /// Updates the user's roles to match their groups.
     [[nodiscard]] std::vector<AuditEvent>
     followGroups(storage::Transaction &tx, const storage::LoginCode &login,
                  const std::optional<LastAdmin> &lastAdmin) const;

@@ -10,7 +10,7 @@ using domain::AskingProgram;
 void oidc_logins::begin(Transaction &tx, const QByteArray &stateHash, const BegunLogin &login,
                         int lifetimeSeconds)
 {
-    // Each new login removes some that nobody has finished, so the table stays small.
+    // Each new login deletes a few expired ones, which keeps the table small.
     static const QString forgetLogins = uR"(
         DELETE FROM provider_logins WHERE ctid IN (
             SELECT ctid FROM provider_logins WHERE expires_at < now() LIMIT 10 FOR UPDATE SKIP LOCKED))"_s;

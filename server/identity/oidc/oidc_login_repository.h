@@ -1,5 +1,5 @@
-// Tables provider_logins and login_codes: logins with an identity provider while they are in
-// progress. Both hold only hashes of the values that clients present.
+// Queries for the `provider_logins` and `login_codes` tables, which track identity provider logins
+// that are in progress. Both store only hashes of the values that clients present.
 #pragma once
 
 #include "server/identity/oidc/oidc_rules.h"
@@ -17,10 +17,11 @@ struct LoginCode
 {
     QString challenge = {};
     QUuid userId = {};
-    /// Set if the identity must be linked to the account after a proof of its password.
+    /// Set if the identity still has to be linked to the account, once the person has entered its
+    /// password.
     std::optional<QString> issuer = {};
     std::optional<QString> subject = {};
-    /// When the person last logged in at the provider, if it tells.
+    /// When the person last logged in at the provider, if the provider reports it.
     std::optional<core::Timestamp> provenAt = {};
     /// The person's groups, if they are known.
     std::optional<QStringList> groups = {};
@@ -33,7 +34,7 @@ struct LoginCode
     QByteArray refreshToken = {};
 };
 
-/// A login that the identity provider has answered.
+/// A login that was sent to the identity provider and is waiting for its response.
 struct BegunLogin
 {
     domain::AskingProgram program = {};
@@ -45,8 +46,8 @@ namespace oidc_logins {
 
 void begin(Transaction &tx, const QByteArray &stateHash, const BegunLogin &login,
            int lifetimeSeconds);
-/// Returns the login and forgets it, so that each state works once. Returns nullopt for an
-/// unknown or expired state.
+/// Deletes and returns the login, so that each state can only be used once. Returns nullopt if the
+/// state is unknown or expired.
 [[nodiscard]] std::optional<BegunLogin> take(Transaction &tx, const QByteArray &stateHash);
 
 void insertCode(Transaction &tx, const QByteArray &codeHash, const LoginCode &code,

@@ -73,7 +73,7 @@ Result<void> OidcLogout::end(const domain::CallContext &call,
     return ended ? Result<void>() : Result<void>(failure(ended));
 }
 
-/// Returns the user of each session that has ended. It is always the same one.
+/// Ends the sessions and returns one user ID for each. They all belong to the same user.
 std::vector<QUuid> OidcLogout::endSessions(storage::Transaction &tx,
                                            const domain::LoggedOut &out) const
 {
@@ -81,12 +81,12 @@ std::vector<QUuid> OidcLogout::endSessions(storage::Transaction &tx,
         out.subject.isEmpty()
             ? std::nullopt
             : storage::user_identities::findUser(tx, m_provider.settings().issuer, out.subject);
-    // The person stays logged in with other browsers and on other machines.
+    // End only this provider session, so the person stays logged in on other browsers and machines.
     if (!out.session.isEmpty())
         return storage::sessions::revokeOfProvider(tx, out.session, userId);
     if (!userId)
         return {};
-    // The lock waits for a session that is being opened.
+    // Locking the user's row makes us wait for any session that is being opened.
     (void)storage::users::findForUpdate(tx, *userId);
     return std::vector<QUuid>(static_cast<std::size_t>(storage::sessions::revokeAllOf(tx, *userId)),
                               *userId);

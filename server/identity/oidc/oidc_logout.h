@@ -19,18 +19,19 @@ public:
 
     /// Checks a logout token's signature and returns its claims. May call the provider.
     [[nodiscard]] core::Result<QJsonObject> verify(const core::SecretBytes &token) const;
-    /// The same without calling the provider. Returns nullopt unless a cached key signed the token.
+    /// Like `verify`, but never calls the provider. Returns nullopt unless the token was signed
+    /// with a cached key.
     [[nodiscard]] std::optional<QJsonObject> verifyFromCache(const core::SecretBytes &token) const;
-    /// Ends the sessions that belong to the provider's session that the logout token names. If it
-    /// names none, ends all sessions of the person. Has no effect for a person without an account.
-    /// Returns BadRequest for an invalid token, and Unavailable if the provider's keys cannot be
-    /// fetched.
+    /// Ends the sessions that belong to the provider session named in the logout token. If the
+    /// token doesn't name one, ends all of the person's sessions. Does nothing for a person without
+    /// an account. Returns BadRequest for an invalid token, and Unavailable if the provider's keys
+    /// can't be fetched.
     [[nodiscard]] core::Result<void> end(const domain::CallContext &call,
                                          const core::Result<QJsonObject> &claims) const;
-    /// Returns the page on which people log out at the provider. Empty if it has none, or is away.
-    /// `idToken` is that of the browser's last login, and may be empty.
+    /// Returns the provider's logout page, or an empty URL if it has none or can't be reached.
+    /// `idToken` is the ID token from the browser's last login, and may be empty.
     [[nodiscard]] QUrl page(const domain::CallContext &call, const QString &idToken) const;
-    /// The same without calling the provider. Returns nullopt if its metadata isn't cached.
+    /// Like `page`, but never calls the provider. Returns nullopt if its metadata isn't cached.
     [[nodiscard]] std::optional<QUrl> pageFromCache(const QString &idToken) const;
 
 private:

@@ -45,7 +45,8 @@ int OidcRenewal::renewDue(const domain::CallContext &system, int most) const
 Result<QByteArray> OidcRenewal::renewed(const RefreshToken &token) const
 {
     const auto old = m_fingerprints.openRefreshToken(token.userId, token.sealed);
-    // Without a usable token, the person could stay for ever.
+    // If the token can't be decrypted, end the session. Otherwise, the person could stay logged in
+    // without ever being rechecked.
     if (!old)
         return failure(ErrorCode::InvalidCredentials, old.error().message);
     const auto next = m_provider.refresh(*old);

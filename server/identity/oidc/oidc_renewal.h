@@ -1,5 +1,5 @@
-// Asks the identity provider every few minutes whether the people who are logged in may still log
-// in there. Not every provider reports that somebody has left.
+// Asks the identity provider every few minutes whether the people who are logged in are still
+// allowed to log in there, because not every provider reports when someone leaves.
 #pragma once
 
 #include "server/identity/oidc/refresh_token_repository.h"
@@ -14,17 +14,17 @@ namespace sb::services {
 class OidcRenewal
 {
 public:
-    /// The references must outlive this object. Each session is checked once in `pause`.
+    /// The references must outlive this object. Each session is checked once every `pause`.
     OidcRenewal(const UnitOfWork &unitOfWork, const FingerprintKey &fingerprints,
                 const oidc::Provider &provider, std::chrono::seconds pause)
         : m_unitOfWork(unitOfWork), m_fingerprints(fingerprints), m_provider(provider),
           m_pause(pause)
     {}
 
-    /// Renews the refresh tokens of at most `most` sessions that are due, and returns their number.
-    /// Ends the sessions whose token the provider rejects. Throws if the provider is away or
-    /// rejects this server, and leaves the sessions open. Only one server may do this at a time,
-    /// because many providers accept each token once.
+    /// Renews the refresh tokens of up to `most` sessions that are due, and returns how many it
+    /// processed. Ends any session whose token the provider rejects. If the provider is unreachable
+    /// or rejects this server, throws and leaves the sessions open. Only one server may do this at
+    /// a time, because many providers accept each token only once.
     [[nodiscard]] int renewDue(const domain::CallContext &system, int most) const;
 
 private:

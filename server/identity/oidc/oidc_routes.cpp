@@ -1,5 +1,5 @@
-// Login with an identity provider. The routes always exist, but reject calls without
-// SB_OIDC_ISSUER.
+// Routes for logging in with an identity provider. They always exist, but reject calls unless
+// SB_OIDC_ISSUER is set.
 #include "server/identity/login/login_page.h"
 #include "server/identity/login/login_response.h"
 #include "server/identity/oidc/oidc_login.h"
@@ -23,7 +23,8 @@ using core::ErrorCode;
 
 namespace {
 
-/// Carries a code to the page that shows it, because addresses stay in the browser's history.
+/// Carries a login code to the page that displays it. It isn't put in the URL, which would stay in
+/// the browser's history.
 const QByteArray codeCookie = "sb_login_code";
 constexpr int codeCookieSeconds = 300;
 /// Binds a login to the browser that began it.
@@ -61,7 +62,8 @@ Response redirectTo(const QString &address, const LoginQuery &query = {})
         .headers = {{"Location", withQuery(address, query)}, {"Referrer-Policy", "no-referrer"}}};
 }
 
-/// What the program or page that has asked learns about the end of its login.
+/// Returns the query parameters that report the login's outcome to the program or page that started
+/// it.
 LoginQuery outcomeOf(const Request &request, const services::LoginStep &step)
 {
     const QString &state = step.program.value().state;
@@ -100,7 +102,8 @@ domain::AskingProgram programOf(const Request &request)
     return program;
 }
 
-/// Returns a text that this server put into a cookie, or an empty string. By default, a secret.
+/// Returns the value of one of this server's cookies, or an empty string if it is missing or
+/// doesn't match the pattern `form`. The default pattern matches a secret.
 QString cookieIn(const Request &request, const QByteArray &name,
                  const QString &form = u"[A-Za-z0-9_-]{43}"_s)
 {
@@ -110,7 +113,8 @@ QString cookieIn(const Request &request, const QByteArray &name,
         .captured(1);
 }
 
-/// The browser sends the cookie only to this address, and also when another site leads there.
+/// Sets a cookie that the browser only sends to the path of `address`. SameSite=Lax lets it do so
+/// even when it navigates there from another site.
 void setCookie(Response &response, const QByteArray &name, const QByteArray &value, int seconds,
                const QUrl &address)
 {
@@ -145,21 +149,23 @@ Response redirect(const LoginOffer &offer, const Request &request, const service
 {
     if (!step.provider.isEmpty()) {
         Response response = redirectTo(step.provider.toString(QUrl::FullyEncoded));
-        // The start and the callback are beside each other.
+        // Scope the cookie to the parent path, which the start and callback routes share.
         const QUrl start(offer.publicUrl + QString::fromLatin1(paths::oidcStart));
         setCookie(response, browserCookie, step.browser, browserCookieSeconds,
                   start.resolved(QUrl(u"."_s)));
         return response;
     }
     if (step.program && !step.program->returnTo.isEmpty()) {
-        // Browsers do not send the part behind # to servers and proxies, so no log has the code.
+        // Put the outcome in the URL fragment. Browsers don't send it to servers or proxies, so the
+        // code can't end up in a log.
         const QByteArray outcome = withQuery({}, outcomeOf(request, step)).sliced(1);
         return redirectTo(offer.publicUrl + step.program->returnTo + u'#' +
                           QString::fromLatin1(outcome));
     }
     if (!step.program || !step.program->port)
         return redirectToResult(offer, request, step);
-    // RFC 8252, section 8.3: the address, because the name localhost can lead elsewhere.
+    // Use the loopback IP address, because `localhost` could resolve to something else (RFC 8252,
+    // section 8.3).
     return redirectTo(u"http://127.0.0.1:%1/"_s.arg(*step.program->port), outcomeOf(request, step));
 }
 
@@ -167,7 +173,8 @@ Response resultPage(const LoginOffer &offer, const Request &request)
 {
     const QString outcome = request.queryText(names::outcome).value_or(QString());
     if (const auto fault = domain::loginFaultFrom(outcome)) {
-        // The server no longer knows whether a program or a page has begun an expired login.
+        // For an expired login, we no longer know whether a program or a page started it, so offer
+        // the start page just in case.
         const bool mayBeOfPage = *fault == domain::LoginFault::Expired && offer.cookie.isOn;
         return loginPage({.title = u"You are not logged in"_s,
                           .text = domain::textOf(*fault),
@@ -298,7 +305,7 @@ services::OpenedSession openProviderSession(const services::OidcLogin &logins,
     call.loginMethod = api::LoginMethod::IdentityProvider;
     call.providerSession = person.providerSession;
     auto session = sessions.open(call, person.user);
-    // The message of the service is about passwords.
+    // Replace the session service's message, which talks about passwords.
     if (!session && session.error().code == ErrorCode::InvalidCredentials)
         session.error().message = u"This login has expired or was already used. Log in again."_s;
     return orRefuse(std::move(session));
@@ -371,7 +378,7 @@ void addBrowserSteps(Routes &routes, const services::OidcLogin &logins, const Lo
                 .bodyLimit = smallBodyLimit},
                [&](const Request &request) { return startLogin(logins, offer, request); });
 
-    // Providers add parameters of their own.
+    // Accept any query, because providers add parameters of their own.
     routes.get(paths::oidcCallback,
                {.auth = AuthClass::Public,
                 .errorFormat = loginErrorPage,
@@ -411,7 +418,7 @@ void addOidcLoginRoutes(Routes &routes, const services::OidcLogin &logins,
         return exchangeCode(logins, sessions, request, loginResponse);
     });
 
-    // The pages get a cookie in place of the token.
+    // The web interface gets a cookie instead of the token.
     routes.post(paths::oidcBrowserLogin, login, [&](const Request &request) {
         requireOwnPage(offer.cookie, request);
         return exchangeCode(logins, sessions, request,
@@ -431,7 +438,7 @@ void addOidcLoginRoutes(Routes &routes, const services::OidcLogin &logins,
             requireProvider(logins);
             auto user =
                 orRefuse(logins.prove(request.call, code.toUtf8(), verifier.toUtf8(), {})).user;
-            // Without a time, the login may be of any age.
+            // Without a login time, we can't tell whether the login is recent.
             if (!user.provenAt)
                 throw http::Refusal({.code = ErrorCode::InvalidCredentials,
                                      .message = u"The identity provider did not report your login "

@@ -1,4 +1,5 @@
-// A login with the company's identity provider: who asked for it, and why it can fail.
+// Describes a login with the company's identity provider: which program started it, and how it can
+// fail.
 #pragma once
 
 #include "shared/core/result.h"
@@ -15,27 +16,28 @@ struct AskingProgram
 {
     /// SHA-256 of the program's verifier, in base64url (RFC 7636).
     QString challenge = {};
-    /// The program listens on this port of the person's own machine. Without a port, the person
-    /// types the code.
+    /// The port that the program listens on, on the person's own machine. If unset, the person
+    /// types in the code.
     std::optional<int> port = {};
     /// Returned to the program unchanged.
     QString state = {};
     QString name = {};
     QString host = {};
-    /// The person must log in again at the provider, unless that was at most this long ago.
+    /// If the person's last login at the provider is older than this, they must log in again.
     std::optional<int> maxAgeSeconds = {};
-    /// Set if the program is a page of this server: its path and query, where the browser returns.
+    /// If the program is one of this server's pages, the path and query that the browser returns
+    /// to.
     QString returnTo = {};
 };
 
-/// Whether this is the path of a page of this server, with or without a query. Other paths could
-/// send the browser on to another site, together with the code of its login.
+/// Returns whether this is the path of one of this server's pages, with or without a query. Any
+/// other path could redirect the browser to another site, taking the login code with it.
 [[nodiscard]] bool isPageAddress(const QString &address);
 
 /// Fails with InvalidValue for a malformed or overlong member.
 [[nodiscard]] core::Result<void> checkProgram(const AskingProgram &program);
 
-/// Why a person is not logged in. The log has the details for administrators.
+/// Why a login failed. Details for administrators are written to the log.
 enum class LoginFault {
     Expired,
     Cancelled,

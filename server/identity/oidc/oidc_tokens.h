@@ -4,8 +4,9 @@
 
 namespace sb::services {
 
-/// Returns the claims of a token that the identity provider has signed. Fetches the provider's keys
-/// again if the token's key is unknown. The errors are for an administrator.
+/// Verifies that the identity provider signed the token, and returns its claims. Refetches the
+/// provider's keys if the token's key is unknown. The error messages are meant for an
+/// administrator.
 [[nodiscard]] core::Result<QJsonObject> signedClaims(const oidc::Provider &provider,
                                                      const core::SecretBytes &token);
 

@@ -1,4 +1,5 @@
-// Table refresh_tokens: one row for each session whose identity provider has given a refresh token.
+// Queries for the `refresh_tokens` table, which has one row for each session that got a refresh
+// token from the identity provider.
 #pragma once
 
 #include "server/platform/database/transaction.h"
@@ -20,14 +21,14 @@ struct RefreshToken
 
 namespace refresh_tokens {
 
-/// The token is due at once.
+/// Stores a token, which is immediately due for renewal.
 void insert(Transaction &tx, const QUuid &sessionId, const QByteArray &sealed);
-/// Returns the token that has been due for the longest time, which is due again after `pause`.
-/// Forgets due tokens of ended sessions.
+/// Returns the token that has been due the longest, and reschedules it for `pause` from now. Also
+/// deletes the due tokens of sessions that have ended.
 [[nodiscard]] std::optional<RefreshToken> takeDue(Transaction &tx, std::chrono::seconds pause);
-/// Returns false if the token is no longer that of the session.
+/// Returns false if `token` is no longer the session's current token.
 [[nodiscard]] bool replace(Transaction &tx, const RefreshToken &token, const QByteArray &sealed);
-/// Returns false if the token is no longer that of the session.
+/// Returns false if `token` is no longer the session's current token.
 [[nodiscard]] bool remove(Transaction &tx, const RefreshToken &token);
 
 } // namespace refresh_tokens

@@ -1,4 +1,5 @@
-// Table user_identities: who a user is at an identity provider.
+// Queries for the `user_identities` table, which links users to their identities at an identity
+// provider.
 #pragma once
 
 #include "server/platform/database/transaction.h"
@@ -16,16 +17,17 @@ namespace sb::storage {
 
 namespace user_identities {
 
-/// Returns the user's ID.
+/// Returns the ID of the user who is linked to this identity.
 [[nodiscard]] std::optional<QUuid> findUser(Transaction &tx, const QString &issuer,
                                             const QString &subject);
 [[nodiscard]] std::optional<api::UserIdentity> find(Transaction &tx, const QString &issuer,
                                                     const QUuid &userId);
-/// Returns the user whom the provider knows by this ID, which SCIM uses, too. It is not the
-/// subject.
+/// Returns the user with this external ID, which is the provider's ID that SCIM also uses. It isn't
+/// the same as the subject.
 [[nodiscard]] std::optional<QUuid> findByExternalId(Transaction &tx, const QString &issuer,
                                                     const QString &externalId);
-/// Returns that ID, or an empty text if no login has told another one than the subject.
+/// Returns the user's external ID, or an empty string if no login has reported one that differs
+/// from the subject.
 [[nodiscard]] QString externalIdOf(Transaction &tx, const QString &issuer, const QUuid &userId);
 void setExternalId(Transaction &tx, const QString &issuer, const QUuid &userId,
                    const QString &externalId);
@@ -34,19 +36,21 @@ void setExternalId(Transaction &tx, const QString &issuer, const QUuid &userId,
                           const QUuid &userId);
 /// Returns whether the user is linked to an identity of any issuer.
 [[nodiscard]] bool isLinked(Transaction &tx, const QUuid &userId);
-/// Also forgets the groups that other issuers have told. Returns false if there was no link.
+/// Removes the link, and also clears the groups that other issuers reported for the user. Returns
+/// false if there was no link.
 [[nodiscard]] bool remove(Transaction &tx, const QString &issuer, const QUuid &userId);
 
-/// Moves all links to another issuer, and returns the users with their subjects. Leaves out
-/// those that have a link there.
+/// Moves all links to another issuer, and returns the affected users with their subjects. Skips any
+/// user or subject that already has a link there.
 [[nodiscard]] std::vector<std::pair<QUuid, QString>> moveAll(Transaction &tx, const QString &from,
                                                              const QString &to);
-/// Returns the e-mail addresses of all users with a link to the issuer.
+/// Returns the email addresses of all users who are linked to the issuer.
 [[nodiscard]] QStringList emailsAt(Transaction &tx, const QString &issuer);
 /// Returns all issuers with links.
 [[nodiscard]] QStringList issuers(Transaction &tx);
 
-/// Sets what the provider says of a user. Keeps the address if another user has the new one.
+/// Updates the user's email address and display name to the provider's values. Keeps the old
+/// address if another user has the new one.
 void follow(Transaction &tx, const QUuid &userId, const QString &email, const QString &displayName);
 /// Removes a password that an administrator chose and that its owner has never replaced.
 /// Returns false if there is none.

@@ -18,8 +18,8 @@ inline http::Response respondWithAccess(const http::Request &request,
     return response;
 }
 
-/// The same for a change that can take access away. Only a caller who reads the result waits for
-/// the advice.
+/// Like `respondWithAccess`, but runs `remove`, a change that can take access away. The advice is
+/// only computed if the caller wants the result, so other callers don't have to wait for it.
 inline http::Response respondToRemoval(const http::Request &request,
                                        const services::RemovalAdvice &advice,
                                        const services::RemovalTarget &target,

@@ -25,8 +25,8 @@ using storage::Transaction;
 
 namespace {
 
-/// Clients of earlier versions show only findings, and know a closed list of codes. This is the
-/// nearest one.
+/// Wraps a warning in a lint finding, because older clients only display findings. They know a
+/// fixed list of codes, so we use the closest one.
 api::LintFinding findingAboutAccess(const QString &warning)
 {
     return {.code = api::LintCode::LaxWhenLeftOut, .detail = warning};
@@ -53,7 +53,7 @@ QUuid projectOf(const api::Scope &scope)
     return named == scope.end() ? QUuid() : QUuid(named->second);
 }
 
-/// A scope may name its store by an alias.
+/// Returns the scope with its store's current name, since it may use an alias.
 api::Scope withTodaysStore(Transaction &tx, api::Scope scope)
 {
     const auto type = scope.find(domain::providerKey);
@@ -166,7 +166,8 @@ api::AccessResult AccessResults::review(GivenRole given,
         result.warnings.append(u"%1 also has the role %2 %3. Grants are additive, so this one does "
                                u"not narrow or replace that access."_s.arg(
                                    given.holder, core::quoted(role.name), placesOf(given.scopes)));
-        // A series moves a grant by adding the new one before it removes the old one.
+        // A series moves a grant by adding the new one before it removes the old one, so the
+        // overlap isn't worth a finding there.
         if (!m_call.isPartOfSeries)
             findings.push_back(findingAboutAccess(result.warnings.last()));
     }
@@ -194,12 +195,13 @@ api::GrantResponse AccessResults::granted(const api::UserRole &grant, const api:
     if (own && domain::maySeePeople(m_call.actor))
         response.fromGroups = own->grant.fromGroups;
     api::AccessResult result = review(std::move(given), response.warnings);
-    // A direct grant in the scope of a group would outlast the membership.
+    // Don't suggest a scope that the user has through a group, because a direct grant there would
+    // outlast the membership.
     if (std::ranges::any_of(holdings, [&](const domain::PlacedGrant &each) {
             return each.grant.fromGroup && each.grant.scope == result.probableScope;
         }))
         result.probableScope.clear();
-    // The grant can end while this call runs.
+    // The grant may expire while this call is running.
     result.text = holdings.empty() ? u"The grant has already expired."_s
                                    : sentence(user, u"now has"_s, holdings);
     if (grant.endsAt && isEndless) {
@@ -229,7 +231,8 @@ api::GroupRoleResponse AccessResults::granted(const api::GroupRole &grant, const
     response.workflowText = result.workflowText;
     response.isEmergencyRole = result.isEmergencyRole.value_or(false);
     const auto sizes = storage::holdings::groupSizes(m_tx);
-    // Not among the warnings, because `sbctl user invite` tries its role on an invented group.
+    // This is a shortfall rather than a warning, because `sbctl user invite` tests its role on a
+    // made-up group.
     if (!sizes.contains(grant.group))
         result.shortfalls.append(domain::emptyGroupWarning(
             grant.group, domain::maySeePeople(m_call.actor) ? sizes.keys() : QStringList()));

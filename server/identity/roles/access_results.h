@@ -1,5 +1,5 @@
-// Tells the caller what access results from their change. Responses are based on what users hold
-// afterwards, not on the row that was written.
+// Describes to the caller what access results from their change. Responses are based on what users
+// hold afterwards, not on the row that was written.
 #pragma once
 
 #include "server/identity/roles/access_sentences.h"
@@ -20,16 +20,16 @@ public:
         : m_tx(tx), m_call(call)
     {}
 
-    /// `isNew`: the holder did not have the role in this scope before.
+    /// `isNew` is true if the holder didn't already have the role in this scope.
     [[nodiscard]] api::GrantResponse granted(const api::UserRole &grant, const api::Role &role,
                                              bool isNew) const;
     [[nodiscard]] api::GroupRoleResponse granted(const api::GroupRole &grant, const api::Role &role,
                                                  bool isNew) const;
     [[nodiscard]] api::AccessResult revoked(const api::UserRole &grant) const;
     [[nodiscard]] api::AccessResult revoked(const api::GroupRole &grant) const;
-    /// Names all roles of the user.
+    /// Describes all of the user's roles.
     [[nodiscard]] api::AccessResult ofUser(const QUuid &userId) const;
-    /// Names those who are affected by a change of the role. Call it before a deletion.
+    /// Describes who is affected by a change to the role. When deleting a role, call this first.
     [[nodiscard]] api::AccessResult ofRole(const QUuid &roleId) const;
 
 private:
@@ -38,16 +38,16 @@ private:
         const api::Role &role;
         api::Scope scope = {};
         bool isNew = false;
-        /// As the subject of a sentence.
+        /// The holder's name, worded as the subject of a sentence.
         QString holder = {};
-        /// All in which the holder has the role.
+        /// All scopes in which the holder has the role.
         std::set<api::Scope> scopes = {};
     };
 
     /// Returns the warnings about the scope, and adds them to `findings`.
     [[nodiscard]] api::AccessResult review(GivenRole given,
                                            std::vector<api::LintFinding> &findings) const;
-    /// Names only the projects that the caller may see.
+    /// Describes each scope in words. Projects are only named if the caller may see them.
     [[nodiscard]] std::map<api::Scope, QString>
     placeOfEach(const std::set<api::Scope> &scopes) const;
     [[nodiscard]] QString placeOf(const api::Scope &scope) const;
@@ -63,7 +63,8 @@ private:
     const domain::CallContext &m_call;
 };
 
-/// Returns the result of `describe`, or nothing within a series, which is evaluated as a whole.
+/// Returns the result of `describe`, or an empty response if the call is part of a series, which is
+/// evaluated as a whole.
 [[nodiscard]] api::AccessResponse
 responseToRemoval(storage::Transaction &tx, const domain::CallContext &call,
                   const std::function<api::AccessResult(const AccessResults &)> &describe);

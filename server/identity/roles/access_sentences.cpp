@@ -127,7 +127,8 @@ QString validateScopedRole(const api::Role &role, const api::Scope &scope)
 {
     QStringList idle = role.permissions;
     idle.removeIf([](const QString &key) {
-        // The roles “developer” and “approver” have agent.list, and do their job without it.
+        // Don't warn about agent.list. The “developer” and “approver” roles include it, but work
+        // fine without it.
         return model::hasEffectInScope(key) || key == model::permissions::agentList;
     });
     QStringList sentences;

@@ -32,7 +32,8 @@ QString endText(const api::UserRole &grant)
     return grant.endsAt ? QString::fromLatin1(core::toTextTn(*grant.endsAt)) : u"never"_s;
 }
 
-/// Of a lasting grant and an equal one with an end, a change can leave only `stored`.
+/// Audits any grant in `same` that the change removed. If there was both a permanent grant and an
+/// identical time-limited one, only `stored` may be left.
 void addRevocations(Transaction &tx, const storage::user_roles::Same &same,
                     const api::UserRole &stored, const QString &roleName,
                     std::vector<AuditEvent> &events)
@@ -46,7 +47,8 @@ void addRevocations(Transaction &tx, const storage::user_roles::Same &same,
     }
 }
 
-/// Nobody has granted it directly, and the next login would add it again.
+/// Returns whether the grant exists only because of a group. Nobody granted it directly, and if it
+/// were removed, the next login would add it again.
 bool isOnlyFromGroups(Transaction &tx, const api::UserRole &grant)
 {
     return grant.fromGroup && !storage::holdings::groupsBehind(tx, grant.id).isEmpty();
@@ -92,7 +94,8 @@ std::optional<QUuid> GrantAdmin::putLasting(Transaction &tx, api::UserRole grant
                                             const Same &same) const
 {
     if (same.ending) {
-        // A program that knows no ends must not remove one.
+        // Only remove an end time on explicit request, so that a client that doesn't know about end
+        // times can't remove one by accident.
         if (grant.neverEnds != true)
             return std::nullopt;
         (void)storage::user_roles::remove(tx, same.ending->id);
@@ -135,7 +138,7 @@ Result<api::GrantResponse> GrantAdmin::add(const domain::CallContext &call,
                        u"A grant cannot be both permanent and time-limited."_s, u"/never_ends"_s);
     using Written = MaybeAudited<api::GrantResponse>;
     const auto added = [&](Transaction &tx) -> Result<Written> {
-        // The lock keeps the role from gaining permissions between this check and the grant.
+        // The lock prevents the role from gaining permissions between our check and the grant.
         storage::user_roles::lockChanges(tx);
         const auto actor = currentActor(tx, call, model::permissions::userRoleEdit);
         if (!actor)
@@ -147,8 +150,8 @@ Result<api::GrantResponse> GrantAdmin::add(const domain::CallContext &call,
         if (!role)
             return failure(role);
         const AccessResults results(tx, call);
-        // In this order, a grant that ends between the two statements is seen by both. In the
-        // other, neither would see it.
+        // The order matters. This way, a grant that expires between the two statements is seen by
+        // both. In the reverse order, neither would see it.
         const Same same = storage::user_roles::findSame(tx, grant);
         auto events = removeEndedGrants(tx);
         const auto id =
@@ -159,7 +162,8 @@ Result<api::GrantResponse> GrantAdmin::add(const domain::CallContext &call,
         if (!*id)
             return Written{.value = results.granted(before.value(), *role, false),
                            .events = events};
-        // The clock of the database decides whether a grant holds.
+        // The database's clock decides whether a grant is in effect, so read it back to see if it
+        // has already expired.
         const auto stored = storage::user_roles::find(tx, **id);
         if (!stored)
             return failure(ErrorCode::InvalidValue,

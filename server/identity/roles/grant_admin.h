@@ -14,11 +14,12 @@ class GrantAdmin
 public:
     explicit GrantAdmin(const UnitOfWork &unitOfWork) : m_unitOfWork(unitOfWork) {}
 
-    /// Assigns a role. An assignment with the same user, role and scope is returned instead of
-    /// created again. Returns InvalidValue for an unknown user, role or project, or an invalid
-    /// scope. Returns Escalation when the role contains a permission that the caller does not hold
-    /// globally for as long. A grant with an end sets the end of the existing one, and may return
-    /// LastAdmin, or WrongState if only a group gives the role.
+    /// Assigns a role. If an assignment with the same user, role and scope exists, it is returned
+    /// instead. Returns InvalidValue for an unknown user, role or project, or an invalid scope.
+    /// Returns Escalation if the role has a permission that the caller doesn't hold globally for at
+    /// least as long as the grant lasts. A grant with an end time sets the end time of the existing
+    /// assignment. That may return LastAdmin, or WrongState if the user only has the role through a
+    /// group.
     [[nodiscard]] core::Result<api::GrantResponse> add(const domain::CallContext &call,
                                                        const api::UserRole &grant) const;
     /// Lists assignments, oldest first, optionally of one user or one role. Without
@@ -26,18 +27,19 @@ public:
     [[nodiscard]] core::Result<domain::Page<api::HeldRole>>
     list(const domain::CallContext &call, const std::optional<QUuid> &userId,
          const std::optional<QUuid> &roleId, const domain::PageRequest &page) const;
-    /// The user keeps what a group gives, too. Returns NotFound, WrongState if only a group gives
-    /// the role, or LastAdmin when no administrator would be left.
+    /// Removes a grant. If a group provides the same role, the user keeps it through the group.
+    /// Returns NotFound for an unknown ID, WrongState if the grant only comes from a group, or
+    /// LastAdmin if no administrator would be left.
     [[nodiscard]] core::Result<api::AccessResponse> remove(const domain::CallContext &call,
                                                            const QUuid &id) const;
-    /// Deletes and audits up to `limit` grants whose end has passed. Returns their number.
+    /// Deletes and audits up to `limit` expired grants, and returns how many there were.
     int removeEnded(const domain::CallContext &system, int limit) const;
 
 private:
     using Same = storage::user_roles::Same;
 
-    /// These store the grant, whose ID is new. They return the ID that it has then, or nothing if
-    /// `same` needs no change.
+    /// These store a time-limited and a permanent grant, respectively. `grant` has a fresh ID. They
+    /// return the ID that it ends up with, or nullopt if `same` needs no change.
     [[nodiscard]] core::Result<std::optional<QUuid>>
     putEnding(storage::Transaction &tx, api::UserRole grant, const Same &same,
               std::vector<AuditEvent> &events) const;

@@ -11,8 +11,8 @@ namespace sb::services {
 [[nodiscard]] AuditEvent grantEvent(const api::UserRole &grant, const QString &roleName);
 [[nodiscard]] AuditEvent revokeEvent(const api::UserRole &grant, const QString &roleName);
 
-/// Deletes grants that have ended, and returns their events. Whatever could overwrite such a grant
-/// or delete its role calls this first.
+/// Deletes expired grants and returns their audit events. Call this before anything that could
+/// overwrite an expired grant or delete its role.
 [[nodiscard]] std::vector<AuditEvent> removeEndedGrants(storage::Transaction &tx, int limit = 1000);
 
 } // namespace sb::services

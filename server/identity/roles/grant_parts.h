@@ -7,12 +7,13 @@
 
 namespace sb::services {
 
-/// Returns the scope of a new grant in its normal form, or InvalidValue.
+/// Returns the normalized scope for a new grant, or InvalidValue.
 [[nodiscard]] core::Result<api::Scope> grantedScope(const api::Scope &wanted);
 
-/// Returns the role, locked. Returns InvalidValue unless it and the project that the scope may name
-/// exist, and Escalation if `actor` does not hold all its permissions and user_role.edit until
-/// `endsAt`, or for ever without it. An emergency role counts as secret.approve.
+/// Locks and returns the role to be granted. Returns InvalidValue if the role, or a project named
+/// in the scope, doesn't exist. Returns Escalation unless `actor` holds all of the role's
+/// permissions, plus user_role.edit, until `endsAt` (or permanently, if that is unset). An
+/// emergency role is treated as including secret.approve.
 [[nodiscard]] core::Result<api::Role>
 grantedRole(storage::Transaction &tx, const domain::Caller &actor, const QUuid &roleId,
             const api::Scope &scope, const std::optional<core::Timestamp> &endsAt = {});

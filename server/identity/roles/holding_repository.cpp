@@ -29,7 +29,7 @@ domain::Page<api::HeldRole> holdings::listHolders(Transaction &tx, const QUuid &
                                                   const std::optional<QUuid> &userId,
                                                   const domain::PageRequest &page)
 {
-    // The inner limit keeps the join to the users of one page.
+    // The inner LIMIT restricts the join to the users on one page.
     static const QString listWithUsers = u"SELECT "_s + columnsOf<api::HeldRole>(u"g"_s) +
                                          uR"(, u.email, u.display_name, u.kind, u.enabled
         FROM (SELECT * FROM grant_sources
@@ -104,7 +104,7 @@ QMap<QString, int> holdings::groupSizes(Transaction &tx)
 
 AccessHolders holdings::ofRunningAccesses(Transaction &tx, const std::optional<QUuid> &userId)
 {
-    // Begins with the running accesses, which are few.
+    // Start from the active timed accesses, because there are few of them.
     static const QString listAccessHolders = uR"(
         SELECT a.request_id, (SELECT email FROM users WHERE id = a.user_id) AS email,
                (SELECT jsonb_agg(held || g.scope::text) FROM held_roles g JOIN roles r ON r.id = g.role_id
@@ -125,8 +125,8 @@ AccessHolders holdings::ofRunningAccesses(Transaction &tx, const std::optional<Q
 
 api::Scope holdings::folderOf(Transaction &tx, const QUuid &roleId)
 {
-    // A grant holds for both types of request. A protection that came in a file is known by its
-    // names.
+    // We drop `type` from the selector, because a grant applies to both request types. A protection
+    // that was applied from a file is recognized by the names of its policy and role.
     static const QString findFolder = uR"(
         SELECT selector - 'type' AS scope FROM policy_rules
         WHERE id IN (SELECT policy_id FROM protections WHERE role_id = :role

@@ -1,6 +1,6 @@
 // Protects the last administrators (invariant S9): the last enabled person who may grant roles
 // globally, and the last one who holds all permissions. Only the latter can grant every role and
-// repair every account. They could be lost by a change of an assignment, the account or a role.
+// repair every account. Either could be lost by changing a grant, an account or a role.
 #pragma once
 
 #include "server/identity/roles/user_role_repository.h"
@@ -16,10 +16,11 @@ public:
     /// prevent deadlocks.
     explicit LastAdmin(storage::Transaction &tx);
 
-    /// Returns LastAdmin when there was such a person before the change but not after it.
+    /// Returns the LastAdmin error if there was an administrator of either kind before the change,
+    /// but isn't anymore.
     [[nodiscard]] core::Result<void> check() const;
-    /// The same only for the right to grant roles. For an edit of a role, because a company may
-    /// decide that no administrator approves requests.
+    /// Like `check`, but only for the permission to grant roles. Used when editing a role, because
+    /// a company may decide that administrators shouldn't approve requests.
     [[nodiscard]] core::Result<void> checkGranting() const;
 
 private:

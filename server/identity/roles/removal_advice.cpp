@@ -33,7 +33,7 @@ QStringList shortageWarnings(const domain::Caller &caller, const RemovalFacts &b
     for (const api::LintFinding &finding : after.shortages) {
         if (std::ranges::count(before.shortages, finding) > 0)
             continue;
-        // The lint needs this permission.
+        // Lint findings require policy.edit, so other callers only get a generic warning.
         warnings.append(
             caller.holdsGlobally(model::permissions::policyEdit)
                 ? u"Rule %1: %2"_s.arg(core::quoted(finding.policyName), finding.detail)

@@ -1,6 +1,7 @@
-// Warns of what a removal of access leaves behind: rules with too few approvers, and timed accesses
-// that go on. It reads outside the change's transaction, whose lock logins need. So a warning can
-// also be about a colleague's change of the same moment.
+// Warns about what removing access leaves behind: rules with too few approvers, and timed accesses
+// that are still active. It reads outside the change's transaction, because logins need that
+// transaction's lock. As a result, a warning may also be caused by someone else's concurrent
+// change.
 #pragma once
 
 #include "server/platform/transactions/unit_of_work.h"
@@ -8,11 +9,11 @@
 
 namespace sb::services {
 
-/// Returns the lint's findings about too few approvers. server/policies works them out, but stands
-/// above this folder.
+/// Returns the lint findings about too few approvers. This is a callback because server/policies,
+/// which computes them, is in a higher layer than this folder.
 using FindShortages = std::vector<api::LintFinding> (*)(storage::Transaction &);
 
-/// Who can lose access: a user, the holder of a grant, or else anybody.
+/// Who may lose access: a specific user, the holder of a grant or, if neither is set, anyone.
 struct RemovalTarget
 {
     std::optional<QUuid> userId = {};

@@ -149,7 +149,7 @@ Result<void> RoleAdmin::checkTaking(Transaction &tx, const domain::Caller &actor
     return isGranted(tx, id) ? domain::checkMayWeaken(actor, removed) : Result<void>();
 }
 
-/// Users can only grant permissions that they hold. A permission that no role has could never be
+/// Users can only grant permissions that they hold, so a permission that no role has could never be
 /// granted again.
 Result<void> RoleAdmin::checkNoneLost(Transaction &tx, const QStringList &removed) const
 {
@@ -169,7 +169,8 @@ Result<void> RoleAdmin::setPermissions(Transaction &tx, const domain::Caller &ac
         return failure(held);
     if (const auto lasts = domain::checkLasts(actor, added); !lasts && isGranted(tx, role.id))
         return failure(lasts);
-    // All users with this role get the new permissions, and API tokens must not grant any.
+    // Everyone with this role would get the new permissions, and API tokens aren't allowed to grant
+    // permissions.
     if (actor.tokenId && !added.isEmpty() && isGranted(tx, role.id))
         return failure(ErrorCode::Forbidden,
                        u"API tokens cannot add permissions to a role that is assigned to users. "
@@ -243,11 +244,11 @@ Result<api::AccessResponse> RoleAdmin::remove(const domain::CallContext &call, c
         if (const auto held = checkTaking(tx, *actor, id, role->permissions); !held)
             return failure(held);
         const api::AccessResult affected = AccessResults(tx, call).ofRole(id);
-        // In this order, no grant can end unseen between the two statements.
+        // List the grants first, so that one that expires between the two statements isn't missed.
         const auto grants = storage::user_roles::listOfRole(tx, id);
         std::vector<AuditEvent> events = removeEndedGrants(tx);
         for (const api::UserRole &grant : grants) {
-            // A grant that has ended since the list was read has its event already.
+            // If a grant expired after we listed it, it has already been removed and audited.
             if (!grant.endsAt || storage::user_roles::remove(tx, grant.id))
                 events.push_back(revokeEvent(grant, role->name));
         }

@@ -9,7 +9,7 @@
 
 namespace sb::services {
 
-/// Absent members stay as they are.
+/// Members that are unset are left unchanged.
 struct RoleEdit
 {
     std::optional<QString> description = {};
@@ -26,15 +26,15 @@ public:
     /// permission that the caller does not hold globally, and Conflict for a name that is taken.
     [[nodiscard]] core::Result<api::Role> add(const domain::CallContext &call,
                                               const api::Role &role) const;
-    /// These two count the holders for a caller who may see all grants.
+    /// `get` and `list` also count each role's holders if the caller may see all grants.
     [[nodiscard]] core::Result<api::Role> get(const domain::CallContext &call,
                                               const QUuid &id) const;
     [[nodiscard]] core::Result<domain::Page<api::Role>> list(const domain::CallContext &call,
                                                              const domain::PageRequest &page) const;
-    /// Returns Escalation if the caller does not hold globally what the
-    /// role gets, or may not take from its users what they lose. Returns LastAdmin if nobody could
-    /// grant a removed one again or assign roles any more, and PreconditionFailed if the role has
-    /// another revision than `match`.
+    /// Edits a role. Returns Escalation if the caller doesn't globally hold the added permissions,
+    /// or may not take the removed ones from the role's users. Returns LastAdmin if afterwards
+    /// nobody could grant a removed permission again, or assign roles at all. Returns
+    /// PreconditionFailed if the role's revision doesn't match `match`.
     [[nodiscard]] core::Result<api::WithAccess<api::Role>>
     change(const domain::CallContext &call, const QUuid &id, const RoleEdit &edit,
            const domain::RevisionMatch &match) const;
@@ -46,7 +46,7 @@ public:
            const domain::RevisionMatch &match) const;
 
 private:
-    /// `permissions` differ from those of the role.
+    /// `permissions` must differ from the role's current ones.
     [[nodiscard]] core::Result<void> setPermissions(storage::Transaction &tx,
                                                     const domain::Caller &actor,
                                                     const api::Role &role,
@@ -57,7 +57,7 @@ private:
     [[nodiscard]] core::Result<void> checkTaking(storage::Transaction &tx,
                                                  const domain::Caller &actor, const QUuid &id,
                                                  const QStringList &removed) const;
-    /// Returns LastAdmin if no role has one of the removed permissions any more.
+    /// Returns LastAdmin if any of the removed permissions is no longer part of any role.
     [[nodiscard]] core::Result<void> checkNoneLost(storage::Transaction &tx,
                                                    const QStringList &removed) const;
     [[nodiscard]] core::Result<api::Role> findForEdit(storage::Transaction &tx, const QUuid &id,

@@ -1,4 +1,4 @@
-// The table of roles.
+// Queries for the `roles` table.
 #pragma once
 
 #include "server/platform/common/page.h"
@@ -21,11 +21,11 @@ struct RoleUse
     QString workflow = {};
     /// A pending or approved request needs approvers with this role.
     bool byOpenRequest = false;
-    /// The name of a workflow whose emergency role it is.
+    /// The name of a workflow that uses this as its emergency role.
     QString emergencyWorkflow = {};
-    /// It is the emergency role of a workflow or of a pending request.
+    /// This is the emergency role of a workflow or of a pending request.
     bool isForEmergencies = false;
-    /// Its holders must close the review of an emergency.
+    /// The role's holders still have to complete the review of an emergency approval.
     bool byOpenReview = false;
 };
 
@@ -43,13 +43,13 @@ namespace roles {
 [[nodiscard]] domain::Page<api::Role> list(Transaction &tx, const domain::PageRequest &page);
 /// Sets `holderCount` of each role.
 void countHolders(Transaction &tx, std::span<api::Role> roles);
-/// Returns the permissions that no role has.
+/// Returns those of `permissions` that aren't part of any role.
 [[nodiscard]] QStringList withoutRole(Transaction &tx, const QStringList &permissions);
-/// Increments the revision.
+/// Replaces the role's permissions and increments its revision.
 void setPermissions(Transaction &tx, const QUuid &id, const QStringList &permissions);
 void setDescription(Transaction &tx, const QUuid &id, const QString &description);
 [[nodiscard]] RoleUse useOf(Transaction &tx, const QUuid &id);
-/// Also deletes the assignments to users.
+/// Deletes the role and its assignments to users.
 void remove(Transaction &tx, const QUuid &id);
 
 } // namespace roles

@@ -44,7 +44,8 @@ void user_roles::putEnding(Transaction &tx, const api::UserRole &grant)
 
 std::vector<api::UserRole> user_roles::removeEnded(Transaction &tx, int limit)
 {
-    // The clock of held_roles. now() is from before the wait for a lock.
+    // Use statement_timestamp(), like held_roles does. now() would be the time before we waited for
+    // a lock.
     static const QString deleteEnded = uR"(
         WITH ended AS (
             DELETE FROM user_roles
@@ -165,8 +166,8 @@ void user_roles::lockChanges(Transaction &tx)
 user_roles::Holders user_roles::holdersOf(Transaction &tx, const QString &first,
                                           const QStringList &all)
 {
-    // Few people hold the first permission, so the other roles of all others are not read. The
-    // lookup key has an index, and the scope has none (test_plans).
+    // Few people hold `first`, so we find them first and only read their roles. The lookup key is
+    // in the filter because it is indexed, unlike the scope (test_plans).
     static const QString findHolders = uR"(
         SELECT count(*) > 0 AS of_first, coalesce(bool_or(held.permissions @> ?::jsonb), false) AS of_all
         FROM (SELECT jsonb_agg(each.permission) AS permissions

@@ -1,5 +1,5 @@
-// Roles of users, each with a scope. Table user_roles has the grants. The view held_roles leaves
-// out those whose end has passed.
+// Queries for users' roles and their scopes. The `user_roles` table contains the grants, and the
+// `held_roles` view omits the expired ones.
 #pragma once
 
 #include "server/platform/common/page.h"
@@ -18,15 +18,15 @@ namespace sb::storage {
 namespace user_roles {
 
 [[nodiscard]] std::optional<QUuid> findRole(Transaction &tx, const QString &name);
-/// Adds a grant without an end. Returns false if the user already has such a grant of the role
-/// with this scope.
+/// Adds a permanent grant. Returns false if the user already has a permanent grant of the role with
+/// this scope.
 [[nodiscard]] bool insert(Transaction &tx, const api::UserRole &grant);
 [[nodiscard]] std::optional<api::UserRole> find(Transaction &tx, const QUuid &id);
-/// Adds a grant with an end. It replaces the one with an end that has the same user, role and
-/// scope.
+/// Adds a time-limited grant, replacing any time-limited grant with the same user, role and scope.
 void putEnding(Transaction &tx, const api::UserRole &grant);
 
-/// A user can have both if a group has added the one without an end.
+/// A user's permanent and time-limited grants of one role and scope. Both can exist if the
+/// permanent one came from a group.
 struct Same
 {
     std::optional<api::UserRole> lasting = {};
@@ -35,29 +35,30 @@ struct Same
 
 /// Returns the user's grants of the same role with the same scope.
 [[nodiscard]] Same findSame(Transaction &tx, const api::UserRole &grant);
-/// Deletes up to `limit` grants whose end has passed, and returns them. They count nowhere
-/// anyway.
+/// Deletes up to `limit` expired grants and returns them. They already have no effect.
 [[nodiscard]] std::vector<api::UserRole> removeEnded(Transaction &tx, int limit);
-/// Makes a grant that comes from a group independent of it. Returns false for other grants.
+/// Turns a grant that came from a group into a direct one. Returns false for any other grant.
 [[nodiscard]] bool keepWithoutGroup(Transaction &tx, const QUuid &id, const QString &grantedBy);
 [[nodiscard]] std::vector<api::UserRole> listOfRole(Transaction &tx, const QUuid &roleId);
 /// Returns false if the grant did not exist.
 [[nodiscard]] bool remove(Transaction &tx, const QUuid &id);
 /// Returns all permissions of the user's roles, whatever their scope.
 [[nodiscard]] QStringList permissionsOf(Transaction &tx, const QUuid &userId);
-/// The same, with secret.approve if one of the roles can approve in an emergency. It includes the
-/// roles of suspended memberships, which the next login can restore.
+/// Like `permissionsOf`, but adds secret.approve if one of the roles can approve in an emergency.
+/// Also includes the roles of suspended memberships, which the next login can restore.
 [[nodiscard]] QStringList powersOf(Transaction &tx, const QUuid &userId);
-/// Returns whether an administrator has granted the user a role. Those of groups do not count.
+/// Returns whether an administrator has granted the user a role directly. Roles from groups don't
+/// count.
 [[nodiscard]] bool hasGrantByHand(Transaction &tx, const QUuid &userId);
-/// Returns whether any user, enabled or not, has the role without a scope and an end.
+/// Returns whether any user, enabled or not, has a permanent, unscoped grant of the role.
 [[nodiscard]] bool isHeld(Transaction &tx, const QUuid &roleId);
 
 /// Serializes changes of permissions on all servers until the transaction ends.
 void lockChanges(Transaction &tx);
 
-/// Of the enabled people who hold `first` without a scope: whether there is any, and whether
-/// any holds all of `all` without a scope. Grants with an end do not count.
+/// `ofFirst` is true if any enabled person holds the permission `first` without a scope. `ofAll` is
+/// true if one of those people also holds every permission in `all` without a scope. Time-limited
+/// grants don't count.
 struct Holders
 {
     bool ofFirst = false;

@@ -6,7 +6,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Follows a list `held` of grants (holder, role_id, scope).
+/// The main query. It must follow a CTE named `held` that lists grants as (holder, role_id, scope).
 const QString whatGains = uR"(
     SELECT held.holder, r.name AS role, p.name AS project, held.scope ->> 'environment' AS environment
     FROM held
@@ -45,7 +45,7 @@ std::vector<WidenedGrants> listReachGains(Transaction &tx)
                        WHERE c.oid = to_regclass('access_requests') AND pg_has_role(c.relowner, 'USAGE')
                          AND NOT EXISTS (SELECT FROM pg_attribute a
                                          WHERE a.attrelid = c.oid AND a.attname = 'is_owned')) AS is_before)"_s;
-    // Grants from groups have a column that the first version lacks.
+    // The first version has no `from_group` column, so we read it through to_jsonb().
     static const QString listOfUsers = uR"(
         WITH held AS (
             SELECT u.email AS holder, g.role_id, g.scope

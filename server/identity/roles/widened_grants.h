@@ -1,5 +1,5 @@
-// Grants that cover more secrets after the migration 0051: those for a project or environment whose
-// targets claim secrets in KV mounts.
+// Grants that cover more secrets after migration 0051, because they are scoped to a project or
+// environment whose targets claim secrets in KV mounts.
 #pragma once
 
 #include "server/platform/database/transaction.h"
@@ -12,7 +12,7 @@ namespace sb::storage {
 
 struct WidenedGrants
 {
-    /// An e-mail address, or the name of a group of the identity provider.
+    /// An email address, or the name of a group at the identity provider.
     QString holder = {};
     bool isGroup = false;
     QString role = {};
@@ -22,8 +22,9 @@ struct WidenedGrants
     QString environment = {};
 };
 
-/// Lists the grants, ordered by holder. The list is empty in a database that has the migration, and
-/// for a role that may not migrate. Reads only what the first version had, too.
+/// Lists the grants, ordered by holder. The list is empty if the migration has already been
+/// applied, or if the database role isn't allowed to migrate. The queries also work on the first
+/// version's schema.
 [[nodiscard]] std::vector<WidenedGrants> listReachGains(Transaction &tx);
 
 } // namespace sb::storage

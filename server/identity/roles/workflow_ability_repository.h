@@ -1,5 +1,5 @@
-// What workflows let a role do. A role without any permission can still approve in an emergency,
-// so everything that shows a role or a grant includes this.
+// What workflows allow a role to do. Even a role with no permissions can approve in an emergency,
+// so this is included wherever a role or a grant is shown.
 #pragma once
 
 #include "server/platform/database/transaction.h"
@@ -23,11 +23,12 @@ struct WorkflowAbilities
     }
 };
 
-/// Leaves out the roles that no enabled workflow names.
+/// Returns the abilities by role ID. Omits roles that no enabled workflow refers to.
 [[nodiscard]] QHash<QUuid, WorkflowAbilities> workflowAbilitiesOf(Transaction &tx,
                                                                   const QSet<QUuid> &roleIds);
 
-/// Sets `workflowText` and `isEmergencyRole` of each object. `roleId` is its member for the role.
+/// Sets `workflowText` and `isEmergencyRole` on each object. `roleId` points to the member that
+/// contains the object's role ID.
 template <std::ranges::range Objects, typename Member>
 void addWorkflowAbilities(Transaction &tx, Objects &objects, Member roleId)
 {

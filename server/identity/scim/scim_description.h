@@ -1,4 +1,4 @@
-// What the server supports of SCIM 2.0, as it describes itself (RFC 7643, sections 5 to 7).
+// The documents in which the server describes its SCIM 2.0 support (RFC 7643, sections 5 to 7).
 #pragma once
 
 #include <QJsonArray>
@@ -6,7 +6,7 @@
 
 namespace sb::handlers {
 
-/// Largest number of results in one answer.
+/// Maximum number of results in one response.
 inline constexpr int maxScimPageSize = 200;
 
 [[nodiscard]] QJsonObject scimServiceConfig();

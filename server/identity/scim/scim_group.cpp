@@ -15,7 +15,7 @@ using core::Result;
 
 namespace {
 
-/// The longest name that a group role can have.
+/// Matches the limit on group names in group roles.
 constexpr qsizetype maxGroupNameLength = 500;
 
 Result<void> setGroupText(QString &member, const QString &name, const ScimOperation &operation)
@@ -29,7 +29,7 @@ Result<void> setGroupText(QString &member, const QString &name, const ScimOperat
     return {};
 }
 
-/// Returns the ids in a list of members, or in a single one.
+/// Returns the IDs in `value`, which is either a list of members or a single member.
 Result<QStringList> idsIn(const QJsonValue &value)
 {
     const QJsonArray all = value.isArray() ? value.toArray() : QJsonArray{value};

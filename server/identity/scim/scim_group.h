@@ -13,7 +13,7 @@ struct ScimGroup
 {
     QUuid id = {};
     QString displayName = {};
-    /// The provider's own ID of the group.
+    /// The provider's own ID for the group.
     QString externalId = {};
     core::Timestamp createdAt = {};
     core::Timestamp updatedAt = {};
@@ -30,12 +30,13 @@ struct ScimMembers
 struct ScimGroupChange
 {
     ScimGroup group = {};
-    /// In their order.
+    /// The membership changes, in the order of the operations.
     std::vector<ScimMembers> members = {};
 };
 
-/// Applies the operations to a group, except those for its members, which it returns. Fails with
-/// InvalidField for a wrong value, and if the group has no displayName afterwards.
+/// Applies the operations to a group. Operations on its members aren't applied, but returned in
+/// `members`. Fails with InvalidField for an invalid value, or if the group ends up without a
+/// displayName.
 [[nodiscard]] core::Result<ScimGroupChange>
 withOperations(ScimGroup group, const std::vector<ScimOperation> &operations);
 

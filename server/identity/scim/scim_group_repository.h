@@ -1,4 +1,5 @@
-// Tables scim_groups and scim_members: groups that an identity provider manages over SCIM.
+// Queries for the `scim_groups` and `scim_members` tables, which contain the groups that an
+// identity provider manages through SCIM.
 #pragma once
 
 #include "server/identity/scim/scim_group.h"
@@ -6,42 +7,45 @@
 
 namespace sb::storage {
 
-/// All writers hold the lock of LastAdmin, so that checks and changes of several calls do not mix.
+/// All writers hold the LastAdmin lock, so that the checks and changes of concurrent calls don't
+/// interleave.
 namespace scim_groups {
 
 /// Stores a new group, or changes the stored one with the same ID.
 void save(Transaction &tx, const domain::ScimGroup &group);
 [[nodiscard]] std::optional<domain::ScimGroup> find(Transaction &tx, const QUuid &id);
-/// Returns whether another group has the name, in any letter case, or the external ID.
+/// Returns whether another group has the same name (ignoring case) or the same external ID.
 [[nodiscard]] bool isTaken(Transaction &tx, const domain::ScimGroup &group);
-/// Returns nullopt for an attribute that no filter can use. Oldest first.
+/// Lists the matching groups, oldest first. Returns nullopt if the filter's attribute isn't
+/// supported.
 [[nodiscard]] std::optional<ScimList<domain::ScimGroup>>
 list(Transaction &tx, const std::optional<domain::ScimFilter> &filter, const ScimSlice &slice);
 void remove(Transaction &tx, const QUuid &id);
 
-/// Returns the IDs of the members. Suspended ones are left out, so that the provider adds those
-/// again who are still in the group.
+/// Returns the members' IDs. Suspended members are omitted, so that the provider re-adds those who
+/// are still in the group.
 [[nodiscard]] QStringList membersOf(Transaction &tx, const QUuid &groupId);
-/// Returns an ID in the list that no user and no group has.
+/// Returns an ID from the list that belongs to neither a user nor a group, if there is one.
 [[nodiscard]] std::optional<QString> findUnknown(Transaction &tx, const QStringList &ids);
-/// Also ends their suspensions. Skips groups, because subgroups do not count. Returns the number of
-/// members that did not count before.
+/// Adds the members and lifts any suspensions. Skips groups, because nested groups are ignored.
+/// Returns the number of members that were added or unsuspended.
 int addMembers(Transaction &tx, const QUuid &groupId, const QStringList &ids);
-/// Removes these members, or all others. The users also lose the group if only their last login
-/// has named it. Returns the number of removed members.
+/// These remove the listed members, or all the others. Users also lose the group if it was only
+/// reported by their last login. Both return the number of members removed.
 int removeMembers(Transaction &tx, const QUuid &groupId, const QStringList &ids);
 int removeOtherMembers(Transaction &tx, const QUuid &groupId, const QStringList &ids);
-/// Call it before `save`. The last logins of SCIM's users forget the name and the external ID that
-/// the group gives up, because a later removal would miss them.
+/// Removes the group's outgoing name and external ID from the groups that SCIM users' last logins
+/// reported. Otherwise, removing a member later would miss those entries. Call this before `save`.
 void forgetFormerNames(Transaction &tx, const domain::ScimGroup &group);
-/// Ends the suspension of the account's memberships that a login names, by name or external ID.
-/// Returns the name of each group whose membership has changed, and whether it is now suspended.
+/// Unsuspends the account's memberships in the groups that a login reported by name or external ID.
+/// With `suspendsOthers`, also suspends all its other memberships. Returns the name of each group
+/// whose membership changed, and whether it is now suspended.
 [[nodiscard]] std::vector<std::pair<QString, bool>>
 followLogin(Transaction &tx, const QUuid &accountId, const QStringList &named, bool suspendsOthers);
-/// Also forgets the groups that the user's last login has named. Returns the name of each group
-/// whose membership has counted so far.
+/// Suspends all of the user's memberships, and clears the groups that their last login reported.
+/// Returns the names of the groups whose membership was active until now.
 [[nodiscard]] QStringList suspendAll(Transaction &tx, const QUuid &userId);
-/// Also forgets the groups that the user's last login has named.
+/// Removes the user from all groups, and clears the groups that their last login reported.
 void removeFromAll(Transaction &tx, const QUuid &userId);
 
 } // namespace scim_groups

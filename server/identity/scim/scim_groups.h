@@ -14,8 +14,8 @@ public:
     /// `unitOfWork` must outlive this object.
     explicit ScimGroups(const UnitOfWork &unitOfWork) : m_unitOfWork(unitOfWork) {}
 
-    // All changes return InvalidField for a wrong value or an unknown member, and Conflict if
-    // another group has the name or the externalId.
+    // All of the methods below that make changes return InvalidField for an invalid value or an
+    // unknown member, and Conflict if another group has the same name or externalId.
 
     struct WithMembers
     {
@@ -26,15 +26,15 @@ public:
 
     [[nodiscard]] core::Result<WithMembers> create(const domain::CallContext &call,
                                                    const QJsonObject &resource) const;
-    /// Changes the attributes that the operations name. Returns NotFound.
+    /// Applies the operations to the group. Returns NotFound for an unknown group.
     [[nodiscard]] core::Result<void>
     change(const domain::CallContext &call, const QUuid &id,
            const std::vector<domain::ScimOperation> &operations) const;
-    /// The same, and returns the group.
+    /// Like `change`, but returns the updated group.
     [[nodiscard]] core::Result<WithMembers>
     replace(const domain::CallContext &call, const QUuid &id,
             const std::vector<domain::ScimOperation> &operations) const;
-    /// Its members lose the roles of the group. Returns NotFound.
+    /// Deletes the group, so its members lose its roles. Returns NotFound for an unknown group.
     [[nodiscard]] core::Result<void> remove(const domain::CallContext &call, const QUuid &id) const;
 
     /// Returns NotFound for an unknown group.

@@ -26,7 +26,7 @@ void insertIfSet(QJsonObject &object, const QString &name, const QString &value)
         object.insert(name, value);
 }
 
-/// Returns the attributes that a query parameter names, in lower case and without their parts.
+/// Returns the attributes listed in a query parameter, in lowercase and without sub-attributes.
 QStringList attributesIn(const http::Request &request, QStringView parameter)
 {
     QStringList names;
@@ -38,7 +38,8 @@ QStringList attributesIn(const http::Request &request, QStringView parameter)
     return names;
 }
 
-/// Returns the detail of RFC 7644, section 3.12. Empty if none fits.
+/// Returns the `scimType` for an error (RFC 7644, section 3.12), or an empty string if none
+/// applies.
 QString scimTypeOf(ErrorCode code)
 {
     switch (code) {

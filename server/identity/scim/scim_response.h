@@ -1,4 +1,4 @@
-// Answers of the SCIM routes (RFC 7643 and 7644), with their own media type.
+// Builds the responses of the SCIM routes (RFC 7643 and 7644), which have their own media type.
 #pragma once
 
 #include "server/identity/scim/scim_groups.h"
@@ -11,7 +11,7 @@
 namespace sb::handlers {
 
 [[nodiscard]] QJsonObject scimResource(const domain::ScimUser &user);
-/// Without the members.
+/// Returns the group's resource, without its members.
 [[nodiscard]] QJsonObject scimResource(const domain::ScimGroup &group);
 
 /// Leaves out the attributes that the client does not want (`attributes`, `excludedAttributes`).
@@ -24,7 +24,8 @@ namespace sb::handlers {
 [[nodiscard]] http::Response scimListResponse(const QJsonArray &resources, qint64 total,
                                               qint64 offset = 0);
 
-/// Format of errors. Also has the members `error` and `correlation_id` of a problem document.
+/// Formats an error for SCIM. The body also includes the `error` and `correlation_id` members of a
+/// problem document.
 [[nodiscard]] std::optional<http::Response> scimError(const http::ShownError &error);
 
 } // namespace sb::handlers

@@ -1,4 +1,5 @@
-// The routes below /api/v1/scim/v2. An ID that is no UUID is unknown, not malformed.
+// The routes under /api/v1/scim/v2. An ID that isn't a valid UUID is reported as unknown rather
+// than malformed.
 #include "server/identity/routes.h"
 #include "server/identity/scim/scim_description.h"
 #include "server/identity/scim/scim_groups.h"
@@ -36,7 +37,8 @@ QJsonObject bodyOf(const Request &request)
     return body.root().toQJson().toObject();
 }
 
-/// Reads a number. Smaller ones count as `least` (RFC 7644, section 3.4.2.4).
+/// Reads a numeric query parameter. Values below `least` are raised to it (RFC 7644, section
+/// 3.4.2.4).
 qint64 numberIn(const Request &request, const QString &name, qint64 least, qint64 usual)
 {
     const auto text = request.queryText(name);
@@ -73,7 +75,7 @@ QJsonObject namedIn(const QJsonArray &resources, const Request &request)
     throw noResource();
 }
 
-/// Adds the address of a resource. `items` is the route of its list.
+/// Adds `meta.location` to a resource. `items` is the route of its collection.
 QJsonObject located(const QString &server, const char *items, QJsonObject resource)
 {
     QJsonObject meta = resource.value("meta"_L1).toObject();
@@ -115,7 +117,7 @@ Route scimRoute(const QStringList &query = {}, qint64 bodyLimit = smallBodyLimit
             .query = query,
             .errorFormat = scimError,
             .bodyLimit = bodyLimit,
-            // Providers add parameters of their own.
+            // Accept any query, because providers add parameters of their own.
             .anyQuery = true};
 }
 
@@ -165,7 +167,7 @@ void addScimUsers(Routes &routes, const services::ScimUsers &users, const QStrin
             wantedPartOf(request, resourceOf(server, orRefuse(users.get(scimIdOf(request))))));
     });
 
-    // Attributes that the body leaves out stay as they are.
+    // Attributes that the body omits are left unchanged.
     routes.put(paths::scimUser, scimRoute(), [&](const Request &request) {
         const QUuid id = scimIdOf(request);
         const auto operations = domain::scimOperationsOf(bodyOf(request));
@@ -188,10 +190,10 @@ void addScimUsers(Routes &routes, const services::ScimUsers &users, const QStrin
 
 void addScimGroups(Routes &routes, const services::ScimGroups &groups, const QString &server)
 {
-    // A provider names all members of a large group in one call.
+    // Allow larger bodies, because a provider sends all members of a large group in one call.
     const Route withMembers = scimRoute({}, 1024 * 1024);
 
-    // The list has no members, because it would have no bound.
+    // The list omits each group's members, because the response size would otherwise be unbounded.
     routes.get(paths::scimGroups, scimRoute(searchQuery), [&](const Request &request) {
         const auto slice = sliceOf(request);
         const auto found = orRefuse(groups.list(filterOf(request), slice));
@@ -212,7 +214,7 @@ void addScimGroups(Routes &routes, const services::ScimGroups &groups, const QSt
             wantedPartOf(request, resourceOf(server, orRefuse(groups.get(scimIdOf(request))))));
     });
 
-    // Attributes that the body leaves out stay as they are.
+    // Attributes that the body omits are left unchanged.
     routes.put(paths::scimGroup, withMembers, [&](const Request &request) {
         const QUuid id = scimIdOf(request);
         const auto operations = domain::scimOperationsOf(bodyOf(request));

@@ -15,10 +15,11 @@ using core::Result;
 
 namespace {
 
-/// Each operation of a group needs the database, while all logins wait.
+/// Each operation on a group queries the database while all logins are blocked, so their number is
+/// limited.
 constexpr qsizetype maxOperations = 1000;
 
-/// Returns nothing for a long text, because the patterns would take much time.
+/// Returns `text`, or an empty string if it is so long that the regular expressions would be slow.
 QString unlessLong(QStringView text)
 {
     constexpr qsizetype maxPathLength = 1000;
@@ -30,7 +31,7 @@ core::Failure malformedPath(QStringView text)
     return failure(ErrorCode::InvalidField, u"The path %1 is not valid."_s.arg(core::quoted(text)));
 }
 
-/// Removes the schema of the standard's own attributes. Those of extensions keep theirs.
+/// Strips the schema prefix from core attributes. Extension attributes keep theirs.
 QStringView withoutSchema(QStringView text)
 {
     for (const QStringView schema :
@@ -42,12 +43,12 @@ QStringView withoutSchema(QStringView text)
     return text;
 }
 
-/// Returns the value of a filter: a JSON text or, as some providers write it, a bare word.
+/// Returns a filter's value, which is a JSON string or, with some providers, a bare word.
 QString valueIn(const QString &text)
 {
     if (!text.startsWith(u'"'))
         return text;
-    // Without the further character, Qt would take a U+FEFF at the front for a byte order mark.
+    // Prepend a dummy character, or Qt would treat a leading U+FEFF as a byte order mark.
     const QByteArray list = "[\"_" + text.sliced(1).toUtf8() + ']';
     return QJsonDocument::fromJson(list).array().at(0).toString().mid(1);
 }
@@ -68,8 +69,8 @@ Result<ScimFilter> comparisonFrom(QStringView text)
                       .value = valueIn(match.captured(2))};
 }
 
-/// Returns whether the attribute refers to other resources. That of a manager has the schema of an
-/// extension.
+/// Returns whether the attribute refers to other resources. `manager` is matched by suffix, because
+/// it is prefixed with an extension's schema.
 bool isReference(const QString &attribute)
 {
     return attribute == "members"_L1 || attribute == "members.value"_L1 ||
@@ -87,7 +88,8 @@ std::optional<ScimAction> actionFrom(const QString &word)
     return std::nullopt;
 }
 
-/// Leaves out names that are no paths. They belong to extensions.
+/// Appends an operation for each member. Names that aren't valid paths belong to extensions, and
+/// are skipped.
 void appendMembers(std::vector<ScimOperation> &all, ScimAction action, const QJsonObject &members)
 {
     for (auto member = members.begin(); member != members.end(); ++member) {

@@ -1,5 +1,5 @@
-// Paths, filters and operations of SCIM 2.0 (RFC 7644), in the forms that identity providers send.
-// Names of attributes match in any letter case.
+// Parses SCIM 2.0 paths, filters and operations (RFC 7644), in the forms that identity providers
+// send. Attribute names are case-insensitive.
 #pragma once
 
 #include "shared/core/result.h"
@@ -16,11 +16,11 @@ namespace sb::domain {
 /// `attribute eq "value"`
 struct ScimFilter
 {
-    /// In lower case, without the schema. `name.givenname` names a part of an attribute.
+    /// In lowercase, without the schema. A sub-attribute is written like `name.givenname`.
     QString attribute = {};
     QString value = {};
-    /// Set for `id eq "ID" and attribute eq "value"`, with which Entra ID asks whether a group has
-    /// a member, or a user a manager.
+    /// Set for `id eq "ID" and attribute eq "value"`, which Entra ID uses to ask whether a group
+    /// has a given member, or a user has a given manager.
     QString id = {};
 };
 
@@ -41,17 +41,18 @@ struct ScimOperation
     QJsonValue value = {};
 };
 
-/// Fails with InvalidQuery for a filter of another form.
+/// Parses a filter. Fails with InvalidQuery if it isn't in a supported form.
 [[nodiscard]] core::Result<ScimFilter> scimFilterFrom(QStringView text);
 /// Fails with InvalidField for a malformed path.
 [[nodiscard]] core::Result<ScimPath> scimPathFrom(QStringView text);
-/// Returns the operations of a PATCH body. One without a path becomes one for each member of its
-/// value. Fails with InvalidField, also for more than 1,000 operations.
+/// Returns the operations in a PATCH body. An operation without a path is expanded into one for
+/// each member of its value. Fails with InvalidField if the body is invalid or has more than 1,000
+/// operations.
 [[nodiscard]] core::Result<std::vector<ScimOperation>> scimOperationsFrom(const QJsonObject &body);
 /// Returns the operations that set the attributes of a resource. Members that are null count as
 /// absent.
 [[nodiscard]] std::vector<ScimOperation> scimOperationsOf(const QJsonObject &resource);
-/// Returns a member in any letter case, or an undefined value.
+/// Looks up a member, ignoring case. Returns an undefined value if there is none.
 [[nodiscard]] QJsonValue scimMember(const QJsonObject &object, QStringView name);
 
 } // namespace sb::domain

@@ -1,4 +1,4 @@
-// Table scim_tokens: credentials of identity providers, stored as hashes.
+// Queries for the `scim_tokens` table, which stores the hashes of identity providers' credentials.
 #pragma once
 
 #include "server/platform/common/page.h"

@@ -1,4 +1,4 @@
-// Tokens with which identity providers use the SCIM routes.
+// The tokens that identity providers use to call the SCIM routes.
 #pragma once
 
 #include "server/identity/login/failed_attempts.h"

@@ -21,9 +21,9 @@ constexpr qsizetype maxScimTextLength = 500;
 
 struct TextAttribute
 {
-    /// In lower case. A part of `name` follows a dot.
+    /// In lowercase. Sub-attributes of `name` follow a dot.
     QStringView path;
-    /// As the standard writes it.
+    /// The name as spelled in the standard.
     QStringView name;
     QString ScimUser::*member;
     bool mayBeEmpty = true;
@@ -31,7 +31,7 @@ struct TextAttribute
 
 constexpr std::array textAttributes{
     TextAttribute{u"username", u"userName", &ScimUser::userName, false},
-    // The link to the person must not get lost.
+    // externalId can't be cleared, because it is the link to the person.
     TextAttribute{u"externalid", u"externalId", &ScimUser::externalId, false},
     TextAttribute{u"displayname", u"displayName", &ScimUser::displayName},
     TextAttribute{u"name.givenname", u"name.givenName", &ScimUser::givenName},
@@ -59,7 +59,7 @@ Result<void> setText(ScimUser &user, const TextAttribute &attribute, const ScimO
     return {};
 }
 
-/// Some versions of Entra ID send the value as text.
+/// Some versions of Entra ID send the boolean as a string.
 Result<void> setActive(ScimUser &user, const ScimOperation &operation)
 {
     const QString word = operation.value.toString().toLower();
@@ -70,7 +70,8 @@ Result<void> setActive(ScimUser &user, const ScimOperation &operation)
     return {};
 }
 
-/// Returns the work address in a list, or else the primary or the first one.
+/// Returns the work address from a list of emails, falling back to the primary address and then to
+/// the first.
 QString workAddressIn(const QJsonValue &value)
 {
     const QJsonArray all = value.isArray() ? value.toArray() : QJsonArray{value};
@@ -95,7 +96,7 @@ Result<void> setEmail(ScimUser &user, const ScimOperation &operation)
     const bool isWork = !where ||
                         (where->attribute == "type"_L1 && where->value.toLower() == "work"_L1) ||
                         where->attribute == "primary"_L1;
-    // Other addresses, and what is said about an address, are not stored.
+    // We only store the work address itself, not other addresses or sub-attributes.
     if (!isWork || (!operation.path.part.isEmpty() && operation.path.part != "value"_L1))
         return {};
     static constexpr TextAttribute attribute{u"emails", u"emails", &ScimUser::email};

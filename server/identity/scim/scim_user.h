@@ -10,30 +10,30 @@ namespace sb::domain {
 
 struct ScimUser
 {
-    /// The ID that SCIM clients use. It differs from that of the account.
+    /// The ID that SCIM clients use. It isn't the same as the account's ID.
     QUuid id = {};
     QString userName = {};
-    /// The provider's own ID of the person.
+    /// The provider's own ID for the person.
     QString externalId = {};
     QString displayName = {};
     QString givenName = {};
     QString familyName = {};
     QString formattedName = {};
-    /// The work address.
+    /// The work email address.
     QString email = {};
     bool active = true;
     core::Timestamp createdAt = {};
     core::Timestamp updatedAt = {};
 };
 
-/// Applies the operations in their order. Ignores attributes that the server does not store. Fails
-/// with InvalidField for a wrong value, and if the user has no userName afterwards.
+/// Applies the operations in order, ignoring attributes that the server doesn't store. Fails with
+/// InvalidField for an invalid value, or if the user ends up without a userName.
 [[nodiscard]] core::Result<ScimUser> withOperations(ScimUser user,
                                                     const std::vector<ScimOperation> &operations);
 /// Returns the name that people see. May be empty.
 [[nodiscard]] QString nameOf(const ScimUser &user);
-/// Returns the normalised e-mail address for the account: the work address, or else the userName.
-/// Fails with InvalidField if neither is an address.
+/// Returns the normalized email address for the account: the work address or, failing that, the
+/// userName. Fails with InvalidField if neither is a valid address.
 [[nodiscard]] core::Result<QString> emailOf(const ScimUser &user);
 
 } // namespace sb::domain

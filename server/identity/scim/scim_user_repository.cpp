@@ -16,8 +16,8 @@ const QString selectScimUser = uR"(
            has_disabled, is_deleted, created_at, updated_at
     FROM scim_users )"_s;
 
-/// Finds the users whose attribute differs from the filter in the case of letters that lower() does
-/// not know. No index supports that.
+/// Finds users whose attribute matches the filter except for the case of letters that PostgreSQL's
+/// lower() doesn't handle. This query can't use an index.
 std::vector<Row> usersInOtherCase(Transaction &tx, const domain::ScimFilter &filter)
 {
     static const QString listAlike = selectScimUser + uR"(
@@ -114,7 +114,7 @@ std::optional<ScimList<ScimUser>> scim_users::list(Transaction &tx,
                                                    const std::optional<domain::ScimFilter> &filter,
                                                    const ScimSlice &slice)
 {
-    // After a name was given to another person, only that person is found by it.
+    // If a userName has been reassigned, searching for it only finds its new owner.
     static const QHash<QString, QString> conditions{
         {u"id"_s, u"id::text = lower(?)"_s},
         {u"externalid"_s, u"external_id = ?"_s},
@@ -143,7 +143,7 @@ std::optional<ScimList<ScimUser>> scim_users::list(Transaction &tx,
             found.items.push_back(provisionedFrom(row).scim);
         return found;
     }
-    // No user has a manager here.
+    // We don't store managers, so a filter on `manager` matches nobody.
     if (!filter->id.isEmpty())
         return filter->attribute.startsWith("members"_L1) ? std::nullopt : std::optional(found);
     const auto search = searches.constFind(filter->attribute);

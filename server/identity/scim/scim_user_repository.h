@@ -1,4 +1,5 @@
-// Table scim_users: what an identity provider says about users over SCIM.
+// Queries for the `scim_users` table, which stores what an identity provider reports about users
+// through SCIM.
 #pragma once
 
 #include "server/identity/scim/scim_user.h"
@@ -9,7 +10,7 @@
 
 namespace sb::storage {
 
-/// A user of SCIM and the account that follows.
+/// A SCIM user and the account that is kept in sync with it.
 struct ProvisionedUser
 {
     domain::ScimUser scim = {};
@@ -19,7 +20,7 @@ struct ProvisionedUser
     bool isDeleted = false;
 };
 
-/// A part of a list, as SCIM counts it.
+/// One page of a list, using SCIM's offset-based pagination.
 struct ScimSlice
 {
     /// Number of results to skip.
@@ -33,7 +34,8 @@ template <typename T> struct ScimList
     std::vector<T> items = {};
 };
 
-/// All writers hold the lock of LastAdmin, so that checks and changes of several calls do not mix.
+/// All writers hold the LastAdmin lock, so that the checks and changes of concurrent calls don't
+/// interleave.
 namespace scim_users {
 
 /// Stores a new user, or changes the stored one with the same ID.
@@ -43,17 +45,17 @@ void save(Transaction &tx, const ProvisionedUser &user);
 [[nodiscard]] std::optional<ProvisionedUser> findByAccount(Transaction &tx, const QUuid &userId);
 [[nodiscard]] std::optional<ProvisionedUser> findByExternalId(Transaction &tx,
                                                               const QString &externalId);
-/// Returns whether another active user has the name, in any letter case.
+/// Returns whether another active user has the same userName, ignoring case.
 [[nodiscard]] bool isNameTaken(Transaction &tx, const domain::ScimUser &user);
-/// Returns nullopt for an attribute that no filter can use. Leaves out deleted users. Oldest
-/// first.
+/// Lists the matching users, oldest first, excluding deleted ones. Returns nullopt if the filter's
+/// attribute isn't supported.
 [[nodiscard]] std::optional<ScimList<domain::ScimUser>>
 list(Transaction &tx, const std::optional<domain::ScimFilter> &filter, const ScimSlice &slice);
 
 /// Returns whether SCIM manages any user.
 [[nodiscard]] bool isUsed(Transaction &tx);
-/// Stores whether SCIM has disabled the account, and may therefore enable it. Returns false if
-/// that is no change.
+/// Records whether the account was disabled by SCIM, in which case SCIM may also re-enable it.
+/// Returns false if nothing changed.
 bool setDisabling(Transaction &tx, const QUuid &userId, bool hasDisabled);
 
 } // namespace scim_users

@@ -56,13 +56,13 @@ Result<ScimUser> ScimUsers::create(const domain::CallContext &call,
         const LastAdmin lastAdmin(tx);
         if (const auto live = checkScimCaller(tx, call); !live)
             return failure(live);
-        // A person who was deleted or deactivated comes back to the same account.
+        // A person who was deleted or deactivated gets their old account back.
         auto known = storage::scim_users::findByExternalId(tx, wanted->externalId);
         if (known && known->scim.active && !known->isDeleted)
             return userExists(u"externalId"_s);
         Events events;
         if (known) {
-            // The provider adds the person to groups again.
+            // Clear their old memberships. The provider will add them to groups again.
             events = leaveGroups(tx, *known, lastAdmin);
         } else {
             known.emplace(ProvisionedUser{.scim = *wanted});
@@ -95,8 +95,8 @@ Result<ScimUser> ScimUsers::create(const domain::CallContext &call,
     });
 }
 
-/// Returns the externalId of the person who logs in to the account. Empty if it is unknown, and
-/// nullopt if nobody can log in with the identity provider.
+/// Returns the externalId of the person who logs in to the account. Returns an empty string if it
+/// is unknown, and nullopt if the account isn't linked to the identity provider.
 std::optional<QString> ScimUsers::ownerOf(Transaction &tx, const ProvisionedUser &user) const
 {
     const auto identity = storage::user_identities::find(tx, m_rules.issuer, user.userId);
@@ -119,12 +119,14 @@ Result<void> ScimUsers::checkChange(Transaction &tx, const ProvisionedUser &befo
     if (storage::scim_users::findByExternalId(tx, after.externalId))
         return userExists(u"externalId"_s);
     const auto owner = ownerOf(tx, before);
-    // Entra ID finds users by their userName, which somebody else can get after a person has left.
+    // Entra ID finds users by userName, which can be reassigned after a person leaves. The new
+    // owner of the name must not take over the account.
     if (owner && !owner->isEmpty() && *owner != after.externalId)
         return failure(ErrorCode::Forbidden,
                        u"This user's account is linked to a different externalId. Delete the user "
                        u"and create a new one."_s);
-    // Otherwise the next person to log in could get what an administrator has granted to another.
+    // Otherwise, the next person to log in could get roles that an administrator granted to someone
+    // else.
     if (!owner && storage::user_roles::hasGrantByHand(tx, before.userId))
         return failure(ErrorCode::Forbidden,
                        u"This user's externalId cannot be changed before their first login, "
@@ -132,12 +134,13 @@ Result<void> ScimUsers::checkChange(Transaction &tx, const ProvisionedUser &befo
     return {};
 }
 
-/// Returns Conflict if the account could not get the user's address. The provider then tries again.
+/// Returns Conflict if the account couldn't be given the user's email address, which makes the
+/// provider retry.
 Result<void> ScimUsers::checkAddress(Transaction &tx, const QUuid &accountId,
                                      const ScimUser &user) const
 {
     const QString email = personOf(user).email;
-    // Who leaves must be locked out in any case.
+    // Never fail for an inactive user, because someone who leaves must be locked out regardless.
     if (!user.active || email.isEmpty() ||
         storage::users::find(tx, accountId).value().user.email == email)
         return {};
@@ -157,7 +160,7 @@ Result<ScimUsers::Events> ScimUsers::settle(Transaction &tx, const ProvisionedUs
     stored.scim = after;
     storage::scim_users::save(tx, stored);
     Events events;
-    // The account may go to another person, and the one before must not stay in it.
+    // The account may be passing to a different person, so the previous one must lose access.
     if (after.externalId != before.scim.externalId && !ownerOf(tx, before)) {
         AuditEvent ended{.action = u"user.update"_s,
                          .resource = userResource(user.id),
@@ -185,12 +188,14 @@ Result<ScimUsers::Events> ScimUsers::settle(Transaction &tx, const ProvisionedUs
     }
     if (before.isDeleted || (after.active == before.scim.active && !isToDisable))
         return events;
-    // Okta does not report which groups an inactive user leaves.
+    // Okta doesn't report which groups an inactive user leaves, so suspend all of their
+    // memberships.
     if (!after.active) {
         for (const QString &group : storage::scim_groups::suspendAll(tx, after.id))
             events.push_back(membershipEvent(user.id, group, true));
     }
-    // Also at a return, for a role that the person has kept as the last administrator.
+    // This also runs on reactivation, to remove a role that the person only kept because they were
+    // the last administrator.
     const Events roles = m_groupRoles.apply(tx, user.id, lastAdmin, GroupSource::Scim);
     events.insert(events.end(), roles.begin(), roles.end());
     return events;

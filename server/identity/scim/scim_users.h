@@ -14,13 +14,13 @@ struct ScimUserRules
     AccountRules accounts = {};
     /// Empty without an identity provider.
     QString issuer = {};
-    /// The provider's ID in SCIM is also the subject of its tokens.
+    /// True if the provider's SCIM externalId is also the subject of its tokens.
     bool isSubject = true;
 };
 
-/// Deactivating a user disables the account (AccountSwitch). Activating enables it only if SCIM has
-/// disabled it. Accounts for emergencies, service accounts and accounts that the provider has not
-/// created or identified are out of reach.
+/// Deactivating a user disables their account (AccountSwitch). Reactivating them only enables it if
+/// SCIM was what disabled it. SCIM can't touch emergency accounts, service accounts, or accounts
+/// that the provider hasn't created or identified.
 class ScimUsers
 {
 public:
@@ -30,17 +30,18 @@ public:
           m_switch(m_rules.accounts.endRequests)
     {}
 
-    // All changes return InvalidField for a wrong value, Conflict if another user has the userName,
-    // externalId or e-mail address, and LastAdmin if nobody could grant roles any more.
+    // All methods that make changes return InvalidField for an invalid value, Conflict if another
+    // user has the same userName, externalId or email address, and LastAdmin if nobody would be
+    // left to grant roles.
 
     [[nodiscard]] core::Result<domain::ScimUser> create(const domain::CallContext &call,
                                                         const QJsonObject &resource) const;
-    /// Changes the attributes that the operations name. Returns NotFound, or Forbidden for an
-    /// account for emergencies and for the externalId of another person.
+    /// Applies the operations to the user. Returns NotFound for an unknown user, and Forbidden for
+    /// an emergency account or an attempt to set a different person's externalId.
     [[nodiscard]] core::Result<domain::ScimUser>
     change(const domain::CallContext &call, const QUuid &id,
            const std::vector<domain::ScimOperation> &operations) const;
-    /// Disables the account. It stays, with its history. The same errors as `change`.
+    /// Disables the account, but keeps it and its history. Returns the same errors as `change`.
     [[nodiscard]] core::Result<void> remove(const domain::CallContext &call, const QUuid &id) const;
 
     /// Returns NotFound for an unknown or deleted user.
@@ -60,7 +61,7 @@ private:
                                                  const domain::ScimUser &after) const;
     [[nodiscard]] core::Result<void> checkAddress(storage::Transaction &tx, const QUuid &accountId,
                                                   const domain::ScimUser &user) const;
-    /// Stores the user and makes the account follow.
+    /// Saves the SCIM user and updates the account to match.
     [[nodiscard]] core::Result<Events> settle(storage::Transaction &tx,
                                               const storage::ProvisionedUser &before,
                                               const domain::ScimUser &after,

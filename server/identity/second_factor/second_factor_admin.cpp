@@ -27,7 +27,7 @@ namespace {
 
 using Tokens = std::vector<api::ApiToken>;
 
-/// So that programs can show their names in a sentence.
+/// Keeps the list of tokens short enough for programs to show their names in a sentence.
 constexpr int maxTokens = 20;
 
 core::Failure alreadyEnabled()
@@ -55,7 +55,7 @@ core::Failure notEnabled()
     return failure(ErrorCode::WrongState, u"You have not set up a second factor."_s);
 }
 
-/// Each key has its own count of attempts to confirm it.
+/// Confirmation attempts are counted separately for each secret.
 storage::LoginAttemptKey attemptKeyForSetup(const FingerprintKey &fingerprints,
                                             const domain::Caller &owner,
                                             const SealedTotpSecret &sealed)
@@ -119,8 +119,9 @@ Result<NewSecondFactor> SecondFactorAdmin::begin(const domain::CallContext &call
     return made;
 }
 
-/// Limits the attempts. Otherwise a stolen session could try all codes for a key that its owner has
-/// not confirmed.
+/// Verifies the first code for a new secret and returns its time step. Attempts are limited,
+/// because otherwise a stolen session could try every code for a secret that its owner hasn't
+/// confirmed.
 Result<std::int64_t> SecondFactorAdmin::stepOfFirstCode(const domain::CallContext &call,
                                                         const SealedTotpSecret &sealed,
                                                         const SecretBytes &code) const
@@ -191,14 +192,15 @@ Result<EnabledSecondFactor> SecondFactorAdmin::confirm(const domain::CallContext
     }
     auto enabled = m_parts.unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<Tokens>> {
         const auto now = storage::users::findForUpdate(tx, call.actor.id);
-        // A new password may have ended this session while it waited for the lock.
+        // A password change may have ended this session while we were waiting for the lock.
         if (const auto actor = currentActor(tx, call); !actor)
             return failure(actor);
         if (!now || !storage::second_factors::confirmSecret(tx, *sealed, *step, hashes))
             return notBegun();
         storage::login_counters::forget(
             tx, attemptKeyForSetup(m_parts.fingerprints, call.actor, *sealed));
-        // Somebody who knows only the password may have logged in elsewhere.
+        // Stop trusting other addresses, because someone who knows only the password may have
+        // logged in from them.
         m_parts.guard.distrustOthers(tx, call.actor.email, call.peerAddress);
         const int ended = storage::sessions::revokeAllOf(tx, call.actor.id, call.actor.sessionId);
         Tokens tokens = liveTokensOf(tx, call.actor.id);
@@ -245,7 +247,7 @@ Result<void> SecondFactorAdmin::reset(const domain::CallContext &call, const QUu
                        u"To disable your own second factor, use your password and a code."_s);
     const auto done =
         m_parts.unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<bool>> {
-            // The lock keeps the user from gaining permissions between this check and the change.
+            // The lock prevents the user from gaining permissions between our check and the change.
             storage::user_roles::lockChanges(tx);
             const auto actor = currentActor(tx, call, model::permissions::userEdit);
             if (!actor)
@@ -253,8 +255,8 @@ Result<void> SecondFactorAdmin::reset(const domain::CallContext &call, const QUu
             const auto user = storage::users::findForUpdate(tx, userId);
             if (!user)
                 return notFound(u"user");
-            // The password of a linked user works, too, and each login with the provider can bring
-            // roles of groups.
+            // A linked user's password works too, and any login with the provider can add roles
+            // from groups, so their current roles aren't enough to go by.
             const auto may = storage::user_identities::isLinked(tx, userId)
                                  ? domain::checkMayTakeOver(*actor, {.followsGroups = true})
                                  : checkMayTakeOver(tx, *actor, userId);

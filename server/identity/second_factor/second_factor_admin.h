@@ -1,4 +1,4 @@
-// People enable and disable their second factor, and administrators reset it.
+// Lets people enable and disable their second factor, and lets administrators reset it.
 #pragma once
 
 #include "server/identity/login/password_service.h"
@@ -32,17 +32,18 @@ struct SecondFactorParts
 /// What a person enters in an authenticator app.
 struct NewSecondFactor
 {
-    /// In base32.
+    /// The secret in base32.
     core::SecretBytes secret = {};
-    /// The same for a QR code.
+    /// The secret as a URL, for a QR code.
     core::SecretBytes url = {};
 };
 
 struct EnabledSecondFactor
 {
-    /// Nobody can read them again.
+    /// These are returned only once.
     std::vector<core::SecretBytes> recoveryCodes = {};
-    /// Still work without a code. Somebody who knew only the password may have made them.
+    /// The user's API tokens, which still work without a code. Someone who knew only the password
+    /// may have created them.
     std::vector<api::ApiToken> tokens = {};
 };
 
@@ -54,23 +55,24 @@ public:
     {}
 
     [[nodiscard]] core::Result<api::SecondFactor> get(const domain::CallContext &call) const;
-    /// Creates a secret for the caller. It has no effect until `confirm`. Returns WrongState if the
-    /// caller has a second factor, and the errors of PasswordService::proveAgain.
+    /// Creates a secret for the caller, which has no effect until `confirm` is called. Returns
+    /// WrongState if the caller already has a second factor, and the errors of
+    /// PasswordService::proveAgain.
     [[nodiscard]] core::Result<NewSecondFactor> begin(const domain::CallContext &call,
                                                       const core::SecretBytes &password) const;
-    /// Enables the second factor and ends the caller's other sessions, but not the API tokens,
-    /// which programs need. Returns InvalidValue for a wrong code, LockedOut after five for the
-    /// same secret, and WrongState without `begin`.
+    /// Enables the second factor and ends the caller's other sessions. API tokens are kept, because
+    /// programs need them. Returns InvalidValue for a wrong code, LockedOut after five wrong codes
+    /// for the same secret, and WrongState if `begin` wasn't called.
     [[nodiscard]] core::Result<EnabledSecondFactor> confirm(const domain::CallContext &call,
                                                             const core::SecretBytes &code) const;
-    /// Returns WrongState if the caller has no second factor, and the errors of
+    /// Disables the caller's second factor. Returns WrongState if they have none, and the errors of
     /// PasswordService::proveAgain.
     [[nodiscard]] core::Result<void> disable(const domain::CallContext &call,
                                              const core::SecretBytes &password,
                                              const core::SecretBytes &code) const;
-    /// Removes the second factor of another user and ends their sessions. Has no effect if there is
-    /// none. Needs the same as setting the password (domain::checkMayTakeOver), and returns the
-    /// same errors.
+    /// Removes another user's second factor and ends their sessions. Does nothing if they have
+    /// none. Has the same requirements and errors as setting their password
+    /// (domain::checkMayTakeOver).
     [[nodiscard]] core::Result<void> reset(const domain::CallContext &call,
                                            const QUuid &userId) const;
 

@@ -23,7 +23,7 @@ core::Error wrongCode()
 core::Error SecondFactorCheck::missingCode(const QUuid &userId) const
 {
     const QString pointer = u"/code"_s;
-    // Programs that know no second factor show this text.
+    // Clients that don't support second factors show this message as is.
     core::Error error{
         .code = core::ErrorCode::SecondFactorRequired,
         .message =

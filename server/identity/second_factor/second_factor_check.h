@@ -11,21 +11,21 @@
 
 namespace sb::services {
 
-/// A right code that was not used yet.
+/// A correct code that hasn't been used yet.
 struct RightCode
 {
-    /// For the audit trail.
+    /// The kind of code, for the audit trail.
     QString kind = {};
-    /// Uses the code up. Returns false if another call has done so. Runs in the transaction of what
-    /// the code is for.
+    /// Marks the code as used. Returns false if another call already has. Run it in the transaction
+    /// of the action that the code authorizes.
     std::function<bool(storage::Transaction &tx)> use;
 };
 
 class SecondFactorCheck
 {
 public:
-    /// People go to `securityKeyPage` with a security key. It is empty if there are no security
-    /// keys. The other arguments must outlive this object.
+    /// `securityKeyPage` is the URL where people use their security key, or empty if security keys
+    /// aren't available. The other arguments must outlive this object.
     SecondFactorCheck(const UnitOfWork &unitOfWork, crypto::Kms &kms,
                       const FingerprintKey &fingerprints, const core::Clock &clock,
                       QString securityKeyPage)
@@ -33,8 +33,8 @@ public:
           m_securityKeyPage(std::move(securityKeyPage))
     {}
 
-    /// Returns SecondFactorRequired, which tells where the user gets a code. Only for callers who
-    /// know the password.
+    /// Returns the SecondFactorRequired error, which says where the user can get a code. Only
+    /// return it to callers who know the password.
     [[nodiscard]] core::Error missingCode(const QUuid &userId) const;
 
     /// Returns wrongCode() for a wrong code, and Unavailable if the KMS is unavailable. Recovery
@@ -57,7 +57,7 @@ private:
     QString m_securityKeyPage;
 };
 
-/// InvalidCredentials at `/code`.
+/// Returns an InvalidCredentials error at `/code`.
 [[nodiscard]] core::Error wrongCode();
 
 } // namespace sb::services

@@ -73,7 +73,8 @@ bool second_factors::confirmSecret(Transaction &tx, const SealedTotpSecret &secr
 
 bool second_factors::useStep(Transaction &tx, const QUuid &secretId, std::int64_t step)
 {
-    // Three codes are valid at a time. More are kept in case the clock jumps back.
+    // Only three codes are valid at a time, but we remember more used steps in case the clock jumps
+    // back.
     static const QString useTimeStep = uR"(
         UPDATE totp_secrets SET used_steps = (ARRAY[:step::bigint] || used_steps)[1 : 20]
         WHERE id = ? AND confirmed_at IS NOT NULL AND NOT :step = ANY (used_steps))"_s;

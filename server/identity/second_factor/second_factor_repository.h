@@ -1,4 +1,5 @@
-// Tables totp_secrets and recovery_codes: the second factor of people who log in with a password.
+// Queries for the `totp_secrets` and `recovery_codes` tables, which store the second factor of
+// people who log in with a password.
 #pragma once
 
 #include "server/platform/database/transaction.h"
@@ -16,7 +17,7 @@ namespace sb::storage {
 /// The encrypted secret of an authenticator app.
 struct SealedTotpSecret
 {
-    /// Each new secret of a user has another id.
+    /// Changes whenever the user gets a new secret.
     QUuid id = {};
     QUuid userId = {};
     QByteArray ciphertext = {};
@@ -26,16 +27,16 @@ struct SealedTotpSecret
     bool isConfirmed = false;
 };
 
-/// Where a person has a recovery code from.
+/// Where a recovery code came from.
 enum class CodeSource { List, SecurityKey };
 
 namespace second_factors {
 
-/// Returns what people may know. `isRequired` stays false.
+/// Returns the status of the user's second factor, without any secrets. `isRequired` is left false.
 [[nodiscard]] api::SecondFactor find(Transaction &tx, const QUuid &userId);
 [[nodiscard]] std::optional<SealedTotpSecret> findSecret(Transaction &tx, const QUuid &userId);
-/// Stores a secret that must be confirmed. Replaces one that was not. Returns false if the user
-/// has a confirmed one.
+/// Stores an unconfirmed secret, replacing any earlier unconfirmed one. Returns false if the user
+/// already has a confirmed secret.
 [[nodiscard]] bool insertSecret(Transaction &tx, const SealedTotpSecret &secret);
 /// Enables the second factor of the user, and counts the code of that time step as used.
 /// Returns false if the secret was confirmed or replaced meanwhile.
@@ -46,11 +47,11 @@ namespace second_factors {
 /// Returns nullopt if the user has no such recovery code.
 [[nodiscard]] std::optional<CodeSource> findRecoveryCode(Transaction &tx, const QUuid &userId,
                                                          const QByteArray &hash);
-/// Stores the code that a security key gives. It works like a recovery code for
-/// `lifetimeSeconds`.
+/// Stores a code that was obtained with a security key. It works like a recovery code, but expires
+/// after `lifetimeSeconds`.
 void insertKeyCode(Transaction &tx, const QUuid &userId, const QByteArray &hash,
                    int lifetimeSeconds);
-/// Returns false if the user has no such recovery code. Each one works once.
+/// Uses up a recovery code. Returns false if the user has no such code.
 [[nodiscard]] bool useRecoveryCode(Transaction &tx, const QUuid &userId, const QByteArray &hash);
 /// Returns false if the user has no second factor.
 [[nodiscard]] bool remove(Transaction &tx, const QUuid &userId);

@@ -8,7 +8,8 @@ namespace sb::handlers {
 
 namespace {
 
-/// Writes the rows of the QR code. There are none if no QR code can hold the text.
+/// Writes the QR code as an array of rows. The array is empty if the text is too long for a QR
+/// code.
 void writeQrCode(codec::JsonWriter &json, const core::SecretBytes &text)
 {
     const auto code = qr::qrCodeOf(core::viewOf(text).toByteArray()).value_or(qr::QrCode());
@@ -94,7 +95,8 @@ void addSecondFactorRoutes(Routes &routes, const services::SecondFactorAdmin &fa
                     return Response::noContent();
                 });
 
-    // Like setting a password, this helps to log in as the user.
+    // This has the same requirements as setting a password, because it also helps someone log in as
+    // the user.
     routes.remove(paths::userSecondFactor,
                   {.auth = AuthClass::Session, .permission = permissions::userEdit},
                   [&](const Request &request) {

@@ -15,10 +15,10 @@ constexpr qsizetype appCodeSize = 6;
 constexpr qsizetype recoveryCodeSize = 16;
 constexpr qsizetype recoveryGroup = 4;
 
-/// Returns the character that counts, or 0 for one that no code has.
+/// Returns the canonical form of a typed character, or NUL if it can't occur in a code.
 char codeLetter(QChar typed)
 {
-    // Also digits of other scripts.
+    // This also accepts digits from other scripts.
     if (const int digit = typed.digitValue(); digit >= 0)
         return static_cast<char>('0' + digit);
     const char letter = typed.toUpper().toLatin1();

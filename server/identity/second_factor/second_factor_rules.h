@@ -1,4 +1,4 @@
-// Codes of a second factor as people type them, and what an authenticator app reads.
+// Parses and formats second-factor codes, and builds the URL that an authenticator app reads.
 #pragma once
 
 #include "shared/core/secret_bytes.h"
@@ -10,28 +10,28 @@
 
 namespace sb::domain {
 
-/// A person gets this many, for the case that the app is lost.
+/// How many recovery codes a person gets, in case they lose their app.
 inline constexpr int recoveryCodeCount = 10;
 /// Random bytes of one recovery code.
 inline constexpr std::size_t recoveryCodeBytes = 10;
 
 struct SecondFactorCode
 {
-    /// Otherwise it is a code of an authenticator app.
+    /// True for a recovery code, false for a code from an authenticator app.
     bool isRecovery = false;
     /// Without spaces and dashes. Recovery codes are in capital letters.
     core::SecretBytes text = {};
 };
 
-/// Reads a code. Spaces, dashes and letter case do not matter. A recovery code may have O for 0,
-/// and I or L for 1. Returns nullopt for a text that cannot be a code.
+/// Parses a code, ignoring spaces, dashes and case. In a recovery code, O is accepted for 0, and I
+/// or L for 1. Returns nullopt if the input can't be a code.
 [[nodiscard]] std::optional<SecondFactorCode> secondFactorCodeFrom(const core::SecretBytes &typed);
 
-/// Returns the recovery code that `random` stands for, as people see it: `7K3M-2PQX-W9FT-0HBD`.
+/// Formats `random` as a recovery code, such as `7K3M-2PQX-W9FT-0HBD`.
 [[nodiscard]] core::SecretBytes recoveryCodeOf(std::span<const unsigned char> random);
 
-/// Returns the `otpauth:` URL that apps read from a QR code. `issuer` tells the entries of several
-/// servers apart.
+/// Returns the `otpauth:` URL that apps read from a QR code. `issuer` distinguishes the entries for
+/// different servers.
 [[nodiscard]] core::SecretBytes otpauthUrl(const QString &issuer, const QString &email,
                                            const core::SecretBytes &secretText);
 

@@ -8,8 +8,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Behind # in the address of the page are the challenge for a new key and the owner's e-mail
-/// address. Without them, the key gives a code for a login.
+/// To add a key, the URL fragment carries the challenge and the owner's email address. Without a
+/// fragment, the page uses the key to get a login code.
 constexpr char keyScript[] = R"js('use strict';
 const [ticket, owner = ''] = location.hash.slice(1).split('/');
 history.replaceState(null, '', location.pathname);

@@ -8,7 +8,7 @@ std::optional<QUuid> security_keys::insert(Transaction &tx, const QUuid &totpSec
                                            const QByteArray &id, const QByteArray &publicKey,
                                            const QByteArray &challenge)
 {
-    // The lock waits for a call that disables the second factor.
+    // The lock makes us wait for any concurrent call that disables the second factor.
     static const QString insertKey = uR"(
         WITH factor AS (
             SELECT s.id, s.user_id FROM totp_secrets s JOIN users u ON u.id = s.user_id
@@ -39,7 +39,8 @@ std::optional<StoredSecurityKey> security_keys::find(Transaction &tx, const QByt
 bool security_keys::useChallenge(Transaction &tx, const QByteArray &id, const QByteArray &challenge,
                                  std::int64_t signatureCount)
 {
-    // Challenges expire long before a person has signed so many.
+    // Remembering the last 100 challenges is enough, because they expire long before a person could
+    // sign that many.
     static const QString useKey = uR"(
         UPDATE security_keys
         SET used_challenges = (ARRAY[:challenge::bytea] || used_challenges)[1 : 100], signature_count = :signature_count

@@ -1,4 +1,4 @@
-// Table security_keys.
+// Queries for the `security_keys` table.
 #pragma once
 
 #include "server/platform/database/transaction.h"
@@ -26,8 +26,9 @@ namespace security_keys {
                                           const QByteArray &challenge);
 /// Returns nullopt if no enabled user has such a key.
 [[nodiscard]] std::optional<StoredSecurityKey> find(Transaction &tx, const QByteArray &id);
-/// Returns false if the key has signed the challenge before, or was removed. Also if its count
-/// of signatures has not grown, because then two devices have the key.
+/// Marks the challenge as used. Returns false if the key has signed it before or has been removed.
+/// Also returns false if the key's signature counter hasn't increased, which means that it has been
+/// cloned.
 [[nodiscard]] bool useChallenge(Transaction &tx, const QByteArray &id, const QByteArray &challenge,
                                 std::int64_t signatureCount);
 

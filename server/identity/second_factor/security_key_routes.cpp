@@ -21,7 +21,7 @@ QByteArray keyBytes(const std::optional<core::SecretBytes> &read)
     return read ? core::viewOf(*read).toByteArray() : QByteArray();
 }
 
-/// For an answer with a secret text.
+/// Returns a JSON response with a single secret string.
 Response secretTextResponse(QStringView name, const core::SecretBytes &text)
 {
     codec::JsonWriter json;
@@ -60,7 +60,7 @@ void addSecurityKeyRoutes(Routes &routes, const services::SecurityKeys &keys)
                         u"url", orRefuse(keys.begin(request.call, proof.password, proof.code)));
                 });
 
-    // The challenge from the call above stands for the person.
+    // No login is needed, because the challenge from the call above identifies the person.
     routes.post(paths::securityKeyConfirm, anyone, [&](const Request &request) {
         const auto body = orRefuse(request.jsonObject());
         codec::ObjectReader reader(body.root());

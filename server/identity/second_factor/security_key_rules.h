@@ -1,4 +1,5 @@
-// What a browser tells about a page that used a security key (WebAuthn level 2, client data).
+// Checks what a browser reports about the page that used a security key (client data in WebAuthn
+// Level 2).
 #pragma once
 
 #include <optional>
@@ -12,11 +13,11 @@ namespace sb::domain {
 
 enum class KeyUse { Create, LogIn };
 
-/// Returns the origin of an address as browsers write it: without path and usual port.
+/// Returns a URL's origin as browsers serialize it, without the path or a default port.
 [[nodiscard]] QString originOf(const QUrl &address);
 
-/// Returns the challenge that the page gave to the key. Returns nullopt for malformed data, another
-/// use, or a page of another origin.
+/// Returns the challenge that the page passed to the key. Returns nullopt if the data is malformed,
+/// is for a different `use`, or comes from another origin.
 [[nodiscard]] std::optional<QByteArray> challengeIn(const QByteArray &clientData, KeyUse use,
                                                     const QString &origin);
 

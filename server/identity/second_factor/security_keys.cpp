@@ -19,7 +19,8 @@ using storage::Transaction;
 
 namespace {
 
-// A challenge has these parts, and then their keyed fingerprint. So no server has to store it.
+// A challenge consists of these parts followed by their keyed fingerprint, so no server has to
+// store it.
 constexpr qsizetype secretIdSize = 16;
 constexpr qsizetype expirySize = 8;
 constexpr qsizetype nonceSize = 16;
@@ -88,7 +89,7 @@ std::optional<QUuid> SecurityKeys::secretIn(const QByteArray &challenge) const
         return std::nullopt;
     const auto expiresAt = qFromBigEndian<std::int64_t>(signedPart.constData() + secretIdSize);
     const std::int64_t left = expiresAt - m_parts.clock.now().seconds();
-    // More is left if the clock has jumped back.
+    // More time than a challenge's lifetime can only be left if the clock jumped back.
     if (left < 0 || left > challengeSeconds + clockTolerance)
         return std::nullopt;
     return QUuid::fromRfc4122(signedPart.first(secretIdSize));
@@ -124,7 +125,8 @@ Result<SecretBytes> SecurityKeys::begin(const domain::CallContext &call,
         });
     if (!begun)
         return failure(begun);
-    // Browsers do not send the part behind # to servers and proxies, so no log has it.
+    // Put the challenge in the URL fragment. Browsers don't send it to servers or proxies, so it
+    // can't end up in a log.
     QByteArray address = QUrl(m_page).toEncoded() + '#' + core::toBase64Url(challengeFor(*begun)) +
                          '/' + QUrl::toPercentEncoding(call.actor.email);
     return SecretBytes::takeFrom(address);

@@ -1,6 +1,6 @@
-// Security keys (WebAuthn) of people with a second factor. A key answers on a page of this server,
-// which then shows a code. The code works like a recovery code for some minutes, so every program
-// that asks for codes also works with security keys.
+// Security keys (WebAuthn) for people who have a second factor. They use the key on one of this
+// server's pages, which then shows a code. That code works like a recovery code for a few minutes,
+// so any program that prompts for a code also supports security keys.
 #pragma once
 
 #include "server/identity/login/password_service.h"
@@ -26,38 +26,43 @@ struct SecurityKeyParts
 class SecurityKeys
 {
 public:
-    /// People use their keys on `page`, and browsers bind keys to its host. Without SB_PUBLIC_URL,
-    /// the page has no host, and there are no security keys.
+    /// `page` is the URL where people use their keys, and browsers bind keys to its host. Without
+    /// SB_PUBLIC_URL it has no host, and security keys are unavailable.
     SecurityKeys(const SecurityKeyParts &parts, const QString &page);
 
     [[nodiscard]] bool isOn() const { return !m_origin.isEmpty(); }
 
     /// Returns a new challenge for a login, in base64url.
     [[nodiscard]] QByteArray challenge() const;
-    /// Returns the address where the caller adds a key. It works once, for some minutes. Returns
-    /// WrongState without a second factor, and the errors of PasswordService::proveAgain.
+    /// Returns a URL where the caller can add a key. It works once, and expires after a few
+    /// minutes. Returns WrongState if the caller has no second factor, and the errors of
+    /// PasswordService::proveAgain.
     [[nodiscard]] core::Result<core::SecretBytes> begin(const domain::CallContext &call,
                                                         const core::SecretBytes &password,
                                                         const core::SecretBytes &code) const;
-    /// Adds the key that the browser brings from that address. Returns WrongState if the address
-    /// has expired or was used, InvalidValue for a key that does not fit, and RateLimited after too
-    /// many attempts from the client address.
+    /// Adds the key that the browser created at the URL from `begin`. Returns WrongState if that
+    /// URL has expired or was already used, InvalidValue for an unsupported key, and RateLimited
+    /// after too many attempts from the client's address.
     [[nodiscard]] core::Result<void> add(const domain::CallContext &call,
                                          const QByteArray &clientData,
                                          const QByteArray &authenticatorData) const;
-    /// Returns a code for the owner of the key. Returns InvalidCredentials if the signature does
-    /// not count, and RateLimited after too many attempts from the client address.
+    /// Verifies a key's signature and returns a login code for its owner. Returns
+    /// InvalidCredentials if the signature is rejected, and RateLimited after too many attempts
+    /// from the client's address.
     [[nodiscard]] core::Result<core::SecretBytes>
     codeFor(const domain::CallContext &call, const QByteArray &keyId,
             const crypto::KeySignature &signature) const;
 
 private:
-    /// Audits a signature that does not count. `owner` is the user who has the key, if any.
+    /// Audits a rejected signature and returns the error. `owner` is the user that the key belongs
+    /// to, if any.
     [[nodiscard]] core::Failure refuse(const domain::CallContext &call,
                                        const std::optional<QUuid> &owner) const;
-    /// `totpSecretId` is null for a login.
+    /// Creates a challenge for adding a key to this second factor, or for a login if `totpSecretId`
+    /// is null.
     [[nodiscard]] QByteArray challengeFor(const QUuid &totpSecretId) const;
-    /// Returns nullopt for a challenge that has expired or comes from elsewhere.
+    /// Returns the TOTP secret ID in a challenge, or nullopt if the challenge has expired or wasn't
+    /// issued by us.
     [[nodiscard]] std::optional<QUuid> secretIn(const QByteArray &challenge) const;
 
     SecurityKeyParts m_parts;

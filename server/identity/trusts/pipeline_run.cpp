@@ -14,8 +14,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The claim repeats the repository and the ref. With them, a quotation may cut off the file's
-/// name.
+/// Returns the workflow without the repository and ref that its claim repeats. With them, it could
+/// be so long that quoting it cuts off the file name.
 QString shortWorkflowOf(const QJsonObject &run)
 {
     QString workflow = run.value("workflow"_L1).toString();
@@ -32,8 +32,9 @@ QString shortWorkflowOf(const QJsonObject &run)
 
 QJsonObject pipelineRunOf(const api::Trust &trust, const QJsonObject &token)
 {
-    // GitHub's name of each claim comes first. Those of GitLab, CircleCI, Bitbucket, Buildkite and
-    // HCP Terraform follow. Buildkite's `pipeline_id` is no run, so its `build_number` precedes it.
+    // For each member, GitHub's claim name comes first, followed by those of GitLab, CircleCI,
+    // Bitbucket, Buildkite and HCP Terraform. Buildkite's `pipeline_id` doesn't identify a run, so
+    // its `build_number` is listed before that name.
     static const std::vector<std::pair<QString, QStringList>> claimsOfMembers{
         {u"subject"_s, {u"sub"_s}},
         {u"repository"_s, {u"repository"_s, u"project_path"_s, u"oidc.circleci.com/vcs-origin"_s}},
@@ -49,7 +50,8 @@ QJsonObject pipelineRunOf(const api::Trust &trust, const QJsonObject &token)
     QJsonObject run{{u"trust"_s, trust.name}, {u"issuer"_s, trust.issuer}};
     for (const auto &[member, claims] : claimsOfMembers) {
         for (const QString &claim : claims) {
-            // Whoever starts the pipeline chooses some of these, such as the name of a branch.
+            // Truncate and sanitize the value, because whoever starts the pipeline controls some of
+            // these claims, such as the branch name.
             QString value = token.value(claim).toVariant().toString().left(maxLength);
             for (QChar &character : value) {
                 if (isControlCharacter(character))

@@ -1,15 +1,15 @@
-// What approvers learn about the pipeline that has made a request.
+// Describes to approvers the pipeline that made a request.
 #pragma once
 
 #include "shared/api/trust.h"
 
 namespace sb::domain {
 
-/// Returns `trust` and `issuer`, and those of `subject`, `repository`, `ref`, `commit`,
-/// `workflow`, `event`, `run` and `started_by` that the token tells.
+/// Returns `trust` and `issuer`, plus whichever of `subject`, `repository`, `ref`, `commit`,
+/// `workflow`, `event`, `run` and `started_by` the token provides.
 [[nodiscard]] QJsonObject pipelineRunOf(const api::Trust &trust, const QJsonObject &token);
 
-/// Returns a sentence about the run. Empty without one.
+/// Returns a sentence that describes the run, or an empty string if there is no run.
 [[nodiscard]] QString pipelineText(const QJsonObject &run);
 
 } // namespace sb::domain

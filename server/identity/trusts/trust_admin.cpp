@@ -67,7 +67,8 @@ Result<api::Trust> TrustAdmin::add(const domain::CallContext &call, const QUuid 
     trust->id = QUuid::createUuid();
     trust->userId = userId;
     return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<api::Trust>> {
-        // The lock keeps the account from gaining permissions between this check and the new trust.
+        // The lock prevents the account from gaining permissions between our check and the creation
+        // of the trust.
         storage::user_roles::lockChanges(tx);
         const auto actor = currentActor(tx, call, model::permissions::userEdit);
         if (!actor)
@@ -110,7 +111,7 @@ Result<void> TrustAdmin::remove(const domain::CallContext &call, const QUuid &us
         const auto actor = currentActor(tx, call, model::permissions::userEdit);
         if (!actor)
             return failure(actor);
-        // As with API tokens: a stolen login must not lock the real pipelines out.
+        // As with API tokens, a stolen login must not be able to lock out the real pipelines.
         if (actor->id == userId)
             return failure(ErrorCode::Forbidden,
                            u"An account cannot delete its own trusts. Ask an administrator."_s);

@@ -1,4 +1,5 @@
-// Creates, lists and deletes the trusts of service accounts, under the rules for their API tokens.
+// Creates, lists and deletes the trusts of service accounts, following the same rules as for their
+// API tokens.
 #pragma once
 
 #include "server/platform/common/page.h"
@@ -10,19 +11,21 @@ namespace sb::services {
 class TrustAdmin
 {
 public:
-    /// `unitOfWork` must outlive this object. Trusts need SB_PUBLIC_URL, their audience.
+    /// `unitOfWork` must outlive this object. Trusts require SB_PUBLIC_URL, which is the audience
+    /// of their tokens.
     TrustAdmin(const UnitOfWork &unitOfWork, bool hasPublicUrl)
         : m_unitOfWork(unitOfWork), m_hasPublicUrl(hasPublicUrl)
     {}
 
-    /// The trust keeps permissions as a new API token does, with the same errors. Returns
-    /// WrongState for a person, and Conflict for a name that the account has.
+    /// Creates a trust. Its permissions are determined as for a new API token, with the same
+    /// errors. Returns WrongState if the account is a person's, and Conflict if it already has a
+    /// trust with this name.
     [[nodiscard]] core::Result<api::Trust> add(const domain::CallContext &call, const QUuid &userId,
                                                const api::Trust &wanted) const;
     /// Oldest first.
     [[nodiscard]] core::Result<domain::Page<api::Trust>>
     list(const QUuid &userId, const domain::PageRequest &page) const;
-    /// Also ends the logins of the trust.
+    /// Deletes the trust and ends all logins that were made through it.
     [[nodiscard]] core::Result<void> remove(const domain::CallContext &call, const QUuid &userId,
                                             const QUuid &trustId) const;
 

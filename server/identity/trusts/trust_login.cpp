@@ -56,12 +56,13 @@ core::Failure trustLoginFailed()
 
 struct TrustLogin::Verdict
 {
-    /// The trust that accepts the token, or that comes nearest. It has no ID if there is none.
+    /// The trust that accepts the token or, failing that, the closest match. Its ID is null if
+    /// there is none.
     api::Trust trust = {};
     /// The token's claims, if the trust accepts it.
     QJsonObject claims = {};
     std::optional<domain::TrustRefusal> refusal = {};
-    /// A trust may accept the token as soon as its issuer answers.
+    /// The issuer couldn't be reached, so a trust may still accept the token once it responds.
     bool isIssuerAway = false;
 
     static Verdict refused(const QString &reason, const QString &claim = {})
@@ -69,7 +70,8 @@ struct TrustLogin::Verdict
         return {.refusal = domain::TrustRefusal{.claim = claim, .reason = reason}};
     }
 
-    /// Issuers are compared exactly. So a refusal names a trust that spells this one differently.
+    /// Issuers are compared exactly, so if a trust has the same issuer spelled differently, mention
+    /// it in the refusal.
     void nameMisspelled(const std::vector<api::Trust> &trusts, const QString &issuer)
     {
         const auto similar = std::ranges::find_if(trusts, [&](const api::Trust &each) {
@@ -97,7 +99,7 @@ Result<OpenedSession> TrustLogin::logIn(const domain::CallContext &call, const Q
             .value();
     if (!account)
         return refuse(call, {}, Verdict::refused(u"No account has this email address."_s));
-    // No transaction is open meanwhile, because an issuer may be slow.
+    // This runs outside any transaction, because the issuer may be slow.
     const Verdict verdict = account->user.enabled ? judge(account->trusts, token)
                                                   : Verdict::refused(u"The account is disabled."_s);
     if (verdict.refusal)
@@ -113,11 +115,13 @@ TrustLogin::Verdict TrustLogin::judge(const std::vector<api::Trust> &trusts,
     const auto unverified = crypto::unverifiedContent(core::viewOf(token));
     if (!unverified)
         return Verdict::refused(unverified.error().message);
-    // It only chooses among the trusts. They decide where the keys come from.
+    // The unverified issuer is only used to select trusts. The trusts themselves determine where
+    // the keys come from.
     const QString issuer = unverified->value("iss"_L1).toString();
     Verdict nearest = Verdict::refused(
         u"The account has no trust for the issuer %1."_s.arg(core::quoted(issuer)), u"iss"_s);
-    // The trusts without keys of their own share one check, so that an absent issuer is asked once.
+    // Trusts without their own keys share one signature check, so that an unreachable issuer is
+    // only contacted once.
     std::optional<Result<QJsonObject>> byIssuer;
     for (const api::Trust &trust : trusts) {
         if (trust.issuer != issuer)
@@ -159,7 +163,8 @@ Result<OpenedSession> TrustLogin::open(const domain::CallContext &call, const ap
                                        .seconds = trustLoginSeconds};
     const auto expiresAt =
         m_parts.unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<core::Timestamp>> {
-            // This locks the account. Disabling it does the same, and then deletes its trusts.
+            // This locks the account. Disabling an account takes the same lock before it deletes
+            // the trusts.
             storage::users::rememberLogin(tx, user.id);
             const auto end = storage::trusts::insertLogin(tx, login);
             if (!end)
@@ -188,7 +193,8 @@ core::Failure TrustLogin::refuse(const domain::CallContext &call,
         metadata.insert(u"claim"_s, why.claim);
     if (!verdict.trust.id.isNull())
         metadata.insert(u"trust"_s, verdict.trust.name);
-    // Whoever corrects one claim sees the next refusal at once. Callers can invent no such subject.
+    // The subject includes the claim, so after fixing one claim, the next refusal shows up in the
+    // audit trail immediately. Callers can't make up new subjects of this form.
     m_parts.failedAttempts.record(
         call, u"trust:%1:%2:%3"_s.arg(resource, verdict.trust.name, why.claim),
         {.action = u"auth.trust_login"_s, .resource = resource, .metadata = metadata});

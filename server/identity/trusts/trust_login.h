@@ -28,15 +28,15 @@ public:
         const core::Clock &clock;
         /// SB_PUBLIC_URL.
         QString audience = {};
-        /// Where issuers may be.
+        /// The networks that issuers may be in.
         outbound::NetworkRules networks = {};
     };
 
     explicit TrustLogin(Parts parts) : m_parts(std::move(parts)) {}
 
-    /// Returns a login of one hour, which is an API token with the permissions of the trust. Every
-    /// refusal is the same InvalidCredentials, and the audit trail has its cause. Returns
-    /// Unavailable if the issuer's keys cannot be fetched now.
+    /// Returns a one-hour login, which is an API token with the trust's permissions. All refusals
+    /// return the same InvalidCredentials error, and the cause is recorded in the audit trail.
+    /// Returns Unavailable if the issuer's keys can't be fetched right now.
     [[nodiscard]] core::Result<OpenedSession> logIn(const domain::CallContext &call,
                                                     const QString &email,
                                                     const core::SecretBytes &token) const;
@@ -55,7 +55,8 @@ private:
 
     Parts m_parts;
     mutable std::mutex m_mutex;
-    /// They keep the keys. Only issuers of trusts get here, so callers cannot make it grow.
+    /// One provider per issuer, to cache its keys. Only issuers that a trust names are added, so
+    /// callers can't make this map grow.
     mutable std::map<QString, oidc::Provider> m_providers;
 };
 

@@ -53,7 +53,8 @@ int trusts::removeAllOf(Transaction &tx, const QUuid &userId)
 
 std::optional<core::Timestamp> trusts::insertLogin(Transaction &tx, const Login &login)
 {
-    // The update locks the trust. A deletion comes first, or waits and then ends this login, too.
+    // The UPDATE locks the trust, so a concurrent deletion either comes first, or waits and then
+    // ends this login too.
     static const QString insertTrustLogin = uR"(
         WITH used AS (UPDATE user_trusts SET last_used_at = now() WHERE id = ? RETURNING *)
         INSERT INTO api_tokens (id, user_id, name, token_hash, permissions, expires_at, trust_id, pipeline_run)

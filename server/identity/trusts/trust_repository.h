@@ -1,4 +1,5 @@
-// Table user_trusts. The logins of a trust are rows of api_tokens, which are deleted with it.
+// Queries for the `user_trusts` table. A trust's logins are rows in `api_tokens`, and are deleted
+// along with it.
 #pragma once
 
 #include "server/platform/common/page.h"
@@ -11,7 +12,7 @@ namespace sb::storage {
 
 namespace trusts {
 
-/// Returns the stored trust, or nullopt if its account has one with that name.
+/// Stores and returns the trust. Returns nullopt if the account already has one with that name.
 [[nodiscard]] std::optional<api::Trust> insert(Transaction &tx, const api::Trust &trust);
 /// Oldest first.
 [[nodiscard]] domain::Page<api::Trust> listOf(Transaction &tx, const QUuid &userId,
@@ -19,7 +20,7 @@ namespace trusts {
 /// Returns the trust that was deleted, or nullopt if the account has none with this ID.
 [[nodiscard]] std::optional<api::Trust> remove(Transaction &tx, const QUuid &userId,
                                                const QUuid &id);
-/// Returns their number.
+/// Deletes all of the user's trusts, and returns how many there were.
 int removeAllOf(Transaction &tx, const QUuid &userId);
 
 struct Login
@@ -32,8 +33,8 @@ struct Login
     qint64 seconds = 0;
 };
 
-/// Returns when the login expires, or nullopt if the trust is gone. Forgets expired logins of the
-/// trust.
+/// Stores a login and returns its expiry time, or nullopt if the trust has been deleted. Also
+/// deletes the trust's expired logins.
 [[nodiscard]] std::optional<core::Timestamp> insertLogin(Transaction &tx, const Login &login);
 
 } // namespace trusts

@@ -40,7 +40,8 @@ Result<void> checkTrustIssuer(const api::Trust &trust)
         return failure(ErrorCode::InvalidValue,
                        u"must match the tokens' “iss” claim and be at most 500 characters"_s,
                        pointer);
-    // The server never calls such an issuer, so its name need not be an address.
+    // If the trust has its own keys, the server never calls the issuer, so it doesn't have to be a
+    // URL.
     if (!trust.keys.isEmpty())
         return {};
     const QUrl url(trust.issuer, QUrl::StrictMode);
@@ -129,12 +130,13 @@ Result<void> checkTrustPermissions(const QStringList &permissions)
     return checkPermissionList(permissions, pointer);
 }
 
-/// Issuers write the same claim as a text, a number, a truth value or a list.
+/// Returns a claim's values as strings. Issuers may write the same claim as a string, a number, a
+/// boolean or a list.
 QStringList valuesOfClaim(const QJsonValue &claim)
 {
     if (claim.isBool())
         return {claim.toBool() ? u"true"_s : u"false"_s};
-    // Qt keeps all digits of a whole number, and gives the default for any other.
+    // toInteger() keeps all digits of an integer, and returns the default for any other number.
     if (claim.isDouble())
         return claim.toInteger(-1) < 0 ? QStringList()
                                        : QStringList{QString::number(claim.toInteger())};
@@ -166,8 +168,9 @@ TrustRefusal differingClaim(const QString &name, const QStringList &had, const Q
             .passed = 1};
 }
 
-/// In a public repository of GitHub, anybody can cause these events. Their runs still have the
-/// default branch as their `ref`, so a trust that names the branch does not keep them out.
+/// Returns whether anyone can trigger this event in a public GitHub repository. Such runs still
+/// have the default branch as their `ref`, so restricting a trust to that branch doesn't keep them
+/// out.
 bool isEventOfOutsiders(const QString &event)
 {
     static const QStringList events{
@@ -179,7 +182,8 @@ bool isEventOfOutsiders(const QString &event)
 std::optional<TrustRefusal> refusalOfEvent(const api::Trust &trust, const QJsonObject &token)
 {
     const QString event = token.value(api::eventClaim).toString();
-    // Whoever writes `pull_request*` may not think of `pull_request_target`.
+    // Wildcards don't count here, because someone who writes `pull_request*` may not be thinking of
+    // `pull_request_target`.
     const bool isNamed = textsOfClaim(trust.claims.value(api::eventClaim)).contains(event);
     if (!trust.refusesOutsiders || isNamed || !isEventOfOutsiders(event))
         return std::nullopt;
@@ -190,7 +194,7 @@ std::optional<TrustRefusal> refusalOfEvent(const api::Trust &trust, const QJsonO
                         .passed = 1};
 }
 
-/// Returns any other text than an address as it is.
+/// Normalizes a URL for comparison. Anything that isn't a URL is returned unchanged.
 QString tidyAddress(const QString &text)
 {
     constexpr int httpPort = 80;

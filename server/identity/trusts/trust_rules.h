@@ -1,4 +1,4 @@
-// What a trust may ask for, and which tokens of pipelines it accepts.
+// Rules for what a trust may specify, and for which pipeline tokens it accepts.
 #pragma once
 
 #include "shared/api/trust.h"
@@ -9,33 +9,33 @@
 
 namespace sb::domain {
 
-/// Each login tries all trusts of its account.
+/// Limited because each login tries all of its account's trusts.
 inline constexpr int maxTrustsOfAccount = 100;
 
-/// Returns the trust as it is stored. Fails with InvalidValue.
+/// Validates a trust and returns it in the form in which it is stored. Fails with InvalidValue.
 [[nodiscard]] core::Result<api::Trust> checkTrust(api::Trust trust);
 
-/// Returns those of an account's permissions that a trust can keep.
+/// Returns the subset of an account's permissions that a trust may have.
 [[nodiscard]] QStringList permissionsOfTrust(QStringList permissions);
 
-/// Whether two addresses differ at most by slashes at the end, the usual port, or the spelling of
-/// scheme and host.
+/// Returns whether two URLs are equal, ignoring trailing slashes, a default port, and how the
+/// scheme and host are spelled.
 [[nodiscard]] bool isSameAddress(const QString &one, const QString &other);
 
-/// Why a token gives no login. It is for the audit trail, never for the caller.
+/// Why a token was refused. This is for the audit trail, and is never shown to the caller.
 struct TrustRefusal
 {
-    /// The claim that differs. Empty if the cause is no claim.
+    /// The claim that doesn't match. Empty if the refusal isn't about a claim.
     QString claim = {};
     QString reason = {};
-    /// How many checks the token has passed. Of several trusts, the one with the most explains the
-    /// refusal.
+    /// How many checks the token passed. If there are several trusts, the refusal with the highest
+    /// count is reported.
     int passed = 0;
 };
 
-/// Returns nullopt if the trust accepts a token whose signature is right. `now` is in seconds since
-/// 1970. A trust with `refusesOutsiders` accepts the events that anybody can cause at GitHub only
-/// if it names them.
+/// Returns why the trust refuses a token, or nullopt if it accepts it. The token's signature must
+/// already have been verified. `now` is in seconds since 1970. A trust with `refusesOutsiders` only
+/// accepts GitHub events that anyone can trigger if it lists them explicitly.
 [[nodiscard]] std::optional<TrustRefusal> refusalBy(const api::Trust &trust,
                                                     const QJsonObject &token,
                                                     const QString &audience, std::int64_t now);

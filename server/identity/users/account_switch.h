@@ -1,4 +1,4 @@
-// Enables and disables accounts, with everything that ends at that moment.
+// Enables and disables accounts, including everything that disabling an account ends.
 #pragma once
 
 #include "server/identity/roles/last_admin.h"
@@ -9,10 +9,10 @@
 
 namespace sb::services {
 
-/// SCIM enables only accounts that it has disabled itself.
+/// Who is making the change. SCIM only enables accounts that it disabled itself.
 enum class SwitchedBy { Administrator, Scim };
 
-/// What has ended because its owner was disabled.
+/// What was ended because its owner was disabled.
 struct EndedRequests
 {
     /// To be committed with the change.
@@ -31,10 +31,10 @@ class AccountSwitch
 public:
     explicit AccountSwitch(RequestEnder endRequests) : m_endRequests(std::move(endRequests)) {}
 
-    /// Disabling ends the user's sessions, tokens, trusts, links and the invitations to and from
-    /// them, and stops approved requests. Enabling does not restore them. The caller holds the lock
-    /// of the user's row and writes the events in the same transaction. Returns LastAdmin, and the
-    /// caller rolls back.
+    /// Enables or disables the account. Disabling it ends the user's sessions, tokens, trusts and
+    /// links, as well as invitations to and from them, and stops their approved requests. Enabling
+    /// it doesn't restore any of these. The caller must hold the lock on the user's row, and write
+    /// the events in the same transaction. If this returns LastAdmin, the caller must roll back.
     [[nodiscard]] core::Result<std::vector<AuditEvent>>
     turn(storage::Transaction &tx, const api::User &user, bool enabled, const LastAdmin &lastAdmin,
          SwitchedBy by = SwitchedBy::Administrator) const;

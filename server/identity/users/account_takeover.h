@@ -1,5 +1,5 @@
-// The rule for changes that can open somebody else's account (domain::checkMayTakeOver), with the
-// account as it is now.
+// Applies domain::checkMayTakeOver, the rule for changes that could give access to someone else's
+// account, to that account's current state.
 #pragma once
 
 #include "server/platform/common/caller.h"
@@ -8,8 +8,9 @@
 
 namespace sb::services {
 
-/// Fails with Escalation. Call it after storage::user_roles::lockChanges, so that the account
-/// cannot gain permissions before the change.
+/// Fails with Escalation if `taker` may not make such a change. Call
+/// storage::user_roles::lockChanges first, so that the account can't gain permissions before the
+/// change.
 [[nodiscard]] core::Result<void> checkMayTakeOver(storage::Transaction &tx,
                                                   const domain::Caller &taker, const QUuid &userId);
 

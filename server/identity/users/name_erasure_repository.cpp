@@ -7,8 +7,8 @@ using namespace Qt::StringLiterals;
 void name_erasure::overwriteCopies(Transaction &tx, const QUuid &userId,
                                    const QString &placeholderEmail)
 {
-    // SCIM's user name must not be an address, or a partial update would copy it to the account of
-    // a returning user.
+    // The SCIM userName placeholder must not be an email address, or a partial update would copy it
+    // to a returning user's account.
     static const QString overwriteNames = uR"(
         WITH scim AS (
             UPDATE scim_users

@@ -139,7 +139,8 @@ Result<api::AccessResponse> UserAdmin::setEnabled(const domain::CallContext &cal
         const auto user = storage::users::findForUpdate(tx, id);
         if (!user)
             return noSuchUser();
-        // The person could not log in with the provider, but would count as an approver.
+        // If we enabled the account, the person would count as an approver without being able to
+        // log in with the provider.
         if (enabled && isShutOut(tx, storage::scim_users::findByAccount(tx, id)))
             return failure(ErrorCode::WrongState,
                            u"This user was deactivated by the identity provider. Reactivate them "
@@ -160,8 +161,9 @@ Result<api::AccessResponse> UserAdmin::setEnabled(const domain::CallContext &cal
                                   {u"after"_s, QJsonObject{{u"scim_can_enable"_s, false}}}}}}};
         if (user->user.enabled == enabled)
             return Switched{.value = response()};
-        // It may be the caller's own old account. Groups can only give more to a person who logs in
-        // with the identity provider, which this does not change.
+        // Check for escalation, because this may be the caller's own old account. Future roles from
+        // groups don't matter here: they only go to whoever logs in with the identity provider, and
+        // enabling doesn't change who that is.
         if (enabled) {
             const domain::AccountPower asBefore{.permissions =
                                                     storage::user_roles::powersOf(tx, id)};
@@ -194,7 +196,8 @@ Result<void> UserAdmin::setPassword(const domain::CallContext &call, const QUuid
     const QString hash = crypto::hashPassword(password);
 
     return done(m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {
-        // The lock keeps the user from gaining permissions between this check and the new password.
+        // The lock prevents the user from gaining permissions between our check and the password
+        // change.
         storage::user_roles::lockChanges(tx);
         const auto actor = currentActor(tx, call, model::permissions::userEdit);
         if (!actor)
@@ -203,7 +206,8 @@ Result<void> UserAdmin::setPassword(const domain::CallContext &call, const QUuid
             return noSuchUser();
         if (const auto may = checkMayTakeOver(tx, *actor, id); !may)
             return failure(may);
-        // The account can gain permissions through groups at any login.
+        // A linked account can gain permissions from groups at any login, so the check above isn't
+        // enough for it.
         if (storage::user_identities::isLinked(tx, id))
             return failure(ErrorCode::WrongState,
                            u"This user logs in with the identity provider. To set a password, "

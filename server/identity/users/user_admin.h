@@ -13,7 +13,7 @@ namespace sb::services {
 struct AddedUser
 {
     api::User user = {};
-    /// The generated password, which is shown only once. Otherwise empty.
+    /// The generated password, which is shown only once. Empty if none was generated.
     core::SecretBytes madePassword = {};
 };
 
@@ -27,23 +27,23 @@ public:
           m_making(unitOfWork), m_switch(std::move(endRequests))
     {}
 
-    /// Adds a user without any role. `password` is only for persons, not for service accounts. A
-    /// password is generated when it is missing. A person must change it at the first login,
-    /// because the administrator has seen it. Returns InvalidValue for an invalid e-mail, name,
-    /// kind or password, and Conflict when the e-mail is in use. Slow, because it hashes the
-    /// password.
+    /// Adds a user without any roles. Only people have a `password`, not service accounts. If it is
+    /// missing, one is generated. The person must change it at their first login, because the
+    /// administrator has seen it. Returns InvalidValue for an invalid email address, name, kind or
+    /// password, and Conflict if the address is in use. Slow, because it hashes the password.
     [[nodiscard]] core::Result<AddedUser>
     add(const domain::CallContext &call, const api::User &user,
         const std::optional<core::SecretBytes> &password) const;
-    /// Lists users, oldest first, or only the user with the given e-mail in any letter case.
+    /// Lists users, oldest first. If `email` is given, returns only the user with that address,
+    /// ignoring case.
     [[nodiscard]] core::Result<domain::Page<api::User>>
     list(const domain::PageRequest &page, const std::optional<QString> &email = {}) const;
     /// Returns NotFound for an unknown ID.
     [[nodiscard]] core::Result<api::User> get(const QUuid &id) const;
-    /// Switches the account (AccountSwitch). One that SCIM has disabled stays disabled after this
-    /// has disabled it, too. Returns NotFound, LastAdmin, or Escalation when the caller may not
-    /// enable it (domain::checkMayTakeOver). Enabling returns WrongState while SCIM keeps the user
-    /// out.
+    /// Enables or disables the account (AccountSwitch). Disabling an account that SCIM has already
+    /// disabled prevents SCIM from re-enabling it. Returns NotFound, LastAdmin, or Escalation if
+    /// the caller may not enable the account (domain::checkMayTakeOver). Enabling returns
+    /// WrongState while SCIM blocks the user.
     [[nodiscard]] core::Result<api::AccessResponse> setEnabled(const domain::CallContext &call,
                                                                const QUuid &id, bool enabled) const;
     /// Sets a password that must be changed at the next login, and ends all sessions and tokens.
@@ -52,7 +52,8 @@ public:
     /// caller's own password, which needs the current one. Slow, because it hashes the password.
     [[nodiscard]] core::Result<void> setPassword(const domain::CallContext &call, const QUuid &id,
                                                  const core::SecretBytes &password) const;
-    /// Resets the counters of wrong passwords. Repeated calls have no effect. Returns NotFound.
+    /// Resets the user's wrong-password counters. Repeated calls have no effect. Returns NotFound
+    /// for an unknown user.
     [[nodiscard]] core::Result<void> unlock(const domain::CallContext &call, const QUuid &id) const;
 
 private:

@@ -25,7 +25,8 @@ using storage::Transaction;
 
 namespace {
 
-/// A stolen session must not move the account to an address of the thief.
+/// Changing your own email address requires a login this recent, so that a stolen session can't
+/// move the account to the thief's address.
 constexpr std::int64_t ownAddressProofSeconds = 15 * 60;
 
 QJsonObject recordOf(const api::User &user)
@@ -36,7 +37,8 @@ QJsonObject recordOf(const api::User &user)
 /// Returns the user with the changes, or InvalidValue.
 Result<api::User> withEdit(api::User user, const api::UserEdit &edit)
 {
-    // Forms also send an address that stays, and an earlier version may have accepted that one.
+    // Only validate a changed address. Forms also send an unchanged one, which an earlier version
+    // may have accepted under different rules.
     if (edit.email && domain::normalisedEmail(*edit.email) != user.email) {
         const auto email = domain::checkEmail(*edit.email, u"/email"_s);
         if (!email)
@@ -55,7 +57,7 @@ Result<api::User> withEdit(api::User user, const api::UserEdit &edit)
     return user;
 }
 
-/// No email can reach this address (RFC 2606).
+/// Returns the placeholder address for an erased user. No email can reach it (RFC 2606).
 QString erasedAddress(const QUuid &userId)
 {
     return u"user-%1@erased.invalid"_s.arg(core::toText(userId).section(u'-', 0, 0));
@@ -63,7 +65,7 @@ QString erasedAddress(const QUuid &userId)
 
 } // namespace
 
-/// Returns whether the next login or SCIM would change the name and the address back.
+/// Returns whether the next login or SCIM update would revert a change to the name or address.
 bool UserDetailsAdmin::followsProvider(Transaction &tx, const api::User &user) const
 {
     if (!user.enabled || m_accounts.isForEmergencies(user))
@@ -140,7 +142,8 @@ Result<void> UserDetailsAdmin::checkErasable(Transaction &tx, const api::User &u
 {
     if (user.enabled)
         return failure(ErrorCode::WrongState, u"Disable this user before erasing their name."_s);
-    // Whoever took the freed address would be allowed to log in with a password.
+    // Erasing would free the address, and whoever took it would be allowed to log in with a
+    // password.
     if (m_accounts.isForEmergencies(user))
         return failure(
             ErrorCode::WrongState,
@@ -171,7 +174,7 @@ Result<api::NameErasure> UserDetailsAdmin::eraseName(const domain::CallContext &
             return failure(erasable);
         storage::users::setDetails(tx, {.id = id, .email = email});
         storage::name_erasure::overwriteCopies(tx, id, email);
-        // The event outlives older ones that get archived, so it must not repeat the name.
+        // This event remains after older ones have been archived, so it must not contain the name.
         return Audited<api::NameErasure>(
             {.email = email, .notErased = api::nameErasureLimits()},
             AuditEvent{.action = u"user.erase_name"_s, .resource = userResource(id)});

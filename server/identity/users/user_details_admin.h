@@ -1,5 +1,4 @@
-// Changes or erases the name and the e-mail address of users. The address is the name for the
-// login.
+// Changes or erases users' names and email addresses. The email address is also the login name.
 #pragma once
 
 #include "server/identity/oidc/external_accounts.h"
@@ -17,17 +16,20 @@ public:
         : m_unitOfWork(unitOfWork), m_issuer(std::move(issuer)), m_accounts(std::move(rules))
     {}
 
-    /// Returns NotFound, InvalidValue for an invalid name or address and without any, and Conflict
-    /// if another user has the address. Returns WrongState if the provider would undo the change or
-    /// the settings name the address. Whoever has the new address at the identity provider may get
-    /// into the account (SB_OIDC_LINK_VERIFIED_EMAIL). So a change may fail with Escalation
-    /// (domain::checkMayTakeOver), and with FreshLoginRequired for the caller's own account.
+    /// Changes a user's name or email address. Returns NotFound for an unknown user, InvalidValue
+    /// if the name or address is invalid or neither is given, and Conflict if another user has the
+    /// address. Returns WrongState if the provider would undo the change, or if the server's
+    /// settings refer to the old address.
+    /// Whoever has the new address at the identity provider may gain access to the account
+    /// (SB_OIDC_LINK_VERIFIED_EMAIL). Changing it can therefore fail with Escalation
+    /// (domain::checkMayTakeOver) or, for the caller's own account, with FreshLoginRequired.
     [[nodiscard]] core::Result<void> change(const domain::CallContext &call, const QUuid &id,
                                             const api::UserEdit &edit) const;
 
-    /// Replaces the name and address of a disabled account with a placeholder. Returns NotFound,
-    /// Escalation as for a new address, and Conflict if another account has the placeholder.
-    /// Returns WrongState if the account is enabled, active in SCIM, or an emergency account.
+    /// Replaces the name and email address of a disabled account with a placeholder. Returns
+    /// NotFound for an unknown user, Escalation in the same cases as changing the address, and
+    /// Conflict if another account has the placeholder. Returns WrongState if the account is
+    /// enabled, active in SCIM, or an emergency account.
     [[nodiscard]] core::Result<api::NameErasure> eraseName(const domain::CallContext &call,
                                                            const QUuid &id) const;
 

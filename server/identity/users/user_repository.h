@@ -1,4 +1,4 @@
-// Table users.
+// Queries for the `users` table.
 #pragma once
 
 #include "server/platform/common/page.h"

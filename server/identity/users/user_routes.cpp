@@ -11,7 +11,7 @@ namespace sb::handlers {
 
 namespace {
 
-/// Returns the permissions that open a route for the caller, in alphabetical order.
+/// Returns the caller's permissions that grant access to a route, in alphabetical order.
 QStringList permissionsOf(const domain::Caller &identity)
 {
     std::set<QString> held;
@@ -78,7 +78,8 @@ void addUserRoutes(Routes &routes, const services::UserAdmin &users,
                     return respondWithSecret(added.user, added.madePassword);
                 });
 
-    // Like setting a password, a new address can help to log in as the user.
+    // This has the same requirements as setting a password, because a new email address can also
+    // help someone log in as the user.
     routes.put(paths::user, {.auth = AuthClass::Session, .permission = permissions::userEdit},
                [&](const Request &request) {
                    const QUuid id = idOf(request);

@@ -11,7 +11,8 @@ namespace sb::services {
 
 struct NewUser
 {
-    /// The e-mail, name and kind, and whether the password must change at the first login.
+    /// The email address, name and kind, and whether the password must be changed at the first
+    /// login.
     api::User user = {};
     /// Empty for service accounts.
     core::SecretBytes password = {};
@@ -27,8 +28,8 @@ class UserService
 public:
     explicit UserService(const UnitOfWork &unitOfWork) : m_unitOfWork(unitOfWork) {}
 
-    /// Returns InvalidValue for an invalid e-mail or password or an unknown role, and Conflict when
-    /// the e-mail is in use. Slow, because it hashes the password.
+    /// Creates a user. Returns InvalidValue for an invalid email address or password or an unknown
+    /// role, and Conflict if the address is in use. Slow, because it hashes the password.
     [[nodiscard]] core::Result<api::User> add(const domain::CallContext &call,
                                               const NewUser &wanted) const;
 
@@ -39,9 +40,9 @@ public:
         bool isRight = false;
     };
 
-    /// Returns nullopt for an unknown e-mail. This is no login: attempts are neither counted nor
-    /// audited. It is only for programs that already hold the password. Slow, because it hashes the
-    /// password.
+    /// Looks up a user and checks their password. Returns nullopt for an unknown email address.
+    /// This isn't a login: attempts are neither counted nor audited, so it is only for programs
+    /// that already have the password. Slow, because it hashes the password.
     [[nodiscard]] std::optional<KnownUser> findByPassword(const QString &email,
                                                           const core::SecretBytes &password) const;
     [[nodiscard]] bool isEmpty() const;
