@@ -1,4 +1,4 @@
-// What goes with the objects that a series of changes removes.
+// What is lost when a series of changes removes objects.
 #pragma once
 
 #include "shared/api/dry_run.h"
@@ -10,14 +10,15 @@ struct AccessLoss
 {
     static constexpr QLatin1StringView schemaName{"AccessLoss"};
 
-    /// Says all of this to people, with the first few holders. Show it with `withGrantEnds`.
+    /// A human-readable description that names the first few holders. Format it with
+    /// `withGrantEnds`.
     QString text = {};
-    /// Empty if a watch or a GitOps mapping is concerned.
+    /// Empty if the loss is about monitoring or a GitOps mapping.
     QString role = {};
-    /// Addresses. Both lists are empty for a caller who may not know who holds a role.
+    /// The users' email addresses. Both lists are empty if the caller may not see who holds a role.
     QStringList users = {};
     QStringList groups = {};
-    /// They still hold the role, but lose one of its grants or permissions.
+    /// True if they keep the role, but lose one of its grants or permissions.
     bool isKept = false;
 
     static constexpr auto fields()
@@ -30,13 +31,14 @@ struct AccessLoss
     }
 };
 
-/// The whole answer to a dry run.
+/// The complete response to a dry run.
 struct DryRunWithLosses : DryRun
 {
-    /// Absent without `effect`, and unless a call deletes something, edits a role or sets a
-    /// project's status.
+    /// Present only if `effect` is, and a call deletes something, edits a role or sets a project's
+    /// status.
     std::optional<std::vector<AccessLoss>> losses = {};
-    /// After the calls. Present only with `findings` and `Prefer: policy-ties`.
+    /// The ties that would exist after the calls. Present only along with `findings`, and only if
+    /// the client sent `Prefer: policy-ties`.
     std::optional<std::vector<PolicyTie>> policyTies = {};
 
     static constexpr auto fields()

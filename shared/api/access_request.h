@@ -16,8 +16,9 @@
 
 namespace sb::api {
 
-/// There are only two kinds, and much code takes a request that is no patch for a read. So a new
-/// way to change a secret is a patch with a flag and an ability of agents, as a delete is.
+/// Don't add a third type, because much of the code assumes that any request that isn't a patch is
+/// a read. Implement a new way to change a secret as a patch with a flag and an agent ability, like
+/// delete.
 enum class RequestType { Patch, Read };
 enum class RequestStatus { Pending, Approved, Rejected, Cancelled, Executed, Failed, Expired };
 enum class Decision { Approve, Reject };
@@ -55,7 +56,8 @@ struct Approval
     QString comment = {};
     /// False if the voter was disabled or lost the right to vote before the request was decided.
     bool counts = true;
-    /// The role of the group for which the vote counts. Only if the request has several groups.
+    /// The approver role that the vote counts toward. Set only if the request has several approver
+    /// groups.
     QString groupName = {};
     core::Timestamp createdAt = {};
 
@@ -79,7 +81,7 @@ struct Approval
     }
 };
 
-/// A question or an answer about a request. It is no vote.
+/// A question or a reply on a request. It doesn't count as a vote.
 struct Comment
 {
     QUuid id = {};
@@ -89,7 +91,8 @@ struct Comment
     QString authorEmail = {};
     QString text = {};
     core::Timestamp createdAt = {};
-    /// Only set for its author, when it is added: no channel of the request gets a message.
+    /// True if the comment isn't sent to any of the request's channels. Set only in the response to
+    /// adding the comment.
     std::optional<bool> nobodyIsTold = {};
 
     bool operator==(const Comment &) const = default;
@@ -129,14 +132,15 @@ struct Correction
     }
 };
 
-/// What came before a request. shared/api/request_text.h has the words for it.
+/// Background on earlier requests. shared/api/request_text.h formats it for display.
 struct RequestHistory
 {
     /// The requester has made no earlier request for the project, except withdrawn ones.
     bool isFirstForProject = false;
-    /// When a request has last changed the secret. The server does not see other changes.
+    /// When a request last changed the secret. The server doesn't see changes that were made in
+    /// other ways.
     std::optional<core::Timestamp> lastChangeAt = {};
-    /// The name of its requester.
+    /// The name of the person who requested that change.
     QString lastChangeBy = {};
 
     bool operator==(const RequestHistory &) const = default;
@@ -153,10 +157,10 @@ struct RequestHistory
 /// What a requester should know before they ask to undo a change.
 struct UndoPreview
 {
-    /// Codes as in a request.
+    /// The same warning codes as in AccessRequest::warnings.
     QStringList warnings = {};
-    /// What the undo sends once its requester has accepted these warnings. Servers up to version
-    /// 0.4.0 neither send nor take it.
+    /// The value to submit with the undo once the requester has accepted the warnings. Servers up
+    /// to version 0.4.0 neither send nor accept it.
     std::optional<bool> overwriteNewer = {};
 
     bool operator==(const UndoPreview &) const = default;
@@ -174,7 +178,7 @@ struct Undo
     static constexpr QLatin1StringView schemaName{"Undo"};
 
     core::Timestamp at = {};
-    /// These three are only for callers who may see the undo.
+    /// The next three members are set only if the caller may see the undo request.
     std::optional<QUuid> requestId = {};
     std::optional<QUuid> requesterId = {};
     QString requesterName = {};
@@ -196,7 +200,8 @@ struct AccessRequest
     QUuid requesterId = {};
     /// The display name, or the e-mail address when there is none.
     QString requesterName = {};
-    /// People can choose their name at some identity providers, but not their address.
+    /// Unlike the name, which some identity providers let users choose, the email address can't be
+    /// chosen freely.
     QString requesterEmail = {};
     OpenEnum<RequestType> type = RequestType::Patch;
     QString justification = {};
@@ -206,31 +211,32 @@ struct AccessRequest
     QString targetProviderType = {};
     QJsonObject targetProviderConfig = {};
     QString targetSecretRef = {};
-    /// Unset in answers of servers up to version 0.3.0.
+    /// Not sent by servers up to version 0.3.0.
     std::optional<QUuid> secretId = {};
-    /// The name to print (shared/api/secret_name.h). Servers up to version 0.4.0 send none.
+    /// The display name (shared/api/secret_name.h). Not sent by servers up to version 0.4.0.
     QString secretName = {};
     /// An empty list in a read request means all keys of the secret.
     QStringList targetKeys = {};
-    /// Keys whose values the agent makes, each with the `length` and `alphabet` of its value.
+    /// The keys whose values the agent generates, each with a `length` and an `alphabet`.
     QJsonObject generatedValues = {};
-    /// Those of `targetKeys` that the patch removes.
+    /// The subset of `targetKeys` that the patch removes.
     QStringList removedKeys = {};
     /// The patch has no keys, and deletes the whole secret.
     bool deletesSecret = false;
-    /// The patch has no keys, and undoes the delete `undoesId`.
+    /// The patch has no keys, and undoes the delete request that `undoesId` refers to.
     bool restoresSecret = false;
-    /// For these two: the only version that the agent may delete or restore.
+    /// For a delete or a restore: the only version that the agent may act on.
     QString targetVersion = {};
-    /// The next two never leave the server.
+    /// This member and the next one never leave the server.
     std::optional<core::Timestamp> targetVersionCreatedAt = {};
-    /// For a restore: its workflow asks for less than that of the delete did.
+    /// For a restore: true if its workflow requires less than the delete's workflow did.
     bool hasWeakerRule = false;
-    /// The executed patch whose keys this one sets back, or the delete that it takes back.
+    /// The executed patch or delete that this request undoes.
     std::optional<QUuid> undoesId = {};
-    /// Its `version_before`, `version_after` and `executed_at`.
+    /// The `version_before`, `version_after` and `executed_at` of the request that is being undone.
     QJsonObject undone = {};
-    /// For an undo: it may overwrite the newer values that were known at its submission.
+    /// For an undo: whether it may overwrite the newer values that were known when it was
+    /// submitted.
     std::optional<bool> overwriteNewer = {};
     /// Set once an undo of this patch is executed.
     std::optional<Undo> undo = {};
@@ -240,28 +246,30 @@ struct AccessRequest
     /// The prefix of the provider's configuration and `targetSecretRef`, joined by a slash.
     QString effectiveRef = {};
     std::optional<QString> kvMount = {};
-    /// `kvMount` was the default mount of the store at the submission.
+    /// True if `kvMount` was the store's default mount when the request was submitted.
     bool isDefaultMount = false;
-    /// The store's name as the voters see it, or what was typed while there is no such store.
+    /// The store name that voters see. As long as no such store exists, this is the name that the
+    /// requester typed.
     std::optional<QString> clusterName = {};
-    /// The request is for the store without a name. Set it only to true, because servers up to
-    /// version 0.4.0 refuse the member.
+    /// The request is for the unnamed store. Set it to true or leave it unset, because servers up
+    /// to version 0.4.0 reject this member.
     std::optional<bool> unnamedStore = {};
-    /// Unset while the request has no store, and in answers of servers up to version 0.4.0.
+    /// Unset while the request has no store. Not sent by servers up to version 0.4.0.
     std::optional<QUuid> storeId = {};
-    /// Today's name and aliases of that store. Only the server has them.
+    /// The store's current name and its aliases. Only used within the server.
     QStringList storeNames = {};
     std::optional<QUuid> projectId = {};
     std::optional<QString> environment = {};
-    /// The type that the environment had at the submission.
+    /// The environment's type when the request was submitted.
     std::optional<OpenEnum<EnvironmentType>> environmentType = {};
-    /// A target of the environment claims the location. Otherwise, the request only named its
-    /// project and environment, if any.
+    /// True if one of the environment's targets covers the location. Otherwise, any project and
+    /// environment were merely named in the request.
     bool isOwned = false;
     std::optional<QUuid> jobId = {};
     /// For a patch: nothing is written before this time.
     std::optional<core::Timestamp> notBefore = {};
-    /// The request that was withdrawn for this one, and the other way round.
+    /// `correctsId` is the request that was withdrawn in favor of this one, and `correctedById` is
+    /// the request that replaced this one.
     std::optional<QUuid> correctsId = {};
     std::optional<QUuid> correctedById = {};
     /// Only for callers who may see the corrected request. Not set in lists.
@@ -283,57 +291,57 @@ struct AccessRequest
     /// Only in responses to GET, and only for callers who may approve the request. Lists only have
     /// it along with `summary`. If it's unset, the values may not have been checked.
     std::optional<ValueChecks> valueChecks = {};
-    /// For a read: for how long after the first reveal the requester may look again.
+    /// For a read: how long after the first reveal the requester may reveal the values again.
     std::optional<std::int64_t> accessSeconds = {};
     /// For a repeat reveal: the request whose access it uses.
     std::optional<QUuid> accessRequestId = {};
-    /// The next two are set once that access has started.
+    /// The next two members are set once the timed access has started.
     std::optional<core::Timestamp> accessEndsAt = {};
     std::optional<bool> accessIsRunning = {};
-    /// Set while it runs, but not in lists.
+    /// These two are set only while the timed access is running. Not set in lists.
     std::optional<bool> mayRevealAgain = {};
     std::optional<bool> mayEndAccess = {};
     /// The temporary database users of the whole access, oldest first. Not set in lists.
     std::vector<DatabaseUser> databaseUsers = {};
-    /// Counts those that short lists omit.
+    /// Summarizes how many database users are omitted from short lists.
     QString foldedUsersText = {};
-    /// Describes the access of a request for a database user. Lists only have it along with
-    /// `summary`. It has times, see `withLocalTimes`.
+    /// Describes the access that a request for a database user grants. Lists only have it along
+    /// with `summary`. It contains times, see `withLocalTimes`.
     QString databaseAccessText = {};
     QString rejectReason = {};
     QString failureReason = {};
     /// A sentence if the change was written but its rollout failed. Lists only have it along with
     /// `summary`.
     QString rolloutFailure = {};
-    /// `unknown`: a patch has ended without a result, and an agent may have written its values.
+    /// Set to `unknown` if a patch ended without a result, so an agent may have written its values.
     QString outcome = {};
     /// What users can check in the store if the outcome is unknown. Not set in lists.
     QString whatToCheck = {};
     /// Versions of the secret before and after a patch, as the store names them.
     QString versionBefore = {};
     QString versionAfter = {};
-    /// For an executed read: the version that has its values, if the agent has told it.
+    /// For an executed read: the version that the values came from, if the agent reported it.
     QString versionRead = {};
-    /// What the agent has noted about its work, or why an approved request still waits. Not set in
-    /// lists.
+    /// The agent's note about its work, or the reason why an approved request is still waiting. Not
+    /// set in lists.
     QString note = {};
-    /// For an executed read: when the next value is deleted that the requester has not revealed.
+    /// For an executed read: when the next unrevealed value will be deleted.
     std::optional<core::Timestamp> valuesExpireAt = {};
-    /// Of all groups together.
+    /// The total across all approver groups.
     int requiredApprovals = 0;
-    /// Approve votes that count now. After the decision: those that counted then. With several
-    /// groups, a vote counts only if a group needs it.
+    /// The number of approvals that currently count or, once the request is decided, that counted
+    /// at the time. With several approver groups, a vote counts only if a group needs it.
     int approveCount = 0;
-    /// Only if the request has several groups.
+    /// Set only if the request has several approver groups.
     std::optional<Quorum> quorum = {};
-    /// Only for a caller who asks for them. Servers up to version 0.5.0 send none.
+    /// Set only if the caller asks for it. Not sent by servers up to version 0.5.0.
     std::optional<PossibleApprovers> possibleApprovers = {};
-    /// Only if somebody has approved the request in an emergency.
+    /// Set only if the request received an emergency approval.
     std::optional<Emergency> emergency = {};
-    /// The requester of the pending request has called those who can approve it in an emergency.
-    /// Only the server has this.
+    /// True if the request is pending and its requester has alerted the emergency approvers. Only
+    /// used within the server.
     bool isUrgent = false;
-    /// Only with `emergency`: whether the caller can close its review.
+    /// Whether the caller can close the emergency review. Set only along with `emergency`.
     std::optional<bool> mayReview = {};
     /// Only set if the caller can approve the request in an emergency. Not set in lists.
     std::optional<bool> mayUseEmergency = {};
@@ -349,46 +357,50 @@ struct AccessRequest
     std::optional<bool> mayUndo = {};
     /// The caller may open the page of the secret. Not set in lists.
     std::optional<bool> maySeeSecret = {};
-    /// While the request is open: for its voters, and for callers who may list the secret. After it
-    /// is executed: for all, if the agent has reported the keys. Not set in lists.
+    /// While the request is open, this is set for its voters and for callers who may list the
+    /// secret. After execution, it's set for everyone, provided that the agent reported the keys.
+    /// Not set in lists.
     std::optional<KeyChanges> keyChanges = {};
-    /// What the workflow's pattern has found in the justification.
+    /// The part of the justification that matched the workflow's pattern.
     QString ticket = {};
-    /// If a pipeline has asked: what its token says about the run, such as repository and ref.
+    /// For a request from a pipeline: the details of the run from its token, such as repository and
+    /// ref.
     QJsonObject pipelineRun = {};
-    /// The same as a sentence.
+    /// `pipelineRun` as a sentence.
     QString pipelineText = {};
-    /// For a locked secret: the signed text (shared/lock/order.h), and the agent that gets it.
+    /// For a locked secret: the signed text (shared/lock/order.h), and the agent that it's
+    /// addressed to.
     QString order = {};
     std::optional<QUuid> orderAgentId = {};
     /// Armoured SSH signatures of the order. The first is the requester's.
     QStringList signatures = {};
     /// The agent's proof that it has executed the order, in base64.
     QString receipt = {};
-    /// Servers up to version 0.3.0 send none.
+    /// Not sent by servers up to version 0.3.0.
     std::optional<RequestSummary> summary = {};
     /// Only for the requester of a pending request. Not set in lists.
     std::optional<Reminders> reminders = {};
-    /// Codes for the voters. shared/model/request_warning.h has their texts.
+    /// Warning codes for voters. Their texts are in shared/model/request_warning.h.
     QStringList warnings = {};
     QStringList warningTexts = {};
-    /// The level of each warning, as in a tag.
+    /// The level of each warning, using the same levels as RequestTag.
     QStringList warningLevels = {};
-    /// The request of which `newer_change` or `other_request_waits` warns, if the caller may see
-    /// it.
+    /// The request that the `newer_change` or `other_request_waits` warning refers to, if the
+    /// caller may see it.
     std::optional<QUuid> otherRequestId = {};
     QString progressText = {};
     QString approvalEffect = {};
     core::Timestamp expiresAt = {};
     core::Timestamp createdAt = {};
     core::Timestamp updatedAt = {};
-    /// Oldest first. Only the answer with a single request has them.
+    /// Oldest first. Not set in lists.
     std::optional<std::vector<Approval>> approvals = {};
-    /// Only the answer with a single request has it, for others who may decide it now.
+    /// Set only for callers other than the requester who can currently decide the request. Not set
+    /// in lists.
     std::optional<RequestHistory> history = {};
-    /// The address of the request's page. Empty if the server has no pages or no public address.
+    /// The URL of the request's web page. Empty if the server has no web pages or no public URL.
     QString url = {};
-    /// The answer that a client read, for display. It has no secret value.
+    /// The raw response, which clients keep for display. It contains no secret values.
     QJsonObject source = {};
 
     bool operator==(const AccessRequest &) const = default;
@@ -408,7 +420,8 @@ struct AccessRequest
 
     [[nodiscard]] bool isToReview() const { return emergency && !emergency->reviewedAt; }
 
-    /// Nobody and nothing can approve such a request.
+    /// True if a colleague or link holder has yet to enter a value. Until then, the request can't
+    /// be approved in any way.
     [[nodiscard]] bool lacksValues() const
     {
         return std::any_of(askedValues.begin(), askedValues.end(),
@@ -422,7 +435,8 @@ struct AccessRequest
         return environmentType && *environmentType == EnvironmentType::Prod;
     }
 
-    /// Whether values wait for the requester. The status is `executed` before and after that.
+    /// True if values are waiting to be revealed. The status alone doesn't show this, because it
+    /// stays `executed` afterward.
     [[nodiscard]] bool isReadyToReveal() const
     {
         return status == RequestStatus::Executed && valuesExpireAt.has_value();
@@ -569,10 +583,10 @@ struct TimelineEvent
     /// `success`, `failure` or `denied`.
     QString status = {};
     QJsonObject data = {};
-    /// The event as a line of the request's thread, such as `Jonas approved for “security”.` Empty
-    /// for technical steps, which belong to the details.
+    /// The event as a line in the request's thread, such as `Jonas approved for “security”.` Empty
+    /// for technical steps, which appear only in the details.
     QString text = {};
-    /// What the actor has written with it: a comment or a reason.
+    /// The comment or reason that the actor gave.
     QString quote = {};
 
     bool operator==(const TimelineEvent &) const = default;
@@ -593,7 +607,7 @@ struct TimelineEvent
     }
 };
 
-/// A value that an agent has read for the requester, without the value itself.
+/// Describes a value that an agent has read for the requester. It doesn't contain the value itself.
 struct WrapInfo
 {
     QUuid id = {};

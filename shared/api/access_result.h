@@ -12,9 +12,10 @@ struct HeldRole : UserRole
     /// The user's groups that give the role in this scope, whether or not it was also granted
     /// directly.
     QStringList fromGroups = {};
-    /// Only in lists: true if no group gives it any more, but the last administrator has kept it.
+    /// True if no group gives the role any more, but the user keeps it because they are the last
+    /// administrator. Set only in lists.
     std::optional<bool> outlastsGroup = {};
-    /// As in Role.
+    /// These two mean the same as in Role.
     QString workflowText = {};
     bool isEmergencyRole = false;
 
@@ -34,24 +35,28 @@ struct HeldRole : UserRole
     }
 };
 
-/// What holds after a change of access.
+/// Describes the access that results from a change.
 struct AccessResult
 {
     static constexpr QLatin1StringView schemaName{"AccessResult"};
 
-    /// Sentences for people. Show them with `withGrantEnds`.
+    /// Human-readable sentences. Format them with `withGrantEnds`.
     QString text = {};
-    /// For a person's grant: one sentence with the name, about this grant alone. Shown like `text`.
+    /// For a grant to a person: a single sentence that names them and describes only this grant.
+    /// Format it like `text`.
     QString summary = {};
-    /// Where the result may differ from what the caller wanted. They have no placeholders.
+    /// Ways in which the result may differ from what the caller intended. They contain no
+    /// placeholders.
     QStringList warnings = {};
-    /// Where it gives less than the caller may have wanted. `warnings` can repeat them.
+    /// Ways in which the result grants less than the caller may have intended. They can also appear
+    /// in `warnings`.
     QStringList shortfalls = {};
-    /// For a new grant without a scope: the scope that was probably meant.
+    /// For a new grant without a scope: the scope that the caller probably intended.
     Scope probableScope = {};
-    /// The role is meant for one folder, and the grant can cover more. `warnings` say so.
+    /// True if the role is intended for one folder, but the grant can cover more. `warnings` also
+    /// mentions this.
     bool isBeyondFolder = false;
-    /// Only for a new grant, as in Role.
+    /// These two mean the same as in Role, and are set only for a new grant.
     QString workflowText = {};
     std::optional<bool> isEmergencyRole = {};
 
@@ -71,7 +76,7 @@ struct AccessResult
     }
 };
 
-/// Like `withLocalTimes`, but writes each time as the end of a grant.
+/// Like `withLocalTimes`, but formats each time as the end of a grant.
 [[nodiscard]] QString withGrantEnds(const QString &text);
 
 template <HasFields Object> struct WithAccess : Object
@@ -87,7 +92,7 @@ template <HasFields Object> struct WithAccess : Object
 /// The response to granting a role to a user.
 struct GrantResponse : WithAccess<WrittenUserRole>
 {
-    /// As in HeldRole.
+    /// See HeldRole::fromGroups.
     QStringList fromGroups = {};
 
     static constexpr auto fields()
@@ -102,7 +107,7 @@ using GroupRoleResponse = WithAccess<WrittenGroupRole>;
 /// The response to a change that has no object to return.
 struct AccessResponse
 {
-    /// Unset within a series of changes, whose later calls can make it untrue.
+    /// Unset within a series of changes, because later calls could invalidate it.
     std::optional<AccessResult> access = {};
 
     static constexpr auto fields()

@@ -60,7 +60,7 @@ QString accessText(const AccessRequest &request, core::Timestamp now)
 {
     if (!request.accessSeconds && !request.accessRequestId)
         return {};
-    // That warning has the duration.
+    // This warning already states the duration.
     if (request.isPending() && request.warnings.contains("allows_repeated_reveals"_L1))
         return {};
     if (createsDatabaseUser(request))

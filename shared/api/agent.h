@@ -6,7 +6,7 @@
 
 namespace sb::api {
 
-/// An agent is stale when the server has not heard from it for a while. A new one is active, also
+/// An agent is stale if it hasn't contacted the server for a while. A new agent is active even
 /// before it has connected.
 enum class AgentStatus { Active, Stale, Revoked };
 
@@ -23,11 +23,12 @@ struct AgentStore
     static constexpr QLatin1StringView schemaName{"AgentStore"};
 
     QString providerType = {};
-    /// Name of the store. Empty: it serves all clusters in the agent's scope.
+    /// The store's name. If empty, the agent serves all stores in its scope.
     QString clusterName = {};
-    /// Why its jobs wait, for example because Vault is sealed. Empty if it works.
+    /// Why the store's jobs are waiting, for example because Vault is sealed. Empty if the store
+    /// works.
     QString trouble = {};
-    /// The mount that the agent uses for a job that names none.
+    /// The mount that the agent uses when a job doesn't specify one.
     QString defaultMount = {};
 
     bool operator==(const AgentStore &) const = default;
@@ -56,15 +57,15 @@ struct Agent
     /// In lower-case hexadecimal.
     QString publicKeySha256 = {};
     int claimedJobs = 0;
-    /// As its last heartbeat told. Older agents tell none.
+    /// The stores reported in the agent's last heartbeat. Older agents don't report any.
     std::vector<AgentStore> stores = {};
-    /// What is wrong with the stores that it reports or lacks, and what to do. May be empty.
+    /// Describes any problem with the agent's reported or missing stores, and how to fix it.
     QString storeNote = {};
     /// What the agent can do beyond the first version of the protocol, such as `generate`.
     QStringList abilities = {};
-    /// `online`, `never connected`, `offline` or `revoked`. Empty from an older server.
+    /// `online`, `never connected`, `offline` or `revoked`. Older servers don't send it.
     QString statusText = {};
-    /// The answer that a client read, for display.
+    /// The raw response, which clients keep for display.
     QJsonObject source = {};
 
     bool operator==(const Agent &) const = default;

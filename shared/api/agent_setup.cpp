@@ -18,7 +18,8 @@ QString settingLine(const QString &name, const QString &value)
     return name + u'=' + settingWord(value);
 }
 
-/// The example is never the value: a wrong region or mount would only look empty.
+/// Returns the setting's line. If `value` is empty, the example goes in a comment and never becomes
+/// the value, because a wrong region or mount would merely look like an empty store.
 QString lineOrExample(const QString &name, const QString &value, const QString &example)
 {
     return value.isEmpty() ? u"# For example %1\n%2="_s.arg(example, name)
@@ -102,7 +103,7 @@ QString configurationOf(const AgentSetup &setup)
         lines.append(u"SB_INSECURE_TRANSPORT=true"_s);
     if (setup.hasOwnAuthority)
         lines.append(settingLine(u"SB_CP_CA_FILE"_s, authorityFile));
-    // The service of the package can write only to this directory.
+    // This is the only directory that the packaged service can write to.
     lines.append(u"SB_AGENT_PRIVATE_KEY_FILE=/var/lib/secret-broker-agent/agent.key"_s);
     lines.append(setup.login);
     lines.append(lineOrExample(u"SB_CLUSTER_NAME"_s, setup.storeName, u"eu, the store's name"_s));

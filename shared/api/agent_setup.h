@@ -11,24 +11,26 @@ struct AgentSetup
 {
     /// The server's address.
     QString server = {};
-    /// No public authority has issued the server's certificate.
+    /// True if the server's certificate wasn't issued by a public CA.
     bool hasOwnAuthority = false;
-    /// The lines with which the agent logs in at the server.
+    /// The settings that the agent uses to log in to the server.
     QStringList login = {};
     QString storeName = {};
     QStringList providers = {};
-    /// By provider: the value of its `agentSetting`, such as the address of Vault.
+    /// Maps each provider to the value of its `agentSetting`, such as Vault's address.
     std::map<QString, QString> stores = {};
     QString vaultMount = {};
-    /// Not `vault-token`, where a server on the same machine keeps its own token.
+    /// The name differs from `vault-token`, because a server on the same machine keeps its own
+    /// token in that file.
     QString vaultTokenFile = QStringLiteral("/etc/secret-broker/agent-vault-token");
 };
 
-/// A value that `setup` lacks stays empty, below a comment with an example.
+/// Returns the contents of `agent.env`. A setting that `setup` has no value for is left empty,
+/// below a comment with an example.
 [[nodiscard]] QString configurationOf(const AgentSetup &setup);
-/// Returns what the agent's machine needs besides that file and the login, in sentences.
+/// Returns sentences that list what the agent's machine needs besides `agent.env` and the login.
 [[nodiscard]] QStringList preparationsFor(const AgentSetup &setup);
-/// Returns a word from which systemd and a shell read the same value.
+/// Quotes `value` if necessary, so that systemd and a shell both read it the same way.
 [[nodiscard]] QString settingWord(QString value);
 
 } // namespace sb::api

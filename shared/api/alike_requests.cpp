@@ -15,7 +15,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Returns a noun, and what follows it.
+/// Returns the request's kind as a noun and a suffix, so that the noun can be pluralized.
 std::pair<QString, QString> kindInTotal(const AccessRequest &request)
 {
     if (request.deletesOrRestores())

@@ -1,5 +1,5 @@
-// Which requests a person may decide with one confirmation. Each gets its own vote.
-// resources/web/alike_requests.js has the same rule.
+// Decides which requests a person may vote on with a single confirmation. Each request still gets
+// its own vote. resources/web/alike_requests.js implements the same rules.
 #pragma once
 
 #include "shared/api/access_request.h"
@@ -8,16 +8,16 @@
 
 namespace sb::api {
 
-/// Nobody reads a longer list before confirming it.
+/// The maximum batch size. Nobody would read a longer list before confirming it.
 inline constexpr int maxAtOnce = 50;
 
-/// Returns one sentence with the reason why `request` cannot be decided together with `first`.
-/// Empty if it can. `first` must pass this check with itself, too.
+/// Returns a sentence that explains why `request` can't be decided together with `first`, or an
+/// empty string if it can. Callers must also check `first` against itself.
 [[nodiscard]] QString whyNotTogether(const AccessRequest &first, const AccessRequest &request);
 
-/// Like whyNotTogether(), for a batch that the client proposes. Such a batch also leaves out
-/// requests with a colleague's comment or a problem value, which users can still name by ID. A set
-/// is always proposed whole.
+/// Like whyNotTogether(), but for a batch that the client proposes. Proposed batches also exclude
+/// requests with a colleague's comment or a value problem, although users can still select those by
+/// ID. A set is always proposed whole.
 [[nodiscard]] QString whyNotProposed(const AccessRequest &first, const AccessRequest &request);
 
 /// Proposes a batch: `chosen` and the oldest of `others` that can be decided with it, each once.
@@ -26,23 +26,23 @@ inline constexpr int maxAtOnce = 50;
 [[nodiscard]] std::vector<AccessRequest> alikeRequests(const AccessRequest &chosen,
                                                        const std::vector<AccessRequest> &others);
 
-/// True if a member of a set has a colleague's comment, a problem value or a warning above `info`.
+/// True if a member of a set has a colleague's comment, a value problem or a warning above `info`.
 [[nodiscard]] bool needsAttention(const AccessRequest &member);
 
 /// True if a set's confirmation must leave this member unselected, or ask about it separately.
 /// Warnings only have this effect in production or without an environment.
 [[nodiscard]] bool startsUnselected(const AccessRequest &member);
 
-/// Orders the members of a set for a confirmation: those that need attention first, then the
-/// oldest first.
+/// Sorts the members of a set for a confirmation. Those that need attention come first, and
+/// otherwise the oldest do.
 [[nodiscard]] std::vector<AccessRequest> inConfirmationOrder(std::vector<AccessRequest> members);
 
-/// Returns `3 more need other approvers.`, or nothing if the caller can vote on every member that
-/// needs approval. `decidable` is the number of members on which the caller can vote.
+/// Returns e.g. `3 more need other approvers.`, or an empty string if the caller can vote on every
+/// member that needs approval. `decidable` is the number of members that the caller can vote on.
 [[nodiscard]] QString otherApproversText(const RequestSet &set, int decidable);
 
-/// Counts each kind, because a list of requests is longer than the screen: `In total: 9 writes, 1
-/// read of all keys.`
+/// Returns a count of each kind of request, such as `Total: 9 changes, 1 read of all keys.` It
+/// helps when the list doesn't fit on the screen.
 [[nodiscard]] QString totalText(const std::vector<AccessRequest> &requests);
 
 } // namespace sb::api

@@ -5,7 +5,7 @@
 
 namespace sb::api {
 
-/// An ArgoCD server. Its token is no field, because it never leaves the server.
+/// An ArgoCD server. Its token isn't a field, because the token never leaves our server.
 struct ArgocdEndpoint
 {
     QUuid id = {};
@@ -13,22 +13,22 @@ struct ArgocdEndpoint
     /// Without a trailing slash.
     QString baseUrl = {};
     std::optional<QUuid> environmentId = {};
-    /// CA certificates (PEM) that replace the trust store of the server for this endpoint. Empty:
-    /// that store is used.
+    /// CA certificates (PEM) to use for this endpoint instead of our server's trust store. If
+    /// empty, the trust store is used.
     QString tlsCaPem = {};
-    /// Host name in the endpoint's certificate. Empty: the host of the URL.
+    /// The host name to expect in the endpoint's certificate. If empty, the URL's host is used.
     QString tlsServerName = {};
     bool enabled = true;
     std::optional<core::Timestamp> lastHealthAt = {};
     /// The error of the last health check. Empty when it succeeded.
     QString healthError = {};
-    /// Key of the key service that protects the token.
+    /// The ID of the KMS key that protects the token.
     QString kmsKeyId = {};
-    /// Counts edits. Answers have it as their ETag.
+    /// Incremented on every edit, and sent as the ETag of responses.
     std::int64_t revision = 1;
     core::Timestamp createdAt = {};
     std::optional<core::Timestamp> deletedAt = {};
-    /// The answer that a client read, for display.
+    /// The raw response, which clients keep for display.
     QJsonObject source = {};
 
     bool operator==(const ArgocdEndpoint &) const = default;

@@ -40,11 +40,13 @@ QString missingSuppliers(const AskedValues &values)
 
 QString destinationOf(const WantedValue &wanted)
 {
-    // An older server sends no name, which would say store and mount.
+    // The secret's name includes the store and mount. Older servers don't send it, so we list those
+    // separately.
     const bool hasName = !wanted.secretName.isEmpty();
     QString text =
         hasName ? wanted.secretName : QString(wanted.providerType + u' ' + wanted.effectiveRef);
-    // The requester chooses all of these, and the same path elsewhere is another secret.
+    // Show all of these, because the requester chooses them, and the same path elsewhere is a
+    // different secret.
     for (const auto &[title, name] :
          {std::pair(u"store"_s, hasName ? QString() : wanted.clusterName),
           std::pair(u"KV mount"_s, hasName ? QString() : wanted.kvMount),

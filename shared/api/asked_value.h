@@ -1,4 +1,5 @@
-// Values that the requester does not know. A colleague enters them, or somebody with a link.
+// Values that the requester doesn't know, and that a colleague or someone with a link enters
+// instead.
 #pragma once
 
 #include "shared/api/value_kinds.h"
@@ -7,12 +8,12 @@ namespace sb::api {
 
 inline constexpr qsizetype maxAskNoteLength = 500;
 
-/// Whom a requester asks for a value.
+/// The person whom a requester asks to enter a value.
 struct ValueAsk
 {
-    /// The address of a colleague. Empty: whoever gets a link.
+    /// A colleague's email address. If empty, the value is entered by whoever receives a link.
     QString email = {};
-    /// What to enter, for that person.
+    /// Instructions for the person who enters the value.
     QString note = {};
 
     bool operator==(const ValueAsk &) const = default;
@@ -23,7 +24,8 @@ struct AskedValue
 {
     QString keyName = {};
     QString note = {};
-    /// These three are empty for a link. The name is set when the value is entered.
+    /// These three are empty if the value is requested by link. `name` is set when the value is
+    /// entered.
     QUuid userId = {};
     QString email = {};
     QString name = {};
@@ -34,7 +36,7 @@ struct AskedValue
     [[nodiscard]] bool isByLink() const { return userId.isNull(); }
 
     static constexpr QLatin1StringView schemaName{"AskedValue"};
-    /// A list of them is one jsonb column.
+    /// The whole list is stored in a single jsonb column.
     static constexpr bool isStoredAsJson = true;
 
     static constexpr auto fields()
@@ -51,7 +53,7 @@ struct AskedValue
 
 using AskedValues = std::vector<AskedValue>;
 
-/// All that somebody who is asked for a value learns about the request.
+/// Everything about the request that is shown to the person who is asked for a value.
 struct WantedValue
 {
     QString keyName = {};
@@ -59,17 +61,18 @@ struct WantedValue
     QString requesterName = {};
     QString requesterEmail = {};
     core::Timestamp expiresAt = {};
-    /// These are empty for somebody with a link. A colleague must know where the value goes.
+    /// The remaining details are empty for someone with a link. A colleague gets them, because they
+    /// need to know where the value goes.
     QUuid requestId = {};
     QString providerType = {};
     QString clusterName = {};
     QString kvMount = {};
     QString effectiveRef = {};
-    /// The name to print (shared/api/secret_name.h). Servers up to version 0.4.0 send none.
+    /// The display name (shared/api/secret_name.h). Not sent by servers up to version 0.4.0.
     QString secretName = {};
     QString projectName = {};
     QString environment = {};
-    /// Only set if the requester has an approved access to the key, and so can see the value.
+    /// Set only if the requester has approved access to the key, and can therefore see the value.
     std::optional<bool> requesterHasAccess = {};
 
     bool operator==(const WantedValue &) const = default;
@@ -99,14 +102,14 @@ struct WantedValue
     }
 };
 
-/// A link with which one value can be entered, once.
+/// A single-use link for entering one value.
 struct ValueLink
 {
-    /// Of the request.
+    /// The request's ID.
     QUuid id = {};
     QString keyName = {};
     core::Timestamp expiresAt = {};
-    /// The answer that a client read, without the link.
+    /// The raw response that the client received, without the link.
     QJsonObject source = {};
 
     bool operator==(const ValueLink &) const = default;
@@ -121,11 +124,12 @@ struct ValueLink
     }
 };
 
-/// Returns one line for each key, such as `API_KEY: entered by Ana (ana@example.org)`. It has names
-/// that users chose.
+/// Returns one line for each key, such as `API_KEY: entered by Ana (ana@example.org)`. The lines
+/// contain user-chosen names.
 [[nodiscard]] QStringList askedValueLines(const AskedValues &values, bool isPending);
 
-/// Returns who has yet to enter a value: `ana@example.org and somebody with a link`, or nothing.
+/// Returns who has yet to enter a value, such as `ana@example.org and someone with a link`. Empty
+/// if all values have been entered.
 [[nodiscard]] QString missingSuppliers(const AskedValues &values);
 
 /// Returns where the value goes, such as `eu:shop/db, environment “prod”`.

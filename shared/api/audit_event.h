@@ -21,9 +21,10 @@ struct AuditName
     /// In UTF-16 code units.
     int start = 0;
     int length = 0;
-    /// What the range names, such as `user`, `secret` or `role`. An `address` follows its user.
+    /// What the range refers to, such as `user`, `secret` or `role`. An `address` range follows the
+    /// user that it belongs to.
     QString kind = {};
-    /// Null if the event does not tell it, or the object is gone.
+    /// Null if the event doesn't record the ID, or if the object no longer exists.
     QUuid id = {};
 
     bool operator==(const AuditName &) const = default;
@@ -37,11 +38,12 @@ struct AuditName
     }
 };
 
-/// A part of an event's metadata in words, such as `Approvals needed` and `1 → 2`.
+/// A human-readable item of an event's metadata, such as the label `Approvals needed` with the text
+/// `1 → 2`.
 struct AuditFact
 {
     QString label = {};
-    /// It may have times, see `withLocalTimes`.
+    /// May contain times, see `withLocalTimes`.
     QString text = {};
 
     bool operator==(const AuditFact &) const = default;
@@ -68,21 +70,21 @@ struct AuditEvent
     /// The X-Request-Id of the HTTP request.
     QString requestId = {};
     core::Timestamp occurredAt = {};
-    /// The same for all events of one call. The server makes it, so no caller can choose it. Null
-    /// for events from before version 0.6.0.
+    /// Shared by all events of one API call. The server generates it, so callers can't choose it.
+    /// Null for events from before version 0.6.0.
     QUuid callId = {};
-    /// The event as one sentence. Only the list has this and the next three members.
+    /// The event as one sentence. This member and the next three are set only in the event list.
     QString text = {};
     std::vector<AuditName> names = {};
-    /// A sentence about the effect or the cause, if there is one. It may have times.
+    /// A sentence about the effect or the cause, if any. It may contain times.
     QString note = {};
     std::vector<AuditFact> facts = {};
-    /// The answer that a client read, for display.
+    /// The raw response, which clients keep for display.
     QJsonObject source = {};
 
     bool operator==(const AuditEvent &) const = default;
 
-    /// In the order of the columns in queries, which is the fastest for exports.
+    /// The fields are in the same order as the query's columns, which makes exports fastest.
     static constexpr auto fields()
     {
         return FieldList{
@@ -107,7 +109,7 @@ struct AuditEvent
 /// An actor of at least one event.
 struct AuditActor
 {
-    /// As in AuditEvent.
+    /// These two mean the same as in AuditEvent.
     QString actor = {};
     QString actorDisplay = {};
 

@@ -1,5 +1,5 @@
-// What all programs say about a patch that removes keys, replaces or deletes the whole secret, or
-// undoes another patch.
+// Descriptions that all programs use for a patch that removes keys, replaces or deletes the whole
+// secret, or undoes another patch.
 #pragma once
 
 #include "shared/api/access_request.h"
@@ -7,34 +7,38 @@
 namespace sb::api {
 
 enum class Tense {
-    /// `Write 1 value and remove 2 keys`
+    /// Imperative, as in `Change 1 value and remove 2 keys`.
     Order,
-    /// `wrote 1 value and removed 2 keys`. Only a delete or restore can also follow `has`.
+    /// Past tense, as in `wrote 1 value and removed 2 keys`. Only the text for a delete or restore
+    /// also works after `has`.
     Perfect,
 };
 
-/// Returns whether the only key of the request stands for the whole content of the secret.
+/// True if the request's only key represents the secret's entire content.
 [[nodiscard]] bool isOfWholeSecret(const AccessRequest &request);
 
-/// Returns the keys to read or remove that the agent has not found. Empty until it has told that.
+/// Returns the keys to read or remove that the agent didn't find. Empty until the agent has
+/// reported its result.
 [[nodiscard]] QStringList keysNotFound(const AccessRequest &request);
 
 /// Returns what the request does, or has done. Empty if it only writes or reads values.
 [[nodiscard]] QString changeText(const AccessRequest &request, Tense tense);
 
-/// Returns the keys as in `OLD (remove)`, `NEW`. Those that are removed come first, so that a list
-/// that is cut off still has them.
+/// Returns the keys with removals marked, as in `OLD (remove)`, `NEW`. Removed keys come first, so
+/// that they stay visible if the list is truncated.
 [[nodiscard]] QStringList markedKeys(const QStringList &keys, const QStringList &removed);
-/// The same for a request. It also marks a key that stands for the whole secret.
+/// Returns the request's keys with removals marked. A key that represents the whole secret is
+/// marked as well.
 [[nodiscard]] QStringList markedKeys(const AccessRequest &request);
 
-/// The error of an undo begins with this if the agent has found newer values. The server then warns
-/// of them in the next undo (`sb_changed_since` in sql/).
+/// The prefix of an undo's error message if the agent found newer values. The server looks for it
+/// (`sb_changed_since` in sql/) to warn about those values in the next undo.
 inline constexpr QStringView undoFoundNewerValues = u"The undo would overwrite newer values";
 
-/// Returns what an undo does to its keys. `versionBefore` is that of the undone change.
+/// Describes what an undo does to the keys. `versionBefore` is the secret's version before the
+/// change that is being undone.
 [[nodiscard]] QString undoEffect(const QString &versionBefore);
-/// The same for a request. Empty if it is no undo.
+/// Describes what an undo or restore request does. Empty for other requests.
 [[nodiscard]] QString undoText(const AccessRequest &request);
 
 } // namespace sb::api

@@ -1,4 +1,4 @@
-// What the rules do to the secrets that the server knows.
+// How the rules apply to the secrets that the server knows about.
 #pragma once
 
 #include "shared/api/enum_names.h"
@@ -6,21 +6,21 @@
 
 namespace sb::api {
 
-/// The secrets of one store and mount whose paths begin alike.
+/// The secrets in one store and mount that share a path prefix.
 struct SecretFolder
 {
     static constexpr QLatin1StringView schemaName{"SecretFolder"};
 
-    /// For people: `eu:shop/prod/`, or `eu:(everything else)`.
+    /// The display name, such as `eu:shop/prod/` or `eu:(everything else)`.
     QString folder = {};
     QUuid storeId = {};
     QString providerType = {};
     /// Empty for a store without a name.
     QString clusterName = {};
-    /// Empty for a type without mounts, and where no single mount is meant.
+    /// Empty if the store type has no mounts, or if the folder isn't specific to one mount.
     QString kvMount = {};
     QString secretRefPrefix = {};
-    /// The known secrets that the caller may list.
+    /// The number of known secrets that the caller may list.
     int secrets = 0;
 
     bool operator==(const SecretFolder &) const = default;
@@ -40,11 +40,12 @@ struct SecretFolder
 
 struct FolderList
 {
-    /// By name, but those that look like production first. Counts include the folders inside.
+    /// Sorted by name, except that folders that look like production come first. The counts include
+    /// subfolders.
     std::vector<SecretFolder> items = {};
-    /// All that match, also beyond the limit.
+    /// The number of matching folders, including those beyond the limit.
     int total = 0;
-    /// The caller may not list all secrets.
+    /// True if the caller isn't allowed to list every secret.
     bool isPartial = false;
 
     static constexpr auto fields()
@@ -70,9 +71,11 @@ struct Requirement
     /// Empty where the default workflow applies without a policy.
     QString policy = {};
     int approvals = 0;
-    /// A requester gets another workflow by naming another project or environment.
+    /// True if a requester can get a different workflow by naming a different project or
+    /// environment.
     bool dependsOnEnvironment = false;
-    /// What a requester must name to get this: `shop/dev`, or `shop`. Empty: nothing.
+    /// The project or environment that a requester must name to get this requirement, such as
+    /// `shop/dev` or `shop`. Empty if none is needed.
     QString namedEnvironment = {};
 
     bool operator==(const Requirement &) const = default;
@@ -110,18 +113,22 @@ struct FolderRules
     }
 };
 
-/// A secret counts in the row of its store and mount with the longest prefix of its path.
+/// Each secret is counted in one row: the one for its store and mount that has the longest matching
+/// prefix.
 struct CoverageRow : SecretFolder
 {
     static constexpr QLatin1StringView schemaName{"CoverageRow"};
 
-    /// The weakest that a requester can get.
+    /// The weakest rules that a requester can get.
     FolderRules rules = {};
-    /// Its name says so, and its changes or reads have only the policy for all requests.
+    /// True if the folder's name suggests production, but its changes or reads are covered only by
+    /// the match-all policy.
     bool looksLikeProduction = false;
-    /// For people: that hint, why requests are refused, or on what the rules depend.
+    /// A human-readable note: the hint about production, why requests are refused, or what the
+    /// rules depend on.
     QString note = {};
-    /// Its name suggests production and it has its own rule, but no production environment.
+    /// True if the folder's name suggests production and it has its own rule, but it isn't in a
+    /// production environment.
     bool isOutsideProduction = false;
 
     bool operator==(const CoverageRow &) const = default;
@@ -138,13 +145,14 @@ struct CoverageRow : SecretFolder
 
 enum class PathState {
     Covers,
-    /// No secret of the stores and mounts that it names is known, so the server cannot tell.
+    /// Undetermined, because the server knows no secrets in the stores and mounts that the rule
+    /// names.
     Unknown,
-    /// It covers no known secret, and nothing points to a mistake.
+    /// The path covers no known secret, but nothing suggests a mistake.
     Empty,
-    /// It covers no known secret, and is probably misspelt.
+    /// The path covers no known secret, and is probably misspelled.
     NearMiss,
-    /// No secret can have such a path, or the mount stands before it.
+    /// No secret can have this path, or the path mistakenly starts with the mount.
     Dead,
 };
 
@@ -178,15 +186,15 @@ struct PathCheck
     /// The rule's provider_type, cluster_name, kv_mount and secret_ref_prefix, as typed.
     Scope place = {};
     int secrets = 0;
-    /// The names of up to three of them.
+    /// The names of up to three of the covered secrets.
     QStringList secretNames = {};
-    /// What was probably meant in place of `place`. Empty if nothing is near.
+    /// What was probably intended instead of `place`. Empty if there is no close match.
     Scope correction = {};
-    /// The mount that stands before the path, if one does.
+    /// The mount that the path starts with, if any.
     QString leadingMount = {};
-    /// The sentences of `text` about the cause and the correction. Every mistake has some.
+    /// The sentences in `text` that explain the cause and the fix. Never empty for a mistake.
     QString advice = {};
-    /// Says all of this to people.
+    /// A human-readable description of the whole result.
     QString text = {};
 
     bool operator==(const PathCheck &) const = default;
@@ -225,13 +233,13 @@ struct PathCheck
 
 struct Coverage
 {
-    /// Only folders with known secrets, by store, mount and path.
+    /// The folders that contain known secrets, sorted by store, mount and path.
     std::vector<CoverageRow> rows = {};
-    /// The rules that cover no known secret. Empty if the answer is partial.
+    /// The rules that cover no known secret. Empty if `isPartial` is true.
     std::vector<PathCheck> paths = {};
-    /// Sentences about secrets that the rows lack.
+    /// Sentences about secrets that are missing from the rows.
     QStringList gaps = {};
-    /// The caller may not list all secrets.
+    /// True if the caller isn't allowed to list every secret.
     bool isPartial = false;
 
     static constexpr auto fields()
@@ -243,7 +251,7 @@ struct Coverage
     }
 };
 
-/// Returns the rows as a file for spreadsheets.
+/// Returns the rows as CSV, for use in spreadsheets.
 [[nodiscard]] QByteArray coverageCsv(const std::vector<CoverageRow> &rows);
 
 } // namespace sb::api

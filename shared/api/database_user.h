@@ -35,17 +35,18 @@ struct DatabaseUser
     OpenEnum<DatabaseUserState> state = DatabaseUserState::Active;
     /// The user's lease has expired by this time.
     core::Timestamp endsAt = {};
-    /// When its removal starts, unless the access ends earlier.
+    /// When the user's removal starts, unless the access ends earlier.
     std::optional<core::Timestamp> worksUntil = {};
     std::optional<core::Timestamp> removedAt = {};
     /// The email address of the person who confirmed the removal. Empty if Vault did.
     QString confirmedBy = {};
-    /// Its lease had already expired when an agent first looked it up.
+    /// True if the user's lease had already expired when an agent first looked it up.
     bool isExpiredUnconfirmed = false;
     bool mayConfirmRemoval = false;
     /// Short lists omit this user. AccessRequest::foldedUsersText counts it instead.
     bool isFolded = false;
-    /// Says all of this, and why a removal is unconfirmed. It has times, see `withLocalTimes`.
+    /// A human-readable description, including why a removal is unconfirmed. It contains times, see
+    /// `withLocalTimes`.
     QString text = {};
 
     bool operator==(const DatabaseUser &) const = default;

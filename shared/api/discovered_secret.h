@@ -15,8 +15,8 @@ constexpr EnumNames<SecretStatus, 2> enumNames(SecretStatus)
     return {{{SecretStatus::Present, u"present"}, {SecretStatus::Missing, u"missing"}}};
 }
 
-/// `Due`: the earliest date first, and secrets without a date last. `Project`: by the names of
-/// project and environment, and secrets without them last.
+/// `Due` sorts by due date, earliest first. `Project` sorts by project and environment name.
+/// Secrets without these values come last.
 enum class SecretOrder { Name, Due, Project };
 
 constexpr EnumNames<SecretOrder, 3> enumNames(SecretOrder)
@@ -34,10 +34,11 @@ struct DiscoveredSecret
     QString providerType = {};
     /// The full reference, kvPrefix included.
     QString secretRef = {};
-    /// The name to print (shared/api/secret_name.h). Servers up to version 0.4.0 send none.
+    /// The display name (shared/api/secret_name.h). Not sent by servers up to version 0.4.0.
     QString secretName = {};
     QJsonObject providerConfig = {};
-    /// The environment that claims the secret, with its project. Both are unset without one.
+    /// The environment that the secret belongs to, and its project. Both are unset if no
+    /// environment claims the secret.
     std::optional<QUuid> projectId = {};
     std::optional<QString> environment = {};
     QString projectName = {};
@@ -55,19 +56,20 @@ struct DiscoveredSecret
     /// When its value was written.
     std::optional<core::Timestamp> changedAt = {};
     std::optional<core::Timestamp> dueAt = {};
-    /// True or unset. The value is at least as old as `changedAt`.
+    /// True if the value may be older than `changedAt`. Otherwise unset, never false.
     std::optional<bool> mayBeOlder = {};
-    /// True or unset. `dueAt` follows from such an age.
+    /// True if `dueAt` is based on an uncertain age (see `mayBeOlder`). Otherwise unset, never
+    /// false.
     std::optional<bool> mayBeDueEarlier = {};
     /// When a change outside the broker was last noticed.
     std::optional<core::Timestamp> changedOutsideAt = {};
-    /// In a search with keys: the first keys that contain one of its words.
+    /// Set if the search includes key names: the first few keys that contain a search word.
     QStringList matchingKeys = {};
-    /// True or unset. An open request would give the secret a new value.
+    /// True if an open request would give the secret a new value. Otherwise unset, never false.
     std::optional<bool> changeWaits = {};
     /// Such as `310 days overdue`, `change waits` and `changed outside`.
     std::vector<RequestTag> tags = {};
-    /// The answer that a client read, for display.
+    /// The raw response, which clients keep for display.
     QJsonObject source = {};
 
     bool operator==(const DiscoveredSecret &) const = default;
@@ -112,17 +114,17 @@ struct DiscoveredSecret
     }
 };
 
-/// What needs somebody, among the secrets that the caller may list.
+/// Counts the secrets that need attention, among those that the caller may list.
 struct SecretsSummary
 {
     std::int64_t overdue = 0;
-    /// Those of them for which a change waits.
+    /// The number of overdue secrets that have a change waiting.
     std::int64_t overdueWithChange = 0;
     std::int64_t changedOutside = 0;
     /// Such as `9 overdue, 7 of them have a change waiting. 2 changed outside.` Empty if all
     /// numbers are 0.
     QString text = {};
-    /// Says where changes outside are not noticed, and how to switch that on.
+    /// Explains where outside changes aren't detected, and how to turn detection on.
     QString watchNote = {};
 
     bool operator==(const SecretsSummary &) const = default;

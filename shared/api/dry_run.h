@@ -1,5 +1,5 @@
-// A series of changes. A dry run makes and undoes them, to show what they would do. Applying saves
-// all of them or none.
+// A series of changes. A dry run executes them and then rolls them back, to show what they would
+// do. Applying the series saves either all of them or none.
 #pragma once
 
 #include "shared/api/enum_names.h"
@@ -24,10 +24,10 @@ struct DryRunCall
     OpenEnum<DryRunMethod> method = DryRunMethod::Post;
     QString path = {};
     QJsonObject body = {};
-    /// Stands for the new object in later calls, because the client cannot know its id. If the
-    /// object is not created, those calls get the response for an unknown id.
+    /// A placeholder ID that later calls use for the new object, because the client can't know the
+    /// real ID. If the object isn't created, those calls get the usual response for an unknown ID.
     std::optional<QUuid> newId = {};
-    /// The value of the call's header If-Match. Empty: the call has none.
+    /// The call's If-Match header. If empty, the header is omitted.
     QString ifMatch = {};
 
     static constexpr auto fields()
@@ -79,7 +79,7 @@ struct DryRunResponse
 
 struct DryRun
 {
-    /// In the order of the calls. Shorter than their list if the time was not sufficient.
+    /// One response for each call, in order. Has fewer entries if the dry run ran out of time.
     std::vector<DryRunResponse> responses = {};
     /// Everything that the policy lint would report after the calls. Absent if the caller may not
     /// run the lint, or if a call has no response.

@@ -1,4 +1,4 @@
-// What a change of rules does to the coverage. It has only what the caller may list.
+// How a change to the rules affects coverage. Includes only what the caller may list.
 #pragma once
 
 #include "shared/api/coverage.h"
@@ -9,16 +9,17 @@ struct EffectRow : SecretFolder
 {
     static constexpr QLatin1StringView schemaName{"EffectRow"};
 
-    /// Where requesters can choose among workflows, these show a choice that has changed.
+    /// If requesters can choose among workflows, these show one of the choices that changed.
     FolderRules before = {};
     FolderRules after = {};
-    /// Some requirement does not provably stay or grow.
+    /// True unless every requirement provably stays the same or gets stricter.
     bool isWeaker = false;
-    /// Some requirement grows, and the row is not weaker.
+    /// True if some requirement gets stricter and the row isn't weaker.
     bool isStricter = false;
-    /// Follows the folder's name: `needs no reason.` A weaker row leaves out what gets stricter.
+    /// The text that follows the folder's name, such as `needs no reason.` For a weaker row, it
+    /// omits whatever gets stricter.
     QString change = {};
-    /// Says all of this to people.
+    /// A human-readable description of the whole row.
     QString text = {};
     /// The row is weaker only as a trade-off, or because its approvers differ.
     bool isMixed = false;
@@ -53,7 +54,7 @@ struct EffectRow : SecretFolder
     }
 };
 
-/// The grants of one role and scope, which cover more or fewer secrets than before.
+/// The grants with a given role and scope, if they cover more or fewer secrets than before.
 struct GrantGain
 {
     static constexpr QLatin1StringView schemaName{"GrantGain"};
@@ -75,18 +76,18 @@ struct GrantGain
     }
 };
 
-/// Whether a policy decides the requests that it matches.
+/// Whether a policy actually wins for the requests that it matches.
 struct RuleDecision
 {
     static constexpr QLatin1StringView schemaName{"RuleDecision"};
 
     QUuid policyId = {};
-    /// The known secrets whose reads or changes it decides.
+    /// The number of known secrets whose reads or changes the policy decides.
     int secrets = 0;
-    /// The highest policy that decides in its place, for some or all secrets.
+    /// The highest-ranked policy that wins instead, for some or all secrets.
     std::optional<QUuid> otherPolicyId = {};
     std::optional<int> otherPriority = {};
-    /// It cannot decide for a new secret either, so the lint reports it.
+    /// True if the policy can't win for future secrets either, so lint reports it.
     bool isShadowed = false;
     QString text = {};
 
@@ -110,32 +111,36 @@ struct Effect
 {
     static constexpr QLatin1StringView schemaName{"Effect"};
 
-    /// Follows from the rules alone, so it also holds for empty, unlisted and hidden folders.
+    /// Derived from the rules alone, so it also takes empty, unlisted and hidden folders into
+    /// account.
     bool isWeaker = false;
-    /// Likewise: a place leaves one environment for another.
+    /// True if a place moves from one environment to another. Also derived from the rules alone.
     bool takesFromEnvironment = false;
     int weakerSecrets = 0;
-    /// With the weaker ones.
+    /// Includes `weakerSecrets`.
     int changedSecrets = 0;
-    /// The first thousand, weaker ones first. A row without secrets is always a weaker one.
+    /// At most 1,000 rows, weaker ones first. A row without secrets is included only if it's
+    /// weaker.
     std::vector<EffectRow> rows = {};
     std::vector<GrantGain> gains = {};
     std::vector<GrantGain> losses = {};
     /// Sentences about the first rows, gains and losses. Empty if nothing changes.
     QStringList lines = {};
-    /// The last of the lines, if open requests or running accesses escape a stricter rule.
+    /// The last entry of `lines`, if a stricter rule doesn't apply to existing open requests or
+    /// running timed accesses.
     QString keptRules = {};
-    /// For the policies, targets and grants that the change has written, mistakes first.
+    /// Checks of the policies, targets and grants that the change wrote, with mistakes first.
     std::vector<PathCheck> paths = {};
-    /// For the policies in force that the change has written, or whose workflow it has.
+    /// One entry for each active policy that the change wrote, or whose workflow it wrote.
     std::vector<RuleDecision> decisions = {};
-    /// The caller may not list all secrets.
+    /// True if the caller isn't allowed to list every secret.
     bool isPartial = false;
     /// The effect is weaker, but every weaker folder is mixed and visible to the caller.
     bool isMixed = false;
     /// Replaces `lines` if any row has a summary.
     QStringList summaryLines = {};
-    /// One of the lines, if a folder leaves production. That alone isn't weaker.
+    /// The entry of `lines` that warns that a folder leaves production. That alone doesn't make the
+    /// effect weaker.
     QString productionWarning = {};
     /// Like `isWeaker`, but ignores emergency grants and stores that aren't connected yet. Only the
     /// server has this member.
@@ -170,7 +175,7 @@ struct Effect
     }
 };
 
-/// The answer to a change of an object that has no warnings.
+/// The response to changing an object whose type has no warnings.
 template <HasFields Object> struct WithEffect : Object
 {
     /// Unset if the change makes no difference to any secret or folder.
@@ -186,7 +191,8 @@ template <HasFields Object> struct WithEffect : Object
 struct EffectResponse
 {
     std::optional<Effect> effect = {};
-    /// After a series: the ID of each new object, by the `new_id` of its call.
+    /// After a series of changes: maps each call's `new_id` to the real ID of the object that it
+    /// created.
     QJsonObject newIds = {};
 
     static constexpr auto fields()

@@ -19,7 +19,7 @@ struct Emergency
     QString reviewerEmail = {};
     QString reviewComment = {};
     std::optional<core::Timestamp> reviewedAt = {};
-    /// While the review is open: the names of some people who can close it.
+    /// While the review is open: the names of some of the people who can close it.
     QStringList reviewers = {};
 
     bool operator==(const Emergency &) const = default;
@@ -43,11 +43,12 @@ struct Emergency
     }
 };
 
-/// Returns `Bo (bo@example.org) approved without votes: “The shop is down”`.
+/// Returns e.g. `Bo (bo@example.org) gave emergency approval without a vote: “The shop is down”`.
 [[nodiscard]] QString emergencyText(const Emergency &emergency);
-/// Says who has closed the review, or who can.
+/// Describes who closed the review, or who can close it.
 [[nodiscard]] QString reviewText(const Emergency &emergency);
-/// Says who can approve in an emergency. `holders` are their names. Empty without a role.
+/// Describes who can give an emergency approval. `holders` are their names. Returns an empty string
+/// if `roleName` is empty.
 [[nodiscard]] QString emergencyRoleText(const QString &roleName, const QStringList &holders);
 
 } // namespace sb::api

@@ -82,7 +82,8 @@ public:
 
     [[nodiscard]] bool isKnown() const { return m_value.has_value(); }
 
-    /// Throws std::bad_optional_access for an unknown name. Only servers may rely on the value.
+    /// Throws std::bad_optional_access for an unknown name, so only the server may rely on this
+    /// conversion.
     operator Enum() const { return m_value.value(); }
 
     [[nodiscard]] QString text() const { return m_value ? toName(*m_value) : m_unknown; }

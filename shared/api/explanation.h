@@ -14,7 +14,7 @@ enum class PolicyOutcome {
     Disabled,
     /// The policy matches, but its workflow is disabled.
     WorkflowDisabled,
-    /// The policy matches, but one of higher rank matched first.
+    /// The policy matches, but a higher-ranked policy matched first.
     Lower,
 };
 
@@ -31,7 +31,7 @@ struct SelectorMismatch
 {
     QString key = {};
     QString rule = {};
-    /// The value in the request. nullopt: unset.
+    /// The request's value for this key, or std::nullopt if it has none.
     std::optional<QString> request = {};
 
     bool operator==(const SelectorMismatch &) const = default;
@@ -50,7 +50,8 @@ struct ConsideredPolicy
     QString name = {};
     int priority = 0;
     OpenEnum<PolicyOutcome> outcome = PolicyOutcome::Mismatch;
-    /// The rules that do not match, ordered by key. Disabled policies have them too.
+    /// The selector conditions that don't match, sorted by key. Also filled in for disabled
+    /// policies.
     std::vector<SelectorMismatch> mismatches = {};
 
     bool operator==(const ConsideredPolicy &) const = default;
@@ -93,7 +94,7 @@ struct AppliedWorkflow
     bool requireJustification = false;
     QString justificationPattern = {};
     QString justificationHint = {};
-    /// Time in which the requester can reveal the values of a read.
+    /// How long the requester has to reveal the values of a read.
     std::int64_t revealTtlSeconds = 0;
     std::int64_t maxAccessSeconds = 0;
 
@@ -155,24 +156,24 @@ struct AgentCount
 struct Explanation
 {
     Location location = {};
-    /// The name to print (shared/api/secret_name.h). Servers up to version 0.4.0 send none.
+    /// The display name (shared/api/secret_name.h). Not sent by servers up to version 0.4.0.
     QString secretName = {};
     ProjectEnvironment targetScope = {};
-    /// nullopt: the default workflow applies.
+    /// Unset if the default workflow applies.
     std::optional<AppliedPolicy> policy = {};
-    /// nullopt: no workflow applies, and the server would reject the request.
+    /// Unset if no workflow applies, in which case the server would reject the request.
     std::optional<AppliedWorkflow> workflow = {};
     /// All current policies, in the order of their evaluation.
     std::vector<ConsideredPolicy> considered = {};
     VoteCount votes = {};
-    /// Only if the workflow has several groups.
+    /// Set only if the workflow has several approver groups.
     std::optional<Quorum> quorum = {};
     /// Excludes users who have already voted.
     std::vector<EligibleApprover> eligibleApprovers = {};
     /// The names of some people who can approve the request in an emergency.
     QStringList emergencyApprovers = {};
     AgentCount agents = {};
-    /// Codes. shared/model/request_warning.h has their texts.
+    /// Warning codes. Their texts are in shared/model/request_warning.h.
     QStringList warnings = {};
     QJsonObject source = {};
 

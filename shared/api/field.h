@@ -1,5 +1,5 @@
-// The fields of an object of the API, listed once beside its struct. JSON, the published schema,
-// database columns and the headings of sbctl are derived from that list.
+// Each API object lists its fields once, in its struct. The JSON, the published schema, the
+// database columns and sbctl's headings are all derived from that list.
 //
 //     struct Team
 //     {
@@ -13,8 +13,9 @@
 //         }
 //     };
 //
-// A field without any of these words never leaves the server. Secrets and hashes are no fields. An
-// answer that has a secret once, such as a new password, names it in the struct:
+// A field without such modifiers never leaves the server. Secrets and hashes aren't declared as
+// fields. If a response contains a one-time secret, such as a new password, the struct names that
+// member:
 //
 //         static constexpr QLatin1StringView secretMember{"password"};
 #pragma once
@@ -27,16 +28,16 @@
 
 namespace sb::api {
 
-/// When an answer has the field.
+/// When responses include the field.
 enum class Reading { Never, IfSet, Always };
-/// Whether the body that creates the object may or must have the field. `No` ignores a field that
-/// answers have, so that a client can send an object back as it read it.
+/// Whether the request body that creates the object may or must contain the field. With `No`, a
+/// field that appears in responses is ignored, so that a client can send an object back unchanged.
 enum class Creating { No, Refused, Optional, Required };
 
 /// Whether the body that changes or replaces the object may or must have the field.
 enum class Changing { No, Optional, Required };
 
-/// Published limits: the length of a text or list, or the value of a number.
+/// Published limits on the length of a string or list, or on the value of a number.
 struct Limits
 {
     qint64 min = 0;
@@ -64,7 +65,7 @@ template <typename Object, typename Value> struct Field
         return with(&Field::reading, Reading::Always);
     }
 
-    /// Answers leave the field out when it is empty.
+    /// Responses omit the field when it's empty.
     [[nodiscard]] constexpr Field readableIfSet() const
     {
         return with(&Field::reading, Reading::IfSet);
@@ -80,7 +81,7 @@ template <typename Object, typename Value> struct Field
         return with(&Field::creating, Creating::Required);
     }
 
-    /// The body that creates the object must not have this field, although answers have it.
+    /// The body that creates the object must not contain this field, although responses do.
     [[nodiscard]] constexpr Field refusedToCreate() const
     {
         return with(&Field::creating, Creating::Refused);
@@ -106,13 +107,13 @@ template <typename Object, typename Value> struct Field
     /// The service computes the value. The table has no such column.
     [[nodiscard]] constexpr Field computed() const { return with(&Field::isColumn, false); }
 
-    /// Limits of a text or list. The service checks them.
+    /// Publishes length limits for a string or list. Enforcing them is up to the service.
     [[nodiscard]] constexpr Field ofLength(qint64 shortest, qint64 longest) const
     {
         return with(&Field::limits, Limits{shortest, longest});
     }
 
-    /// Limits of a number. The service checks them.
+    /// Publishes the range of a number. Enforcing it is up to the service.
     [[nodiscard]] constexpr Field between(qint64 min, qint64 max) const
     {
         return with(&Field::limits, Limits{min, max});
@@ -163,8 +164,8 @@ struct ListedParts<std::index_sequence<Indexes...>, Parts...> : ListedPart<Index
     }
 };
 
-/// A list of fields and groups. Every file that includes an object compiles its list, and
-/// std::tuple takes much longer to compile.
+/// A list of fields and groups. We avoid std::tuple because it takes much longer to compile, and
+/// every file that includes an API object compiles its list.
 template <typename... Parts>
 struct FieldList : ListedParts<std::index_sequence_for<Parts...>, Parts...>
 {
@@ -172,7 +173,7 @@ struct FieldList : ListedParts<std::index_sequence_for<Parts...>, Parts...>
         : ListedParts<std::index_sequence_for<Parts...>, Parts...>(parts...)
     {}
 
-    /// Returns the list with more parts at its end.
+    /// Returns a copy of the list with `more` appended.
     template <typename... More>
     constexpr FieldList<Parts..., More...> with(const More &...more) const
     {
@@ -181,7 +182,7 @@ struct FieldList : ListedParts<std::index_sequence_for<Parts...>, Parts...>
     }
 };
 
-/// Fields of an object that answers have in a JSON object of their own. They are no columns.
+/// Fields that responses nest in a JSON object of their own. They aren't database columns.
 template <typename... Fields> struct Group
 {
     QLatin1StringView name;
@@ -210,7 +211,7 @@ template <HasFields Object> inline constexpr bool mayBeSentBack = !requires
     Object::refusesResponseFields;
 };
 
-/// The list is built once, when the program is compiled.
+/// The object's field list, built once at compile time.
 template <HasFields Object> inline constexpr auto fieldsOf = Object::fields();
 
 /// Calls `visit` with each element of a list of fields.

@@ -10,7 +10,8 @@ using namespace Qt::StringLiterals;
 
 bool isLettersAndDigits(const QString &alphabet)
 {
-    // The server refuses an alphabet with the same character twice.
+    // The server rejects alphabets with duplicates, so 62 letters and digits must be the complete
+    // set.
     constexpr qsizetype all = 26 + 26 + 10;
     return alphabet.isEmpty() ||
            (alphabet.size() == all &&

@@ -1,4 +1,4 @@
-// Text for random values that agents make.
+// Descriptions of the random values that agents generate.
 #pragma once
 
 #include <QJsonObject>
@@ -6,11 +6,11 @@
 
 namespace sb::api {
 
-/// True for the characters that a random value has when the request names none.
+/// True if `alphabet` is the default alphabet, which is used when the request doesn't specify one.
 [[nodiscard]] bool isLettersAndDigits(const QString &alphabet);
 /// Describes AccessRequest::generatedValues, e.g. `PASSWORD (32 letters and digits)`.
 [[nodiscard]] QString generatedText(const QJsonObject &values);
-/// Returns e.g. `32 letters and digits` for one of these values.
+/// Describes a single generated value, e.g. `32 letters and digits`.
 [[nodiscard]] QString generatedKindText(const QJsonObject &value);
 
 } // namespace sb::api

@@ -1,4 +1,4 @@
-// A random value that the agent makes. Nobody else sees it.
+// A random value that the agent generates. Nobody else sees it.
 #pragma once
 
 #include <optional>
@@ -13,7 +13,7 @@ inline constexpr int maxGeneratedLength = 1024;
 struct GeneratedValue
 {
     int length = 32;
-    /// The characters that it may have. Empty: letters and digits.
+    /// The characters to choose from. If empty, letters and digits are used.
     QString alphabet = {};
 
     bool operator==(const GeneratedValue &) const = default;
@@ -29,7 +29,8 @@ struct GeneratedFault
     QString rule = {};
 };
 
-/// Nobody may approve a weak password by mistake.
+/// Returns the first problem with the length or alphabet, if any. The limits keep people from
+/// approving a weak password by mistake.
 [[nodiscard]] std::optional<GeneratedFault> validateGenerated(int length, const QString &alphabet);
 
 } // namespace sb::api

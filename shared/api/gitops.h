@@ -1,4 +1,4 @@
-// Applications that use a secret, and their rollout after a change of it.
+// Applications that use a secret, and their rollout after the secret changes.
 #pragma once
 
 #include "shared/api/policy.h"
@@ -11,11 +11,11 @@ struct GitopsAppMapping
     QUuid id = {};
     QUuid endpointId = {};
     QString applicationName = {};
-    /// Empty: ArgoCD's own namespace.
+    /// If empty, ArgoCD's own namespace is used.
     QString applicationNamespace = {};
-    /// The ArgoCD project that the application must belong to. Empty: any.
+    /// The ArgoCD project that the application must belong to. If empty, any project is accepted.
     QString projectName = {};
-    // Conditions for a request. An absent one matches everything.
+    // The conditions that a request must match. An unset condition matches everything.
     std::optional<QString> providerType = {};
     std::optional<QString> secretRefPrefix = {};
     std::optional<QString> clusterName = {};
@@ -26,7 +26,7 @@ struct GitopsAppMapping
     std::optional<QUuid> providerConnectionId = {};
     bool enabled = true;
     core::Timestamp createdAt = {};
-    /// The answer that a client read, for display.
+    /// The raw response, which clients keep for display.
     QJsonObject source = {};
 
     bool operator==(const GitopsAppMapping &) const = default;
@@ -69,10 +69,10 @@ struct GitopsAppMapping
     }
 };
 
-/// The answer to a client that creates a mapping.
+/// The response to creating a mapping.
 struct WrittenGitopsAppMapping : GitopsAppMapping
 {
-    /// The findings that concern the conditions.
+    /// Lint findings about the mapping's conditions.
     std::vector<LintFinding> warnings = {};
 
     static constexpr auto fields()
@@ -132,7 +132,7 @@ struct GitopsObservation
     std::optional<core::Timestamp> terminalAt = {};
     core::Timestamp createdAt = {};
     core::Timestamp updatedAt = {};
-    /// The answer that a client read, for display.
+    /// The raw response, which clients keep for display.
     QJsonObject source = {};
 
     bool operator==(const GitopsObservation &) const = default;
@@ -147,7 +147,7 @@ struct GitopsObservation
             field("application_name", &Self::applicationName).readable().titled("application"),
             field("application_namespace", &Self::applicationNamespace).readableIfSet(),
             field("project_name", &Self::projectName),
-            // Clients use either name.
+            // The state is sent under two names, because clients use both.
             field("polling_state", &Self::state).readable().titled("state"),
             field("status", &Self::state).readable().computed(),
             field("observed_state", &Self::observedState).readable(),

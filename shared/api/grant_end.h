@@ -1,4 +1,4 @@
-// The end of a grant, as people type and read it.
+// Parses and formats the end time of a grant.
 #pragma once
 
 #include "shared/core/result.h"
@@ -9,12 +9,13 @@
 
 namespace sb::api {
 
-/// Reads a time as `laterFromText` does. A date alone includes that day, so it ends at the next
-/// midnight in the zone of `now`. Returns InvalidValue with a sentence for people.
+/// Parses a time like `laterFromText`. A date without a time includes that whole day, so the grant
+/// ends at the following midnight in the time zone of `now`. Fails with InvalidValue and a
+/// user-facing message.
 [[nodiscard]] core::Result<core::Timestamp> grantEndFromText(const QString &text,
                                                              const QDateTime &now);
 
-/// Returns `the end of Sun 2027-01-10 CET` or `Sun 2027-01-10 18:00 CET`, in the reader's clock.
+/// Returns e.g. `the end of Sun 2027-01-10 CET` or `Sun 2027-01-10 18:00 CET`, in local time.
 [[nodiscard]] QString grantEndText(core::Timestamp end);
 
 } // namespace sb::api

@@ -8,14 +8,14 @@ namespace sb::api {
 struct GroupRole
 {
     QUuid id = {};
-    /// As the provider writes it, compared byte by byte.
+    /// The group's name as the identity provider spells it. Compared byte by byte.
     QString group = {};
     QUuid roleId = {};
     Scope scope = {};
     /// `user:<id>`.
     QString createdBy = {};
     core::Timestamp createdAt = {};
-    /// Only in lists, as in Role.
+    /// These two mean the same as in Role, and are set only in lists.
     QString workflowText = {};
     bool isEmergencyRole = false;
     QJsonObject source = {};
@@ -45,10 +45,10 @@ struct GroupRole
     }
 };
 
-/// The answer to a client that gives a role to a group.
+/// The response to granting a role to a group.
 struct WrittenGroupRole : GroupRole
 {
-    /// The findings that concern the scope.
+    /// Lint findings about the scope.
     std::vector<LintFinding> warnings = {};
     std::optional<Effect> effect = {};
 

@@ -7,17 +7,17 @@
 namespace sb::api {
 
 enum class InvitationStatus {
-    /// The mail waits for its first or next attempt.
+    /// The email is waiting for its first or next delivery attempt.
     Queued,
-    /// The mail server has taken the mail.
+    /// The mail server accepted the email.
     Sent,
-    /// The server has given up the mail.
+    /// The server gave up on sending the email.
     Failed,
-    /// There is no mail server, so the inviter has got the link.
+    /// No mail server is configured, so the link was shown to the inviter.
     Shown,
     Accepted,
     Expired,
-    /// The account or the inviter was changed in a way that ends the link.
+    /// A change to the account or the inviter invalidated the link.
     Ended,
 };
 
@@ -34,28 +34,30 @@ constexpr EnumNames<InvitationStatus, 7> enumNames(InvitationStatus)
 
 struct Invitation
 {
-    /// Each renewal has a new one.
+    /// Changes each time the invitation is renewed.
     QUuid id = {};
     QString email = {};
-    /// Null with an identity provider, at which the first login creates the account.
+    /// Null if an identity provider is used, because the account is then created on the first
+    /// login.
     QUuid userId = {};
     /// Names of all roles that the account has now.
     QStringList roles = {};
     QString inviterEmail = {};
     OpenEnum<InvitationStatus> status = InvitationStatus::Queued;
-    /// The status in sentences, with `mailError`.
+    /// A human-readable status that includes `mailError`.
     QString statusText = {};
-    /// Why the last attempt at a queued or failed mail has failed.
+    /// Why the last delivery attempt failed, if the status is `queued` or `failed`.
     QString mailError = {};
     core::Timestamp createdAt = {};
-    /// Absent with an identity provider.
+    /// Unset if an identity provider is used.
     std::optional<core::Timestamp> expiresAt = {};
-    /// The answer that a client read, without the link.
+    /// The raw response that the client received, without the link.
     QJsonObject source = {};
 
     bool operator==(const Invitation &) const = default;
 
-    /// Only the answer to the creation has it, and only with the status `shown`.
+    /// The link appears only in the response to creating the invitation, and only if the status is
+    /// `shown`.
     static constexpr QLatin1StringView secretMember{"url"};
 
     static constexpr auto fields()
@@ -74,13 +76,14 @@ struct Invitation
     }
 };
 
-/// The body that invites one person.
+/// The request body for inviting one person.
 struct Invitee
 {
     QString email = {};
-    /// Is granted without a scope and an end.
+    /// The role to grant, with no scope and no end date.
     std::optional<QUuid> roleId = {};
-    /// For a new account. A renewal keeps the name, and an identity provider has its own.
+    /// Used only for a new account. A renewal keeps the existing name, and an identity provider
+    /// supplies its own.
     QString displayName = {};
 
     static constexpr auto fields()
@@ -91,13 +94,13 @@ struct Invitee
     }
 };
 
-/// All that the holder of a link learns.
+/// Everything that is shown to someone who opens an invitation link.
 struct OpenedInvitation
 {
     QString email = {};
     QString inviterName = {};
     QString inviterEmail = {};
-    /// The answer does not have it.
+    /// Not included in the response.
     QUuid userId = {};
 
     static constexpr auto fields()

@@ -32,13 +32,13 @@ struct DiscoveryResult
     static constexpr QLatin1StringView schemaName{"DiscoveryResult"};
 
     int found = 0;
-    /// Those of `found` that were not listed as present before.
+    /// How many of the found secrets weren't already known to be present.
     int added = 0;
     /// Secrets that this discovery has marked as missing.
     int missing = 0;
     /// The number of places that the agent may not list.
     int notListed = 0;
-    /// Says all of this in sentences.
+    /// A human-readable summary of these numbers.
     QString text = {};
 
     bool operator==(const DiscoveryResult &) const = default;
@@ -63,16 +63,16 @@ struct Job
     std::optional<QString> scopeProvider = {};
     std::optional<QString> scopeCluster = {};
     std::optional<QUuid> scopeAgent = {};
-    /// Unset for a discovery that somebody has started, and while the request has no store.
+    /// Unset for a manually started discovery, and while the request has no store.
     std::optional<QUuid> storeId = {};
     QJsonObject payload = {};
     /// Empty for a discovery, and for the removal of a database user.
     std::optional<QUuid> requestId = {};
     /// The secret and the requester of the access request, if the caller may see it.
     QString secretRef = {};
-    /// The name to print (shared/api/secret_name.h). Servers up to version 0.4.0 send none.
+    /// The display name (shared/api/secret_name.h). Not sent by servers up to version 0.4.0.
     QString secretName = {};
-    /// Also set for the discovery of one secret.
+    /// Set for a request's job, and also for the discovery of a single secret.
     std::optional<QUuid> secretId = {};
     QString requesterName = {};
     QUuid correlationId = {};
@@ -85,14 +85,14 @@ struct Job
     bool claimUsed = false;
     int attempts = 0;
     int idleClaims = 0;
-    /// Number of releases because of a problem with the secret store.
+    /// How often the job was released because of a problem with the secret store.
     int storeTroubles = 0;
-    /// An agent has to make some of the values.
+    /// True if the agent has to generate some of the values.
     bool generates = false;
-    /// The version that an agent read before it began to write. Set while it is not known whether
-    /// that write took effect. Empty text: the secret did not exist.
+    /// The version that an agent read before it started writing. Set for as long as it's unknown
+    /// whether that write took effect. An empty string means that the secret didn't exist.
     std::optional<QString> writeVersion = {};
-    /// The agent's own mark for that write. Only agents understand it.
+    /// The agent's own marker for that write. It's opaque to the server.
     std::optional<QString> writeMark = {};
     QString error = {};
     /// An agent's message about a job that has not failed, for example why it waits or which keys
@@ -100,13 +100,13 @@ struct Job
     QString note = {};
     /// Set for a discovery that has succeeded and reported its secrets.
     std::optional<DiscoveryResult> result = {};
-    /// The server has started this discovery for a store or for one secret. Its failure is no
-    /// alert.
+    /// True if the server itself started this discovery, for a store or a single secret. A failure
+    /// then doesn't raise an alert.
     bool isAutomatic = false;
     std::optional<core::Timestamp> finishedAt = {};
     core::Timestamp createdAt = {};
     core::Timestamp updatedAt = {};
-    /// The answer that a client read, for display.
+    /// The raw response, which clients keep for display.
     QJsonObject source = {};
 
     bool operator==(const Job &) const = default;

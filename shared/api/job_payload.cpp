@@ -13,7 +13,8 @@ namespace {
 core::Result<codec::JsonDocument> payloadDocumentOf(const QJsonObject &json)
 {
     const QByteArray text = QJsonDocument(json).toJson(QJsonDocument::Compact);
-    // The object is in memory already, so it needs no limit. Each value has at least one byte.
+    // The object is already in memory, so it needs no limit. Each value takes at least one byte, so
+    // the text's size is a limit that can't be exceeded.
     return codec::JsonDocument::parseObject(text, text.size());
 }
 
@@ -34,7 +35,8 @@ core::Result<JobPayload> jobPayloadFrom(const QJsonObject &json)
     codec::ObjectReader reader(document->root(), codec::Strictness::Lenient);
     JobPayload payload;
     readParts(reader, payload, fieldsOf<JobPayload>);
-    // The inspection of one secret must not become a listing of all.
+    // Reject an empty name, which would turn the inspection of one secret into a listing of all
+    // secrets.
     if (payload.inspectedRef.isEmpty() && reader.text(u"secret_ref"))
         reader.fault(reader.pointerTo(u"secret_ref"), u"must not be empty"_s);
     if (const auto read = reader.finish(); !read)

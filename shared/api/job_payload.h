@@ -20,13 +20,14 @@ struct WrapOfKey
     }
 };
 
-/// The patch that an undo takes back.
+/// The patch that an undo reverts.
 struct UndonePatch
 {
-    /// Required, because an empty one says that there was no secret, and removes all keys.
+    /// Required, because an empty string means that the secret didn't exist, which makes the undo
+    /// remove all keys.
     QString versionBefore = {};
     QString versionAfter = {};
-    /// `versionAfter` was made between these times.
+    /// `versionAfter` was created between these two times.
     std::optional<core::Timestamp> requestedAt = {};
     std::optional<core::Timestamp> executedAt = {};
 
@@ -39,36 +40,35 @@ struct UndonePatch
     }
 };
 
-/// An agent with this ability runs deletes and restores. It builds on `versions`.
+/// An agent with this ability can run deletes and restores. It builds on the `versions` ability.
 inline constexpr QStringView deleteAbility = u"delete";
 
-/// The version that a job deletes, or brings back. Both jobs have the type `patch`, and no keys.
-/// Before its call to the store, the agent records this version as a write: with `exists` true for
-/// a delete, and false for a restore.
+/// The version that a job deletes or restores. Both jobs have the type `patch` and no keys. Before
+/// calling the store, the agent records this version as a write, with `exists` true for a delete
+/// and false for a restore.
 ///
-/// A delete that has succeeded reports:
-/// - `version_before`: the version that was really deleted. Only with
-///   ProviderType::deletesAllVersions can it be another one than this. No `version_after`.
-/// - `secret_before`: `exists` true, that version, and its time if the store tells it. Form and
-/// keys
-///   only if this claim has read that version.
+/// A successful delete reports:
+/// - `version_before`: the version that was actually deleted. It can differ from this version only
+///   with ProviderType::deletesAllVersions. There is no `version_after`.
+/// - `secret_before`: `exists` true, that version, and its time if the store provides it. Form and
+///   keys are included only if that version was read during this claim.
 /// - `secret`: only `exists` false.
 ///
-/// A restore that has succeeded reports:
-/// - `version_after`: always this version. No `version_before`.
-/// - `secret_before`: `exists` false. But the same as `secret` if the secret was there without any
-///   write of this job, as after a restore in the store.
+/// A successful restore reports:
+/// - `version_after`: always this version. There is no `version_before`.
+/// - `secret_before`: `exists` false. However, it equals `secret` if the secret existed without any
+///   write by this job, for example because it was restored directly in the store.
 /// - `secret`: `exists` true, with version, times, form and keys, as after a read.
 ///
-/// A failure reports `wrote_nothing` and the `secret` of its last read, unless a write of this or
-/// an earlier claim may have taken effect. Then it reports neither.
+/// A failure reports `wrote_nothing` and the `secret` from its last read. If a write from this or
+/// an earlier claim may have taken effect, it reports neither.
 struct DeletedVersion
 {
     /// Required, and never empty.
     QString version = {};
-    /// Unset if the store does not tell it.
+    /// Unset if the store doesn't provide it.
     std::optional<core::Timestamp> versionCreatedAt = {};
-    /// Only for a restore, which requires it: the request of the delete.
+    /// The ID of the delete request. Required for a restore, and unused otherwise.
     QUuid requestId = {};
 
     static constexpr auto fields()
@@ -85,7 +85,7 @@ struct RequestedDatabaseUser
 {
     /// Identifies the requester and the request. Only lowercase ASCII letters, digits and hyphens.
     QString name = {};
-    /// The longest that the user may last, counted from the claim.
+    /// The user's maximum lifetime, counted from the claim.
     std::int64_t seconds = 0;
 
     static constexpr auto fields()
@@ -95,7 +95,7 @@ struct RequestedDatabaseUser
     }
 };
 
-/// An empty text counts as absent.
+/// In all members, an empty string counts as absent.
 struct JobPayload
 {
     QString providerType = {};
@@ -104,7 +104,7 @@ struct JobPayload
 
     // For a patch or a read.
     QUuid requestId = {};
-    /// Empty for an order, which names its secret itself.
+    /// Empty for a signed order, because the order itself names the secret.
     QString secretRef = {};
     /// An empty list reads all keys.
     std::optional<QStringList> keys = {};
@@ -114,7 +114,7 @@ struct JobPayload
 
     // For a patch.
     std::optional<std::vector<WrapOfKey>> wraps = {};
-    /// By key, the `length` and `alphabet` of each value that the agent makes.
+    /// Maps each key whose value the agent generates to its `length` and `alphabet`.
     QJsonObject generatedValues = {};
     QStringList removedKeys = {};
     std::optional<UndonePatch> undo = {};
@@ -123,7 +123,7 @@ struct JobPayload
     /// When the secret is due after the patch.
     std::optional<core::Timestamp> dueAt = {};
 
-    // For a patch that deletes or restores the secret. It has one of these, and changes no key.
+    // A patch that deletes or restores the secret has one of these two, and changes no keys.
     std::optional<DeletedVersion> toDelete = {};
     std::optional<DeletedVersion> toRestore = {};
 
@@ -132,18 +132,20 @@ struct JobPayload
     std::optional<QString> scope = {};
     /// A listed secret must have all of these labels.
     QJsonObject labels = {};
-    /// The only secret of an inspection. JSON must not have an empty one.
+    /// For an inspection: the one secret to inspect. If the JSON has this member, it must not be
+    /// empty.
     QString inspectedRef = {};
-    /// The version of that secret whose keys the server knows.
+    /// The version of the inspected secret whose keys the server already knows.
     QString knownVersion = {};
 
-    /// For a read in a store with ProviderType::createsDatabaseUsers. Only the claim has it.
+    /// For a read in a store with ProviderType::createsDatabaseUsers. Present only in the response
+    /// to a claim.
     std::optional<RequestedDatabaseUser> databaseUser = {};
 
     // For a revoke.
     QUuid databaseUserId = {};
     QString leaseId = {};
-    /// As the agent reported it with the lease.
+    /// The issuer that the agent reported along with the lease.
     QString issuer = {};
 
     static constexpr auto fields()
@@ -177,11 +179,11 @@ struct JobPayload
     }
 };
 
-/// Returns the payload as the table and the claim have it.
+/// Returns the payload in the form that is stored in the database and sent with a claim.
 [[nodiscard]] QJsonObject toJson(const JobPayload &payload);
 
-/// Ignores unknown members. Requires no member, because that depends on the kind of job. Returns
-/// InvalidField with a detail for each member that has a wrong form.
+/// Parses a payload, ignoring unknown members. No member is required here, because that depends on
+/// the job type. Fails with InvalidField and a detail for each malformed member.
 [[nodiscard]] core::Result<JobPayload> jobPayloadFrom(const QJsonObject &json);
 
 /// Reads `AccessRequest::undone`.

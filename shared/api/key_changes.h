@@ -6,8 +6,9 @@
 
 namespace sb::api {
 
-/// `Present` is for reads. `Absent`: the secret lacks a key that is read or removed, or that it
-/// cannot take because it is one value. `Restored`: an undo sets the key to its earlier value.
+/// `Present` is used for reads. `Absent` means that a key to read or remove doesn't exist, or that
+/// the secret is a single value and can't have that key. `Restored` means that an undo resets the
+/// key to its earlier value.
 enum class KeyState { Replaced, New, Removed, Present, Absent, Restored };
 
 constexpr EnumNames<KeyState, 6> enumNames(KeyState)
@@ -26,7 +27,7 @@ struct KeyChange
 
     QString keyName = {};
     OpenEnum<KeyState> state = KeyState::New;
-    /// When a request has last set the key.
+    /// When a request last set the key.
     std::optional<core::Timestamp> lastSetAt = {};
     /// The existing key that this one resembles. Only for callers who may list the secret.
     QString similarKey = {};
@@ -54,16 +55,18 @@ struct KeyChanges
 
     /// The keys of the request, in its order. Empty if nothing is known.
     std::vector<KeyChange> keys = {};
-    /// The keys that the request does not name. Only for callers who may list the secret.
+    /// The number of keys that the request doesn't name. Set only for callers who may list the
+    /// secret.
     std::optional<int> otherKeyCount = {};
-    /// When an agent has seen the keys. Unset if nothing is known.
+    /// When an agent saw the keys. Unset if nothing is known.
     std::optional<core::Timestamp> knownAt = {};
-    /// An agent has done this. Otherwise it is what the request would do.
+    /// True if this describes what an agent did, and false if it describes what the request would
+    /// do.
     bool isResult = false;
-    /// An agent is asked for the keys. Read again in a few seconds.
+    /// True while an agent is being asked for the keys. Fetch the request again in a few seconds.
     bool isRefreshing = false;
-    /// Stands below the keys, such as `3 other keys stay.` It has placeholders like
-    /// the `progress_text` of a request.
+    /// The text to show below the keys, such as `3 keys unchanged.` It has placeholders, like a
+    /// request's `progress_text`.
     QString summaryText = {};
 
     bool operator==(const KeyChanges &) const = default;

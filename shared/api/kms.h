@@ -26,7 +26,7 @@ struct KmsStatus
     KeyCounts endpointTokens = {};
     /// Secrets of authenticator apps.
     KeyCounts secondFactors = {};
-    /// There is only one key for fingerprints.
+    /// There is only ever one fingerprint key.
     KeyCounts fingerprintKeys = {};
     /// Data keys that agents hold. They expire within 10 min, so they are not re-encrypted.
     KeyCounts issuedKeys = {};
@@ -58,8 +58,8 @@ struct Rewrapped
     int failed = 0;
     /// Start of the next batch, or empty after the last one.
     std::optional<QUuid> next = {};
-    /// Number of rows under older keys, only set after the last batch. Apart from rows that cannot
-    /// be decrypted, these were in use or were written during the run.
+    /// The number of rows that are still under older keys. Set only after the last batch. These
+    /// rows either can't be decrypted, or were in use or written during the run.
     std::optional<std::int64_t> remaining = {};
 
     static constexpr auto fields()

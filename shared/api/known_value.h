@@ -6,8 +6,8 @@
 
 namespace sb::api {
 
-/// `Entered`: for the request of a colleague. `Link`: the user has asked for the value with a link,
-/// which anybody can use.
+/// `Entered` means that the user entered the value for a colleague's request. `Link` means that the
+/// user asked for the value by link, which anyone can use.
 enum class KnownBy { Revealed, Typed, Entered, Link };
 
 constexpr EnumNames<KnownBy, 4> enumNames(KnownBy)
@@ -18,7 +18,7 @@ constexpr EnumNames<KnownBy, 4> enumNames(KnownBy)
              {KnownBy::Link, u"link"}}};
 }
 
-/// From the least urgent to the most.
+/// Ordered from least to most urgent.
 enum class KnownValueState { Replaced, Unclear, Current };
 
 constexpr EnumNames<KnownValueState, 3> enumNames(KnownValueState)
@@ -28,16 +28,16 @@ constexpr EnumNames<KnownValueState, 3> enumNames(KnownValueState)
              {KnownValueState::Current, u"current"}}};
 }
 
-/// What one user knows of one key. Of several values, the row has the one with the most urgent
-/// state, and of those the latest.
+/// What one user knows about one key. If they know several of its values, the row describes the one
+/// with the most urgent state, and the latest one in case of a tie.
 struct KnownValue
 {
-    /// The e-mail address.
+    /// The user's email address.
     QString user = {};
     /// The name that searches, forms and commands accept.
     QString secret = {};
     QString key = {};
-    /// The key is `value`, and stands for the whole secret.
+    /// True if the key is `value` and represents the whole secret.
     bool allKeys = false;
     OpenEnum<KnownBy> knownBy = KnownBy::Revealed;
     core::Timestamp knownAt = {};
@@ -56,7 +56,7 @@ struct KnownValue
     QString path = {};
     QUuid secretId = {};
     QUuid userId = {};
-    /// Follows from the user, the secret and the key.
+    /// Derived from the user, the secret and the key.
     QUuid id = {};
 
     bool operator==(const KnownValue &) const = default;
@@ -90,7 +90,7 @@ struct KnownValue
     }
 };
 
-/// About all pages of the report. A key that several users know counts once.
+/// Totals across all pages of the report. A key that several users know is counted once.
 struct KnownValueSummary
 {
     int current = 0;
@@ -110,7 +110,7 @@ struct KnownValueSummary
 
 struct KnownValueReport : Report<KnownValue>
 {
-    /// Only the first page has it.
+    /// Set only on the first page.
     std::optional<KnownValueSummary> summary = {};
 
     static constexpr auto fields()

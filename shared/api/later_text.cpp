@@ -26,7 +26,7 @@ std::optional<std::chrono::milliseconds> delayIn(QString text)
     if (text.startsWith("in "_L1))
         text.remove(0, 3);
     text.replace(unitWord, uR"(\1\2\3)"_s).remove(u' ');
-    // The text `0` is a duration, too.
+    // Skip single characters, because a bare `0` would parse as a duration.
     return text.size() > 1 ? core::durationFromText(text) : std::nullopt;
 }
 
@@ -34,7 +34,7 @@ QTime clockIn(const QRegularExpressionMatch &match)
 {
     int hour = match.captured(u"hour").toInt();
     const QString half = match.captured(u"half");
-    // A number alone could be a day or a delay.
+    // Reject a bare number, because it could also be a day or a delay.
     if (half.isEmpty() ? match.captured(u"minute").isEmpty() : hour < 1 || hour > noon)
         return {};
     if (!half.isEmpty())
@@ -119,7 +119,8 @@ QString laterInput(Timestamp time)
 {
     QString local = localText(time, time.seconds() % 60 == 0 ? u"yyyy-MM-dd HH:mm"_s
                                                              : u"yyyy-MM-dd HH:mm:ss"_s);
-    // One hour comes twice when summer time ends.
+    // The local time is ambiguous during the hour that repeats when daylight saving time ends, so
+    // check that it parses back correctly.
     const auto read = laterFromText(local, QDateTime::currentDateTime());
     return read && read->seconds() == time.seconds() ? local
                                                      : QString::fromLatin1(core::toTextTs(time));

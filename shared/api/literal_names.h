@@ -1,4 +1,4 @@
-// Names of secrets that not every agent can take.
+// Secret names that not every agent can handle.
 #pragma once
 
 #include <algorithm>
@@ -8,11 +8,11 @@
 
 namespace sb::api {
 
-/// An agent with this ability gives every character of a name to its store as it is.
+/// An agent with this ability passes every character of a name to its store literally.
 inline constexpr QStringView anyNamesAbility = u"any_names";
 
-/// True for a name that servers up to 0.4.0 have refused. Other agents than those with the ability
-/// refuse it too, or may put it into an address without encoding, and so reach another secret.
+/// True for a name that servers up to version 0.4.0 rejected. Agents without the ability either
+/// reject it too, or may put it in a URL unencoded and so reach a different secret.
 [[nodiscard]] inline bool needsAnyNames(QStringView providerType, QStringView name)
 {
     const QStringView special =
@@ -20,7 +20,7 @@ inline constexpr QStringView anyNamesAbility = u"any_names";
     return std::ranges::any_of(name, [&](QChar unit) { return special.contains(unit); });
 }
 
-/// Adds the ability that the name needs to those of a job. Spaces separate them.
+/// Returns a job's space-separated `abilities`, plus `any_names` if the name requires it.
 [[nodiscard]] inline QString withAbilityForName(const QString &abilities, QStringView providerType,
                                                 QStringView name)
 {

@@ -6,12 +6,12 @@
 
 namespace sb::api {
 
-/// Where a secret lies in the stores. Access rules, grants and agents use it.
+/// Identifies a secret across all stores. Access rules, grants and agents use it.
 struct Location
 {
     QString providerType = {};
     std::optional<QString> clusterName = {};
-    /// nullopt: the agent's default mount.
+    /// If unset, the agent's default mount is used.
     std::optional<QString> kvMount = {};
     /// kvPrefix and target_secret_ref, joined by a slash.
     QString effectiveRef = {};
@@ -29,9 +29,10 @@ struct Location
     }
 };
 
-/// Returns the secret that a name means, given the options of `target_provider_config`. Server,
-/// agents and clients must agree on that, or a lock does not hold. Checks nothing: an empty store
-/// or option counts as absent, and so does an option that the type lacks.
+/// Resolves a secret's name to its location, using the options in `target_provider_config`. The
+/// server, agents and clients must all agree on the result, or a lock would be ineffective. Nothing
+/// is validated: an empty store name or option counts as absent, and so does an option that the
+/// store type doesn't have.
 [[nodiscard]] Location locationOf(const QString &providerType, const QString &clusterName,
                                   const QJsonObject &providerConfig, const QString &secretRef);
 
@@ -51,7 +52,7 @@ struct ProjectEnvironment
 {
     std::optional<QUuid> projectId = {};
     std::optional<QString> environment = {};
-    /// Only servers set it.
+    /// Set only by the server.
     std::optional<OpenEnum<EnvironmentType>> environmentType = {};
 
     bool operator==(const ProjectEnvironment &) const = default;

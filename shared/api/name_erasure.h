@@ -18,7 +18,8 @@ struct NameErasure
     }
 };
 
-/// Where the name can remain. Clients also show this before the user confirms.
+/// Describes where the name can remain after erasure. Clients also show this before the user
+/// confirms.
 [[nodiscard]] inline QString nameErasureLimits()
 {
     return QStringLiteral(

@@ -13,8 +13,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// One of these endings completes every beginning of a valid name. The last two are for the
-/// namespace of Kubernetes.
+/// True if `text` is a prefix of some valid name. Any such prefix becomes a valid name with one of
+/// these endings. The last two are needed for Kubernetes, where names start with a namespace.
 bool canBeginName(QStringView providerType, const QString &text)
 {
     return std::ranges::any_of(std::array{""_L1, "a"_L1, "/a"_L1, "a/a"_L1},

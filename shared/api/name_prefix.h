@@ -1,4 +1,5 @@
-// What a `secret_ref_prefix` can match in each type of store. Without a type, a rule is for all.
+// What a `secret_ref_prefix` can match in each store type. A rule without a type applies to all
+// types.
 #pragma once
 
 #include "shared/api/value_kinds.h"
@@ -7,19 +8,20 @@
 
 namespace sb::api {
 
-/// The part of a selector, scope or target that says which names it is for.
+/// The part of a selector, scope or target that determines which secret names it applies to.
 struct NamePrefix
 {
-    /// Empty: any type.
+    /// If empty, any store type matches.
     QString providerType = {};
-    /// Empty: all names.
+    /// If empty, all names match.
     QString text = {};
 };
 
-/// A rule for a mount has the type `vault`.
+/// Extracts the store type and prefix from `rules`. If they specify a mount but no type, the type
+/// is `vault`.
 [[nodiscard]] NamePrefix namePrefixOf(const Scope &rules);
 
-/// Returns why no name can begin with the prefix. Empty: one can.
+/// Returns the reason why no name can start with the prefix, or an empty string if some name can.
 [[nodiscard]] QString validateNamePrefix(const NamePrefix &prefix);
 
 /// Returns an error if the type's names start with a slash and the prefix doesn't.
@@ -28,11 +30,11 @@ struct NamePrefix
 /// Returns a prefix that suits the type, for placeholders.
 [[nodiscard]] QString examplePrefix(const QString &providerType);
 
-/// True if the prefix is no folder, but could be one with a slash at its end.
+/// True if the prefix doesn't end in a slash, but would be a valid folder with one.
 [[nodiscard]] bool lacksSlash(const NamePrefix &prefix);
 
-/// Returns the sentences that must follow the advice to add a slash. Empty if the prefix would
-/// still be possible in the same types of store.
+/// Returns a caveat to show after advising the user to add a slash. Empty if adding the slash
+/// doesn't exclude any store type.
 [[nodiscard]] QString slashCaveat(const NamePrefix &prefix);
 
 } // namespace sb::api

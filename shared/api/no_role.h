@@ -5,7 +5,8 @@
 
 namespace sb::api {
 
-/// The `emergency_role_id` that removes the role. Without the member, a workflow keeps its role.
+/// Returns the `emergency_role_id` that removes a workflow's emergency role. Omitting the member
+/// keeps the role instead.
 inline QString noRoleId()
 {
     return QUuid().toString(QUuid::WithoutBraces);

@@ -1,4 +1,4 @@
-// Objects of the API as JSON, in both directions, by their list of fields (field.h).
+// Converts API objects to and from JSON, based on their field lists (field.h).
 #pragma once
 
 #include "shared/api/value_json.h"
@@ -24,13 +24,14 @@ void writeParts(codec::JsonWriter &json, const Object &object, const FieldList<P
     });
 }
 
-/// Writes the members of an answer. The caller opens and closes the JSON object and may add more.
+/// Writes the members that appear in responses. The caller opens and closes the JSON object and may
+/// add more.
 template <HasFields Object> void writeFields(codec::JsonWriter &json, const Object &object)
 {
     writeParts(json, object, fieldsOf<Object>);
 }
 
-/// Writes the object as answers have it.
+/// Writes the object as it appears in responses.
 template <HasFields Object> void writeObject(codec::JsonWriter &json, const Object &object)
 {
     json.beginObject();
@@ -51,7 +52,7 @@ template <HasFields Object> void writeNewFields(codec::JsonWriter &json, const O
     });
 }
 
-/// Returns the body with which a client creates the object.
+/// Returns the request body for creating the object.
 template <HasFields Object> QByteArray creationBody(const Object &object)
 {
     codec::JsonWriter json;
@@ -61,7 +62,7 @@ template <HasFields Object> QByteArray creationBody(const Object &object)
     return json.take();
 }
 
-/// Returns the body with which a client changes or replaces the object.
+/// Returns the request body for changing or replacing the object.
 template <HasFields Object> QByteArray changeBody(const Object &object)
 {
     codec::JsonWriter json;
@@ -101,9 +102,9 @@ constexpr QLatin1StringView nameOfFirst(const FieldList<First, Parts...> &parts)
     return parts.apply([](const First &first, const Parts &...) { return first.name; });
 }
 
-/// Reads an answer of the server. A server of another version may leave fields out or add some, so
-/// only the first field, which names the object, is required. `source` keeps the JSON for display,
-/// without the `secretMember`.
+/// Parses an object from a server response. Other server versions may omit or add fields, so only
+/// the first field, which identifies the object, is required. The raw JSON is kept in `source` for
+/// display, without the `secretMember`.
 template <HasFields Object> core::Result<Object> objectFrom(const codec::JsonNode &node)
 {
     codec::ObjectReader reader(node, codec::Strictness::Lenient);
@@ -146,8 +147,8 @@ template <HasFields Object> core::Result<Object> newObjectFrom(const codec::Json
     return object;
 }
 
-/// Reads the fields that a client may change. Other members of answers are ignored, so that a
-/// client can send an object back as it read it.
+/// Reads the fields that a client may change. Response-only fields are ignored, so that a client
+/// can send back an object that it received.
 template <HasFields Object> Object changedFieldsFrom(codec::ObjectReader &reader)
 {
     Object object;
@@ -161,7 +162,7 @@ template <HasFields Object> Object changedFieldsFrom(codec::ObjectReader &reader
     return object;
 }
 
-/// Returns the names of the fields that a body of a change must have.
+/// Returns the names of the fields that are required when changing the object.
 template <HasFields Object> QStringList requiredToChange()
 {
     QStringList names;
@@ -187,11 +188,12 @@ template <HasFields Object> core::Result<Object> changeFrom(const codec::JsonNod
     return object;
 }
 
-/// Returns 422 invalid_value with one detail for each of these members that is absent or null.
+/// Checks that the body has all `required` members. Fails with 422 invalid_value and one detail for
+/// each member that is absent or null.
 [[nodiscard]] core::Result<void> checkIsWhole(const codec::JsonNode &body,
                                               const QStringList &required);
 
-/// Reads the body that replaces an object. The absence of a required member is 422.
+/// Reads the body that replaces an object. Fails with 422 if a required member is missing.
 template <HasFields Object> core::Result<Object> replacementFrom(const codec::JsonNode &body)
 {
     codec::ObjectReader reader(body);

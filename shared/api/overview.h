@@ -1,4 +1,4 @@
-// Figures of the requests that a user may see, and of the agents.
+// Statistics about agents, and about the requests that a user may see.
 #pragma once
 
 #include "shared/api/access_request.h"
@@ -71,11 +71,11 @@ struct DayStats
     }
 };
 
-/// Number of requests that took a similar time.
+/// One bucket of a histogram of how long requests took.
 struct DurationStats
 {
-    /// Upper limit, exclusive. The lower limit is that of the previous element. Absent for the
-    /// longest durations.
+    /// The exclusive upper limit. The lower limit is the previous bucket's upper limit. Unset for
+    /// the last bucket.
     std::optional<int> belowSeconds = {};
     int count = 0;
 
@@ -91,11 +91,12 @@ struct DurationStats
 /// Number of agents by status.
 struct AgentStats
 {
-    /// Those that are online.
+    /// Agents that are online.
     int active = 0;
     int stale = 0;
     int revoked = 0;
-    /// New ones that are not stale yet. An older server counts them as active.
+    /// New agents that have never connected and aren't stale yet. Older servers count them as
+    /// active.
     int neverConnected = 0;
 
     bool operator==(const AgentStats &) const = default;
@@ -114,8 +115,8 @@ struct Overview
     PendingStats pending = {};
     /// Oldest first. The last one is today.
     std::vector<DayStats> days = {};
-    /// Time from submission to the end, of the days' requests that were executed, failed or were
-    /// rejected. Shortest first.
+    /// How long the requests from `days` took, from submission until they were executed, failed or
+    /// were rejected. Shortest first.
     std::vector<DurationStats> durations = {};
     /// Absent for callers who may not list agents.
     std::optional<AgentStats> agents = {};

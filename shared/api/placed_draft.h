@@ -5,8 +5,8 @@
 
 namespace sb::api {
 
-/// A draft with the project and the environment that its request would name. They choose the
-/// workflow of a secret that no environment owns.
+/// A draft along with the project and environment that the request would name. These select the
+/// workflow for a secret that doesn't belong to any environment.
 struct PlacedDraft : RequestDraft
 {
     std::optional<QUuid> projectId = {};

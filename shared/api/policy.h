@@ -8,7 +8,7 @@
 
 namespace sb::api {
 
-/// The requests that a policy is for. Besides the keys of a scope, it may name the `type`.
+/// Selects the requests that a policy applies to. It has the same keys as a scope, plus `type`.
 using Selector = Scope;
 
 struct Policy
@@ -17,22 +17,22 @@ struct Policy
     QString name = {};
     Selector selector = {};
     QUuid workflowId = {};
-    /// The highest that matches decides. Among equal ones, the oldest decides.
+    /// The matching policy with the highest priority wins. In a tie, the oldest one wins.
     int priority = 100;
     bool enabled = true;
     bool isSystem = false;
-    /// Counts edits. Answers have it as their ETag.
+    /// Incremented on every edit, and sent as the ETag of responses.
     std::int64_t revision = 1;
     core::Timestamp createdAt = {};
     core::Timestamp updatedAt = {};
-    /// For people: `Folder crm/prod/`, `Every production environment`. Empty from servers before
-    /// 0.6.0, like the next one.
+    /// Where the policy applies, such as `Folder crm/prod/` or `Every production environment`.
+    /// Servers before version 0.6.0 send neither this nor `needsText`.
     QString whereText = {};
-    /// For people: `2 approvals from team-leads`.
+    /// What the policy's workflow requires, such as `2 approvals from team-leads`.
     QString needsText = {};
-    /// Protecting a folder has made it. Only the list of policies tells this.
+    /// True if the policy was created by protecting a folder. Set only in the policy list.
     bool isProtection = false;
-    /// The answer that a client read, for display.
+    /// The raw response, which clients keep for display.
     QJsonObject source = {};
 
     bool operator==(const Policy &) const = default;
@@ -63,7 +63,7 @@ struct Policy
 enum class LintCode {
     /// No possible request matches the rule.
     NeverMatches,
-    /// Rules of higher rank match everything that this rule matches, or a weaker one matches a part
+    /// Higher-ranked rules match everything that this rule matches, or a weaker rule matches part
     /// of production.
     Shadowed,
     /// The workflow needs more votes than there are eligible users, depends on one person, or has
@@ -71,12 +71,13 @@ enum class LintCode {
     QuorumTooLarge,
     /// A prefix without a trailing slash also matches other names that begin with it.
     PrefixWithoutSlash,
-    /// The rule is weaker than another one and limited only by environment or project. Requesters
-    /// choose those themselves.
+    /// The rule is weaker than another one and is limited only by environment or project, which
+    /// requesters can choose themselves.
     LaxByEnvironment,
     /// Requests that leave out the mount or the environment match a weaker rule.
     LaxWhenLeftOut,
-    /// Concerns a workflow, not a policy: the server is not configured for one of its channels.
+    /// The server isn't configured for one of a workflow's notification channels. This finding is
+    /// about a workflow, not a policy.
     ChannelNotServed,
     /// A rule for `shop/` misses known secrets under `/shop/`.
     MissingLeadingSlash,
@@ -106,7 +107,7 @@ struct LintFinding
     std::optional<QUuid> otherPolicyId = {};
     /// Text for users.
     QString detail = {};
-    /// Where `detail` names priorities or keys of selectors: the finding without them.
+    /// A version of the finding without priorities or selector keys. Set if `detail` mentions them.
     QString summary = {};
     /// The other rule comes first, and is less strict.
     bool isOtherWeaker = false;
@@ -130,10 +131,10 @@ struct LintFinding
     }
 };
 
-/// The answer to a client that creates or replaces a policy.
+/// The response to creating or replacing a policy.
 struct WrittenPolicy : Policy
 {
-    /// The findings that concern the policy.
+    /// Lint findings about the policy.
     std::vector<LintFinding> warnings = {};
     std::optional<Effect> effect = {};
 

@@ -1,4 +1,4 @@
-// A person who can approve requests of a policy.
+// A person who can approve the requests that a policy applies to.
 #pragma once
 
 #include "shared/api/value_kinds.h"
@@ -11,9 +11,9 @@ struct PolicyApprover
     QString displayName = {};
     /// Role that grants them secret.approve.
     QString viaRole = {};
-    /// False: their grants cover only a part of the requests.
+    /// False if their grants cover only some of those requests.
     bool approvesAll = false;
-    /// If the workflow has several groups: the roles of those that the person is in.
+    /// If the workflow has several approver groups: the roles of the groups that the person is in.
     QStringList groupRoles = {};
 
     bool operator==(const PolicyApprover &) const = default;

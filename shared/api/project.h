@@ -21,7 +21,7 @@ struct Project
     OpenEnum<ProjectStatus> status = ProjectStatus::Active;
     core::Timestamp createdAt = {};
     core::Timestamp updatedAt = {};
-    /// The answer that a client read, for display.
+    /// The raw response, which clients keep for display.
     QJsonObject source = {};
 
     bool operator==(const Project &) const = default;
@@ -43,8 +43,8 @@ struct Project
     }
 };
 
-/// A request belongs to the environment if its location matches. An absent member matches
-/// everything.
+/// A request belongs to the environment if its location matches this target. An unset member
+/// matches everything.
 struct EnvironmentTarget
 {
     static constexpr QLatin1StringView schemaName{"EnvironmentTarget"};
@@ -68,15 +68,17 @@ struct EnvironmentTarget
     }
 };
 
-/// What the server watches for the secrets of an environment.
+/// The monitoring settings for an environment's secrets.
 struct WatchRule
 {
     static constexpr QLatin1StringView schemaName{"WatchRule"};
 
-    /// A secret is due this long after its last change. 0: only secrets with a date come due.
+    /// A secret is due this long after its last change. If 0, only secrets with their own date
+    /// become due.
     std::int64_t maxAgeSeconds = 0;
     bool outsideChanges = false;
-    /// As in a workflow. URLs are redacted for callers who may not edit the environment.
+    /// Same format as in a workflow. URLs are redacted for callers who may not edit the
+    /// environment.
     QStringList notificationChannels = {};
 
     bool operator==(const WatchRule &) const = default;
@@ -98,9 +100,9 @@ struct Environment
     QString name = {};
     OpenEnum<EnvironmentType> type = EnvironmentType::Other;
     std::vector<EnvironmentTarget> targets = {};
-    /// Unset if nothing is watched.
+    /// Unset if the environment isn't monitored.
     std::optional<WatchRule> watch = {};
-    /// Counts edits. Answers have it as their ETag.
+    /// Incremented on every edit, and sent as the ETag of responses.
     std::int64_t revision = 1;
     core::Timestamp createdAt = {};
     core::Timestamp updatedAt = {};
@@ -134,10 +136,10 @@ struct EnvironmentTypeEdit
     }
 };
 
-/// The answer to a client that replaces the targets of an environment.
+/// The response to replacing an environment's targets.
 struct WrittenEnvironment : Environment
 {
-    /// The findings that concern the targets.
+    /// Lint findings about the targets.
     std::vector<LintFinding> warnings = {};
     std::optional<Effect> effect = {};
 

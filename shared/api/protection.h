@@ -1,5 +1,5 @@
-// One step that gives a folder its own approvers. It makes ordinary objects: a project, an
-// environment with a target, a role with grants, a workflow and a policy.
+// Protecting a folder gives it its own approvers in a single step. It creates ordinary objects: a
+// project, an environment with a target, a role with grants, a workflow and a policy.
 #pragma once
 
 #include "shared/api/effect.h"
@@ -12,20 +12,22 @@ inline constexpr int maxNamedApprovers = 100;
 
 struct ProtectionInput
 {
-    /// A name as in secret_name.h. A missing slash at its end is added.
+    /// The folder's name, in the syntax of secret_name.h. A trailing slash is added if it's
+    /// missing.
     QString folder = {};
-    /// Addresses of users. With the groups, they replace those of an earlier call. Without both,
-    /// `production` makes the folder join the rule for production.
+    /// The approvers' email addresses. Together with `approverGroups`, they replace the approvers
+    /// from an earlier call. If both are empty, setting `production` puts the folder under the
+    /// production rule.
     QStringList approvers = {};
     /// Groups of the identity provider.
     QStringList approverGroups = {};
     int approvals = 1;
-    /// Gives the environment the type `prod`. False leaves its type as it is.
+    /// If true, sets the environment's type to `prod`. If false, leaves the type unchanged.
     bool production = false;
-    /// These two accept the objections that ObjectionCode names.
+    /// These two override objections, see ObjectionCode.
     bool weaken = false;
     bool anyway = false;
-    /// Saves nothing, and answers with objections instead of failing because of them.
+    /// Saves nothing, and returns any objections instead of failing because of them.
     bool dryRun = false;
 
     bool operator==(const ProtectionInput &) const = default;
@@ -45,15 +47,15 @@ struct ProtectionInput
     }
 };
 
-/// Takes a protection back. It has either `folder` or `policyId`.
+/// The request body for removing a protection. It has either `folder` or `policyId`.
 struct ProtectionRemoval
 {
     QString folder = {};
-    /// The policy is then deleted even if it was changed by hand.
+    /// If set, the policy is deleted even if it has been edited manually.
     std::optional<QUuid> policyId = {};
     /// Also deletes the environment that was made for the folder.
     bool environment = false;
-    /// These two are as in ProtectionInput.
+    /// These two mean the same as in ProtectionInput.
     bool weaken = false;
     bool dryRun = false;
 
@@ -69,7 +71,7 @@ struct ProtectionRemoval
     }
 };
 
-/// `weaken` accepts the first two, and `anyway` the others.
+/// ProtectionInput::weaken overrides the first two objections, and `anyway` the other two.
 enum class ObjectionCode { Weaker, TakesSecrets, CoversNothing, TooFewApprovers };
 
 constexpr EnumNames<ObjectionCode, 4> enumNames(ObjectionCode)
@@ -80,18 +82,19 @@ constexpr EnumNames<ObjectionCode, 4> enumNames(ObjectionCode)
              {ObjectionCode::TooFewApprovers, u"too_few_approvers"}}};
 }
 
-/// A reason not to save, which the person can accept.
+/// A reason not to save the protection, which the user can override.
 struct Objection
 {
     static constexpr QLatin1StringView schemaName{"Objection"};
 
     OpenEnum<ObjectionCode> code = ObjectionCode::Weaker;
-    /// The member of ProtectionInput that accepts it: `weaken` or `anyway`.
+    /// The member of ProtectionInput that overrides the objection: `weaken` or `anyway`.
     QString needs = {};
-    /// The call has set that member, or the objection is only a warning.
+    /// True if the call set that member, or if the objection is only a warning.
     bool isAccepted = false;
     QString text = {};
-    /// For `weaker`: the change is a trade-off or has different approvers, and is no real loss.
+    /// For `weaker`: true if the change is only a trade-off or has different approvers, rather than
+    /// being a real loss.
     bool isMixed = false;
 
     bool operator==(const Objection &) const = default;
@@ -108,28 +111,28 @@ struct Objection
 
 struct Protection
 {
-    /// Its name as the server prints it.
+    /// The folder's name as the server prints it.
     QString folder = {};
-    /// Those in the folder that the caller may list.
+    /// The number of secrets in the folder that the caller may list.
     int secrets = 0;
     /// `PROJECT/ENVIRONMENT`.
     QString environment = {};
-    /// Says in a sentence what requests in the folder need afterwards.
+    /// A sentence about what requests in the folder will need.
     QString text = {};
-    /// The same in short, with the names of the approvers.
+    /// A short version of `text` that names the approvers.
     QString summary = {};
-    /// A line for each change, such as `Create the role “shop/prod approvers”`. Empty if
-    /// everything is as wanted already.
+    /// One line for each change, such as `Create the role “shop/prod approvers”`. Empty if nothing
+    /// needs to change.
     QStringList steps = {};
-    /// What else the person should know, such as stricter rules that stay.
+    /// Anything else that the user should know, such as stricter rules that still apply.
     QStringList notes = {};
-    /// Those of the notes that a client must not fold away, such as ways past the approvers.
+    /// The subset of `notes` that a client must not collapse, such as ways to bypass the approvers.
     QStringList warnings = {};
     Effect effect = {};
     std::vector<Objection> objections = {};
     /// False for a dry run.
     bool isSaved = false;
-    /// The answer that a client read, for display.
+    /// The raw response, which clients keep for display.
     QJsonObject source = {};
 
     bool operator==(const Protection &) const = default;

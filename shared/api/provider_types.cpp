@@ -64,7 +64,8 @@ QString foldedName(QStringView type, const QString &name)
 {
     if (!factsOf(type).ignoresCase)
         return name;
-    // Only ASCII: toLower() would turn the Kelvin sign into a `k`, and PostgreSQL might not.
+    // Fold only ASCII letters, because toLower() would turn the Kelvin sign into a `k`, and
+    // PostgreSQL might not.
     QString folded = name;
     for (QChar &letter : folded) {
         if (letter >= u'A' && letter <= u'Z')

@@ -15,11 +15,12 @@
 namespace sb::api {
 
 enum class OptionForm {
-    /// Path of a mount. Such an option is named `kvMount`, as the database expects.
+    /// The path of a mount. An option of this form must be named `kvMount`, because the database
+    /// expects that.
     Mount,
-    /// Path before the secret's name.
+    /// A path that is prepended to the secret's name.
     Prefix,
-    /// JSON object of texts.
+    /// A JSON object with string values.
     Texts,
 };
 
@@ -27,9 +28,10 @@ struct ProviderOption
 {
     QStringView name;
     OptionForm form;
-    /// Label in the console. `&` marks its access key. Empty: the console has no field for it.
+    /// The label in the console, where `&` marks the access key. If empty, the console has no field
+    /// for the option.
     QStringView label = {};
-    /// Help text in sbctl. Empty: sbctl has no flag for it.
+    /// The help text in sbctl. If empty, sbctl has no flag for the option.
     QStringView help = {};
 };
 
@@ -48,18 +50,19 @@ enum class LeadingSlash { Never, Optional, Required };
 struct ProviderType
 {
     QStringView name;
-    /// What the console calls it.
+    /// The display name in the console.
     QStringView label;
     /// Names that people may try instead, separated by spaces. Only used for suggestions.
     QStringView mistakenNames = {};
-    /// The setting of an agent that enables such a store, with an example. Empty if sb-agent
-    /// doesn't serve the type.
+    /// The agent setting that enables a store of this type, with an example value. Empty if
+    /// sb-agent doesn't support the type.
     QStringView agentSetting = {};
     SettingField settingField = {};
     /// The setting that makes an agent log in with its machine's identity, if it needs one.
     QStringView machineIdentitySetting = {};
-    /// Sharing a name with a store of another type makes `STORE:PATH` ambiguous, so an agent won't
-    /// serve both, and `sbctl agent create` warns. Set this for every new type.
+    /// The store can't share its name with a store of another type, because that makes `STORE:PATH`
+    /// ambiguous. An agent won't serve both, and `sbctl agent create` warns. Set this for every new
+    /// type.
     bool needsOwnStoreName = false;
     std::span<const ProviderOption> options = {};
     /// Slashes divide names into folders.
@@ -67,7 +70,7 @@ struct ProviderType
     LeadingSlash leadingSlash = LeadingSlash::Never;
     /// The store also accepts an ARN in place of a name. Requests must not use one.
     bool hasArns = false;
-    /// Names that differ only by case are one secret.
+    /// Names that differ only in case refer to the same secret.
     bool ignoresCase = false;
     /// The key `value` means the whole content of a secret, even if that is a JSON object.
     bool hasValueKey = false;
@@ -81,32 +84,34 @@ struct ProviderType
     bool listsSecretsWithoutValue = false;
     /// The store keeps earlier versions of a secret, from which a change can be undone.
     bool keepsVersions = false;
-    /// People can look up a version in the store. Otherwise agents only make up numbers, to notice
-    /// other writers.
+    /// People can look up a version in the store. If false, agents merely make up version numbers
+    /// in order to detect other writers.
     bool hasReadableVersions = true;
-    /// No name of a version ever comes again, not even for a secret that is created again. In other
-    /// stores, only its time of creation tells such versions apart.
+    /// Version names are never reused, even if a secret is recreated. In other stores, two versions
+    /// with the same name can only be distinguished by their creation time.
     bool hasUniqueVersions = false;
-    /// By so much, the time of one version's creation can differ between the store's answers.
+    /// How much a version's creation time can vary between responses from the store.
     std::int64_t versionTimeSlackSeconds = 0;
-    /// The store deletes a secret at its expiry. So that date does not say how long a value is
-    /// good.
+    /// The store deletes a secret when it expires, so the expiry date doesn't indicate how long the
+    /// value is valid.
     bool deletesAtExpiry = false;
-    /// Size of a secret with all its keys. nullopt: the store's settings say it.
+    /// The maximum size of a secret, including all its keys. Unset if it depends on the store's
+    /// settings.
     std::optional<std::size_t> maxBytes = {};
-    /// For so long, a listing can still show the state before a change.
+    /// How long after a change a listing can still show the old state.
     std::int64_t listingLagSeconds = 0;
-    /// Regular expression for the whole name of a secret. Empty: the store has none.
+    /// A regular expression that a secret's entire name must match. Empty if the store has none.
     QStringView namePattern = {};
     /// Message for a name that does not match `namePattern`.
     QStringView nameRule = {};
-    /// Agents can delete a secret so that a restore brings it back.
+    /// Agents can delete a secret in a way that can be restored.
     bool canDelete = false;
-    /// A delete takes all versions, so it cannot be bound to the one that approvers have seen. The
-    /// deleted secret keeps its name, and a change of it fails. In other stores, a change creates a
-    /// new secret, after which no restore is possible.
+    /// A delete removes all versions, so it can't be tied to the version that the approvers saw.
+    /// The deleted secret keeps its name, and attempts to change it fail. In other stores, a change
+    /// creates a new secret, after which the old one can't be restored.
     bool deletesAllVersions = false;
-    /// Tells the approvers of a delete what becomes of the values. Set with `canDelete`.
+    /// Explains to the approvers of a delete what happens to the values. Set along with
+    /// `canDelete`.
     QStringView afterDelete = {};
     /// Secrets are roles, and each read creates a temporary database user. Nothing can be changed.
     bool createsDatabaseUsers = false;
@@ -152,7 +157,7 @@ inline constexpr std::array providerTypes{
         .maxBytes = std::size_t{64} * 1024,
         // AWS documents five minutes for ListSecrets.
         .listingLagSeconds = 300,
-        // Secrets that a service of AWS makes begin with its name, as in `rds!db-1`.
+        // Secrets that an AWS service creates start with the service's name, as in `rds!db-1`.
         .namePattern = u"(?=.{1,512}\\z)(?:[a-z0-9-]+!)?[A-Za-z0-9/_+=.@-]+",
         .nameRule = u"AWS does not accept this name. Use up to 512 characters: unaccented letters, "
                     u"digits and /_+=.@-",
@@ -213,11 +218,11 @@ inline constexpr std::array providerTypes{
                  .allowsBinarySecrets = true,
                  .listsSecretsWithoutValue = true,
                  .keepsVersions = true,
-                 // Google does not promise one stored time for all answers.
+                 // Google doesn't promise the same time in every response.
                  .versionTimeSlackSeconds = 1,
                  .deletesAtExpiry = true,
                  .maxBytes = std::size_t{64} * 1024,
-                 // Google documents minutes as usual, and a few hours as possible.
+                 // Google documents that the delay is usually minutes, but can be a few hours.
                  .listingLagSeconds = std::int64_t{3} * 3600,
                  .namePattern = u"[A-Za-z0-9_-]{1,255}",
                  .nameRule = u"Google does not accept this name. Use up to 255 characters: "
@@ -238,7 +243,8 @@ inline constexpr std::array providerTypes{
         .keepsVersions = true,
         // AWS doesn't promise the same precision in every response.
         .versionTimeSlackSeconds = 1,
-        // In the advanced tier. The agent checks the limit of the parameter's own tier.
+        // This is the advanced tier's limit. The agent checks the limit of the parameter's own
+        // tier.
         .maxBytes = std::size_t{8} * 1024,
         // DescribeParameters is eventually consistent. AWS documents no upper bound.
         .listingLagSeconds = 300,
@@ -268,7 +274,7 @@ inline constexpr std::array providerTypes{
                  .needsOwnStoreName = true,
                  .keepsVersions = true}};
 
-/// The key of `ProviderType::hasValueKey`.
+/// The key that represents a whole secret, see `ProviderType::hasValueKey`.
 inline constexpr QStringView valueKey = u"value";
 
 /// Returns the names in the table's order.
@@ -277,7 +283,7 @@ inline constexpr QStringView valueKey = u"value";
 /// Returns the names of the types for which `fact` is true.
 [[nodiscard]] QStringList providerTypesWith(bool ProviderType::*fact);
 
-/// Returns the error message for an unknown type, with the type that was probably meant.
+/// Returns the error message for an unknown type. It suggests the type that was probably intended.
 [[nodiscard]] QString unknownProviderType(QStringView type);
 
 /// Returns null for an unknown type.
@@ -286,13 +292,13 @@ inline constexpr QStringView valueKey = u"value";
 /// Returns the row of a type, or a row with the defaults for an unknown type.
 [[nodiscard]] const ProviderType &factsOf(QStringView type);
 
-/// Returns whether secrets in stores of this type lie in mounts.
+/// Returns whether stores of this type have mounts.
 [[nodiscard]] bool hasMounts(QStringView type);
 
 /// Returns whether `key` means the whole content of a secret in stores of this type.
 [[nodiscard]] bool isValueKey(QStringView type, QStringView key);
 
-/// Returns a secret's name, or a prefix of names, as the server compares it in stores of this type.
+/// Normalizes a secret name or prefix to the form that the server compares for this store type.
 [[nodiscard]] QString foldedName(QStringView type, const QString &name);
 
 /// Returns no options for an unknown type.

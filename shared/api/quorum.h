@@ -1,28 +1,28 @@
-// Groups of approvers, such as one from the team and one from security, and how far their votes
-// are.
+// Approver groups, such as one for the team and one for security, and the progress of their votes.
 #pragma once
 
 #include "shared/api/value_kinds.h"
 
 namespace sb::api {
 
-/// Besides the first group, which is `min_approvers` and `approver_role_id`.
+/// The limit doesn't count the first group, which is defined by `min_approvers` and
+/// `approver_role_id`.
 inline constexpr std::size_t maxFurtherGroups = 2;
 inline constexpr int maxApprovers = 1000;
 
-/// A number of people with a role.
+/// Requires a number of approvals from people with a given role.
 struct ApproverGroup
 {
-    /// Null for a first group that has everybody who may approve.
+    /// Null if this is the first group and it includes everyone who may approve.
     QUuid roleId = {};
-    /// Only servers set it.
+    /// Set only by the server.
     QString roleName = {};
     int minApprovers = 1;
 
     bool operator==(const ApproverGroup &) const = default;
 
     static constexpr QLatin1StringView schemaName{"ApproverGroup"};
-    /// A list of them is one jsonb column.
+    /// The whole list is stored in a single jsonb column.
     static constexpr bool isStoredAsJson = true;
 
     static constexpr auto fields()
@@ -36,7 +36,7 @@ struct ApproverGroup
 
 using ApproverGroups = std::vector<ApproverGroup>;
 
-/// Returns all groups of a workflow, or of the rules that a request keeps.
+/// Returns all approver groups of a workflow, or of a request's snapshot of one.
 template <typename Rules> ApproverGroups groupsOf(const Rules &rules)
 {
     ApproverGroups groups{{.roleId = rules.approverRoleId.value_or(QUuid()),
@@ -58,14 +58,15 @@ template <typename Rules> int approvalsNeeded(const Rules &rules)
 struct GroupVotes
 {
     int minApprovers = 1;
-    /// Null: everybody who may approve.
+    /// Null if the group includes everyone who may approve.
     QUuid roleId = {};
     QString roleName = {};
-    /// An approval from this group would bring the request closer to its end.
+    /// True if another approval from this group would bring the request closer to being approved.
     bool isOpen = false;
     /// The caller has the role for this request.
     bool includesCaller = false;
-    /// Names of those who can still approve, for an open group of a pending request.
+    /// The names of the people who can still approve. Set only for an open group of a pending
+    /// request.
     QStringList approvers = {};
     bool hasMoreApprovers = false;
 
@@ -90,11 +91,12 @@ struct GroupVotes
 struct Quorum
 {
     std::vector<GroupVotes> groups = {};
-    /// Approvals that are still needed, at least.
+    /// The minimum number of approvals that are still needed.
     int missing = 0;
-    /// The open groups of a pending request in words: `“team” and “security”`.
+    /// The open groups of a pending request as text, such as `“team” and “security”`.
     QString waitsFor = {};
-    /// If too few people can approve: sentences with the groups, their people and a way out.
+    /// Set if too few people can approve. Describes the groups, their members and how to fix the
+    /// problem.
     QString warning = {};
 
     bool operator==(const Quorum &) const = default;
@@ -147,13 +149,15 @@ struct PossibleApprovers
 
 /// Returns `“security”`, or `any approver` for a group without a role.
 [[nodiscard]] QString groupName(const QString &roleName);
-/// Returns `1 of “team” and 2 of “security”`.
+/// Returns e.g. `1 approval from “team” and 2 approvals from “security”`.
 [[nodiscard]] QString groupsText(const ApproverGroups &groups);
-/// Returns a line for each group: `1 of “security”: pending. Eligible approvers: Ana, Ben`.
+/// Returns one line for each group, such as `Needs 1 approval from “security”. Eligible approvers:
+/// Ana, Ben`.
 [[nodiscard]] QStringList groupLines(const Quorum &quorum, bool isPending);
 /// Returns ` from “security”`, to follow `1 more approval is needed`. Empty with only one group.
 [[nodiscard]] QString fromOpenGroups(const std::optional<Quorum> &quorum);
-/// Returns false if all groups of the caller are complete, so that an approval changes nothing.
+/// Returns false if all of the caller's groups are already satisfied, so their approval wouldn't
+/// change anything.
 [[nodiscard]] bool needsCaller(const std::optional<Quorum> &quorum);
 
 } // namespace sb::api

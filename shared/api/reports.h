@@ -1,12 +1,12 @@
-// The rows of the reports on grants and requests. They have names instead of IDs. A user's name is
-// their e-mail address.
+// The rows of the reports on grants and requests. They contain names instead of IDs, and identify
+// users by email address.
 #pragma once
 
 #include "shared/api/value_kinds.h"
 
 namespace sb::api {
 
-/// Reports have whole seconds.
+/// Declares a time field for a report. Reports use whole seconds.
 template <typename Row, typename Time>
 constexpr auto reportedTime(const char *name, Time Row::*time)
 {
@@ -24,7 +24,7 @@ struct AccessReportRow
     bool enabled = false;
     bool secondFactor = false;
     QString role = {};
-    /// Those of the role that take effect in this scope.
+    /// The role's permissions that take effect in this scope.
     QStringList permissions = {};
     /// Such as `environment=prod, project=shop`, or `everywhere`.
     QString scope = {};
@@ -41,9 +41,9 @@ struct AccessReportRow
     int trusts = 0;
     /// The role comes from a group, and the user can log in without the identity provider.
     bool passwordKeepsRole = false;
-    /// The scope for people: `Environment shop/prod`, or `Everywhere`.
+    /// A human-readable scope, such as `Environment shop/prod` or `Everywhere`.
     QString whereText = {};
-    /// As in Role.
+    /// These two mean the same as in Role.
     QString workflowText = {};
     bool isEmergencyRole = false;
 
@@ -134,19 +134,19 @@ struct RequestReportRow
     std::optional<core::Timestamp> revealedAt = {};
     /// For a repeat reveal: the request whose approval covers it.
     std::optional<QUuid> accessRequestId = {};
-    /// The workflow approves without anybody.
+    /// True if the workflow approves requests automatically.
     bool noApprover = false;
-    /// By the requester's own vote, or in their own emergency.
+    /// True if the requester approved their own request, by vote or in an emergency.
     bool selfApproved = false;
-    /// Who has approved without votes.
+    /// Who gave the emergency approval, if any.
     QString emergencyBy = {};
     QString emergencyReason = {};
     QString reviewedBy = {};
     std::optional<core::Timestamp> reviewedAt = {};
     QString reviewComment = {};
-    /// The name to print (shared/api/secret_name.h). Servers up to version 0.4.0 send none.
+    /// The display name (shared/api/secret_name.h). Not sent by servers up to version 0.4.0.
     QString secretName = {};
-    /// As in AccessRequest.
+    /// These two mean the same as in AccessRequest.
     bool deletesSecret = false;
     bool restoresSecret = false;
     /// The temporary database users that this request created.
@@ -205,19 +205,21 @@ struct RequestReportRow
     }
 };
 
-/// The query parameter that asks for the warnings of the access report, and for no rows.
+/// The query parameter that requests only the access report's warnings, without any rows.
 inline constexpr QLatin1StringView onlyWarningsQuery{"only_warnings"};
 
 /// One page of a report.
 template <typename Row> struct Report
 {
     std::vector<Row> items = {};
-    /// Says what the report lacks because it was archived. Empty if it lacks nothing.
+    /// Describes what is missing from the report because it was archived. Empty if nothing is
+    /// missing.
     QString archiveNote = {};
-    /// From the Link header, in a client. Empty on the last page.
+    /// Clients fill this in from the Link header. Empty on the last page.
     QString nextCursor = {};
-    /// Only the first page of the access report has these sentences: one for each role of a group,
-    /// and warnings of accounts that can get around the identity provider.
+    /// These two are set only on the first page of the access report. `groups` has a sentence for
+    /// each role granted to a group, and `warnings` is about accounts that can bypass the identity
+    /// provider.
     QStringList groups = {};
     QStringList warnings = {};
 

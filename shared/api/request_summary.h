@@ -1,4 +1,5 @@
-// A request in the few words of an inbox. The server writes them, so that all faces agree.
+// A request's short description for the inbox. The server generates it, so that all clients show
+// the same text.
 #pragma once
 
 #include "shared/api/value_kinds.h"
@@ -9,11 +10,11 @@ namespace sb::api {
 struct RequestTag
 {
     QString text = {};
-    /// `info`, `warning` for what needs a closer look, or `danger` for what is probably a mistake.
-    /// Only `danger` is red. Clients show other words as `info`.
+    /// `info`, `warning` for something that needs a closer look, or `danger` for a likely mistake.
+    /// Only `danger` is shown in red. Clients treat unknown levels as `info`.
     QString level = {};
-    /// `production`, `later`, `comment` or `rollout_failed`. Only the tags that clients show in
-    /// their own way have one.
+    /// `production`, `later`, `comment` or `rollout_failed`. Set only for tags that clients display
+    /// in a special way.
     QString code = {};
 
     bool operator==(const RequestTag &) const = default;
@@ -35,10 +36,10 @@ struct RequestSummary
     /// Such as `Marta wants to change 2 keys in shop/prod/database.`
     QString sentence = {};
     std::vector<RequestTag> tags = {};
-    /// An inbox shows higher numbers first, and the oldest request first among equal ones.
+    /// The inbox sorts by descending urgency, and then oldest first.
     int urgency = 0;
-    /// A write without a removal, a warning or a colleague's comment. Only such requests share a
-    /// row of an inbox.
+    /// True for a write with no removal, warning or colleague's comment. Only routine requests can
+    /// share a row in the inbox.
     bool isRoutine = false;
 
     bool operator==(const RequestSummary &) const = default;
@@ -58,14 +59,15 @@ struct RequestSummary
 /// How the requester of a pending request can reach those who may approve it.
 struct Reminders
 {
-    /// The next two are false within an hour of the last such message, or if nobody would get one.
+    /// Each of these two is false for an hour after the last such notification, or if nobody would
+    /// receive it.
     bool mayRemind = false;
     bool mayCallEmergency = false;
-    /// Says when the approvers were reminded, or why they cannot be. It may have times, see
+    /// States when the approvers were reminded, or why they can't be. It may contain times, see
     /// `withLocalTimes`.
     QString remindText = {};
-    /// Names those who can approve in an emergency, and says when they were called. Empty if the
-    /// workflow has no emergency role.
+    /// Names the emergency approvers, and states when they were alerted. Empty if the workflow has
+    /// no emergency role.
     QString emergencyText = {};
 
     bool operator==(const Reminders &) const = default;

@@ -14,13 +14,13 @@ struct Warning
     QString text = {};
 };
 
-/// Without a `position`, the warning comes last.
+/// Inserts a warning at `position`, or at the end by default.
 template <typename Warned>
 void addWarning(Warned &warned, const Warning &warning, std::optional<qsizetype> position = {})
 {
     const qsizetype at = position.value_or(warned.warnings.size());
     warned.warnings.insert(at, warning.code);
-    // Some answers have only the codes.
+    // Some responses contain only the codes, so the other two lists can be shorter.
     if (at <= warned.warningLevels.size())
         warned.warningLevels.insert(at, warning.level);
     if (at <= warned.warningTexts.size())
@@ -36,7 +36,8 @@ inline void removeWarning(AccessRequest &request, QStringView code)
     }
 }
 
-/// Returns the text of the warning, with times in the reader's clock.
+/// Returns the text of the warning with this code, if there is one. Times are formatted in local
+/// time.
 template <typename Warned>
 [[nodiscard]] std::optional<QString> findWarning(const Warned &warned, QStringView code)
 {

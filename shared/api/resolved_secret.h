@@ -1,4 +1,4 @@
-// What the server makes of a name that somebody has typed.
+// The server's interpretation of a secret name that a user typed.
 #pragma once
 
 #include "shared/api/secret_details.h"
@@ -7,17 +7,18 @@ namespace sb::api {
 
 struct ResolvedSecret
 {
-    /// As the server prints it.
+    /// The name as the server prints it.
     QString secretName = {};
-    /// Without a store, it is the store without a name. A request says `unnamed_store` then.
+    /// If the location has no store name, it refers to the unnamed store, and a request for it sets
+    /// `unnamed_store`.
     Location location = {};
     /// The environment that claims the secret, if the caller may request or list the secret.
     std::optional<QUuid> projectId = {};
     std::optional<QString> environment = {};
-    /// Only if a discovery or request has named the secret, and the caller may list it.
+    /// Set only if the secret is known from a discovery or request, and the caller may list it.
     std::optional<QUuid> secretId = {};
-    /// `Missing`: the store is known not to have it, so a change creates it. `Unknown`: the server
-    /// does not know, or the caller may not.
+    /// `Missing` means that the store is known not to have the secret, so a change would create it.
+    /// `Unknown` means that the server doesn't know, or that the caller isn't allowed to.
     OpenEnum<SecretState> state = SecretState::Unknown;
 
     bool operator==(const ResolvedSecret &) const = default;

@@ -12,19 +12,20 @@ struct Role
     QString name = {};
     QString description = {};
     QStringList permissions = {};
-    /// Came with the product: its permissions may change, but it cannot be deleted.
+    /// True for a built-in role. Its permissions can be changed, but it can't be deleted.
     bool isSystem = false;
-    /// Counts edits. Answers have it as their ETag.
+    /// Incremented on every edit, and sent as the ETag of responses.
     std::int64_t revision = 1;
     core::Timestamp createdAt = {};
     core::Timestamp updatedAt = {};
-    /// Enabled users who have the role in any scope. Only for callers who may see all grants.
+    /// The number of enabled users who have the role in any scope. Set only for callers who may see
+    /// all grants.
     std::optional<int> holderCount = {};
     /// Sentences about what workflows let the role do, in addition to its permissions.
     QString workflowText = {};
     /// A workflow lets people with this role approve alone in an emergency.
     bool isEmergencyRole = false;
-    /// The answer that a client read, for display.
+    /// The raw response, which clients keep for display.
     QJsonObject source = {};
 
     bool operator==(const Role &) const = default;
@@ -64,11 +65,12 @@ struct UserRole
     core::Timestamp grantedAt = {};
     /// The role comes from a group of the identity provider (GroupRole) and ends with it.
     bool fromGroup = false;
-    /// From this time on, the user does not have the role. Granting again without it keeps the end.
+    /// When the user loses the role. Granting the role again without this member keeps the existing
+    /// end time.
     std::optional<core::Timestamp> endsAt = {};
-    /// Only for granting again: true removes the end.
+    /// When granting the role again, set this to true to remove the end time.
     std::optional<bool> neverEnds = {};
-    /// Only the list of one role has these members of the user.
+    /// These details of the user are set only when listing a single role's grants.
     QString userEmail = {};
     QString userDisplayName = {};
     std::optional<OpenEnum<UserKind>> userKind = {};
@@ -96,10 +98,10 @@ struct UserRole
     }
 };
 
-/// The answer to a client that grants a role.
+/// The response to granting a role.
 struct WrittenUserRole : UserRole
 {
-    /// The findings that concern the scope.
+    /// Lint findings about the scope.
     std::vector<LintFinding> warnings = {};
     std::optional<Effect> effect = {};
 

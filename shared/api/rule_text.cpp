@@ -10,7 +10,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Removes the key, so that keys of later versions are left over.
+/// Removes `key` from the selector and returns its value. That way, only unknown keys from later
+/// versions are left at the end.
 QString takeBound(Selector &selector, const QString &key)
 {
     const auto bound = selector.extract(key);
@@ -23,7 +24,8 @@ bool isOnlyStoreOfType(const SecretNames &names, const QString &providerType)
     return stores && stores->size() == 1 && stores->front().providerType == providerType;
 }
 
-/// From the path to the store, as people name a place.
+/// Describes the selector's location from the path outward to the store, which is the order that
+/// people use.
 QStringList locationWords(Selector &selector, const SecretNames *names)
 {
     const QString path = takeBound(selector, u"secret_ref_prefix"_s);
@@ -60,7 +62,7 @@ QString environmentKindText(const QString &type)
     return adjectives.value(type, u"“%1”"_s.arg(type)) + u" environment"_s;
 }
 
-/// Empty if the selector names neither a project nor an environment.
+/// Describes the selector's project and environment. Empty if it names neither.
 QString ownerWords(Selector &selector, const QString &projectName)
 {
     const bool hasProject = !takeBound(selector, u"project_id"_s).isEmpty();

@@ -18,7 +18,7 @@ struct ScimToken
 
     bool operator==(const ScimToken &) const = default;
 
-    /// The token's text. Only the answer to the creation has it.
+    /// The token itself, which appears only in the response to creating it.
     static constexpr QLatin1StringView secretMember{"token"};
 
     static constexpr auto fields()

@@ -10,9 +10,9 @@ struct SecondFactor
     bool enabled = false;
     /// Unused recovery codes.
     std::int64_t recoveryCodes = 0;
-    /// Security keys that can give a code.
+    /// The number of security keys that can supply a code.
     std::int64_t securityKeys = 0;
-    /// The server requires one of everybody with a password.
+    /// True if the server requires a second factor for everyone with a password.
     bool isRequired = false;
 
     static constexpr auto fields()

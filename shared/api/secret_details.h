@@ -6,11 +6,11 @@
 
 namespace sb::api {
 
-/// `Unknown`: only a request has named the secret.
+/// `Unknown` means that the secret has only been named in a request.
 enum class SecretState { Present, Missing, Unknown };
-/// Where the due date comes from. `None`: nothing gives the secret a date.
+/// Where the due date comes from. `None` means that nothing gives the secret a due date.
 enum class DueSource { None, Never, OwnDate, Store, Age };
-/// `Unknown`: an agent may have written the values.
+/// `Unknown` means that an agent may or may not have written the values.
 enum class HistoryKind { Changed, Read, Undone, ChangedOutside, Unknown };
 
 constexpr EnumNames<SecretState, 3> enumNames(SecretState)
@@ -43,7 +43,7 @@ struct SecretKey
     static constexpr QLatin1StringView schemaName{"SecretKey"};
 
     QString name = {};
-    /// When a request has last set the key.
+    /// When a request last set the key.
     std::optional<core::Timestamp> lastSetAt = {};
 
     bool operator==(const SecretKey &) const = default;
@@ -58,10 +58,10 @@ struct SecretKey
 /// The texts have placeholders like the `progress_text` of a request.
 struct SecretDetails
 {
-    /// Differs from the ID in the call if the secret had two.
+    /// Can differ from the requested ID if the secret had two IDs.
     QUuid id = {};
     Location location = {};
-    /// The name to print (shared/api/secret_name.h). Servers up to version 0.4.0 send none.
+    /// The display name (shared/api/secret_name.h). Not sent by servers up to version 0.4.0.
     QString secretName = {};
     /// The environment that claims the secret, with its project.
     std::optional<QUuid> projectId = {};
@@ -72,50 +72,52 @@ struct SecretDetails
     QJsonObject labels = {};
     QString version = {};
     std::optional<core::Timestamp> lastSeenAt = {};
-    /// By name. Empty if they are not known.
+    /// Sorted by name. Empty if the keys aren't known.
     std::vector<SecretKey> keys = {};
     std::optional<core::Timestamp> keysKnownAt = {};
-    /// Says since when the keys are known, or why they are not.
+    /// States since when the keys have been known, or why they aren't.
     QString keysText = {};
-    /// Says who has deleted the secret. Empty unless it is missing because of a request.
+    /// States who deleted the secret. Empty unless a request deleted it.
     QString deletedText = {};
-    /// That request, if the caller may ask for its undo.
+    /// The request that deleted the secret, if the caller may request an undo.
     std::optional<QUuid> deleteRequestId = {};
-    /// An agent is asked for the keys. Read again in a few seconds.
+    /// True while an agent is being asked for the keys. Fetch the details again in a few seconds.
     bool isRefreshing = false;
     std::optional<core::Timestamp> changedAt = {};
-    /// This and `mayBeDueEarlier` are as in DiscoveredSecret.
+    /// This member and `mayBeDueEarlier` mean the same as in DiscoveredSecret.
     std::optional<bool> mayBeOlder = {};
-    /// Says how old the value is at least. Empty unless it may be older.
+    /// States the value's minimum age. Empty unless `mayBeOlder` is set.
     QString changedText = {};
     std::optional<core::Timestamp> dueAt = {};
     std::optional<bool> mayBeDueEarlier = {};
     OpenEnum<DueSource> dueSource = DueSource::None;
-    /// Says when the secret is due, and why. Empty without a date or rule.
+    /// States when the secret is due, and why. Empty if there is no due date or rule.
     QString dueText = {};
     std::optional<core::Timestamp> changedOutsideAt = {};
-    /// False if changes outside are ignored for this secret, whatever its environment watches.
+    /// False if outside changes to this secret are ignored, regardless of its environment's
+    /// monitoring.
     bool outsideChanges = true;
-    /// Says that no environment watches the secret for changes outside, and how to switch that on.
+    /// Explains that no environment monitors the secret for outside changes, and how to turn that
+    /// on.
     QString watchNote = {};
-    /// As in DiscoveredSecret.
+    /// See DiscoveredSecret::tags.
     std::vector<RequestTag> tags = {};
-    /// IDs of the secrets with the same name in other environments of the project, as far as the
-    /// caller may list them. Servers up to version 0.5.0 send none.
+    /// The IDs of secrets with the same name in the project's other environments, limited to those
+    /// that the caller may list. Not sent by servers up to version 0.5.0.
     QStringList siblings = {};
-    /// Says what the history lacks for this caller. Empty if it is complete.
+    /// Describes what is missing from the history for this caller. Empty if it's complete.
     QString historyNote = {};
-    /// Who must approve a change, and a read.
+    /// Who must approve a change and a read, respectively.
     QString changeApprovalText = {};
     QString readApprovalText = {};
     /// An agent has reported that the secret needs signed orders.
     bool isLocked = false;
     bool mayRequest = false;
-    /// The caller may set the due date, switch `outsideChanges`, and acknowledge a change outside.
+    /// The caller may set the due date, toggle `outsideChanges`, and acknowledge an outside change.
     bool mayEdit = false;
-    /// The address of the secret's page. Empty if the server has no pages or no public address.
+    /// The URL of the secret's web page. Empty if the server has no web pages or no public URL.
     QString url = {};
-    /// The answer that a client read, for display.
+    /// The raw response, which clients keep for display.
     QJsonObject source = {};
 
     bool operator==(const SecretDetails &) const = default;
@@ -167,8 +169,8 @@ struct SecretDetails
     }
 };
 
-/// The body that sets when a secret is due. Without a member, the store's date or the environment's
-/// rule counts again.
+/// The request body for setting a secret's due date. If neither member is present, the store's date
+/// or the environment's rule applies again.
 struct SecretDueEdit
 {
     std::optional<core::Timestamp> dueAt = {};
@@ -181,10 +183,10 @@ struct SecretDueEdit
     }
 };
 
-/// The body that says that a change outside was in order.
+/// The request body for acknowledging an outside change as legitimate.
 struct SecretAcknowledgement
 {
-    /// As the caller has seen it, so that nobody acknowledges a later change unseen.
+    /// The time that the caller saw, so that they can't unknowingly acknowledge a later change.
     core::Timestamp changedOutsideAt = {};
 
     static constexpr auto fields()
@@ -199,29 +201,30 @@ struct SecretHistoryEntry
 {
     QUuid id = {};
     OpenEnum<HistoryKind> kind = HistoryKind::Changed;
-    /// When the agent has finished, or when the change outside was noticed.
+    /// When the agent finished, or when the outside change was detected.
     core::Timestamp at = {};
     /// Plain text, such as `Bo changed “A” and “B”.` or `Bo did not reveal “A”.`
     QString text = {};
-    /// When a read was revealed or until when it can be, or who has acknowledged a change outside.
-    /// It has placeholders like the `progress_text` of a request.
+    /// What happened afterward: when a read was revealed or until when it can be, or who
+    /// acknowledged an outside change. It has placeholders, like a request's `progress_text`.
     QString laterText = {};
-    /// The rest is only for requests.
+    /// The remaining members are set only for requests.
     std::optional<QUuid> requestId = {};
     QString requesterName = {};
     QString requesterEmail = {};
     QStringList keys = {};
-    /// As in AccessRequest. An executed delete has the kind `Changed`, and a restore `Undone`.
+    /// These two mean the same as in AccessRequest. An executed delete has the kind `Changed`, and
+    /// a restore has `Undone`.
     bool deletesSecret = false;
     bool restoresSecret = false;
-    /// For a read: when the requester has first revealed a value.
+    /// For a read: when the requester first revealed a value.
     std::optional<core::Timestamp> revealedAt = {};
     QString justification = {};
     /// Plain text, such as `Approved by Ada and Cy.`
     QString approvalText = {};
     std::optional<Undo> undo = {};
     bool mayUndo = false;
-    /// The answer that a client read, for display.
+    /// The raw response, which clients keep for display.
     QJsonObject source = {};
 
     bool operator==(const SecretHistoryEntry &) const = default;
@@ -248,7 +251,7 @@ struct SecretHistoryEntry
     }
 };
 
-/// A request that is not sent yet, without its values.
+/// A request that hasn't been submitted yet, without its values.
 struct RequestDraft
 {
     OpenEnum<RequestType> type = RequestType::Patch;
@@ -256,12 +259,12 @@ struct RequestDraft
     QJsonObject targetProviderConfig = {};
     QString targetSecretRef = {};
     std::optional<QString> clusterName = {};
-    /// As in AccessRequest.
+    /// See AccessRequest::unnamedStore.
     std::optional<bool> unnamedStore = {};
     QStringList targetKeys = {};
-    /// Those of `targetKeys` that a patch removes.
+    /// The subset of `targetKeys` that a patch removes.
     QStringList removedKeys = {};
-    /// Set it only to true, because servers up to version 0.5.0 refuse the member.
+    /// Set it to true or leave it unset, because servers up to version 0.5.0 reject this member.
     std::optional<bool> deletesSecret = {};
 
     bool operator==(const RequestDraft &) const = default;
@@ -286,23 +289,24 @@ struct RequestPreview
 {
     /// All keys of the secret, if they are known.
     QStringList secretKeys = {};
-    /// `keys`, or `text` or `binary` for a secret that is one value. Empty if no agent has told it.
+    /// `keys`, or `text` or `binary` for a secret that is a single value. Empty if no agent has
+    /// reported it.
     QString secretForm = {};
     /// Unset if no discovery or request has named the secret.
     std::optional<QUuid> secretId = {};
-    /// The name to print (shared/api/secret_name.h). Servers up to version 0.4.0 send none.
+    /// The display name (shared/api/secret_name.h). Not sent by servers up to version 0.4.0.
     QString secretName = {};
     KeyChanges keyChanges = {};
-    /// As in a request, but only those about the secret and its keys.
+    /// Like a request's warnings, but limited to those about the secret and its keys.
     QStringList warnings = {};
     QStringList warningTexts = {};
     QStringList warningLevels = {};
     /// Where the request goes, and who must approve it. Empty if no workflow applies.
     QString approvalText = {};
     bool isProduction = false;
-    /// As in SecretDetails.
+    /// See SecretDetails::isLocked.
     bool isLocked = false;
-    /// The next three are those of the workflow.
+    /// The next three members come from the workflow.
     std::int64_t maxAccessSeconds = 0;
     bool requireJustification = false;
     QString justificationHint = {};

@@ -20,7 +20,8 @@ namespace {
 /// Room for the longest store, mount and path, if each of their bytes is encoded.
 constexpr qsizetype maxSecretNameLength = 6000;
 
-/// A store's name has no slash, and a mount none at its end. No part has two in a row.
+/// Slashes must be encoded anywhere in a store's name, at the end of a mount, and after another
+/// slash in any part.
 enum class NamePart { Store, Mount, Path };
 
 QString encodedPart(const QString &part, NamePart kind)
@@ -33,7 +34,8 @@ QString encodedPart(const QString &part, NamePart kind)
         const bool wouldDivide =
             letter == u'/' && (kind == NamePart::Store || (at > 0 && part[at - 1] == u'/') ||
                                (isLast && kind == NamePart::Mount));
-        // Forms drop spaces around a name, and a search ends a word at each.
+        // Forms trim the spaces around a name, and a search splits words at spaces, so encode
+        // those.
         const bool wouldBeLost = letter.isSpace() && (at == 0 || isLast || kind == NamePart::Store);
         if (letter == u':' || letter == u'%' || wouldDivide || wouldBeLost)
             text += QLatin1StringView(QString(letter).toUtf8().toPercentEncoding());
@@ -43,7 +45,7 @@ QString encodedPart(const QString &part, NamePart kind)
     return text;
 }
 
-/// A percent sign without two hexadecimal digits stands for itself.
+/// Decodes percent escapes. A percent sign that isn't followed by two hex digits is kept as is.
 QString decodedPart(const QString &part)
 {
     static const QRegularExpression escapes(u"(?:%[0-9A-Fa-f]{2})+"_s);
@@ -76,7 +78,8 @@ core::Failure nameTooLong()
                    u"for the mount and 253 for the store."_s);
 }
 
-/// Suggests `/shop/db` for `/shop/db:3` or for its ARN. Starts with a space, or is empty.
+/// Returns a sentence that suggests `/shop/db` for `/shop/db:3` or for its ARN. The result is empty
+/// or starts with a space.
 QString parameterSuggestion(const QString &text)
 {
     const bool mayBeParameter =
@@ -136,7 +139,7 @@ core::Result<NameParts> readSecretName(const QString &text)
                 core::quoted(text.trimmed())) +
                 parameterSuggestion(text.trimmed()));
     parts.path = decodedPart(rest);
-    // The time of a look-up grows with the square of the path's length.
+    // Enforce the limits here, because a lookup takes quadratic time in the path's length.
     if (!fitsLimits(parts) && std::ranges::none_of(readTypedPath(parts).withMount, fitsLimits))
         return nameTooLong();
     return parts;
@@ -205,7 +208,7 @@ NameParts SecretNames::longPartsOf(const Location &location, const NamedStore *s
                     .path = location.effectiveRef};
     const bool meansOthers =
         std::ranges::any_of(calledBy(parts), [&](const NamedStore *one) { return one != store; });
-    // Whoever reads such a name thinks of the type.
+    // Add the type if the name alone would be ambiguous, or would be mistaken for a store type.
     if (meansOthers || findProviderType(name)) {
         parts.providerType = location.providerType;
         parts.store = name;
@@ -230,7 +233,7 @@ QString SecretNames::nameOf(Location location, const std::optional<QUuid> &store
     const auto store = std::ranges::find(m_stores, storeId.value_or(QUuid()), &NamedStore::id);
     if (store != m_stores.end())
         location.clusterName = store->name;
-    // Some requests of earlier versions have reached one of several stores, and nobody knows which.
+    // Some requests from earlier versions went to one of several stores, and it's unknown which.
     else if (isEmpty(location.clusterName) && ofType(location.providerType).size() > 1)
         location.clusterName = u"?"_s;
     return nameOf(location);
@@ -285,7 +288,8 @@ NameSearch SecretNames::searchFor(const QStringList &words) const
         if (!parts || parts->path.isEmpty())
             continue;
         if (parts->store) {
-            // The secrets and requests of a forgotten store can still be found.
+            // This includes forgotten stores, so that their secrets and requests can still be
+            // found.
             const Stores called = calledBy(*parts);
             const bool isType =
                 called.empty() && parts->providerType.isEmpty() && findProviderType(*parts->store);
@@ -296,7 +300,8 @@ NameSearch SecretNames::searchFor(const QStringList &words) const
                 search.storeId = called.front()->id;
         }
         NameParts resolved = *parts;
-        // Other first segments are more likely folders, and so is a `data` after them.
+        // Only treat leading segments as a mount if they are some store's default mount. Otherwise
+        // they, and a `data` after them, are more likely folders.
         for (const NameParts &reading : readTypedPath(*parts).withMount) {
             if (std::ranges::count(m_stores, *reading.mount, &NamedStore::defaultMount) > 0)
                 resolved = reading;

@@ -1,6 +1,6 @@
-// The one name of a secret: `[STORE:][MOUNT//]PATH`. docs/secrets.md explains it to users. The
-// server writes names, because they depend on its stores. A folder is a path that ends with a
-// slash, or an empty one.
+// A secret's canonical name, `[STORE:][MOUNT//]PATH`. docs/secrets.md explains it to users. The
+// server generates names, because they depend on which stores it has. A folder is a path that is
+// empty or ends with a slash.
 #pragma once
 
 #include "shared/api/location.h"
@@ -12,13 +12,13 @@
 
 namespace sb::api {
 
-/// What a name says by itself, without percent-encoding.
+/// The percent-decoded parts of a name, before they are resolved against any stores.
 struct NameParts
 {
     /// Only set for `TYPE/STORE:`.
     QString providerType = {};
-    /// The name or alias of a store. Without `providerType`, it may also be a type. With it, an
-    /// empty text is the store without a name.
+    /// A store's name or alias. Without `providerType`, it may also be a store type. With
+    /// `providerType`, an empty string means the unnamed store.
     std::optional<QString> store = {};
     std::optional<QString> mount = {};
     QString path = {};
@@ -27,23 +27,24 @@ struct NameParts
 };
 
 [[nodiscard]] QString writeSecretName(const NameParts &parts);
-/// Ignores spaces around the text. Fails with InvalidTarget, also for a part that is longer than a
-/// request allows.
+/// Parses a name, ignoring surrounding spaces. Fails with InvalidTarget if the name is invalid, or
+/// if a part is longer than a request allows.
 [[nodiscard]] core::Result<NameParts> readSecretName(const QString &text);
-/// Whether the text is the same as a name and as a path: it has no store, mount or encoding.
+/// True if the text means the same as a name and as a path, because it has no store, mount or
+/// percent-encoding.
 [[nodiscard]] bool isPlainPath(const QString &text);
 
-/// What names depend on.
+/// The properties of a store that affect secret names.
 struct NamedStore
 {
     QUuid id = {};
     QString providerType = {};
     QString name = {};
-    /// An empty one: the store has had no name.
+    /// An empty alias means that the store was once unnamed.
     QStringList aliases = {};
     /// Empty while it is not known.
     QString defaultMount = {};
-    /// It keeps its names, so that they mean no other store.
+    /// A forgotten store keeps its names, so that they can't refer to another store.
     bool isForgotten = false;
 
     bool operator==(const NamedStore &) const = default;
@@ -60,43 +61,45 @@ struct NamedStore
     }
 };
 
-/// The words of a search, of which one may have been a name with its store.
+/// The words of a search, along with the store if one word was a secret name that included it.
 struct NameSearch
 {
-    /// A name has become its path, or `MOUNT/PATH`.
+    /// Secret names are replaced by their path, or by `MOUNT/PATH`.
     QStringList words = {};
     std::optional<QString> providerType = {};
     std::optional<QUuid> storeId = {};
 };
 
-/// The names on a server with these stores.
+/// Formats and resolves secret names for a server that has the given stores.
 class SecretNames
 {
 public:
     explicit SecretNames(std::vector<NamedStore> stores = {});
 
-    /// Returns the name to print. The location may have an alias. Without a store, it means the
-    /// store without a name, and without a mount the default mount.
+    /// Returns the display name. The location may refer to its store by an alias. A location
+    /// without a store means the unnamed store, and one without a mount means the default mount.
     [[nodiscard]] QString nameOf(const Location &location) const;
-    /// For a request, whose location has the store as it was called then. `storeId` is unset while
-    /// the request has no store.
+    /// Returns the display name for a request, whose location has the name that the store had at
+    /// the time. `storeId` is unset while the request has no store.
     [[nodiscard]] QString nameOf(Location location, const std::optional<QUuid> &storeId) const;
-    /// Leaves out neither store nor mount. For a choice between readings.
+    /// Returns the name without omitting the store or mount. Use it to offer a choice between
+    /// interpretations of a name.
     [[nodiscard]] QString longNameOf(const Location &location) const;
 
-    /// Returns the store that a name has, or all that it may mean if it has none or only a type.
-    /// Fails with InvalidTarget or ClusterAmbiguous unless the text before the colon has exactly
-    /// one meaning.
+    /// Returns the store that the name refers to. If the name has no store or only a store type,
+    /// returns all candidates. Fails with InvalidTarget or ClusterAmbiguous unless the text before
+    /// the colon has exactly one meaning.
     [[nodiscard]] core::Result<std::vector<NamedStore>> storesOf(const NameParts &parts) const;
 
-    /// Words that are no names stay as they are.
+    /// Rewrites the search words that are secret names. Other words are left unchanged.
     [[nodiscard]] NameSearch searchFor(const QStringList &words) const;
 
 private:
     using Stores = std::vector<const NamedStore *>;
 
     [[nodiscard]] Stores calledBy(const NameParts &parts) const;
-    /// An empty type is any. Leaves out forgotten stores.
+    /// Returns the stores of this type, or of any type if it's empty. Forgotten stores are
+    /// excluded.
     [[nodiscard]] Stores ofType(const QString &providerType) const;
     [[nodiscard]] const NamedStore *storeAt(const Location &location) const;
     [[nodiscard]] NameParts longPartsOf(const Location &location, const NamedStore *store) const;

@@ -20,7 +20,8 @@ std::size_t bytesAsJsonText(QByteArrayView utf8)
     return size;
 }
 
-/// An object or list takes neither quotes nor escapes if the key has one now.
+/// Returns the fewest bytes that `value` can take in JSON. An object or array is written without
+/// quotes or escapes if the key currently has such a value.
 std::size_t leastBytesInJson(std::string_view value)
 {
     const bool mayStayJson =
@@ -35,7 +36,8 @@ QString validateStoreSize(QStringView providerType, const std::vector<NewValue> 
     const auto most = factsOf(providerType).maxBytes;
     if (!most)
         return {};
-    // Kubernetes counts only the values. In the other stores, this one key can be the whole secret.
+    // Kubernetes counts only the values. Other stores use JSON, unless the only key is the one that
+    // can represent the whole secret.
     const bool isJson = providerType != u"kubernetes" &&
                         (values.size() != 1 || values.front().key != keyOfPlainSecret);
     // JSON has a brace before the members, a colon in each, and a comma or brace after each.

@@ -1,4 +1,4 @@
-// How large a secret is with its new values, in the form in which an agent writes it.
+// Computes a secret's size with its new values, in the form in which an agent writes it.
 #pragma once
 
 #include <string_view>
@@ -13,11 +13,12 @@ struct NewValue
 {
     QString key = {};
     std::string_view bytes = {};
-    /// In place of `bytes`: the length of a value that the caller cannot see.
+    /// The length of a value that the caller can't see. Used instead of `bytes`.
     std::size_t unseenBytes = 0;
 };
 
-/// Returns why the store cannot take these values, whatever the secret has now. Empty: it may.
+/// Returns an error if the values are too large for the store, regardless of what the secret
+/// currently contains. An empty string means that they may fit.
 [[nodiscard]] QString validateStoreSize(QStringView providerType,
                                         const std::vector<NewValue> &values);
 

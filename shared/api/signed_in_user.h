@@ -5,7 +5,7 @@
 
 namespace sb::api {
 
-/// An assignment with the role's current permissions.
+/// A role assignment, along with the role's current permissions.
 struct Grant
 {
     QUuid id = {};

@@ -13,7 +13,7 @@ struct StoreAgent
     QUuid id = {};
     QString name = {};
     OpenEnum<AgentStatus> status = AgentStatus::Active;
-    /// Empty if the agent reports none.
+    /// Empty if the agent doesn't report one.
     QString defaultMount = {};
     QString trouble = {};
 
@@ -30,12 +30,13 @@ struct StoreAgent
 };
 
 inline constexpr int minDiscoverSeconds = 60;
-/// A watch counts a place as a gap after two days without a discovery.
+/// Monitoring reports a gap after two days without a discovery, so the interval must stay below
+/// that.
 inline constexpr int maxDiscoverSeconds = 24 * 3600;
 
 enum class StoreHealth {
     Working,
-    /// Nothing has shown yet whether it works.
+    /// It isn't known yet whether the store works.
     Unchecked,
     /// Its agents cannot use it, or its discovery fails.
     Failing,
@@ -58,55 +59,59 @@ struct Store
     QString providerType = {};
     /// The `cluster_name` of its requests and secrets. Empty for a store without a name.
     QString name = {};
-    /// Former names, which still mean this store. The empty one: it has had no name.
+    /// Former names that still refer to this store. An empty alias means that it was once unnamed.
     QStringList aliases = {};
-    /// Says what is wrong with the name, and what to do. Empty if nothing is.
+    /// Describes any problem with the name, and how to fix it.
     QString nameNote = {};
-    /// Only a list that asks for them has such stores.
+    /// Forgotten stores appear in a list only if the caller asks for them.
     bool isForgotten = false;
-    /// The first 50 by name, without revoked ones.
+    /// The first 50 agents by name, excluding revoked ones.
     std::vector<StoreAgent> agents = {};
     int agentCount = 0;
     /// Why none of its online agents can use the store. Empty if one can.
     QString trouble = {};
     /// Secrets that are present.
     int secretCount = 0;
-    /// The mount of requests that name none. Empty while it is not known, and for types without
-    /// mounts.
+    /// The mount for requests that don't specify one. Empty while it's unknown, and for store types
+    /// without mounts.
     QString defaultMount = {};
-    /// Another default that all agents report now. It counts once an administrator confirms it.
+    /// A different default mount that all agents currently report. It takes effect once an
+    /// administrator confirms it.
     QString reportedMount = {};
-    /// Says what is wrong with the default mount, and what to do. Empty if nothing is.
+    /// Describes any problem with the default mount, and how to fix it.
     QString mountNote = {};
-    /// Says which agent locks which of its secrets. Empty if none is locked.
+    /// Describes which agent locks which of the store's secrets. Empty if none are locked.
     QString lockText = {};
-    /// Names the agents that would serve its locked secrets without an order, and says what to do.
+    /// Names the agents that would serve the store's locked secrets without an order, and explains
+    /// what to do.
     QString lockNote = {};
     /// Names the temporary database users whose removal is overdue.
     QString databaseUserNote = {};
     /// Whether the server starts discoveries by itself.
     bool autoDiscover = true;
-    /// The store's own time between them. In a change, 0 removes it, and unset keeps it.
+    /// The store's own discovery interval. When changing the store, 0 removes the interval, and
+    /// leaving it unset keeps it.
     std::optional<int> discoverIntervalSeconds = {};
-    /// The time that counts now. Unset while discoveries are off, and from an older server.
+    /// The interval that is in effect. Unset while automatic discovery is off. Older servers don't
+    /// send it.
     std::optional<int> discoverEverySeconds = {};
     /// The end of the last discovery that succeeded.
     std::optional<core::Timestamp> lastDiscoveryAt = {};
     /// Why the last discovery failed, which places it could not list, or why none can run.
     QString discoveryNote = {};
-    /// Unset from an older server.
+    /// Older servers don't send it.
     std::optional<OpenEnum<StoreHealth>> health = {};
-    /// `13 secrets found.`, or the cause.
+    /// For example `13 secrets found.`, or the cause of the problem.
     QString healthText = {};
     core::Timestamp createdAt = {};
-    /// The answer that a client read, for display.
+    /// The raw response, which clients keep for display.
     QJsonObject source = {};
 
     bool operator==(const Store &) const = default;
 
     [[nodiscard]] bool hasHealth(StoreHealth wanted) const { return health && *health == wanted; }
 
-    /// An agent is online, but the store does not work, or has not shown yet that it does.
+    /// True if an agent is online, but the store is failing or hasn't been shown to work yet.
     [[nodiscard]] bool needsAttention() const
     {
         return hasHealth(StoreHealth::Failing) || hasHealth(StoreHealth::Unchecked);
@@ -162,7 +167,7 @@ struct DefaultMountEdit
 struct StoreNameEdit
 {
     QString name = {};
-    /// The store that has the name already is the same store.
+    /// Confirms that the store that already has this name is the same store, so the two are merged.
     bool merge = false;
 
     static constexpr auto fields()

@@ -12,7 +12,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Empty if the scope allows all.
+/// Returns the clusters that the agent is limited to. Empty if its scope allows all of them.
 QStringList clustersInScope(const Agent &agent)
 {
     for (const auto key : {"clusters"_L1, "cluster"_L1, "cluster_name"_L1}) {
@@ -26,7 +26,7 @@ QStringList clustersInScope(const Agent &agent)
 
 QStringList storeNameWarnings(const std::vector<Agent> &agents)
 {
-    // By type and name of the store.
+    // Agent names, keyed by store type and then by store name.
     std::map<QString, std::map<QString, QStringList>> agentNames;
     std::set<QString> unclearTypes;
     for (const Agent &agent : agents) {

@@ -5,8 +5,9 @@
 
 namespace sb::api {
 
-/// Returns a warning for each provider type whose agents disagree about the name of their store.
-/// Agents that are limited to a cluster, or that list several stores, show that this is intended.
+/// Returns a warning for each provider type whose agents disagree about their store's name. If the
+/// agents are limited to a cluster or list several stores, the difference is taken to be
+/// intentional.
 [[nodiscard]] QStringList storeNameWarnings(const std::vector<Agent> &agents);
 
 } // namespace sb::api

@@ -57,10 +57,11 @@ QString intendedName(QStringView providerType, const QString &name)
 {
     static const QRegularExpression arnHead(uR"(\Aarn:(?:[^:]*:){4}parameter/)"_s);
     const ProviderType &type = factsOf(providerType);
-    // Without its final slash, a folder's name would be a parameter outside that folder.
+    // Suggest nothing for a folder, because dropping its trailing slash would name a parameter
+    // outside that folder.
     if (type.leadingSlash != LeadingSlash::Required || name.trimmed().endsWith(u'/'))
         return {};
-    // A version or label follows a colon.
+    // Drop any version or label, which follows a colon.
     const QString path = name.trimmed().remove(arnHead).section(u':', 0, 0);
     const QString intended = u'/' + path.split(u'/', Qt::SkipEmptyParts).join(u'/');
     const bool isOtherArn = path.compare("arn"_L1, Qt::CaseInsensitive) == 0 && name.contains(u':');
@@ -77,8 +78,8 @@ QString validateStoreName(QStringView providerType, const QString &name)
         return intended.isEmpty() ? rule
                                   : u"%1 Did you mean %2?"_s.arg(rule, core::quoted(intended));
     }
-    // A proxy before Vault may decode a path once too often, or take a backslash for a slash. Such
-    // a name would then lead out of the place that rules and lock files see.
+    // A proxy in front of Vault may decode a path one time too many, or treat a backslash as a
+    // slash. Such a name could then escape the location that rules and lock files see.
     static const QRegularExpression ambiguous(uR"(%[0-9A-Fa-f]{2}|(\A|[/\\])\.\.?(\z|[/\\]))"_s);
     if (providerType == u"vault" && name.contains(ambiguous))
         return u"A Vault name must not contain percent-encoded characters, and no segment between "
@@ -116,7 +117,7 @@ QString validateJsonValue(const QString &key, const core::SecretBytes &value)
 {
     QStringDecoder decoder(QStringDecoder::Utf8, QStringDecoder::Flag::Stateless);
     QString text = decoder(core::viewOf(value));
-    // Our JSON parser, like those of many programs, does not take U+0000.
+    // Our JSON parser, like many others, rejects U+0000.
     const bool isText = !decoder.hasError() && !text.contains(QChar(0));
     core::wipe(text);
     return isText ? QString()

@@ -1,5 +1,5 @@
-// What a kind of secret store can never take. The server refuses such a request before people
-// approve it. The agent checks again, because it does not rely on the server.
+// Checks for names, keys and values that a store type can never accept. The server rejects such a
+// request before anyone approves it. The agent checks again, because it doesn't rely on the server.
 #pragma once
 
 #include "shared/core/secret_bytes.h"
@@ -11,13 +11,14 @@
 
 namespace sb::api {
 
-/// The key under which agents show a secret of AWS that is no JSON object. Such a secret can hold
-/// bytes.
+/// The key under which agents present an AWS secret that isn't a JSON object. Such a secret can
+/// contain binary data.
 inline constexpr QStringView keyOfPlainSecret = u"value";
 
-/// With this member of `target_provider_config`, the value of that key becomes the whole secret,
-/// also if that is a JSON object. Unlike the options in provider_types.h, it is no part of a place,
-/// and only a patch can have it. Older agents fail a job with an option that they do not know.
+/// If `target_provider_config` has this member, the value of `keyOfPlainSecret` replaces the whole
+/// secret, even if the secret is a JSON object. Unlike the options in provider_types.h, it isn't
+/// part of the secret's location, and only a patch can have it. Older agents fail a job that has an
+/// unknown option.
 inline constexpr QStringView wholeValueOption = u"wholeValue";
 inline constexpr QStringView typeWithWholeValues = u"aws-sm";
 
@@ -27,30 +28,34 @@ inline constexpr QStringView typeWithWholeValues = u"aws-sm";
 [[nodiscard]] bool isOfWholeSecret(QStringView providerType, const QJsonObject &providerConfig,
                                    const QStringList &keys);
 
-/// True if no directory of the provider `file` may have this name, because secrets, the lock or
-/// temporary files use it.
+/// True if this directory name is reserved in the `file` provider, because secrets, the lock or
+/// temporary files use such names.
 [[nodiscard]] bool isKeptForFiles(const QString &directory);
 
-/// True for a name that Kubernetes accepts for a namespace. It needs no encoding in a path.
+/// True for a valid Kubernetes namespace name. Such a name needs no encoding in a URL path.
 [[nodiscard]] bool isKubernetesNamespace(const QString &name);
 
 /// Returns the valid name that `name` is another spelling of, such as `/db` for `db` or `/db:3`.
 /// Empty if `name` is valid itself, or there is no such name.
 [[nodiscard]] QString intendedName(QStringView providerType, const QString &name);
 
-/// Returns why the store cannot have a secret with this name. Empty: it can.
+/// Returns the reason why the store can't have a secret with this name, or an empty string if it
+/// can.
 [[nodiscard]] QString validateStoreName(QStringView providerType, const QString &name);
 
-/// Returns why no patch can change a secret with this name. Empty: one can.
+/// Returns the reason why a patch can't change a secret with this name, or an empty string if it
+/// can.
 [[nodiscard]] QString validateNameToChange(QStringView providerType, const QString &name);
 
-/// Returns why no secret of the store can have this key. Empty: one can.
+/// Returns the reason why the store doesn't accept this key, or an empty string if it does.
 [[nodiscard]] QString validateStoreKey(QStringView providerType, const QString &key);
 
-/// Returns why a secret that is stored as JSON cannot have this value. Empty: it can.
+/// Returns the reason why this value can't be stored in a JSON secret, or an empty string if it
+/// can.
 [[nodiscard]] QString validateJsonValue(const QString &key, const core::SecretBytes &value);
 
-/// The same for a store, whose secrets need not all be JSON. The patch changes `keyCount` keys.
+/// Like `validateJsonValue`, but for a specific store type, which may also have secrets that aren't
+/// JSON. `keyCount` is the number of keys that the patch changes.
 [[nodiscard]] QString validateStoreValue(QStringView providerType, const QString &key,
                                          const core::SecretBytes &value, qsizetype keyCount);
 

@@ -1,4 +1,4 @@
-// Trusts, with which pipelines log in as a service account without a stored token.
+// Trusts, which let pipelines log in as a service account without a stored token.
 #pragma once
 
 #include "shared/api/user.h"
@@ -11,15 +11,17 @@ struct Trust
     QUuid id = {};
     QUuid userId = {};
     QString name = {};
-    /// Exactly as the claim `iss` of the pipeline's tokens.
+    /// Must exactly match the `iss` claim of the pipeline's tokens.
     QString issuer = {};
-    /// The name of each claim that a token must have, with the list of its allowed values.
+    /// Maps each claim that a token must have to the list of its allowed values.
     QJsonObject claims = {};
-    /// The issuer's public keys as a key set (RFC 7517). Empty: the server fetches them.
+    /// The issuer's public keys as a key set (RFC 7517). If empty, the server fetches them.
     QJsonObject keys = {};
-    /// Upper limit of what its logins may do. A new trust without a list gets those of its account.
+    /// Limits what logins through this trust may do. A trust that is created without a list gets
+    /// its account's permissions.
     std::optional<QStringList> permissions = {};
-    /// Set in every trust but those of 0.4.0. See `domain::refusalBy`.
+    /// Rejects runs from GitHub events that outsiders can trigger, unless the trust names the event
+    /// (see `domain::refusalBy`). Set on all trusts except those created by version 0.4.0.
     bool refusesOutsiders = false;
     core::Timestamp createdAt = {};
     std::optional<core::Timestamp> lastUsedAt = {};
@@ -43,7 +45,8 @@ struct Trust
     }
 };
 
-/// The answer to a call that revokes all API tokens of a user. Trusts would give new ones.
+/// The response to revoking all of a user's API tokens. The user's trusts are deleted too, because
+/// they could issue new tokens.
 struct RevokedAccess : RevokedTokens
 {
     int trusts = 0;
@@ -55,20 +58,22 @@ struct RevokedAccess : RevokedTokens
     }
 };
 
-/// The claim in which GitHub names what has started a run.
+/// The claim in which GitHub names the event that triggered a run.
 inline constexpr QLatin1StringView eventClaim{"event_name"};
 
 /// Returns the claims that name a pipeline or its owner. A trust needs one of them.
 [[nodiscard]] const QStringList &claimsOfPipelines();
-/// Whether this trust for GitHub accepts runs that outsiders start, without having asked for them.
+/// True if this is a GitHub trust that accepts runs triggered by outsiders without explicitly
+/// opting in to them.
 [[nodiscard]] bool isOpenToOutsiders(const Trust &trust);
 
-/// Returns the claims for texts such as `ref=refs/heads/main`. A repeated name gets several values.
-/// Fails with a sentence for a text without a name.
+/// Parses pairs such as `ref=refs/heads/main` into claims. A repeated name gets several values.
+/// Fails with a user-facing message if a pair has no name.
 [[nodiscard]] core::Result<QJsonObject> claimsFrom(const QStringList &pairs);
 /// Returns e.g. `ref=main or next, repository_id=7`.
 [[nodiscard]] QString claimsText(const QJsonObject &claims);
-/// Returns the key set in the bytes of a JSON file. Fails with a sentence if there is none.
+/// Parses a key set from the contents of a JSON file. Fails with a user-facing message if the file
+/// doesn't contain one.
 [[nodiscard]] core::Result<QJsonObject> keySetFrom(const QByteArray &json);
 
 } // namespace sb::api

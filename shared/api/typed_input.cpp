@@ -27,7 +27,8 @@ std::vector<NameParts> readingsWithMount(const NameParts &typed)
     return readings;
 }
 
-/// `shop/**/*` becomes `shop/`. A regular expression would take quadratic time on a run of stars.
+/// Turns `shop/**/*` into `shop/`. We avoid a regular expression, which would take quadratic time
+/// on a run of asterisks.
 QString withoutTrailingStars(const QString &path)
 {
     qsizetype end = path.size();
@@ -74,7 +75,8 @@ QString validateTypedAddress(const QString &text)
     const QString address = text.trimmed();
     if (address.size() > maxLength)
         return u"must be a single email address of at most %1 characters"_s.arg(maxLength);
-    // An address literal has colons: ada@[IPv6:2001:db8::1] (RFC 5321, section 4.1.3).
+    // Allow the colons in an address literal, such as ada@[IPv6:2001:db8::1] (RFC 5321, section
+    // 4.1.3).
     static const QRegularExpression marks(uR"([,;<>]|:(?![^\[@]*\]\z))"_s);
     return address.contains(marks) ? u"must be a single plain email address such as "
                                      u"ada@example.org, without “,”, “;”, “:”, “<” or “>”"_s

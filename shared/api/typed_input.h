@@ -1,5 +1,5 @@
-// The habits with which people type paths, keys and addresses. Each of the three has one function
-// here, so that a habit is known to every command, form and route at once.
+// Handles the common ways in which people type or mistype paths, keys and email addresses. Each of
+// the three has one function here, so that every command, form and route treats them alike.
 #pragma once
 
 #include "shared/api/secret_name.h"
@@ -17,31 +17,34 @@ inline constexpr qsizetype maxRefBytes = 1024;
 inline constexpr qsizetype maxMountBytes = 512;
 inline constexpr qsizetype maxClusterBytes = 253;
 
-/// What a path or a prefix can mean, besides itself. A known secret with the very path always wins.
+/// Alternative interpretations of a path or prefix. A known secret with the exact path always takes
+/// precedence.
 struct PathReadings
 {
-    /// The same path, if the text begins with a mount as Vault prints it: `MOUNT/PATH`, then
-    /// `MOUNT/data/PATH` or `MOUNT/metadata/PATH`. Empty if the name has a mount.
+    /// Interpretations in which the text starts with a mount, the way Vault prints paths:
+    /// `MOUNT/PATH`, then `MOUNT/data/PATH` or `MOUNT/metadata/PATH`. Empty if the name already has
+    /// a mount.
     std::vector<NameParts> withMount = {};
-    /// The path without spaces around it, stars at its end, backslashes, double slashes, and `./`
-    /// or `/` at its start. A store can have most of these in a name, so this is only for advice.
+    /// The path without surrounding spaces, trailing asterisks, backslashes, double slashes, or a
+    /// leading `./` or `/`. Stores allow most of these in a name, so use this only for suggestions.
     QString plain = {};
-    /// Also for advice: `plain` with the slash at its start, which AWS allows, then without that
-    /// slash, then with each mount.
+    /// More candidates for suggestions, in order: `plain` with its leading slash (which AWS
+    /// allows), then without it, then with each possible mount.
     std::vector<NameParts> guesses = {};
 };
 
 [[nodiscard]] PathReadings readTypedPath(const NameParts &typed);
 
-/// Returns why the key is probably `KEY=value`, without repeating it. Empty: it is a name, or one
-/// of the `known` keys of the secret.
+/// Returns an error if the key looks like `KEY=value`. The error doesn't repeat the key. Returns an
+/// empty string for an ordinary name, or for one of the secret's `known` keys.
 [[nodiscard]] QString validateTypedKey(const QString &key, const QStringList &known);
 
-/// Returns why the text is more than a bare address, as the rest of a sentence about it. Empty: it
-/// is not. Accounts of earlier versions can have such an address, so look for the account first.
+/// Checks that the text is just a bare email address. Returns an empty string if so, and otherwise
+/// the end of a sentence, such as “must be …”. Accounts from earlier versions can have addresses
+/// that fail this check, so look up the account first.
 [[nodiscard]] QString validateTypedAddress(const QString &text);
 
-/// Splits a pasted list at commas, semicolons and line breaks. Returns at least one text.
+/// Splits a pasted list at commas, semicolons and line breaks. Always returns at least one string.
 [[nodiscard]] QStringList addressesIn(const QString &list);
 
 } // namespace sb::api

@@ -24,11 +24,11 @@ struct User
     bool enabled = true;
     /// A login with the password needs a second factor.
     bool hasSecondFactor = false;
-    /// Set while the e-mail is locked after too many wrong passwords.
+    /// Set while the email address is locked out after too many wrong passwords.
     std::optional<core::Timestamp> lockedUntil = {};
     std::optional<core::Timestamp> lastLoginAt = {};
     core::Timestamp createdAt = {};
-    /// The answer that a client read, for display.
+    /// The raw response, which clients keep for display.
     QJsonObject source = {};
 
     bool operator==(const User &) const = default;
@@ -37,7 +37,7 @@ struct User
 
     [[nodiscard]] QString name() const { return displayName.isEmpty() ? email : displayName; }
 
-    /// A generated password. Only the answer to the creation has it.
+    /// The generated password, which appears only in the response to creating the user.
     static constexpr QLatin1StringView secretMember{"password"};
 
     static constexpr auto fields()
@@ -67,11 +67,12 @@ struct User
     }
 };
 
-/// The body that changes how a user is named. An absent member stays as it is.
+/// The request body for changing a user's email address or name. An omitted member is left
+/// unchanged.
 struct UserEdit
 {
     std::optional<QString> email = {};
-    /// An empty name shows the e-mail address.
+    /// If the name is empty, the email address is shown instead.
     std::optional<QString> displayName = {};
 
     static constexpr auto fields()
@@ -90,8 +91,8 @@ struct ApiToken
     QString name = {};
     /// Upper limit of what the token may do.
     QStringList permissions = {};
-    /// The token has the permissions that its owner has at the time of each call. Only servers up
-    /// to version 0.2.0 made such tokens.
+    /// The token has whatever permissions its owner has at the time of each call. Only servers up
+    /// to version 0.2.0 created such tokens.
     bool hasAllPermissions = false;
     core::Timestamp createdAt = {};
     core::Timestamp expiresAt = {};
@@ -100,7 +101,7 @@ struct ApiToken
 
     bool operator==(const ApiToken &) const = default;
 
-    /// The token's text. Only the answer to the creation has it.
+    /// The token itself, which appears only in the response to creating it.
     static constexpr QLatin1StringView secretMember{"token"};
 
     static constexpr auto fields()
@@ -123,7 +124,7 @@ struct NewApiToken
     QString name = {};
     /// 1 to 31,536,000 s, which is one year.
     std::int64_t lifetimeSeconds = 0;
-    /// Without a list, the token has those of its owner at its creation.
+    /// If unset, the token gets the permissions that its owner has when it's created.
     std::optional<QStringList> permissions = {};
 
     static constexpr auto fields()
@@ -136,7 +137,7 @@ struct NewApiToken
     }
 };
 
-/// The answer to a call that revokes all API tokens of a user.
+/// The response to revoking all of a user's API tokens.
 struct RevokedTokens
 {
     int count = 0;

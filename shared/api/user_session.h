@@ -14,22 +14,22 @@ constexpr EnumNames<LoginMethod, 2> enumNames(LoginMethod)
              {LoginMethod::IdentityProvider, u"identity_provider"}}};
 }
 
-/// A login of a user that has not ended.
+/// One of a user's active login sessions.
 struct UserSession
 {
     QUuid id = {};
-    /// The program that logged in, such as `sbctl`, and its machine. Both are as the program says,
-    /// and may be empty.
+    /// The program that logged in, such as `sbctl`, and its host. Both are reported by the program
+    /// itself, and may be empty.
     QString program = {};
     QString host = {};
     /// The client's address at the login.
     QString address = {};
-    /// Empty for sessions that an older version of the server has opened.
+    /// Unset for sessions that were opened by an older server version.
     std::optional<OpenEnum<LoginMethod>> method = {};
     /// Whether the caller uses this session.
     bool isCurrent = false;
     core::Timestamp createdAt = {};
-    /// Up to 5 minutes old.
+    /// Can be up to 5 minutes out of date.
     std::optional<core::Timestamp> lastUsedAt = {};
     core::Timestamp expiresAt = {};
     QJsonObject source = {};
@@ -51,7 +51,7 @@ struct UserSession
     }
 };
 
-/// The answer to a call that ends several sessions.
+/// The response to ending several sessions.
 struct EndedSessions
 {
     int count = 0;

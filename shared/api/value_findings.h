@@ -41,7 +41,7 @@ struct ValueChecks
     QStringList checkedKeys = {};
     /// In the order of the request's keys. A key can have several.
     std::vector<ValueFinding> findings = {};
-    /// Says which values were checked, such as `2 of 3 values were checked for common mistakes.`
+    /// States which values were checked, such as `2 of 3 values were checked for common mistakes.`
     QString summaryText = {};
 
     bool operator==(const ValueChecks &) const = default;

@@ -1,4 +1,4 @@
-// JSON of the types that a field may have (value_kinds.h).
+// JSON conversion for each type that a field may have (value_kinds.h).
 #pragma once
 
 #include "shared/api/enum_names.h"
@@ -49,7 +49,7 @@ void writeValue(codec::JsonWriter &json, const std::vector<Object> &objects, cod
     json.endArray();
 }
 
-/// An absent text or id is written as empty text.
+/// An unset string or ID is written as an empty string, and any other unset value as null.
 template <typename Value>
 void writeValue(codec::JsonWriter &json, const std::optional<Value> &value,
                 codec::TimeFormat format)
@@ -62,22 +62,23 @@ void writeValue(codec::JsonWriter &json, const std::optional<Value> &value,
         json.null();
 }
 
-/// Returns all members but `secret`, which is not even copied.
+/// Returns all members except `secret`, which is never even copied.
 [[nodiscard]] QJsonObject membersWithout(QLatin1StringView secret, const codec::JsonNode &object);
 
-// Each `readValue` leaves `value` as it is when the member is absent. The reader records a member
-// of another type.
+// Each `readValue` leaves `value` unchanged if the member is absent. If the member has the wrong
+// type, the reader records an error.
 
 void readValue(codec::ObjectReader &reader, const QString &name, QString &value);
 void readValue(codec::ObjectReader &reader, const QString &name, QUuid &value);
 void readValue(codec::ObjectReader &reader, const QString &name, QByteArray &value);
 void readValue(codec::ObjectReader &reader, const QString &name, bool &value);
-/// Clamps numbers beyond int. They are beyond every rule too.
+/// Clamps numbers that don't fit in an int. This is safe because no validation rule accepts numbers
+/// that large.
 void readValue(codec::ObjectReader &reader, const QString &name, int &value);
 void readValue(codec::ObjectReader &reader, const QString &name, std::int64_t &value);
 void readValue(codec::ObjectReader &reader, const QString &name, core::Timestamp &value);
 void readValue(codec::ObjectReader &reader, const QString &name, QStringList &value);
-/// A strict reader turns a value that is not text into a null QString, which services refuse.
+/// A strict reader turns a non-string value into a null QString, which services then reject.
 void readValue(codec::ObjectReader &reader, const QString &name, Scope &value);
 void readValue(codec::ObjectReader &reader, const QString &name, QJsonObject &value);
 
@@ -89,11 +90,11 @@ void readValue(codec::ObjectReader &reader, const QString &name, OpenEnum<Enum> 
         value = OpenEnum<Enum>::fromText(*text);
 }
 
-/// Adds the faults of an inner object to those of `reader`.
+/// Adds the errors from a nested object to `reader`.
 void passOn(codec::ObjectReader &reader, const core::Result<void> &inner);
 
-/// Returns the object at `node`; the reader records what is wrong in it. In the body of a request,
-/// the object may only have the fields of its creation.
+/// Parses the nested object at `node`, and records any errors in `reader`. In a request body, the
+/// object may only have its creatable fields.
 template <HasFields Object>
 std::optional<Object> partFrom(codec::ObjectReader &reader, const codec::JsonNode &node)
 {
@@ -127,7 +128,7 @@ void readValue(codec::ObjectReader &reader, const QString &name, std::vector<Obj
     }
 }
 
-// An answer may have empty text instead of an absent id or text.
+// A response may use an empty string for an unset ID or string.
 
 void readValue(codec::ObjectReader &reader, const QString &name, std::optional<QUuid> &value);
 void readValue(codec::ObjectReader &reader, const QString &name, std::optional<QString> &value);
@@ -136,7 +137,8 @@ template <typename Value>
 void readValue(codec::ObjectReader &reader, const QString &name, std::optional<Value> &value)
 {
     if (!reader.has(name)) {
-        // The member may be null. A strict reader refuses members that were not read.
+        // The member may be present but null. Mark it as read, because a strict reader rejects
+        // unread members.
         reader.ignore({name});
         return;
     }

@@ -16,8 +16,8 @@
 
 namespace sb::api {
 
-/// Where a grant or a rule holds: keys such as `environment` with their values. An empty scope
-/// holds everywhere.
+/// Where a grant or a rule applies, as keys such as `environment` with their values. An empty scope
+/// applies everywhere.
 using Scope = std::map<QString, QString>;
 
 template <typename T> inline constexpr bool isOptional = false;
@@ -26,7 +26,7 @@ template <typename T> inline constexpr bool isListOfObjects = false;
 template <HasFields T> inline constexpr bool isListOfObjects<std::vector<T>> = true;
 template <typename T> inline constexpr bool isListOfObjects<std::optional<T>> = isListOfObjects<T>;
 
-/// Whether `readableIfSet` leaves the value out. An empty text counts as absent.
+/// Whether `readableIfSet` omits the value. An empty string counts as unset.
 template <typename Value> bool isEmpty(const Value &value)
 {
     if constexpr (std::is_same_v<Value, std::optional<QString>>)

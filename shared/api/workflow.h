@@ -1,4 +1,4 @@
-// Workflows: who must approve a request, and how long everything waits.
+// Workflows: who must approve a request, and the time limits for each step.
 #pragma once
 
 #include "shared/api/policy.h"
@@ -6,12 +6,12 @@
 
 namespace sb::api {
 
-/// Longer than any login lasts: 31 days.
+/// 31 days, which is longer than any login lasts.
 inline constexpr std::int64_t maxFreshLoginSeconds = 2'678'400;
 /// Lifetimes are at most 100 years.
 inline constexpr std::int64_t maxTtlSeconds = 3'153'600'000;
 inline constexpr std::int64_t usualApprovedTtlSeconds = 3'600;
-/// An access lasts from a minute to 7 days.
+/// Timed access lasts between one minute and 7 days.
 inline constexpr std::int64_t minAccessSeconds = 60;
 inline constexpr std::int64_t maxAccessSecondsLimit = 604'800;
 
@@ -20,50 +20,53 @@ struct Workflow
     QUuid id = {};
     QString name = {};
     QString description = {};
-    /// 0 approves a request at submit, without votes.
+    /// If 0, a request is approved as soon as it's submitted, without votes.
     int minApprovers = 1;
-    /// The role that voters must hold. nullopt: secret.approve is enough.
+    /// The role that voters must hold. If unset, secret.approve is enough.
     std::optional<QUuid> approverRoleId = {};
-    /// Only servers set it.
+    /// Set only by the server.
     QString approverRoleName = {};
-    /// The members above are the first group. A person counts for one group only.
+    /// Approver groups in addition to the first one, which the members above define. Each person
+    /// counts toward only one group.
     ApproverGroups furtherGroups = {};
-    /// Time after which those who can decide a request get a reminder. 0: never.
+    /// How long to wait before reminding the people who can decide a request. 0 means never.
     std::int64_t remindAfterSeconds = 0;
-    /// Its holders can approve a request without votes. nullopt: nobody can. A change without the
-    /// member keeps the role, and one with the null UUID removes it.
+    /// Holders of this role can approve a request without votes. If unset, nobody can. When
+    /// changing a workflow, omitting the member keeps the role, and the null UUID removes it.
     std::optional<QUuid> emergencyRoleId = {};
-    /// Only servers set it.
+    /// Set only by the server.
     QString emergencyRoleName = {};
     std::int64_t wrapTtlCreatedSeconds = 604'800;
     std::int64_t wrapTtlApprovedSeconds = usualApprovedTtlSeconds;
     std::int64_t wrapTtlClaimedSeconds = 300;
-    /// Time in which the requester can reveal a value that an agent has read. nullopt: nobody has
-    /// set it, see revealTtlOf.
+    /// How long the requester has to reveal a value that an agent has read. If unset, a default
+    /// applies, see revealTtlOf.
     std::optional<std::int64_t> revealTtlSeconds = {};
     std::int64_t requestTtlSeconds = 1'209'600;
     bool requireJustification = true;
-    /// A regular expression that must occur in each justification. Empty: any text is enough.
+    /// A regular expression that must match somewhere in each justification. If empty, any text is
+    /// accepted.
     QString justificationPattern = {};
     /// Tells requesters what the pattern asks for.
     QString justificationHint = {};
     bool allowSelfApproval = false;
-    /// Voters, and the requester who reveals a value, must have proven their identity within this
-    /// time. 0: every login is enough.
+    /// Voters, and a requester who reveals a value, must have proven their identity this recently.
+    /// If 0, any login is enough.
     std::int64_t freshLoginSeconds = 0;
-    /// The longest access that a read may ask for. 0: an approval is for one reveal.
+    /// The longest timed access that a read may ask for. If 0, an approval allows only one reveal.
     std::int64_t maxAccessSeconds = 0;
     QStringList notificationChannels = {};
     bool isDefault = false;
     bool enabled = true;
     bool isSystem = false;
-    /// Counts edits. Answers have it as their ETag.
+    /// Incremented on every edit, and sent as the ETag of responses.
     std::int64_t revision = 1;
     core::Timestamp createdAt = {};
     core::Timestamp updatedAt = {};
-    /// For people: `2 approvals from team-leads`. Empty from servers before 0.6.0.
+    /// What the workflow requires, such as `2 approvals from team-leads`. Not sent by servers
+    /// before version 0.6.0.
     QString needsText = {};
-    /// The answer that a client read, for display.
+    /// The raw response, which clients keep for display.
     QJsonObject source = {};
 
     bool operator==(const Workflow &) const = default;
@@ -160,8 +163,8 @@ struct Workflow
     }
 };
 
-/// Returns the time for revealing values if nobody has set it. Versions up to 0.2.0 took the time
-/// of an approval. Where somebody has changed that, it still holds.
+/// Returns the default time limit for revealing values, which is one day. Versions up to 0.2.0 used
+/// `wrapTtlApprovedSeconds` for this, so a customized value of that setting still applies.
 constexpr std::int64_t defaultRevealTtl(std::int64_t wrapTtlApprovedSeconds)
 {
     constexpr std::int64_t day = 86'400;
@@ -173,13 +176,14 @@ constexpr std::int64_t defaultRevealTtl(std::int64_t wrapTtlApprovedSeconds)
     return workflow.revealTtlSeconds.value_or(defaultRevealTtl(workflow.wrapTtlApprovedSeconds));
 }
 
-/// The answer to a client that creates or replaces a workflow.
+/// The response to creating or replacing a workflow.
 struct WrittenWorkflow : Workflow
 {
-    /// The findings for its policies, and the channels that cannot be notified.
+    /// Lint findings about the workflow's policies, and about channels that can't be notified.
     std::vector<LintFinding> warnings = {};
     std::optional<Effect> effect = {};
-    /// What need not be a mistake, such as production that lacks a requirement of the default rule.
+    /// Remarks on things that aren't necessarily mistakes, such as production lacking a requirement
+    /// that the default rule has.
     QStringList notes = {};
 
     static constexpr auto fields()

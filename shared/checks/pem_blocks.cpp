@@ -68,7 +68,7 @@ std::optional<core::SecretBytes> decodeCertificate(std::string_view body)
 std::optional<core::Timestamp> timestampOf(const ASN1_TIME *time)
 {
     std::tm parts{};
-    // Timestamps can't be written for the year 0.
+    // Reject the year 0, because a Timestamp in that year can't be formatted.
     if (ASN1_TIME_to_tm(time, &parts) != 1 || parts.tm_year + 1900 < 1)
         return std::nullopt;
     const std::chrono::sys_days day =

@@ -61,7 +61,7 @@ bool isPlaceholder(std::string_view text)
     if (text.size() > maxLength)
         return false;
     QString copy = QString::fromLatin1(bytesOf(text));
-    // The match must be gone before the wipe, because it shares the string.
+    // The match shares the string's data, so it must be destroyed before we wipe the string.
     const bool matches = placeholder.match(copy).hasMatch();
     core::wipe(copy);
     return matches;

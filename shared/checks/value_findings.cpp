@@ -46,7 +46,8 @@ constexpr auto traitTexts = std::to_array<TraitText>({
 api::ValueFinding certificateFinding(const QString &keyName, const CheckResult &result,
                                      core::Timestamp now)
 {
-    // A certificate that was just issued can start slightly ahead of our clock.
+    // Allow for clock skew, because a newly issued certificate can start slightly ahead of our
+    // clock.
     constexpr std::int64_t clockSkewSeconds = 300;
     constexpr std::int64_t soonSeconds = 14 * 24 * 3600;
     const auto finding = [&](const QString &code, QStringView level, const QString &text,

@@ -25,9 +25,9 @@ namespace routes = contract::routes;
 namespace {
 
 constexpr std::chrono::seconds shortCall(10);
-/// A discovery report holds tens of thousands of rows in many MiB.
+/// Longer, because a discovery report can have tens of thousands of rows and take many MiB.
 constexpr std::chrono::seconds bulkCall(60);
-/// Assumed when an answer has no Date header: the lease that the oldest servers grant.
+/// The lease that we assume if a response has no Date header. It's what the oldest servers grant.
 constexpr std::chrono::seconds unknownLease(30);
 
 QByteArray bytesOf(const std::optional<core::SecretBytes> &bytes)
@@ -54,9 +54,9 @@ std::optional<core::Timestamp> dateOf(const HttpResponse &response)
     return core::Timestamp::fromSeconds(date.toSecsSinceEpoch());
 }
 
-/// Returns the time left on a lease, measured by the server's own clock. The Date header has whole
-/// seconds, so one second is subtracted. An early end is safer than work under another agent's
-/// lease.
+/// Returns the time left on a lease, measured by the server's own clock. The Date header has only
+/// whole seconds, so we subtract one second: stopping early is safer than working while another
+/// agent holds the lease.
 std::chrono::milliseconds leaseLeft(const HttpResponse &response, core::Timestamp expiresAt)
 {
     const auto date = dateOf(response);

@@ -17,22 +17,22 @@
 
 namespace sb::client {
 
-/// A job under one claim. Every call about the job sends the claim's id as proof.
+/// Identifies one claim of a job. Every call about the job sends the claim's ID as proof.
 struct JobClaim
 {
     QUuid jobId = {};
     QUuid claimId = {};
 };
 
-/// What an earlier claim of a job recorded before a write whose result is not known.
+/// What an earlier claim of the job recorded before a write whose result is unknown.
 struct EarlierWrite
 {
-    /// Empty: the secret did not exist.
+    /// Empty if the secret didn't exist.
     QString version = {};
     QString mark = {};
 };
 
-/// What an agent has read before it writes.
+/// The state of the secret that an agent read just before writing.
 struct WriteRecord
 {
     QString version = {};
@@ -44,11 +44,11 @@ struct WriteRecord
 struct LeaseRecord
 {
     QString leaseId = {};
-    /// The rest is only for a user that the job has just created.
+    /// The remaining members are set only for a user that the job has just created.
     QString username = {};
     /// The lease expires within this time from now.
     std::chrono::seconds left = {};
-    /// Identifies the mount that has the lease, also among other Vaults.
+    /// Uniquely identifies the mount that holds the lease, even across different Vaults.
     QString issuer = {};
 };
 
@@ -59,50 +59,52 @@ struct ClaimedJob
     QJsonObject payload = {};
     QUuid correlationId = {};
     std::optional<EarlierWrite> earlierWrite = {};
-    /// Counted from the arrival of the answer, so this machine's clock does not matter.
+    /// Counted from when the response arrived, so this machine's clock doesn't matter.
     std::chrono::milliseconds leaseLeft = {};
 };
 
-/// Jobs of a store that the agent does not want now.
+/// Which of a store's jobs the agent currently doesn't want.
 enum class Paused { None, Patches, All };
 
-/// A secret store of the agent, as it tells the server.
+/// One of the agent's secret stores, as reported to the server.
 struct ServedStore
 {
     QString type = {};
-    /// Empty: the store serves every cluster in the agent's scope.
+    /// If empty, the store serves every cluster in the agent's scope.
     QString cluster = {};
-    /// It also serves every cluster in the agent's scope that has no store of its own.
+    /// True if the store also serves every cluster in the agent's scope that has no store of its
+    /// own.
     bool servesScope = false;
     Paused paused = Paused::None;
-    /// Why it does not work. Heartbeats tell it.
+    /// Why the store isn't working. Reported in heartbeats.
     QString trouble = {};
-    /// The mount of jobs that name none. Heartbeats tell it.
+    /// The mount for jobs that don't specify one. Reported in heartbeats.
     QString defaultMount = {};
 };
 
-/// Which jobs the agent wants from a claim.
+/// The jobs that the agent wants to exclude when it claims one.
 struct LeftOut
 {
     /// Provider types that are excluded.
     QStringList providers = {};
-    /// Provider types of which only patch jobs are excluded.
+    /// Provider types for which only patch jobs are excluded.
     QStringList patchesOf = {};
     /// All stores of the agent. Older servers know only the two lists above.
     std::vector<ServedStore> stores = {};
 };
 
-/// What an agent tells about one secret. It has no value, and no length or digest of one.
+/// What an agent reports about one secret. It never includes a value, or a value's length or
+/// digest.
 struct SecretState
 {
     bool exists = false;
-    /// As in listings. Empty if it is not known.
+    /// The same version string as in listings. Empty if unknown.
     QString version = {};
     /// `keys`, `text` or `binary`. Empty if it is not known.
     QString form = {};
     /// Why a single value that looks like a JSON object cannot be parsed. Otherwise empty.
     QString jsonError = {};
-    /// The names that a read would return. Unset if the agent does not tell them.
+    /// The key names that a read would return. Unset if the agent doesn't report them.
     std::optional<QStringList> keys = {};
     std::optional<core::Timestamp> versionCreatedAt = {};
     std::optional<core::Timestamp> expiresAt = {};
@@ -118,22 +120,22 @@ struct JobReport
     /// Versions of the secret before and after a patch.
     QString versionBefore = {};
     QString versionAfter = {};
-    /// No write of a failed job has taken effect.
+    /// For a failed job: true if none of its writes took effect.
     bool wroteNothing = false;
-    /// The secret that a patch has replaced, and the secret at the end of the job.
+    /// The secret's state before a patch, and its state at the end of the job.
     std::optional<SecretState> secretBefore = {};
     std::optional<SecretState> secret = {};
-    /// The keys to which a patch has given the value that they had. Unset if that is not told.
+    /// The keys that a patch set to the value they already had. Unset if this isn't reported.
     std::optional<QStringList> unchangedKeys = {};
-    /// For a patch by an order.
+    /// Set for a patch that was executed under a signed order.
     QByteArray receipt = {};
 };
 
-/// Why the agent returns a job.
+/// Why the agent is releasing a job.
 struct JobRelease
 {
-    /// Set when the job's secret store cannot serve this agent. Such a release never counts as an
-    /// attempt of the job.
+    /// Set if the agent can't use the job's secret store. Such a release never counts as an
+    /// attempt.
     QString storeTrouble = {};
     /// No write of the job has taken effect.
     bool wroteNothing = false;
@@ -180,7 +182,8 @@ struct SeenSecrets
     QByteArrayList items = {};
     /// Secrets and folders that the agent has no permission to list. Folders end with a slash.
     QStringList notListed = {};
-    /// The only folders that the agent has looked into. Empty: all that the job names.
+    /// The only folders that the agent listed. If empty, it listed everything that the job asked
+    /// for.
     QStringList listedOnly = {};
 };
 
@@ -196,19 +199,20 @@ public:
     /// Replaces the secret of all later calls.
     void setSecret(core::SecretBytes secret) { m_secret = std::move(secret); }
 
-    /// Later heartbeats and claims name this ability too.
+    /// Adds an ability to report in later heartbeats and claims.
     void addAbility(const QString &ability) { m_abilities.append(ability); }
 
-    /// Gives a new agent the secret with this SHA-256 (hexadecimal). Returns the agent's ID. The
-    /// call can be repeated with the same secret.
+    /// Enrolls a new agent, registering the SHA-256 (in hex) of its secret. Returns the agent's ID.
+    /// It's safe to repeat the call with the same secret.
     static void enroll(HttpClient &client, const QUrl &server, const core::SecretBytes &token,
                        const QByteArray &secretHash, QObject *context, ApiCallback<QUuid> callback);
-    /// Replaces the agent's secret by the one with this SHA-256. The old one stays valid for a day.
+    /// Replaces the agent's secret with the one that has this SHA-256. The old one stays valid for
+    /// a day.
     void renewSecret(const QByteArray &secretHash, QObject *context,
                      ApiCallback<void> callback) const;
     void putPublicKey(const QByteArray &key, QObject *context, ApiCallback<void> callback) const;
     void putLock(const QJsonObject &content, QObject *context, ApiCallback<void> callback) const;
-    /// Returns the pause until the next heartbeat, if the server sets one.
+    /// Sends a heartbeat. Returns the interval until the next one, if the server specifies it.
     void heartbeat(const QString &version, const std::vector<ServedStore> &stores, QObject *context,
                    ApiCallback<std::optional<std::chrono::seconds>> callback) const;
     /// Waits up to `wait` for a job that `leftOut` does not exclude. Returns nullopt if there is
@@ -219,7 +223,8 @@ public:
     /// Returns the time left on the renewed lease.
     void renew(const JobClaim &claim, QObject *context,
                ApiCallback<std::chrono::milliseconds> callback) const;
-    /// Records what the agent has read, before it writes. Without success it must not write.
+    /// Records the state that the agent read, before it writes. The agent must not write unless
+    /// this call succeeds.
     void recordWrite(const JobClaim &claim, const WriteRecord &record, QObject *context,
                      ApiCallback<void> callback) const;
     /// Records the user that a read has created, or the lease that a revoke has found. Unless this

@@ -16,12 +16,12 @@ struct MintedAgent
     core::SecretBytes secret = {};
 };
 
-/// A new agent that makes its own secret.
+/// A new agent that generates its own secret.
 struct InvitedAgent
 {
     QUuid id = {};
     QString name = {};
-    /// For the first start of the agent. Works once.
+    /// A single-use token for the agent's first start.
     core::SecretBytes token = {};
     core::Timestamp expiresAt = {};
 };
@@ -35,17 +35,17 @@ public:
     /// Oldest first.
     const Method<Page<api::Agent>, PageRequest> list;
     const Method<api::Agent, QUuid> get;
-    /// Restricts the agent to these providers and clusters. An empty list does not restrict. The
-    /// server returns the agent's secret only in this answer.
+    /// Creates an agent that is restricted to the given providers and clusters. An empty list means
+    /// no restriction. This response is the only time that the server returns the agent's secret.
     const Method<MintedAgent, QString, QStringList, QStringList, KeyText> mint;
-    /// Like `mint`, with a token in place of a secret. The agent must use it within this time. The
-    /// server returns the token only in this answer.
+    /// Like `mint`, but returns an enrollment token instead of a secret. The agent must use the
+    /// token within the given time. The server returns it only in this response.
     const Method<InvitedAgent, QString, QStringList, QStringList, std::chrono::seconds, KeyText>
         invite;
-    /// Replaces the agent's secret, and returns the new one only in this answer. The old one stays
-    /// valid for this time.
+    /// Replaces the agent's secret. The server returns the new one only in this response. The old
+    /// one stays valid for the given time.
     const Method<core::SecretBytes, QUuid, std::chrono::seconds, KeyText> rotate;
-    /// Permanent. The reason goes into the audit trail and may be empty.
+    /// Permanently revokes the agent. The string is a reason for the audit trail, and may be empty.
     const Method<void, QUuid, QString> revoke;
 };
 

@@ -14,7 +14,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// A POST without a key only asks, such as a preview, or does no harm when it is repeated.
+/// True if the call changes something on the server. A POST without an idempotency key doesn't
+/// count, because it's either a query, such as a preview, or safe to repeat.
 bool isChangingCall(const ApiCall &call)
 {
     return (call.method != "GET" && call.method != "POST") ||
@@ -22,7 +23,8 @@ bool isChangingCall(const ApiCall &call)
                0;
 }
 
-/// People give the address of the API, or of a page, as that of the server.
+/// Adds the URL to a “no such path” error, because people often enter the URL of the API or of a
+/// page as the server's address.
 void nameUnknownPath(ApiError &error, const QUrl &url)
 {
     if (error.status == 404 && error.error.message.startsWith("There is no such path."_L1))

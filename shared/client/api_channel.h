@@ -29,8 +29,8 @@ public:
     /// must outlive this object.
     ApiChannel(HttpClient &client, const QUrl &server);
 
-    /// The callback receives the server's 2xx answers. Anything else is an error, see
-    /// errorIn() and isExpectedResponse(). Each call has its own X-Request-Id. `context` works as
+    /// Sends a call with its own X-Request-Id. The callback receives the server's 2xx responses,
+    /// and an error for anything else (see errorIn() and isExpectedResponse()). `context` works as
     /// in HttpClient::send.
     void call(const ApiCall &call, QObject *context, HttpCallback callback) const;
 

@@ -56,7 +56,8 @@ bool hasMediaType(const HttpResponse &response, QByteArrayView type)
     return given.split(';').first().trimmed().toLower() == type;
 }
 
-/// True for an error of the API, of SCIM or of a probe. Gateways also send JSON with `error`.
+/// True for an error response from our API, from SCIM or from a probe. An `error` member alone
+/// isn't enough, because gateways send JSON with one too.
 bool isRefusalOfServer(const HttpResponse &response)
 {
     const auto document = codec::JsonDocument::parseObject(response.text());
@@ -70,8 +71,8 @@ bool isRefusalOfServer(const HttpResponse &response)
            !textOf(u"correlation_id").isEmpty();
 }
 
-/// True for JSON such as {"message":"Back soon"}. Each result of the server has other members.
-/// Headers cannot decide this, because proxies add and remove them.
+/// True for JSON such as {"message":"Back soon"}, which can't be from the server, because all its
+/// results have other members. We can't go by headers, because proxies add and remove them.
 bool isMereNotice(const HttpResponse &response)
 {
     constexpr qsizetype longestNotice = 4096;
@@ -99,7 +100,7 @@ QString adviceOnForeign(const HttpResponse &response)
 {
     const int status = response.status;
     if (const auto location = response.header("location"); location && status / 100 == 3) {
-        // The other parts may hold a gateway's tokens.
+        // Drop the user info, query and fragment, which may contain a gateway's tokens.
         const QString target = QUrl(QString::fromUtf8(*location))
                                    .toString(QUrl::RemoveUserInfo | QUrl::RemoveQuery |
                                              QUrl::RemoveFragment | QUrl::FullyEncoded);
@@ -116,7 +117,7 @@ QString adviceOnForeign(const HttpResponse &response)
     return u"Check that the server is running and that the address is correct."_s;
 }
 
-/// Returns the status of an answer that says no, whoever has sent it. Otherwise returns 0.
+/// Returns the status of a refusal or of a foreign response, or 0 for other errors.
 int refusingStatusOf(const ApiError &error)
 {
     return error.kind == ApiError::Kind::Refused ? error.status : error.foreignStatus;
@@ -152,7 +153,7 @@ void readProblem(const HttpResponse &response, ApiError &refusal)
     }
 }
 
-/// Reads `max_age` of RFC 9470, section 3. Returns 0 without one.
+/// Returns `max_age` from the WWW-Authenticate header (RFC 9470, section 3), or 0 if it's absent.
 int maxAgeOf(const HttpResponse &response)
 {
     const QByteArray challenge = response.header("www-authenticate").value_or(QByteArray());
@@ -244,14 +245,14 @@ ApiError refusalOf(const HttpResponse &response)
 std::optional<ApiError> errorIn(const HttpResponse &response, QByteArrayView accepted)
 {
     const int status = response.status;
-    // A stream is never 204.
+    // A 204 counts as success only for JSON calls, because a stream never responds with it.
     if (status == 204
             ? accepted == "application/json"_ba
             : status / 100 == 2 && hasMediaType(response, accepted) && !isMereNotice(response))
         return std::nullopt;
     if (status >= 400 && isRefusalOfServer(response))
         return refusalOf(response);
-    // Released servers mark their redirect only by this text.
+    // This text is the only way to recognize the redirect that released servers send.
     if (status == 308 && response.text().startsWith("Behind a proxy, a path must not"))
         return ApiError::malformed(u"The server received a path containing // or escaped letters. "
                                    u"Check the server address and how the proxy rewrites paths."_s,

@@ -20,7 +20,8 @@ struct ApiError
         Unreachable,
         /// The server responded with a 4xx or 5xx status.
         Refused,
-        /// A proxy or another service responded. That proves nothing about a login or an object.
+        /// A proxy or another service responded, so the status means nothing about the login or the
+        /// object.
         Foreign,
         /// The response violates the API: broken JSON, or a body that is too long.
         Malformed,
@@ -34,24 +35,25 @@ struct ApiError
     /// Error code as the server sent it, even if this program does not know it. Empty without a
     /// response.
     QString codeName = {};
-    /// `code` is the one that `codeName` names, else the nearest one for the status. Message,
-    /// details and Retry-After come from the server.
+    /// `code` corresponds to `codeName` if that's known, and is otherwise the closest match for the
+    /// status. The message, details and Retry-After come from the server.
     core::Error error = {};
     /// Id under which the server logged the call. Without a response, the id that the client sent.
     QString correlationId = {};
     /// The untrusted certificate (DER) that the server presented. No request was sent in that case.
     QByteArray refusedCertificate = {};
-    /// Only for Kind::Foreign.
+    /// The HTTP status for Kind::Foreign. Otherwise 0.
     int foreignStatus = 0;
-    /// The call changes something, and the server may have done that.
+    /// True if the call changes something, and the server may have made the change despite the
+    /// error.
     bool isInDoubt = false;
     /// No connection could be opened, so the request was certainly not sent.
     bool isUnsent = false;
 
     [[nodiscard]] bool isForeign() const { return kind == Kind::Foreign; }
 
-    /// True for a foreign 2xx or 404. Gateways send these while no server is behind them. A wrong
-    /// address sends them too, indefinitely.
+    /// True for a foreign 2xx or 404. Gateways send these while the server behind them is down.
+    /// However, a wrong address produces them too, and never recovers.
     [[nodiscard]] bool isFromGateway() const;
     /// True if a retry may succeed: no response, isFromGateway(), 429, or 5xx except 501.
     [[nodiscard]] bool isTransient() const;
@@ -65,7 +67,8 @@ struct ApiError
     static ApiError cancelled();
 };
 
-/// True if the server has refused the call, or something else has while the server is not away.
+/// True if the server rejected the call, or if something else rejected it in a way that doesn't
+/// suggest an unavailable server.
 [[nodiscard]] inline bool isRefusal(const ApiError &error)
 {
     return error.kind == ApiError::Kind::Refused || (error.isForeign() && !error.isServerAway());
@@ -78,8 +81,8 @@ struct ApiError
 /// Returns the error for a response that came from a proxy or another service.
 [[nodiscard]] ApiError foreignError(const HttpResponse &response);
 
-/// Checks a response from the server's address. Returns nullopt for a 2xx with the media type
-/// `accepted`, and does not need the body in that case.
+/// Returns the error in a response from the server's address, if any. A 2xx with the media type
+/// `accepted` isn't an error, and the body isn't needed in that case.
 [[nodiscard]] std::optional<ApiError> errorIn(const HttpResponse &response,
                                               QByteArrayView accepted);
 

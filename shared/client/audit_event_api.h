@@ -17,14 +17,14 @@ struct AuditFilter
     std::optional<core::Timestamp> since = {};
     /// Exclusive.
     std::optional<core::Timestamp> until = {};
-    /// Set when `since` is relative: its distance from the current time in seconds, so that a
-    /// refresh can move it. 0 when `since` is a fixed time. Not sent to the server.
+    /// If `since` is relative, this is how many seconds ago it is, so that a refresh can update it.
+    /// 0 if `since` is a fixed time. Not sent to the server.
     std::int64_t lastSeconds = 0;
     /// The events of this secret and of its requests.
     QString secretId = {};
     /// For display. Not sent to the server.
     QString secretName = {};
-    /// Servers up to version 0.4.0 refuse it.
+    /// Servers up to version 0.4.0 reject this filter.
     bool withoutJobSteps = false;
 
     bool operator==(const AuditFilter &) const = default;

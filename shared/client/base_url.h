@@ -5,8 +5,9 @@
 
 namespace sb::client {
 
-/// Returns the URL percent-encoded, without query, fragment and trailing slashes, so that a path
-/// can be appended. QUrl::StripTrailingSlash keeps the slash of the root path from Qt 6.8 on.
+/// Returns the URL percent-encoded, without query, fragment or trailing slashes, so that a path can
+/// be appended. QUrl::StripTrailingSlash isn't enough, because it keeps the root path's slash since
+/// Qt 6.8.
 [[nodiscard]] QString baseOf(const QUrl &url);
 
 } // namespace sb::client

@@ -27,7 +27,7 @@ namespace routes = contract::routes;
 
 namespace {
 
-/// The server hashes two passwords at a time, so a login may have to wait.
+/// The server hashes only two passwords at a time, so a login may have to wait.
 constexpr std::chrono::seconds passwordTimeout(60);
 
 tl::unexpected<ApiError> malformed(const HttpResponse &response, const core::Error &why)
@@ -321,7 +321,7 @@ void BrokerClient::revealUntil(const QDeadlineTimer &end, std::chrono::milliseco
             pause, std::chrono::seconds(response.error().error.retryAfterSeconds));
         if (end.remainingTime() < wait.count())
             return callback(std::move(response));
-        // This attempt may have used up the value, whatever the later ones get.
+        // This attempt may have consumed the value, so a later failure must stay in doubt too.
         const auto finish =
             [callback, wasInDoubt = response.error().isInDoubt](ApiResult<RevealedValue> last) {
                 if (!last && wasInDoubt)

@@ -41,7 +41,7 @@ struct JsonResponse
     bool isReplayed = false;
 };
 
-/// A parsed answer for the typed clients, such as RequestApi.
+/// A parsed response for the typed clients, such as RequestApi.
 struct DocumentResponse
 {
     int status = 0;
@@ -65,9 +65,9 @@ struct PatchValue
 {
     QString keyName = {};
     core::SecretBytes value = {};
-    /// Set if the agent makes the value. `value` is not sent then.
+    /// Set if the agent generates the value, in which case `value` isn't sent.
     std::optional<api::GeneratedValue> generate = {};
-    /// In a correction: the server takes the value that the key has in the corrected request.
+    /// For a correction: the server reuses this key's value from the corrected request.
     bool isKept = false;
     /// The key is removed from the secret.
     bool isRemoved = false;
@@ -75,8 +75,8 @@ struct PatchValue
     std::optional<api::ValueAsk> ask = {};
 };
 
-/// An access request before it is submitted, without values. Only the fields that a requester
-/// writes count.
+/// An access request before it's submitted, without values. Only the fields that a requester can
+/// set are used.
 struct RequestDraft : api::AccessRequest
 {
     /// Id of the project as the user wrote it. The server checks it.
@@ -92,11 +92,11 @@ struct CallReport
 {
     /// nullptr after a success.
     const ApiError *error = nullptr;
-    /// Empty without an answer.
+    /// Unset if there was no response.
     std::optional<core::Timestamp> serverTime = {};
 };
 
-/// For this time, BrokerClient::reveal repeats a call after a transient error.
+/// How long BrokerClient::reveal keeps retrying after transient errors.
 inline constexpr std::chrono::seconds revealTimeout{50};
 
 /// Asks the person to prove their identity again. Calls `done` at most once, with whether they did.
@@ -120,8 +120,9 @@ public:
         m_observer = std::make_shared<Observer>(std::move(observer));
     }
 
-    /// Sets a function that runs when the server refuses a later call with FreshLoginRequired.
-    /// After the proof, the same call is sent again, and its callback gets only that answer.
+    /// Sets the function to call when the server rejects a call with FreshLoginRequired. Once the
+    /// user has proven their identity, the call is sent again, and its callback receives only the
+    /// second response.
     void setProofRequest(ProofRequest request)
     {
         m_proofRequest = std::make_shared<ProofRequest>(std::move(request));
@@ -131,7 +132,8 @@ public:
     void login(const QString &email, const core::SecretBytes &password,
                const core::SecretBytes &code, QObject *context,
                ResponseCallback<LoginSession> callback) const;
-    /// Exchanges the code of a login in the browser (BrowserLogin). `password` may be empty.
+    /// Exchanges the code from a browser login (BrowserLogin) for a session. `password` may be
+    /// empty.
     void loginWithCode(const QString &code, const QByteArray &verifier,
                        const core::SecretBytes &password, QObject *context,
                        ResponseCallback<LoginSession> callback) const;
@@ -155,9 +157,9 @@ public:
     void exchange(ApiCall call, QObject *context,
                   ResponseCallback<DocumentResponse> callback) const;
 
-    /// Works once per value: the server deletes the value afterwards. After a transient error, the
-    /// call is repeated, because the server gives the same value again for a minute.
-    /// The values of a request with an order need `isSealed`.
+    /// Reveals a value. This works only once, because the server then deletes the value. Transient
+    /// errors are retried, since the server returns the same value again for one minute. Set
+    /// `isSealed` if the request has a signed order.
     void reveal(const QUuid &requestId, const QUuid &wrapId, QObject *context,
                 ResponseCallback<RevealedValue> callback, bool isSealed = false) const;
 
@@ -185,7 +187,7 @@ private:
 /// Returns whether the server asks for a second factor, or for another code after a wrong one.
 [[nodiscard]] bool needsCode(const ApiError &error);
 
-/// Writes the members that the bodies of all drafts have.
+/// Writes the members that are common to the request bodies of all drafts.
 void writeDraft(codec::JsonWriter &json, const RequestDraft &draft);
 
 /// Returns `?name=value&…` with percent-encoded values, or an empty string without pairs.

@@ -99,7 +99,8 @@ void BrowserLogin::read(QTcpSocket *socket)
     if (!head.contains("\r\n\r\n") && head.size() < maxHeadLength)
         return;
     const Arrival arrival = arrivalIn(head);
-    // A program that ends after the signal must not take the page from the browser.
+    // Emit only after the browser has disconnected, so that a program that exits on the signal
+    // doesn't cut off the response.
     if (arrival.isOurs)
         connect(socket, &QTcpSocket::disconnected, this, [this, arrival] {
             if (arrival.reason.isEmpty())
@@ -111,8 +112,8 @@ void BrowserLogin::read(QTcpSocket *socket)
     socket->disconnectFromHost();
 }
 
-/// Reads a request of the browser. Every page can send requests to this port, so only one with the
-/// right state counts.
+/// Parses a request from the browser. Any web page can send requests to this port, so we only
+/// accept one with the right `state`.
 BrowserLogin::Arrival BrowserLogin::arrivalIn(const QByteArray &head) const
 {
     // Empty if the first line has not ended within the limit.
@@ -131,7 +132,8 @@ BrowserLogin::Arrival BrowserLogin::arrivalIn(const QByteArray &head) const
     return arrival;
 }
 
-/// A page of the server replaces this address, which has the code, in the browser's history.
+/// Returns the HTTP response. It redirects to a page on the server, so that the URL with the code
+/// doesn't stay in the browser's history.
 QByteArray BrowserLogin::responseTo(const Arrival &arrival) const
 {
     if (!arrival.isOurs)
@@ -147,7 +149,7 @@ QByteArray BrowserLogin::responseTo(const Arrival &arrival) const
 QUrl browserServer(const QJsonValue &methods, const QUrl &server)
 {
     const QUrl publicUrl(methods["public_url"_L1].toString(), QUrl::StrictMode);
-    // Any other scheme could start a program on this machine.
+    // Accept only web URLs, because any other scheme could launch a program on this machine.
     const bool isWeb = publicUrl.scheme() == "https"_L1 || publicUrl.scheme() == "http"_L1;
     return isWeb && !publicUrl.host().isEmpty() ? publicUrl : server;
 }

@@ -1,5 +1,5 @@
-// Login with the company's identity provider in the person's own browser (RFC 8252). The browser
-// brings back a code, which only this object can exchange for a session.
+// Logs in through the company's identity provider in the user's own browser (RFC 8252). The browser
+// returns a code, which only this object can exchange for a session.
 #pragma once
 
 #include "shared/client/broker_client.h"
@@ -17,32 +17,33 @@ class BrowserLogin : public QObject
     Q_OBJECT
 
 public:
-    /// `server` is the server's address for browsers (browserServer). People see `program` and the
-    /// name of this machine.
+    /// `server` is the server's address for browsers (see browserServer). `program` and this
+    /// machine's name are shown to the user.
     BrowserLogin(const QUrl &server, const QString &program, QObject *parent = nullptr);
 
-    /// Makes the person log in again at the provider, unless that was at most this long ago. For
-    /// `prove`.
+    /// Makes the user log in to the provider again, unless they did so within the last `seconds`.
+    /// Use this with `prove`.
     void setMaxAge(int seconds) { m_maxAge = seconds; }
 
-    /// Waits for the browser on a free port of 127.0.0.1. Returns Unavailable if there is none.
+    /// Listens for the browser on a free port of 127.0.0.1. Fails with Unavailable if that isn't
+    /// possible.
     [[nodiscard]] core::Result<void> listen();
-    /// Returns the address to open. After `listen`, the browser brings the code back. Otherwise the
-    /// last page shows it, and the person types it.
+    /// Returns the URL to open. If `listen` was called, the browser delivers the code. Otherwise
+    /// the last page shows the code, and the user types it in.
     [[nodiscard]] QUrl address() const;
-    /// Exchanges the code for a session. Without a password, the server can ask for that of an
-    /// existing account (see needsPassword). The code then stays valid.
+    /// Exchanges the code for a session. If no password is given, the server may ask for the
+    /// password of an existing account (see needsPassword), and the code then stays valid.
     void exchange(const BrokerClient &api, const QString &code, const core::SecretBytes &password,
                   QObject *context, ResponseCallback<LoginSession> callback) const;
 
-    /// Proves the identity of the logged-in person again with the code, in the session of `api`.
+    /// Uses the code to prove the user's identity again in the session of `api`.
     void prove(const BrokerClient &api, const QString &code, QObject *context,
                ResponseCallback<void> callback) const;
 
 Q_SIGNALS:
-    /// The browser has brought a code.
+    /// The browser delivered a code.
     void arrived(const QString &code);
-    /// The login has failed. `reason` is a text of the server for people.
+    /// The login failed. `reason` is a user-facing message from the server.
     void refused(const QString &reason);
 
 private:
@@ -70,9 +71,10 @@ private:
     QHash<QTcpSocket *, QByteArray> m_heads;
 };
 
-/// Returns where a browser begins the login, from the answer of `GET /api/v1/auth/methods`. The
-/// identity provider sends the browser back to that address, and the server's cookie belongs to its
-/// host. Returns `server` if the answer has no web address.
+/// Returns the server address at which a browser must start the login, taken from the response to
+/// `GET /api/v1/auth/methods`. It matters because the identity provider redirects back to that
+/// address, and the server's cookie belongs to its host. Returns `server` if the response has no
+/// HTTP(S) URL.
 [[nodiscard]] QUrl browserServer(const QJsonValue &methods, const QUrl &server);
 
 /// Returns whether the server asks for the password of the account that it will link.

@@ -1,4 +1,4 @@
-// What an error means when one action of a user is several calls, one after the other.
+// Classifies errors for user actions that consist of several calls in a row.
 #pragma once
 
 #include "shared/client/api_error.h"
@@ -16,11 +16,12 @@ namespace sb::client {
            error.error.code == core::ErrorCode::InProgress;
 }
 
-/// True if the error is not about this one call. Each further call would wait for the same server,
-/// or ask for the same login again.
+/// True if the error isn't specific to this call, so the series should stop. Every further call
+/// would wait for the same server, or ask for the same login again.
 [[nodiscard]] inline bool endsSeries(const ApiError &error)
 {
-    // A firewall or a limit of size objects to the content of one call.
+    // Other foreign errors, such as from a firewall or a size limit, are about the content of this
+    // one call.
     if (error.isForeign())
         return error.isServerAway() || error.foreignStatus < 400 || error.foreignStatus == 401;
     return error.kind != ApiError::Kind::Refused || error.isServerAway() || error.status == 401;

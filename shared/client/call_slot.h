@@ -20,9 +20,9 @@ public:
     ~CallSlot() override;
 
     /// Cancels the running call and returns the context for the next one. A `Method` that is given
-    /// the slot calls `start` and `ending` itself. They are for chains of calls.
+    /// the slot calls `start` and `ending` itself, so you only need them for chains of calls.
     [[nodiscard]] QObject *start();
-    /// No callback runs afterwards.
+    /// Cancels the running call. Its callback won't run.
     void cancel();
 
     [[nodiscard]] bool isRunning() const { return m_context != nullptr; }
@@ -32,7 +32,7 @@ public:
     template <typename T> ResponseCallback<T> ending(ResponseCallback<T> callback)
     {
         return [this, context = m_context, callback = std::move(callback)](ApiResult<T> response) {
-            // Reply to a cancelled call.
+            // Ignore the response to a cancelled call.
             if (context != m_context)
                 return;
             finish();

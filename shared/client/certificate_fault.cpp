@@ -40,7 +40,8 @@ QString namesOf(const QSslCertificate &certificate)
     return names.join(u", "_s);
 }
 
-/// Describes a certificate of the chain that is expired or not yet valid. Empty if there is none.
+/// If `error` is about an expired or not yet valid certificate in the chain, describes it.
+/// Otherwise returns an empty string.
 QString validateTime(const QSslCertificate &shown, const QSslError &error)
 {
     const bool isOver = error.error() == QSslError::CertificateExpired;
@@ -72,7 +73,7 @@ QString certificateFault(const QSslCertificate &shown, const QList<QSslError> &e
     const bool isForAnother = has(QSslError::HostNameMismatch);
     QStringList faults;
     if (errors.size() > (isForAnother ? 1 : 0)) {
-        // On Windows, Qt calls every certificate self-signed.
+        // Compare the names too, because on Windows, Qt reports every certificate as self-signed.
         const bool isOwnIssuer = shown.issuerDisplayName() == shown.subjectDisplayName();
         QString fault = shown.isSelfSigned() && isOwnIssuer
                             ? u"is self-signed and not trusted"_s

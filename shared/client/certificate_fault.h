@@ -7,7 +7,8 @@
 
 namespace sb::client {
 
-/// Names of the settings that can fix the error in this program. Empty where it has none.
+/// The names of this program's settings that can fix the error. A name is empty if the program has
+/// no such setting.
 struct TlsSettingNames
 {
     QString authorities = {};

@@ -1,4 +1,4 @@
-// Changes as calls for RuleApi::tryCalls. Each has the body that the real change sends.
+// Builds the calls for RuleApi::tryCalls. Each has the same body that the real change would send.
 #pragma once
 
 #include "shared/api/dry_run.h"
@@ -10,7 +10,7 @@
 
 namespace sb::client::dry_run {
 
-/// An object without an ID is new.
+/// Creates the object if it has no ID, and replaces it otherwise.
 [[nodiscard]] api::DryRunCall saving(const api::Policy &policy);
 [[nodiscard]] api::DryRunCall saving(const api::Workflow &workflow);
 [[nodiscard]] api::DryRunCall creating(const api::UserRole &grant);

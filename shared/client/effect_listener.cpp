@@ -16,10 +16,10 @@ void EffectListener::attach(QObject *context, ApiCall &call,
         listener = owner->findChild<EffectListener *>(QString(), Qt::FindDirectChildrenOnly);
     if (!listener)
         return;
-    // Otherwise the response to an edit or a deletion is empty.
+    // Without this header, the response to an edit or a deletion has no body.
     call.headers.emplace_back("Prefer", "return=representation");
     callback = [listener, next = std::move(callback)](ApiResult<DocumentResponse> response) {
-        // The caller's own conversion reports a failure.
+        // Ignore conversion failures here. The caller's own conversion reports them.
         const auto withEffect = Conversion<api::EffectResponse>::of(response);
         if (listener && withEffect && withEffect->effect)
             listener->m_effects.push_back(*withEffect->effect);

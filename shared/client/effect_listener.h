@@ -1,5 +1,4 @@
-// Collects what changes have done to the rules and to access, for a caller that could not try them
-// first.
+// Collects the effect of changes on rules and access, for callers that couldn't do a dry run first.
 #pragma once
 
 #include "shared/api/access_result.h"
@@ -12,7 +11,8 @@
 
 namespace sb::client {
 
-/// Listens to each call of BrokerClient::exchange whose context is its parent, or lies below that.
+/// Listens to every BrokerClient::exchange call whose context is this object's parent or a
+/// descendant of it.
 class EffectListener final : public QObject
 {
     Q_OBJECT
@@ -20,13 +20,14 @@ class EffectListener final : public QObject
 public:
     using QObject::QObject;
 
-    /// If `context` has a listener, `call` asks for its effect, and `callback` passes that on.
+    /// If `context` has a listener, modifies `call` to request its effect, and wraps `callback` to
+    /// pass the effect to the listener.
     static void attach(QObject *context, ApiCall &call,
                        ResponseCallback<DocumentResponse> &callback);
 
     [[nodiscard]] const std::vector<api::Effect> &effects() const { return m_effects; }
 
-    /// Of the last change that has told it.
+    /// The access result of the last change that reported one.
     [[nodiscard]] const std::optional<api::AccessResult> &access() const { return m_access; }
 
 private:

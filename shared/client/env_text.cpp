@@ -31,7 +31,8 @@ std::string_view trimmed(std::string_view text)
     return text.substr(first, text.find_last_not_of(blanks) - first + 1);
 }
 
-/// openssl wraps base64 at 64 characters, and base64(1) at 76.
+/// True if the line ends in at least 64 base64 characters. openssl wraps base64 at 64 characters,
+/// and base64(1) at 76.
 bool endsWithFullBase64Line(std::string_view line)
 {
     constexpr std::size_t width = 64;
@@ -39,7 +40,8 @@ bool endsWithFullBase64Line(std::string_view line)
            line.find_first_not_of(base64Alphabet, line.size() - width) == std::string_view::npos;
 }
 
-/// Length and mixed case tell a base64 value from lines such as `SEPARATOR==`.
+/// True if the whole line looks like padded base64. Requiring a minimum length and mixed case rules
+/// out lines such as `SEPARATOR==`.
 bool isBareBase64(std::string_view line)
 {
     constexpr std::size_t minSize = 20;
@@ -62,8 +64,8 @@ std::string_view withoutExport(std::string_view line)
     return isApart && !trimmed(rest).starts_with('=') ? trimmed(rest) : line;
 }
 
-/// Returns the text between the quotes. Returns nothing when parsers disagree about an escape. The
-/// buffer has its final size from the start, because growing would leave a copy in memory.
+/// Unescapes the text between the quotes. Returns std::nullopt if parsers disagree about an escape.
+/// The buffer is allocated at full size up front, because growing it would leave a copy in memory.
 std::optional<core::SecretBytes> unescaped(std::string_view quoted, char quote)
 {
     const std::string_view disputed = quote == '"' ? "\\'\"$`abftuv" : "\\'";
@@ -101,7 +103,8 @@ private:
         m_result.problems.append(u"Line %1: %2"_s.arg(m_line).arg(what));
     }
 
-    /// Drops earlier values of the key too: the last line counts, and it has no usable value.
+    /// Reports a key whose value can't be used. Also drops the key's earlier values, because the
+    /// last line wins.
     void refuse(const QString &key, const QString &what, const QString &fileAdvice = {})
     {
         std::erase_if(m_result.values, [&](const auto &each) { return each.keyName == key; });
@@ -153,7 +156,8 @@ private:
         readPlain(key, rest, whole, m_text.substr(0, begin == 0 ? 0 : begin - 1));
     }
 
-    /// Node's dotenv also accepts a quoted value that starts on a later line.
+    /// True if the next non-blank character is a quote. This matters because Node's dotenv accepts
+    /// a quoted value that starts on a later line.
     [[nodiscard]] bool isQuoteNext() const
     {
         const auto next = m_text.find_first_not_of(" \t\v\f\n", m_at);
@@ -171,7 +175,8 @@ private:
             return refuse(key, u"The # could start a comment or be part of the value."_s,
                           u"Put the value in quotes."_s);
         const std::string_view value = trimmed(rest.substr(0, hash));
-        // The key would be part of a secret, so it must not be listed among the refused keys.
+        // In these cases, the “key” may be part of a secret, so it must not be listed among the
+        // refused keys.
         if (value == "=" &&
             endsWithFullBase64Line(above.substr(0, above.find_last_not_of(blanks) + 1)))
             return addProblem(

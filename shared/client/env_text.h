@@ -27,11 +27,12 @@ struct EnvText
     std::vector<RefusedKey> refused = {};
 };
 
-/// Accepts `KEY=value` and `export KEY=value` where dotenv for Node and python-dotenv agree.
+/// Parses `KEY=value` and `export KEY=value` lines, as far as dotenv for Node and python-dotenv
+/// agree on their meaning.
 /// Values may have single or double quotes and span several lines. Double quotes support `\n` and
 /// `\r`. A `#` after a space starts a comment.
-/// A line that the two parsers would read differently is reported and gives no value, because a
-/// wrong password would go unnoticed. The last value of a repeated key wins.
+/// A line that the two parsers would read differently is reported and yields no value, because a
+/// wrong password would go unnoticed. If a key is repeated, its last value wins.
 [[nodiscard]] EnvText envTextFrom(std::string_view text);
 
 } // namespace sb::client

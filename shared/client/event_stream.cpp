@@ -115,8 +115,8 @@ void EventStream::read(const QByteArray &bytes)
     }
     if (m_parser.lastId().isEmpty())
         return;
-    // Reset only after the server sent an event id. Otherwise an answer that is no event stream and
-    // ends at once would be requested again without a growing pause.
+    // Reset the backoff only after the server has sent an event ID. Otherwise, a response that
+    // isn't an event stream and ends immediately would be retried without a growing delay.
     m_backoff.reset();
     m_lastId = m_parser.lastId();
 }
@@ -125,7 +125,8 @@ void EventStream::lose(const ApiError &error)
 {
     close();
     const bool isRefused = error.kind == ApiError::Kind::Refused || error.foreignStatus >= 400;
-    // Until the server has responded once, the address may be wrong.
+    // Retry a gateway's response only if we have connected before, because otherwise the address
+    // may be wrong.
     const bool mayPass = error.isFromGateway() ? m_wasConnected : error.isTransient();
     if (isRefused && !mayPass) {
         m_isRunning = false;

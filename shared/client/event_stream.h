@@ -43,7 +43,7 @@ public:
                 QObject *parent = nullptr);
     ~EventStream() override;
 
-    /// Applies from the next connection on. A running stream reconnects at once.
+    /// Sets the token for future connections. A running stream reconnects immediately.
     void setToken(core::SecretBytes token);
     /// Starts after the event with that id. Without an id, it starts with new events only.
     void start(const QString &lastEventId = {});

@@ -26,7 +26,7 @@ struct ExpectedBody
     std::vector<QByteArray> routes = {};
 };
 
-/// Every other route that is not a GET responds with 204.
+/// The expected responses by route. Any non-GET route that isn't listed responds with 204.
 const std::vector<ExpectedBody> &expectedBodies()
 {
     using namespace contract::routes;
@@ -83,7 +83,7 @@ bool bodyHasMember(const HttpResponse &response, QStringView name)
     const auto member = body ? body->root().member(name) : std::nullopt;
     if (!member)
         return false;
-    // Some gateways send {"id":"maintenance"}.
+    // An `id` must be a UUID, because some gateways send {"id":"maintenance"}.
     return name != u"id" || (member->isString() && !QUuid::fromString(member->toText()).isNull());
 }
 
@@ -91,7 +91,8 @@ bool bodyHasMember(const HttpResponse &response, QStringView name)
 
 qsizetype maxValuesIn(const HttpResponse &response)
 {
-    // A page that was put together from several responses is larger than any one of them.
+    // Scale with the size, because a page that was assembled from several responses is larger than
+    // any one of them.
     return 2'000'000 * (1 + response.text().size() / contract::maxResponseBytes);
 }
 

@@ -1,5 +1,5 @@
 // Recognizes the server's success responses. A gateway can send 200 with JSON of its own, and that
-// must never pass for a confirmation.
+// must never be mistaken for a confirmation.
 #pragma once
 
 #include "shared/client/http_message.h"
@@ -8,8 +8,8 @@
 
 namespace sb::client {
 
-/// Returns the limit for JSON values in the response. A page of 1,000 requests has tens of
-/// thousands. HttpClient limits the bytes.
+/// Returns the maximum number of JSON values to parse from the response. It's high because a page
+/// of 1,000 requests has tens of thousands, and HttpClient already limits the size in bytes.
 [[nodiscard]] qsizetype maxValuesIn(const HttpResponse &response);
 
 /// Returns whether a server of any release could have sent this 2xx response. `path` may include a

@@ -1,5 +1,5 @@
-// Typed client for ArgoCD endpoints, application mappings and observations (docs/gitops.md). A
-// server with GitOps switched off answers every call with 404.
+// Typed client for ArgoCD endpoints, application mappings and observations (docs/gitops.md). If
+// GitOps is turned off, the server responds to every call with 404.
 #pragma once
 
 #include "shared/api/argocd.h"
@@ -15,7 +15,7 @@ public:
     explicit GitopsApi(const BrokerClient &broker);
 
     const Method<Page<api::ArgocdEndpoint>, PageRequest> endpoints;
-    /// Sends the token of the ArgoCD server with the endpoint.
+    /// Creates an endpoint. The second argument is the ArgoCD server's token.
     const Method<api::ArgocdEndpoint, api::ArgocdEndpoint, core::SecretBytes, KeyText>
         createEndpoint;
     const Method<void, QUuid, bool> setEndpointEnabled;
@@ -24,7 +24,8 @@ public:
     const Method<Page<api::ArgocdApplication>, QUuid> applications;
 
     const Method<Page<api::GitopsAppMapping>, PageRequest> mappings;
-    /// The scope has the conditions as the user typed them. The server checks them.
+    /// Creates a mapping. The scope contains the conditions as the user typed them, and the server
+    /// validates them.
     const Method<api::GitopsAppMapping, api::GitopsAppMapping, api::Scope, KeyText> createMapping;
     const Method<void, QUuid> removeMapping;
     /// Returns the observations of a request. They exist for executed requests only.

@@ -26,8 +26,8 @@ QString destinationTextOf(const QNetworkReply &reply)
     return given.isEmpty() ? originOf(reply.url()) + systemProxyText(reply) : given;
 }
 
-/// Qt would send the body again on a new connection. This client's bodies can be sent only once,
-/// and Qt then has no text for the error.
+/// True if the connection closed and Qt tried to resend the body on a new one. That fails because
+/// our bodies can be sent only once, and Qt has no message for this error.
 bool isClosedWhileSending(const QNetworkReply &reply)
 {
     return reply.error() == QNetworkReply::ContentReSendError;
@@ -37,7 +37,8 @@ bool isClosedWhileSending(const QNetworkReply &reply)
 /// is right.
 constexpr char hasResponded[] = "sbHasAnswered";
 
-/// Qt has no error code for a connection in which only one side uses TLS.
+/// Suggests switching between http and https if only one side seems to use TLS. We have to guess,
+/// because Qt has no error code for this.
 QString schemeAdvice(const QNetworkReply &reply)
 {
     if (reply.errorString().contains("wrong version number"_L1))
@@ -55,7 +56,7 @@ QString schemeAdvice(const QNetworkReply &reply)
 
 QString adviceFor(const QNetworkReply &reply)
 {
-    // Qt has no common error code for a proxy that refuses a tunnel either.
+    // Check the message, because Qt has no single error code for a proxy that refuses a tunnel.
     if (reply.property(destinationProperty).isValid() &&
         reply.errorString().contains("proxy"_L1, Qt::CaseInsensitive))
         return u". Check the proxy's address, password and rules. Only Basic authentication is "
@@ -209,7 +210,8 @@ ApiError HttpCall::failure() const
         isClosedWhileSending(*m_reply) ? u"Connection closed"_s : m_reply->errorString();
     ApiError error = ApiError::unreachable(u"%1 %2: %3"_s.arg(
         QString::fromLatin1(m_method), destination, fault + adviceFor(*m_reply)));
-    // Qt may have sent the request on an earlier connection.
+    // Only these errors prove that nothing was sent. Otherwise, Qt may have sent the request on an
+    // earlier connection.
     error.isUnsent = !m_isSent && (m_reply->error() == QNetworkReply::ConnectionRefusedError ||
                                    m_reply->error() == QNetworkReply::HostNotFoundError ||
                                    m_reply->error() == QNetworkReply::SslHandshakeFailedError);

@@ -14,21 +14,22 @@
 
 namespace sb::client {
 
-/// Property of a reply whose server presented an untrusted certificate: the certificate in DER
-/// form.
+/// The name of a reply property that holds the server's certificate in DER form, if it was
+/// untrusted.
 inline constexpr char refusedCertificateProperty[] = "sb_refused_certificate";
 
-/// Property of the same reply: the text of certificateFault().
+/// The name of a reply property that holds the result of certificateFault() for that certificate.
 inline constexpr char certificateFaultProperty[] = "sb_certificate_fault";
 
-/// Property of a reply through a tunnel, whose URL has only an address: the destination to name in
-/// messages.
+/// The name of a reply property that holds the destination to show in messages. It's set for
+/// tunneled replies, whose URL contains only an address.
 inline constexpr char destinationProperty[] = "sb_place";
 
 /// Returns scheme, host and port.
 [[nodiscard]] QString originOf(const QUrl &url);
 
-/// Returns ` through the proxy HOST:PORT` if the system has chosen one for the reply, or nothing.
+/// Returns ` through the proxy HOST:PORT` if the system chose a proxy for the reply, or an empty
+/// string.
 [[nodiscard]] QString systemProxyText(const QNetworkReply &reply);
 
 /// Returns an error if the reply failed because of its certificate.
@@ -42,8 +43,8 @@ class HttpCall : public QObject
     Q_OBJECT
 
 public:
-    /// Takes ownership of the reply. `sent` has the limits. The callback runs in this thread, at
-    /// most once, and never after `context` is destroyed.
+    /// Takes ownership of the reply, and applies the limits in `sent`. The callback runs in this
+    /// thread, at most once, and never after `context` is destroyed.
     HttpCall(QNetworkReply *reply, const HttpRequest &sent, QObject *context,
              HttpCallback callback);
     ~HttpCall() override;

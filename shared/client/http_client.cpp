@@ -25,8 +25,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Qt's threads for HTTP free their data in OpenSSL after Qt has reported their end. If the program
-/// exits then, OpenSSL must still be there. This has to be set before any use of OpenSSL.
+/// Disables OpenSSL's cleanup at exit. Qt's HTTP threads free their OpenSSL data after Qt has
+/// reported them as finished, so OpenSSL must still be usable if the program exits at that moment.
+/// This must run before any other use of OpenSSL.
 [[maybe_unused]] const int keepsOpenSslAtExit =
     OPENSSL_init_crypto(OPENSSL_INIT_NO_ATEXIT, nullptr);
 
@@ -50,7 +51,8 @@ QNetworkRequest qtRequestOf(const HttpRequest &request)
     made.setAttribute(Attribute::CookieSaveControlAttribute, QNetworkRequest::Manual);
     made.setAttribute(Attribute::AuthenticationReuseAttribute, QNetworkRequest::Manual);
     made.setAttribute(Attribute::Http2AllowedAttribute, false);
-    // Qt requests compression by default. The memory that a compressed answer needs has no bound.
+    // Turn off compression, which Qt requests by default, because a compressed response can need an
+    // unbounded amount of memory.
     made.setRawHeader("Accept-Encoding"_ba, "identity"_ba);
     if (!request.body.isEmpty())
         made.setRawHeader("Content-Type"_ba, "application/json"_ba);
@@ -59,7 +61,8 @@ QNetworkRequest qtRequestOf(const HttpRequest &request)
     return made;
 }
 
-/// Qt asks a proxy for the host of the URL. TLS and the server must still get the name.
+/// Points the proxy's tunnel at `target`. Qt asks the proxy for the URL's host, so we replace that,
+/// but keep the original name for TLS and the Host header.
 void aimAt(QNetworkRequest &request, const QString &target)
 {
     QUrl url = request.url();
@@ -74,7 +77,8 @@ void aimAt(QNetworkRequest &request, const QString &target)
 
 QByteArray userAgentOf(const QByteArray &program)
 {
-    // Other characters have a meaning in this header (RFC 9110, section 5.6).
+    // Strip other characters, because they can have a special meaning in this header (RFC 9110,
+    // section 5.6).
     QByteArray host = QSysInfo::machineHostName().toLatin1();
     host.removeIf([](char c) {
         return !std::isalnum(static_cast<unsigned char>(c)) && c != '-' && c != '.' && c != '_';
@@ -140,8 +144,8 @@ HttpClient::HttpClient(const TransportSettings &settings, QObject *parent)
 
 HttpClient::~HttpClient()
 {
-    // Before the network objects. Each waits for its thread, and in a TLS handshake that thread
-    // waits for a reply of ours.
+    // Delete the calls before the network managers. Each manager waits for its thread, and during a
+    // TLS handshake that thread waits for one of our replies.
     qDeleteAll(findChildren<HttpCall *>(Qt::FindDirectChildrenOnly));
 }
 
@@ -157,8 +161,8 @@ void HttpClient::setClientCertificates(const QList<QSslCertificate> &certificate
 {
     m_tls.setLocalCertificateChain(certificates);
     m_tls.setPrivateKey(key);
-    // Qt keeps connections open, each with the certificate that was used for it. New calls need a
-    // new network object. The last pending call deletes the old one.
+    // Qt keeps connections open, each with the certificate that it was opened with, so new calls
+    // need a new network manager. The old one is deleted when its last pending call ends.
     const QPointer<QNetworkAccessManager> old = std::exchange(m_network, newNetwork());
     const std::shared_ptr<void> use(nullptr, [old](void *) {
         if (old)
@@ -190,7 +194,8 @@ void HttpClient::watchCertificate(QNetworkReply &reply) const
             });
     if (pin.isEmpty())
         return;
-    // Qt has not sent any part of the request at this point.
+    // Check the pin once the connection is encrypted. At that point, Qt hasn't sent any part of the
+    // request.
     connect(watched, &QNetworkReply::encrypted, watched, [watched, pin, remember] {
         if (fingerprintOf(watched->sslConfiguration().peerCertificate()) == pin)
             return;

@@ -21,7 +21,7 @@
 
 namespace sb::client {
 
-/// How a call reaches its host. The default is directly.
+/// How a call reaches its host. By default, it connects directly.
 struct ProxyRoute
 {
     QNetworkProxy proxy = {QNetworkProxy::NoProxy};
@@ -35,7 +35,7 @@ using ProxyRouteFinder = std::function<std::optional<ProxyRoute>(const QString &
 
 struct TransportSettings
 {
-    /// Replace the system's root certificates. Empty uses the system's.
+    /// Used instead of the system's root certificates, unless empty.
     QList<QSslCertificate> caCertificates = {};
     /// Host name for SNI and for the check of the server's certificate, if it differs from the
     /// URL's host.
@@ -43,8 +43,8 @@ struct TransportSettings
     /// Client certificate chain, sent when the server requests one. Empty sends none.
     QList<QSslCertificate> clientCertificates = {};
     QSslKey clientKey = {};
-    /// SHA-256 of the only certificate (DER) that is accepted from the server, in lower-case
-    /// hexadecimal. Its issuer does not matter. Empty uses the certificate authorities.
+    /// The SHA-256 (lowercase hex) of the only certificate (DER) to accept from the server,
+    /// regardless of its issuer. If empty, the certificate authorities are used.
     QByteArray pinnedCertificate = {};
     /// `Product/version`.
     QByteArray userAgent = {};
@@ -81,21 +81,22 @@ public:
     explicit HttpClient(const TransportSettings &settings, QObject *parent = nullptr);
     ~HttpClient() override;
 
-    /// Passes every status to the callback as a value. The callback runs in this thread, never from
-    /// within `send`. Destroying `context` ends the call without a callback. Qt resends a GET if
-    /// the server closed a reused connection. Every other request is sent at most once.
+    /// Sends a request. Any HTTP status is passed to the callback as a response, not as an error.
+    /// The callback runs in this thread, never from within `send`. Destroying `context` ends the
+    /// call without a callback. Qt resends a GET if the server closed a reused connection. Every
+    /// other request is sent at most once.
     void send(const HttpRequest &request, QObject *context, HttpCallback callback);
-    /// Applies from the next call on. Pending calls keep the old certificate. Must not be called
-    /// while a stream is open.
+    /// Sets the client certificate for future calls. Pending calls keep the old one. Must not be
+    /// called while a stream is open.
     void setClientCertificates(const QList<QSslCertificate> &certificates, const QSslKey &key);
 
     /// Ends every pending call with Kind::Cancelled, reported from the event loop. Call it before
     /// destroying this object if the callers live on.
     void giveUpAll();
 
-    /// Starts a GET whose answer is read as it arrives. The caller owns the stream.
-    /// `request.timeout` and `maxResponseSize` do not apply. `silence` is the longest time without
-    /// data.
+    /// Starts a GET whose response is read as it arrives. The caller owns the stream.
+    /// `request.timeout` and `maxResponseSize` don't apply. `silence` is the longest allowed time
+    /// without data.
     [[nodiscard]] HttpStream *open(const HttpRequest &request, std::chrono::milliseconds silence);
 
 private:

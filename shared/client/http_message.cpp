@@ -47,7 +47,7 @@ int HttpResponse::retryAfterSeconds() const
     const auto time = timeFrom(*value);
     if (!time)
         return 0;
-    // Use the server's clock if the answer has a Date header.
+    // Use the server's clock if the response has a Date header.
     const auto now = serverTime().value_or(
         core::Timestamp{QDateTime::currentMSecsSinceEpoch() * microsPerMillisecond});
     const qint64 left = (time->micros - now.micros + microsPerSecond - 1) / microsPerSecond;

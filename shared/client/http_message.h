@@ -22,9 +22,9 @@ struct HttpRequest
     HttpHeaders headers = {};
     /// Sent if it is not empty. Its type is application/json unless `headers` sets another one.
     QByteArray body = {};
-    /// Limit from the start of the call to the last byte of the answer.
+    /// The time limit from the start of the call to the last byte of the response.
     std::chrono::milliseconds timeout = std::chrono::seconds(30);
-    /// A longer answer is an error. It is detected before the whole answer is in memory.
+    /// A longer response is an error, which is detected before the whole response is in memory.
     qint64 maxResponseSize = 4 * 1024 * 1024;
     /// Set this for a GET that changes something. Otherwise Qt resends it if the connection breaks.
     bool hasSideEffects = false;
@@ -35,7 +35,7 @@ struct HttpResponse
     int status = 0;
     /// Names in lower case.
     HttpHeaders headers = {};
-    /// Wiped with the response, because answers carry secret values.
+    /// Wiped on destruction, because responses can contain secret values.
     core::SecretBytes body = {};
 
     [[nodiscard]] std::optional<QByteArray> header(QByteArrayView lowerCaseName) const;

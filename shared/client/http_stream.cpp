@@ -10,7 +10,7 @@ namespace {
 
 /// Bytes that Qt buffers while the receiver is busy.
 constexpr qint64 readAhead = 256 * 1024;
-/// Bytes kept of the body of an error answer.
+/// The maximum number of bytes to keep from the body of an error response.
 constexpr qsizetype largestRefusal = 64 * 1024;
 
 } // namespace

@@ -1,5 +1,5 @@
-// An HTTP answer that is read as it arrives. For endless streams and for answers that are too long
-// to hold in memory.
+// An HTTP response that is read as it arrives. Use it for endless streams, and for responses that
+// are too large to keep in memory.
 #pragma once
 
 #include "shared/client/api_error.h"
@@ -22,20 +22,21 @@ public:
     HttpStream(QNetworkReply *reply, std::chrono::milliseconds silence);
     ~HttpStream() override;
 
-    /// Empty before opened(), and if the answer lacks this header.
+    /// Returns a response header. Empty before opened(), or if the response doesn't have it.
     [[nodiscard]] QByteArray header(const QByteArray &name) const
     {
         return m_reply->rawHeader(name);
     }
 
 Q_SIGNALS:
-    /// The headers of a 2xx answer have arrived, with the type that the request accepts.
+    /// The headers of a 2xx response have arrived, and its content type is the one that the request
+    /// accepts.
     void opened();
     void received(const QByteArray &bytes);
-    /// The answer is complete.
+    /// The response is complete.
     void ended();
-    /// The result of errorIn(). Unreachable if the connection broke or the `silence` limit
-    /// passed.
+    /// The stream failed. `error` is the result of errorIn(), or Unreachable if the connection
+    /// broke or the `silence` limit was exceeded.
     void failed(const sb::client::ApiError &error);
 
 private:

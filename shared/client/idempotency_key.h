@@ -5,8 +5,8 @@
 
 namespace sb::client {
 
-/// Every attempt at one action sends the same key, so a retry after a lost answer is not executed
-/// twice. The server stores no rejected attempt, so the key stays usable after one.
+/// Every attempt at one action sends the same key, so a retry after a lost response isn't executed
+/// twice. The server doesn't record rejected attempts, so the key stays usable after a rejection.
 class IdempotencyKey
 {
 public:

@@ -89,7 +89,8 @@ ApiCall storeDiscoveryCall(const api::Store &store, const KeyText &key)
 {
     if (!store.name.isEmpty() || store.agents.empty())
         return discoveryCall(store.providerType, store.name, {}, key);
-    // The agent of another store could take a job that names neither store nor agent.
+    // The store is unnamed, so target one of its agents. Otherwise, another store's agent could
+    // claim the job.
     const auto working = std::ranges::find_if(store.agents, [](const api::StoreAgent &agent) {
         return agent.status == api::AgentStatus::Active && agent.trouble.isEmpty();
     });

@@ -13,8 +13,8 @@ namespace sb::client {
 /// Empty fields do not filter.
 struct SecretFilter
 {
-    /// Words that the path, store, mount or provider contains. A server of version 0.1.0 cannot
-    /// search, and returns the secrets whose path begins with the first word.
+    /// Words to look for in the path, store, mount or provider. Version 0.1.0 servers can't search,
+    /// so they return the secrets whose path starts with the first word.
     QString search = {};
     QString clusterName = {};
     QString provider = {};
@@ -62,27 +62,27 @@ public:
     /// Creates a discovery job for that provider and store, and returns its ID. With an empty
     /// name, agents of any store may run it.
     const Method<QUuid, QString, QString, KeyText> discover;
-    /// The same for this very store, also if it has no name.
+    /// Like `discover`, but for exactly this store, even if it's unnamed.
     const Method<QUuid, api::Store, KeyText> discoverStore;
 
-    /// Finds the secret that a typed name means. With a lock file, check the answer with
+    /// Resolves a typed name to a secret. If there is a lock file, verify the response with
     /// lock::typedSecretsOf.
     const Method<api::ResolvedSecret, QString> resolveName;
     const Method<api::SecretDetails, QUuid> details;
-    /// The same, and asks an agent for the keys.
+    /// Like `details`, but also asks an agent for the keys.
     const Method<api::SecretDetails, QUuid> refresh;
-    /// Newest first. The text is `patch`, `read`, or empty for all.
+    /// Newest first. The string filters by type: `patch`, `read`, or empty for all.
     const Method<Page<api::SecretHistoryEntry>, QUuid, QString, PageRequest> history;
     const Method<void, QUuid, api::SecretDueEdit> setDue;
-    /// Without it, changes outside are ignored for that secret.
+    /// Passing false makes the server ignore outside changes to the secret.
     const Method<void, QUuid, bool> setOutsideChanges;
-    /// Says that the change outside which was noticed at that time was in order.
+    /// Acknowledges the outside change that was detected at the given time.
     const Method<void, QUuid, core::Timestamp> acknowledge;
     const Method<api::SecretsSummary> summary;
 
     const Method<Page<api::Store>, PageRequest> stores;
     const Method<void, QUuid, bool> setAutoDiscover;
-    /// The text is the mount that the agents report.
+    /// The string is the mount that the agents report.
     const Method<void, QUuid, QString> confirmMount;
     const Method<void, QUuid, QString> renameStore;
     const Method<void, QUuid> forgetStore;

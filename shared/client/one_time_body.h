@@ -17,7 +17,7 @@ public:
     explicit OneTimeBody(QByteArray bytes);
     ~OneTimeBody() override;
 
-    /// Fails always: Qt calls it before it resends a request.
+    /// Always fails. Qt calls this before resending a request, so failing prevents the resend.
     bool reset() override { return false; }
 
     [[nodiscard]] qint64 size() const override { return m_bytes.size(); }

@@ -1,4 +1,4 @@
-// Puts together a page of a list that was too large for one response.
+// Reassembles a page of a list that was too large for one response.
 #pragma once
 
 #include "shared/client/api_channel.h"

@@ -8,11 +8,12 @@ using namespace Qt::StringLiterals;
 namespace routes = contract::routes;
 
 namespace {
-/// The environments of a project are shown together. This is the largest page that the server
+/// A project's environments are shown all at once, so we ask for the largest page that the server
 /// returns.
 constexpr int maxEnvironments = 1000;
 
-/// Also sends empty members, because the server keeps those that are left out.
+/// Builds the call with empty members included, because the server leaves omitted members
+/// unchanged.
 ApiCall watchCall(const QUuid &id, const api::WatchRule &rule, const EntityTag &tag)
 {
     codec::JsonWriter json;

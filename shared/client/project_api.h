@@ -21,7 +21,7 @@ public:
     /// Returns the environments of all projects.
     const Method<Page<api::Environment>, PageRequest> allEnvironments;
     const Method<Versioned<api::Environment>, QUuid> environment;
-    /// Creates the environment without its targets.
+    /// Creates the environment, but not its targets.
     const Method<api::Environment, api::Environment, KeyText> createEnvironment;
     const Method<void, QUuid, std::vector<api::EnvironmentTarget>, EntityTag> setTargets;
     const Method<void, QUuid, api::OpenEnum<api::EnvironmentType>, EntityTag> setEnvironmentType;

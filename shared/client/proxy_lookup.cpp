@@ -32,8 +32,9 @@ QUrl serverOf(const QUrl &url)
                         QUrl::RemoveFragment);
 }
 
-/// The system reads `no_proxy` too, with its ports and networks. But it may ignore `*`, and the
-/// hosts in a domain that has no dot in front.
+/// True for this machine and for hosts that `no_proxy` matches. The system reads `no_proxy` too,
+/// including ports and networks, but it may ignore `*`, and hosts under a domain that is listed
+/// without a leading dot.
 bool needsNoProxy(const QString &host)
 {
     QStringList domains = core::entriesOfHostList(qEnvironmentVariable("no_proxy") + u',' +

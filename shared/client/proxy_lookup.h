@@ -16,8 +16,8 @@ namespace sb::client {
 /// `no_proxy`, `done` runs at once.
 void lookUpProxies(const QUrl &server, QObject *context, const std::function<void()> &done);
 
-/// Returns the cached proxies, else queries the system. Returns no proxy for this machine and the
-/// names in `no_proxy`.
+/// Returns the cached proxies, or queries the system if there are none. Returns no proxy for this
+/// machine and the names in `no_proxy`.
 [[nodiscard]] QList<QNetworkProxy> proxiesFor(const QNetworkProxyQuery &query);
 
 } // namespace sb::client

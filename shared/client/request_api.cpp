@@ -109,7 +109,7 @@ auto postWithoutBody(const char *route)
     };
 }
 
-/// It needs no Idempotency-Key: a repeated call replaces the link that was lost.
+/// This call needs no Idempotency-Key, because repeating it just replaces the link that was lost.
 ApiCall linkCall(const QUuid &id, const QString &keyName)
 {
     return {.method = "POST",
@@ -241,7 +241,7 @@ ApiCall callForApprovers(const QUuid &id)
             .headers = {{"Prefer"_ba, "approvers"_ba}}};
 }
 
-/// A call about a request whose body has one text.
+/// Builds a call about a request whose body consists of one string member.
 auto callWithText(const char *route, QStringView member)
 {
     return [=](const QUuid &id, const QString &text, const KeyText &key) {

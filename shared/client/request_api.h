@@ -20,18 +20,18 @@ struct RequestFilter
     QString environment = {};
     /// Only requests that the caller may decide now.
     bool mayDecide = false;
-    /// With `mayDecide`: also those whose review the caller can close.
+    /// With `mayDecide`: also include requests whose emergency review the caller can close.
     bool withReviews = false;
     std::optional<core::Timestamp> since = {};
     std::optional<core::Timestamp> until = {};
-    /// Only the first requests of accesses that run.
+    /// Only requests that started a timed access that is still running.
     bool runningAccess = false;
     /// Only emergencies whose review is open.
     bool toReview = false;
     QString secretId = {};
     /// Only the members of this set, without the requests that corrections have replaced.
     QString setId = {};
-    /// Only pending and approved requests, and accesses that run.
+    /// Only pending and approved requests, and running timed accesses.
     bool isOpen = false;
     /// Only requests on which the caller has voted.
     bool decidedByMe = false;
@@ -39,7 +39,7 @@ struct RequestFilter
     bool mayUseEmergency = false;
     /// Text in the secret's name, a key, the justification or the requester's name.
     QString search = {};
-    /// Servers up to version 0.3.0 refuse it, see lacksSummaries().
+    /// Servers up to version 0.3.0 reject this parameter, see lacksSummaries().
     bool withSummary = false;
 };
 
@@ -48,12 +48,13 @@ struct RequestFilter
 struct ApprovalVote
 {
     QString comment = {};
-    /// The `approveCount` of the request that the voter saw. If it has changed, the server casts no
-    /// vote and answers with PreconditionFailed. A server of version 0.1.0 does not check it.
+    /// The request's `approveCount` as the voter saw it. If it has changed, the server casts no
+    /// vote and responds with PreconditionFailed. Version 0.1.0 servers don't check this.
     std::optional<int> seenApprovals = {};
-    /// For a request with an order.
+    /// Needed if the request has a signed order.
     QString signature = {};
-    /// The voter was shown that the request deletes its secret. A delete takes no other approval.
+    /// Confirms that the voter was shown that the request deletes its secret. A delete can't be
+    /// approved without this.
     bool deletesSecret = false;
     /// The `warnings` of the request that the voter saw. If it has a new one, the server casts no
     /// vote and responds with PreconditionFailed. Servers before 0.9.0 don't check this.
@@ -97,7 +98,8 @@ struct SignedDraft
     QString order = {};
     QString signature = {};
     QMap<QString, QByteArray> sealedValues = {};
-    /// Only its project, environment, due date, and the corrected and undone request are sent.
+    /// Only the project, environment, due date, and the IDs of the corrected and undone requests
+    /// are sent.
     RequestDraft rest = {};
 };
 
@@ -107,9 +109,9 @@ struct UndoDraft
     QString justification = {};
     std::optional<core::Timestamp> notBefore = {};
     std::optional<QUuid> correctsId = {};
-    /// That of the preview whose warnings the requester has accepted.
+    /// Copied from the preview whose warnings the requester accepted.
     std::optional<bool> overwriteNewer = {};
-    /// As in AccessRequest.
+    /// These two mean the same as in AccessRequest.
     std::optional<QUuid> setId = {};
     std::optional<std::int64_t> setSize = {};
 };
@@ -128,12 +130,12 @@ public:
 
     /// Newest first.
     const Method<Page<api::AccessRequest>, RequestFilter, PageRequest> list;
-    /// Returns the figures of the last days, 1 to 31. The text is a time zone with an IANA name
-    /// such as `Europe/Berlin`, or an offset such as `UTC+02:00`.
+    /// Returns statistics for the given number of past days, from 1 to 31. The string is a time
+    /// zone: an IANA name such as `Europe/Berlin`, or an offset such as `UTC+02:00`.
     const Method<api::Overview, int, QString> overview;
     /// The result includes the votes.
     const Method<api::AccessRequest, QUuid> get;
-    /// The same with `possibleApprovers`.
+    /// Like `get`, but also returns `possibleApprovers`.
     const Method<api::AccessRequest, QUuid> getWithApprovers;
     /// Returns all events, oldest first.
     void timeline(const QUuid &id, QObject *context,
@@ -150,22 +152,23 @@ public:
     /// Returns the values that the requester may reveal, oldest first.
     const Method<Page<api::WrapInfo>, QUuid> wraps;
 
-    /// Creates no request.
+    /// Previews a draft without creating a request.
     const Method<api::RequestPreview, api::RequestDraft> preview;
     const Method<api::AccessRequest, RequestDraft, std::vector<PatchValue>, KeyText> submitPatch;
     /// Fails as `submitPatch` would with empty values for these keys. Creates no request.
     const Method<void, RequestDraft, QStringList> checkPatch;
-    /// An older server refuses the call, see isMissingFeature().
+    /// Older servers reject this call, see isMissingFeature().
     const Method<api::AccessRequest, RequestDraft, KeyText> submitDelete;
     /// Without keys, the request covers the whole secret.
     const Method<api::AccessRequest, RequestDraft, QStringList, KeyText> submitRead;
     const Method<api::AccessRequest, SignedDraft, KeyText> submitSigned;
     void approve(const QUuid &id, const ApprovalVote &vote, const KeyText &key, QObject *context,
                  ResponseCallback<api::AccessRequest> callback) const;
-    /// The text is the reason.
+    /// The string is the reason.
     const Method<api::AccessRequest, QUuid, QString, KeyText> reject;
     const Method<api::AccessRequest, QUuid, KeyText> cancel;
-    /// Returns the repeat reveal. Without keys, it has those of the named request.
+    /// Creates a repeat reveal and returns it. If no keys are given, it uses the original request's
+    /// keys.
     const Method<api::AccessRequest, QUuid, QStringList, KeyText> revealAgain;
     const Method<api::AccessRequest, QUuid, KeyText> endAccess;
     /// Takes the names of the database users that are gone, and the reason.
@@ -173,23 +176,26 @@ public:
     /// Oldest first.
     const Method<Page<api::Comment>, QUuid> comments;
     const Method<api::Comment, QUuid, QString, KeyText> comment;
-    /// The id is that of the executed change. Both fail with the reason if it cannot be undone.
+    /// Both of these take the ID of the executed change, and fail with an explanation if it can't
+    /// be undone.
     const Method<api::UndoPreview, QUuid> previewUndo;
     const Method<api::AccessRequest, QUuid, UndoDraft, KeyText> undo;
     void approveInEmergency(const QUuid &id, const EmergencyVote &vote, const KeyText &key,
                             QObject *context, ResponseCallback<api::AccessRequest> callback) const;
-    /// The text is the comment.
+    /// The string is the comment.
     const Method<api::AccessRequest, QUuid, QString, KeyText> closeReview;
-    /// For the requester: tells the approvers again, or those who can approve in an emergency.
+    /// For the requester: `remind` notifies the approvers again, and `callEmergency` alerts the
+    /// emergency approvers.
     const Method<api::AccessRequest, QUuid, KeyText> remind;
     const Method<api::AccessRequest, QUuid, KeyText> callEmergency;
-    /// What others ask of the caller, oldest first.
+    /// Returns the values that others have asked the caller to enter, oldest first.
     const Method<Page<api::WantedValue>> wantedValues;
-    /// The text is the name of the key.
+    /// The string is the key's name.
     const Method<void, QUuid, QString, core::SecretBytes, KeyText> enterValue;
-    /// The text is the reason. It rejects the request.
+    /// Declines to enter a value, which rejects the request. The string is the reason.
     const Method<void, QUuid, QString, KeyText> decline;
-    /// The text is the name of the key. An earlier link for it stops working.
+    /// Creates a link for the key that the string names. Any earlier link for that key stops
+    /// working.
     const Method<NewLink, QUuid, QString> createLink;
 
 private:

@@ -12,7 +12,8 @@ RoleApi::RoleApi(const BrokerClient &broker)
       create(broker, creationAt(routes::roles)),
       replace(broker,
               [](const api::Role &role, const EntityTag &tag) {
-                  // Servers before 0.6.0 have only the route for permissions.
+                  // Use the newer route only if the description changed, because servers before
+                  // version 0.6.0 have only the route for permissions.
                   const bool isDescribed =
                       role.description != role.source.value(u"description").toString();
                   codec::JsonWriter json;

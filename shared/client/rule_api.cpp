@@ -16,8 +16,9 @@ namespace routes = contract::routes;
 
 namespace {
 
-/// An older server refuses a member that it does not know. A newer one would keep the old time
-/// without it, but has sent it.
+/// Adapts a workflow's body to the server's version. Older servers reject unknown members, so we
+/// drop newer time settings that the server didn't send us. A newer server would keep the old value
+/// of an omitted member, but that can't happen, because it did send them.
 QByteArray forAnyServer(const api::Workflow &workflow, const QByteArray &body)
 {
     const auto hasSent = [&](const QString &member) { return workflow.source.contains(member); };
@@ -30,7 +31,8 @@ QByteArray forAnyServer(const api::Workflow &workflow, const QByteArray &body)
         unknown.append(u"remind_after_seconds"_s);
     if (!workflow.source.isEmpty() && !hasSent(u"reveal_ttl_seconds"_s))
         unknown.append(u"reveal_ttl_seconds"_s);
-    // Without the member, the server would keep the groups that it has.
+    // Send cleared values explicitly, because the server keeps the current value of an omitted
+    // member.
     const bool dropsGroups = workflow.furtherGroups.empty() && hasSent(u"further_groups"_s);
     const bool dropsRole = !workflow.emergencyRoleId && hasSent(u"emergency_role_id"_s);
     QStringList emptied;

@@ -21,7 +21,8 @@ public:
     const Method<Page<api::Workflow>, PageRequest> workflows;
     const Method<Versioned<api::Workflow>, QUuid> workflow;
     const Method<api::Workflow, api::Workflow, KeyText> createWorkflow;
-    /// Replaces everything but the name. Both the workflow and its tag come from `workflow`.
+    /// Replaces everything except the name. Get both the workflow and its tag from the `workflow`
+    /// method.
     const Method<void, api::Workflow, EntityTag> replaceWorkflow;
     const Method<void, QUuid> removeWorkflow;
 
@@ -31,25 +32,27 @@ public:
     const Method<api::Policy, api::Policy, KeyText> createPolicy;
     const Method<void, api::Policy, EntityTag> replacePolicy;
     const Method<void, QUuid> removePolicy;
-    /// Returns suspicious findings in the current policies.
+    /// Returns the lint findings for the current policies.
     const Method<Page<api::LintFinding>> lint;
-    /// Tries the calls and changes nothing. The answer has their effect.
+    /// Tries the calls without changing anything. The response includes their effect.
     const Method<api::DryRun, std::vector<api::DryRunCall>> tryCalls;
     /// Like `tryCalls`, but slower: responses for policies and workflows include lint warnings.
     const Method<api::DryRun, std::vector<api::DryRunCall>> tryWithWarnings;
-    /// Saves all calls or none. An error points at its call, as in `/calls/1`.
+    /// Saves all of the calls or none. An error identifies the failed call with a pointer such as
+    /// `/calls/1`.
     const Method<api::EffectResponse, api::ApplyInput, KeyText> apply;
     const Method<api::Coverage> coverage;
     /// Returns the discovered folders whose names contain the text.
     const Method<api::FolderList, QString> folders;
-    /// Fails with Conflict for an objection that the input does not accept, unless it is a dry run.
-    /// Other refusals fail a dry run, too. Repeating the call changes nothing.
+    /// Protects a folder. Fails with Conflict if there is an objection that the input doesn't
+    /// override, except in a dry run. Other errors make a dry run fail too. The call is idempotent.
     const Method<api::Protection, api::ProtectionInput> protect;
-    /// Deletes what `protect` has made. It treats objections alike.
+    /// Deletes what `protect` created. Objections are handled the same way.
     const Method<api::Protection, api::ProtectionRemoval> unprotect;
     /// Returns who can approve requests of the policy.
     const Method<Page<api::PolicyApprover>, QUuid> approvers;
-    /// Returns who can approve them in an emergency. Servers before 0.6.0 answer with 400.
+    /// Returns who can approve the policy's requests in an emergency. Servers before version 0.6.0
+    /// respond with 400.
     const Method<Page<api::PolicyApprover>, QUuid> emergencyApprovers;
     /// Returns which policy and workflow would apply to the draft.
     const Method<api::Explanation, RequestDraft> simulate;

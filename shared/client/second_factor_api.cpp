@@ -35,7 +35,7 @@ core::Result<EnabledSecondFactor> enabledFrom(const codec::JsonNode &node)
     const auto codes = reader.array(u"recovery_codes");
     reader.require(u"recovery_codes");
     EnabledSecondFactor enabled;
-    // Servers up to version 0.2.0 do not name the tokens.
+    // Servers up to version 0.2.0 don't list the tokens.
     api::readValue(reader, u"api_tokens"_s, enabled.tokens);
     if (const auto read = reader.finish(); !read)
         return core::failure(read);
@@ -49,7 +49,7 @@ core::Result<core::SecretBytes> addressFrom(const codec::JsonNode &node)
     return secretMember(node, u"url");
 }
 
-/// Sends one secret for each of the names.
+/// Builds a POST whose body maps each of `names` to the corresponding secret argument.
 template <typename... Names> auto secretsTo(const char *route, Names... names)
 {
     return [=](const auto &...secrets) {

@@ -10,9 +10,9 @@ namespace sb::client {
 /// The key for an authenticator app.
 struct NewSecondFactor
 {
-    /// To type, in base32.
+    /// The key in base32, for typing in manually.
     core::SecretBytes secret = {};
-    /// To show as a QR code (shared/qr/qr_code.h).
+    /// The URL to show as a QR code (shared/qr/qr_code.h).
     core::SecretBytes url = {};
 };
 
@@ -32,14 +32,15 @@ public:
     explicit SecondFactorApi(const BrokerClient &broker);
 
     const Method<api::SecondFactor> get;
-    /// Creates a key for the person with this password. It has no effect until `confirm`.
+    /// Creates a key for the user, given their password. The key has no effect until `confirm` is
+    /// called.
     const Method<NewSecondFactor, core::SecretBytes> begin;
-    /// Enables the second factor, with the first code of the app.
+    /// Enables the second factor, given the first code from the app.
     const Method<EnabledSecondFactor, core::SecretBytes> confirm;
     /// The arguments are the password and a code.
     const Method<void, core::SecretBytes, core::SecretBytes> disable;
-    /// The same. Returns the address where the person adds a security key in a browser. It works
-    /// once.
+    /// Takes the password and a code. Returns a single-use URL where the user can add a security
+    /// key in a browser.
     const Method<core::SecretBytes, core::SecretBytes, core::SecretBytes> addKey;
     /// Removes the second factor of another user.
     const Method<void, QUuid> reset;

@@ -18,16 +18,16 @@ namespace {
 
 struct Feature
 {
-    /// The first release that has it.
+    /// The first release that has the feature.
     const char *version = nullptr;
-    /// Follows “too old for”.
+    /// The feature's name, as it appears after “too old to support”.
     const char *words = nullptr;
-    /// Its routes, JSON pointers and query parameters. `{…}` stands for any segment. A route has
-    /// its method in front if it is older with other methods.
+    /// The feature's routes, JSON pointers and query parameters. `{…}` matches any segment. A route
+    /// is prefixed with its method if older servers have the same path with other methods.
     std::vector<QByteArray> names = {};
 };
 
-/// Lists what users can ask for and version 0.1.0 lacks.
+/// The user-visible features that were added after version 0.1.0.
 const std::vector<Feature> &newerFeatures()
 {
     using namespace routes;
@@ -120,7 +120,7 @@ const Feature *findFeature(const QString &name)
     return nullptr;
 }
 
-/// Returns the feature that the server may lack, to judge by its refusal, or nullptr.
+/// Guesses from the server's error which feature it may lack. Returns nullptr if none matches.
 const Feature *refusedFeature(const QString &method, const QString &path, const ApiError &error)
 {
     QStringList names;
@@ -154,7 +154,7 @@ QVersionNumber versionInDescription(const HttpResponse &response)
 {
     const QJsonDocument description = QJsonDocument::fromJson(response.text().toByteArray());
     const auto version = QVersionNumber::fromString(description[u"info"][u"version"].toString());
-    // Release 0.2.0 calls itself 0.1.0.
+    // Release 0.2.0 reports its version as 0.1.0, so we recognize it by its dry run route.
     if (version == QVersionNumber(0, 1, 0) &&
         description[u"paths"][QLatin1StringView(routes::dryRun)].isObject())
         return {0, 2, 0};

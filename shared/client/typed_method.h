@@ -81,7 +81,7 @@ template <typename T> struct Conversion<Page<T>>
     }
 };
 
-/// Return a callback that converts the response for `callback`.
+/// These two return a callback that converts the response and passes it to `callback`.
 template <typename T> ResponseCallback<DocumentResponse> converted(ResponseCallback<T> callback)
 {
     return [callback = std::move(callback)](const ApiResult<DocumentResponse> &response) {
@@ -107,7 +107,7 @@ Method<Response, Given...>::Method(const BrokerClient &broker, CallOf callOf, Re
       })
 {}
 
-/// A call without a body. The arguments are the IDs in the path.
+/// Returns a builder for calls without a body. The builder's arguments are the IDs in the path.
 inline auto callAt(const char *route, const QByteArray &method = "GET")
 {
     return [=](const auto &...ids) {
@@ -120,7 +120,7 @@ inline auto deletionAt(const char *route)
     return callAt(route, "DELETE");
 }
 
-/// Empty values do not filter.
+/// Removes the parameters with empty values, so that they don't filter.
 [[nodiscard]] inline Query filters(Query query)
 {
     std::erase_if(query, [](const auto &each) { return each.second.isEmpty(); });
@@ -140,7 +140,8 @@ inline auto deletionAt(const char *route)
     return {.path = path + queryText(query)};
 }
 
-/// A list. The arguments are the IDs in the path, then the page.
+/// Builds the call for one page of a list. The arguments are the IDs in the path, followed by the
+/// page.
 struct PagesAt
 {
     const char *route = nullptr;
@@ -165,7 +166,8 @@ struct PagesAt
             .body = body};
 }
 
-/// Creates an object. The arguments are the object and the key.
+/// Returns a builder for calls that create an object. The builder's arguments are the object and
+/// the idempotency key.
 inline auto creationAt(const char *route)
 {
     return [=](const auto &object, const KeyText &key) {
@@ -182,7 +184,8 @@ inline auto creationAt(const char *route)
     return call;
 }
 
-/// Sends `{"enabled": …}`. The arguments are the ID and the value.
+/// Returns a builder for calls that send `{"enabled": …}`. The builder's arguments are the ID and
+/// the value.
 inline auto switchAt(const char *route)
 {
     return [=](const QUuid &id, bool isEnabled) {

@@ -14,7 +14,7 @@ template <typename T> struct Page
     std::vector<T> items = {};
     /// Empty on the last page.
     QString nextCursor = {};
-    /// Says what a search could not cover. Empty if it is complete.
+    /// Describes what a search couldn't cover. Empty if the results are complete.
     QString note = {};
 };
 
@@ -36,16 +36,16 @@ template <typename T> struct Versioned
 /// Text of an IdempotencyKey. It identifies one user action: every attempt at it sends the same
 /// key.
 using KeyText = QString;
-/// Comes from a Versioned value. An empty tag overwrites the changes of other users.
+/// An ETag from a Versioned value. An edit with an empty tag overwrites other users' changes.
 using EntityTag = QByteArray;
 
-/// A method of a typed client. Its call has the arguments `Given`, then the context and the
-/// callback, as in BrokerClient. typed_method.h has the constructors.
+/// A method of a typed client. Call it with the `Given` arguments, followed by the context and the
+/// callback, as in BrokerClient. The constructor is defined in typed_method.h.
 template <typename Response, typename... Given> class Method
 {
 public:
-    /// `callOf` returns the call for the arguments. `broker` must outlive the object. `read` is a
-    /// function that converts a response for which shared/api has no field list.
+    /// `callOf` builds the ApiCall from the arguments. `broker` must outlive this object. The
+    /// optional `read` function converts a response that has no field list in shared/api.
     template <typename CallOf, typename... Read>
     Method(const BrokerClient &broker, CallOf callOf, Read... read);
 
@@ -55,7 +55,7 @@ public:
         m_send(given..., context, std::move(callback));
     }
 
-    /// Cancels the call that runs in the slot.
+    /// Runs the call in `slot`, cancelling any call that is already running there.
     void operator()(const Given &...given, CallSlot &slot,
                     ResponseCallback<Response> callback) const
     {

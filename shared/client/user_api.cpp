@@ -74,7 +74,7 @@ UserApi::UserApi(const BrokerClient &broker)
                json.beginObject();
                if (wanted.email)
                    json.field(u"email", *wanted.email);
-               // An empty name removes it.
+               // Send the name even if it's empty, because that removes it.
                if (wanted.displayName)
                    json.field(u"display_name", *wanted.displayName);
                json.endObject();

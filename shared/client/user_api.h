@@ -18,7 +18,7 @@ struct NewUser
 struct NewInvitation
 {
     api::Invitation invitation = {};
-    /// The link, which the server returns only once. Empty if a mail has it.
+    /// The link, which the server returns only once. Empty if it was sent by email.
     core::SecretBytes url = {};
 };
 
@@ -38,10 +38,10 @@ public:
     /// Returns the caller.
     const Method<api::SignedInUser> me;
     const Method<Page<api::User>, PageRequest> list;
-    /// Sends the e-mail address, name and kind of the user. The server generates the password of a
-    /// person.
+    /// Creates a user from their email address, name and kind. For a person, the server generates
+    /// the password.
     const Method<NewUser, api::User, KeyText> create;
-    /// Changes the name, the e-mail address or both.
+    /// Changes the name, the email address or both.
     const Method<void, QUuid, api::UserEdit> edit;
     const Method<void, QUuid, bool> setEnabled;
     /// The user must change the password at the next login. All their sessions and tokens end.
@@ -53,7 +53,7 @@ public:
 
     /// Invites one person, or renews their unused invitation.
     const Method<NewInvitation, api::Invitee, KeyText> invite;
-    /// Tells what has become of the mail.
+    /// Returns the invitation, including the delivery status of its email.
     const Method<api::Invitation, QUuid> invitation;
     const Method<Page<api::Invitation>, PageRequest> invitations;
 

@@ -1,4 +1,4 @@
-// For the form of a new workflow.
+// Fetches the default notification channels for the new workflow form.
 #pragma once
 
 #include "shared/client/broker_client.h"
@@ -7,7 +7,8 @@
 
 namespace sb::client {
 
-/// Asks in a dry run which channels the server gives a new workflow that names none.
+/// Uses a dry run to find out which channels the server assigns to a new workflow that doesn't
+/// specify any.
 void askForUsualChannels(const BrokerClient &broker, QObject *context,
                          const ResponseCallback<QStringList> &callback);
 

@@ -23,8 +23,9 @@ void appendCsvCell(QString &row, const QString &text)
     const qsizetype begin = row.size();
     if (!text.isEmpty() && isLayoutOfRows(text.front()))
         row += u'\'';
-    // Where lists are separated by semicolons, as in Germany, a spreadsheet misses the quotation
-    // marks of a cell. It then begins new cells inside of it. Some also trim spaces.
+    // In locales that separate lists with semicolons, such as German, a spreadsheet ignores a
+    // cell's quotes and starts new cells inside it. Some also trim spaces. So we check for a
+    // formula wherever a cell could start.
     bool mayBeginCell = true;
     bool needsQuotes = false;
     for (const QChar letter : text) {

@@ -1,4 +1,4 @@
-// CSV by RFC 4180, for spreadsheets.
+// Writes CSV (RFC 4180) for use in spreadsheets.
 #pragma once
 
 #include <QByteArray>
@@ -6,10 +6,10 @@
 
 namespace sb::codec {
 
-/// Returns a row in UTF-8 with its CRLF. An apostrophe precedes text that a spreadsheet would run
-/// as a formula.
+/// Returns a row in UTF-8, including its CRLF. Text that a spreadsheet would run as a formula is
+/// prefixed with an apostrophe.
 [[nodiscard]] QByteArray csvRow(const QStringList &cells);
-/// The same for the first row of a file.
+/// Like `csvRow`, but for the first row of a file, so it starts with a byte order mark.
 [[nodiscard]] QByteArray csvHeading(const QStringList &titles);
 
 } // namespace sb::codec

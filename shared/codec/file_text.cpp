@@ -232,8 +232,8 @@ QString positionIn(std::string_view utf8, std::size_t offset)
 
 QString textFromUtf8(std::string_view utf8)
 {
-    // Takes half as long, which matters for lists of thousands of texts. But it removes a U+FEFF at
-    // the front.
+    // QString::fromUtf8 is twice as fast, which matters for lists of thousands of strings. But it
+    // removes a leading U+FEFF, so we can't use it in that case.
     if (!utf8.starts_with(utf8Mark))
         return QString::fromUtf8(utf8.data(), static_cast<qsizetype>(utf8.size()));
     QStringDecoder decoder(QStringConverter::Utf8, QStringConverter::Flag::ConvertInitialBom);

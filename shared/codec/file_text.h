@@ -1,4 +1,4 @@
-// Reads text files of users: configuration, .env files, bundles and identities.
+// Reads user-supplied text files: configuration, .env files, bundles and identities.
 //
 //     const auto text = codec::fileTextFrom(bytes);
 //     if (!text)            // text.error().message: `line 3, column 7: The text is not UTF-8. …`
@@ -6,8 +6,8 @@
 //     parse(text->utf8.view());
 //
 // Accepts UTF-8 and UTF-16, with or without a byte order mark, and lines that end with LF, CR LF or
-// CR. Rejects other encodings, because a wrong guess would change letters. Messages name a position
-// and never quote the text.
+// CR. Rejects other encodings, because a wrong guess would corrupt characters. Error messages give
+// a position and never quote the text.
 #pragma once
 
 #include "shared/core/result.h"
@@ -35,14 +35,14 @@ struct TextForm
 
 struct FileText
 {
-    /// Valid UTF-8 without a byte order mark and U+0000. Lines end with LF.
+    /// Valid UTF-8 with no byte order mark and no U+0000. Lines end with LF.
     core::SecretBytes utf8 = {};
     TextForm form = {};
 };
 
-/// Returns InvalidValue with line, column and likely cause for bytes that are not text. UTF-16
-/// without a byte order mark is recognised if it begins with two ASCII characters. An empty file is
-/// valid.
+/// Decodes a text file. If the bytes aren't text, fails with InvalidValue and the line, column and
+/// likely cause. UTF-16 without a byte order mark is recognized if it starts with two ASCII
+/// characters. An empty file is valid.
 [[nodiscard]] core::Result<FileText> fileTextFrom(QByteArrayView bytes);
 
 /// Converts valid UTF-8, whose lines end with LF, to the encoding and line ends of a file.
@@ -52,7 +52,8 @@ struct FileText
 /// characters.
 [[nodiscard]] QString positionIn(std::string_view utf8, std::size_t offset);
 
-/// Keeps a U+FEFF at the front, which QString::fromUtf8 removes as a byte order mark.
+/// Decodes UTF-8, but keeps a leading U+FEFF, which QString::fromUtf8 would remove as a byte order
+/// mark.
 [[nodiscard]] QString textFromUtf8(std::string_view utf8);
 
 } // namespace sb::codec

@@ -1,4 +1,4 @@
-// Finds syntax errors in JSON files of users.
+// Finds syntax errors in user-supplied JSON files.
 #pragma once
 
 #include <string_view>
@@ -8,7 +8,8 @@
 
 namespace sb::codec {
 
-/// Returns the first error as `line 3, column 5: …`, or an empty text. Never quotes the file.
+/// Returns the first error as `line 3, column 5: …`, or an empty string if there is none. Never
+/// quotes the file.
 [[nodiscard]] QString validateJson(std::string_view utf8);
 
 /// Guesses whether the text is intended as a JSON object, even if it doesn't parse. A leading brace

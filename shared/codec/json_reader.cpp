@@ -21,10 +21,12 @@ using core::ErrorCode;
 using core::failure;
 using core::Result;
 
-/// A base class, because the pool must exist before its tree and outlive it.
+/// Holds the memory pool. It's a base class so that the pool is constructed before the tree and
+/// destroyed after it.
 struct JsonTreeMemory
 {
-    /// RapidJSON's usual chunk has 64 KiB, all of which would be wiped for the shortest text.
+    /// Size the chunks to the text. RapidJSON's default is 64 KiB, all of which would have to be
+    /// wiped even for the shortest text.
     explicit JsonTreeMemory(qsizetype textSize)
         : pool(static_cast<std::size_t>(std::clamp<qsizetype>(3 * textSize, 512, 65'536)))
     {}
@@ -32,8 +34,8 @@ struct JsonTreeMemory
     JsonPool pool;
 };
 
-/// Converts numbers itself. With full precision, rapidjson reads 0e40 as -2.4e229. Without it,
-/// rapidjson loses digits.
+/// We convert numbers ourselves, because rapidjson reads 0e40 as -2.4e229 in full-precision mode,
+/// and loses digits otherwise.
 struct JsonDocument::Tree : JsonTreeMemory, JsonTree
 {
     explicit Tree(qsizetype textSize) : JsonTreeMemory(textSize), JsonTree(&pool) {}
@@ -64,7 +66,7 @@ struct JsonDocument::Tree : JsonTreeMemory, JsonTree
             return Int64(whole);
         if (const qulonglong whole = number.toULongLong(&fits); fits)
             return Uint64(whole);
-        // std::from_chars reads a double only on macOS 26 or later.
+        // We can't use std::from_chars, because on macOS it parses doubles only since version 26.
         const double value = number.toDouble(&fits);
         return fits && Double(value);
     }
@@ -89,8 +91,8 @@ QString qtextOf(const Value &value)
     return textFromUtf8(textOf(value));
 }
 
-/// Finds errors in a string that rapidjson accepts: U+0000, and a lone low surrogate in an escape.
-/// It decodes the latter to the bytes ED B0..BF, which are invalid UTF-8.
+/// Finds the string errors that rapidjson lets through: U+0000, and an escaped lone low surrogate.
+/// rapidjson decodes the latter to the bytes ED B0..BF, which are invalid UTF-8.
 const char *faultIn(std::string_view text)
 {
     if (text.find('\0') != std::string_view::npos)
@@ -103,7 +105,8 @@ const char *faultIn(std::string_view text)
     return nullptr;
 }
 
-/// Finds such strings and duplicate names in a tree. validateShape() has limited its depth.
+/// Searches a tree for invalid strings and duplicate names. The recursion is safe because
+/// validateShape() has limited the depth.
 const char *faultIn(const Value &value)
 {
     if (value.IsString())

@@ -31,10 +31,11 @@ class JsonSchema;
 class JsonDocument
 {
 public:
-    /// Returns InvalidJson with the position, without quoting the text. An empty text is an error.
+    /// Parses a document. Fails with InvalidJson and the error's position, without quoting the
+    /// text. Empty input is an error.
     static core::Result<JsonDocument> parse(QByteArrayView utf8,
                                             qsizetype maxValues = maxJsonValues);
-    /// The same, but the root must be an object.
+    /// Like `parse`, but the root must be an object.
     static core::Result<JsonDocument> parseObject(QByteArrayView utf8,
                                                   qsizetype maxValues = maxJsonValues);
 
@@ -105,8 +106,8 @@ private:
     const JsonSchema *m_schema = nullptr;
 };
 
-/// Strict rejects unknown members, as in bodies of users. Lenient ignores them, as in bodies of
-/// agents and in answers. For both, `null` means absent.
+/// Strict rejects unknown members, and is used for request bodies from users. Lenient ignores them,
+/// and is used for bodies from agents and for responses. Both treat `null` as absent.
 enum class Strictness { Strict, Lenient };
 
 /// Reads members of an object by name and type. Collects all errors for `finish`.
@@ -115,7 +116,7 @@ class ObjectReader
 public:
     explicit ObjectReader(const JsonNode &object, Strictness strictness = Strictness::Strict);
 
-    /// If the member is absent or has another type, records an error and returns an empty text.
+    /// If the member is absent or has another type, records an error and returns an empty string.
     QString requiredText(QStringView name);
     std::optional<QString> text(QStringView name);
     QUuid requiredUuid(QStringView name);
@@ -133,7 +134,7 @@ public:
     std::optional<JsonNode> array(QStringView name);
     /// True if the member exists and is not null.
     [[nodiscard]] bool has(QStringView name) const;
-    /// Records that an absent member is required.
+    /// Records an error if the member is absent.
     void require(QStringView name);
     /// Accepts and ignores members, e.g. read-only ones, so that a client can send back what it
     /// got.
@@ -144,8 +145,9 @@ public:
 
     [[nodiscard]] Strictness strictness() const { return m_strictness; }
 
-    /// Returns InvalidField with one ErrorDetail per error, including unknown members. If there is
-    /// none, checks the document's schema. Its errors are less specific, so it comes last.
+    /// Fails with InvalidField and one ErrorDetail per recorded error, including unknown members.
+    /// If there are no errors, checks the document's schema. That check comes last because its
+    /// errors are less specific.
     [[nodiscard]] core::Result<void> finish();
 
 private:

@@ -6,9 +6,9 @@
 
 #include <stdexcept>
 
-// Without this macro, valijson ends the process for an invalid schema instead of throwing. It is
-// undefined for the adapter of rapidjson, which would redefine RAPIDJSON_ASSERT. That macro must be
-// the same in all files.
+// Without this macro, valijson aborts on an invalid schema instead of throwing. We undefine it
+// while including the rapidjson adapter, which would otherwise redefine RAPIDJSON_ASSERT, and that
+// must be the same in all files.
 #define VALIJSON_USE_EXCEPTIONS 1
 #include <valijson/exceptions.hpp>
 #undef VALIJSON_USE_EXCEPTIONS
@@ -25,7 +25,8 @@ namespace sb::codec {
 using TreeAdapter = valijson::adapters::GenericRapidJsonAdapter<JsonTreeValue>;
 } // namespace sb::codec
 
-/// valijson only knows rapidjson's default types. These have an allocator that wipes memory.
+/// valijson only has traits for rapidjson's default types, but ours use an allocator that wipes
+/// memory.
 template <> struct valijson::adapters::AdapterTraits<sb::codec::TreeAdapter>
 {
     using DocumentType = sb::codec::JsonTree;
@@ -57,12 +58,12 @@ QString pointerOf(const std::vector<std::string> &context)
 bool isValid(const valijson::Schema &schema, const TreeAdapter &target,
              valijson::ValidationResults *results)
 {
-    // A validator caches regular expressions and is not thread-safe.
+    // Use one validator per thread, because it caches regular expressions and isn't thread-safe.
     thread_local valijson::Validator validator(valijson::Validator::kStrongTypes);
     try {
         return validator.validate(schema, target, results);
     } catch (const std::runtime_error &fault) {
-        // valijson throws for a list or an object in the place of a text with a `format`.
+        // valijson throws if it finds an array or object where it expects a string with a `format`.
         if (results)
             results->pushError({}, fault.what());
         return false;

@@ -1,5 +1,5 @@
-// JSON Schema for bodies and answers, as published in the API description. Only json_schema.cpp
-// includes the headers of valijson, because they take long to compile.
+// JSON Schema for request and response bodies, as published in the API description. Only
+// json_schema.cpp includes valijson's headers, because they are slow to compile.
 #pragma once
 
 #include "shared/codec/json_reader.h"

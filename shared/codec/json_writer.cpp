@@ -17,9 +17,10 @@ namespace {
 using Buffer = rapidjson::GenericStringBuffer<rapidjson::UTF8<>, WipingAllocator>;
 using Writer = rapidjson::Writer<Buffer, rapidjson::UTF8<>, rapidjson::UTF8<>, WipingAllocator>;
 
-/// Enough for most answers and every log line. A buffer that grows must be copied and wiped.
+/// Enough for most responses and every log line. Growing the buffer is costly, because it must be
+/// copied and wiped.
 constexpr std::size_t firstCapacity = 1024;
-/// take() frees the buffer after a longer text.
+/// If the output was longer than this, take() frees the buffer instead of reusing it.
 constexpr qsizetype keptCapacity = 16 * 1024;
 
 rapidjson::SizeType sizeOf(qsizetype size)
@@ -249,7 +250,8 @@ QByteArray JsonWriter::take()
 {
     const QByteArray json(m_sink->buffer.GetString(),
                           static_cast<qsizetype>(m_sink->buffer.GetSize()));
-    // A text that remains in the buffer is wiped when the buffer is freed.
+    // We don't need to wipe here, because any text left in the buffer is wiped when the buffer is
+    // freed.
     if (json.size() > keptCapacity) {
         m_sink = std::make_unique<Sink>();
     } else {

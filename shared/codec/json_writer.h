@@ -1,4 +1,4 @@
-// Writes compact JSON. The buffer is wiped, because answers can contain secret values.
+// Writes compact JSON. The buffer is wiped, because responses can contain secret values.
 #pragma once
 
 #include "shared/core/timestamp.h"

@@ -34,7 +34,7 @@ SecretBytes takeFrom(QByteArray bytes)
     return SecretBytes::takeFrom(bytes);
 }
 
-/// Writes each member of the outermost object to a separate text.
+/// Writes each member of the outermost object to a separate buffer.
 class Splitter : public rapidjson::BaseReaderHandler<rapidjson::UTF8<>, Splitter>
 {
 public:
@@ -144,7 +144,7 @@ core::Result<std::vector<ObjectMember>> membersOf(QByteArrayView utf8)
         return refused(positionIn({utf8.data(), size}, parsed.Offset()) + u": "_s +
                        QLatin1StringView(isStopped ? "incomplete character in a string"
                                                    : rapidjson::GetParseError_En(parsed.Code())));
-    // It would be unclear which of two members with the same name counts.
+    // Reject duplicate names, because it would be unclear which member applies.
     QSet<QString> names;
     for (const ObjectMember &member : splitter.members)
         names.insert(member.name);

@@ -1,5 +1,5 @@
-// Splits a JSON object into its members. A bundle can then be changed in one place, while all other
-// members keep their value exactly, including the digits of numbers.
+// Splits a JSON object into its members, so that one member of a bundle can be changed while all
+// others keep their exact value, including the digits of numbers.
 #pragma once
 
 #include "shared/core/result.h"

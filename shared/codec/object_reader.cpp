@@ -71,7 +71,7 @@ std::optional<JsonNode> ObjectReader::takeIf(QStringView name, bool (JsonNode::*
 
 template <typename T> T ObjectReader::orMissing(QStringView name, const std::optional<T> &read)
 {
-    // A member of the wrong type has been recorded already.
+    // Report only a missing member here. A member of the wrong type has already been reported.
     if (!read && !take(name))
         fault(pointerTo(name), u"is required"_s);
     return read.value_or(T{});
@@ -183,7 +183,8 @@ std::optional<JsonNode> ObjectReader::array(QStringView name)
 core::Result<void> ObjectReader::finish()
 {
     if (m_strictness == Strictness::Strict && m_object.isObject()) {
-        // A caller may ignore every member that was sent.
+        // Use a set, because a caller may ignore every member that was sent, so the list can be
+        // long.
         const QSet<QString> ignored(m_ignored.cbegin(), m_ignored.cend());
         for (const auto &[name, node] : m_object.members()) {
             if (m_faults.size() >= core::maxValidationErrors)

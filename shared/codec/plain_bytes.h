@@ -11,7 +11,7 @@ namespace sb::codec {
 /// Returns the bytes of a file. If they have a byte order mark or are UTF-16, returns the text as
 /// UTF-8.
 [[nodiscard]] core::SecretBytes plainBytes(QByteArrayView content);
-/// Returns the secret in a file: its plain bytes without the line breaks at their end.
+/// Returns the secret in a file, which is the result of `plainBytes` without trailing line breaks.
 [[nodiscard]] core::SecretBytes secretIn(QByteArrayView content);
 
 } // namespace sb::codec

@@ -44,7 +44,8 @@ bool hasBlankEdge(std::string_view utf8)
         core::wipe(text);
         return (edge.isSpace() && edge != u'\n' && edge != u'\r') || edge == QChar::ByteOrderMark;
     };
-    // A character that is cut in two reads as U+FFFD, which is not white space.
+    // Decoding only the edges can cut a character in two. That's fine, because it becomes U+FFFD,
+    // which isn't white space.
     const std::size_t last = utf8.size() - std::min(utf8.size(), maxCharacterLength);
     return isBlank(utf8.substr(0, maxCharacterLength), true) || isBlank(utf8.substr(last), false);
 }

@@ -41,7 +41,8 @@ QJsonValue plainValue(const QString &text)
     return text;
 }
 
-/// The parser accepts that if the file ends with a line break, and takes all of it for the value.
+/// True if `text` starts with a quote that is never closed. The parser accepts this if the file
+/// ends with a line break, and treats the rest of the file as the value.
 bool beginsOpenQuote(std::string_view text)
 {
     if (!text.starts_with('"') && !text.starts_with('\''))
@@ -56,7 +57,7 @@ bool beginsOpenQuote(std::string_view text)
     return true;
 }
 
-/// Takes the events of yaml-cpp. Its own tree of nodes has no limits.
+/// Handles yaml-cpp's parser events. We don't use its own node tree, because that has no limits.
 class YamlEvents final : public YAML::EventHandler
 {
 public:
@@ -67,8 +68,8 @@ public:
     void OnDocumentStart(const YAML::Mark &mark) override
     {
         const std::string_view rest = textAt(mark);
-        // Before version 0.9, the parser never passes this comma. It would find empty documents
-        // without an end.
+        // Before version 0.9, yaml-cpp never advances past such a comma, and would report empty
+        // documents forever.
         if (rest.starts_with(','))
             throw YamlMisfit(mark.line + 1, strayComma);
         if (m_tree.hasContent())
@@ -83,7 +84,8 @@ public:
 
     void OnNull(const YAML::Mark &mark, YAML::anchor_t anchor) override
     {
-        // Many tools end a file with `---`. The count ends a parser that does not advance.
+        // Allow empty trailing documents, because many tools end a file with `---`. The limit stops
+        // a parser that isn't advancing.
         constexpr int maxEmptyDocuments = 1000;
         if (!m_surplus || ++m_emptyDocuments > maxEmptyDocuments)
             m_tree.addScalar(startAt(mark, {}, anchor), {});
@@ -126,7 +128,8 @@ public:
 
     void OnMapEnd() override { m_tree.close(); }
 
-    /// Reads what follows the document with the content. Only empty documents may.
+    /// Reads the rest of the file after the document with the content. Only empty documents are
+    /// allowed there.
     void readRest(YAML::Parser &parser)
     {
         const QString effect = u"Everything from this line on is ignored."_s;
@@ -150,7 +153,8 @@ private:
         return m_text.substr(std::min(static_cast<std::size_t>(mark.pos), m_text.size()));
     }
 
-    /// A custom tag needs the program that it was made for.
+    /// Returns whether the tag is supported. Custom tags aren't, because only the program that
+    /// defines them knows their meaning.
     [[nodiscard]] bool accepts(const std::string &tag) const
     {
         static const std::vector<std::string> types{"str", "int", "bool", "null", "float"};
@@ -178,13 +182,13 @@ private:
     std::string_view m_text;
     YamlReading m_reading;
     YamlTree &m_tree;
-    /// The fault if a document after the first one has content.
+    /// The error to raise if a document after the first one turns out to have content.
     std::optional<YamlMisfit> m_surplus;
     int m_emptyDocuments = 0;
 };
 
-/// Takes the events of RapidJSON. yaml-cpp refuses some JSON, such as two escapes for one
-/// character.
+/// Handles RapidJSON's parser events. We need a separate parser because yaml-cpp rejects some valid
+/// JSON, such as a character written as two escapes.
 class JsonEvents : public rapidjson::BaseReaderHandler<rapidjson::UTF8<>, JsonEvents>
 {
 public:
@@ -243,7 +247,8 @@ private:
         return true;
     }
 
-    /// No value contains a line break, so its last character is on the same line as its first.
+    /// Returns the line of the current value. The parser is at the value's end, but that's on the
+    /// same line, because JSON values contain no line breaks.
     YamlTree::Start start()
     {
         const std::size_t offset = m_position.Tell();
@@ -275,7 +280,7 @@ QString yamlCauseIn(std::string_view utf8, const YAML::Exception &error)
     if (error.mark.column == 0 && text.mid(error.mark.pos).startsWith(',') &&
         error.msg.starts_with("plain value"))
         return strayComma;
-    // The parser may report the error one line too late.
+    // Check the previous line too, because the parser may report the error one line too late.
     const int line = error.mark.line;
     for (const QByteArray &each : text.split('\n').mid(std::max(line - 1, 0), line > 0 ? 2 : 1)) {
         const qsizetype indent = each.size() - QByteArray(each + '.').trimmed().size() + 1;
@@ -284,14 +289,16 @@ QString yamlCauseIn(std::string_view utf8, const YAML::Exception &error)
         if (each.contains("\xc2\xa0"))
             return u"This line or the previous one contains a non-breaking space."_s;
     }
-    // After a colon, the parser quotes the file, which may have secrets.
+    // Drop everything after a colon, because that's where the parser quotes the file, which may
+    // contain secrets.
     return u"This is not valid YAML: %1."_s.arg(
         QString::fromStdString(error.msg).section(u':', 0, 0));
 }
 
 Result<void> parseYaml(std::string_view utf8, YamlReading reading, YamlTree &tree)
 {
-    // Files that were put together have more than one byte order mark.
+    // Remove byte order marks at the start of any line, because concatenated files can have
+    // several.
     const std::string text = QByteArray(utf8.data(), std::ssize(utf8))
                                  .prepend('\n')
                                  .replace("\n\xef\xbb\xbf", "\n")
@@ -325,7 +332,8 @@ void parseJson(std::string_view utf8, YamlReading reading, YamlTree &tree)
                                                                                        events);
 }
 
-/// YAML's flow style also starts with a bracket, but rarely continues with one of these characters.
+/// True if the text starts like JSON. YAML's flow style also starts with a bracket, but rarely
+/// continues with a quote or another bracket.
 bool looksLikeJson(std::string_view text)
 {
     static const QRegularExpression start(uR"(\A\s*[{[]\s*["{}[\]])"_s);

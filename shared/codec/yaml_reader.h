@@ -13,29 +13,32 @@
 namespace sb::codec {
 
 enum class YamlReading {
-    /// Plain scalars are null, true, false, integers or texts (also `yes`, `1.5` and `007`). Quoted
-    /// scalars and those with the tag `!!str` are texts. `<<` merges the members of an alias.
+    /// Plain scalars become null, true, false, integers or strings (`yes`, `1.5` and `007` are
+    /// strings). Quoted scalars and those with the tag `!!str` are always strings. `<<` merges the
+    /// members of an alias.
     Typed,
-    /// Each scalar except null is the text that the file has. `<<` is an ordinary key, and tags
-    /// change nothing. So no value replaces another one that a person sees in the file.
+    /// Every scalar except null becomes a string, exactly as written. `<<` is an ordinary key, and
+    /// tags have no effect. This way, a value that someone sees in the file can't be replaced by
+    /// another one.
     Literal,
-    /// Has the texts of Literal, and the merges of Typed. It is for files with which agents up to
-    /// 0.4.0 have started: their faults become slips. Of two equal keys, the first counts.
+    /// Reads scalars like Literal, and merges like Typed. This is for files that agents up to
+    /// version 0.4.0 accepted at startup, so errors in them are reported as YamlSlip warnings. If a
+    /// key is repeated, the first one wins.
     Lenient,
-    /// The same, but below the top level, the last of two equal keys counts.
+    /// Like Lenient, but below the top level, the last of the repeated keys wins.
     LenientLastKey,
 };
 
-/// Lines from 1 on, by JSON pointer (RFC 6901). A member has the line of its key. The parts of an
-/// alias have none, and neither has a value with a very long pointer.
+/// Maps JSON pointers (RFC 6901) to 1-based line numbers. A member's line is that of its key.
+/// Values inside an alias have no entry, and neither do values with a very long pointer.
 using Lines = QHash<QString, int>;
 
-/// A fault that a lenient reading has passed over.
+/// An error that a lenient reading tolerated.
 struct YamlSlip
 {
-    /// The line, the cause and what is ignored. It quotes no value.
+    /// States the line, the cause and what is ignored. It never quotes a value.
     QString message = {};
-    /// For a repeated key: its name, and the value that does not count.
+    /// For a repeated key: its name, and the value that is ignored.
     QString key = {};
     QJsonValue ignored = {};
 };
@@ -44,21 +47,22 @@ struct YamlFile
 {
     QJsonValue value = {};
     Lines lines = {};
-    /// The first 100.
+    /// At most the first 100.
     std::vector<YamlSlip> slips = {};
 };
 
-/// Accepts every encoding of fileTextFrom. Returns InvalidValue for:
+/// Parses a YAML file in any encoding that fileTextFrom accepts. Fails with InvalidValue for:
 /// - invalid YAML or an empty file
-/// - unless the reading is lenient: a second document with content, a repeated key, a key that is
-///   no text, an open quote or a custom tag
-/// - more than 32 levels, 100,000 values or `maxBytes`, where each use of an alias counts
+/// - unless the reading is lenient: a second document with content, a repeated key, a key that
+///   isn't a string, an unclosed quote or a custom tag
+/// - more than 32 levels, 100,000 values or `maxBytes`, counting each use of an alias
 ///
-/// The message is a position, such as `line 3, column 7: `, and the cause. It quotes no value.
+/// The message gives a position, such as `line 3, column 7: `, and the cause. It never quotes a
+/// value.
 [[nodiscard]] core::Result<YamlFile> readYaml(QByteArrayView bytes, YamlReading reading,
                                               qsizetype maxBytes = qsizetype{64} * 1024 * 1024);
 
-/// Returns the line of a value. If it is unknown, returns that of the nearest value around it.
+/// Returns the line of a value or, if that's unknown, the line of the nearest enclosing value.
 [[nodiscard]] int lineOf(const Lines &lines, QString pointer);
 
 } // namespace sb::codec

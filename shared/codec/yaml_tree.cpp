@@ -15,9 +15,10 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr qsizetype maxYamlValues = 100'000;
-/// What a node takes besides its text.
+/// The size that we count for each node in addition to its text.
 constexpr qsizetype punctuationBytes = 4;
-/// Each value below a key repeats that key in its pointer, which no other limit counts.
+/// Pointers need their own limit, because a key is repeated in the pointer of every value below it,
+/// and no other limit counts that.
 constexpr qsizetype maxPointerLength = 128;
 constexpr std::size_t maxSlips = 100;
 
@@ -49,7 +50,8 @@ void YamlTree::addScalar(Start start, Node node)
 
 void YamlTree::addAlias(int line, std::size_t anchor)
 {
-    // The parser refuses unknown anchors, so a missing one is still open.
+    // The parser rejects unknown anchors, so if we don't have this one yet, the alias must be
+    // inside the anchor's own node.
     const auto found = m_anchors.find(anchor);
     if (found == m_anchors.end())
         throw YamlMisfit(line, u"An anchor cannot refer to itself."_s);
@@ -146,7 +148,8 @@ void YamlTree::end(Start start, Node node)
 
 void YamlTree::takeKey(int line, Node key)
 {
-    // Web pages indent with it. YAML takes it for a letter, and the key for one of another level.
+    // Text copied from web pages is often indented with non-breaking spaces. YAML treats them as
+    // letters, so the key would end up at the wrong level.
     if (key.text && key.text->startsWith(QChar::Nbsp))
         passOver({line, u"A key starts with a non-breaking space. Indent with regular spaces."_s},
                  u"The key is treated as unknown."_s);

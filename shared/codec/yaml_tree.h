@@ -1,4 +1,4 @@
-// Builds the value of a file from what a parser finds in it. All limits hold while it grows.
+// Builds a file's value from parser events, enforcing all limits as the tree grows.
 #pragma once
 
 #include "shared/codec/yaml_reader.h"
@@ -13,7 +13,7 @@
 
 namespace sb::codec {
 
-/// A fault that the parser does not see.
+/// An error that the parser itself doesn't detect.
 class YamlMisfit : public std::runtime_error
 {
 public:
@@ -22,14 +22,14 @@ public:
     {}
 };
 
-/// Takes keys and values in the order of the file. Throws YamlMisfit.
+/// Receives keys and values in file order. Throws YamlMisfit.
 class YamlTree
 {
 public:
     struct Start
     {
         int line = 0;
-        /// The parser's number for the anchor. 0: none.
+        /// The parser's number for the anchor, or 0 if there is none.
         std::size_t anchor = 0;
     };
 
@@ -38,9 +38,9 @@ public:
         QJsonValue value = {};
         /// Set for a scalar other than null.
         std::optional<QString> text = {};
-        /// As a key, it is the `<<` that merges.
+        /// True if this node, when used as a key, is the `<<` merge key.
         bool merges = false;
-        /// The node with all its parts.
+        /// These three are totals for the node and everything inside it.
         qsizetype values = 1;
         qsizetype bytes = 0;
         int levels = 1;
@@ -53,7 +53,8 @@ public:
         return m_reading == YamlReading::Lenient || m_reading == YamlReading::LenientLastKey;
     }
 
-    /// Throws `fault` unless the reading is lenient. `effect` says what is ignored.
+    /// Throws `fault`, or records it as a slip if the reading is lenient. `effect` describes what
+    /// is ignored.
     void passOver(const YamlMisfit &fault, const QString &effect, YamlSlip slip = {});
 
     void addScalar(Start start, Node node);
@@ -70,7 +71,7 @@ private:
     struct Container
     {
         Start start = {};
-        /// Not set if the lines of its parts are not recorded.
+        /// Unset if line numbers aren't recorded for the container's contents.
         std::optional<QString> pointer = {};
         bool isObject = false;
         QJsonArray elements = {};
@@ -86,7 +87,7 @@ private:
 
     [[nodiscard]] bool expectsKey() const;
     [[nodiscard]] bool keepsFirstKey() const;
-    /// Returns the pointer to the node, if its line is recorded.
+    /// Checks the limits for a new node. Returns its JSON pointer if its line is recorded.
     std::optional<QString> begin(int line, const Node &node);
     std::optional<QString> recordLine(int line);
     void end(Start start, Node node);

@@ -1,4 +1,4 @@
-// Routes of the pages for browsers, beside those in routes.h.
+// Routes for the web pages, in addition to those in routes.h.
 #pragma once
 
 #include <array>
@@ -11,10 +11,11 @@ inline constexpr char browserLogin[] = "/api/v1/auth/browser-login";
 inline constexpr char oidcBrowserLogin[] = "/api/v1/auth/oidc/browser-login";
 inline constexpr char securityKeyChallenge[] = "/api/v1/auth/second-factor/security-keys/challenge";
 
-/// For people. resources/web/main.js and domain::isPageAddress know the same pages.
+/// The pages that users can open. resources/web/main.js and domain::isPageAddress have the same
+/// list.
 inline constexpr std::array pages{"/",        "/login",       "/new", "/requests/{id}",
                                   "/secrets", "/secrets/{id}"};
-/// For somebody who cannot sign in. The secret of the link follows as the fragment.
+/// Pages for people who can't sign in. The link's secret is appended as the URL fragment.
 inline constexpr char enterPage[] = "/enter";
 inline constexpr char invitationPage[] = "/invitation";
 inline constexpr char pageFile[] = "/web/{file}";

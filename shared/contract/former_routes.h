@@ -1,6 +1,6 @@
-// Paths that routes had in earlier versions. Every server has them, but the description of the API
-// shows only the current ones. Our own programs use the former ones, because people upgrade a
-// program before the server.
+// The paths that some routes had in earlier versions. Every server supports them, but the API
+// description shows only the current ones. Our own programs still use the former paths, because
+// people upgrade a client before they upgrade the server.
 #pragma once
 
 #include "shared/contract/fresh_login_routes.h"
@@ -12,7 +12,7 @@
 
 namespace sb::contract::routes {
 
-/// The former path of each renamed route, after its current one.
+/// Pairs of current and former path for each renamed route.
 inline constexpr std::array<std::pair<const char *, const char *>, 4> formerPaths{
     {{freshLogin, proof},
      {oidcFreshLogin, oidcProof},

@@ -1,9 +1,9 @@
-// Routes of security keys, beside those in routes.h.
+// Routes for security keys, in addition to those in routes.h.
 #pragma once
 
 namespace sb::contract::routes {
 
-/// For people, in a browser.
+/// A page that users open in a browser.
 inline constexpr char securityKeyPage[] = "/security-key";
 inline constexpr char securityKeys[] = "/api/v1/auth/second-factor/security-keys";
 inline constexpr char securityKeyConfirm[] = "/api/v1/auth/second-factor/security-keys/confirm";

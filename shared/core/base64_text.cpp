@@ -9,7 +9,7 @@ namespace {
 
 std::optional<SecretBytes> decode(std::string_view text, int variant)
 {
-    // libsodium decodes some bytes beyond ASCII as base64 digits.
+    // Check for ASCII first, because libsodium accepts some non-ASCII bytes as base64 digits.
     const auto isAscii = [](char c) { return static_cast<unsigned char>(c) < 0x80; };
     if (!std::all_of(text.begin(), text.end(), isAscii))
         return std::nullopt;

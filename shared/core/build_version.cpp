@@ -4,8 +4,8 @@
 
 namespace sb::core {
 
-/// Programs replace this with the function that cmake/commit.cmake writes. Libraries and tests
-/// therefore need not be built again after a commit.
+/// Programs override this with the function that cmake/commit.cmake generates, so that libraries
+/// and tests don't have to be rebuilt after every commit.
 [[gnu::weak]] const char *linkedCommit()
 {
     return "";

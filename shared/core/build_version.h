@@ -1,15 +1,16 @@
-// Tells builds of one version apart by the commit of their sources.
+// Distinguishes builds of the same version by their source commit.
 #pragma once
 
 #include <QString>
 
 namespace sb::core {
 
-/// Returns the first 12 digits of the commit, with `-dirty` if files were changed. Empty if the
-/// sources did not tell it, and inside of tests.
+/// Returns the first 12 digits of the commit hash, plus `-dirty` if files were modified. Empty if
+/// the commit is unknown, and in tests.
 [[nodiscard]] QString commit();
 
-/// Returns `0.3.0 (0123456789ab)`, for people. Scripts rely on the number being a word of its own.
+/// Returns e.g. `0.3.0 (0123456789ab)`, for display. Scripts rely on the version number being a
+/// separate word.
 [[nodiscard]] QString versionText();
 
 /// Returns `0.3.0+0123456789ab`, as in Semantic Versioning.

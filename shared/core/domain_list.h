@@ -1,4 +1,4 @@
-// Lists of domains in the settings of proxies, such as `no_proxy`.
+// Domain lists in proxy settings, such as `no_proxy`.
 #pragma once
 
 #include <algorithm>
@@ -14,8 +14,8 @@ namespace sb::core {
     return list.split(separator, Qt::SkipEmptyParts);
 }
 
-/// Returns `example.org` also for `.example.org` and `*.Example.org.`, and `*` for `*`. Empty if
-/// the entry is no name.
+/// Normalizes an entry, so that `.example.org` and `*.Example.org.` both become `example.org`. `*`
+/// stays as it is. Returns an empty string if the entry isn't a domain name.
 [[nodiscard]] inline QString domainOfEntry(const QString &entry)
 {
     static const QRegularExpression name(
@@ -23,7 +23,7 @@ namespace sb::core {
     return name.match(entry.toLower()).captured(1);
 }
 
-/// `host` is in lower case, and has no dot at its end.
+/// `host` must be lowercase, without a trailing dot.
 [[nodiscard]] inline bool isInDomains(const QString &host, const QStringList &domains)
 {
     return std::ranges::any_of(domains, [&](const QString &domain) {

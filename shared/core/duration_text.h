@@ -1,4 +1,4 @@
-// Durations in Go's syntax, and in days: `1h30m`, `15s`, `500ms`, `90d`.
+// Parses durations in Go's syntax, extended with days: `1h30m`, `15s`, `500ms`, `90d`.
 #pragma once
 
 #include <chrono>

@@ -73,8 +73,8 @@ enum class ErrorCode {
 #define SB_ERROR_ENUM(enumerator, name) enumerator,
     SB_ERROR_CODES(SB_ERROR_ENUM)
 #undef SB_ERROR_ENUM
-    // Faults of a secret store (agent/providers/provider.h). They have no name on the wire, so no
-    // answer of the server and no other error can pause a store.
+    // Failures of a secret store (agent/providers/provider.h). They have no name on the wire, so
+    // neither a server response nor any other error can pause a store.
     StoreDown,
     StoreReadOnly,
     PlaceDown,
@@ -105,7 +105,7 @@ struct Error
     QString internal = {};
     /// Seconds for the Retry-After header. 0 sends none.
     int retryAfterSeconds = 0;
-    /// How long ago the caller may have proven their identity, for FreshLoginRequired (RFC 9470).
+    /// For FreshLoginRequired: how recently the caller must have proven their identity (RFC 9470).
     int maxAgeSeconds = 0;
     /// Action under which this refusal is audited, such as `request.approve`. If it is empty, a 403
     /// is audited under its error code, and any other status is not audited.

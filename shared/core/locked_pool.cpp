@@ -23,8 +23,8 @@ std::size_t roundedUp(std::size_t size, std::size_t unit)
     return (size + unit - 1) / unit * unit;
 }
 
-/// The system locks whole pages. No other memory may share them, because unlocking one secret would
-/// unlock its neighbours.
+/// Allocates and locks whole pages. The system locks memory by page, so sharing a page with other
+/// allocations would let unlocking one secret unlock its neighbors too.
 unsigned char *lockedPages(std::size_t size)
 {
     void *memory = allocatePages(size);
@@ -36,7 +36,8 @@ unsigned char *lockedPages(std::size_t size)
     return static_cast<unsigned char *>(memory);
 }
 
-/// Free blocks of one size. Locking a page for each small secret would take two system calls.
+/// A free list for blocks of one size. It avoids the two system calls that locking a page for each
+/// small secret would take.
 class BlockList
 {
 public:
@@ -44,10 +45,10 @@ public:
     {
         const std::lock_guard lock(m_mutex);
         if (m_free.empty()) {
-            // Room for all of them, so that `give` never allocates.
+            // Reserve room for all blocks, so that `give` never allocates.
             m_total += pageSize() / blockSize;
             m_free.reserve(m_total);
-            // One page only: secrets of one size must not use up RLIMIT_MEMLOCK.
+            // Grow by only one page, so that secrets of one size don't use up RLIMIT_MEMLOCK.
             unsigned char *page = lockedPages(pageSize());
             for (std::size_t at = 0; at < pageSize(); at += blockSize)
                 m_free.push_back(page + at);
@@ -71,7 +72,7 @@ private:
 
 BlockList &blocksOf(std::size_t blockSize)
 {
-    // Never destroyed: secrets in static objects may be freed after it.
+    // Never destroyed, because secrets in static objects could be freed after it was.
     static auto *const lists = new std::array<BlockList, blockSizes>;
     return (*lists)[static_cast<std::size_t>(std::countr_zero(blockSize / smallestBlock))];
 }

@@ -8,7 +8,7 @@ namespace sb::core {
 
 /// Returns zeroed memory. Throws std::bad_alloc.
 [[nodiscard]] unsigned char *takeLocked(std::size_t size);
-/// Wipes and frees what `takeLocked` has returned for the same size.
+/// Wipes and frees memory from `takeLocked`. `size` must be the size that was requested.
 void giveLocked(unsigned char *memory, std::size_t size) noexcept;
 
 } // namespace sb::core

@@ -7,8 +7,8 @@
 
 namespace sb::core {
 
-/// Returns `1,001` for an English sentence. `%L1` would follow the machine's locale, and print
-/// `1.001` or `1001`.
+/// Formats a number like `1,001`, for use in an English sentence. `%L1` would follow the machine's
+/// locale, and could print `1.001` or `1001`.
 [[nodiscard]] QString withCommas(std::integral auto number)
 {
     return QLocale(QLocale::English, QLocale::UnitedStates).toString(number);

@@ -35,7 +35,7 @@ Failure systemFailure(const QString &what, const QString &path)
 Failure tooOpen(const QString &path)
 {
     QString why = u"%1 can be read or changed by other users. Run “chmod 600” on it."_s.arg(path);
-    // In a pod, the files of a ConfigMap or Secret are read-only.
+    // In a pod, files from a ConfigMap or Secret are read-only, so chmod won't help.
     if (!qEnvironmentVariableIsEmpty("KUBERNETES_SERVICE_HOST"))
         why += u" If it comes from a ConfigMap or Secret, set “defaultMode: 0440” on its volume "
                u"and an “fsGroup” on the pod."_s;
@@ -76,8 +76,8 @@ bool writeAll(int descriptor, QByteArrayView content)
     return true;
 }
 
-/// Writes random bytes, which take their full size even if the file system compresses them. macOS
-/// has no posix_fallocate().
+/// Fills the file with random bytes, which take up their full size even if the file system
+/// compresses data. We can't use posix_fallocate(), because macOS lacks it.
 bool writeFiller(int descriptor, qint64 bytes)
 {
     std::vector<quint32> words(static_cast<std::size_t>(bytes) / sizeof(quint32) + 1);
@@ -86,8 +86,8 @@ bool writeFiller(int descriptor, qint64 bytes)
            syncToDisk(descriptor);
 }
 
-/// Only a regular file of the current user may be replaced. Other programs rely on a device, pipe
-/// or link at a path, such as /dev/stdout.
+/// Checks that `path` is absent or is a regular file owned by the current user. We never replace a
+/// device, pipe or link, such as /dev/stdout, because other programs rely on it.
 Result<void> checkReplaceable(const QString &path)
 {
     struct stat facts = {};
@@ -127,7 +127,7 @@ Result<SecretBytes> readPipe(int descriptor, const QString &path)
             size += static_cast<std::size_t>(got);
             continue;
         }
-        // The writer is still at work.
+        // Wait for more data if the writer hasn't finished yet.
         pollfd pipe{.fd = descriptor, .events = POLLIN, .revents = 0};
         if (errno == EAGAIN)
             (void)::poll(&pipe, 1, -1);
@@ -174,7 +174,7 @@ Result<void> writePrivateFile(const QString &path, QByteArrayView content)
         ::unlink(beside.constData());
         return why;
     }
-    // The directory entry must survive a power failure too.
+    // Sync the directory too, so that the new entry survives a power failure.
     const QByteArray directory = QFile::encodeName(QFileInfo(path).absolutePath());
     const Descriptor parent(::open(directory.constData(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
     if (parent.number() < 0 || !syncToDisk(parent.number()))

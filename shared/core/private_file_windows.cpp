@@ -1,5 +1,5 @@
-// Windows has lists of access rights instead of modes. A private file has a list that names only
-// the user and the system, and inherits nothing from its directory.
+// Windows has access control lists instead of modes. A private file's list names only the user and
+// the system, and inherits nothing from its directory.
 #include "shared/core/private_file.h"
 
 #include <algorithm>
@@ -9,7 +9,7 @@
 #include <QDir>
 #include <QFileInfo>
 #include <qt_windows.h>
-// These need the header above.
+// These headers depend on the one above.
 #include <aclapi.h>
 #include <sddl.h>
 
@@ -77,7 +77,8 @@ bool isForAllUsers(PSID sid)
     return std::ranges::any_of(groups, [sid](auto group) { return ::IsWellKnownSid(sid, group); });
 }
 
-/// Single users and other groups are allowed, like the group of a file on Linux.
+/// Rejects a file that all users can read or write. Access for individual users and other groups is
+/// allowed, like a file's group on Linux.
 Result<void> checkRights(HANDLE file, const QString &path)
 {
     PACL list = nullptr;
@@ -88,7 +89,7 @@ Result<void> checkRights(HANDLE file, const QString &path)
     const LocalMemory owned(rights, &::LocalFree);
     constexpr ACCESS_MASK content =
         FILE_READ_DATA | FILE_WRITE_DATA | GENERIC_READ | GENERIC_WRITE | GENERIC_ALL;
-    // Without a list, everybody may do everything.
+    // A missing list gives everyone full access.
     bool isOpen = list == nullptr;
     void *entry = nullptr;
     for (DWORD at = 0; !isOpen && ::GetAce(list, at, &entry); ++at) {
@@ -103,7 +104,7 @@ Result<void> checkRights(HANDLE file, const QString &path)
     return {};
 }
 
-/// A new file beside `path`. It is removed again unless it has replaced that path.
+/// A temporary file next to `path`. It's deleted on destruction unless it has replaced `path`.
 class FileBeside
 {
 public:
@@ -193,7 +194,8 @@ Result<void> writePrivateFile(const QString &path, QByteArrayView content)
 Result<SecretBytes> readPrivateFile(const QString &path)
 {
     const std::wstring name = nameOf(path);
-    // The last flag lets it open directories too, which then get their own message.
+    // FILE_FLAG_BACKUP_SEMANTICS lets us open directories too, so that we can report a specific
+    // error for them.
     const Handle file =
         handleOf(::CreateFileW(name.c_str(), GENERIC_READ, FILE_SHARE_READ | FILE_SHARE_DELETE,
                                nullptr, OPEN_EXISTING, FILE_FLAG_BACKUP_SEMANTICS, nullptr));

@@ -1,12 +1,13 @@
-// Settings with quotes around their value. A shell and systemd remove them, other programs do not.
+// Detects settings whose value is still wrapped in quotes. Shells and systemd strip the quotes, but
+// other programs don't.
 #pragma once
 
 #include <QString>
 
 namespace sb::core {
 
-/// Returns a message that names the setting and the quotes. Returns an empty text for a value
-/// without them.
+/// Returns an error message that names the setting if its value is quoted, or an empty string if it
+/// isn't.
 [[nodiscard]] QString validateQuotes(const QString &name, const QString &value);
 
 } // namespace sb::core

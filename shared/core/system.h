@@ -1,4 +1,5 @@
-// What all programs need of the operating system, where Linux, macOS and Windows differ.
+// Operating system functions that all programs need, and that differ between Linux, macOS and
+// Windows.
 #pragma once
 
 #include <chrono>
@@ -20,15 +21,15 @@ inline constexpr bool isMacOs = true;
 inline constexpr bool isMacOs = false;
 #endif
 
-/// For programs whose memory holds secret values and tokens. A crash then writes no memory to the
-/// disk. Linux also keeps out the debuggers of the same user.
+/// Prevents a crash from writing the process's memory to disk. Call it in programs that hold secret
+/// values or tokens. On Linux, it also blocks debuggers run by the same user.
 void forbidMemoryDumps();
 
-/// Also counts the time while the machine sleeps.
+/// Includes the time that the machine spent asleep.
 [[nodiscard]] std::chrono::milliseconds timeSinceBoot();
 
-/// Returns when the content of the open file is on the disk, or false with errno. Qt can wait for
-/// the disk only when it replaces a whole file.
+/// Blocks until the open file's content is on disk. On failure, returns false and sets errno. Qt
+/// can only do this when it replaces a whole file.
 [[nodiscard]] bool syncToDisk(int descriptor);
 
 [[nodiscard]] std::size_t pageSize();

@@ -8,7 +8,7 @@
 
 namespace sb::core {
 
-/// The command of `sbctl run` inherits the limit, so the hard limit stays as it is.
+/// Lowers only the soft limit, because the command that `sbctl run` starts inherits our limits.
 void forbidMemoryDumps()
 {
     rlimit size = {};
@@ -23,7 +23,8 @@ std::chrono::milliseconds timeSinceBoot()
     return std::chrono::milliseconds(::clock_gettime_nsec_np(CLOCK_MONOTONIC) / 1'000'000);
 }
 
-/// fsync() leaves the data in the drive's cache, but is all that some file systems support.
+/// Prefers F_FULLFSYNC, because fsync() leaves the data in the drive's cache. Some file systems
+/// only support fsync(), though.
 bool syncToDisk(int descriptor)
 {
     if (::fcntl(descriptor, F_FULLFSYNC) != -1)

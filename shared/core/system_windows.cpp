@@ -8,7 +8,7 @@ namespace sb::core {
 
 void forbidMemoryDumps()
 {
-    // Windows Error Reporting is not called.
+    // This keeps Windows Error Reporting from being invoked.
     ::SetErrorMode(::GetErrorMode() | SEM_NOGPFAULTERRORBOX);
 }
 

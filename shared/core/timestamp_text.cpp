@@ -150,7 +150,7 @@ QByteArray toTextTn(Timestamp time)
     qsizetype size = text.size();
     while (size > wholeSize && text[size - 1] == '0')
         --size;
-    // The decimal point goes too if no fraction is left.
+    // Drop the decimal point too if no fraction is left.
     text.truncate(size == wholeSize + 1 ? wholeSize : size);
     return text + 'Z';
 }

@@ -12,8 +12,9 @@ void chooseUtf8()
     const auto isUtf8 = [] {
         return std::setlocale(LC_ALL, "") && std::string_view(::nl_langinfo(CODESET)) == "UTF-8";
     };
-    // LC_CTYPE does not change the format of numbers and dates, so it comes first. LC_ALL overrides
-    // every other variable, for example one that names a locale that is not installed.
+    // Try LC_CTYPE first, because it doesn't change the format of numbers and dates. LC_ALL is the
+    // fallback, because it overrides every other variable, such as one that names a locale that
+    // isn't installed.
     for (const char *name : {"LC_CTYPE", "LC_ALL"}) {
         if (isUtf8())
             return;

@@ -23,8 +23,8 @@ namespace {
 
 using Free = void (*)(void *);
 
-/// Returns nullptr during the lookup. If the lookup itself frees memory, that memory is never
-/// released.
+/// Returns the next `free` in symbol order, or nullptr while we are looking it up. If the lookup
+/// itself frees memory, that memory is leaked.
 Free nextFree()
 {
     static std::atomic<Free> next = nullptr;
@@ -55,7 +55,7 @@ __attribute__((visibility("default"))) void free(void *memory) noexcept
         next(memory);
 }
 
-// The C library's realloc may move a block and leave the old content in memory.
+// Replaced because the C library's realloc may move a block and leave the old content in memory.
 __attribute__((visibility("default"))) void *realloc(void *memory, std::size_t size) noexcept
 {
     if (!memory)

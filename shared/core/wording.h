@@ -11,8 +11,8 @@ namespace sb::core {
 /// Validation stops after this many errors. A body could otherwise produce thousands.
 inline constexpr std::size_t maxValidationErrors = 20;
 
-/// Returns a name or word that a user chose in quotation marks. A long text is cut, and a character
-/// that cannot be seen is replaced.
+/// Puts a user-chosen name or word in quotation marks. Long text is truncated, and unprintable
+/// characters are replaced.
 [[nodiscard]] QString quoted(QStringView text);
 
 /// Returns `dev, uat or prod`.
@@ -25,11 +25,11 @@ inline constexpr std::size_t maxValidationErrors = 20;
 [[nodiscard]] QString unknownWord(QStringView what, QStringView word, const QStringList &valid);
 
 /// Returns one sentence for each detail, such as `targets[0].kv_mount must not be empty.` A detail
-/// that begins with a lower-case letter continues the name of its member. Any other detail is a
-/// sentence of its own.
+/// that starts with a lowercase letter is appended to its member's name. Any other detail is used
+/// as a complete sentence.
 [[nodiscard]] QString sentencesOf(const std::vector<ErrorDetail> &details);
 
-/// Returns the message of the error and its details, each of them once.
+/// Returns the error's message and details, without repeating any of them.
 [[nodiscard]] QString textOf(const Error &error);
 
 } // namespace sb::core

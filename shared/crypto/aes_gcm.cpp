@@ -30,7 +30,7 @@ void require(bool succeeded)
         throw std::runtime_error("OpenSSL refused AES-256-GCM");
 }
 
-/// Looking the algorithm up takes longer than encrypting a password with it.
+/// Cached, because looking up the algorithm takes longer than encrypting a password with it.
 const EVP_CIPHER *cipherAlgorithm()
 {
     static const EVP_CIPHER *const found = EVP_CIPHER_fetch(nullptr, "AES-256-GCM", nullptr);

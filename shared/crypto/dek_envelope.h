@@ -27,7 +27,7 @@ struct DekEnvelope
 /// Returns InvalidValue for a key of another size.
 [[nodiscard]] core::Result<DekEnvelope> sealDekEnvelope(const core::SecretBytes &dek,
                                                         const core::SecretBytes &value);
-/// The same with a given 12-byte nonce. Only for tests against known vectors.
+/// Like `sealDekEnvelope`, but with a given 12-byte nonce. Only for tests against known vectors.
 [[nodiscard]] core::Result<DekEnvelope> sealDekEnvelopeWith(const core::SecretBytes &dek,
                                                             const core::SecretBytes &value,
                                                             const QByteArray &nonce);

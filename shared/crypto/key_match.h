@@ -4,8 +4,9 @@
 
 namespace sb::crypto {
 
-/// True if the private key belongs to the certificate. Both are PEM, the key without a passphrase.
-/// Of several certificates the first counts. False for anything that is not PEM.
+/// True if the private key matches the certificate. Both must be PEM, and the key must not have a
+/// passphrase. If there are several certificates, only the first is checked. Returns false for
+/// anything that isn't PEM.
 [[nodiscard]] bool isKeyOfCertificate(QByteArrayView key, QByteArrayView certificate);
 
 } // namespace sb::crypto

@@ -26,7 +26,7 @@ std::optional<QByteArray> rs256Signature(const core::SecretBytes &pem, QByteArra
                        reinterpret_cast<const unsigned char *>(text.data()),
                        static_cast<std::size_t>(text.size())) == 1)
         return signature;
-    // The next TLS call of this thread would take the error for its own.
+    // Otherwise the next TLS call in this thread would report this error as its own.
     ERR_clear_error();
     return std::nullopt;
 }

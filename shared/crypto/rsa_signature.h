@@ -10,7 +10,7 @@
 
 namespace sb::crypto {
 
-/// Returns nullopt unless `pem` has a private RSA key without a passphrase.
+/// Signs `text`. Returns nullopt unless `pem` contains a private RSA key without a passphrase.
 [[nodiscard]] std::optional<QByteArray> rs256Signature(const core::SecretBytes &pem,
                                                        QByteArrayView text);
 

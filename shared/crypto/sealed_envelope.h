@@ -27,8 +27,8 @@ struct SealedEnvelope
 /// Encrypts under a fresh key pair and nonce. Returns InvalidValue for an unusable recipient key.
 [[nodiscard]] core::Result<SealedEnvelope> sealEnvelope(QByteArrayView recipientPublicKey,
                                                         const core::SecretBytes &value);
-/// The same with a given ephemeral private key (32 bytes) and nonce (12 bytes). Only for tests
-/// against known vectors.
+/// Like `sealEnvelope`, but with a given ephemeral private key (32 bytes) and nonce (12 bytes).
+/// Only for tests against known vectors.
 [[nodiscard]] core::Result<SealedEnvelope> sealEnvelopeWith(QByteArrayView recipientPublicKey,
                                                             const core::SecretBytes &value,
                                                             const core::SecretBytes &ephemeralKey,

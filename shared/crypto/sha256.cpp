@@ -15,7 +15,7 @@ std::span<const unsigned char> spanOf(QByteArrayView bytes)
             static_cast<std::size_t>(bytes.size())};
 }
 
-/// Looking the algorithm up takes longer than hashing a token with it.
+/// Cached, because looking up the algorithm takes longer than hashing a token with it.
 const EVP_MD *algorithm()
 {
     static const EVP_MD *const found = EVP_MD_fetch(nullptr, "SHA256", nullptr);
@@ -43,7 +43,8 @@ QByteArray hmacSha256(std::span<const unsigned char> key, QByteArrayView message
     QByteArray digest(SHA256_DIGEST_LENGTH, Qt::Uninitialized);
     // An empty key is valid, but libsodium requires a non-null pointer.
     static const unsigned char none = 0;
-    // Every call checks its login with this. OpenSSL's HMAC takes several times as long to set up.
+    // We use libsodium because every API call is authenticated with this function, and OpenSSL's
+    // HMAC takes several times as long to set up.
     crypto_auth_hmacsha256_state state;
     crypto_auth_hmacsha256_init(&state, key.empty() ? &none : key.data(), key.size());
     crypto_auth_hmacsha256_update(&state, spanOf(message).data(), spanOf(message).size());

@@ -12,7 +12,8 @@ using core::Result;
 
 namespace {
 
-/// For a request without a kept order. `verb` is what the person wants to do with it.
+/// Fails if a request without a kept order is signed or may be for a locked secret. `verb` is what
+/// the user wants to do with it.
 Result<void> checkNeedsNoOrder(const OwnLocks &locks, const AccessRequest &unverified,
                                const QString &verb)
 {
@@ -96,11 +97,13 @@ Result<std::optional<Order>> orderToUndo(const OwnLocks &locks,
                            notPossibleText.arg(u"Undoing a change without an order"_s));
         return std::optional<Order>();
     }
-    // Its requester may have left the lock file. The agent undoes only what its journal has.
+    // We don't verify the signature, because the requester may have since been removed from the
+    // lock file. The agent only undoes changes that are in its journal.
     const auto order = orderFrom(unverified.order.toUtf8());
     if (!order)
         return failure(order);
-    // The server shows the requester's current address, which may have changed since.
+    // Use the order's email address for the comparison, because the server shows the requester's
+    // current one, which may have changed.
     AccessRequest asSigned = unverified;
     asSigned.requesterEmail = order->by;
     if (const auto same = checkMatchesOrder(asSigned, *order); !same)

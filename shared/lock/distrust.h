@@ -1,7 +1,7 @@
-// Decides how far a person's machine trusts the server's description of a request. `sbctl` and the
-// console only prompt, display and send. `unverified` is what the server claims about the request,
-// and nobody has checked it. `kept` is the order that this machine has stored under the request's
-// ID.
+// Decides how far a user's machine trusts the server's description of a request. `sbctl` and the
+// console leave these decisions to this file, and only prompt, display and send. In all functions,
+// `unverified` is what the server claims about the request, and `kept` is the order that this
+// machine has stored under the request's ID.
 #pragma once
 
 #include "shared/lock/kept_orders.h"
@@ -11,26 +11,28 @@
 
 namespace sb::lock {
 
-/// For the ID that the server has given to a new request. `sent` is its order, if it has one. The
-/// values or the receipt of a kept order must not pass for those of another request.
+/// Checks that the ID the server assigned to a new request isn't already used by a different kept
+/// order. Otherwise, one request's values or receipt could pass for another's. `sent` is the new
+/// request's order, if it has one.
 [[nodiscard]] core::Result<void> checkNewId(const std::optional<KeptOrder> &kept,
                                             const std::optional<Order> &sent);
 
-/// After a success, the values open with `kept`, or are plain without it. Returns NotFound if the
-/// kept order is a change, and WrapConsumed if its values were revealed.
+/// Checks that the values may be revealed. If so, the caller decrypts them with the key in `kept`.
+/// Without a kept order, they arrive as plaintext. Fails with NotFound if the kept order is a
+/// change, and with WrapConsumed if its values were already revealed.
 [[nodiscard]] core::Result<void> checkMayReveal(const OwnLocks &locks,
                                                 const std::optional<KeptOrder> &kept,
                                                 const api::AccessRequest &unverified);
 
-/// Returns the request to correct or to repeat. For a locked secret, the result takes from the
-/// server only the fields that orders don't contain. Only the machine that has the order can
-/// correct such a request.
+/// Returns the request to use for a correction or a repeat. For a locked secret, it's rebuilt from
+/// the order, and only the fields that orders don't contain come from the server. Only the machine
+/// that has the order can correct such a request.
 [[nodiscard]] core::Result<api::AccessRequest>
 requestAsOrdered(const OwnLocks &locks, const std::optional<KeptOrder> &kept,
                  const api::AccessRequest &unverified);
 
-/// Returns nullopt for a change that needs no order. The person must see any order but a kept one
-/// before they sign its undo.
+/// Returns the order of the change to undo, or nullopt if the change needs no order. Unless it's
+/// the kept order, the user must be shown it before they sign the undo.
 [[nodiscard]] core::Result<std::optional<Order>> orderToUndo(const OwnLocks &locks,
                                                              const std::optional<KeptOrder> &kept,
                                                              const api::AccessRequest &unverified);

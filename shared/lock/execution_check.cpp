@@ -11,10 +11,11 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The receipt confirms the order. It must not stand below another change.
+/// True if the receipt is valid and the request matches the order. A receipt only confirms the
+/// order, so it must not be shown with a different change.
 bool isConfirmed(api::AccessRequest request, const KeptOrder &kept)
 {
-    // Its justification may have been removed since.
+    // Ignore the justification, which may have been removed from the request since.
     request.justification = requestOf(kept.order).justification;
     return checkMatchesOrder(request, kept.order) &&
            isReceipt(kept.down, QByteArray::fromBase64(request.receipt.toLatin1()));

@@ -1,4 +1,4 @@
-// What a person's machine can say about a change of a locked secret that the server calls executed.
+// Checks, on the user's machine, a change to a locked secret that the server reports as executed.
 #pragma once
 
 #include "shared/api/access_request.h"
@@ -13,7 +13,7 @@ inline constexpr QStringView unconfirmedText =
 inline constexpr QStringView withoutOrderText =
     u"The server reports this as executed, but the secret is locked and the request had no signed "
     u"order. Unless the request predates the lock, check the secret.";
-/// For a machine that has not made the order.
+/// Shown on a machine that didn't create the order.
 inline constexpr QStringView uncheckedText =
     u"The server reports this as executed. Only the requester's machine can verify that.";
 
@@ -23,12 +23,13 @@ struct ExecutionCheck
 {
     Execution result = Execution::Unconfirmed;
     QString text = {};
-    /// When the confirmed order was made. A server can show an earlier request in place of a new
-    /// one, with its true receipt.
+    /// When the confirmed order was created. This matters because a server could present an earlier
+    /// request, with its genuine receipt, in place of a new one.
     std::optional<core::Timestamp> orderedAt = {};
 };
 
-/// Returns nullopt for any other request. Its `id` must be the one that the person means.
+/// Checks an executed change to a locked secret, and returns nullopt for any other request. The
+/// caller must make sure that `unverified.id` is the ID that the user asked about.
 [[nodiscard]] std::optional<ExecutionCheck> checkExecution(const api::AccessRequest &unverified);
 
 } // namespace sb::lock

@@ -35,11 +35,12 @@ Result<void> prepareToKeep(core::Timestamp now)
     if (const auto folder = makeOwnFolder(ordersFolder); !folder)
         return failure(folder);
     for (const QUuid &id : keptRequestIds()) {
-        // A file that cannot be read stays. Its own request tells the error.
+        // Leave unreadable files alone. The error is reported when their own request is used.
         const auto kept = findKeptOrder(id);
         if (!kept || !*kept || (*kept)->order.until.plusSeconds(keptSeconds) >= now)
             continue;
-        // Another program of the user may delete it at the same time.
+        // Another of the user's programs may be deleting it at the same time, so a missing file
+        // isn't an error.
         if (QFile file(pathOfOrder(id)); !file.remove() && file.exists())
             return failure(ErrorCode::InvalidValue,
                            u"Could not delete the old order %1: %2. Delete it manually, because it "

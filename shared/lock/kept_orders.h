@@ -1,4 +1,4 @@
-// A person's own orders, by the ID of their request. Clients go by these, not by the server's copy.
+// The user's own orders, stored by request ID. Clients rely on these instead of the server's copy.
 #pragma once
 
 #include "shared/core/secret_bytes.h"
@@ -13,12 +13,13 @@ namespace sb::lock {
 struct KeptOrder
 {
     Order order = {};
-    /// Empty once the values of a read are revealed.
+    /// The key for opening what the agent sends back. Empty once a read's values have been
+    /// revealed.
     core::SecretBytes down = {};
 };
 
-/// Call it before an order is sent. Checks that one can be kept, and deletes those that have ended
-/// more than 30 days ago.
+/// Call this before sending an order. Checks that an order can be stored, and deletes orders that
+/// expired more than 30 days ago.
 [[nodiscard]] core::Result<void> prepareToKeep(core::Timestamp now);
 /// Stores the order in a file that only the user can read. Returns Conflict if the request already
 /// has another order.
@@ -28,7 +29,7 @@ struct KeptOrder
 [[nodiscard]] core::Result<std::optional<KeptOrder>> findKeptOrder(const QUuid &requestId);
 [[nodiscard]] QList<QUuid> keptRequestIds();
 
-/// Opens a value that the server has revealed. It must be one that the order asks for.
+/// Decrypts a value that the server revealed. Fails unless the order asked for that key.
 [[nodiscard]] core::Result<core::SecretBytes>
 openRevealed(const KeptOrder &kept, const QString &keyName, const core::SecretBytes &sealed);
 

@@ -18,7 +18,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Two places overlap if the text of one begins with that of the other.
+/// Returns a key for comparing places. Two places overlap if one's key is a prefix of the other's.
 QString foldedPlace(const Place &place)
 {
     const api::Location &where = place.where;
@@ -33,7 +33,8 @@ bool beginAlike(const QString &left, const QString &right)
     return left.startsWith(right) || right.startsWith(left);
 }
 
-/// Keeps the first fault, and goes on with empty values. `at` names a member, as `places[0].`.
+/// Records only the first error, and carries on with empty values. `at` is the path to the current
+/// object, such as `places[0].`.
 class LockReader
 {
 public:
@@ -87,7 +88,8 @@ private:
                                      : std::nullopt;
     }
 
-    /// A single text counts as a list of one. A key that is folded with `>` ends with a line break.
+    /// Reads a list of strings, where a single string counts as a list of one. Entries are trimmed,
+    /// because a key written in YAML's folded style (`>`) ends with a line break.
     QStringList listIn(const QJsonValue &value, const QString &member)
     {
         QStringList texts;
@@ -116,7 +118,8 @@ private:
             fault(u"people"_s,
                   u"must contain entries such as “ana@example.org: [ssh-ed25519 AAAA…]”"_s);
         const QJsonObject people = value.toObject();
-        // Under two names, one person could request and approve.
+        // Each key must have one owner. Otherwise, one person could both request and approve under
+        // two names.
         QMap<QByteArray, QString> owners;
         for (const QString &typed : people.keys()) {
             const QString member = u"people."_s + core::quoted(typed);
@@ -159,7 +162,8 @@ private:
             fault(at + u"provider_type"_s,
                   u"can't be %1, because lock files don't support temporary database users"_s.arg(
                       type));
-        // The agent's default mount may change, and people's programs do not know it.
+        // The mount must be explicit, because the agent's default mount can change, and clients
+        // don't know it.
         const bool hasMounts = api::hasMounts(type);
         if (hasMounts != object.contains("kv_mount"_L1))
             fault(at + u"kv_mount"_s, hasMounts ? u"is required for this store type"_s

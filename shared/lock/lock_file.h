@@ -14,7 +14,8 @@ namespace sb::lock {
 
 struct Place
 {
-    /// `effectiveRef` is the prefix of the names. No `clusterName` is the store without a name.
+    /// Here, `effectiveRef` is a prefix of secret names. An unset `clusterName` means the unnamed
+    /// store.
     api::Location where = {};
     /// The kinds of job that need no order: `patch`, `read` or both. Empty for a locked place.
     QStringList unsignedJobs = {};
@@ -30,31 +31,33 @@ struct LockFile
 {
     /// The agent's X25519 public key. A file without locked places needs none.
     QByteArray agent = {};
-    /// By e-mail address in lower case. No key has two names.
+    /// Each person's keys, by lowercase email address. No key belongs to two people.
     QMap<QString, std::vector<SshKey>> people = {};
-    /// They do not overlap.
+    /// Places never overlap.
     std::vector<Place> places = {};
-    /// What the file was read from.
+    /// The JSON that the file was parsed from.
     QJsonObject source = {};
 
     [[nodiscard]] bool hasLockedPlace() const;
-    /// Returns the place that has exactly the store and mount of the secret, and its prefix. Null
-    /// if there is none.
+    /// Returns the place whose store and mount equal the secret's and whose prefix matches it, or
+    /// nullptr.
     [[nodiscard]] const Place *placeOf(const api::Location &secret) const;
-    /// Empty for a key of nobody.
+    /// Returns the email address of the key's owner, or an empty string if the key is unknown.
     [[nodiscard]] QString nameOf(const SshKey &key) const;
 };
 
-/// Returns InvalidValue with the first fault, such as `places[0].aprove is unknown.`
+/// Parses a lock file. Fails with InvalidValue and the first error, such as `places[0].“aprove” is
+/// not recognized here.`
 [[nodiscard]] core::Result<LockFile> lockFileFrom(const QJsonObject &source);
 
-/// True if some name is in both places. Letter case does not count, as in some file systems.
+/// True if some secret name is in both places. The comparison ignores case, as some file systems
+/// do.
 [[nodiscard]] bool overlaps(const Place &left, const Place &right);
 
-/// Returns `vault eu kv/prod/db`. Unusual parts stand in quotes.
+/// Returns e.g. `vault eu kv/prod/db`. Parts with unusual characters are quoted.
 [[nodiscard]] QString placeText(const api::Location &where);
-/// Returns a name whole. Puts it in quotes unless it has only ASCII and no space, so that it cannot
-/// pass for another name or for part of a sentence.
+/// Formats a name without truncating it. Unless it has only plain ASCII characters and no spaces,
+/// it's quoted, so that it can't be mistaken for another name or for part of a sentence.
 [[nodiscard]] QString nameText(const QString &name);
 
 } // namespace sb::lock

@@ -25,7 +25,8 @@ Result<LockFile> lockFileAt(const QString &path)
         return failure(ErrorCode::Unavailable, file.errorString() + u'.');
     if (bytes.size() > maxLockBytes)
         return failure(ErrorCode::InvalidValue, u"It is larger than 256 KiB."_s);
-    // With a merge, a reader could see one list of signers while the agent uses another.
+    // Read literally, because with YAML merges, a reviewer could see one list of signers while the
+    // agent uses another.
     const auto yaml = codec::readYaml(bytes, codec::YamlReading::Literal, 2 * maxLockBytes);
     if (!yaml)
         return failure(yaml);

@@ -32,7 +32,8 @@ QStringList whyOf(QString justification)
     return lines;
 }
 
-/// A justification is signed and stored in plain.
+/// True if the justification contains one of the values. That would leak it, because the
+/// justification is signed and stored as plaintext.
 bool showsAnyValue(const QString &justification, const std::vector<client::PatchValue> &values)
 {
     constexpr std::size_t minBytes = 8;
@@ -42,7 +43,8 @@ bool showsAnyValue(const QString &justification, const std::vector<client::Patch
     });
 }
 
-/// The server cannot count the escapes of a sealed value.
+/// Checks the store's size limit. We do this here because the server can't count the JSON escapes
+/// in a sealed value.
 QString validateSize(const Order &order, const std::vector<client::PatchValue> &values)
 {
     std::vector<api::NewValue> written;
@@ -150,7 +152,8 @@ Result<NewOrder> makeOrder(const LockedSecret &locked, const SshKey &ownKey,
         return failure(may);
     if (const auto added = applyOptions(order, draft, options); !added)
         return failure(added);
-    // A name with a line break would add lines that the person has not meant.
+    // Check that the order survives a round trip, because a name with a line break would add lines
+    // that the user didn't intend.
     const auto again = orderFrom(toText(order));
     if (!again)
         return failure(again);

@@ -25,10 +25,11 @@ namespace {
 
 const QString orderHeading = u"secret-broker order 1"_s;
 
-/// The texts of an order's lines, by their name.
+/// The values of an order's lines, keyed by line name.
 using OrderLines = QHash<QString, QStringList>;
 
-/// Takes what it can read. The comparison of the bytes finds everything that gets lost here.
+/// Parses leniently, skipping whatever it can't read. The caller catches anything that was lost by
+/// serializing the result and comparing the bytes.
 Order orderIn(const OrderLines &lines)
 {
     const auto text = [&](const QString &name) { return lines.value(name).value(0); };
@@ -87,7 +88,8 @@ QString validateKeys(const Order &order)
         if (!std::is_sorted(list.begin(), list.end(), isKeyBefore))
             return u"Its keys are not sorted."_s;
     }
-    // Beside other keys, or in a removal, the agent would take it for an ordinary key.
+    // The whole-secret key must stand alone. Next to other keys, or in a removal, the agent would
+    // treat it as an ordinary key.
     const bool isWhole =
         api::isValueKey(order.secret.providerType, api::valueKey) && keys.contains(api::valueKey);
     if (isWhole && (keys.size() > 1 || !order.remove.isEmpty()))

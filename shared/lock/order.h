@@ -1,4 +1,5 @@
-// The order: the one text that people sign for a locked secret (docs/agent-protocol.md).
+// The order, which is the single text that people sign for a locked secret
+// (docs/agent-protocol.md).
 #pragma once
 
 #include "shared/api/location.h"
@@ -13,7 +14,7 @@
 namespace sb::lock {
 
 inline constexpr qsizetype maxOrderBytes = 64 * 1024;
-/// From `from` to `until`.
+/// The maximum time between `from` and `until`.
 inline constexpr std::int64_t maxOrderSeconds = 72 * 3600;
 
 struct GeneratedKey
@@ -27,7 +28,7 @@ struct GeneratedKey
 
 struct Order
 {
-    /// X25519 public keys: the agent's, and one that is made for this order alone.
+    /// X25519 public keys: the agent's, and a one-time key that is generated for this order.
     QByteArray agent = {};
     QByteArray once = {};
     /// The lines of the justification.
@@ -37,7 +38,7 @@ struct Order
     core::Timestamp from = {};
     core::Timestamp until = {};
     api::Location secret = {};
-    /// An order has either these three lists, or one of the three members after them.
+    /// An order uses either these three lists, or exactly one of `read`, `readsAll` and `undo`.
     QStringList set = {};
     std::vector<GeneratedKey> generate = {};
     QStringList remove = {};
@@ -54,16 +55,18 @@ struct Order
     [[nodiscard]] QStringList keys() const;
 };
 
-/// An order has exactly one text. Returns the reason for any other.
+/// Parses and validates an order. Each order has exactly one valid text, so anything that isn't in
+/// this canonical form fails with an explanation.
 [[nodiscard]] core::Result<Order> orderFrom(const QByteArray &text);
-/// Does not check the order.
+/// Returns the canonical text, without validating the order.
 [[nodiscard]] QByteArray toText(const Order &order);
 /// Returns the SHA-256 of the text in hexadecimal.
 [[nodiscard]] QString idOf(const Order &order);
 
-/// Returns why a line of an order cannot end with this text. Empty if it can.
+/// Returns the reason why `text` can't be the value of a line in an order, or an empty string if it
+/// can.
 [[nodiscard]] QString validateOrderText(const QString &text);
-/// The order of keys: by their bytes in UTF-8.
+/// Defines how an order's keys are sorted: by their UTF-8 bytes.
 [[nodiscard]] bool isKeyBefore(const QString &left, const QString &right);
 
 } // namespace sb::lock

@@ -1,5 +1,5 @@
-// Seals values between a requester and the agent. The keys follow from the order, so a signature of
-// the order binds them.
+// Seals values between a requester and the agent. The keys are derived from the order, so signing
+// the order also binds them.
 #pragma once
 
 #include "shared/core/secret_bytes.h"
@@ -13,14 +13,15 @@ inline constexpr std::size_t sealBytes = crypto::aesGcmNonceBytes + crypto::aesG
 
 struct OrderKeys
 {
-    /// For new values.
+    /// Seals new values on their way to the agent.
     core::SecretBytes up = {};
-    /// For read values and the receipt.
+    /// Seals read values and the receipt on their way back.
     core::SecretBytes down = {};
 };
 
-/// The requester has the private key of `once` and the agent's public key, the agent the other two.
-/// Returns InvalidValue for a public key of low order.
+/// Derives the order's keys. The requester passes the private key for `once` and the agent's public
+/// key. The agent passes its own private key and `once`. Fails with InvalidValue for a low-order
+/// public key.
 [[nodiscard]] core::Result<OrderKeys>
 keysOf(const Order &order, const core::SecretBytes &privateKey, QByteArrayView publicKey);
 

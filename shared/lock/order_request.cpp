@@ -12,13 +12,15 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// A store that is called like a type is always printed with its own type.
+/// True if the name has a store type in place of a store name. This is unambiguous, because a store
+/// that is named after a type is always printed as `TYPE/STORE`.
 bool hasOnlyStoreType(const api::NameParts &name)
 {
     return name.providerType.isEmpty() && name.store && api::findProviderType(*name.store);
 }
 
-/// The name of the store may differ, because an order has the agent's name for it.
+/// True if `name` can refer to the order's secret. The store's name isn't compared, because an
+/// order uses the agent's name for the store.
 bool mayBeNameOfOrdered(const QString &name, const api::Location &secret)
 {
     const auto parts = api::readSecretName(name);

@@ -1,4 +1,4 @@
-// What an order says in the fields of a request.
+// Maps an order to the fields of a request.
 #pragma once
 
 #include "shared/api/access_request.h"
@@ -8,18 +8,20 @@ namespace sb::lock {
 
 inline constexpr QStringView notPossibleText = u"%1 is not supported for locked secrets.";
 
-/// Sets the fields that follow from the order. An undo gets no keys: they are those of the undone
-/// order.
+/// Returns a request with the fields that can be derived from the order. An undo has no keys,
+/// because its keys are those of the undone order.
 [[nodiscard]] api::AccessRequest requestOf(const Order &order);
 
-/// Returns the place that people see for a request.
+/// Returns the location that is displayed for a request.
 [[nodiscard]] api::Location shownLocationOf(const api::AccessRequest &request);
 
-/// Returns the name of the request's secret. If that has another store than the request's order,
-/// returns the name with the order's store: no lock file can tell whether a store was renamed.
+/// Returns the name of the request's secret for a title. If the name's store differs from the one
+/// in the signed order, uses the order's store instead, because a lock file can't confirm that a
+/// store was renamed.
 [[nodiscard]] QString titleNameOf(const api::AccessRequest &request);
 
-/// Returns InvalidValue with the first field in which the request differs from the order.
+/// Checks that the request matches the order. Fails with InvalidValue and names the first field
+/// that differs.
 [[nodiscard]] core::Result<void> checkMatchesOrder(const api::AccessRequest &unverified,
                                                    const Order &order);
 

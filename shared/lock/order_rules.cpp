@@ -106,7 +106,8 @@ Result<std::vector<Signer>> signersOf(const LockFile &file, const Order &order,
         const auto isSame = [&](const Signer &other) {
             return other.name == signer->name && other.role == signer->role;
         };
-        // Somebody may have left since they signed. The others still count.
+        // Skip signatures that don't count, for example because the signer has since left. The
+        // others are still valid.
         if (!signer && firstFault.isEmpty())
             firstFault = u' ' + signer.error().message;
         if (signer && std::ranges::none_of(signers, isSame))

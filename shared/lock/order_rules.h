@@ -1,5 +1,5 @@
-// Decides whether a lock file allows an order. The agent relies on these rules. The server and the
-// clients use them to refuse early. Every error is NotInLock.
+// Decides whether a lock file allows an order. The agent relies on these rules, while the server
+// and the clients use them to fail early. Every error is NotInLock.
 #pragma once
 
 #include "shared/lock/lock_file.h"
@@ -12,7 +12,7 @@ enum class Role { Request, Approve, Emergency };
 /// Returns `request@secret-broker`, `approve@secret-broker` or `emergency@secret-broker`.
 [[nodiscard]] QString nameSpaceOf(Role role);
 
-/// A signature that counts.
+/// A valid signature, and who made it.
 struct Signer
 {
     QString name = {};
@@ -20,23 +20,25 @@ struct Signer
     QString signature = {};
 };
 
-/// Returns the locked place of the order, if the order is for the agent of this file.
+/// Returns the locked place that contains the order's secret. Fails if there is none, or if the
+/// order is for a different agent.
 [[nodiscard]] core::Result<Place> lockedPlaceOf(const LockFile &file, const Order &order);
 
 /// Checks that a signature of this person in this role would count.
 [[nodiscard]] core::Result<void> checkMaySign(const Place &place, const Order &order,
                                               const QString &name, Role role);
 
-/// Returns who has signed, or why the signature does not count.
+/// Verifies a signature and returns who made it. Fails with the reason if the signature doesn't
+/// count.
 [[nodiscard]] core::Result<Signer> signerOf(const LockFile &file, const Order &order,
                                             const QString &signature);
 
-/// Returns the signatures that count, one for each person and role. That of the requester must be
-/// among them.
+/// Returns the signatures that count, at most one for each person and role. Fails unless the
+/// requester's is among them.
 [[nodiscard]] core::Result<std::vector<Signer>> signersOf(const LockFile &file, const Order &order,
                                                           const QStringList &signatures);
 
-/// The same, but they must also have the approvals of the place, or one in an emergency.
+/// Like `signersOf`, but also requires the place's number of approvals, or one emergency approval.
 [[nodiscard]] core::Result<std::vector<Signer>>
 checkApproved(const LockFile &file, const Order &order, const QStringList &signatures);
 

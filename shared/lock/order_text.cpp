@@ -28,13 +28,15 @@ QString keysText(QStringList keys)
     return core::enumeration(keys);
 }
 
-/// `names` come from nameText(), which has doubled their backslashes.
+/// Escapes everything except printable ASCII. `names` must come from nameText(), which has already
+/// doubled any backslashes.
 QString withEscapes(const QString &names)
 {
     QString text;
     QChar previous;
     for (const QChar each : names) {
-        // Many spaces would move the rest to the beginning of a row.
+        // Escape repeated spaces too, because a long run of them could push the rest of the text to
+        // the start of a new row.
         const bool isPlain = each == u' ' ? previous != u' ' : each > u' ' && each <= u'~';
         text += isPlain ? QString(each) : u"\\u%1"_s.arg(uint(each.unicode()), 4, 16, QChar(u'0'));
         previous = each;
@@ -49,7 +51,7 @@ QString exactText(const QString &names)
     return text.size() <= 2 * half ? text : QString(text.first(half) + u'…' + text.last(half));
 }
 
-/// Names the keys that fit into about a row, and counts the others.
+/// Lists as many keys as fit in about one row, and counts the rest.
 QString fewKeysText(const QStringList &keys)
 {
     QStringList named;

@@ -42,7 +42,8 @@ bool isReplacedBy(const LockFile &known, const LockFile &file)
     return known.agent == file.agent || std::ranges::any_of(known.places, isTakenOver);
 }
 
-/// Drops the differences that people make by mistake: case, spaces and slashes.
+/// Normalizes a name to ignore the differences that people introduce by mistake: case, spaces and
+/// slashes.
 QString looseName(const QString &name)
 {
     QStringList parts;
@@ -52,7 +53,8 @@ QString looseName(const QString &name)
     return parts.join(u'/') + (name.endsWith(u'/') ? u"/"_s : QString());
 }
 
-/// `typed` has no store or mount where the person has named none.
+/// True if `typed` could refer to a secret in the place `where`. Its store and mount are unset if
+/// the user didn't specify them.
 bool mayMean(const api::Location &typed, const api::Location &where)
 {
     const auto isSame = [](const std::optional<QString> &given, const std::optional<QString> &own) {
@@ -60,7 +62,7 @@ bool mayMean(const api::Location &typed, const api::Location &where)
     };
     const QString name = looseName(typed.effectiveRef);
     const QString prefix = looseName(where.effectiveRef);
-    // Vault's own tools have the mount in front of the name.
+    // Vault's own tools put the mount in front of the name, so users may do that too.
     const bool hasMountInFront =
         where.kvMount && name.startsWith(looseName(*where.kvMount + u'/') + prefix);
     return isSame(typed.providerType, where.providerType) &&
@@ -69,7 +71,8 @@ bool mayMean(const api::Location &typed, const api::Location &where)
             hasMountInFront);
 }
 
-/// A lock file calls its store as the agent does. If that is by no name, the server may print any.
+/// True if any of the readings could be in the place. A lock file uses the agent's name for a
+/// store. If the agent has no name for it, the server may print any name, so we ignore the store.
 bool mayNamePlace(const std::vector<api::Location> &readings, const api::Location &where)
 {
     return std::ranges::any_of(readings, [&](api::Location reading) {
@@ -89,7 +92,8 @@ bool isNameOf(const QString &name, const api::Location &secret)
     });
 }
 
-/// Usually, the lock file on this machine is only older than that of the requester.
+/// Returns an error that suggests updating the lock file. Usually, the file on this machine is just
+/// older than the requester's.
 core::Failure outdatedFile(const QString &why)
 {
     return notInLock(
@@ -102,7 +106,8 @@ Result<void> checkRequester(const LockFile &file, const Order &order, const QStr
     const auto signers = signersOf(file, order, signatures);
     if (signers)
         return {};
-    // The server has the requester's signature first.
+    // The server lists the requester's signature first. If that one is invalid, a newer lock file
+    // wouldn't help.
     if (!verifySshSignature(signatures.value(0), toText(order)))
         return failure(signers);
     return outdatedFile(
@@ -117,7 +122,8 @@ api::Location typedLocationOf(const api::AccessRequest &wanted)
 {
     const QString &type = wanted.targetProviderType;
     const QString prefix = wanted.targetProviderConfig.value("kvPrefix"_L1).toString();
-    // The type may be mistyped, or have no prefixes. The person still means a name below this one.
+    // Apply the prefix even if the type is mistyped or doesn't support prefixes, because the user
+    // still means a name under it.
     const bool isStray = !prefix.isEmpty() && !api::findProviderOption(type, u"kvPrefix");
     return api::locationOf(
         type, wanted.clusterName.value_or(QString()), wanted.targetProviderConfig,
@@ -132,8 +138,9 @@ std::vector<api::Location> readingsOfName(const QString &name)
         return readings;
     const bool isType =
         parts->providerType.isEmpty() && parts->store && api::findProviderType(*parts->store);
-    // A store that is named after a type is printed with its own type. But an older server doesn't
-    // know the newer types, so their names can also mean a store.
+    // A type's name normally means the type, because a store with that name is printed as
+    // `TYPE/STORE`. But older servers don't know the newer types, so those names can also mean a
+    // store.
     const bool isOnlyType = isType && !api::factsOf(*parts->store).needsOwnStoreName;
     const QString namedType = isOnlyType ? *parts->store : parts->providerType;
     for (const QString &type : api::providerTypeNames()) {
@@ -207,7 +214,8 @@ Result<void> addOwnLock(const LockFile &file)
         return failure(known);
     if (const auto folder = makeOwnFolder(locksFolder); !folder)
         return failure(folder);
-    // First, so that no place is without a lock after a crash.
+    // Write the new file before removing the old ones, so that a crash can't leave a place without
+    // a lock.
     if (auto written = core::writePrivateFile(
             pathOfLock(file), QJsonDocument(file.source).toJson(QJsonDocument::Compact));
         !written)
@@ -285,7 +293,7 @@ Result<std::optional<LockedSecret>> findLock(const OwnLocks &locks,
     const auto hasStore = [](const LockedSecret &each) {
         return each.secret.clusterName.has_value();
     };
-    // An order for a named store would not be what the person has chosen.
+    // The user chose the unnamed store, so we must not create an order for a named one.
     if (wanted.unnamedStore.value_or(false) && !found.empty() &&
         std::ranges::all_of(found, hasStore))
         return failure(
@@ -293,7 +301,7 @@ Result<std::optional<LockedSecret>> findLock(const OwnLocks &locks,
             u"This request is for the unnamed store, but its path is locked in %1. If that is the "
             u"store you mean, specify it. Otherwise, an administrator must name your store with "
             u"“sbctl store rename”."_s.arg(core::alternatives(names)));
-    // Only the store without a name can be left out, so it wins against others.
+    // Prefer the unnamed store, because omitting the store is the only way to refer to it.
     if (!std::ranges::all_of(found, hasStore))
         std::erase_if(found, hasStore);
     if (found.size() == 1)

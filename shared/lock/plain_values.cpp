@@ -39,7 +39,7 @@ bool standsFor(const OwnLocks &locks, const api::Location &named, const api::Loc
            !mayMeanLockedSecret(locks, named);
 }
 
-/// Returns the locked secrets that the name says without the server's help.
+/// Returns the locked secrets that the name identifies without the server's help.
 Secrets lockedSecretsNamed(const OwnLocks &locks, const QString &name)
 {
     Secrets readings = readingsOfName(name);
@@ -83,7 +83,8 @@ core::Result<Secrets> secretsToConfirm(const OwnLocks &locks, const Secrets &sec
         const auto locked = findLockAt(locks, secret);
         if (!locked)
             return core::failure(locked);
-        // The server writes a missing store or mount as an empty one.
+        // Normalize the location, because the server sends a missing store or mount as an empty
+        // string.
         if (!*locked)
             open.push_back(typedLocationOf(requestOf({.secret = secret})));
     }

@@ -1,6 +1,6 @@
-// The rule for values that are not sealed. On a machine with a lock file, such a value leaves only
-// for a secret that the person has typed or confirmed. Otherwise the server could name another
-// secret in place of a locked one, and read the value.
+// The rule for sending unsealed values. A machine that has a lock file sends such a value only for
+// a secret that the user has typed or confirmed. Otherwise, the server could substitute another
+// secret for a locked one, and read the value.
 #pragma once
 
 #include "shared/api/asked_value.h"
@@ -16,21 +16,21 @@ using Secrets = std::vector<api::Location>;
 /// Returns the secret for which a colleague is asked for a value.
 [[nodiscard]] api::Location wantedSecretOf(const api::WantedValue &wanted);
 
-/// True if a patch has a value from this machine.
+/// True if a patch includes a value that was entered on this machine.
 [[nodiscard]] bool carriesValue(const std::vector<client::PatchValue> &values);
 
-/// Returns those of `secrets` that the person must confirm before one value goes to all of them.
-/// Fails like findLock(), and if only some are locked.
+/// Returns the `secrets` that the user must confirm before one value is sent to all of them. Fails
+/// for the same reasons as findLock(), and also if only some of them are locked.
 ///
-/// `intended` has what the person has typed or confirmed. An entry may lack provider, store or
-/// mount. The server can then choose these parts, so the entry counts only if no choice is a locked
-/// secret.
+/// `intended` lists what the user has already typed or confirmed. An entry may omit the provider,
+/// store or mount. The server can then choose those parts, so the entry counts only if none of the
+/// choices is a locked secret.
 [[nodiscard]] core::Result<Secrets> secretsToConfirm(const OwnLocks &locks, const Secrets &secrets,
                                                      const Secrets &intended);
 
-/// Checks the secret into which the server has resolved a typed name, and returns what counts as
-/// typed. If any reading of the name is locked, or that secret is, the name by itself must lead to
-/// it. Fails otherwise, and no value may be sent then.
+/// Verifies the secret that the server resolved a typed name to, and returns the locations that
+/// count as typed by the user. If that secret or any interpretation of the name is locked, the name
+/// alone must identify the secret. Otherwise this fails, and the caller must not send any value.
 [[nodiscard]] core::Result<Secrets> typedSecretsOf(const OwnLocks &locks, const QString &name,
                                                    const api::Location &resolved);
 

@@ -86,7 +86,7 @@ void startSodium()
         throw std::runtime_error("libsodium cannot be initialised");
 }
 
-/// Returns no bytes for a text that is not base64.
+/// Decodes base64. Returns an empty array for invalid input.
 QByteArray sshBytesOf(const QString &base64)
 {
     const auto bytes = core::bytesFromBase64(base64.toStdString());
@@ -123,7 +123,7 @@ QByteArray signedDataOf(const QByteArray &nameSpace, QByteArrayView message)
     return sshPreamble + sshStrings({nameSpace, {}, sshHashName, hash});
 }
 
-/// Returns no bytes for a text without the armour.
+/// Strips the armor and decodes the contents. Returns an empty array if the armor is missing.
 QByteArray withoutArmour(const QString &armoured)
 {
     constexpr qsizetype maxLength = 4096;
@@ -135,7 +135,7 @@ QByteArray withoutArmour(const QString &armoured)
         text.sliced(armourBegin.size()).chopped(armourEnd.size()).remove(u'\r').remove(u'\n'));
 }
 
-/// Returns the secret key in the form of libsodium.
+/// Returns the secret key in libsodium's format, and stores the public key in `key`.
 core::SecretBytes expandSigningKey(const core::SecretBytes &signingKey, SshKey &key)
 {
     startSodium();

@@ -14,13 +14,13 @@ struct SshKey
 {
     /// The Ed25519 key, 32 bytes.
     QByteArray point = {};
-    /// Only hardware keys have one, such as `ssh:`.
+    /// The application string, such as `ssh:`. Only hardware keys have one.
     QByteArray application = {};
 
     bool operator==(const SshKey &) const = default;
 };
 
-/// Reads a line of a `.pub` file. A comment at its end does not count.
+/// Parses a line from a `.pub` file, ignoring any trailing comment.
 [[nodiscard]] core::Result<SshKey> sshKeyFrom(const QString &line);
 /// Returns `ssh-ed25519 AAAA…`.
 [[nodiscard]] QString toText(const SshKey &key);
@@ -32,14 +32,15 @@ struct SshSigner
     QString nameSpace = {};
 };
 
-/// Checks an armoured signature of `message` with the hash `sha512`. A hardware key must have been
-/// touched. The caller decides whether the key and the namespace count.
+/// Verifies an armored signature of `message` that uses the `sha512` hash. A hardware key must have
+/// been touched. It's up to the caller to decide whether to accept the key and the namespace.
 [[nodiscard]] core::Result<SshSigner> verifySshSignature(const QString &armoured,
                                                          QByteArrayView message);
 
 inline constexpr std::size_t signingKeyBytes = 32;
 
-/// `signingKey` is the seed of an Ed25519 key. Both throw std::invalid_argument for another size.
+/// `signingKey` is the seed of an Ed25519 key. This function and the next throw
+/// std::invalid_argument if it has the wrong size.
 [[nodiscard]] SshKey publicKeyOf(const core::SecretBytes &signingKey);
 [[nodiscard]] QString makeSshSignature(const core::SecretBytes &signingKey,
                                        const QString &nameSpace, QByteArrayView message);

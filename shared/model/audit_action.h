@@ -1,5 +1,5 @@
-// The actions of the audit trail, with names for filters. server/audit/audit_phrases.cpp has the
-// words for their events.
+// The actions in the audit trail, with display names for filters. The descriptions of their events
+// are in server/audit/audit_phrases.cpp.
 #pragma once
 
 #include <span>
@@ -17,7 +17,8 @@ struct AuditAction
 };
 
 [[nodiscard]] std::span<const AuditAction> auditActions();
-/// Returns the action itself if it is unknown, because another release may have others.
+/// Returns the action's display name. Falls back to the action itself, because other releases may
+/// have actions that we don't know.
 [[nodiscard]] QString auditActionName(const QString &action);
 
 } // namespace sb::model

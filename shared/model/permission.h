@@ -16,7 +16,7 @@ struct Permission
     QString description = {};
     /// Can be granted for a scope. Other permissions have an effect only in grants without a scope.
     bool scopable = false;
-    /// What it lets somebody do, e.g. `approve requests`.
+    /// What the permission allows, as a verb phrase such as `approve requests`.
     QString ability = {};
 
     bool operator==(const Permission &) const = default;
@@ -32,18 +32,19 @@ const Permission *findPermission(QStringView key);
 /// Returns the ability, or `use “KEY”` for a key that only a newer version knows.
 [[nodiscard]] QString abilityOf(const QString &key);
 
-/// A heading under which people see permissions.
+/// A heading under which permissions are displayed.
 struct PermissionSubject
 {
     QString name = {};
     QStringList keys = {};
 };
 
-/// Each permission has one subject. Subjects and their keys are in the order for people.
+/// Returns the subjects and their keys in display order. Each permission belongs to exactly one
+/// subject.
 const std::vector<PermissionSubject> &permissionSubjects();
 /// Returns the name of the subject. Empty for an unknown key.
 [[nodiscard]] QString subjectOf(const QString &key);
-/// Returns the abilities in the order of the subjects. Those of unknown keys come last.
+/// Returns the abilities for `keys`, sorted by subject. Unknown keys come last.
 [[nodiscard]] QStringList abilitiesOf(const QStringList &keys);
 
 /// Keys for use in code.

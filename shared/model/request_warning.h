@@ -11,8 +11,8 @@ namespace sb::model {
 struct KnownWarning
 {
     QStringView code;
-    /// `danger` for what is probably a mistake, `info` if the work only starts later, and `warning`
-    /// for what needs a closer look.
+    /// `danger` for a likely mistake, `info` if the work is merely delayed, and `warning` for
+    /// something that needs a closer look.
     QStringView level;
     QStringView text;
 };
@@ -129,8 +129,8 @@ inline constexpr auto knownWarnings = std::to_array<KnownWarning>({
     {u"justification_required", u"danger", u"A reason is required."},
 });
 
-/// Returns one sentence, or the code itself if it is unknown. `aboutGroups` is the warning of the
-/// request's quorum, which says more than the code.
+/// Returns the warning's text, or the code itself if it's unknown. `aboutGroups` is the request's
+/// Quorum::warning, which is more specific than the text for `quorum_unreachable`.
 inline QString warningText(const QString &code, const QString &aboutGroups = {})
 {
     if (code == u"quorum_unreachable" && !aboutGroups.isEmpty())

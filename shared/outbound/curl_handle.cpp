@@ -14,7 +14,8 @@ void initialiseOnce()
         throw std::bad_alloc();
 }
 
-/// libcurl knows one place, which is chosen when it is built. A bundled one runs on any system.
+/// Finds the system's CA bundle. libcurl only knows the path that was chosen at build time, but a
+/// bundled libcurl can run on any distribution.
 void trustRootsOfSystem(CURL *curl)
 {
     for (const char *path : {

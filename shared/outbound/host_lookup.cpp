@@ -33,7 +33,8 @@ QList<QHostAddress> askResolver(const QByteArray &name)
     for (const addrinfo *each = found; each; each = each->ai_next)
         addresses.append(QHostAddress(each->ai_addr));
     ::freeaddrinfo(found);
-    // A tunnel gets one address. If that one is down, a later attempt must get another.
+    // Shuffle, because a tunnel uses only one address. If that one is down, a later attempt needs
+    // to get a different one.
     std::shuffle(addresses.begin(), addresses.end(), std::random_device());
     return addresses;
 }
@@ -51,7 +52,7 @@ Lookup lookupOf(const QString &name)
     std::packaged_task<QList<QHostAddress>()> task(
         [bytes = name.toUtf8()] { return askResolver(bytes); });
     const Lookup begun{.since = now, .addresses = task.get_future().share()};
-    // getaddrinfo has no time limit and cannot be stopped.
+    // Detach the thread, because getaddrinfo has no timeout and can't be cancelled.
     std::thread(std::move(task)).detach();
     return recent[name] = begun;
 }

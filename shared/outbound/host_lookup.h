@@ -9,15 +9,17 @@
 
 namespace sb::outbound {
 
-/// Returns no address if this machine cannot resolve the name within 2 s. In a closed network,
-/// questions for outside names often get no answer. Keeps each result for 30 s. Thread-safe.
+/// Resolves a name, caching each result for 30 s. Returns an empty list if that takes more than 2 s
+/// or fails, because queries for outside names often go unanswered in a closed network.
+/// Thread-safe.
 [[nodiscard]] QList<QHostAddress> addressesOf(const QString &name);
 
-/// The last addresses that each name had. Thread-safe.
+/// Remembers the last known addresses of each name. Thread-safe.
 class LastAddresses
 {
 public:
-    /// Keeps and returns the result of a lookup. Returns the last addresses if it found none.
+    /// Records and returns the result of a lookup. If the lookup found nothing, returns the last
+    /// known addresses instead.
     [[nodiscard]] QList<QHostAddress> after(const QString &name, const QList<QHostAddress> &found);
 
 private:

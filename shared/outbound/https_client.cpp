@@ -30,19 +30,20 @@ struct Exchange
 {
     const NetworkRules &rules;
     const HttpsRequest &request;
-    /// The socket leads to the proxy. The rules have been applied to the tunnel's target.
+    /// True if the socket connects to the proxy. The rules have then already been applied to the
+    /// tunnel's target.
     bool isTunnel = false;
     HttpsResponse response = {};
     qsizetype headSize = 0;
     bool isTooLarge = false;
-    /// A host name can resolve to several addresses. The rules may refuse some while others fail to
-    /// connect.
+    /// These record whether the rules refused or allowed any address. Both can be true, because a
+    /// host name can resolve to several addresses.
     bool isRefused = false;
     bool isAllowed = false;
 };
 
-/// libcurl calls this for each resolved address just before it connects. A check of an earlier DNS
-/// lookup would be open to DNS rebinding.
+/// Applies the network rules. libcurl calls this for each resolved address just before it connects,
+/// whereas checking an earlier DNS lookup would be open to DNS rebinding.
 curl_socket_t openSocket(void *context, curlsocktype, curl_sockaddr *address)
 {
     auto &exchange = *static_cast<Exchange *>(context);
@@ -78,7 +79,7 @@ std::size_t takeHeader(const char *data, std::size_t, std::size_t size, void *co
         return 0;
     }
     const QByteArrayView line(data, static_cast<qsizetype>(size));
-    // An interim response (100) has its own headers.
+    // A new status line starts a new response, so discard the headers of an interim response (100).
     if (line.startsWith("HTTP/"))
         exchange.response.headers.clear();
     const qsizetype colon = line.indexOf(':');
@@ -131,7 +132,8 @@ Destination destinationOf(const HttpsRequest &request, const ProxyRoute &route)
             .connectTo = "::" + host.toLatin1() + ':'};
 }
 
-/// Returns the headers for the proxy, which must live until the call has ended.
+/// Configures the handle to tunnel through the proxy. Returns the proxy headers, which must stay
+/// alive until the call ends.
 CurlList tunnelThrough(CURL *curl, const Proxy &proxy)
 {
     const QString host = proxy.host.contains(u':') ? u'[' + proxy.host + u']' : proxy.host;
@@ -297,7 +299,7 @@ Result<HttpsResponse> HttpsClient::put(const HttpsRequest &request, const QByteA
 
 Result<HttpsResponse> HttpsClient::remove(const HttpsRequest &request) const
 {
-    // Without a body, send() makes a GET.
+    // Pass an empty body, because send() makes a GET if there is none.
     const QByteArray empty;
     return send("DELETE", request, &empty);
 }
@@ -336,7 +338,7 @@ Result<HttpsResponse> HttpsClient::send(const char *method, const HttpsRequest &
         curl_easy_setopt(curl, CURLOPT_CONNECT_TO, connectTo.get());
     curl_easy_setopt(curl, CURLOPT_PROTOCOLS_STR, isPlain ? "http" : "https");
     curl_easy_setopt(curl, CURLOPT_HTTP_VERSION, static_cast<long>(CURL_HTTP_VERSION_1_1));
-    // For libcurl, 0 means no limit.
+    // Use at least 1 ms, because libcurl treats 0 as no limit.
     curl_easy_setopt(curl, CURLOPT_TIMEOUT_MS,
                      std::max(1L, static_cast<long>(deadline.remainingTime())));
     curl_easy_setopt(curl, CURLOPT_HTTPHEADER, lines->get());

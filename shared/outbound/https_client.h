@@ -40,7 +40,7 @@ struct HttpsRequest
     std::stop_token stop = {};
     /// Also allows `http`, for services on this machine that the operator configured.
     bool mayBePlain = false;
-    /// Never uses the proxy, because the answer depends on the machine that asks.
+    /// Bypasses the proxy, for services whose response depends on which machine is asking.
     bool isDirect = false;
 };
 

@@ -11,7 +11,7 @@ namespace sb::outbound {
 /// Address and prefix length.
 using Network = std::pair<QHostAddress, int>;
 
-/// The default is for hosts that users configure over the API.
+/// The default rules are meant for hosts that users configure through the API.
 struct NetworkRules
 {
     /// Non-public networks that the operator allows (SB_OUTBOUND_ALLOW).
@@ -28,7 +28,7 @@ struct NetworkRules
 /// Returns false for loopback, private, link-local, multicast and reserved addresses.
 [[nodiscard]] bool isPublicAddress(const QHostAddress &address);
 
-/// Also finds an IPv4 address that is embedded in IPv6.
+/// True if the address, or an IPv4 address that is embedded in it, is in one of the networks.
 [[nodiscard]] bool isInNetworks(const QHostAddress &address, const std::vector<Network> &networks);
 
 } // namespace sb::outbound

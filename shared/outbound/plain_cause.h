@@ -1,4 +1,4 @@
-// The reason in a refusal of a service that hands out credentials.
+// Extracts the reason from an error response of a service that issues credentials.
 #pragma once
 
 #include <QByteArray>

@@ -30,7 +30,8 @@ bool addHost(HostList &list, const QString &entry)
     return true;
 }
 
-/// Through a proxy, they would answer with the credentials of the proxy's machine.
+/// Cloud metadata services. They always bypass the proxy, because they would otherwise return the
+/// credentials of the proxy's machine.
 const HostList &metadataServices()
 {
     static const HostList services = [] {
@@ -75,8 +76,8 @@ HostList proxyNamesFrom(process::SettingSource &settings)
     HostList list;
     for (const QString &entry : hostsOfSetting(settings, name)) {
         HostList one;
-        // With `*`, a user's own name server could tell the proxy another address than this
-        // program.
+        // Reject `*`, because a user's own name server could then give the proxy a different
+        // address than it gave us.
         if (addHost(one, entry) && one.networks.empty() && !one.names.contains("*"_L1))
             list.names += one.names;
         else
@@ -91,7 +92,7 @@ HostList proxyNamesFrom(process::SettingSource &settings)
 
 ProxyRoute proxyRouteTo(const QString &host, const Proxy &proxy, const NetworkRules &rules)
 {
-    // Proxies ignore dots at the end, also after an address.
+    // Strip trailing dots, because proxies ignore them, even after an IP address.
     QString name = host.toLower();
     while (name.endsWith(u'.'))
         name.chop(1);
@@ -109,14 +110,14 @@ ProxyRoute proxyRouteTo(const QString &host, const Proxy &proxy, const NetworkRu
         return {};
     const qsizetype forbidden =
         addresses.removeIf([&](const QHostAddress &address) { return !rules.mayReach(address); });
-    // The proxy resolves a name again, and may take any of its addresses. So the rules must allow
-    // them all, and the operator must have chosen the name.
+    // Given a name, the proxy resolves it again and may pick any of its addresses. So we only pass
+    // the name if the rules allow all of them, and the operator has listed it.
     const bool mayGoByName = literal.isNull() && forbidden == 0;
     if (mayGoByName && hasName(proxy.byName, name))
         return {.kind = ProxyRoute::Kind::Tunnel, .target = host};
     if (addresses.isEmpty())
         return {.kind = ProxyRoute::Kind::Refused};
-    // Many proxies have no IPv6.
+    // Prefer IPv4, because many proxies don't support IPv6.
     const auto ipv4 = std::find_if(addresses.begin(), addresses.end(), [](const auto &address) {
         return address.protocol() == QAbstractSocket::IPv4Protocol;
     });
@@ -150,7 +151,8 @@ std::shared_ptr<const Proxy> readProxy(process::SettingSource &settings)
         QByteArray value = "Basic " + login.toUtf8().toBase64();
         proxy->authorization = core::SecretBytes::takeFrom(value);
     }
-    // A proxy elsewhere would reach its own machine, and no service of this pod's cluster.
+    // Bypass a remote proxy for local addresses, because it would reach its own machine instead of
+    // ours, and couldn't reach services in this pod's cluster.
     if (proxy->host != "localhost"_L1 && !QHostAddress(proxy->host).isLoopback()) {
         for (const QString &entry :
              {u"localhost"_s, u"127.0.0.0/8"_s, u"0.0.0.0/8"_s, u"::/127"_s,

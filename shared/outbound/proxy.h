@@ -19,7 +19,7 @@ namespace sb::outbound {
 /// Hosts by name or by address.
 struct HostList
 {
-    /// In lower case. A name includes all names below it, and `*` includes all hosts.
+    /// Lowercase. A name also matches all its subdomains, and `*` matches all hosts.
     QStringList names = {};
     std::vector<Network> networks = {};
 };
@@ -29,15 +29,17 @@ struct Proxy
     /// IPv6 addresses have no brackets.
     QString host = {};
     quint16 port = 0;
-    /// Value of the header Proxy-Authorization. Empty without a user.
+    /// The value of the Proxy-Authorization header. Empty if no username is configured.
     core::SecretBytes authorization = {};
-    /// Called directly.
+    /// Hosts that are called directly, without the proxy.
     HostList exceptions = {};
-    /// Hosts whose names the operator lets the proxy resolve. It has neither `*` nor networks.
+    /// Hosts whose names the operator lets the proxy resolve. This list never contains `*` or
+    /// networks.
     HostList byName = {};
-    /// Tests replace it.
+    /// The resolver, which tests can replace.
     std::function<QList<QHostAddress>(const QString &)> lookUp = addressesOf;
-    /// Without them, a failed lookup would send calls for an excepted network to the proxy.
+    /// The fallback for failed lookups. Without it, such a failure would send calls for a network
+    /// in `exceptions` to the proxy.
     std::unique_ptr<LastAddresses> lastAddresses = std::make_unique<LastAddresses>();
 };
 
@@ -49,16 +51,17 @@ struct ProxyRoute
     Kind kind = Kind::Direct;
     /// Where the tunnel ends: the checked address, or the host's name.
     QString target = {};
-    /// The proxy gets an address only because `Proxy::byName` lacks the host.
+    /// True if the proxy is given an address only because the host isn't in `Proxy::byName`.
     bool hidesName = false;
 };
 
-/// Looks up `host`, which may block. Exceptions and the metadata services of clouds are called
-/// directly, and the caller applies `rules` to these connections.
+/// Decides how to reach `host`. This involves a DNS lookup, so it may block. Hosts in `exceptions`
+/// and cloud metadata services are called directly, and the caller must apply `rules` to those
+/// connections.
 [[nodiscard]] ProxyRoute proxyRouteTo(const QString &host, const Proxy &proxy,
                                       const NetworkRules &rules);
 
-/// Returns null if SB_OUTBOUND_PROXY is not set or wrong.
+/// Reads the proxy settings. Returns null if SB_OUTBOUND_PROXY is unset or invalid.
 [[nodiscard]] std::shared_ptr<const Proxy> readProxy(process::SettingSource &settings);
 
 /// Sets the proxy for the whole process, so that no client can miss it. Null means none.

@@ -18,10 +18,10 @@ namespace sb::process {
 namespace {
 
 constexpr std::chrono::seconds farewell{1};
-/// Lines within this time wake the writer thread only once.
+/// How long the writer thread waits after waking, so that a burst of lines wakes it only once.
 constexpr std::chrono::milliseconds gathering{1};
 
-/// Returns the number of bytes that were written. It is smaller than the text if the descriptor has
+/// Returns the number of bytes written, which is less than the text's size if the descriptor
 /// failed.
 qsizetype writeAll(int descriptor, QByteArrayView text)
 {
@@ -51,8 +51,8 @@ struct Piece
     std::vector<qsizetype> ends = {};
 };
 
-/// Takes at least one line, and no more than a pipe accepts in one piece. This keeps the lines of
-/// several processes apart.
+/// Takes at least one line, and as many more as fit in an atomic pipe write, so that lines from
+/// several processes don't get interleaved.
 Piece firstOf(const std::deque<QByteArray> &lines)
 {
     Piece piece;
@@ -79,22 +79,24 @@ struct LogStream::State
     std::mutex mutex = {};
     std::condition_variable come = {};
     std::condition_variable gone = {};
-    /// The writer thread may be writing the first lines.
+    /// The buffered lines, including those at the front that the writer thread may currently be
+    /// writing.
     std::deque<QByteArray> lines = {};
     std::size_t waiting = 0;
     std::uint64_t dropped = 0;
     /// Part of `dropped` that a gap line has already reported.
     std::uint64_t reported = 0;
     bool isEnding = false;
-    /// The writer thread looks at `lines` before it waits again.
+    /// True if the writer thread will check `lines` before it waits again, so it needs no
+    /// notification.
     bool isAwake = false;
 };
 
 LogStream::LogStream(int descriptor, std::size_t maxWaiting, GapLine gapLine)
     : m_state(std::make_shared<State>(descriptor, maxWaiting, std::move(gapLine)))
 {
-    // Signals must go to the program's other threads. SIGPIPE from a closed log must not end the
-    // process.
+    // Start the thread with all signals blocked. They must go to the program's other threads, and a
+    // SIGPIPE from a closed log must not end the process.
     sigset_t all;
     sigset_t before;
     ::sigfillset(&all);

@@ -8,7 +8,7 @@
 
 namespace sb::process {
 
-/// A write to a closed connection then returns an error instead of ending the program.
+/// Makes a write to a closed connection return an error instead of ending the program.
 void ignoreBrokenPipes();
 /// Blocks SIGTERM and SIGINT in all threads, so that ProcessSignals receives them. Also ignores
 /// broken pipes. Call before any thread starts.
@@ -16,7 +16,7 @@ void blockStopSignals();
 /// Blocks SIGHUP in all threads, so that ReloadSignal receives it. Call before any thread starts.
 void blockReloadSignal();
 
-/// Reports SIGHUP, on which a program reads its files again.
+/// Reports SIGHUP, which asks a program to reload its files.
 class ReloadSignal : public QObject
 {
     Q_OBJECT

@@ -18,9 +18,9 @@ using core::SecretBytes;
 
 namespace {
 
-/// Linux silently drops everything beyond 4,095 bytes of a typed line. macOS drops everything
-/// beyond 1,024, even Enter, until a character of up to 4 bytes is erased. Such a line may be
-/// incomplete.
+/// A longer line may be incomplete. Linux silently drops everything beyond 4,095 bytes of a typed
+/// line. macOS drops everything beyond 1,024, even Enter, until the user erases a character of up
+/// to 4 bytes.
 constexpr std::size_t maxLineLength = core::isMacOs ? 1019 : 4094;
 
 core::Failure terminalFailure(const QString &what)
@@ -29,9 +29,9 @@ core::Failure terminalFailure(const QString &what)
                    what + u": "_s + QString::fromUtf8(std::strerror(errno)));
 }
 
-/// Returns the line without its line break, or its first bytes if it is too long. Reads single
-/// bytes, because the following input belongs to other programs. Returns NotFound if Ctrl+D ends
-/// the line.
+/// Returns the line without its line break, or its first bytes if it's too long. Reads one byte at
+/// a time, so that we don't consume input that is meant for other programs. Fails with NotFound if
+/// Ctrl+D ends the line.
 Result<SecretBytes> readTypedLine(int terminal)
 {
     SecretBytes room(maxLineLength + 1);
@@ -54,7 +54,8 @@ Result<SecretBytes> readLine(int terminal, const QString &otherWay)
     auto line = readTypedLine(terminal);
     if (!line)
         return line;
-    // Comes first, because it also keeps the rest of a paste from the shell.
+    // Do this before checking the length, because it also keeps the rest of a paste from reaching
+    // the shell.
     const bool hasMore = hasMoreLines(terminal);
     if (line->size() > maxLineLength)
         return failure(ErrorCode::PayloadTooLarge,

@@ -1,7 +1,7 @@
-// Reports the state of a service to systemd or a compatible manager: ready, alive, stopping
-// (sd_notify(3)). Each report is one datagram. Without NOTIFY_SOCKET nothing is sent. libsystemd is
-// not used: it blocks for every report while the manager does not read, and needs the variable to
-// stay set.
+// Reports a service's state (ready, alive or stopping) to systemd or a compatible manager, as in
+// sd_notify(3). Each report is one datagram, and nothing is sent without NOTIFY_SOCKET. We don't
+// use libsystemd, because it blocks on every report if the manager isn't reading, and needs the
+// variable to stay set.
 #pragma once
 
 #include <chrono>
@@ -30,10 +30,11 @@ public:
     /// Reports that settings are being reloaded. Call ready() afterwards.
     void reloading();
 
-    /// Lets the start or the shutdown last this long from now. It never shortens systemd's timeout.
+    /// Allows startup or shutdown to take this much longer, counted from now. It never shortens
+    /// systemd's timeout.
     void extendTimeout(std::chrono::microseconds time);
 
-    /// Sets the longest shutdown time. It extends a shorter TimeoutStopSec=.
+    /// Sets how long shutdown may take. If TimeoutStopSec= is shorter, it's extended.
     void setStopTime(std::chrono::milliseconds most) { m_stopTime = most; }
 
     /// Reports that the service is shutting down. Keep-alive messages continue until the end.

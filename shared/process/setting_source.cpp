@@ -31,7 +31,8 @@ SettingSource::SettingSource(const QProcessEnvironment &environment) : m_environ
 
 std::optional<QString> SettingSource::text(const QString &name)
 {
-    // A shell that reads a file from Windows leaves a carriage return at the end of each value.
+    // Trim, because a shell that sources a file from Windows leaves a carriage return at the end of
+    // each value.
     const QString value = exactText(name).value_or(QString()).trimmed();
     return value.isEmpty() ? std::nullopt : std::optional(value);
 }
@@ -201,7 +202,8 @@ core::SecretBytes SettingSource::secretFromFile(const QString &name, const QStri
     return secret;
 }
 
-/// Removes what Windows programs and shells add. `earlier` is the secret for earlier versions.
+/// Removes the byte order mark and line breaks that Windows programs and shells add. `earlier` is
+/// the secret as older versions read it.
 core::SecretBytes SettingSource::plainSecret(const QString &name, const core::SecretBytes &given,
                                              std::string_view earlier)
 {
@@ -238,7 +240,7 @@ QStringList SettingSource::quoteWarnings() const
 
 QStringList SettingSource::unknownNameWarnings() const
 {
-    // The shell of an administrator has them.
+    // Don't warn about sbctl's settings, which are often set in an administrator's shell.
     static const QStringList ofSbctl{u"SB_SERVER"_s, u"SB_CA_FILE"_s, u"SB_TOKEN_FILE"_s,
                                      u"SB_SIGNING_KEY"_s};
     QStringList warnings;

@@ -25,7 +25,8 @@ public:
     /// Returns the value without white space around it, or nullopt if the variable is unset or
     /// empty.
     std::optional<QString> text(const QString &name);
-    /// Returns the path of a file. Later problems with this setting count as problems in the file.
+    /// Returns the path of a file. Any problem that is later added for this setting counts for
+    /// hasProblemInFile().
     std::optional<QString> file(const QString &name);
     /// Returns the index of the value in `words`, or `fallback` if the variable is unset.
     int oneOf(const QString &name, const QStringList &words, int fallback);
@@ -36,27 +37,29 @@ public:
                                        std::chrono::milliseconds least,
                                        std::chrono::milliseconds most);
     std::optional<ListenAddress> address(const QString &name);
-    /// Returns the http or https URL of a service, without a final slash. Returns an empty URL if
-    /// the variable is unset or wrong.
+    /// Returns a service's http or https URL, without a trailing slash. Returns an empty URL if the
+    /// variable is unset or invalid.
     QUrl baseUrl(const QString &name);
     /// Returns the certificates in the file that the variable names, in PEM format.
     QByteArray certificates(const QString &name);
-    /// Returns the variable's bytes, or the content of the file that NAME_FILE names, without
-    /// trailing line breaks and a byte order mark. Only the file's owner may write it, and only its
-    /// owner and group may read it. Returns an empty value if neither variable is set.
+    /// Returns the variable's bytes, or the content of the file that NAME_FILE points to, with any
+    /// byte order mark and trailing line breaks removed. The file must be writable only by its
+    /// owner, and readable only by its owner and group. Returns an empty value if neither variable
+    /// is set.
     core::SecretBytes secret(const QString &name);
-    /// Returns the secret as versions up to 0.2.0 have read it, if they have taken a byte order
-    /// mark or a line break for a part of it. They have signed with such keys. Otherwise empty.
+    /// Returns the secret the way versions up to 0.2.0 read it, if that differs because they kept a
+    /// byte order mark or a line break. Otherwise returns an empty value. It's needed because those
+    /// versions signed with such keys.
     [[nodiscard]] core::SecretBytes earlierSecret(const QString &name) const;
-    /// Reads only the variable itself. For names whose NAME_FILE variable has another meaning.
+    /// Like secret(), but ignores NAME_FILE. Use it if that variable has a different meaning.
     core::SecretBytes secretInVariable(const QString &name);
 
     void addProblem(const QString &name, const QString &what);
 
     [[nodiscard]] const QStringList &problems() const { return m_problems; }
 
-    /// True if a problem lies in a file. A retry without a change of settings may then succeed.
-    /// Other problems may result from it.
+    /// True if one of the problems is in a file, and so may be the cause of the others. A retry may
+    /// then succeed without any change to the settings.
     [[nodiscard]] bool hasProblemInFile() const { return m_hasProblemInFile; }
 
     /// Returns a warning for each variable that starts with `SB_` and that no call has read.

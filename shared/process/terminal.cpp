@@ -43,7 +43,7 @@ std::optional<std::size_t> readSome(int descriptor, std::span<unsigned char> roo
     }
 }
 
-/// On macOS, poll() doesn't work with /dev/tty.
+/// Uses select(), because poll() doesn't work with /dev/tty on macOS.
 bool isKeyWaiting(int terminal, int milliseconds)
 {
     fd_set input = {};
@@ -53,8 +53,9 @@ bool isKeyWaiting(int terminal, int milliseconds)
     return ::select(terminal + 1, &input, nullptr, nullptr, &limit) != 0;
 }
 
-/// Only a terminal in non-canonical mode reveals it. Reads until the input pauses, because the rest
-/// of a paste that exceeds the terminal's buffer (1 KiB on macOS) would otherwise reach the shell.
+/// Switches to non-canonical mode, because only then does the terminal reveal pending input. Reads
+/// until the input pauses, because the rest of a paste that exceeds the terminal's buffer (1 KiB on
+/// macOS) would otherwise reach the shell.
 bool hasMoreLines(int terminal)
 {
     termios modes = {};

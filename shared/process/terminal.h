@@ -15,7 +15,7 @@ inline constexpr int errorOutput = 2;
 
 struct TerminalSize
 {
-    /// 0 if the terminal does not tell.
+    /// Both are 0 if the terminal doesn't report its size.
     int columns = 0;
     int rows = 0;
 };
@@ -28,7 +28,8 @@ struct TerminalSize
 [[nodiscard]] int openTerminal();
 [[nodiscard]] bool writeToTerminal(int terminal, QByteArrayView text);
 
-/// Waits for input and reads once. Returns 0 at the end of the input, and nullopt with errno.
+/// Waits for input and reads once. Returns 0 at the end of the input. On error, returns nullopt and
+/// sets errno.
 [[nodiscard]] std::optional<std::size_t> readSome(int descriptor, std::span<unsigned char> room);
 
 /// Returns false at the end of the input, and after an error.
@@ -37,11 +38,11 @@ struct TerminalSize
     return readSome(descriptor, {reinterpret_cast<unsigned char *>(&byte), 1}).value_or(0) == 1;
 }
 
-/// Waits that long for a key. Unless the terminal passes on single keys (TerminalModes), Linux
-/// waits for a whole line.
+/// Waits up to `milliseconds` for a key press. On Linux, this waits for a whole line unless the
+/// terminal is set to pass on single keys (see TerminalModes).
 [[nodiscard]] bool isKeyWaiting(int terminal, int milliseconds);
-/// True if more input follows the line that was read, for example after a paste. It may change the
-/// modes of the terminal, so a TerminalModes must exist.
+/// True if more input follows the line that was read, for example after a paste. This may change
+/// the terminal's modes, so a TerminalModes object must exist to restore them.
 [[nodiscard]] bool hasMoreLines(int terminal);
 /// Drops what was typed and not read yet.
 void discardInput(int terminal);

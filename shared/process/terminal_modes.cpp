@@ -13,10 +13,10 @@ volatile std::sig_atomic_t changedTerminal = -1;
 volatile std::sig_atomic_t hasList = 0;
 termios modesBefore = {};
 
-/// Restores the terminal when Ctrl+C ends the program at a question.
+/// Restores the terminal when Ctrl+C ends the program at a prompt.
 void restoreAndDie(int signal)
 {
-    // Clears the list below the question.
+    // Clears the list below the prompt.
     constexpr char clearBelow[] = "\r\n\x1b[J";
     if (hasList != 0)
         (void)!::write(static_cast<int>(changedTerminal), clearBelow, sizeof clearBelow - 1);
@@ -37,8 +37,8 @@ TerminalModes::TerminalModes(int terminal, Input input) : m_terminal(terminal)
     hasList = input == Input::Keys ? 1 : 0;
     for (const int signal : endingSignals)
         std::signal(signal, restoreAndDie);
-    // After Ctrl+Z and `fg`, the shell may have switched the echo on again. The rest of a password
-    // would be visible.
+    // Ignore Ctrl+Z. After `fg`, the shell may have turned echo back on, which would show the rest
+    // of a password.
     std::signal(SIGTSTP, SIG_IGN);
     termios modes = modesBefore;
     modes.c_lflag &= ~static_cast<tcflag_t>(ECHO);

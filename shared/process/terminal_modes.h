@@ -1,17 +1,17 @@
-// Changes how a terminal passes typed characters on, and always restores it.
+// Temporarily changes how a terminal delivers typed characters.
 #pragma once
 
 namespace sb::process {
 
-/// Changes the modes of a terminal during its lifetime. Restores them, too, when a signal such as
-/// Ctrl+C ends the program. Only one object may exist at a time.
+/// Changes a terminal's modes for this object's lifetime. They are also restored if a signal such
+/// as Ctrl+C ends the program. Only one object may exist at a time.
 class TerminalModes
 {
 public:
     enum class Input {
-        /// Lines, without showing them.
+        /// Delivers whole lines, without echo.
         HiddenLines,
-        /// Each key at once, without showing it.
+        /// Delivers each key immediately, without echo.
         Keys,
     };
 

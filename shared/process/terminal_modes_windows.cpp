@@ -43,7 +43,7 @@ TerminalModes::~TerminalModes()
 {
     if (!changedConsole)
         return;
-    // The shell would run the rest of a pasted secret.
+    // Discard pending input, or the shell would run the rest of a pasted secret.
     discardInput(m_terminal);
     restore(0);
     ::SetConsoleCtrlHandler(restore, FALSE);

@@ -20,7 +20,7 @@ HANDLE handleOf(int descriptor)
     return reinterpret_cast<HANDLE>(::_get_osfhandle(descriptor));
 }
 
-/// What the console has passed on, and the program has not read yet.
+/// Input that we have taken from the console, but that the program hasn't read yet.
 struct Unread
 {
     SecretBytes bytes;
@@ -36,14 +36,15 @@ Unread &unread()
 /// Waits for a line or for keys. The result is empty at the end of the input.
 std::optional<SecretBytes> readConsole(HANDLE console)
 {
-    // The console accepts no longer line. It is longer than the limit of promptSecret().
+    // The console's own maximum line length, which is above the limit of promptSecret().
     constexpr DWORD most = 8192;
     SecretBytes room((most + 1) * sizeof(wchar_t));
     auto *text = reinterpret_cast<wchar_t *>(room.data());
     DWORD size = 0;
     if (!::ReadConsoleW(console, text, most, &size, nullptr))
         return std::nullopt;
-    // As single keys, the halves of a character such as an emoji may come one after the other.
+    // When reading single keys, the two halves of a surrogate pair, such as an emoji, may arrive
+    // separately.
     if (DWORD more = 0; size > 0 && IS_HIGH_SURROGATE(text[size - 1]) &&
                         ::ReadConsoleW(console, text + size, 1, &more, nullptr))
         size += more;
@@ -61,7 +62,7 @@ std::optional<SecretBytes> readConsole(HANDLE console)
 
 } // namespace
 
-/// _isatty() would also accept NUL.
+/// We don't use _isatty(), because it's also true for NUL.
 bool isTerminal(int descriptor)
 {
     DWORD modes = 0;
@@ -82,7 +83,7 @@ int openTerminal()
     return ::_open("CONIN$", _O_RDWR | _O_BINARY | _O_NOINHERIT);
 }
 
-/// The screen of a console has a handle of its own.
+/// Ignores `terminal`, because a console's output has a separate handle.
 bool writeToTerminal(int /*terminal*/, QByteArrayView text)
 {
     const int screen = ::_open("CONOUT$", _O_RDWR | _O_BINARY | _O_NOINHERIT);
@@ -134,7 +135,7 @@ bool isKeyWaiting(int terminal, int milliseconds)
         const KEY_EVENT_RECORD &key = next.Event.KeyEvent;
         if (next.EventType == KEY_EVENT && key.bKeyDown && key.uChar.UnicodeChar != 0)
             return true;
-        // Released keys, the focus and the mouse are events, too.
+        // Discard other events, such as key releases, focus changes and mouse input.
         ::ReadConsoleInputW(console, &next, 1, &count);
     }
     return false;

@@ -19,7 +19,7 @@ std::optional<QrCode> qrCodeOf(const QByteArray &text)
     code.modules.reserve(static_cast<std::size_t>(count));
     for (int at = 0; at < count; ++at)
         code.modules.push_back((drawn->data[at] & 1U) != 0);
-    // The text may be a secret.
+    // Wipe the library's buffer, because the text may be a secret.
     std::fill_n(drawn->data, count, static_cast<unsigned char>(0));
     return code;
 }

@@ -26,7 +26,7 @@ struct QrCode
     }
 };
 
-/// Returns nullopt for an empty text and for one that no QR code can hold.
+/// Returns nullopt if the text is empty or too long for a QR code.
 [[nodiscard]] std::optional<QrCode> qrCodeOf(const QByteArray &text);
 
 } // namespace sb::qr

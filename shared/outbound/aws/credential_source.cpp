@@ -54,8 +54,8 @@ Result<QByteArray> tokenFrom(const QString &path)
     return viewOf(codec::plainBytes(file.read(largestFile))).trimmed().toByteArray();
 }
 
-/// Returns the status and the first line of `message`, without the token that the call sent. In an
-/// STS error, the remaining lines quote the whole call.
+/// Returns the status and the first line of `message`, with the token that we sent redacted. We
+/// drop the other lines because STS errors quote the whole call there.
 QString refusalText(int status, QByteArray message, const QByteArray &sentToken)
 {
     if (!sentToken.isEmpty())
@@ -64,7 +64,8 @@ QString refusalText(int status, QByteArray message, const QByteArray &sentToken)
     return u"status %1"_s.arg(status) + (cause.isEmpty() ? QString() : u": "_s + cause);
 }
 
-/// EKS gives its reason as plain text. ECS and the instance metadata service give theirs in JSON.
+/// Describes an error from a local credentials service. EKS gives its reason as plain text, while
+/// ECS and the instance metadata service use JSON.
 QString localRefusalText(const HttpsResponse &response, const QByteArray &sentToken = {})
 {
     const auto body = codec::JsonDocument::parseObject(response.body);
@@ -73,7 +74,8 @@ QString localRefusalText(const HttpsResponse &response, const QByteArray &sentTo
             message && message->isString())
             return refusalText(response.status, message->toText().toUtf8(), sentToken);
     }
-    // The body of a success may be credentials in a form that we cannot read.
+    // Never quote the body of a successful response, because it may contain credentials in a format
+    // that we can't parse.
     return response.status == 200 ? u"the response did not include credentials"_s
                                   : refusalText(response.status, response.body, sentToken);
 }
@@ -128,7 +130,7 @@ Result<Credentials> fromXml(HttpsResponse &response, const QByteArray &sentToken
 }
 
 const QString stsVersion = u"2011-06-15"_s;
-/// Most profiles that refer to each other.
+/// The maximum length of a `source_profile` chain.
 constexpr int maxProfiles = 8;
 
 QByteArray formOf(const std::vector<std::pair<QByteArray, QString>> &fields)
@@ -267,7 +269,8 @@ Result<Credentials> CredentialSource::fetch(Clock::time_point until)
 {
     QString origin;
     auto found = find(until, origin);
-    // Callers would take another code, such as NotFound, for what AWS says about a secret.
+    // Always report Unavailable, because callers would mistake a code such as NotFound for AWS's
+    // response about a secret.
     if (!found)
         return failure(ErrorCode::Unavailable, found.error().message);
     if (std::exchange(m_origin, origin) != origin)
@@ -295,7 +298,7 @@ Result<Credentials> CredentialSource::find(Clock::time_point until, QString &ori
     files.removeIf([](const QString &file) { return !QFile::exists(file); });
     origin = u"the profile %1 in %2"_s.arg(from.profile, files.join(u" and "_s));
     auto ofFile = ofProfile(from.profile, *own, until);
-    // Without AWS_PROFILE, files that lack the profile are ignored. They may be left from an
+    // Unless AWS_PROFILE is set, ignore files that lack the profile. They may be left over from an
     // earlier setup.
     if (ofFile || ofFile.error().code != ErrorCode::NotFound || from.isProfileNamed)
         return ofFile;
@@ -422,7 +425,7 @@ Result<Credentials> CredentialSource::ofRole(const QString &name, const Profile 
         auto other = this->profile(source);
         if (!other)
             return failure(other);
-        // A profile may name itself. Its own keys then assume its role.
+        // A profile may be its own source, in which case its own keys are used to assume its role.
         if (source == name)
             other->set(u"role_arn"_s, {});
         return ofProfile(source, *other, until, depth + 1);

@@ -1,5 +1,5 @@
-// Finds AWS credentials in the same order as AWS's own tools: environment, role of a profile, web
-// identity, keys or program of a profile, container, instance metadata.
+// Finds AWS credentials in the same order as AWS's own tools: the environment, a profile's role,
+// web identity, a profile's keys or credential process, the container, and instance metadata.
 #pragma once
 
 #include "shared/core/result.h"
@@ -24,27 +24,29 @@ public:
 
     using Clock = std::chrono::steady_clock;
 
-    /// Returns the credentials. Renews them from five minutes before they expire. The old ones stay
-    /// in use while renewal fails or runs in another thread.
-    /// Fails with Unavailable if there are none by `until`. The message names the source that
-    /// failed. Thread-safe.
+    /// Returns the credentials, renewing them when they are within five minutes of expiring. The
+    /// old ones stay in use while renewal is failing or running in another thread.
+    /// Fails with Unavailable if there are no credentials by the deadline `until`. The message
+    /// names the source that failed. Thread-safe.
     [[nodiscard]] core::Result<Credentials> get(Clock::time_point until);
-    /// For credentials that AWS rejected. Returns true if the source now has different ones, which
-    /// get() then returns.
+    /// Call this after AWS has rejected credentials. Returns true if the source has different ones,
+    /// which get() will then return.
     [[nodiscard]] bool replace(const Credentials &refused, Clock::time_point until);
 
 private:
     /// Returns the cached credentials if they stay valid for `goodFor`.
     [[nodiscard]] std::optional<Credentials> kept(std::chrono::seconds goodFor) const;
     void keep(Credentials credentials);
-    /// Like find(), but fails only with Unavailable, and logs a new origin. Requires m_fetching.
+    /// Like find(), but all errors become Unavailable, and the origin is logged when it changes.
+    /// The caller must hold m_fetching.
     [[nodiscard]] core::Result<Credentials> fetch(Clock::time_point until);
-    /// Sets `origin` to where the credentials come from, in words.
+    /// Tries each source in turn. Sets `origin` to a description of where the credentials came
+    /// from.
     [[nodiscard]] core::Result<Credentials> find(Clock::time_point until, QString &origin) const;
     /// Returns the credentials of the container or of the instance metadata service.
     [[nodiscard]] core::Result<Credentials> ofSurroundings(Clock::time_point until) const;
 
-    /// Returns the credentials of a role for the token of a web identity.
+    /// What ofWebIdentity() needs to exchange a web identity token for a role's credentials.
     struct WebIdentity
     {
         QString tokenFile = {};
@@ -56,8 +58,8 @@ private:
                                                           Clock::time_point until) const;
     [[nodiscard]] core::Result<Credentials> ofContainer(Clock::time_point until) const;
     [[nodiscard]] core::Result<Profile> profile(const QString &name) const;
-    /// Fails with NotFound if there is no such profile or if it has no credentials. `depth` counts
-    /// the profiles that refer to each other.
+    /// Returns a profile's credentials. Fails with NotFound if the profile doesn't exist or has
+    /// none. `depth` is the length of the `source_profile` chain so far.
     [[nodiscard]] core::Result<Credentials> ofProfile(const QString &name, const Profile &profile,
                                                       Clock::time_point until, int depth = 1) const;
     /// Assumes the profile's role with the credentials of its source.

@@ -9,9 +9,9 @@ namespace sb::aws {
 
 struct Service
 {
-    /// Name in host names and signatures: `kms`.
+    /// The service's name in host names and signatures, such as `kms`.
     QString name = {};
-    /// Prefix of the operation in the header X-Amz-Target: `TrentService`.
+    /// The operation's prefix in the X-Amz-Target header, such as `TrentService`.
     QByteArray target = {};
 };
 
@@ -19,13 +19,14 @@ struct Call
 {
     QByteArray operation = {};
     QByteArray body = {};
-    /// Empty: the configured region.
+    /// If empty, the configured region is used.
     QString region = {};
     /// Limit for everything, including the search for credentials.
     std::chrono::milliseconds timeout{10'000};
     qint64 maxResponseSize = 64 * 1024;
     std::stop_token stop = {};
-    /// Uses a new connection, because libcurl sends a call again if a kept one has died.
+    /// Forces a new connection, because libcurl resends a call if a reused connection turns out to
+    /// be dead.
     bool mustNotRepeat = false;
 };
 
@@ -35,14 +36,14 @@ class JsonClient
 public:
     using Now = std::function<QDateTime()>;
 
-    /// Makes no call. Tests provide `now`.
+    /// Doesn't contact AWS. `now` is for tests.
     JsonClient(
         Service service, Settings settings,
         Now now = [] { return QDateTime::currentDateTimeUtc(); });
 
-    /// Returns answers of every status, and 429 if AWS limits the rate. Returns Unavailable if
-    /// there are no credentials or no answer. If AWS rejects the credentials and their source has
-    /// different ones, the call is repeated once with these.
+    /// Returns the response for any status, with throttling mapped to 429. Fails with Unavailable
+    /// if there are no credentials or there is no response. If AWS rejects the credentials and
+    /// their source has different ones, the call is retried once with those.
     [[nodiscard]] core::Result<outbound::HttpsResponse> send(const Call &call);
 
 private:

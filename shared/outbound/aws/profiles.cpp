@@ -35,14 +35,15 @@ QString textOf(std::string_view utf8)
     return QString::fromUtf8(utf8.data(), static_cast<qsizetype>(utf8.size()));
 }
 
-/// Returns `profile  "of mine"` as `profile of mine`.
+/// Returns the normalized name of a section, so that `[profile  "of mine"]` becomes `profile of
+/// mine`.
 QString nameOfSection(std::string_view line)
 {
     return textOf(line.substr(1, line.find(']') - 1)).remove(u'"').simplified();
 }
 
-/// Adds the values of the section. A value that is empty begins a block of indented lines, such as
-/// `s3 =`. These lines are settings of a service and not of the profile.
+/// Adds the section's values to `profile`. An empty value, as in `s3 =`, starts a block of indented
+/// lines. We skip those, because they are settings for a service rather than for the profile.
 void readSection(std::string_view content, const QString &section, Profile &profile)
 {
     bool isInSection = false;
@@ -76,7 +77,8 @@ core::Failure unreadable(const QString &why)
     return failure(ErrorCode::Unavailable, u"No AWS credentials available: "_s + why);
 }
 
-/// The file usually has no secrets, so other users may read it. Only its keys need protection.
+/// Reads the config file. It usually has no secrets, so we only require it to be private if the
+/// profile has a secret key.
 Result<void> readConfig(const QString &path, const QString &section, Profile &profile)
 {
     QFile file(path);

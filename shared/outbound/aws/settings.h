@@ -23,7 +23,7 @@ struct CredentialSettings
     QString roleArn = {};
     QString roleSessionName = {};
     QString webIdentityTokenFile = {};
-    /// Replaces AWS's STS endpoint of the region.
+    /// Overrides the region's STS endpoint.
     QUrl stsEndpoint = {};
     QString sharedFile = {};
     QString configFile = {};
@@ -60,9 +60,9 @@ struct CredentialSettings
 struct Settings
 {
     QString region = {};
-    /// Empty: AWS's endpoint of the region.
+    /// If empty, AWS's endpoint for the region is used.
     QUrl endpoint = {};
-    /// PEM. Empty: the system's root certificates are used.
+    /// CA certificates in PEM format. If empty, the system's root certificates are used.
     QByteArray caPem = {};
     /// Setting from which `caPem` comes.
     QString caSetting = {};
@@ -74,8 +74,8 @@ struct Settings
 [[nodiscard]] CredentialSettings readCredentialSettings(process::SettingSource &settings,
                                                         const QString &program);
 
-/// Returns the region as AWS's own tools find it: AWS_REGION, AWS_DEFAULT_REGION, or the region of
-/// the profile. Returns an empty text if there is none.
+/// Returns the region as AWS's own tools find it: AWS_REGION, AWS_DEFAULT_REGION, or the profile's
+/// region. Returns an empty string if there is none.
 [[nodiscard]] QString findRegion(process::SettingSource &settings, const CredentialSettings &from);
 
 } // namespace sb::aws

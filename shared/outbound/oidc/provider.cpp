@@ -30,8 +30,8 @@ constexpr auto usableKeyTime = 24h;
 constexpr auto usableMetadataTime = 24h * 365;
 /// Pause after a failed attempt, and between two searches for an unknown key.
 constexpr auto retryPause = 30s;
-/// Callers that may wait for the first response from a pipeline's issuer. They occupy the server's
-/// ordinary workers, whereas single sign-on has a pool of its own.
+/// How many callers may wait for the first response from a pipeline's issuer. We limit this because
+/// they occupy the server's ordinary workers, whereas single sign-on has its own pool.
 constexpr int maxWaiting = 3;
 const QString googleIssuer = QStringLiteral("https://accounts.google.com");
 
@@ -73,8 +73,8 @@ core::Failure tokenFault(const QUrl &url, const HttpsResponse &response)
         return providerFault(url, text, ErrorCode::Unavailable);
     if (error == "invalid_client"_L1 || error == "unauthorized_client"_L1)
         return providerFault(url, text, ErrorCode::Unauthenticated);
-    // The person must log in again, or may not (OpenID Connect Core 1.0, 3.1.2.6; RFC
-    // 6749, 4.1.2.1).
+    // These errors mean that the user must log in again, or isn't allowed to (OpenID Connect Core
+    // 1.0, 3.1.2.6; RFC 6749, 4.1.2.1).
     static const QStringList refusals{u"invalid_grant"_s,  u"interaction_required"_s,
                                       u"login_required"_s, u"account_selection_required"_s,
                                       u"access_denied"_s,  u"consent_required"_s};
@@ -100,7 +100,7 @@ Result<Metadata> metadataFrom(const QByteArray &document, const QString &issuer,
     const QJsonObject root = parsed->root().toQJson().toObject();
     const QString named = root.value("issuer"_L1).toString();
     const bool isForLogins = use == Use::Logins;
-    // Microsoft Entra ID answers so for the addresses that serve several tenants.
+    // Microsoft Entra ID returns an issuer with a placeholder for its multi-tenant URLs.
     if (isForLogins && named.contains(u'{'))
         return failure(
             ErrorCode::InvalidValue,
@@ -117,7 +117,8 @@ Result<Metadata> metadataFrom(const QByteArray &document, const QString &issuer,
         const QString text = root.value(name).toString();
         QUrl url(text, QUrl::StrictMode);
         const bool isPlain = mayBePlain && url.scheme() == "http"_L1 && !url.host().isEmpty();
-        // Only the keys of a pipeline's issuer are called. EKS has a URN as its login page.
+        // For a pipeline's issuer, we only fetch the keys, so don't validate the other endpoints.
+        // EKS has a URN as its login page.
         if (!isRequired && (text.isEmpty() || !isForLogins))
             return {};
         if (!isPlain && !outbound::checkHttpsUrl(url) && fault.isEmpty())
@@ -146,7 +147,8 @@ Provider::Provider(const QString &issuer, outbound::NetworkRules networks)
     : m_settings{.issuer = issuer}, m_use(Use::KeysOnly), m_https(std::move(networks))
 {}
 
-/// Calls run without the lock, so that a slow provider delays only those who need a new value.
+/// Returns the cached value, or fetches a new one if it's stale. The fetch runs without the lock,
+/// so that a slow provider delays only the callers that need a new value.
 template <typename T, typename Fetch>
 Result<T> Provider::renewed(Kept<T> &kept, std::chrono::seconds freshFor,
                             std::chrono::seconds usableFor, Fetch &&fetch) const
@@ -161,7 +163,8 @@ Result<T> Provider::renewed(Kept<T> &kept, std::chrono::seconds freshFor,
         const bool isTooSoon = kept.tried && started - *kept.tried < retryPause;
         if (isFresh || (old && isTooSoon))
             return *old;
-        // Without an earlier answer, everybody would wait for a provider that is away.
+        // With nothing cached, every caller would wait for an unreachable provider, so limit their
+        // number.
         if (m_use == Use::KeysOnly && !old && kept.waiting >= maxWaiting)
             return failure(ErrorCode::Unavailable,
                            u"The identity provider has not responded yet."_s);
@@ -246,7 +249,8 @@ Result<QByteArray> Provider::keys() const
 
 Result<QByteArray> Provider::newKeys() const
 {
-    // Simultaneous logins wait for the first one's search. The old keys would reject them.
+    // Concurrent logins wait for the first one to refetch the keys, because the old keys would
+    // reject them.
     std::unique_lock search(m_searchMutex, std::defer_lock);
     if (m_use == Use::Logins)
         search.lock();
@@ -281,7 +285,8 @@ QUrl Provider::loginPage(const Metadata &metadata, const LoginRequest &request) 
     appendQuery(query, "client_id", m_settings.clientId);
     appendQuery(query, "redirect_uri", request.redirectUrl);
     QStringList scopes = request.scopes.split(u' ', Qt::SkipEmptyParts);
-    // Google does not know this scope. It gives a refresh token only with the person's consent.
+    // Google doesn't support this scope. It uses its own parameter, and issues a refresh token only
+    // with the user's consent.
     if (m_settings.issuer == googleIssuer && scopes.removeAll(u"offline_access"_s) > 0) {
         appendQuery(query, "access_type", u"offline"_s);
         if (!request.isSilent)
@@ -296,7 +301,7 @@ QUrl Provider::loginPage(const Metadata &metadata, const LoginRequest &request) 
     appendQuery(query, "code_challenge_method", u"S256"_s);
     if (request.maxAgeSeconds) {
         appendQuery(query, "max_age", QString::number(*request.maxAgeSeconds));
-        // Google ignores the age, and tells the time of the login only if it is asked for.
+        // Google ignores `max_age`, and reports the login time only if we ask for it.
         appendQuery(query, "claims", u"{\"id_token\":{\"auth_time\":{\"essential\":true}}}"_s);
     }
     url.setQuery(QString::fromLatin1(query), QUrl::StrictMode);
@@ -390,7 +395,8 @@ Result<void> Provider::tryClient(const LoginRequest &request) const
                              ErrorCode::Unauthenticated);
     const QUrlQuery back(QUrl::fromEncoded(shown->header("location").value_or(QByteArray())));
     const QString error = back.queryItemValue(u"error"_s, QUrl::FullyDecoded);
-    // The others say that nobody is logged in there.
+    // Only these errors indicate a configuration problem. The others just mean that nobody is
+    // logged in at the provider.
     if (error == "invalid_scope"_L1 || error == "unauthorized_client"_L1 ||
         error == "invalid_request"_L1)
         return providerFault(
@@ -400,7 +406,8 @@ Result<void> Provider::tryClient(const LoginRequest &request) const
                                        .replace(u'+', u' '))));
     const auto exchanged = exchange(
         {.code = u"unknown"_s, .verifier = request.challenge, .redirectUrl = request.redirectUrl});
-    // Every provider rejects the code itself, and not all with the same error.
+    // Every provider rejects our dummy code, and with varying errors, so we only count errors about
+    // the client or about availability.
     const bool isClientFault =
         !exchanged && (exchanged.error().code == ErrorCode::Unauthenticated ||
                        exchanged.error().code == ErrorCode::Unavailable);

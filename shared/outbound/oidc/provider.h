@@ -1,5 +1,5 @@
-// Client of an OpenID Connect provider: its metadata and keys, which are cached, and its token and
-// user info endpoints. It checks no token.
+// Client for an OpenID Connect provider. It caches the provider's metadata and keys, and calls its
+// token and user info endpoints. It doesn't verify tokens.
 #pragma once
 
 #include "shared/outbound/https_client.h"
@@ -34,7 +34,7 @@ struct Metadata
     bool takesBasic = true;
 };
 
-/// What a browser asks for at the provider's login page.
+/// The parameters of the browser's request to the provider's login page.
 struct LoginRequest
 {
     QString redirectUrl = {};
@@ -44,9 +44,9 @@ struct LoginRequest
     QByteArray nonce = {};
     /// SHA-256 of the PKCE verifier, in base64url (RFC 7636).
     QByteArray challenge = {};
-    /// The person must log in again, unless that was at most this long ago.
+    /// If set, the user must log in again unless they did so within this many seconds.
     std::optional<int> maxAgeSeconds = {};
-    /// Sends the browser back at once, without a page for the person.
+    /// Asks the provider to redirect back immediately, without showing the user a page.
     bool isSilent = false;
 };
 
@@ -66,12 +66,12 @@ struct Tokens
     core::SecretBytes refreshToken = {};
 };
 
-/// An issuer of tokens for pipelines has keys, but no pages for people.
+/// An issuer of pipeline tokens is KeysOnly, because it has keys but no login pages.
 enum class Use { Logins, KeysOnly };
 
-/// Reads a discovery document. Fails with InvalidValue if the document is incomplete, if its
-/// endpoints are not https, or if its issuer is not exactly `issuer`. If `issuer` is an http URL,
-/// the endpoints may be http, too. With KeysOnly, the only endpoint that counts is `jwks_uri`.
+/// Parses a discovery document. Fails with InvalidValue if the document is incomplete, if its
+/// endpoints aren't https, or if its issuer isn't exactly `issuer`. If `issuer` is an http URL, the
+/// endpoints may be http, too. With KeysOnly, all endpoints except `jwks_uri` are ignored.
 [[nodiscard]] core::Result<Metadata> metadataFrom(const QByteArray &document, const QString &issuer,
                                                   Use use = Use::Logins);
 
@@ -82,18 +82,19 @@ class Provider
 {
 public:
     explicit Provider(ClientSettings settings);
-    /// For an issuer that a user has named. Only its keys can be used.
+    /// Creates a client for a user-supplied issuer. It can only be used to fetch keys.
     Provider(const QString &issuer, outbound::NetworkRules networks);
 
     [[nodiscard]] const ClientSettings &settings() const { return m_settings; }
 
-    /// Returns the metadata, at most an hour old. While the provider is away, older ones serve.
+    /// Returns the metadata, which is cached for an hour. While the provider is unreachable, older
+    /// metadata is used.
     [[nodiscard]] core::Result<Metadata> metadata() const;
-    /// Returns the provider's key set as JSON, at most an hour old. While the provider is away, an
-    /// older one serves for a day.
+    /// Returns the provider's key set as JSON, which is cached for an hour. While the provider is
+    /// unreachable, a set that is up to a day old is used.
     [[nodiscard]] core::Result<QByteArray> keys() const;
-    /// The same for a token whose key is not in the set: fetches a new set, but at most once in
-    /// half a minute.
+    /// Like keys(), but refetches the set, at most once every 30 seconds. Call it when a token's
+    /// key isn't in the cached set.
     [[nodiscard]] core::Result<QByteArray> newKeys() const;
 
     /// These two never call the provider. They return what was fetched within the last day.
@@ -104,14 +105,15 @@ public:
     [[nodiscard]] QUrl loginPage(const Metadata &metadata, const LoginRequest &request) const;
     /// Returns InvalidCredentials if the provider rejects the code.
     [[nodiscard]] core::Result<Tokens> exchange(const CodeExchange &exchange) const;
-    /// Asks whether the person may still log in. Returns the new refresh token, or an empty one if
-    /// the old one stays valid. Returns InvalidCredentials if the provider rejects the token.
+    /// Uses the refresh token to check that the user may still log in. Returns the new refresh
+    /// token, or an empty one if the old one stays valid. Fails with InvalidCredentials if the
+    /// provider rejects the token.
     [[nodiscard]] core::Result<core::SecretBytes>
     refresh(const core::SecretBytes &refreshToken) const;
-    /// Tries whether the provider knows this client, its secret and the members of `request`.
-    /// Providers that tell a person about a wrong redirect URL only on a page pass.
+    /// Tests whether the provider accepts this client, its secret and the parameters in `request`.
+    /// A wrong redirect URL goes undetected if the provider reports it only on a page for the user.
     [[nodiscard]] core::Result<void> tryClient(const LoginRequest &request) const;
-    /// Returns no members if the provider has no user info endpoint.
+    /// Returns the user's claims, or an empty object if the provider has no user info endpoint.
     [[nodiscard]] core::Result<QJsonObject> userInfo(const core::SecretBytes &accessToken) const;
 
 private:
@@ -121,9 +123,10 @@ private:
     {
         std::optional<T> value = {};
         Clock::time_point fetched = {};
-        /// Time of the last attempt, so that an absent provider does not delay every call.
+        /// When the last attempt was made, so that an unreachable provider doesn't delay every
+        /// call.
         std::optional<Clock::time_point> tried = {};
-        /// Callers that wait for the provider.
+        /// The number of callers that are waiting for the provider.
         int waiting = 0;
     };
 
@@ -133,7 +136,8 @@ private:
     [[nodiscard]] core::Result<QByteArray> keysOfAge(std::chrono::seconds freshFor) const;
     [[nodiscard]] core::Result<QByteArray> fetch(const QUrl &url) const;
     [[nodiscard]] outbound::HttpsRequest requestTo(const QUrl &url) const;
-    /// Sends a form to the token endpoint with this client's ID and secret, and wipes it.
+    /// Sends a form to the token endpoint with this client's ID and secret, and then wipes the
+    /// form.
     [[nodiscard]] core::Result<codec::JsonDocument> askForTokens(QByteArray &form) const;
 
     ClientSettings m_settings;

@@ -12,8 +12,8 @@ namespace sb::oidc {
 /// This program as a client of the provider.
 struct ClientSettings
 {
-    /// Exactly as the provider writes it in its tokens, also with or without a final slash. Empty:
-    /// no provider is used.
+    /// Must exactly match the issuer in the provider's tokens, including any trailing slash. If
+    /// empty, no provider is used.
     QString issuer = {};
     QString clientId = {};
     core::SecretBytes clientSecret = {};

@@ -6,7 +6,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// A standby node answers 307 if it cannot reach the leader, and 412 if it lags behind.
+/// True if the status is likely to be temporary. A standby node responds with 307 if it can't reach
+/// the leader, and with 412 if it's lagging behind.
 bool mayPass(int status)
 {
     return status == 307 || status == 412 || status == 429 || status >= 500;

@@ -1,5 +1,5 @@
-// Interprets error answers of Vault and OpenBao. Their texts may quote paths, policies and values
-// of others. They are evaluated here and never passed on.
+// Interprets error responses from Vault and OpenBao. Their messages may quote other people's paths,
+// policies and values, so we classify them here and never pass them on.
 #pragma once
 
 #include <QByteArrayView>

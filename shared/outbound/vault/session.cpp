@@ -31,11 +31,12 @@ Q_LOGGING_CATEGORY(vaultLog, "sb.vault")
 
 /// Longest time between two checks of a token, even if it expires much later.
 constexpr std::chrono::milliseconds maxPause = 1h;
-/// After a failed login, waiting callers get the same error for this long. They do not each repeat
+/// After a failed login, waiting callers get the same error for this long, instead of each retrying
 /// the login.
 constexpr std::chrono::seconds loginPause = 1s;
-/// The pauses after a refused secret ID. The last one repeats. By default, Vault locks the whole
-/// role at the fifth refusal, and forgets refusals after 15 minutes without one.
+/// The delays after a rejected secret ID. The last one repeats. They avoid a lockout: by default,
+/// Vault locks the whole role at the fifth rejection, and resets the count after 15 minutes without
+/// one.
 constexpr std::array<std::chrono::seconds, 3> secretIdPauses{30s, 2min, 16min};
 
 core::Failure refused(const Response &response)
@@ -97,7 +98,7 @@ Result<SecretBytes> Session::token(const Send &send, const std::stop_token &stop
     const bool endsSoon = m_renewAt && m_now() >= *m_renewAt;
     if (m_token.isEmpty() || endsSoon) {
         const auto done = logIn(send, stop);
-        // After a failed login the old token is still valid for a while.
+        // If the login fails, keep using the old token, which is still valid for a while.
         if (!done && m_token.isEmpty())
             return failure(done);
     }
@@ -125,7 +126,8 @@ Result<void> Session::check(const SecretBytes &token, const QString &alsoOpen, c
         response = send({.path = alsoOpen}, token, stop);
     if (!response)
         return failure(response);
-    // A gateway's page can have this status too, and so can a response that was cut.
+    // Check the body as well, because a gateway's page or a truncated response can also have status
+    // 200.
     if (response->status == 200)
         return memberOf(*response, u"data", Result<void>(invalidResponse()),
                         [](const codec::JsonNode &) { return Result<void>(); });
@@ -334,7 +336,7 @@ void Session::keepAlive(const std::stop_token &stop)
         std::chrono::milliseconds pause = maxPause;
         if (life) {
             warnIfChanged(warningOf(*life, setting, core::SystemClock().now()));
-            // Half of the remaining time leaves room for many failed attempts.
+            // Renew after half of the remaining time, which leaves room for many failed attempts.
             if (life->left)
                 pause = std::clamp<std::chrono::milliseconds>(
                     std::chrono::milliseconds(*life->left) / 2, 100ms, maxPause);
@@ -356,7 +358,8 @@ void Session::keepAlive(const std::stop_token &stop)
     }
 }
 
-/// Polls the token's file, because a program that replaces the file does not notify this one.
+/// Waits until the token differs from `than`, or `pause` has passed. We poll the token's file,
+/// because nothing notifies us when it's replaced.
 void Session::waitForAnother(const SecretBytes &than, std::chrono::milliseconds pause,
                              const std::stop_token &stop)
 {

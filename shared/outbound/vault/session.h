@@ -1,5 +1,5 @@
-// Manages the token for Vault or OpenBao. A given token is renewed before it expires, and its file
-// is read again. Otherwise the token comes from a login.
+// Manages the token for Vault or OpenBao. A configured token is renewed before it expires, and its
+// file is reread. Without one, the token comes from a login.
 #pragma once
 
 #include "shared/core/result.h"
@@ -33,21 +33,23 @@ struct Response
     core::SecretBytes body = {};
 };
 
-/// Returns answers of every status as values. Returns Unavailable if no answer arrived.
+/// Sends a call and returns the response, whatever its status. Fails with Unavailable if there is
+/// no response.
 using Send = std::function<core::Result<Response>(const Call &, const core::SecretBytes &token,
                                                   const std::stop_token &)>;
 
-/// StoreDown means that the operator must fix the settings or Vault. Its message names the cause
-/// and the setting. Unavailable means that the fault may pass within seconds. Thread-safe, if each
-/// thread has its own `Send`.
+/// In errors, StoreDown means that the operator must fix the settings or Vault, and the message
+/// names the cause and the setting. Unavailable means that the problem may clear up within seconds.
+/// Thread-safe, as long as each thread has its own `Send`.
 class Session
 {
 public:
     using Now = std::function<std::chrono::steady_clock::time_point()>;
 
-    /// `nameSpace` is the one that all calls name, or empty. `connect` creates the Send for the
-    /// thread that renews a given token. `retryPause` is the pause before the next attempt after a
-    /// failure. The token's file is read at least this often. `now` times the logins.
+    /// `nameSpace` is the Vault namespace that all calls use, or empty. `connect` creates the Send
+    /// for the thread that renews a configured token. `retryPause` is the delay before retrying
+    /// after a failure, and the token's file is reread at least this often. `now` is the clock for
+    /// timing logins.
     Session(
         Credentials credentials, const QString &nameSpace, std::function<Send()> connect,
         std::chrono::milliseconds retryPause = std::chrono::seconds(15),
@@ -59,31 +61,33 @@ public:
     /// Returns the current token. Logs in first if there is none or if the last login expires soon.
     [[nodiscard]] core::Result<core::SecretBytes> token(const Send &send,
                                                         const std::stop_token &stop);
-    /// Call after Vault answered 403 to `refused`. Returns a new token, or the same one if there is
-    /// no other.
+    /// Call this after Vault responded to the token `refused` with 403. Returns a new token, or the
+    /// same one if no other is available.
     [[nodiscard]] core::Result<core::SecretBytes>
     tokenAfter(const core::SecretBytes &refused, const Send &send, const std::stop_token &stop);
-    /// Checks whether Vault accepts the token. A policy may forbid the token to look itself up.
-    /// `alsoOpen` is then a path that every usable token may read. Empty if there is none.
+    /// Checks whether Vault accepts the token. Because a policy may forbid the token from looking
+    /// itself up, we fall back to `alsoOpen`, a path that every usable token may read. Pass an
+    /// empty string if there is none.
     [[nodiscard]] core::Result<void> check(const core::SecretBytes &token, const QString &alsoOpen,
                                            const Send &send, const std::stop_token &stop) const;
 
-    /// Returns whether Vault has refused the secret ID of the last login, and not accepted it
-    /// since.
+    /// True if Vault rejected the secret ID in the last login, and hasn't accepted it since.
     [[nodiscard]] bool isSecretIdRefused() const;
 
-    /// Returns when the given token expires despite renewals. Unset for logins and for tokens
-    /// without such a limit.
+    /// Returns when the configured token will expire even if it's renewed. Unset for logins and for
+    /// tokens without such a limit.
     [[nodiscard]] std::optional<core::Timestamp> lastDay() const;
 
-    /// Vault refuses a call outside its namespace as it refuses a wrong login or policy. Returns a
-    /// space and a sentence that names the setting, or nothing if that is set.
+    /// Returns a sentence to append to an error, which suggests setting the namespace. It starts
+    /// with a space, and is empty if the namespace is set. It helps because Vault rejects a call to
+    /// the wrong namespace just like a wrong login or policy.
     [[nodiscard]] const QString &namespaceHint() const { return m_namespaceHint; }
 
 private:
     struct FailedLogin
     {
-        /// The body of the call. Another one is sent without a pause.
+        /// The body of the failed call. A login with a different body doesn't have to wait for
+        /// `nextTry`.
         core::SecretBytes sent = {};
         core::Error error = {};
         std::chrono::steady_clock::time_point nextTry = {};
@@ -91,7 +95,8 @@ private:
         std::size_t refusals = 0;
     };
 
-    /// Returns the last error while the same login must pause. Requires the lock.
+    /// Logs in. While the same login is paused after a failure, returns the last error instead. The
+    /// caller must hold m_mutex.
     [[nodiscard]] core::Result<void> logIn(const Send &send, const std::stop_token &stop);
     /// Keeps the token from a login response. Requires the lock.
     [[nodiscard]] core::Result<void> takeLogin(const core::Result<Response> &response);
@@ -116,7 +121,8 @@ private:
     /// Microseconds since 1970, 0 for none. Atomic, because readers must not wait for a login.
     std::atomic<std::int64_t> m_lastDay = 0;
     mutable std::mutex m_mutex;
-    /// m_mutex guards this and all following members. Empty before the first login.
+    /// The current token, which is empty before the first login. m_mutex guards this member and all
+    /// that follow.
     core::SecretBytes m_token;
     /// When the token of a login must be replaced.
     std::optional<std::chrono::steady_clock::time_point> m_renewAt;

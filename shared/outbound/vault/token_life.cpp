@@ -32,7 +32,8 @@ std::optional<Timestamp> lastDayOf(codec::ObjectReader &data, const TokenLife &l
         return Timestamp::fromSeconds(*made + longest);
     if (isPeriodic)
         return std::nullopt;
-    // A token that outlives this limit has a different one, which only a renewal reveals.
+    // If the token already outlives the default limit, it must have a different one, which only a
+    // renewal reveals.
     const Timestamp usual = Timestamp::fromSeconds(*made + usualLongest.count());
     return usual < end ? std::nullopt : std::optional(usual);
 }

@@ -1,4 +1,4 @@
-// Lifetime of a Vault token, and the warnings for operators about its end.
+// The lifetime of a Vault token, and warnings for operators about its expiry.
 #pragma once
 
 #include "shared/codec/json_reader.h"
@@ -16,7 +16,7 @@ struct TokenLife
     bool isRenewable = false;
     /// Lifetime that a renewal grants unless a limit cuts it.
     std::chrono::seconds span = {};
-    /// Time at which the token expires despite renewals. Unset if Vault reports no such limit.
+    /// When the token will expire even if it's renewed. Unset if Vault reports no such limit.
     std::optional<core::Timestamp> lastDay = {};
 };
 
@@ -27,8 +27,8 @@ struct TokenLife
 [[nodiscard]] std::optional<TokenLife>
 lifeFromRenewal(const codec::JsonNode &auth, const TokenLife &before, core::Timestamp now);
 
-/// Returns a warning about the token in `setting`, or an empty text. In the last week the text
-/// changes daily, so that it is logged again.
+/// Returns a warning about the expiry of the token in `setting`, or an empty string. During the
+/// last week, the text changes daily, so that it's logged again.
 [[nodiscard]] QString warningOf(const TokenLife &life, const QString &setting, core::Timestamp now);
 
 } // namespace sb::vault
