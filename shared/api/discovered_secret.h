@@ -121,7 +121,7 @@ struct SecretsSummary
     /// The number of overdue secrets that have a change waiting.
     std::int64_t overdueWithChange = 0;
     std::int64_t changedOutside = 0;
-    /// Such as `9 overdue, 7 of them have a change waiting. 2 changed outside.` Empty if all
+    /// For example `9 overdue, 7 of which have a pending change. 2 changed outside.` Empty if all
     /// numbers are 0.
     QString text = {};
     /// Explains where outside changes aren't detected, and how to turn detection on.
