@@ -1,4 +1,4 @@
-// The file `agent.env` for a new agent.
+// The input from which a new agent's `agent.env` file is generated.
 #pragma once
 
 #include "shared/api/agent_setup.h"
@@ -13,28 +13,30 @@ struct NewAgent
 {
     QString name = {};
     QStringList providers = {};
-    /// By provider: the value of its `agentSetting`, such as the address of Vault.
+    /// The value of each provider's `agentSetting`, such as the Vault address, keyed by provider.
     std::map<QString, QString> stores = {};
-    /// Has no default, because a wrong mount shows only when a discovery fails.
+    /// Has no default, because a wrong mount would go unnoticed until a discovery fails.
     QString vaultMount = {};
-    /// File on the agent's machine.
+    /// A path on the agent's machine.
     QString vaultTokenFile = api::AgentSetup().vaultTokenFile;
     QStringList clusters = {};
-    /// Otherwise it signs in with a secret.
+    /// Whether the agent enrolls with a one-time token. If not, it signs in with a secret.
     bool hasToken = true;
     std::int64_t validSeconds = 3'600;
 };
 
-/// The configuration leaves the value of this setting empty.
+/// The generated configuration leaves this setting empty, and the token is inserted after it.
 inline constexpr QByteArrayView enrollmentSetting = "\nSB_ENROLLMENT_TOKEN=";
 
-/// Returns the clusters to which the agent is limited. The first one is the name of its stores.
-/// Without any, that follows from the agent's name, because another agent may have another store.
+/// Returns the clusters that the agent is limited to. The first one is used as the name of its
+/// stores. If none were entered, one is derived from the agent's name, because different agents may
+/// serve different stores.
 [[nodiscard]] QStringList clustersOf(const NewAgent &agent);
-/// `server` is its address. With `hasOwnAuthority`, no public authority has issued its certificate.
+/// Returns the setup for the agent's machine. `server` is the server's address. `hasOwnAuthority`
+/// means that the server's certificate wasn't issued by a public CA.
 [[nodiscard]] api::AgentSetup setupOf(const NewAgent &agent, const QString &server,
                                       bool hasOwnAuthority);
-/// Returns the drop-in with which systemd lets the agent write to a directory.
+/// Returns a systemd drop-in that lets the agent write to `directory`.
 [[nodiscard]] QString dropInFor(QString directory);
 
 } // namespace sb::console

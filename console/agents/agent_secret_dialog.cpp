@@ -99,7 +99,7 @@ void AgentSecretDialog::addStep(const Sentence &title, const QString &text)
 void AgentSecretDialog::offerAlone(SecretReveal &file, const QString &name, const QString &variable,
                                    const core::SecretBytes &secret)
 {
-    // A lock has wiped the file already.
+    // Locking the console may have wiped the file already.
     if (!file.hasValue())
         return;
     const QString text = tr("Just the %1").arg(name);

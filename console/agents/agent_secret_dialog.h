@@ -1,4 +1,4 @@
-// Dialogs that end with the steps for an agent's machine.
+// Base class for dialogs that end by listing the steps to take on an agent's machine.
 #pragma once
 
 #include "console/forms/once_dialog.h"
@@ -11,14 +11,14 @@ class AgentSecretDialog : public OnceDialog
 protected:
     using OnceDialog::OnceDialog;
 
-    /// Adds the step that saves a file in the agent's folder. `cover` is its text without secrets.
-    /// Only a file with a secret has `content`.
+    /// Adds a step for saving a file in the agent's configuration directory. `cover` is the file's
+    /// text with any secrets masked. Pass `content` only if the file contains a secret.
     SecretReveal &addFile(const QString &name, const QString &cover, core::SecretBytes content = {},
                           std::chrono::milliseconds copyTime = {});
     SecretReveal &addIdentity(const QUuid &id, const QString &name,
                               const core::SecretBytes &secret);
     void addStep(const Sentence &title, const QString &text);
-    /// Adds a link to the footer, which shows a row with only the secret of `file`. Call it last.
+    /// Adds a footer link that shows an extra row with just the secret from `file`. Call this last.
     void offerAlone(SecretReveal &file, const QString &name, const QString &variable,
                     const core::SecretBytes &secret);
 };

@@ -24,7 +24,7 @@ QString valueText(const QJsonValue &value)
                : value.toVariant().toString();
 }
 
-/// Returns how many stores the agent cannot use now.
+/// Returns the number of stores that the agent currently can't use.
 int storesInTrouble(const Agent &agent)
 {
     return static_cast<int>(
@@ -52,7 +52,7 @@ QString agentScopeText(const Agent &agent)
         const QString value = valueText(member.value());
         if (value.isEmpty())
             continue;
-        // The server accepts several names for both.
+        // The server accepts several spellings of the provider and cluster keys.
         if (member.key().startsWith("provider"_L1))
             std::ranges::transform(value.split(u", "_s), std::back_inserter(providers),
                                    storeTypeName);
@@ -118,7 +118,7 @@ QString lastSeenText(const Agent &agent)
 {
     if (!agent.lastSeenAt)
         return tr("Created %1").arg(relativeText(agent.createdAt));
-    // The hash of the build follows the plus. The details have it.
+    // Drop the build hash after the plus sign. The details show the full version.
     const QString release = agent.agentVersion.section(u'+', 0, 0);
     return Sentence(tr("Last seen %1").arg(relativeText(*agent.lastSeenAt)))
         .addItem(release.isEmpty() ? QString() : tr("version %1").arg(oneLine(release)))

@@ -1,4 +1,4 @@
-// How the page of stores describes agents and jobs, and what it offers for an agent.
+// The texts and actions that the stores page uses for agents and jobs.
 #pragma once
 
 #include "console/pages/record.h"
@@ -9,22 +9,22 @@ namespace sb::console {
 
 /// Returns e.g. `Vault, Files in eu-1`, or `all providers` without a scope.
 [[nodiscard]] QString agentScopeText(const api::Agent &agent);
-/// Returns a line for each store that the agent serves, with its trouble, e.g.
-/// `Vault · eu-1 is in trouble: Vault is sealed.`
+/// Returns one line for each store that the agent serves, including any problem, e.g.
+/// `Vault · eu-1 has a problem: Vault is sealed.`
 [[nodiscard]] QString storesText(const api::Agent &agent);
-/// Returns `online`, `never connected`, `revoked` or e.g. `offline for 3 h`. Tells whether stores
-/// of an online agent are in trouble.
+/// Returns `online`, `never connected`, `revoked` or e.g. `offline for 3 h`. For an online agent,
+/// the text also says how many of its stores have problems.
 [[nodiscard]] QString agentStatusText(const api::Agent &agent);
 [[nodiscard]] Chip chipOfAgent(const api::Agent &agent);
 /// Returns e.g. `Last seen 4 min ago · version 0.6.0`.
 [[nodiscard]] QString lastSeenText(const api::Agent &agent);
 [[nodiscard]] std::vector<Fact> agentFacts(const api::Agent &agent);
-/// Returns what the user may do with an agent that is not revoked. `soleStores` names the stores
-/// that have no other agent.
+/// Returns the actions that the user may take on an agent that hasn't been revoked. `soleStores`
+/// names the stores that have no other agent.
 [[nodiscard]] std::vector<RecordAction<api::Agent>> agentActions(Session &session,
                                                                  const QStringList &soleStores);
 
-/// `open` shows the job.
+/// Returns the card line for a job. Its title is a link that calls `open` to show the job.
 [[nodiscard]] CardLine lineOfJob(const api::Job &job, const Callback &open);
 
 } // namespace sb::console

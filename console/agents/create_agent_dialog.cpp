@@ -22,10 +22,10 @@ namespace {
 
 constexpr std::chrono::hours maxTokenTime(24 * 7);
 
-/// Enough to open a connection to the agent's machine and an editor. The token works only once.
+/// Long enough to connect to the agent's machine and open an editor. The token works only once.
 constexpr std::chrono::minutes configurationOnClipboard(5);
 
-/// Whether such a store can be in `agent.env` together with stores of other types.
+/// Whether a store of this type can share an `agent.env` with stores of other types.
 bool sharesAgentEnv(const QString &provider)
 {
     const api::ProviderType &type = api::factsOf(provider);
@@ -37,7 +37,8 @@ bool needsVault(const NewAgent &agent)
     return agent.providers.contains(u"vault"_s) || agent.providers.contains(u"vault-db"_s);
 }
 
-/// Returns why the agent would not start with the value, or would send values without TLS.
+/// Returns an error message if the agent wouldn't start with `value`, or would send secrets without
+/// TLS. Otherwise returns an empty string.
 QString storeFieldProblem(const QString &provider, const QString &value, const QString &beginning,
                           const QString &example)
 {
@@ -58,8 +59,8 @@ QByteArray withEnrollmentToken(const QString &configuration, QByteArrayView toke
     return text;
 }
 
-/// A heartbeat is no proof that the agent's login, mount and rights are right. Shows the worst of
-/// its stores.
+/// Shows the worst health status among the agent's stores. A heartbeat alone doesn't prove that the
+/// agent's login, mount and permissions are correct.
 void showStoreHealth(Banner &banner, const api::Agent &agent, const std::vector<api::Store> &stores)
 {
     QStringList faults{agent.storeNote};
@@ -70,7 +71,7 @@ void showStoreHealth(Banner &banner, const api::Agent &agent, const std::vector<
         if (own == store.agents.end())
             continue;
         faults.append(store.mountNote);
-        // The store may work through its other agents.
+        // Check this agent first, because the store may be working only through its other agents.
         if (!own->trouble.isEmpty())
             faults.append(own->trouble);
         else if (store.hasHealth(api::StoreHealth::Working))
@@ -298,7 +299,7 @@ void CreateAgentDialog::awaitAgent(const QUuid &id, const QString &name, SecretR
                        Sentence().add(tr("Waiting for %1…").arg(oneLine(name)), Emphasis::Bold));
     auto *pause = new QTimer(this);
     auto *pollCall = new client::CallSlot(this);
-    // The main window reports an unreachable server, and the next poll tries again.
+    // Errors are ignored: the main window reports an unreachable server, and the next poll retries.
     const auto judge = [this, state, pollCall, &secret](const ApiResult<api::Agent> &response) {
         if (!response || !response->lastSeenAt)
             return;
@@ -319,7 +320,7 @@ void CreateAgentDialog::awaitAgent(const QUuid &id, const QString &name, SecretR
         QObject *context = pollCall->start();
         session().agents().get(id, context, pollCall->ending<api::Agent>(judge));
     });
-    // Each refused call would be an event of the audit trail.
+    // Don't poll without the permission, because every denied call would add an audit event.
     if (session().may(model::permissions::agentList))
         pause->start(std::chrono::seconds(2));
     else

@@ -12,7 +12,8 @@ class CreateAgentDialog final : public FormFields<NewAgent, AgentSecretDialog>
     Q_OBJECT
 
 public:
-    /// `session` outlives this. If `preset` has a store, the agent is for that one.
+    /// `session` must outlive this dialog. If `preset` names a store, the agent is added to that
+    /// store.
     explicit CreateAgentDialog(Session &session, QWidget *parent = nullptr,
                                const NewAgent &preset = {});
 
@@ -25,10 +26,11 @@ private:
     void addFurtherStores();
     void addLogin();
     [[nodiscard]] bool hasOwnAuthority();
-    /// `secret` is the agent's token, if it has one.
+    /// Shows the steps for starting the agent. `secret` is its enrollment token if it has one, or
+    /// else its secret.
     void showSteps(const NewAgent &agent, const QUuid &id, const core::SecretBytes &secret);
-    /// Waits until the new agent has connected. Then nobody needs `secret` any more, and the dialog
-    /// follows the health of its stores.
+    /// Polls until the new agent has connected. It then marks `secret` as used, since it's no
+    /// longer needed, and keeps showing the health of the agent's stores.
     void awaitAgent(const QUuid &id, const QString &name, SecretReveal &secret);
 };
 

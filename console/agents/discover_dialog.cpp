@@ -35,7 +35,7 @@ void DiscoverDialog::chooseServedProvider()
 {
     constexpr int maxAgents = 1000;
     m_session.agents().list({.limit = maxAgents}, m_agents, [this](const auto &agents) {
-        // Without an answer, the user chooses.
+        // If the call fails, leave the choice to the user.
         if (!agents)
             return;
         const auto isServed = [&](const api::ProviderType &type) {

@@ -14,7 +14,7 @@ class DiscoverDialog final : public FormDialog
     Q_OBJECT
 
 public:
-    /// `session` outlives this.
+    /// `session` must outlive this dialog.
     explicit DiscoverDialog(Session &session, QWidget *parent = nullptr);
 
 Q_SIGNALS:

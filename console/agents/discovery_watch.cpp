@@ -47,10 +47,10 @@ void DiscoveryWatch::startFor(const api::Store &store)
 
 void DiscoveryWatch::follow(const QUuid &job)
 {
-    // The end of an earlier discovery would seem to be that of this one.
+    // Cancel any running poll, so that an earlier discovery's result isn't mistaken for this one's.
     m_call.cancel();
     m_page.refresh();
-    // Without this permission, the server shows no jobs.
+    // Without this permission, the user can't read jobs, so there is nothing to poll.
     if (!m_session.may(model::permissions::agentList))
         return m_page.showNotice({.text = tr("Discovery queued. An agent will pick it up.")});
     m_page.showNotice({.text = tr("Searching…"), .tone = Tone::Info});
@@ -67,7 +67,7 @@ void DiscoveryWatch::poll()
     m_session.apis().inventory.job(m_job, m_call, [this](const auto &response) {
         if (response)
             return judge(*response);
-        // The server may come back.
+        // The server may come back, so keep polling.
         if (response.error().isServerAway())
             return m_pause.start(maxPause);
         m_page.showNotice({.text = problemText(response.error()), .tone = Tone::Bad});

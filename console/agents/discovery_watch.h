@@ -1,4 +1,4 @@
-// Follows a discovery that the user has started, and tells on the page how it ends.
+// Tracks a discovery that the user started, and shows its outcome on the page.
 #pragma once
 
 #include "console/pages/record_page.h"
@@ -19,7 +19,7 @@ public:
 
     /// Opens the dialog that starts a discovery.
     void start();
-    /// Starts a discovery of that store.
+    /// Starts a discovery of `store`.
     void startFor(const api::Store &store);
 
 private:
@@ -33,11 +33,12 @@ private:
     client::CallSlot m_call{this};
     QTimer m_pause;
     QUuid m_job;
-    /// Time for an agent to start the job.
+    /// The deadline for an agent to start the job.
     QDeadlineTimer m_timeout;
 };
 
-/// Returns the main action of a page that shows what a discovery finds.
+/// Returns the “Discover secrets” action, which is the main action on pages that show discovery
+/// results.
 template <typename T> RecordAction<T> discovery(Session &session, Page &page)
 {
     if (!session.may(model::permissions::jobCreate))

@@ -78,14 +78,14 @@ QString jobScopeText(const Job &job)
     return parts.isEmpty() ? tr("any agent") : parts.join(u", "_s);
 }
 
-/// Returns the secret of the job, or its scope if the user may not see the secret.
+/// Returns the name of the job's secret, or the job's scope if the user may not see the secret.
 QString jobSubjectText(const Job &job)
 {
     return job.secretRef.isEmpty() ? jobScopeText(job) : job.shownName();
 }
 
-/// Returns how often an agent has started the job. The server counts only attempts that used a
-/// value.
+/// Returns how many times an agent has started the job. The server only counts attempts that used a
+/// value, so a job that has run counts as at least one.
 int attemptsOf(const Job &job)
 {
     const bool hasRun = job.claimedBy && job.status != JobStatus::Queued;
@@ -121,7 +121,8 @@ DetailContent contentOfJob(const Job &job, ObjectPage &page)
             {tr("Can run on"), jobScopeText(job)},
             {tr("Claimed until"), job.claimExpiresAt ? exactText(*job.claimExpiresAt) : QString()},
             {tr("Request ID"), job.requestId ? core::toText(*job.requestId) : QString(), true},
-            // The events of a request have its ID.
+            // A request's events use the request ID as their correlation ID, so don't show it
+            // twice.
             {tr("Correlation ID"),
              job.requestId == job.correlationId ? QString() : core::toText(job.correlationId),
              true}}};
@@ -185,7 +186,7 @@ public:
 
     void open(const QString &filter) override
     {
-        // They could hide the job of a link.
+        // Reset the filters, because they could hide the job that a link points to.
         m_type->setCurrentIndex(0);
         m_status->setCurrentIndex(0);
         RecordPage::open(filter);
@@ -204,7 +205,8 @@ QString jobMessage(const Job &job)
         return job.error;
     if (!job.result)
         return job.note;
-    // The server and the agent both count the secrets. The same number is said once.
+    // The server and the agent both report how many secrets were found. If they agree, show the
+    // number only once.
     static const QRegularExpression twice(uR"(^(Found (\d+) secrets?\b.*?) \2 secrets? found\.)"_s);
     QString message = job.result->text + u' ' + job.note;
     return message.replace(twice, uR"(\1)"_s).trimmed();
@@ -248,7 +250,8 @@ std::vector<Column<Job>> jobColumns(const NameOf &nameOf)
              .width = 176,
              .rank = 1,
              .exact = [](const Job &row) { return row.type.text(); }},
-            // A narrow list tells what has happened and why. The details name the others.
+            // A narrow table keeps the columns that say what happened and why. Who was involved is
+            // also in the details.
             text(u"requester"_s, tr("Requester"), 160, 3, &Job::requesterName),
             text(u"agent"_s, tr("Agent"), 160, 2,
                  [=](const Job &row) { return nameOf(row.claimedBy.value_or(QUuid())); }),

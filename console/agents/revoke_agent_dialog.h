@@ -14,7 +14,7 @@ class RevokeAgentDialog final : public FormDialog
     Q_OBJECT
 
 public:
-    /// `session` outlives this. `soleStores` names the stores that have no other agent.
+    /// `session` must outlive this dialog. `soleStores` names the stores that have no other agent.
     RevokeAgentDialog(Session &session, const api::Agent &agent, const QStringList &soleStores,
                       QWidget *parent = nullptr);
 

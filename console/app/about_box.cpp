@@ -19,7 +19,7 @@ void showAbout(QWidget &window)
                                     window.devicePixelRatioF()));
     about->setText(
         tr("Secret Broker %1\nQt %2").arg(core::versionText(), QString::fromLatin1(qVersion())));
-    // People copy the version into their reports.
+    // Lets people copy the version into a bug report.
     about->setTextInteractionFlags(Qt::TextSelectableByMouse);
     about->open();
 }

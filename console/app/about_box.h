@@ -1,4 +1,4 @@
-// The versions of the console and of Qt.
+// Shows the About box with the console and Qt versions.
 #pragma once
 
 #include <QWidget>

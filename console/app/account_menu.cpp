@@ -30,7 +30,7 @@ void AccountMenu::showState()
 {
     for (QAction *action : {m_password, m_secondFactor, m_sessions, m_locks})
         action->setEnabled(m_session.isSignedIn());
-    // The identity provider has its own password and second factor.
+    // For single sign-on users, the identity provider manages the password and second factor.
     for (QAction *action : {m_password, m_secondFactor})
         action->setVisible(m_session.user().hasPasswordLogin);
 }

@@ -1,4 +1,4 @@
-// Menu items for the own account of the signed-in user.
+// Menu items for the signed-in user's account.
 #pragma once
 
 #include "console/session/session.h"

@@ -126,7 +126,8 @@ void CommandPalette::setObjects(std::vector<PaletteCommand> objects, const QStri
     m_commands.resize(m_commandCount);
     std::move(objects.begin(), objects.end(), std::back_inserter(m_commands));
     m_whenEmpty = whenEmpty;
-    // Objects arrive while the user chooses. The first row is no choice.
+    // Objects can arrive while the user is choosing, so keep the selection. The first row doesn't
+    // count, because it's selected by default.
     const QString chosen = m_list->currentRow() > 0 ? m_list->currentItem()->text() : QString();
     search();
     if (const auto same = m_list->findItems(chosen, Qt::MatchExactly); !same.isEmpty())

@@ -1,4 +1,4 @@
-// Command palette: search over all available actions, and over the objects that others find for it.
+// The command palette searches all available actions, plus the objects supplied with `setObjects`.
 #pragma once
 
 #include <functional>
@@ -30,8 +30,8 @@ public:
 
     [[nodiscard]] QString words() const { return m_words->text().simplified(); }
 
-    /// Replaces the objects. Those that match follow the commands. `whenEmpty` is shown if nothing
-    /// matches; without it, the palette says just that.
+    /// Replaces the searchable objects. Matching objects are listed after the commands. If nothing
+    /// matches, the palette shows `whenEmpty`, or a “No results” message if that is empty.
     void setObjects(std::vector<PaletteCommand> objects, const QString &whenEmpty);
 
 Q_SIGNALS:
@@ -45,7 +45,7 @@ private:
     void run();
 
     std::vector<PaletteCommand> m_commands;
-    /// The objects follow in `m_commands`.
+    /// The number of commands at the start of `m_commands`. The remaining entries are objects.
     std::size_t m_commandCount;
     QString m_whenEmpty;
     QLineEdit *m_words;

@@ -52,8 +52,8 @@ void ConsoleApplication::followState(Session::State state)
 {
     updateWindowIcon();
     const bool isSignedIn = state == Session::State::SignedIn;
-    // Removes the notice below once the user is back. When the user leaves, it removes all others,
-    // because the next person at the screen may be someone else.
+    // On sign-in, this withdraws the “paused” notice shown below. On sign-out or lock, it withdraws
+    // all other notices, because someone else may use the screen next.
     if (isSignedIn || m_isNotifying)
         m_messages.withdraw();
     if (state == Session::State::SigningIn)
@@ -92,7 +92,7 @@ core::Result<void> ConsoleApplication::chooseServer(const StartOptions &options)
             chosen = profile;
     }
     if (!options.email.isEmpty()) {
-        // The stored login belongs to a different account.
+        // Any stored login belongs to a different account, so don't resume it.
         if (options.email.compare(chosen.email, Qt::CaseInsensitive) != 0)
             chosen.isLoginRemembered = false;
         chosen.email = options.email;

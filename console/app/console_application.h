@@ -10,11 +10,12 @@ namespace sb::console {
 
 struct StartOptions
 {
-    /// INI file of profiles and layouts. Empty: the user's default file.
+    /// The INI file with profiles and layouts. If empty, the user's default file is used.
     QString settingsPath = {};
-    /// Server of the first login. A profile is created if none exists. Empty: the last used server.
+    /// The server to sign in to first. A profile is created for it if necessary. If empty, the last
+    /// used server is chosen.
     QString server = {};
-    /// Proposed account for the login.
+    /// The account to suggest in the sign-in form.
     QString email = {};
 };
 
@@ -31,7 +32,8 @@ public:
 
     [[nodiscard]] Theme &theme() { return m_theme; }
 
-    /// Returns InvalidValue when `options.server` is not a valid address.
+    /// Makes `options.server`, if set, the server to sign in to. Returns InvalidValue if it isn't a
+    /// valid address.
     [[nodiscard]] core::Result<void> chooseServer(const StartOptions &options);
     /// Raises the window and opens the request that `link` names. An invalid link only raises the
     /// window.
@@ -60,7 +62,7 @@ private:
     bool m_isNotifying = false;
 };
 
-/// Returns the path of the INI file of profiles and layouts.
+/// Returns the path of the INI file with profiles and layouts.
 [[nodiscard]] QString settingsPathOf(const StartOptions &options);
 
 } // namespace sb::console

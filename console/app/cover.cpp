@@ -50,7 +50,7 @@ void Cover::offerMenu(QMenu &menu)
         button->setToolTip(tr("Settings, theme and version (F10)"));
         button->setMenu(&menu);
         button->setPopupMode(QToolButton::InstantPopup);
-        // The keyboard has F10, and the focus belongs to the form.
+        // Leave the focus with the form. Keyboard users can open the menu with F10.
         button->setFocusPolicy(Qt::NoFocus);
         button->move(10, 10);
     }

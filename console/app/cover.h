@@ -1,4 +1,4 @@
-// Content of the main window: the pages, a message, or a form in the middle.
+// The main window's content: the pages, a message, or a centred form.
 #pragma once
 
 #include "console/forms/form_dialog.h"
@@ -16,16 +16,16 @@ public:
     /// Takes ownership of `pages`.
     explicit Cover(QWidget *pages, QWidget *parent = nullptr);
 
-    /// Adds a button for the menu while the pages are covered.
+    /// Adds a button that opens `menu` while the pages are covered.
     void offerMenu(QMenu &menu);
 
     void showPages();
     void showText(const EmptyStateText &text);
-    /// The form becomes a part of the window. It is still closed like a dialog.
+    /// Embeds the form in the window. It still closes like a dialog.
     void showForm(FormDialog &form);
 
 Q_SIGNALS:
-    /// The user pressed the button of the message.
+    /// The user clicked the message's button.
     void actionTriggered();
 
 private:

@@ -30,7 +30,7 @@ void report(std::FILE *stream, const QString &line)
     std::fprintf(stream, "%s\n", qPrintable(line));
 }
 
-/// The window manager decides.
+/// On Linux, the window manager decides who gets the focus.
 void yieldFocus()
 {}
 

@@ -1,4 +1,4 @@
-// What the console needs of the desktop, where Linux and Windows differ.
+// Desktop functions that are implemented differently on Linux and Windows.
 #pragma once
 
 #include <cstdio>
@@ -9,15 +9,16 @@
 
 namespace sb::console {
 
-/// Returns false when there is no display, because Qt would abort. Help needs no display.
+/// Checks that a display is available, because Qt would abort without one. The help options don't
+/// need a display.
 [[nodiscard]] bool findDisplay(int argc, char *argv[]);
-/// Writes a line for the person who has started the program. On Windows it appears in a message
-/// box if nobody reads the stream.
+/// Writes a line for the person who started the program. On Windows, it appears in a message box
+/// unless the stream is redirected.
 void report(std::FILE *stream, const QString &line);
-/// Lets the console that runs already take the focus from this program.
+/// Allows an already running console to take the focus from this process.
 void yieldFocus();
 
-/// Whether the system's theme is dark. Returns nullopt if only its palette tells.
+/// Whether the system theme is dark. Returns nullopt if that can only be inferred from the palette.
 [[nodiscard]] std::optional<bool> isDesktopDark();
 /// Calls `onChange` when isDesktopDark() may have changed, while `context` exists.
 void watchDesktopTheme(QObject *context, const std::function<void()> &onChange);

@@ -22,7 +22,7 @@ std::optional<std::chrono::milliseconds> idleTimeOfX11()
     xcb_connection_t *connection = x11 ? x11->connection() : nullptr;
     if (!connection)
         return std::nullopt;
-    // A call of an extension that the server lacks would end the connection.
+    // Calling an extension that the X server lacks would close the connection.
     const auto *extension = xcb_get_extension_data(connection, &xcb_screensaver_id);
     if (!extension || !extension->present)
         return std::nullopt;
@@ -39,7 +39,7 @@ std::optional<std::chrono::milliseconds> idleTimeOfX11()
 
 void DesktopInput::ask()
 {
-    // Under Wayland, X11 knows only the input into its own windows.
+    // Under Wayland, X11 only sees input to X11 windows, so its idle time can't be used.
     if (!qEnvironmentVariableIsSet("WAYLAND_DISPLAY")) {
         if (const auto ago = idleTimeOfX11())
             Q_EMIT seen(*ago);
@@ -50,7 +50,7 @@ void DesktopInput::ask()
     }
 }
 
-/// GNOME has its own interface.
+/// GNOME reports the idle time through its own D-Bus interface.
 void DesktopInput::askMutter()
 {
     const QString service = u"org.gnome.Mutter.IdleMonitor"_s;

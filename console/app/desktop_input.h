@@ -1,5 +1,5 @@
-// Tells when somebody has last used keyboard or mouse, in any program of the desktop. Windows and
-// X11 know it, and under Wayland GNOME, KDE Plasma and the compositors based on wlroots.
+// Reports when the keyboard or mouse was last used in any program on the desktop. Works on Windows
+// and X11, and on Wayland with GNOME, KDE Plasma and wlroots-based compositors.
 #pragma once
 
 #include <chrono>
@@ -19,7 +19,8 @@ class DesktopInput : public QObject
 public:
     explicit DesktopInput(QObject *parent = nullptr) : QObject(parent) {}
 
-    /// Emits `seen`, now or soon. Emits nothing on a desktop that does not tell.
+    /// Emits `seen`, either immediately or shortly afterwards. Emits nothing if the desktop doesn't
+    /// report its idle time.
     void ask();
 
 Q_SIGNALS:

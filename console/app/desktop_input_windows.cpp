@@ -9,7 +9,7 @@ void DesktopInput::ask()
     LASTINPUTINFO last{.cbSize = sizeof last, .dwTime = 0};
     if (!::GetLastInputInfo(&last))
         return;
-    // Both times start again after 49 days. Their unsigned difference is right all the same.
+    // Both tick counts wrap around after 49 days, but their unsigned difference is still correct.
     const DWORD ago = ::GetTickCount() - last.dwTime;
     Q_EMIT seen(std::chrono::milliseconds(ago));
 }

@@ -13,7 +13,7 @@ namespace {
 
 /// Notices that arrive within this time are shown together.
 constexpr std::chrono::milliseconds gathering(600);
-/// Above this number, open messages are merged into one.
+/// If more messages than this would be open, they are merged into one.
 constexpr std::size_t maxMessages = 3;
 constexpr std::size_t maxNamed = 4;
 
@@ -43,13 +43,13 @@ DesktopMessages::DesktopMessages(QObject *parent) : QObject(parent)
 
 DesktopMessages::~DesktopMessages()
 {
-    // After this, a click on a message could no longer open anything.
+    // Close the messages, because clicking them could no longer open anything.
     withdraw();
 }
 
 void DesktopMessages::showNotice(const DesktopNotice &notice)
 {
-    // A new notice replaces the pending notice of the same request.
+    // A new notice replaces a pending notice about the same request.
     std::erase_if(m_due, [&](const DesktopNotice &due) {
         return !due.requestId.isNull() && due.requestId == notice.requestId;
     });

@@ -1,5 +1,5 @@
-// Desktop notifications through org.freedesktop.Notifications. A click opens the request of the
-// message. Many notices at once become one message.
+// Shows desktop notifications through org.freedesktop.Notifications. Clicking a message opens its
+// request. A burst of notices is merged into one message.
 #pragma once
 
 #include "console/app/notifier.h"
@@ -18,7 +18,7 @@ public:
     explicit DesktopMessages(QObject *parent = nullptr);
     ~DesktopMessages() override;
 
-    /// Shows the notice after a short delay, together with others that arrive until then.
+    /// Shows the notice after a short delay, together with any others that arrive in the meantime.
     void showNotice(const DesktopNotice &notice);
     /// Drops pending notices and closes open messages, e.g. when the user has signed out.
     void withdraw();
@@ -56,7 +56,7 @@ private:
     int m_epoch = 0;
 };
 
-/// Merges the notices into one: their number and the latest titles.
+/// Merges the notices into one that shows their count and the latest titles.
 [[nodiscard]] DesktopNotice summaryOf(const std::vector<DesktopNotice> &notices);
 
 } // namespace sb::console

@@ -18,7 +18,7 @@ bool findDisplay(int /*argc*/, char * /*argv*/[])
 
 void report(std::FILE *stream, const QString &line)
 {
-    // A program with windows has streams only if its caller has redirected them.
+    // A GUI program has no standard streams unless its caller redirected them.
     const HANDLE handle = ::GetStdHandle(stream == stdout ? STD_OUTPUT_HANDLE : STD_ERROR_HANDLE);
     if (::GetFileType(handle) != FILE_TYPE_UNKNOWN)
         std::fprintf(stream, "%s\n", qUtf8Printable(line));
@@ -45,7 +45,7 @@ std::optional<bool> isDesktopDark()
 void watchDesktopTheme(QObject *context, const std::function<void()> &onChange)
 {
     HKEY key = nullptr;
-    // Without the key, this version of Windows has no dark theme.
+    // If the key is missing, this version of Windows has no dark theme.
     if (::RegOpenKeyExW(HKEY_CURRENT_USER, themeKey, 0, KEY_NOTIFY, &key) != ERROR_SUCCESS)
         return;
     const HANDLE changed = ::CreateEventW(nullptr, FALSE, FALSE, nullptr);

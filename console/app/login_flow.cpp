@@ -125,7 +125,8 @@ void LoginFlow::ask(const QString &why)
     if (m_form && m_form->isWindow() == isOverPages)
         return;
     delete m_form;
-    // A change of the password ends the session, and the login after it may fail.
+    // Changing the password ends the session, and signing in again may fail. The password dialog
+    // then provides the explanation.
     const QString signInHint = m_newPassword ? m_newPassword->signInHint() : QString();
     m_form = new LoginDialog(m_session, m_store, m_credentials,
                              signInHint.isEmpty() ? why : signInHint, m_cover.window());
@@ -163,11 +164,12 @@ ChangePasswordDialog &LoginFlow::makeNewPassword()
 void LoginFlow::newPasswordAsked()
 {
     const bool isChanged = m_newPassword && m_newPassword->isChanged();
-    // The sign-in form that this opens tells the news of the dialog.
+    // Sign out before clearing `m_newPassword`, because the sign-in form that opens shows that
+    // dialog's hint.
     if (m_session.state() == Session::State::PasswordDue)
         signOut(tr("Your account needs a new password. Sign in to choose one."));
     m_newPassword = nullptr;
-    // Without a change, the stored session is still the right one.
+    // If the password wasn't changed, the stored session is still valid.
     if (!isChanged || !m_session.isSignedIn())
         return;
     keepLogin();
@@ -224,7 +226,7 @@ void LoginFlow::forgetEndedLogin()
 
 void LoginFlow::keepLogin()
 {
-    // While a password change is due, the token is short-lived: the change revokes it.
+    // Don't store the token while a password change is due, because the change will revoke it.
     if (!m_session.isSignedIn())
         return;
     const ConnectionProfile profile = m_session.profile();
@@ -248,7 +250,7 @@ void LoginFlow::askAboutCertificate(const QByteArray &certificate)
     if (m_trust)
         return;
     openWhenVisible([this, certificate] {
-        // Obsolete if the server has answered with the expected certificate since then.
+        // Skip the prompt if the server has since responded with the expected certificate.
         if (!m_session.offlineSince())
             return;
         const QSslCertificate shown(certificate, QSsl::Der);

@@ -1,5 +1,6 @@
-// Leads the user to a session: remembered login, sign-in form, password change, required second
-// factor, and questions about certificates. Also asks for a recent sign-in.
+// Guides the user through signing in: resuming a remembered login, the sign-in form, a password
+// change, a required second factor and certificate prompts. It also asks the user to reauthenticate
+// when a recent sign-in is needed.
 #pragma once
 
 #include "console/app/cover.h"
@@ -24,14 +25,15 @@ public:
     LoginFlow(Session &session, ProfileStore &store, CredentialStore &credentials, Cover &cover);
     ~LoginFlow() override;
 
-    /// First call after start. Resumes a remembered login or shows the sign-in form.
+    /// Resumes a remembered login or shows the sign-in form. Call this first, at startup.
     void begin();
-    /// Shows the sign-in form in place of the pages. After an ended session it is a dialog over
-    /// them.
+    /// Shows the sign-in form in place of the pages. If the session has expired, the form opens as
+    /// a dialog on top of them instead.
     void ask(const QString &why = {});
-    /// Also deletes the stored session.
+    /// Signs out and deletes the stored session.
     void signOut(const QString &why = {});
-    /// Opens a dialog over the pages. Does nothing without a session.
+    /// Opens the dialog for changing the password on top of the pages. Does nothing unless signed
+    /// in.
     void changePassword();
 
     [[nodiscard]] LoginDialog *form() const { return m_form; }
@@ -56,11 +58,13 @@ private:
     void waitForServer(const client::ApiError &error);
     /// Deletes the token from the keychain.
     void forgetToken();
-    /// Deletes a token that has ended, because the server would reject it at the next start.
+    /// Deletes the stored token after its session has ended, because the server would reject it at
+    /// the next start.
     void forgetEndedLogin();
-    /// Stores or deletes the token as the profile says. A keychain error is shown to the user.
+    /// Stores or deletes the token, depending on whether the profile remembers logins. A keychain
+    /// error is shown to the user.
     void keepLogin();
-    /// Opens a dialog now, or when the user opens the hidden window.
+    /// Calls `open` to open a dialog. If the window is hidden, this is deferred until it's shown.
     void openWhenVisible(std::function<void()> open);
 
     Session &m_session;
@@ -71,10 +75,11 @@ private:
     QPointer<ChangePasswordDialog> m_newPassword;
     QPointer<SecondFactorDialog> m_secondFactor;
     QPointer<TrustCertificateDialog> m_trust;
-    /// Reason of the next sign-out.
+    /// The explanation to show in the sign-in form after the next sign-out.
     QString m_why;
     bool m_isResuming = false;
-    /// The user has set up the required second factor. The session is fetched again.
+    /// Set after the user has set up the required second factor, while the session is being
+    /// reloaded.
     bool m_isSetUp = false;
     QTimer m_resumeAgain;
     std::function<void()> m_due;

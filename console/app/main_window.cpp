@@ -35,7 +35,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Lets the key of the action work in the window's dialogs too. Qt gives it only to the window.
+/// Makes the action's shortcut work in the window's dialogs too. By default, Qt only activates it
+/// in the window itself.
 void shareWithDialogs(QAction &action, const QWidget &window)
 {
     QObject::connect(qApp, &QApplication::focusChanged, &action,
@@ -51,7 +52,8 @@ void shareWithDialogs(QAction &action, const QWidget &window)
 
 const QString managingHeading = u"manage"_s;
 
-/// Returns the id under which the navigation or its tabs have the page.
+/// Returns the id that represents the page in the navigation and tabs. A subpage uses its parent's
+/// id.
 QString navigationId(const PageInfo &info)
 {
     return info.listId.isEmpty() ? info.id : info.listId;
@@ -79,7 +81,7 @@ MainWindow::MainWindow(Session &session, ProfileStore &store, CredentialStore &c
     connect(&m_session, &Session::userChanged, this, &MainWindow::buildPages);
     connect(&m_session, &Session::refreshDue, this, &MainWindow::refreshPages);
     m_session.pollWhile(this, [this] {
-        // In a dialog, the user may be about to vote or to reveal.
+        // Keep polling while a dialog is open, because the user may be about to vote or reveal.
         return !m_dialogs.isEmpty() || m_arePagesStale || !currentPage() ||
                currentPage()->needsPolling();
     });
@@ -118,7 +120,7 @@ MainWindow::~MainWindow()
     m_session.disconnect(this);
     m_navigation->disconnect(this);
     qDeleteAll(findChildren<QDialog *>(Qt::FindDirectChildrenOnly));
-    // Not `takeCentralWidget`: Qt would style all widgets again for their new parent.
+    // Avoid `takeCentralWidget`, because Qt would restyle every widget for its new parent.
     centralWidget()->hide();
     if (QWidget *focused = focusWidget())
         focused->clearFocus();
@@ -200,7 +202,7 @@ void MainWindow::makeMenu()
 
 void MainWindow::addFrameKeys()
 {
-    // The keys of the menu also work while the sidebar is covered.
+    // Keeps the menu's shortcuts working while the sidebar is covered.
     addAction(m_menu->menuAction());
     new QShortcut(Qt::Key_F10, this, this, [this] {
         m_menu->popup(mapToGlobal(QPoint(10, height() - m_menu->sizeHint().height() - scaled(52))));
@@ -271,7 +273,7 @@ void MainWindow::followState(Session::State state)
             [this] {
                 if (!m_session.isSignedIn())
                     return;
-                // Nothing has the focus if the browser was in front while the form closed.
+                // If the browser was in front when the form closed, no widget has the focus.
                 if (const QWidget *focused = focusWidget(); !focused || !focused->isVisible())
                     focusPage();
                 m_dialogs.showAgain();
@@ -326,7 +328,8 @@ void MainWindow::showProfile()
 
 void MainWindow::renewPages()
 {
-    // Rebuilding the pages would close open dialogs. The server checks permissions anyway.
+    // Wait until all dialogs are closed, because rebuilding the pages would close them. That's
+    // safe, since the server checks permissions anyway.
     if (!m_arePagesStale || !m_dialogs.isEmpty())
         return;
     const Page *shown = currentPage();
@@ -361,7 +364,7 @@ void MainWindow::buildPages()
         if (entry.info.isMadeAtOnce && mayOpen(entry.info))
             makePage(m_pageSlots.at(entry.info.id));
     }
-    // Developers start at their secrets.
+    // Developers start on the Secrets page.
     const bool isDeveloper = pageInfo(u"secrets"_s) &&
                              !m_session.may(model::permissions::secretApprove) &&
                              m_session.may(model::permissions::secretRequest);
@@ -458,7 +461,7 @@ void MainWindow::makePage(PageSlot &slot)
         offer();
     }
     connect(&made->heading(), &PageHeading::tabChosen, this, [this](const QString &tab) {
-        // Other tabs are views within the page.
+        // A tab that isn't a page is a view that the current page handles itself.
         if (pageInfo(tab))
             showPage(tab);
     });
@@ -511,7 +514,8 @@ void MainWindow::showPage(const QString &id, const QString &argument)
         currentPage()->notices().removeBrief();
     m_pages->setCurrentWidget(wanted);
     updateNavigation();
-    // The arrow keys of the navigation and the tabs lead from page to page.
+    // Keep the focus in the navigation or the tabs, so that the arrow keys can move on to the next
+    // page.
     if (isAtTabs && wanted->heading().tabs().isVisible())
         wanted->heading().tabs().setFocus();
     else if (!isAtNavigation)
@@ -551,15 +555,16 @@ void MainWindow::focusNextPart(bool isForward)
         focusFirstIn(*detail);
     else if (next == 1)
         focusPage();
-    // A part may have nothing that takes the focus.
+    // Fall back to the navigation if the part has no focusable widget.
     if (next == 0 || focusWidget() == before)
         m_navigation->setFocus(Qt::TabFocusReason);
 }
 
 bool MainWindow::focusNextPrevChild(bool next)
 {
-    // Qt also asks for the next widget when the one with the focus hides, for example a button
-    // after its click. Letters that follow must not reach the navigation.
+    // Qt also calls this when the focused widget is hidden, such as a button after it's clicked.
+    // Move the focus to the page in that case, so that further typing doesn't end up in the
+    // navigation.
     const QWidget *focused = focusWidget();
     const Page *shown = currentPage();
     if (!focused || focused->isVisible() || !shown || !shown->isVisible())
@@ -578,7 +583,7 @@ void MainWindow::offerNewRequest()
 {
     const Page *shown = currentPage();
     const QKeySequence key(QKeySequence::New);
-    // Qt gives a key with two owners to neither.
+    // If two objects claim the same shortcut, Qt triggers neither.
     const bool isTaken =
         shown && std::ranges::count(shown->findChildren<QShortcut *>(), key, &QShortcut::key) > 0;
     m_newRequestAction->setShortcut(isTaken ? QKeySequence() : key);

@@ -30,30 +30,32 @@ public:
                QWidget *parent = nullptr);
     ~MainWindow() override;
 
-    /// First call after start. Resumes a remembered login or shows the sign-in form.
+    /// Resumes a remembered login or shows the sign-in form. Call this first, at startup.
     void begin();
-    /// Returns nullptr when the user has no such page.
+    /// Returns the description of the page with this id, or nullptr if the user has no such page.
     [[nodiscard]] const PageInfo *pageInfo(const QString &id) const;
-    /// The same for the page itself. Makes it on first use.
+    /// Returns the page with this id, creating it on first use, or nullptr if the user has no such
+    /// page.
     [[nodiscard]] Page *page(const QString &id);
     [[nodiscard]] Page *currentPage() const;
     void showPage(const QString &id, const QString &argument = {});
     void askForLogin(const QString &why = {});
-    /// Opens the request in the inbox. Without a login, it opens after the next login.
+    /// Opens the request in the inbox. If the user isn't signed in, it opens after the next
+    /// sign-in.
     void openRequest(const QUuid &id);
     /// Shows the window in front of all others, even if it was minimised.
     void raiseUp();
 
-    /// With a tray icon, the user can reopen a closed window.
+    /// Sets whether there is a tray icon, from which the user can reopen a closed window.
     void setHasTray(bool hasTray) { m_hasTray = hasTray; }
 
-    /// Ends the program, even if closing the window would only hide it.
+    /// Quits the program, even if closing the window would only hide it.
     void quit();
 
     /// Returns nullptr while no sign-in form is open.
     [[nodiscard]] LoginDialog *loginDialog() const { return m_login.form(); }
 
-    /// The menu of the user's button and of F10.
+    /// The menu that opens from the user's button or with F10.
     [[nodiscard]] QMenu &menu() const { return *m_menu; }
 
     [[nodiscard]] const IdleLock &idleLock() const { return m_idle; }
@@ -64,7 +66,7 @@ Q_SIGNALS:
 
 protected:
     void closeEvent(QCloseEvent *event) override;
-    /// The Tab key follows the order of the screen.
+    /// Makes the Tab key follow the visual order of the widgets.
     bool focusNextPrevChild(bool next) override;
     void keyPressEvent(QKeyEvent *event) override;
 
@@ -73,17 +75,17 @@ private:
     struct PageSlot
     {
         const PageEntry *entry = nullptr;
-        /// Its item in the menu, if it has one.
+        /// The page's item in the Go menu, if it has one.
         QAction *go = nullptr;
         Page *made = nullptr;
     };
 
-    /// An entry of the navigation. It has the id of its first page.
+    /// An entry in the navigation, identified by the id of its first page.
     struct NavigationSection
     {
         QString title = {};
         QStringList pageIds = {};
-        /// Otherwise the entry appears only while one of its pages is open.
+        /// If false, the entry only appears while one of its pages is open.
         bool isListed = true;
         bool isManaging = false;
     };
@@ -93,28 +95,29 @@ private:
     [[nodiscard]] QWidget *makeWorkArea();
     void makeCentral();
     void followState(Session::State state);
-    /// Sets the focus to where it was before the console was locked or the session ended.
+    /// Restores the focus to where it was before the console was locked or the session ended.
     void returnFocus();
-    /// Shows the message on the page that the user sees.
+    /// Shows the message on the current page.
     void showNotice(const QString &text);
-    /// Sets the focus to the content of the current page.
+    /// Moves the focus to the content of the current page.
     void focusPage();
     void buildPages();
     /// Rebuilds the pages after a permission change.
     void renewPages();
     void addSection(const PageSection &section);
     [[nodiscard]] bool mayOpen(const PageInfo &info) const;
-    /// Shows the entries that the user has, and the tabs of the current one.
+    /// Shows the navigation entries available to the user, and the current entry's tabs.
     void updateNavigation();
     void showTabs(const QString &title, const QStringList &pageIds);
     /// Moves the focus from the sidebar to the list, to the detail, and back.
     void focusNextPart(bool isForward);
     void makePage(PageSlot &slot);
-    /// Leads into the page of the current entry in the navigation.
+    /// Moves the focus into the page that is selected in the navigation.
     void enterChosenPage();
     void showProfile();
     void refreshPages(const ReceivedEvents &events);
-    /// Offers a new request on every page. Ctrl+N belongs to the page's own action, if it has one.
+    /// Offers “New request” on every page. It gets Ctrl+N unless the page has its own action for
+    /// that shortcut.
     void offerNewRequest();
     void setCount(const QString &pageId, int count);
     void setTheme(ThemeChoice choice);
@@ -134,7 +137,7 @@ private:
     OfflineBanner *m_offline;
     Banner *m_expired;
     NavigationList *m_navigation;
-    /// By id.
+    /// Keyed by page id.
     std::map<QString, PageSlot> m_pageSlots;
     std::vector<NavigationSection> m_sections;
     QStackedWidget *m_pages;
@@ -148,7 +151,7 @@ private:
     QAction *m_refreshAction = nullptr;
     QAction *m_paletteAction = nullptr;
     OpenDialogs m_dialogs{*this};
-    /// Focus before the console was locked or the session ended.
+    /// The widget that had the focus before the console was locked or the session ended.
     QPointer<QWidget> m_focusBefore;
     bool m_arePagesStale = false;
     int m_waiting = 0;
@@ -156,7 +159,7 @@ private:
     /// Position and size of the window while it is in the tray.
     QByteArray m_geometryBeforeTray;
     bool m_isQuitting = false;
-    /// Page and argument requested before the login.
+    /// The page and argument to open once the user has signed in.
     std::pair<QString, QString> m_wantedPage;
 };
 

@@ -15,7 +15,8 @@ using namespace Qt::StringLiterals;
 void MainWindow::quit()
 {
     m_isQuitting = true;
-    // Sends a close event to every window first. A dialog with a draft may cancel it.
+    // This first sends a close event to every window, so a dialog with unsaved input can cancel
+    // quitting.
     QCoreApplication::quit();
     m_isQuitting = false;
 }
@@ -23,7 +24,7 @@ void MainWindow::quit()
 void MainWindow::closeEvent(QCloseEvent *event)
 {
     m_store.setWindowGeometry(saveGeometry());
-    // Without a login there are no notifications to wait for.
+    // Don't stay in the tray unless signed in, because no notifications would arrive.
     const bool mayStay = m_hasTray && !m_isQuitting && m_session.isSignedIn();
     if (!mayStay || m_store.closing() == ClosingChoice::Quit)
         return QMainWindow::closeEvent(event);
@@ -73,7 +74,7 @@ void MainWindow::askWhetherToStay()
 
 void MainWindow::raiseUp()
 {
-    // The window manager would place a window that appears again like a new one.
+    // Restore the geometry, or the window manager would position the window as if it were new.
     if (const QByteArray savedGeometry = std::exchange(m_geometryBeforeTray, {});
         !savedGeometry.isEmpty())
         restoreGeometry(savedGeometry);

@@ -86,10 +86,10 @@ NavigationList::NavigationList(QWidget *parent) : QListWidget(parent)
     setAccessibleName(tr("Pages"));
     setAccessibleDescription(tr("The selected page is shown next to this list."));
     viewport()->setAttribute(Qt::WA_Hover);
-    // A click leads to the page, not to the list.
+    // A click should move the focus to the page, so this list only takes it from the Tab key.
     setFocusPolicy(Qt::TabFocus);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    // Scrolling by entries miscounts the hidden ones, and leaves the selected entry cut off.
+    // Scrolling per item miscounts hidden entries, which leaves the selected entry cut off.
     setVerticalScrollMode(ScrollPerPixel);
     setItemDelegate(new EntryDelegate(this));
     setUniformItemSizes(false);
@@ -133,7 +133,7 @@ void NavigationList::setOffered(const QString &id, bool isOffered)
     if (!item || item->isHidden() != isOffered)
         return;
     item->setHidden(!isOffered);
-    // The entry may have pushed the selected one out of sight.
+    // Showing the entry may have pushed the selected one out of view.
     scrollToItem(currentItem());
 }
 

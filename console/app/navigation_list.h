@@ -14,7 +14,7 @@ public:
 
     void addPage(const QString &id, const QString &title, const QString &icon,
                  const QString &shortcut);
-    /// Stands above the pages that are added next. It cannot be chosen.
+    /// Adds a heading above the pages that are added next. It can't be selected.
     void addHeading(const QString &id, const QString &title);
     void setCount(const QString &id, int count);
     void setOffered(const QString &id, bool isOffered);

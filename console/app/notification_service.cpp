@@ -1,4 +1,4 @@
-// The calls of DesktopMessages to org.freedesktop.Notifications.
+// The D-Bus calls that DesktopMessages makes to org.freedesktop.Notifications.
 #include "console/app/desktop_messages.h"
 
 #include <QDBusConnection>

@@ -1,4 +1,5 @@
-// Windows has no such service. Its messages are those of the tray, which shows what is untold.
+// Windows has no org.freedesktop.Notifications service. Every notice is reported as undelivered, so
+// the tray shows it instead.
 #include "console/app/desktop_messages.h"
 
 namespace sb::console {

@@ -17,12 +17,12 @@ using api::RequestStatus;
 
 namespace {
 
-/// Limit of the backlog. Further events are dropped.
+/// The maximum size of the backlog. Further events are dropped.
 constexpr std::size_t maxDue = 50;
 constexpr qsizetype maxAnnounced = 10'000;
 constexpr qsizetype maxNameLength = 120;
 
-/// Returns one line without characters that a desktop could interpret as markup.
+/// Returns `text` as a single line, without characters that a desktop could interpret as markup.
 QString plain(const QString &text)
 {
     QString made = oneLine(text.left(maxNameLength));
@@ -37,26 +37,28 @@ QString placeOf(const api::AccessRequest &request)
                                : place;
 }
 
-/// False if the event itself shows that it leads to no notice for `user`.
+/// Returns false if the event alone shows that `user` won't be notified, which saves fetching the
+/// request.
 bool mayLeadToNotice(const client::ChangeNotice &notice, const QString &user)
 {
     if (notice.content.value("actor"_L1).toString() == u"user:"_s + user || isStep(notice) ||
         notice.type.startsWith("wrap."_L1))
         return false;
     const bool isApproved = notice.content.value("data"_L1)["became_approved"_L1].toBool();
-    // No notice tells of a vote that leaves its request pending.
+    // A vote that leaves the request pending never causes a notice.
     if (notice.type == "request.approve"_L1 && !isApproved)
         return false;
-    // Servers up to version 0.4.0 do not name the requester.
+    // Servers up to version 0.4.0 don't send the requester, so assume that it could be this user.
     if (notice.content.value("requester_id"_L1).toString(user) == user)
         return true;
-    // Only the requester is told how a request ends.
+    // Only the requester is notified of a request's outcome.
     static const QSet<QString> ends{u"request.transition"_s, u"request.reject"_s,
                                     u"request.cancel"_s, u"request.expire"_s};
     return !ends.contains(notice.type) && !isApproved;
 }
 
-/// The members of a set share their notifications. For reads, they only share the first one.
+/// Returns the notice that all members of a set share. Reads only share the first notice, while
+/// they are pending.
 std::optional<DesktopNotice> noticeOfSet(const api::AccessRequest &member,
                                          const api::RequestSet &set, const QUuid &user)
 {
@@ -198,7 +200,7 @@ void Notifier::fetchNext()
 
 void Notifier::judge(const api::AccessRequest &request, bool hasChanged)
 {
-    // A comment is for the other side.
+    // Only notify the other party in the conversation about a comment.
     const QJsonObject comment = m_commenters.take(request.id);
     const bool isOfRequester =
         comment.value("actor"_L1).toString() == u"user:"_s + core::toText(request.requesterId);
@@ -214,14 +216,14 @@ void Notifier::judge(const api::AccessRequest &request, bool hasChanged)
     if (!hasChanged)
         return;
     const auto notice = noticeOf(request, m_session.user().id);
-    // An emergency is announced once, whatever happens to its request.
+    // An emergency approval is announced only once, however the request's status changes.
     QString state = request.mayReview.value_or(false)  ? u"review"_s
                     : request.rolloutFailure.isEmpty() ? request.status.text()
                                                        : u"rollout_failed"_s;
     QString subject = core::toText(request.id);
     if (notice && request.set && sharesNotice(request)) {
         subject = u"set "_s + core::toText(request.set->id);
-        // A correction needs a new vote.
+        // A correction needs a new vote, so it's announced again.
         state = notice->title +
                 core::toText(request.isPending() && request.correctsId ? request.id : QUuid());
     }

@@ -1,5 +1,5 @@
-// Selects the events that deserve a desktop notification: requests that the user may decide, and
-// the outcome of the user's own. Notices contain no value, key, justification or reason.
+// Decides which events get a desktop notification: requests that the user may decide, and the
+// outcomes of the user's own requests. Notices never contain a value, key, justification or reason.
 #pragma once
 
 #include "console/session/session.h"
@@ -16,7 +16,7 @@ struct DesktopNotice
 {
     QString title = {};
     QString text = {};
-    /// Request that a click opens. Null opens the inbox.
+    /// The request to open on a click. If null, a click opens the inbox.
     QUuid requestId = {};
     /// Stays on screen until it is dismissed or withdrawn.
     bool isPersistent = false;
@@ -27,12 +27,12 @@ class Notifier : public QObject
     Q_OBJECT
 
 public:
-    /// `session` outlives this.
+    /// `session` must outlive this object.
     explicit Notifier(Session &session, QObject *parent = nullptr);
     ~Notifier() override;
 
-    /// Number of requests that wait for the user. An increase is announced only while live updates
-    /// are unavailable.
+    /// Sets the number of requests waiting for the user. An increase is only announced while live
+    /// updates are unavailable.
     void setWaiting(int count);
 
 Q_SIGNALS:
@@ -52,15 +52,16 @@ private:
     QHash<QString, QString> m_announced;
     /// For each request, the comment event that hasn't been announced yet.
     QHash<QUuid, QJsonObject> m_commenters;
-    /// Those of `m_due` to which more has happened than a comment.
+    /// The requests in `m_due` that have had an event other than a comment.
     QSet<QUuid> m_changed;
     int m_waiting = -1;
 };
 
-/// Returns why no notifications arrive in this state: `Locked` or `Signed out`. Empty if signed in.
+/// Returns a label that explains why notifications are paused, `Locked` or `Signed out`, or an
+/// empty string if the user is signed in.
 [[nodiscard]] QString pauseLabelOf(Session::State state);
 
-/// Returns the notice for a request, or nothing when it does not concern `user`.
+/// Returns the notice for a request, or std::nullopt if the request doesn't concern `user`.
 [[nodiscard]] std::optional<DesktopNotice> noticeOf(const api::AccessRequest &request,
                                                     const QUuid &user);
 

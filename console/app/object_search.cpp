@@ -23,9 +23,11 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int maxOfOneKind = 8;
-/// Older servers cannot search requests. The page Requests finds older ones.
+/// Older servers can't search requests, so the newest ones are searched locally. Earlier requests
+/// can be found on the Requests page.
 constexpr int newestRequests = 500;
-/// Ordinary words can look like a database user's name, and must not search the whole history.
+/// Ordinary words can look like a database user's name, so this limit keeps them from triggering a
+/// search of the whole history.
 constexpr int maxSearchPages = 3;
 constexpr std::chrono::milliseconds searchPause(150);
 
@@ -61,7 +63,8 @@ QString requestResultTitle(const api::AccessRequest &request)
                                        request.requesterName, request.justification});
 }
 
-/// The name of a temporary database user has several parts, one of which is random.
+/// Whether the search text looks like the name of a temporary database user. Those names have
+/// several parts, one of which is random.
 bool mayBeDatabaseUser(const QString &words)
 {
     static const QRegularExpression name(uR"(\A(?=.*[-_])[\w-]{10,200}\z)"_s);
@@ -120,7 +123,7 @@ void ObjectSearch::fetchSecrets()
             if (response) {
                 m_secrets = std::move(response->items);
                 m_secretWords = words;
-                // Enter opens the first result.
+                // Put an exact match first, because Enter opens the first result.
                 std::ranges::stable_partition(m_secrets, [&](const api::DiscoveredSecret &secret) {
                     return secret.secretName == words;
                 });
@@ -144,12 +147,14 @@ void ObjectSearch::fetchRequestsOfDatabaseUser(const QString &cursor, int pagesL
                 return offer();
             }
             m_requestsOfDatabaseUser = std::move(response->items);
-            // The newest requests already cover other matches.
+            // Drop all other matches, because the search of the newest requests already covers
+            // those.
             std::erase_if(m_requestsOfDatabaseUser, [this](const api::AccessRequest &request) {
                 return !api::createsDatabaseUser(request) ||
                        hasAllWords(requestResultTitle(request), m_palette.words());
             });
-            // The server searches a limited number of requests per page.
+            // The server only searches a limited number of requests per page, so an empty page may
+            // be followed by matches.
             const bool mayBeOlder =
                 m_requestsOfDatabaseUser.empty() && !response->nextCursor.isEmpty();
             if (mayBeOlder && pagesLeft > 1)
@@ -169,7 +174,7 @@ void ObjectSearch::collect(const QString &pageId, const Objects &objects, Title 
         return;
     int count = 0;
     for (const auto &object : objects) {
-        // sbctl shows the beginning of an ID.
+        // Also match an ID prefix, because sbctl shows shortened IDs.
         constexpr qsizetype shortId = 8;
         QString title = titleOf(object);
         if (words.size() >= shortId && !title.contains(words) &&
@@ -189,7 +194,7 @@ void ObjectSearch::collect(const QString &pageId, const Objects &objects, Title 
 
 void ObjectSearch::collectLinked(std::vector<PaletteCommand> &found) const
 {
-    // Only the ID is read, so a link never leads to another server.
+    // Only the ID is taken from a link, so a link can never lead to another server.
     const QString words = m_palette.words();
     const QString linked = QUrl(words).path(QUrl::FullyEncoded);
     const auto id = core::uuidFromText(linked.section(u'/', -1, -1, QString::SectionSkipEmpty));
@@ -219,8 +224,8 @@ void ObjectSearch::offer()
         [this](const api::DiscoveredSecret &secret) {
             QString title =
                 resultTitle(tr("Secret"), {secret.shownName(), secret.matchingKeys.join(u", "_s)});
-            // The server also finds a secret by its other names. The palette only shows titles
-            // that have the words.
+            // The server also matches a secret's other names, but the palette only shows titles
+            // that contain the search words, so append them.
             if (m_secretWords == m_palette.words() && !hasAllWords(title, m_secretWords))
                 title += u" · "_s + m_secretWords;
             return title;

@@ -21,12 +21,14 @@ private:
     /// Fetches the names and the newest requests, once.
     void fetchLists();
     void fetchSecrets();
-    /// Lists don't have the names of database users, so only the server can find their requests.
+    /// Asks the server for the requests of the database user being searched for. Request lists
+    /// don't include database user names, so this can't be done locally.
     void fetchRequestsOfDatabaseUser(const QString &cursor, int pagesLeft);
     void offer();
-    /// Adds the request or secret of a pasted link or ID.
+    /// Adds the request or secret that a pasted link or ID refers to.
     void collectLinked(std::vector<PaletteCommand> &found) const;
-    /// Adds the first few of those that match. `titleOf` and `argumentOf` take one of `objects`.
+    /// Adds the first few matching `objects` to `found`. `titleOf` and `argumentOf` are each called
+    /// with one object.
     template <typename Objects, typename Title, typename Argument>
     void collect(const QString &pageId, const Objects &objects, Title titleOf, Argument argumentOf,
                  std::vector<PaletteCommand> &found) const;
@@ -41,7 +43,7 @@ private:
     QTimer m_typing;
     std::vector<api::AccessRequest> m_requests;
     std::vector<api::DiscoveredSecret> m_secrets;
-    /// What the server has found them for.
+    /// The search text that `m_secrets` was fetched for.
     QString m_secretWords;
     std::vector<api::AccessRequest> m_requestsOfDatabaseUser;
     QString m_problem;

@@ -65,12 +65,12 @@ void OpenDialogs::hide()
 
 void OpenDialogs::showAgain()
 {
-    // In stacking order.
+    // Show the dialogs in stacking order.
     for (const Hidden &hidden : std::exchange(m_hidden, {})) {
         if (!hidden.dialog)
             continue;
         hidden.dialog->show();
-        // QDialog selects the whole text of the field, and the next letter would replace it.
+        // QDialog selects the field's whole text, so the next keystroke would replace it.
         if (hidden.field) {
             hidden.field->setFocus();
             hidden.field->deselect();
@@ -82,7 +82,7 @@ void OpenDialogs::showAgain()
 void OpenDialogs::destroy()
 {
     m_hidden.clear();
-    // Deleting one dialog may delete its children in the list.
+    // Deleting a dialog also deletes its children, which may come later in the list.
     for (const QPointer<QDialog> &dialog : all())
         delete dialog;
 }

@@ -1,5 +1,5 @@
-// Dialogs over the main window. They are hidden while the session is locked or has ended, and shown
-// again to the same user. They are destroyed before the pages are rebuilt.
+// Manages the main window's dialogs. They are hidden while the session is locked or has ended, and
+// shown again if the same user signs back in. They are destroyed before the pages are rebuilt.
 #pragma once
 
 #include <vector>
@@ -13,23 +13,24 @@ namespace sb::console {
 class OpenDialogs
 {
 public:
-    /// `window` outlives this.
+    /// `window` must outlive this object.
     explicit OpenDialogs(QWidget &window) : m_window(window) {}
 
-    /// True when no dialog is open or hidden. Login and password dialogs are ignored by this class.
+    /// True if there are no open or temporarily hidden dialogs. This class ignores login and
+    /// password dialogs.
     [[nodiscard]] bool isEmpty() const;
-    /// Hides all dialogs and closes open menus. Typed text stays.
+    /// Hides all dialogs and closes open menus. Typed text is kept.
     void hide();
-    /// The focus and the cursor return to where they were.
+    /// Shows the hidden dialogs again, and restores the focus and cursor position.
     void showAgain();
-    /// Deletes immediately, because dialogs refer to pages that are deleted next.
+    /// Deletes the dialogs immediately, because they refer to pages that are about to be deleted.
     void destroy();
 
 private:
     struct Hidden
     {
         QPointer<QDialog> dialog = {};
-        /// Field with the focus, if it is a line, and its cursor.
+        /// The focused field, if it's a line edit, and its cursor position.
         QPointer<QLineEdit> field = {};
         int cursor = 0;
     };

@@ -1,4 +1,4 @@
-// All pages of the console, and the entries of the navigation.
+// The registry of all console pages and navigation entries.
 #pragma once
 
 #include "console/pages/page.h"
@@ -7,37 +7,38 @@
 
 namespace sb::console {
 
-/// An entry of the navigation. Several pages are its tabs.
+/// An entry in the navigation. If it has several pages, they are shown as tabs.
 struct PageSection
 {
-    /// Empty: that of its page.
+    /// If empty, the page's title is used.
     QString title = {};
     std::vector<PageEntry> pages = {};
-    /// Other users find its pages in the menu and the search.
+    /// If true, the entry is only listed for overseers. Other users can reach its pages through the
+    /// menu and the search.
     bool isForOverseers = false;
-    /// It stands below the heading “Manage”. Such entries come last.
+    /// If true, the entry is listed under the “Manage” heading. These entries must come last.
     bool isManaging = false;
 };
 
-/// A page of an earlier version. Its ID and its name in the search lead to its successor, which
-/// gets the same argument.
+/// A page from an earlier version. Opening its ID, or searching for its title, leads to its
+/// successor, which receives the same argument.
 struct FormerPage
 {
     QString id = {};
-    /// Empty: the search has no entry for it.
+    /// If empty, the page isn't offered in the search.
     QString title = {};
     QString successor = {};
-    /// Opens the successor, too.
+    /// Users with this permission may also open the successor.
     QString permission = {};
 };
 
 [[nodiscard]] const std::vector<PageSection> &allSections();
-/// The pages of all sections, and then those without an entry in the navigation.
+/// Returns the pages of all sections, in order.
 [[nodiscard]] const std::vector<PageEntry> &allPages();
 [[nodiscard]] const std::vector<FormerPage> &formerPages();
-/// Returns the successor of a page that is gone, and otherwise `id`.
+/// Returns the id of the successor if the page no longer exists, or else `id` itself.
 [[nodiscard]] QString todaysPageId(const QString &id);
-/// True for administrators and auditors: they may do more than request and approve.
+/// True for administrators and auditors, meaning users who may do more than request and approve.
 [[nodiscard]] bool isOverseer(const Session &session);
 
 } // namespace sb::console

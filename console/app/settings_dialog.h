@@ -14,8 +14,8 @@ class SettingsDialog final : public FormDialog
     Q_OBJECT
 
 public:
-    /// `store` must outlive the dialog. With `hasTray`, the program can keep running after its
-    /// window was closed.
+    /// `store` must outlive the dialog. If `hasTray` is true, the dialog offers to keep the program
+    /// running after its window is closed.
     SettingsDialog(ProfileStore &store, bool hasTray, QWidget *parent = nullptr);
 
 protected:

@@ -14,7 +14,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Looks like a search field, and names its key.
+/// A button that looks like a search field and shows its shortcut.
 class SearchButton final : public QToolButton
 {
 public:
@@ -42,7 +42,8 @@ protected:
     }
 };
 
-/// Shows its accessible name, since its text would take `&` for an access key.
+/// The button with the user's name. It paints its accessible name, because an `&` in a button's
+/// text would be treated as an access key.
 class PersonButton final : public QToolButton
 {
 public:

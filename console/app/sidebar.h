@@ -1,4 +1,5 @@
-// The left edge of the window: the server, the search, the pages, and the user with the menu.
+// The left edge of the window. It shows the server, the search button, the pages and the user's
+// menu button.
 #pragma once
 
 #include "console/app/navigation_list.h"
@@ -15,7 +16,7 @@ class Sidebar final : public QFrame
     Q_OBJECT
 
 public:
-    /// A click on the name of the user opens `menu`.
+    /// Clicking the user's name opens `menu`.
     Sidebar(QMenu &menu, QWidget *parent);
 
     [[nodiscard]] NavigationList &navigation() { return *m_navigation; }

@@ -17,13 +17,15 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr qint64 maxMessageSize = 1024;
-/// On Windows, a message is lost if its sender leaves before a busy instance has read it.
+/// How long to wait for the other instance. On Windows, a message is lost if the sender exits
+/// before a busy instance has read it.
 constexpr std::chrono::seconds timeout(10);
 constexpr std::chrono::seconds timeToFillLock(1);
 constexpr int attemptMilliseconds = 300;
 constexpr char received = '+';
 
-/// In a directory that only this user can write to, so that no other user can take the name.
+/// Returns the socket's path. It's in a directory that only this user can write to, so no other
+/// user can claim the name.
 QString socketOf(const QString &settingsPath)
 {
     const QByteArray which = QCryptographicHash::hash(
@@ -44,7 +46,7 @@ SingleInstance::SingleInstance(const QString &settingsPath, QObject *parent)
     : QObject(parent), m_name(socketOf(settingsPath)), m_lock(instanceLockOf(settingsPath))
 {
     QDir().mkpath(QFileInfo(settingsPath).absolutePath());
-    // A lock never becomes stale by age, only when its owner has ended.
+    // The lock never expires with age. It only becomes stale when its owner exits.
     m_lock.setStaleLockTime(0);
     m_server.setSocketOptions(QLocalServer::UserAccessOption);
     connect(&m_server, &QLocalServer::newConnection, this, &SingleInstance::take);
@@ -61,11 +63,12 @@ SingleInstance::Role SingleInstance::begin(const QString &message)
             listen();
             return Role::First;
         }
-        // The other instance may still be starting, or about to end.
+        // This can fail if the other instance is still starting or about to exit, so keep trying.
         if (handOver(message))
             return Role::Second;
-        // An instance that was killed before it wrote its process ID leaves a file that Qt never
-        // finds stale. The system refuses to remove the file of an instance that still runs.
+        // An instance that was killed before writing its process ID leaves a lock file that Qt
+        // never considers stale. Removing it is safe, because the system refuses to remove a
+        // running instance's file.
         if (filled.hasExpired() && !m_lock.getLockInfo(nullptr, nullptr, nullptr))
             m_lock.removeStaleLockFile();
         QThread::msleep(50);
@@ -75,7 +78,8 @@ SingleInstance::Role SingleInstance::begin(const QString &message)
 
 void SingleInstance::listen()
 {
-    // Removes the socket of a killed instance. The lock proves that no other instance listens.
+    // Remove any socket left by a killed instance. We hold the lock, so no other instance is
+    // listening.
     QLocalServer::removeServer(m_name);
     if (!m_server.listen(m_name))
         qWarning("cannot listen for other instances: %s", qPrintable(m_server.errorString()));

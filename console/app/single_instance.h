@@ -1,5 +1,5 @@
-// Single instance per user and settings file. A second start passes its link to the first instance
-// and ends.
+// Allows one instance per user and settings file. A second instance passes its link to the first
+// one and exits.
 #pragma once
 
 #include <memory>
@@ -10,8 +10,8 @@
 
 namespace sb::console {
 
-/// Returns the path of the lock file. It is not `<settings>.lock`, because QSettings locks that
-/// file for each write and would wait for this program.
+/// Returns the path of the lock file. It can't be `<settings>.lock`, because QSettings takes that
+/// lock for every write and would block on this program's own lock.
 [[nodiscard]] QString instanceLockOf(const QString &settingsPath);
 
 class SingleInstance : public QObject
@@ -20,25 +20,26 @@ class SingleInstance : public QObject
 
 public:
     enum class Role {
-        /// First instance. Receives the messages of later starts.
+        /// This is the first instance. It receives messages from instances started later.
         First,
-        /// Another instance runs and has received the message.
+        /// Another instance is running and has received the message.
         Second,
         /// Another instance is running but not responding.
         Unresponsive,
     };
 
-    /// Instances with the same `settingsPath` exclude each other.
+    /// Only one instance can run for each `settingsPath`.
     explicit SingleInstance(const QString &settingsPath, QObject *parent = nullptr);
     ~SingleInstance() override;
 
-    /// Sends `message` to the first instance if another one runs. The message is a link, or empty
-    /// to raise the window. Waits up to 10 s for the other instance. Returns First where no lock
-    /// can be created, e.g. in a read-only home.
+    /// Determines this instance's role. If another instance is running, sends it `message`, which
+    /// is either a link or empty to just raise the window, and waits up to 10 s for it. Returns
+    /// First if no lock can be created, e.g. in a read-only home directory.
     [[nodiscard]] Role begin(const QString &message);
 
 Q_SIGNALS:
-    /// Message of a later start. The sender is the same user, but the content is untrusted.
+    /// A message from an instance that was started later. The sender is the same user, but the
+    /// content is untrusted.
     void messageReceived(const QString &message);
 
 private:

@@ -26,9 +26,11 @@ bool takesWheelAsInput(const QObject *object)
     return object->inherits("QComboBox") || object->inherits("QAbstractSpinBox");
 }
 
-/// Gives message boxes, also those of Qt itself, the icons of the console. Underlines access keys
-/// only in menus, and while Alt is held. Keeps the wheel from editing a field. Selects a number
-/// that gets the focus, so that typing replaces it.
+/// Adjusts the Fusion style:
+/// - Message boxes, including Qt's own, use the console's icons.
+/// - Access keys are only underlined in menus or while Alt is held.
+/// - The mouse wheel doesn't change a field's value.
+/// - A spin box selects its number when it gets the focus, so that typing replaces it.
 class ConsoleStyle final : public QProxyStyle
 {
 public:
@@ -39,7 +41,7 @@ public:
     {
         if (hint == SH_UnderlineShortcut)
             return m_isAltHeld || qobject_cast<const QMenu *>(widget) ? 1 : 0;
-        // A list in the style of a menu would get a second frame.
+        // A menu-style popup would get a second frame.
         if (hint == SH_ComboBox_Popup)
             return 0;
         return QProxyStyle::styleHint(hint, option, widget, more);
@@ -58,12 +60,12 @@ public:
     {
         const QEvent::Type type = event->type();
         if (type == QEvent::Wheel && takesWheelAsInput(watched)) {
-            // Passes it on to the form, which scrolls.
+            // Pass the event on to the form, so that it scrolls instead.
             event->ignore();
             return true;
         }
         if (auto *number = type == QEvent::FocusIn ? qobject_cast<QSpinBox *>(watched) : nullptr) {
-            // A click places the cursor after this event.
+            // A click positions the cursor after this event, so in that case select the text later.
             const bool isClick =
                 static_cast<QFocusEvent *>(event)->reason() == Qt::MouseFocusReason;
             QMetaObject::invokeMethod(number, &QSpinBox::selectAll,

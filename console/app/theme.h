@@ -1,4 +1,4 @@
-// Palette, style sheet and fonts of the application, for the light and the dark look.
+// The application's palette, style sheet and fonts, for the light and dark themes.
 #pragma once
 
 #include "console/session/profile_store.h"

@@ -1,5 +1,5 @@
-// Tray icon, on desktops that have a tray. Shows the number of waiting requests and notifications,
-// and reopens the window.
+// The tray icon, on desktops that have a tray. It shows notifications and the number of waiting
+// requests, and reopens the window.
 #pragma once
 
 #include "console/app/notifier.h"
@@ -28,7 +28,7 @@ public:
     [[nodiscard]] const QSystemTrayIcon &trayIcon() const { return m_icon; }
 
 Q_SIGNALS:
-    /// The user wants the window in front.
+    /// The user asked to bring the window to the front.
     void raiseWanted();
     /// The user clicked a notification. The id is null when it is not about a single request.
     void requestWanted(const QUuid &requestId);
@@ -44,7 +44,8 @@ private:
     Session::State m_state = Session::State::SignedOut;
 };
 
-/// Returns the program's icon with the number on it. 0 shows no number; more than 99 shows `99+`.
+/// Returns the program's icon with `count` as a badge. 0 shows no badge, and more than 99 shows
+/// `99+`.
 [[nodiscard]] QIcon countedIcon(int count);
 
 } // namespace sb::console

@@ -1,4 +1,5 @@
-// The time since the last input, as Wayland compositors tell it (protocol ext-idle-notify-v1).
+// Gets the time since the last input from a Wayland compositor, using the ext-idle-notify-v1
+// protocol.
 #pragma once
 
 #include <chrono>
@@ -25,7 +26,8 @@ public:
     ~WaylandInput();
     Q_DISABLE_COPY_MOVE(WaylandInput)
 
-    /// Returns nullopt if the compositor does not tell. Connects to it with the first call.
+    /// Returns the idle time, or nullopt if the compositor doesn't report it. The first call
+    /// connects to the compositor.
     [[nodiscard]] std::optional<std::chrono::milliseconds> idleTime();
 
 private:
@@ -39,7 +41,7 @@ private:
     ext_idle_notifier_v1 *m_notifier = nullptr;
     ext_idle_notification_v1 *m_notification = nullptr;
     std::unique_ptr<QSocketNotifier> m_events;
-    /// Runs while nobody uses the desktop.
+    /// Runs while the desktop is idle.
     QElapsedTimer m_idle;
 };
 

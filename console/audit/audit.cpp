@@ -24,8 +24,8 @@ bool isAboutSecret(const AuditEvent &event)
     return event.resource.startsWith("secret:"_L1);
 }
 
-/// Returns the event with the secret of the row's title, or else with the row's only secret, or
-/// else null.
+/// Returns the event about the row's secret: the lead event if it's about a secret, or else an
+/// event about the only secret in the row. Returns null if there's no such event.
 const AuditEvent *eventOfSecret(const AuditRow &row)
 {
     if (isAboutSecret(row.lead()))
@@ -47,7 +47,8 @@ QString secretArgumentOfEvent(const AuditEvent &event)
                           event.metadata["secret_ref"_L1].toString());
 }
 
-/// Empty if the sentence does not begin with a person's name and address.
+/// Returns the acting user's name, or an empty string if the event's sentence doesn't begin with
+/// their name and email address.
 QString nameOfActingUser(const AuditEvent &event)
 {
     const auto &names = event.names;
@@ -119,7 +120,8 @@ AuditPage::AuditPage(const PageInfo &info, const PageContext &context, QWidget *
         showNotice({.text = tr("Could not load some suggestions. %1").arg(problemText(error)),
                     .tone = Tone::Bad});
     });
-    // The panel's own field stays hidden, and gets the words of the search. The panel can clear it.
+    // The panel's own filter field stays hidden and mirrors the search's free text. The panel can
+    // clear that field, and the search must then follow.
     panel().quickFilter().setFocusProxy(&m_filter->line());
     connect(&panel().quickFilter(), &QLineEdit::textChanged, this, [this](const QString &words) {
         if (words != m_filter->words())
@@ -212,7 +214,7 @@ std::vector<RecordAction<AuditRow>> AuditPage::rowActions()
 Callback AuditPage::linkOfName(const api::AuditName &name, const QString &text)
 {
     namespace may = model::permissions;
-    // The page for each kind of name, and its permission.
+    // The page that each kind of name links to, and the permission needed to open it.
     static const QHash<QString, std::pair<QString, QString>> pages{
         {u"user"_s, {u"users"_s, may::userEdit}},
         {u"role"_s, {u"roles"_s, may::roleEdit}},
@@ -267,7 +269,7 @@ void AuditPage::fetchRows(const client::PageRequest &wanted, QObject *caller, co
                           const client::Page<AuditEvent> &known)
 {
     const client::AuditFilter filter = filterFrom(listedFilter(), wanted.cursor);
-    // Most rows have one or two events.
+    // Most rows have one or two events, so fetch twice as many events as rows.
     const int limit =
         std::min(std::max(2 * wanted.limit, static_cast<int>(known.items.size())), largestPage);
     session().audit().list(
@@ -305,7 +307,7 @@ void AuditPage::offerOptions(QMenu &menu)
     addChoice(tr("&All events"), m_filter->summary().isEmpty(), [this] { search({}); });
     QStringList applied;
     for (auto [name, filter] : m_searches.all()) {
-        // A relative time moves with the clock.
+        // A relative period moves with the clock, so leave its start time out of the comparison.
         if (filter.lastSeconds > 0)
             filter.since = m_applied.since;
         if (filter == m_applied)
@@ -325,7 +327,7 @@ void AuditPage::offerOptions(QMenu &menu)
 
 void AuditPage::offerSearches(QMenu *menu, int row)
 {
-    // That file would have only the loaded rows, with their events folded.
+    // Remove the generic export, which would only write the loaded rows, with their events folded.
     delete menu->findChild<QAction *>(u"exportList"_s);
     const AuditEvent event = model().at(row).lead();
     using Field = AuditFilterBar::Field;
@@ -372,7 +374,8 @@ void AuditPage::showEmptyText()
 
 void AuditPage::received()
 {
-    // The list of actors has no names, and lacks people whose first event is newer.
+    // Collect actors from the events too. The server's list of actors has no names, and misses
+    // anyone whose first event happened after it was fetched.
     for (const AuditRow &row : model().rows()) {
         for (const AuditEvent &event : row.events)
             m_filter->addActor({.actor = event.actor, .actorDisplay = event.actorDisplay},

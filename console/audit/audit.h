@@ -1,4 +1,5 @@
-// Audit trail with all filters of the API, saved searches, correlated events and file export.
+// The audit trail page, with all of the API's filters, saved searches, related events and export to
+// a file.
 #pragma once
 
 #include "console/audit/audit_content.h"
@@ -11,7 +12,7 @@
 
 namespace sb::console {
 
-/// `words` are those of the search, which cannot be saved.
+/// Returns the dialog that saves a search. `words` is the search's free text, which can't be saved.
 [[nodiscard]] QDialog *saveAuditSearch(SavedSearches searches, const client::AuditFilter &filter,
                                        const QString &words, QWidget *parent);
 
@@ -25,7 +26,7 @@ public:
     /// Shows all events with that correlation id.
     void open(const QString &correlationId) override;
     void search(const client::AuditFilter &filter);
-    /// Exports the events of the list, also those that it has not loaded yet.
+    /// Exports all events that match the search, including those that the list hasn't loaded yet.
     void exportTo(const QString &path);
 
 Q_SIGNALS:
@@ -34,7 +35,8 @@ Q_SIGNALS:
 protected:
     void received() override;
 
-    /// People look for the correlation ID, and would mistake the event's own ID for it.
+    /// Hides the event's own ID, because people would mistake it for the correlation ID that they
+    /// are looking for.
     [[nodiscard]] QString shownId(int) const override { return {}; }
 
 private:
@@ -42,18 +44,21 @@ private:
 
     Record<AuditRow> record();
     std::vector<RecordAction<AuditRow>> rowActions();
-    /// Fetches events until `wanted` is whole. `known` has those that have arrived.
+    /// Fetches events until there are enough to fill the `wanted` page with complete rows. `known`
+    /// holds the events fetched so far.
     void fetchRows(const client::PageRequest &wanted, QObject *caller, const RowsDone &done,
                    const client::Page<api::AuditEvent> &known);
     [[nodiscard]] Callback linkOfName(const api::AuditName &name, const QString &text);
     [[nodiscard]] std::vector<Action> linksOfEvent(const api::AuditEvent &event, bool isInRun);
-    /// Fills the menu with the steps of jobs and the saved searches.
+    /// Fills the Options menu with the “Hide job steps” toggle and the saved searches.
     void offerOptions(QMenu &menu);
-    /// Whoever asks for one actor, action, object, request or secret wants all of its events. But
-    /// an agent that fetches a value to write it is no answer to “who has read it”.
+    /// Whether job steps may be hidden under the current filter. Someone who filters by an actor,
+    /// action, object, request or secret wants all of its events. The exception is a search for who
+    /// read a value, because an agent that fetches a value in order to write it doesn't count as a
+    /// reader.
     [[nodiscard]] bool mayHideSteps() const;
     [[nodiscard]] client::AuditFilter listedFilter() const;
-    /// Filters the list by the fields, if they have changed.
+    /// Applies the filter bar's filter to the list, and reloads the list if the filter has changed.
     void applyFilter();
     void showEmptyText();
     /// Adds searches for similar events to the row's context menu.
@@ -62,7 +67,7 @@ private:
 
     SavedSearches m_searches;
     AuditFilterBar *m_filter;
-    /// Filter of the shown list.
+    /// The filter that the list currently shows.
     client::AuditFilter m_applied;
     bool m_hidesSteps = true;
     bool m_showsAllFacts = false;

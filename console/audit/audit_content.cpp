@@ -17,7 +17,8 @@ using api::AuditName;
 
 namespace {
 
-/// Returns where the actor's name and address end in the text, or 0 if it begins otherwise.
+/// Returns the position where the actor's name and address end in the event's text, or 0 if the
+/// text doesn't begin with the actor.
 qsizetype endOfActor(const AuditEvent &event)
 {
     const auto &names = event.names;
@@ -28,11 +29,11 @@ qsizetype endOfActor(const AuditEvent &event)
     const AuditName &last = names[hasAddress ? 1 : 0];
     const auto end =
         std::clamp<qsizetype>(qsizetype{last.start} + last.length, 0, event.text.size());
-    // The range of a name leaves out its quotes.
+    // A name's range excludes its quotation marks, so skip the closing one.
     return event.text.mid(end).startsWith(u'”') ? end + 1 : end;
 }
 
-/// Adds the event's text between two positions. Names get `emphasis`, or are links.
+/// Appends the event's text from `from` to `to`. Names are shown with `emphasis` or as links.
 void addEventText(Sentence &sentence, const AuditEvent &event, qsizetype from, qsizetype to,
                   Emphasis emphasis, const AuditLink &link = {})
 {
@@ -50,7 +51,8 @@ void addEventText(Sentence &sentence, const AuditEvent &event, qsizetype from, q
     sentence.add(event.text.mid(from, to - from));
 }
 
-/// Servers before version 0.6.0 write no sentences.
+/// Returns the actor and the action's name. This is the fallback for servers before version 0.6.0,
+/// which don't send sentences.
 Sentence nameOfAction(const AuditEvent &event, Emphasis emphasis)
 {
     return Sentence()
@@ -85,7 +87,8 @@ QString dayHeading(core::Timestamp time)
     return QLocale::c().toString(dayOf(time), form) + u" · "_s + exactText(time).section(u' ', 2);
 }
 
-/// A trade-off or a change of approvers, which the server also records as a weakening.
+/// True for a trade-off or a change of approvers, both of which the server also records as a
+/// weakening.
 bool isMixedChange(const AuditEvent &event)
 {
     return event.action == "protection.weaken"_L1 && event.metadata.value("is_mixed"_L1).toBool();
@@ -145,7 +148,8 @@ std::vector<Chip> chipsOfEvent(const AuditEvent &event)
     return {};
 }
 
-/// Returns the note and the facts in one line.
+/// Returns the event's note and facts on one line. Unless `hasAllFacts` is set, only facts that
+/// show a change are included.
 QString moreOfEvent(const AuditEvent &event, bool hasAllFacts)
 {
     Sentence more(api::withLocalTimes(event.note));
@@ -156,7 +160,7 @@ QString moreOfEvent(const AuditEvent &event, bool hasAllFacts)
     return more.text;
 }
 
-/// Returns the sentence without its full stop, from a position on.
+/// Returns the event's sentence starting at `from`, without the full stop.
 Sentence eventTitle(const AuditEvent &event, qsizetype from, const AuditLink &link)
 {
     if (event.text.isEmpty())
@@ -197,7 +201,8 @@ ListRow auditListRow(const AuditRow &row)
     const AuditEvent &lead = row.lead();
     const core::Timestamp time = row.events.front().occurredAt;
     const auto count = static_cast<int>(row.events.size());
-    // The name of a secret needs the room more than the number of its request's steps.
+    // Omit the event count if all other events are routine steps, because the secret's name needs
+    // the space more.
     const bool isSingleAction =
         count == 1 || std::ranges::count_if(row.events, isRoutineStep) == count - 1;
     Sentence title;
@@ -232,7 +237,7 @@ DetailContent auditContent(const AuditRow &row, const AuditLink &link, bool hasA
                     {tr("Object"), lead.resource, true},
                     {accessRequestOf(lead).isEmpty() ? tr("Correlation ID") : tr("Request ID"),
                      core::toText(lead.correlationId), true}}};
-    // The actor's address stands below the title.
+    // Move the actor's address out of the title, to the line below it.
     if (const qsizetype end = endOfActor(lead); end > 0 && lead.actor.startsWith("user:"_L1)) {
         content.title.add(lead.text.left(lead.names.front().length));
         addEventText(content.title, lead, end, lead.text.size() - 1, Emphasis::None, link);
@@ -281,7 +286,7 @@ std::vector<Column<AuditRow>> auditRowColumns()
 
 QString accessRequestOf(const AuditEvent &event)
 {
-    // A refused request has an ID, but has never existed.
+    // A refused request has an ID, but was never created.
     if (event.action == "request.submit"_L1 && event.status != api::AuditStatus::Success)
         return {};
     if (event.resource.startsWith("request:"_L1))

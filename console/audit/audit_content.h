@@ -1,5 +1,5 @@
-// How a row of the audit trail looks in the list and in the detail. The server writes the
-// sentences.
+// How an audit trail row is shown in the list and the detail pane. The sentences come from the
+// server.
 #pragma once
 
 #include "console/audit/audit_rows.h"
@@ -9,23 +9,25 @@
 
 namespace sb::console {
 
-/// Returns what a click on a name does, or nothing.
+/// Returns the callback for a click on a name, or an empty callback if the name isn't a link.
 using AuditLink = std::function<Callback(const api::AuditName &name, const QString &text)>;
-/// Returns the links on the line of a folded event. `isInRun` is set in a run of sign-ins.
+/// Returns the links to show on a folded event's line. `isInRun` is true if the event is part of a
+/// run of sign-ins.
 using AuditEventLinks =
     std::function<std::vector<Action>(const api::AuditEvent &event, bool isInRun)>;
 
 [[nodiscard]] ListRow auditListRow(const AuditRow &row);
-/// A folded event shows only its changes, unless `hasAllFacts` is set. `toggle` switches that.
+/// Returns the detail pane's content for a row. Folded events only show their changes unless
+/// `hasAllFacts` is set. `toggle` switches between the two views.
 [[nodiscard]] DetailContent auditContent(const AuditRow &row, const AuditLink &link,
                                          bool hasAllFacts, const Callback &toggle,
                                          const AuditEventLinks &linksOf = {});
-/// For the search of words, and for Ctrl+C. They have all events of a row.
+/// Returns the columns used for the text search and for Ctrl+C. They cover all events in a row.
 [[nodiscard]] std::vector<Column<AuditRow>> auditRowColumns();
 
-/// Returns the id of the access request that the event is about, or an empty text.
+/// Returns the id of the access request that the event is about, or an empty string.
 [[nodiscard]] QString accessRequestOf(const api::AuditEvent &event);
-/// Returns the name of a user or agent. Other actors have readable names, such as `The server`.
+/// Returns the name of a user or agent. Other actors get a readable name, such as `The server`.
 [[nodiscard]] QString actorText(const QString &actor, const QString &displayName);
 
 } // namespace sb::console

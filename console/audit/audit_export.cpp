@@ -113,7 +113,8 @@ std::vector<api::AuditEvent> AuditExport::matching(const client::Page<api::Audit
 
 void AuditExport::write(std::vector<api::AuditEvent> events)
 {
-    // The words depend on the reader and on today's names, so the JSON goes without them.
+    // Leave the readable text out of the JSON, because it depends on the viewer and on current
+    // names.
     for (api::AuditEvent &event : events) {
         for (const auto member : {"text"_L1, "names"_L1, "note"_L1, "facts"_L1})
             event.source.remove(member);

@@ -25,10 +25,10 @@ public:
     AuditExport(Session &session, client::AuditFilter filter, const QString &path,
                 QObject *parent = nullptr);
 
-    /// Leaves out the events of each row that the list would hide for these words.
+    /// Only exports events whose row the list would show when searching for `words`.
     void keepRowsWith(const QString &words) { m_words = words; }
 
-    /// `finished` is emitted later. Destroying the object cancels the export.
+    /// Starts the export, which ends with `finished`. Destroying the object cancels it.
     void start();
 
 Q_SIGNALS:
@@ -47,7 +47,7 @@ private:
     Session &m_session;
     client::AuditFilter m_filter;
     QString m_words;
-    /// The last row of a page, which may go on in the next one.
+    /// The events in the last row of the previous page. That row may continue on the next page.
     std::vector<api::AuditEvent> m_openRow;
     QSaveFile m_file;
     TableWriter::Format m_format;

@@ -38,7 +38,7 @@ bool isResource(const QString &text)
     return form.match(text).hasMatch();
 }
 
-/// Returns the ID of a request or of its link, or else an empty text.
+/// Returns the request ID if `text` is an ID or a link to a request, or else an empty string.
 QString correlationIn(QString text)
 {
     static const QRegularExpression link(uR"(\w+:/\S*/requests?/([0-9a-fA-F-]{36})\S*)"_s);
@@ -68,7 +68,8 @@ ChipChoice actorChoice(const api::AuditActor &actor)
             .icon = isUser ? u"user"_s : u"agents"_s};
 }
 
-/// The filter finds what somebody has done, not what was done to them.
+/// Prefixes an actor's chip with “By”, because the filter finds what someone did, not what was done
+/// to them.
 ChipChoice asAuditChip(ChipChoice choice)
 {
     if (fieldOfChip(choice) == AuditFilterBar::Field::Actor)
@@ -76,7 +77,7 @@ ChipChoice asAuditChip(ChipChoice choice)
     return choice;
 }
 
-/// True if the first choice is only one of several actions that the text may mean.
+/// True if the first suggestion is just one of several actions that the typed text could mean.
 bool guessesAction(const ChipChoices &found, const QString &typed)
 {
     constexpr auto action = AuditFilterBar::Field::Action;
@@ -100,7 +101,7 @@ QString searchedName(const api::DiscoveredSecret &secret)
 {
     const QString store =
         u"%1 %2 %3"_s.arg(secret.providerType, secret.clusterName, mountOf(secret));
-    // An older server sends no name.
+    // Older servers don't send the name.
     return secret.secretName.isEmpty() ? u"%1 (%2)"_s.arg(secret.secretRef, store.simplified())
                                        : secret.secretName;
 }
@@ -188,7 +189,7 @@ void AuditFilterBar::addActor(const api::AuditActor &actor, const QString &name)
     choice.name = name.isEmpty() ? m_actors.value(actor.actor).name : name;
     m_actors.insert(actor.actor, choice);
     choice = asAuditChip(choice);
-    // A saved search has only the ID.
+    // A saved search only stores the actor's ID, so update its chip with the name.
     ChipChoices chips = m_field->chips();
     for (ChipChoice &chip : chips) {
         if (chip.isSameAs(choice) && std::exchange(chip.text, choice.text) != choice.text)
@@ -206,7 +207,8 @@ void AuditFilterBar::fetchActors()
                 for (const api::AuditActor &actor : response->items)
                     addActor(actor);
             } else if (response.error().status != 404) {
-                // An older server has no such list. Otherwise, the next search tries again.
+                // Retry with the next search. A 404 isn't an error: older servers don't have this
+                // list.
                 m_areActorsKnown = false;
                 Q_EMIT failed(response.error());
             }
@@ -236,7 +238,8 @@ void AuditFilterBar::fetchNames()
 
 void AuditFilterBar::fetchSecrets(const QString &search)
 {
-    // Each refused call would be an event of this list.
+    // Don't call without the permission, because every denied call would add an event to the audit
+    // trail.
     if (search.isEmpty() || !m_session.may(model::permissions::secretList))
         return;
     m_session.apis().inventory.secrets(
@@ -295,7 +298,8 @@ ChipChoices AuditFilterBar::offer(const QString &typed) const
     ChipChoices found = choicesMatching(all + m_secrets + actors, typed);
     if (const QString id = correlationIn(typed); !id.isEmpty())
         found.append(choiceOf(Field::Correlation, id));
-    // After the secrets, because `eu:shop/db` has this form, too.
+    // List this after the secrets, because a secret name like `eu:shop/db` also looks like a
+    // resource.
     if (isResource(typed))
         found.append(choiceOf(Field::Resource, typed));
     if (!typed.isEmpty())
@@ -305,7 +309,7 @@ ChipChoices AuditFilterBar::offer(const QString &typed) const
 
 void AuditFilterBar::choose(const ChipChoice &choice)
 {
-    // The server takes one value for each filter.
+    // The server accepts one value per filter, so replace any chip for the same filter.
     ChipChoices chips = m_field->chips();
     chips.removeIf(
         [&](const ChipChoice &chip) { return fieldOfChip(chip) == fieldOfChip(choice); });

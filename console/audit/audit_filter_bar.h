@@ -1,4 +1,4 @@
-// The search of the audit trail: a field with a chip for each filter, and the period.
+// The audit trail's search bar: a field with a chip for each filter, and the time period.
 #pragma once
 
 #include "console/parts/chip_field.h"
@@ -15,21 +15,22 @@ class AuditFilterBar : public QWidget
     Q_OBJECT
 
 public:
-    /// `session` must outlive this.
+    /// `session` must outlive this widget.
     AuditFilterBar(Session &session, QWidget *parent);
 
     [[nodiscard]] QLineEdit &line() { return m_field->line(); }
 
-    /// Offers a person or an agent. `name` is empty if only the address is known.
+    /// Adds a person or agent to the suggestions. `name` is empty if only the address is known.
     void addActor(const api::AuditActor &actor, const QString &name = {});
 
     [[nodiscard]] client::AuditFilter filter() const;
-    /// What a row must contain besides. The server cannot search for that.
+    /// Returns the free text that rows must also contain. The server can't search for it, so it's
+    /// matched locally.
     [[nodiscard]] QString words() const;
     /// Replaces all chips, and emits `changed`.
     void setFilter(const client::AuditFilter &filter);
 
-    /// Returns e.g. `ann@example.org, Last 7 days`. Empty without filters.
+    /// Returns e.g. `ann@example.org, Last 7 days`, or an empty string if there are no filters.
     [[nodiscard]] QString summary() const;
 
     enum class Field { Secret, Actor, Action, Resource, Correlation, Words };
@@ -39,7 +40,7 @@ public:
 
 Q_SIGNALS:
     void changed();
-    /// Some suggestions are missing.
+    /// Some suggestions couldn't be loaded.
     void failed(const client::ApiError &error);
 
 private:
@@ -60,7 +61,7 @@ private:
     QDateTimeEdit *m_since = new QDateTimeEdit(this);
     QDateTimeEdit *m_until = new QDateTimeEdit(this);
     QMap<QString, ChipChoice> m_actors;
-    /// Those of the last search, because there are too many to load all.
+    /// The secrets found by the last search. There are too many to load them all.
     ChipChoices m_secrets;
     bool m_areActorsKnown = false;
     QTimer m_typing;

@@ -14,10 +14,10 @@ using api::AuditEvent;
 
 namespace {
 
-/// A page ends after so many events, even in the middle of a row.
+/// A page ends after this many events, even in the middle of a row.
 constexpr std::size_t maxEventsOfPage = 3000;
 
-/// The lowest rank gives a row its sentence.
+/// The event with the lowest rank provides the row's sentence.
 int rankAsLead(const AuditEvent &event)
 {
     static const QStringList purposes{u"protection.set"_s, u"protection.remove"_s,
@@ -25,8 +25,8 @@ int rankAsLead(const AuditEvent &event)
     return purposes.contains(event.action) ? 0 : isRoutineStep(event) ? 2 : 1;
 }
 
-/// The form of a rule saves its policy and workflow as a configuration. Returns the event that
-/// names the rule, or null if anything else has changed.
+/// If the events only change one rule, returns the event that names it. Otherwise returns null.
+/// This is needed because the rule form saves its policy and workflow by applying a configuration.
 const AuditEvent *onlyRuleIn(const std::vector<AuditEvent> &events)
 {
     const AuditEvent *policy = nullptr;
@@ -74,7 +74,8 @@ std::vector<AuditRow> joinedRows(std::vector<AuditRow> rows,
     return joined;
 }
 
-/// A cursor names the first event of the next row, by the two members that order the server's list.
+/// A cursor identifies the first event of the next row by its time and ID, which is how the server
+/// sorts the list.
 QString cursorAt(const AuditEvent &event)
 {
     return u"%1 %2"_s.arg(event.occurredAt.micros).arg(core::toText(event.id));
@@ -122,7 +123,7 @@ std::vector<AuditRow> foldEvents(const std::vector<AuditEvent> &events)
     rows.reserve(events.size());
     for (const AuditEvent &event : events)
         rows.push_back({.events = {event}});
-    // A sign-in that has changed something stays with these changes.
+    // Fold by call first, so that a sign-in that changed something stays with its changes.
     rows = joinedRows(joinedRows(std::move(rows), areOfOneCall), areSignInsOfOneDay);
     for (AuditRow &row : rows) {
         QJsonArray sources;
@@ -145,7 +146,7 @@ client::AuditFilter filterFrom(client::AuditFilter filter, const QString &cursor
 std::optional<client::Page<AuditRow>> pageOfRows(std::vector<AuditEvent> events, bool hasMore,
                                                  const client::PageRequest &wanted)
 {
-    // Events of the page before can have the same time as the cursor.
+    // Drop events from the previous page that have the same time as the cursor.
     if (!wanted.cursor.isEmpty())
         std::erase_if(events, [&, time = timeOfCursor(wanted.cursor)](const AuditEvent &event) {
             return event.occurredAt == time && cursorAt(event) > wanted.cursor;
@@ -161,7 +162,7 @@ std::optional<client::Page<AuditRow>> pageOfRows(std::vector<AuditEvent> events,
         events.pop_back();
         return client::Page<AuditRow>{.items = foldEvents(events), .nextCursor = next};
     }
-    // The last row may go on in events that have not arrived.
+    // Leave out the last row, because it may continue in events that haven't been fetched.
     const std::size_t whole = std::min(limit, rows.size() - 1);
     const QString next = cursorAt(rows[whole].events.front());
     rows.resize(whole);

@@ -1,4 +1,4 @@
-// The rows of the page Audit. Events that belong together share a row.
+// The rows on the Audit page. Events that belong together are folded into one row.
 #pragma once
 
 #include "shared/client/audit_event_api.h"
@@ -7,36 +7,39 @@ namespace sb::console {
 
 struct AuditRow
 {
-    /// That of the oldest event, so that it stays when a newer event joins the row.
+    /// The ID of the oldest event, so that it doesn't change when a newer event joins the row.
     QUuid id = {};
     /// Newest first.
     std::vector<api::AuditEvent> events = {};
-    /// The only event as the server sent it, or all of them as `events`.
+    /// The JSON of the row's only event as the server sent it, or an object with all of them in
+    /// `events`.
     QJsonObject source = {};
 
     bool operator==(const AuditRow &) const = default;
 
-    /// Returns the event that says best what the call was for.
+    /// Returns the event that best describes the purpose of the call.
     [[nodiscard]] const api::AuditEvent &lead() const;
     /// True if all events are successful sign-ins.
     [[nodiscard]] bool hasOnlySignIns() const;
 };
 
-/// True for what the server does for a call, beside the purpose of that call.
+/// True for steps that the server takes while handling a call, as opposed to the purpose of that
+/// call.
 [[nodiscard]] bool isRoutineStep(const api::AuditEvent &event);
-/// True for an event that must not hide among others: a refusal, a failure, an emergency, or rules
-/// that got weaker.
+/// True for an event that must not be folded in with others: a refusal, a failure, an emergency or
+/// a weakened rule.
 [[nodiscard]] bool standsAlone(const api::AuditEvent &event);
 
-/// Neighbours with the same call and actor become one row, and so do the sign-ins of a day that
-/// follow each other. `events` is sorted, newest first.
+/// Folds events into rows. Adjacent events with the same call and actor share a row, as do
+/// consecutive sign-ins on the same day. `events` must be sorted newest first.
 [[nodiscard]] std::vector<AuditRow> foldEvents(const std::vector<api::AuditEvent> &events);
 
-/// Returns the filter for the events from which the rows at a cursor of `pageOfRows` are made.
+/// Returns `filter` limited to the events needed for the rows from `cursor` onwards. The cursor
+/// comes from `pageOfRows`.
 [[nodiscard]] client::AuditFilter filterFrom(client::AuditFilter filter, const QString &cursor);
 
-/// Returns the wanted rows, each of them whole, or nothing if that needs more events. `events` is
-/// the start of the list for `filterFrom`, and `hasMore` says whether that list goes on.
+/// Returns the `wanted` page of complete rows, or std::nullopt if more events are needed. `events`
+/// are the first events that match `filterFrom`, and `hasMore` says whether more follow.
 [[nodiscard]] std::optional<client::Page<AuditRow>>
 pageOfRows(std::vector<api::AuditEvent> events, bool hasMore, const client::PageRequest &wanted);
 

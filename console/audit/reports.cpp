@@ -53,7 +53,8 @@ QString grantOriginText(const AccessReportRow &row)
                : tr("%1 and group %2").arg(row.grantedBy, groups);
 }
 
-/// The table must keep its room, so only the first groups are named.
+/// Returns the notes shown above a report. Only the first few groups are listed, to leave room for
+/// the table.
 template <typename Row> QString notesOfReport(const api::Report<Row> &report)
 {
     constexpr qsizetype most = 3;
@@ -118,7 +119,7 @@ QString reportedVotes(const RequestReportRow &row)
     return client::votesText(row.votes, exactText);
 }
 
-/// Names what an auditor looks for first.
+/// Returns the remarks that an auditor looks for first.
 QString reportedRemarks(const RequestReportRow &row)
 {
     QStringList remarks;
@@ -168,8 +169,8 @@ public:
           m_project(new ChoiceField(tr("Any project"), this))
     {}
 
-    /// Each export is an audit event, and each event refreshes the page. So it loads only when it
-    /// is opened, or when the user asks.
+    /// Fetching a report creates an audit event, and every event refreshes the page. To avoid a
+    /// loop, the report only loads when the page is opened or the user asks for it.
     void refresh() override
     {
         if (!std::exchange(m_isLoaded, true) || this->model().state() == TableModel::State::Failed)
@@ -236,7 +237,7 @@ protected:
         return {{contract::query_names::projectId, m_project->value()}};
     }
 
-    /// Returns what is wrong with a filter.
+    /// Returns an error message if a filter is invalid.
     [[nodiscard]] virtual QString problem() const { return m_project->problem(); }
 
     void hideEvent(QHideEvent *event) override
@@ -256,7 +257,7 @@ private:
             m_note->hide();
     }
 
-    /// A row of its own, because a small window has no room for them in the heading.
+    /// The filters get their own row, because a small window has no room for them in the heading.
     QHBoxLayout *m_filters = new QHBoxLayout;
     Banner *m_note;
     ChoiceField *m_project;
@@ -388,7 +389,7 @@ std::vector<Column<RequestReportRow>> requestReportColumns()
     Column<Row> secret = nameColumn(u"secret"_s, tr("Secret"), 224, &Row::secret);
     secret.text = &Row::shownName;
     secret.cut = Qt::ElideLeft;
-    // A narrow table leaves out the columns that the detail pane repeats, rather than cut others.
+    // Rather than truncating columns, a narrow table drops those that the detail pane also shows.
     const auto dispensable = [](Column<Row> column, int rank) {
         column.rank = rank;
         return column;

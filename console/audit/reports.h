@@ -1,4 +1,4 @@
-// The pages of the two reports for auditors. They are tabs of Audit.
+// The two report pages for auditors, shown as tabs under Audit.
 #pragma once
 
 #include "console/pages/page.h"

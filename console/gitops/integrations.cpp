@@ -54,7 +54,7 @@ ListRow rowOfEndpoint(const ArgocdEndpoint &endpoint)
             .note = oneLine(endpoint.baseUrl)};
 }
 
-/// The words are ArgoCD's health states.
+/// Returns the tone for one of ArgoCD's health states.
 Tone toneOfWord(const QString &word)
 {
     if (word == "Healthy"_L1)
@@ -62,7 +62,7 @@ Tone toneOfWord(const QString &word)
     return word == "Degraded"_L1 || word == "Missing"_L1 ? Tone::Bad : Tone::Muted;
 }
 
-/// Returns the name in bold, and the parts that are set in grey.
+/// Returns the name in bold, followed by the non-empty `parts` in grey.
 Sentence titleOfApplication(const QString &name, QStringList parts)
 {
     parts.removeAll(QString());
@@ -181,7 +181,7 @@ private:
 
     Session &m_session;
     PasswordField *m_token;
-    /// Token as it was sent, kept for a retry.
+    /// The token that was sent, kept in case of a retry.
     core::SecretBytes m_taken;
 };
 
@@ -214,7 +214,7 @@ Callback exportOfTable(const GitopsTable &table, ObjectPage &page)
     return page.exporting(table.many, columns, table.rows);
 }
 
-/// Hidden when the server has GitOps disabled.
+/// This page is hidden if GitOps is disabled on the server.
 class IntegrationsPage final : public RecordPage<ArgocdEndpoint>
 {
 public:
@@ -344,8 +344,9 @@ private:
         return line;
     }
 
-    /// The server asks ArgoCD for them, so they come only on demand. The first call shows whether
-    /// the address and the token of a new server are right, and does not wait for that.
+    /// Returns the section that lists the endpoint's applications. The server has to ask ArgoCD for
+    /// them, so they are only fetched on demand. An endpoint that has never been checked is queried
+    /// immediately, because the first call shows whether its address and token are correct.
     Section applicationsOf(const ArgocdEndpoint &endpoint,
                            const std::vector<GitopsAppMapping> &mappings)
     {
@@ -412,14 +413,15 @@ private:
             if (response && m_applications.empty())
                 m_applicationText = tr("This server's token cannot read any applications.");
             showCurrentRow();
-            // The call has updated the endpoint's health.
+            // The call also updated the endpoint's health, so reload the list.
             refresh();
         });
     }
 
     bool m_mayEdit;
     Support m_support = Support::Unknown;
-    /// The server whose applications these are, or why there are none.
+    /// The endpoint whose applications were fetched, the applications, and the text to show if
+    /// there are none.
     QUuid m_askedId;
     std::vector<ArgocdApplication> m_applications;
     QString m_applicationText;
@@ -436,7 +438,7 @@ bool isMapped(const ArgocdApplication &application, const GitopsAppMapping &mapp
         return false;
     if (!mapping.applicationNamespace.isEmpty())
         return mapping.applicationNamespace == application.applicationNamespace;
-    // That of ArgoCD, whose name only ArgoCD knows. Usually, it is this one.
+    // An empty namespace means ArgoCD's own. Only ArgoCD knows its name, but it's usually `argocd`.
     const QString usual = u"argocd"_s;
     return application.applicationNamespace == usual ||
            std::none_of(all.begin(), all.end(), [&](const ArgocdApplication &each) {
@@ -511,8 +513,8 @@ QDialog *newMapping(Session &session, NameDirectory &names, const GitopsAppMappi
     form->line(u"application_name"_s, tr("&Application"), &GitopsAppMapping::applicationName,
                {.tip = tr("The application's name in Argo CD"),
                 .whenEmpty = tr("Enter the application name.")});
-    // The empty pointer matches every error that no other field shows.
-    // The call sends the rules as they are typed, so the mapping need not have them.
+    // The empty JSON pointer matches any error that no other field shows.
+    // The setter does nothing, because `create` sends the rules straight from the editor.
     ScopeEditor *rules = form->bounds(
         {}, tr("Secrets &used"), {api::rulesOf, [](GitopsAppMapping &, const api::Scope &) {}},
         {u"provider_type"_s, u"secret_ref_prefix"_s, u"environment"_s, u"project_id"_s,

@@ -13,7 +13,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Only brackets or a tab tell a name from a mistyped address before the next one.
+/// Returns the pattern for one list entry. A name only counts if angle brackets or a tab follow it.
+/// Otherwise, a mistyped address could be taken for the name of the next one.
 QRegularExpression addressEntryPattern()
 {
     const QString name = uR"re(("(?:[^"\\\v]|\\.)*"|'[^'<>\v]*'|[^<>@;\t\v]*))re"_s;
@@ -40,7 +41,7 @@ void addInvitee(std::vector<api::Invitee> &people, const QString &address, const
     auto person = std::ranges::find_if(people, isSame, &api::Invitee::email);
     if (person == people.end())
         person = people.insert(people.end(), api::Invitee{.email = address});
-    // Mail programs repeat the address where they know no name.
+    // Email clients repeat the address as the name if they don't know one.
     if (person->displayName.isEmpty() && !isSame(name))
         person->displayName = name;
 }

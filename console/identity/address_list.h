@@ -1,4 +1,4 @@
-// Lists of people, as mail programs and spreadsheets copy them.
+// Lists of people, in the formats copied from email clients and spreadsheets.
 #pragma once
 
 #include "shared/api/invitation.h"
@@ -8,10 +8,11 @@
 
 namespace sb::console {
 
-/// Reads `Ben Okafor <ben@example.org>; dora@example.org`, and returns each address once. Fails
-/// for words that belong to no address. The server checks the addresses themselves.
+/// Parses a list like `Ben Okafor <ben@example.org>; dora@example.org`, and returns each address
+/// once. Fails if any words don't belong to an address. The addresses themselves are validated by
+/// the server.
 [[nodiscard]] core::Result<std::vector<api::Invitee>> readAddressList(const QString &text);
-/// Returns what `readAddressList` reads as this person.
+/// Formats `person` so that `readAddressList` can parse it.
 [[nodiscard]] QString addressLine(const api::Invitee &person);
 
 } // namespace sb::console

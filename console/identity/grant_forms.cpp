@@ -1,4 +1,4 @@
-// The forms that give a role to a person or a group, and that set its end.
+// The forms that grant a role to a person or group, and that set a grant's end date.
 #include "console/forms/choice_detail.h"
 #include "console/forms/name_field.h"
 #include "console/forms/record_form.h"
@@ -43,7 +43,8 @@ template <typename Form> QComboBox *addGrantEnd(Form &form, FieldText text)
         return api::grantEndFromText(typed(),
                                      QDateTime::fromSecsSinceEpoch(currentTime().seconds()));
     };
-    // A duration counts from its input, so that the saved end is the one that the form has shown.
+    // A duration is resolved when it's typed, so that the saved end date is the one that the form
+    // showed.
     const auto end = std::make_shared<std::optional<core::Timestamp>>();
     QObject::connect(list, &QComboBox::editTextChanged, list, [=] {
         const auto time = typedEnd();
@@ -72,7 +73,7 @@ QString grantEndEffect(const UserRole &grant)
                              : QString();
 }
 
-/// Who has a role so far.
+/// The current holders of a role.
 struct RoleHolders
 {
     std::vector<UserRole> people = {};
@@ -89,7 +90,8 @@ struct RoleHolders
     }
 };
 
-/// True if `scope` only leaves out limits of `held`, or shortens its path.
+/// True if `scope` differs from `held` only by omitting some of its limits or shortening its path
+/// prefix.
 bool isWiderScope(const api::Scope &scope, const api::Scope &held)
 {
     return scope != held && std::ranges::all_of(scope, [&](const auto &limit) {
@@ -100,7 +102,8 @@ bool isWiderScope(const api::Scope &scope, const api::Scope &held)
            });
 }
 
-/// Until the user changes the scope, it is the one that all holders of the chosen role share.
+/// Base class of the forms that grant a role. Until the user changes the scope, it defaults to the
+/// one that all holders of the chosen role share.
 template <typename Grant> class GrantForm : public FormFields<Grant, FormDialog>
 {
 protected:
@@ -138,7 +141,7 @@ protected:
              .describe = [this, id](const Grant &grant) { return m_names.nameOf(grant.*id); }});
     }
 
-    /// Adds the scope and the notes, after all other fields.
+    /// Adds the scope field and the notes. Call this after adding all other fields.
     void finish(const Grant &first)
     {
         m_scope = this->bounds(u"scope"_s, tr("&Where"), &Grant::scope, ScopeEditor::scopeKeys(),
@@ -251,7 +254,8 @@ private:
     {
         RuleEffect effect = effectOf(grant);
         const auto scopes = m_holders.scopes();
-        // The server's warning about the folder is more exact.
+        // Skip this warning if the server already warns about the folder, because its warning is
+        // more precise.
         if (scopes.empty() || m_preview->isBeyondFolder() ||
             !std::ranges::all_of(scopes, std::bind_front(isWiderScope, grant.scope)))
             return effect;
@@ -269,17 +273,17 @@ private:
                                         : tr("same as before"));
         const RuleEffect note = noteOf(grant);
         m_effect->showMessage(note.tone, note.text);
-        // The server's sentence replaces ours, but not our warnings.
+        // The server's preview replaces our description of the effect, but not our warnings.
         m_effect->setVisible(note.tone != Tone::Info || m_preview->isHidden());
     }
 
     ScopeEditor *m_scope = nullptr;
     Banner *m_effect = new Banner(this);
     ChangePreview *m_preview = nullptr;
-    /// The role of `m_holders`.
+    /// The role that `m_holders` belongs to.
     QUuid m_roleId;
     api::Scope m_preset;
-    /// What the user has sent before the holders were known.
+    /// A grant that the user submitted before the holders had loaded.
     std::optional<Grant> m_waiting;
     client::CallSlot m_holderCall{this};
 };
@@ -387,8 +391,8 @@ public:
         : GrantForm(session, names, tr("Add a group to a role"), tr("&Add group"), parent)
     {
         setObjectName(u"grantGroupRoleDialog"_s);
-        // The server compares the name byte by byte, and nobody types a blank at its end on
-        // purpose.
+        // The server compares the name byte by byte, but trimming it is fine, because nobody types
+        // a trailing space on purpose.
         line(u"group_name"_s, tr("&Group"), &GroupRole::group,
              {.hint = tr("Exactly as it appears in your identity provider (case-sensitive)."),
               .whenEmpty = tr("Enter a group name.")});
@@ -438,7 +442,7 @@ QDialog *grantGroupRole(Session &session, NameDirectory &names, const QUuid &rol
 QDialog *changeGrantEnd(Session &session, const UserRole &grant, const NameDirectory &names,
                         QWidget *parent)
 {
-    // Granting again moves the end.
+    // Granting the role again updates the end date of the existing grant.
     auto *form = new RecordForm<UserRole>(
         u"grantEndDialog"_s,
         tr("Set the end date of the “%1” role for %2")

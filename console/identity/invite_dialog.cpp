@@ -1,4 +1,5 @@
-// Invites colleagues. Without a mail server, it shows their links once.
+// The dialog for inviting people. If the server can't send email, the dialog shows their links
+// once.
 #include "console/forms/form_fields.h"
 #include "console/forms/once_dialog.h"
 #include "console/identity/address_list.h"
@@ -96,7 +97,8 @@ private:
     void offerRoles(const std::vector<api::Role> &roles)
     {
         int usual = 0;
-        // Other roles may be meant for one folder, and this grant has no scope.
+        // Only offer built-in roles. A custom role may be intended for one folder, and this grant
+        // has no scope.
         for (const api::Role &each : roles) {
             if (!each.isSystem)
                 continue;
@@ -108,10 +110,11 @@ private:
         session().broker().get(
             contract::pathOf(contract::routes::authMethods), {}, this,
             [this, usual](const client::ApiResult<client::JsonResponse> &methods) {
-                // The field must not change once the invitations are on their way.
+                // Don't change the role field once the invitations are being sent.
                 if (!methods || m_hasSent)
                     return;
-                // With an identity provider, the server refuses an invitation with a role.
+                // With an identity provider, the server refuses invitations that include a role, so
+                // don't preselect one.
                 m_hasProvider = !methods->value[u"identity_provider"].isUndefined();
                 if (!m_hasProvider && m_role->currentIndex() == 0)
                     m_role->setCurrentIndex(usual);
@@ -135,7 +138,8 @@ private:
             }
             inviteNext();
         };
-        // A second attempt needs a new link, so it has a new key and renews the invitation.
+        // A retry needs a new link, so each attempt uses a new idempotency key, which renews the
+        // invitation.
         session().apis().users.invite(person, core::toText(QUuid::createUuid()), call(), take);
     }
 
@@ -173,7 +177,8 @@ private:
         }
         if (m_causes.isEmpty())
             return;
-        // A note of its own, which the question before closing does not replace.
+        // Use a separate banner, so that the confirmation shown before closing doesn't replace this
+        // message.
         auto *refused = new Banner(this);
         refused->setObjectName(u"refused"_s);
         addBelowForm(*refused);
@@ -182,11 +187,11 @@ private:
 
     QPlainTextEdit *m_addresses = new QPlainTextEdit(this);
     QComboBox *m_role = new QComboBox(this);
-    /// One for each entry of the list.
+    /// One element for each entry in `m_role`.
     std::vector<std::optional<api::Role>> m_roles{std::nullopt};
     bool m_hasProvider = false;
     bool m_hasSent = false;
-    /// Those who are not invited yet.
+    /// The people who haven't been invited yet.
     std::vector<api::Invitee> m_left;
     QStringList m_failed;
     QStringList m_causes;

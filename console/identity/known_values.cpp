@@ -36,7 +36,7 @@ void fetchKnownPage(Session &session, const QUuid &userId, const client::PageReq
                         std::move(done));
 }
 
-/// Adds all further pages to `report`, which is empty at first.
+/// Fetches all remaining pages and appends them to `report`. Pass an empty report to start.
 void fetchKnownValues(Session &session, const QUuid &userId, const KnownValueReport &report,
                       QObject *caller, const client::ResponseCallback<KnownValueReport> &done)
 {
@@ -88,8 +88,8 @@ SecretToChange secretOfValue(const KnownValue &row)
     return {.name = row.secret, .draft = draft};
 }
 
-/// Returns the secrets of the chosen rows, each with all its keys that may be in use. The whole
-/// secret needs a request of its own.
+/// Returns the secrets of the chosen rows, each with all of its keys that may be in use. A row for
+/// a whole secret gets a separate entry, because it needs its own request.
 std::vector<SecretToChange> secretsOfValues(const std::vector<KnownValue> &rows,
                                             const std::function<bool(const KnownValue &)> &isChosen)
 {
@@ -113,7 +113,8 @@ bool needsNewValue(const KnownValue &row)
     return row.mayBeInUse() && !row.openChangeId;
 }
 
-/// `rows` are those of the list in `dialog`. The forms tell their result in `result`.
+/// Returns the actions for the list in `dialog`, whose rows are in `rows`. The forms show their
+/// outcome in `result`.
 std::vector<RecordAction<KnownValue>>
 knownValueActions(Session &session, const QString &name,
                   const std::shared_ptr<std::vector<KnownValue>> &rows, QDialog *dialog,

@@ -1,5 +1,5 @@
-// The server's report of the values that a user knows. When the user leaves, those in use need new
-// ones.
+// The server's report of the secret values that a user knows. When the user leaves, any that are
+// still in use must be replaced.
 #pragma once
 
 #include "console/pages/page.h"
@@ -14,10 +14,11 @@ namespace sb::console {
 [[nodiscard]] std::vector<Column<api::KnownValue>> knownValueColumns();
 /// True if the signed-in user may read the audit trail and all requests.
 [[nodiscard]] bool seesKnownValues(const Session &session);
-/// Returns a banner with their number, and with a button for `showKnownValues`.
+/// Returns a banner that shows how many values the user knows, with a button that opens
+/// `showKnownValues`.
 [[nodiscard]] QWidget *knownValuesNote(const PageContext &context, const api::User &user,
                                        QWidget *parent);
-/// Lists them, the most urgent first, and offers a request for new values.
+/// Returns a dialog that lists the values, most urgent first, and offers to request new ones.
 [[nodiscard]] QDialog *showKnownValues(const PageContext &context, const api::User &user,
                                        QWidget *parent = nullptr);
 

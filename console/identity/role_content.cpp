@@ -1,4 +1,4 @@
-// The detail of a role: who has it, what it allows, and which rules need it.
+// The detail pane for a role: who has it, what it allows, and which rules need it.
 #include "console/identity/people.h"
 #include "console/style/time_text.h"
 #include "console/texts/permission_text.h"
@@ -24,7 +24,7 @@ bool seesHolders(const Session &session)
            holdsEverywhere(session, may::auditRead);
 }
 
-/// A short text stands at the right of the name, and a long one below it.
+/// Puts short terms to the right of the name, and long ones below it.
 void putTerms(CardLine &line, const QString &terms)
 {
     constexpr qsizetype longestAside = 24;
@@ -77,7 +77,8 @@ Section holderSection(Session &session, const Role &role, const Loaded<HolderPag
     return section;
 }
 
-/// Has only its heading if no group has the role.
+/// Returns the section that lists the groups with this role. If there are none, it has only a
+/// title.
 Section groupSection(Session &session, const Role &role, ObjectPage &page)
 {
     Section section{.name = u"groups"_s, .title = tr("Groups with this role")};
@@ -88,7 +89,8 @@ Section groupSection(Session &session, const Role &role, ObjectPage &page)
     }
     const auto grants = loadAll<api::GroupRole>(
         page, u"groups"_s, callOf(session, &BrokerApis::groupRoles, &client::GroupRoleApi::list));
-    // Most roles have no group, so “Loading…” would only move the sections below.
+    // Show errors, but not “Loading…”. Most roles have no groups, so it would only make the
+    // sections below jump.
     if (grants.status != 0)
         section.text = grants.text;
     if (!grants)
@@ -169,10 +171,10 @@ CardLine ruleLine(const api::Policy &policy, const api::Workflow &workflow, cons
                   const NameDirectory &names, const Callback &open)
 {
     CardLine line{.name = tr("Rule"), .badge = {.icon = u"policy"_s}};
-    // An older server words no rule.
+    // Older servers don't send a description of the rule.
     const QString where =
         oneLine(policy.whereText.isEmpty() ? scopeWords(policy.selector, names) : policy.whereText);
-    // `Reads in …` is a plural.
+    // With a request type, the text is plural, as in `Reads in …`.
     if (policy.selector.contains(u"type"_s))
         line.title.addLink(where, open).add(tr(" need "));
     else if (policy.selector.empty())
@@ -207,7 +209,8 @@ Section ruleSection(Session &session, const Role &role, ObjectPage &page)
                 policy, *workflow, role, names,
                 mayOpen ? page.linkTo(u"policies"_s, core::toText(policy.id)) : Callback()));
     }
-    // Such a workflow also keeps the role from being removed.
+    // Also list workflows that no policy uses, because they too prevent the role from being
+    // removed.
     for (const api::Workflow &workflow : workflows->items) {
         if (!namesRole(workflow, role.id) ||
             std::ranges::count(policies->items, workflow.id, &api::Policy::workflowId) > 0)
@@ -226,7 +229,8 @@ Section ruleSection(Session &session, const Role &role, ObjectPage &page)
     return section;
 }
 
-/// Says “can” only if no scope and no kind of account limits that.
+/// Summarises what the role allows. It only says e.g. “3 people can …” if every holder is a person
+/// with an unscoped grant.
 QString roleSummary(const Role &role, const Loaded<HolderPage> &grants)
 {
     const QString abilities = abilitiesText(role.permissions);

@@ -1,4 +1,4 @@
-// Roles of users, and of groups of the identity provider.
+// Roles granted to users and to identity provider groups.
 #include "console/forms/list_dialog.h"
 #include "console/identity/people.h"
 #include "console/pages/access_notice.h"
@@ -21,7 +21,7 @@ using Kind = NameDirectory::Kind;
 
 namespace {
 
-/// Returns the granter's name if the granter is a user.
+/// Returns the granter's name if the granter is a user, or else `granter` itself.
 QString granterText(const QString &granter, const NameOf &nameOf)
 {
     const QString prefix = u"user:"_s;
@@ -30,13 +30,15 @@ QString granterText(const QString &granter, const NameOf &nameOf)
     return id ? nameOf(*id) : text;
 }
 
-/// Empty if no group gives the role, or if the reader may not see the groups.
+/// Returns the groups that grant the role. Empty if there are none, or if the signed-in user may
+/// not see them.
 QString givingGroups(const UserRole &grant)
 {
     return grant.source.value(u"from_groups").toVariant().toStringList().join(u", "_s);
 }
 
-/// No group gives it any more, but the user has kept it as the last administrator.
+/// True if no group grants the role any more, but the user kept it because they are the last
+/// administrator.
 bool outlastsItsGroup(const UserRole &grant)
 {
     return grant.source.value(u"outlasts_group").toBool();
@@ -98,7 +100,8 @@ std::vector<RecordAction<UserRole>> grantActions(Session &session, const NameDir
 {
     if (!session.may(model::permissions::userRoleEdit))
         return {};
-    // The next sign-in would restore what a group gives.
+    // A role that comes from a group can't be revoked here, because the next sign-in would restore
+    // it.
     const auto isRevocable = [](const UserRole &grant) {
         return !grant.fromGroup || outlastsItsGroup(grant);
     };
@@ -139,7 +142,7 @@ QString scopeWords(const api::Scope &scope, const NameDirectory &names)
 {
     const auto bound = scope.find(u"project_id"_s);
     const QString project = bound == scope.end() ? QString() : names.nameOf(QUuid(bound->second));
-    // The directory returns the ID of a project whose name is not known.
+    // The directory falls back to the ID if it doesn't know the project's name.
     return api::whereText(scope, core::uuidFromText(project) ? QString() : project);
 }
 
@@ -323,7 +326,7 @@ QDialog *grantApproverRole(Session &session, NameDirectory &names, api::Scope se
                            const api::Workflow &workflow, QWidget *parent)
 {
     const QUuid role = roleWithTooFew(workflow, names);
-    // A grant holds for both types of request.
+    // A grant applies to both request types, so its scope can't include one.
     selector.erase(u"type"_s);
     return grantRole(session, names, {}, {role, names.nameOf(role)}, parent, selector);
 }

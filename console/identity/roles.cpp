@@ -40,7 +40,8 @@ std::vector<Column<Role>> roleColumns()
         timeColumn(u"updated"_s, tr("Last updated"), 136, &Role::updatedAt)};
 }
 
-/// A role without permissions is there for its rules, so they are counted.
+/// Returns the note shown below the role's name. A role without permissions only exists to be used
+/// in rules, so its note counts those rules.
 QString rolePurpose(const Role &role, const NameDirectory &names)
 {
     if (role.isEmergencyRole)
@@ -127,7 +128,7 @@ std::vector<RecordAction<Role>> roleActions(Session &session, NameDirectory &nam
          .placement = ActionPlacement::Main}};
 }
 
-/// Offers no group on a server without an identity provider.
+/// The Roles page. It hides “Add group” if the server has no identity provider.
 class RolesPage final : public RecordPage<Role>
 {
 public:
@@ -145,7 +146,8 @@ public:
         session().broker().get(
             contract::pathOf(contract::routes::authMethods), {}, this,
             [this](const client::ApiResult<client::JsonResponse> &methods) {
-                // In doubt it is offered, because its form warns of a group without members.
+                // Offer the action if the call fails, because its form warns about groups without
+                // members anyway.
                 m_offersGroups = !methods || !methods->value[u"identity_provider"].isUndefined();
                 showCurrentRow();
             });
@@ -177,7 +179,7 @@ Record<Role> roles(Session &session, NameDirectory &names)
         .row = [&names](const Role &role) { return roleRow(role, names); },
         .sections = std::bind_front(roleContent, std::ref(session)),
         .names = {Kind::Projects, Kind::Workflows, Kind::Policies},
-        // The two groups need all roles at once.
+        // Load all roles at once, so that they can be grouped into built-in and custom roles.
         .list =
             [&session](client::PageRequest page, QObject *context,
                        client::ResponseCallback<client::Page<Role>> done) {

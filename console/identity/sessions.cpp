@@ -34,7 +34,7 @@ std::vector<Column<UserSession>> sessionColumns()
         textColumn(u"method"_s, tr("Signed in with"), 136, methodText)};
 }
 
-/// This session comes first, and then those that were used last.
+/// Sorts the current session first, followed by the most recently used.
 void putInOrder(std::vector<UserSession> &sessions)
 {
     const auto rank = [](const UserSession &each) {
@@ -114,7 +114,7 @@ Record<UserSession> sessions(Session &session, const QUuid &userId, const QStrin
                                     ResponseCallback<void> done) {
                      session.apis().userSessions.end(userId, chosen.id, context, std::move(done));
                  },
-             // To end its own session, the user signs out.
+             // To end the current session, the user signs out instead.
              .isPossible = [](const UserSession &row) { return !row.isCurrent; },
              .isDangerous = true},
             {.name = u"endOtherSessions"_s,

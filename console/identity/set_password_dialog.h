@@ -12,10 +12,10 @@ class SetPasswordDialog final : public FormDialog
     Q_OBJECT
 
 public:
-    /// `session` outlives this.
+    /// `session` must outlive this dialog.
     SetPasswordDialog(Session &session, const api::User &user, QWidget *parent = nullptr);
 
-    /// Does nothing while the server changes the password.
+    /// Doesn't close the dialog while the server is changing the password.
     void reject() override;
 
 protected:

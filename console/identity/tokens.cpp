@@ -33,7 +33,7 @@ std::vector<Column<ApiToken>> tokenColumns()
             timeColumn(u"used"_s, tr("Last used"), 128, &ApiToken::lastUsedAt, tr("never"))};
 }
 
-/// The token is shown once.
+/// Creates an API token and shows it once.
 class NewTokenDialog final : public FormFields<api::NewApiToken, OnceDialog>
 {
 public:
@@ -113,7 +113,7 @@ QDialog *newToken(Session &session, const api::User &user, QWidget *parent)
 
 Record<ApiToken> tokens(Session &session, const api::User &user)
 {
-    // Only the user can create a personal token.
+    // A personal token can only be created by its owner.
     const bool mayMake = user.isService() || user.id == session.user().id;
     Record<ApiToken> record{
         .one = tr("token"),

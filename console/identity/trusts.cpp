@@ -46,7 +46,7 @@ core::Result<QJsonObject> typedKeys(const QString &text)
     return text.trimmed().isEmpty() ? QJsonObject() : api::keySetFrom(text.toUtf8());
 }
 
-/// Adds a field of several lines, from which `parse` makes the member.
+/// Adds a multi-line field whose text `parse` converts into `member`.
 void addTrustLines(RecordForm<Trust> &form, const QString &key, const QString &label,
                    QJsonObject Trust::*member, core::Result<QJsonObject> (*parse)(const QString &),
                    const FieldText &text)

@@ -1,4 +1,4 @@
-// The trusts with which pipelines sign in as a service account.
+// Trusts, which let pipelines sign in as a service account.
 #pragma once
 
 #include "console/pages/record.h"

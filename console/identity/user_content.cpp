@@ -1,4 +1,4 @@
-// The detail of a user: roles, known values, sessions, tokens and trusts.
+// The detail pane for a user: roles, known values, sessions, tokens and trusts.
 #include "console/identity/known_values.h"
 #include "console/identity/people.h"
 #include "console/identity/trusts.h"
@@ -41,7 +41,8 @@ Section grantSection(Session &session, const User &user, ObjectPage &page)
     return section;
 }
 
-/// The server audits each look at the report, so selecting a user does not fetch it.
+/// This section only links to the report. The server audits every view of it, so it isn't fetched
+/// just because a user is selected.
 Section knownValueSection(const PageContext &context, const User &user, ObjectPage &page)
 {
     Section section{.name = u"known"_s,
@@ -60,7 +61,8 @@ Section knownValueSection(const PageContext &context, const User &user, ObjectPa
     return section;
 }
 
-/// Returns a section with a line for each object of the record, and with its actions as links.
+/// Returns a section with one line for each of the record's objects, with the record's actions as
+/// links.
 template <typename T>
 Section listSection(const QString &name, const QString &title, const Record<T> &record,
                     CardLine (*lineOf)(const T &), ObjectPage &page)

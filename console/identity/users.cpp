@@ -36,7 +36,8 @@ QString userStateText(const User &user)
                             : tr("active");
 }
 
-/// Returns e.g. `developer (Project: shop)` for each role. Empty while they are not known.
+/// Returns e.g. `developer (Project: shop)` for each of the user's roles, or an empty list until
+/// the roles have loaded.
 QStringList rolesOf(const User &user, const NameDirectory &names)
 {
     const auto grants = names.grantsOf(user.id);
@@ -90,7 +91,7 @@ ListRow userRow(const User &user, const NameDirectory &names)
             .note = note.text};
 }
 
-/// The server generates the password of a person, which is shown once.
+/// Creates a user. For a person, the server generates a password, which is shown once.
 class NewUserDialog final : public FormFields<User, OnceDialog>
 {
 public:
@@ -173,7 +174,7 @@ public:
         fillFields(user);
     }
 
-    /// Does nothing while the server makes the change.
+    /// Doesn't close the dialog while the server is making the change.
     void reject() override
     {
         if (!asksToWait())
@@ -183,7 +184,8 @@ public:
 protected:
     void send() override
     {
-        // Another user may have changed the other field.
+        // Only send the fields that were edited, because someone else may have changed the other
+        // one.
         const User wanted = typed();
         api::UserEdit edit;
         if (wanted.email != m_user.email)
@@ -220,7 +222,8 @@ private:
         const auto user = std::make_shared<User>();
         QDialog *dialog = newUser(
             session(), [user](const User &made) { *user = made; }, window());
-        // The dialog shows the password first. Queued, because a sign-out also closes it.
+        // Offer a role only after the dialog has closed, because it shows the password first. The
+        // connection is queued because signing out also closes the dialog.
         connect(
             dialog, &QDialog::finished, this, [this, user] { offerRole(*user); },
             Qt::QueuedConnection);
@@ -290,7 +293,7 @@ QString userChange(const User &user)
     return tr("%1 was updated.").arg(oneLine(user.name()));
 }
 
-/// Puts the address into the text.
+/// Returns a function that inserts the user's email address into `text`.
 std::function<QString(const User &)> about(const QString &text)
 {
     return [text](const User &user) { return text.arg(oneLine(user.email)); };
@@ -305,7 +308,7 @@ Confirmation nameErasure(const User &user)
             .action = tr("&Erase name")};
 }
 
-/// Returns the actions for the ways in which a user signs in.
+/// Returns the actions that affect how a user signs in.
 std::vector<RecordAction<User>> signInActions(Session &session)
 {
     using client::UserApi;

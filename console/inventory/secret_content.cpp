@@ -51,7 +51,8 @@ std::vector<Fact> factsOfSecret(const SecretDetails &secret)
             {tr("ID"), core::toText(secret.id), true}};
 }
 
-/// Returns the environment, or the whole name if another column has the same environment.
+/// Returns a column's title: the environment, or the secret's full name if another column has the
+/// same environment.
 QString titleOfColumn(const SecretDetails &secret, const std::vector<ComparedSecret> &all)
 {
     const auto isThere = [&](const ComparedSecret &each) {
@@ -77,7 +78,8 @@ CardLine headOfKeys(const std::vector<ComparedSecret> &secrets)
     return line;
 }
 
-/// `key` is null if the secret is not known to have it.
+/// Returns one cell of the key comparison. `key` is null if the secret isn't known to have that
+/// key.
 Cell cellOfKey(const api::SecretKey *key, const SecretDetails &secret, const QString &column)
 {
     const auto grey = [](const QString &text) { return Sentence().add(text, Emphasis::Muted); };
@@ -91,7 +93,7 @@ Cell cellOfKey(const api::SecretKey *key, const SecretDetails &secret, const QSt
                 .tip = tip};
     if (!secret.keysKnownAt)
         return {.text = grey(tr("unknown")), .tip = tip};
-    // A chip has one line.
+    // A chip must fit on one line, so leave out long column titles.
     constexpr qsizetype longestTitle = 14;
     return {
         .chip = {column.size() > longestTitle ? tr("not present") : tr("not in %1").arg(column)},
@@ -261,7 +263,7 @@ Section sectionOfKeys(const std::vector<ComparedSecret> &secrets,
         }
         section.lines.push_back(std::move(line));
     }
-    // The card folds, and must not hide a difference then.
+    // A long card is folded, so move the differences to the top, where they stay visible.
     constexpr std::size_t keysAboveFold = 8;
     if (section.lines.size() > keysAboveFold)
         std::ranges::stable_partition(section.lines, [](const CardLine &line) {
@@ -274,7 +276,7 @@ Section sectionOfKeys(const std::vector<ComparedSecret> &secrets,
     }
     if (own.keys.empty() || secrets.size() == 1)
         section.aside = knownDeleteOf(own) ? tr("None") : api::withLocalTimes(own.keysText);
-    // The title has the word already.
+    // The section's title already says “Keys”, so just show the number.
     if (section.aside == counted(static_cast<int>(own.keys.size()), u"key"_s, u"keys"_s) + u'.')
         section.aside = QString::number(own.keys.size());
     return section;
@@ -291,7 +293,7 @@ TimelineEntry stepOfHistory(const SecretHistoryEntry &entry, const Callback &ope
     }
     const QString name = summary.startsWith(entry.requesterName) ? entry.requesterName : QString();
     step.title.add(name, Emphasis::Bold);
-    // People can choose their name.
+    // Also show the email address, because people can choose any name.
     if (name != entry.requesterEmail)
         step.title.add(u' ' + entry.requesterEmail, Emphasis::Muted);
     step.title.add(summary.mid(name.size()) + u' ').addLink(tr("Show request"), open);
@@ -313,7 +315,8 @@ std::vector<Column<SecretHistoryEntry>> historyColumns()
 {
     using Entry = SecretHistoryEntry;
     Column<Entry> when = timeColumn(u"at"_s, tr("When"), 184, &Entry::at);
-    // People look for a day, such as last Tuesday.
+    // Show the date instead of a relative time, because people look for a particular day, such as
+    // last Tuesday.
     when.text = [](const Entry &row) { return api::laterText(row.at); };
     return {when,
             {.id = u"text"_s,

@@ -1,4 +1,4 @@
-// What the detail of a secret shows, as data.
+// Builds the content of a secret's detail pane.
 #pragma once
 
 #include "console/parts/detail_content.h"
@@ -8,40 +8,43 @@
 
 namespace sb::console {
 
-/// A secret in the card of keys.
+/// One of the secrets that the Keys card compares.
 struct ComparedSecret
 {
     api::SecretDetails details = {};
-    /// Only siblings have it.
+    /// Opens the secret. Only set for siblings.
     Callback open = {};
 };
 
-/// The request that has deleted a secret.
+/// The request that deleted a secret.
 struct KnownDelete
 {
     /// Such as `Deleted by Dora Novak on …`.
     QString text = {};
-    /// Null for a user who may not ask for the undo.
+    /// Null if the user may not request an undo.
     QUuid requestId = {};
 };
 
-/// Returns none for a secret that is present, or that has gone in another way.
+/// Returns the request that deleted the secret, or std::nullopt if the secret is present or
+/// disappeared in some other way.
 [[nodiscard]] std::optional<KnownDelete> knownDeleteOf(const api::SecretDetails &secret);
-/// Returns what a row of the list tells of the details.
+/// Returns the details that can be filled in from a list row.
 [[nodiscard]] api::SecretDetails detailsOfRow(const api::DiscoveredSecret &row);
 /// Returns a request for the secret, without keys.
 [[nodiscard]] api::AccessRequest requestAbout(const api::SecretDetails &secret,
                                               api::RequestType type);
 [[nodiscard]] QStringList keyNamesOf(const api::SecretDetails &secret);
 
-/// Returns the content without its sections. `acknowledge` clears the outside-change flag.
+/// Returns the detail pane's content, without its sections. `acknowledge` clears the outside-change
+/// flag.
 [[nodiscard]] DetailContent contentOfSecret(const api::SecretDetails &secret,
                                             const Callback &acknowledge);
 [[nodiscard]] Note noteOfOpenRequest(const api::AccessRequest &request, const Callback &open);
-/// Compares the keys of the first secret with those of the others. `tickOf` gets each of its keys.
+/// Returns the section that compares the first secret's keys with those of the others. `tickOf`
+/// provides the checkbox for each of the first secret's keys.
 [[nodiscard]] Section sectionOfKeys(const std::vector<ComparedSecret> &secrets,
                                     const std::function<Tick(const QString &key)> &tickOf);
-/// `open` shows the request of the entry.
+/// Returns the timeline entry for a history entry. `open` shows its request.
 [[nodiscard]] TimelineEntry stepOfHistory(const api::SecretHistoryEntry &entry,
                                           const Callback &open, const Callback &undo);
 [[nodiscard]] std::vector<Column<api::SecretHistoryEntry>> historyColumns();

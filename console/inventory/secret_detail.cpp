@@ -180,7 +180,8 @@ void SecretDetail::render()
     if (m_id.isNull())
         return renderSeveral();
     const Loaded<SecretDetails> details = loadDetails(m_id);
-    // Without the keys, the form would ask for the name of one.
+    // Disable Rotate while the keys are loading, because the form would otherwise ask for a key
+    // name.
     m_rotate->setEnabled(details.value != nullptr || details.status != 0);
     if (details) {
         m_secret = *details;
@@ -195,7 +196,8 @@ void SecretDetail::render()
         addOpenRequests(content);
         content.sections = {keys(), history()};
     } else {
-        // An older server has no details, but its list has the secret.
+        // Older servers don't provide details, but the secret is in their list, so offer to search
+        // for it.
         const bool offersSearch = details.status != 0 && m_rows.empty() && !m_name.isEmpty();
         content.sections = {{.name = u"keys"_s,
                              .title = tr("Keys"),
@@ -228,7 +230,8 @@ void SecretDetail::offerButtons()
     if (m_secret.mayEdit)
         buttons << m_edit;
     const auto deleted = knownDeleteOf(m_secret);
-    // The row of a missing secret does not say whether it was deleted.
+    // A missing secret's row doesn't say whether it was deleted, so we can't tell until the details
+    // arrive.
     const bool mayBeDeleted =
         m_secret.state == api::SecretState::Missing && m_secret.keysText.isEmpty();
     if (m_secret.mayRequest && m_secret.state == api::SecretState::Present)
@@ -406,12 +409,13 @@ void SecretDetail::changeSeveral(const std::vector<api::DiscoveredSecret> &rows)
 void SecretDetail::rotate()
 {
     api::AccessRequest wanted = preset(RequestType::Patch);
-    // A random host, or a token that another system has issued, would break the application.
+    // By default, only rotate passwords. A random value for a host name, or for a token issued by
+    // another system, would break the application.
     static const QRegularExpression password(u"passw(or)?d$"_s,
                                              QRegularExpression::CaseInsensitiveOption);
     if (wanted.targetKeys.isEmpty())
         wanted.targetKeys = keyNamesOf(m_secret).filter(password);
-    // The user names the key in the form.
+    // If no keys are known, the user enters the key's name in the form.
     if (m_secret.keys.empty())
         wanted.targetKeys = QStringList{QString()};
     for (const QString &key : wanted.targetKeys)
@@ -434,10 +438,11 @@ void SecretDetail::requestDelete()
 void SecretDetail::undoDelete()
 {
     const auto deleted = knownDeleteOf(m_secret);
-    // The page may have changed behind an open menu.
+    // The secret may have changed while the menu was open.
     if (!deleted)
         return;
-    // The user may undo a delete without the right to see its request.
+    // Build the request here instead of fetching it, because the user may be allowed to undo a
+    // delete without being allowed to see its request.
     api::AccessRequest done = requestAbout(m_secret, RequestType::Patch);
     done.id = deleted->requestId;
     done.effectiveRef = m_secret.location.effectiveRef;
@@ -477,7 +482,7 @@ void SecretDetail::editWatch()
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(dialog, &QDialog::accepted, this,
             [this] { m_page.showNotice({.text = tr("Monitoring settings saved.")}); });
-    // One of its two calls may have succeeded before the user cancels.
+    // Refresh even on cancel, because one of the form's two calls may already have succeeded.
     connect(dialog, &QDialog::finished, &m_page, &Page::refresh);
     dialog->open();
 }

@@ -1,4 +1,4 @@
-// Fills the detail beside the list of secrets: loads its content and runs its actions.
+// Controls the detail pane next to the list of secrets: loads its content and runs its actions.
 #pragma once
 
 #include "console/pages/detail_loader.h"
@@ -14,20 +14,22 @@ namespace sb::console {
 class SecretDetail final : public QObject
 {
 public:
-    /// `page` owns the view, and must outlive this.
+    /// `page` owns the view, and must outlive this object.
     SecretDetail(Page &page, const PageContext &context);
 
     [[nodiscard]] DetailView &view() { return *m_view; }
 
-    /// Null while the detail shows no secret, or several.
+    /// Null while the pane shows no secret, or several.
     [[nodiscard]] const QUuid &shownId() const { return m_id; }
 
-    /// Shows the selected rows. Without any, the detail hides.
+    /// Shows the selected rows. If there are none, the pane is hidden.
     void show(std::vector<api::DiscoveredSecret> rows);
-    /// Shows a secret that a link names, and looks up its keys. It needs no row.
+    /// Shows the secret that a link points to, and looks up its keys. The secret doesn't have to be
+    /// in the list.
     void showId(const QUuid &id, const QString &name);
     void refresh();
-    /// Asks agents for the keys of the secret and its siblings. `show` and `refresh` start no job.
+    /// Asks agents for the keys of the secret and its siblings. Unlike this, `show` and `refresh`
+    /// never start a job.
     void lookUpKeys();
     void fillMenu(QMenu &menu);
 
@@ -44,9 +46,10 @@ private:
     [[nodiscard]] Section keys();
     [[nodiscard]] Section history();
     void offerButtons();
-    /// Returns a request for the ticked keys. A change of a secret with one key needs no tick.
+    /// Returns a request for the ticked keys. For a change to a secret with only one key, that key
+    /// needn't be ticked.
     [[nodiscard]] api::AccessRequest preset(api::RequestType type) const;
-    /// Opens a form. The inbox shows the request once it is sent.
+    /// Opens the request form. Once the request is sent, the inbox shows it.
     void request(const api::AccessRequest &wanted, bool isRotation = false);
     void rotate();
     void requestDelete();
@@ -66,16 +69,18 @@ private:
     QPushButton *m_rotate = nullptr;
     QPushButton *m_change = nullptr;
     QUuid m_id;
-    /// From the link that has led here.
+    /// The secret's name, taken from the link that opened it.
     QString m_name;
     std::vector<api::DiscoveredSecret> m_rows;
-    /// From the row, until the details have arrived. It has no ID without either.
+    /// Filled in from the list row until the details arrive. Its ID is null if neither is
+    /// available.
     api::SecretDetails m_secret;
     QStringList m_ticked;
     bool m_showsAllRequests = false;
-    /// After `lookUpKeys`: the secrets whose agents have been asked.
+    /// The secrets whose agents have already been asked for keys. Only set after `lookUpKeys`.
     std::optional<QSet<QUuid>> m_lookedUp;
-    /// The keys are read again while an agent is asked, and the requests are not.
+    /// Separate loaders, because the details are polled while an agent looks up the keys, but the
+    /// requests aren't.
     DetailLoader m_details{[this] { render(); }};
     DetailLoader m_requests{[this] { render(); }};
     QTimer m_keysPause;

@@ -63,7 +63,8 @@ public:
         fetch({});
     }
 
-    /// The panel refers to the model, which is an older child.
+    /// Delete the panel first. It refers to the model, which is an older child and would be deleted
+    /// before it.
     ~SecretHistoryDialog() override { delete m_panel; }
 
 private:

@@ -1,4 +1,4 @@
-// The whole history of a secret, as a table that can be searched and exported.
+// A secret's full history, as a table that can be searched and exported.
 #pragma once
 
 #include "console/pages/page.h"
@@ -8,7 +8,7 @@
 
 namespace sb::console {
 
-/// Returns a dialog that deletes itself. `page` leads to the request of an entry.
+/// Returns a dialog that deletes itself when closed. `page` is used to open an entry's request.
 [[nodiscard]] QDialog *showSecretHistory(Session &session, const api::SecretDetails &secret,
                                          Page &page);
 

@@ -1,4 +1,4 @@
-// The form for the due date of one secret, and for whether its changes outside count.
+// The form that sets a secret's due date and whether its outside changes are ignored.
 #include "console/forms/date_field.h"
 #include "console/forms/record_form.h"
 #include "console/pages/records.h"
@@ -14,7 +14,7 @@ using api::SecretDetails;
 
 namespace {
 
-/// Returns what people have set for this very secret.
+/// Returns the due date settings made for this secret itself, ignoring inherited ones.
 api::SecretDueEdit ownDueOf(const SecretDetails &secret)
 {
     return {.dueAt = secret.dueSource == DueSource::OwnDate ? secret.dueAt : std::nullopt,
@@ -83,7 +83,8 @@ QDialog *editSecretWatch(Session &session, const SecretDetails &secret, QWidget 
         {.hint = tr("Useful for secrets rotated by AWS or cert-manager.")});
     form->showEffectOf(effectOfSecretWatch);
     form->reserveRoom(140);
-    // Each part has a call and an audit event of its own, so only changed parts are sent.
+    // The due date and the outside-change setting each have their own call and audit event, so only
+    // send the ones that changed.
     const auto loaded = std::make_shared<SecretDetails>(secret);
     const auto get =
         [&session, loaded](const QUuid &id, QObject *context,

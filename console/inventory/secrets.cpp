@@ -22,14 +22,14 @@ using api::DiscoveredSecret;
 namespace {
 
 constexpr std::chrono::milliseconds typingPause(350);
-/// IDs of views. The others are the statuses of secrets.
+/// View IDs. Any other view ID is a secret status.
 const QString allSecrets;
 const QString pastDue = u"overdue"_s;
 const QString dueSoon = u"due"_s;
 const QString changedOutside = u"outside"_s;
 constexpr std::int64_t dueSoonSeconds = 30LL * 24 * 3600;
 
-/// They have a tab only while they are shown.
+/// Returns the less common views, which only have a tab while they are shown.
 std::vector<HeadingTab> rarerViewsOfSecrets()
 {
     return {{dueSoon, tr("Due within 30 days"), tr("Secrets that are overdue or due soon")},
@@ -42,7 +42,8 @@ bool isPresent(const DiscoveredSecret &secret)
     return secret.status == api::SecretStatus::Present;
 }
 
-/// Servers up to version 0.4.0 send no tags.
+/// Returns the secret's tags. Servers up to version 0.4.0 don't send any, so they are derived here
+/// in that case.
 std::vector<api::RequestTag> tagsOfSecret(const DiscoveredSecret &secret)
 {
     if (!secret.tags.empty())
@@ -62,7 +63,7 @@ ListRow rowOfSecret(const DiscoveredSecret &secret, bool isProduction, bool isBy
 {
     ListRow row{.kind = RowKind::Name, .badge = {.icon = u"secret"_s}};
     const QString name = secret.shownName();
-    // A name may end with a slash.
+    // Skip the last character, because a name may end with a slash.
     const qsizetype slash = isByDate ? -1 : name.lastIndexOf(u'/', -2);
     if (!isByDate)
         row.group = slash > 0 ? oneLine(name.left(slash)) : tr("No folder");
@@ -78,7 +79,7 @@ ListRow rowOfSecret(const DiscoveredSecret &secret, bool isProduction, bool isBy
         else
             remarks.append(oneLine(tag.text));
     }
-    // Only a date that is near has a tag.
+    // Only due dates that are near get a tag, so show later ones as a remark.
     if (isByDate && secret.dueAt && *secret.dueAt > currentTime().plusSeconds(dueSoonSeconds))
         remarks.prepend(tr("due %1").arg(relativeText(*secret.dueAt)));
     row.aside = remarks.join(u" · "_s);
@@ -101,13 +102,14 @@ public:
 
     ~SecretsPage() override
     {
-        // The base classes delete the list later, which can change its selection.
+        // Disconnect now, because the base classes delete the list later, which can change its
+        // selection.
         panel().view().removeEventFilter(this);
         panel().view().selectionModel()->disconnect(this);
     }
 
-    /// Shows the secret of a `secretArgument`, and looks up its keys. `status=overdue` shows a
-    /// view, and any other text is searched.
+    /// If `argument` comes from `secretArgument`, shows that secret and looks up its keys. An
+    /// argument like `status=overdue` shows a view, and any other text is used as a search.
     void open(const QString &argument) override
     {
         const auto id = core::uuidFromText(argument.section(u' ', 0, 0));
@@ -134,7 +136,8 @@ protected:
             [this, page, take = receiving(m_model), hasLabels = !wanted.labels.isEmpty()](
                 client::ApiResult<client::Page<DiscoveredSecret>> response) {
                 if (response && page.cursor.isEmpty()) {
-                    // A word with a colon can also be a name with its store.
+                    // No secret has these labels, so retry with them as words. A word with a colon
+                    // can also be a secret's name with its store.
                     if (hasLabels && response->items.empty() && std::exchange(m_readsLabels, false))
                         return fetch(page);
                     m_gap = oneLine(response->note);
@@ -181,7 +184,8 @@ protected:
             panel().enterList();
     }
 
-    /// On some desktops, one click activates a row. That must not start a job.
+    /// Looks up the keys when Enter is pressed. We can't use row activation for this, because on
+    /// some desktops a single click activates a row, and that must not start a job.
     bool eventFilter(QObject *watched, QEvent *event) override
     {
         const int key =
@@ -245,7 +249,8 @@ private:
     {
         connect(&heading(), &PageHeading::tabChosen, this, [this](const QString &view) {
             showView(view);
-            // The arrow keys of the tabs lead from view to view.
+            // Leave the focus on the tabs if they have it, so that the arrow keys can move on to
+            // the next view.
             if (!heading().tabs().hasFocus())
                 takeFocus();
         });
@@ -300,7 +305,7 @@ private:
         const auto titled = [](const QString &title, std::int64_t count) {
             return count > 0 ? u"%1 %2"_s.arg(title, QLocale().toString(qint64{count})) : title;
         };
-        // The number of a list that is searched or partly loaded would not be that of all secrets.
+        // The row count is only the total if the list is unfiltered and fully loaded.
         if (m_view == allSecrets && panel().quickFilter().text().isEmpty())
             m_total = m_model.hasMore() ? 0 : m_model.rowCount();
         std::vector<HeadingTab> tabs{
@@ -313,7 +318,8 @@ private:
         heading().setTabs(tabs, m_view);
     }
 
-    /// Says what the list lacks, or offers its work.
+    /// Updates the banner above the list, which explains what the list leaves out, or offers to
+    /// change the due secrets.
     void showNote()
     {
         const std::size_t work = isAboutDates() && session().may(model::permissions::secretRequest)
@@ -348,7 +354,8 @@ private:
         startOver();
     }
 
-    /// The detail keeps a secret that has left the list.
+    /// Shows the selection in the detail pane. If the shown secret has dropped out of the list, the
+    /// pane keeps showing it.
     void showSelected()
     {
         std::vector<DiscoveredSecret> selected;
@@ -362,7 +369,7 @@ private:
 
     [[nodiscard]] bool isByDate() const { return m_wantsDates || isAboutDates(); }
 
-    /// Returns the listed secrets that have a date, and for which no change waits.
+    /// Returns the listed secrets that have a due date and no pending change.
     std::vector<DiscoveredSecret> secretsWithWork()
     {
         std::vector<DiscoveredSecret> secrets;
@@ -395,8 +402,8 @@ private:
         return wanted;
     }
 
-    /// Servers up to version 0.4.0 send neither the name of the project nor the type of the
-    /// environment.
+    /// Loads project names and environment types, which servers up to version 0.4.0 don't send with
+    /// the secrets.
     void learnNames()
     {
         QSet<QUuid> projects;
@@ -417,12 +424,12 @@ private:
                                     secret.environment.value_or(QString()));
     }
 
-    /// The list may be empty because a store does not work.
+    /// Checks whether a store has a problem, which could explain an empty list.
     void askForFailingStore()
     {
         session().apis().inventory.stores(
             {.limit = 1000}, m_storeCall, [this](const auto &response) {
-                // The stores page explains why they can't be listed.
+                // Ignore errors. The stores page explains why stores can't be listed.
                 if (!response)
                     return;
                 const auto found =
@@ -438,7 +445,7 @@ private:
             });
     }
 
-    /// Says what to do when no secret matches.
+    /// Sets the advice that is shown when no secret matches.
     void explainEmptyList()
     {
         const bool isSearch = !panel().quickFilter().text().isEmpty();
@@ -464,23 +471,26 @@ private:
     Banner *m_note = new Banner(this);
     QString m_view = allSecrets;
     bool m_wantsDates = false;
-    /// False until the rows of another view or search have arrived. The first one is then selected.
+    /// False from a change of view or search until its rows arrive, so that the first row is then
+    /// selected.
     bool m_keepsDetail = true;
-    /// False after no secret has had the labels of the search.
+    /// Whether search words with a colon are treated as labels. False after no secret matched those
+    /// labels.
     bool m_readsLabels = true;
-    /// Says what the search has not covered.
+    /// The server's note on what the search didn't cover.
     QString m_gap;
-    /// 0 if it is not known.
+    /// The total number of secrets, or 0 if unknown.
     int m_total = 0;
     api::SecretsSummary m_summary;
     QString m_summaryProblem;
     client::CallSlot m_summaryCall{this};
     /// Delays the search until the user stops typing.
     QTimer m_typing;
-    /// The user has pressed Enter in the search and goes on in the list when its rows arrive.
+    /// The user pressed Enter in the search field, so the focus moves to the list when the rows
+    /// arrive.
     bool m_isEntering = false;
     client::CallSlot m_storeCall{this};
-    /// Names a store that does not work, with the cause. Empty if all work.
+    /// A message that names a failing store and the cause. Empty if all stores are working.
     QString m_storeProblem;
 };
 

@@ -51,7 +51,7 @@ Chip healthOf(const StoreRow &store)
         return {tr("no agent"), Tone::Neutral};
     if (!store.trouble.isEmpty())
         return {tr("has problems"), Tone::Bad};
-    // An older server tells no health.
+    // Older servers don't report health, so fall back to checking whether any agent is online.
     if (store.health ? store.hasHealth(api::StoreHealth::Offline)
                      : std::ranges::none_of(store.servedBy, &Agent::isOnline))
         return {tr("offline"), Tone::Bad};
@@ -70,7 +70,8 @@ bool serves(const Agent &agent, const Store &store)
 {
     if (std::ranges::count(store.agents, agent.id, &api::StoreAgent::id) > 0)
         return true;
-    // The store lists only its first agents.
+    // A store only lists its first few agents. If there are more, check the agent's own list of
+    // stores.
     return store.agentCount > std::ssize(store.agents) &&
            agent.status != api::AgentStatus::Revoked &&
            std::ranges::any_of(agent.stores, [&store](const api::AgentStore &each) {
@@ -79,7 +80,7 @@ bool serves(const Agent &agent, const Store &store)
            });
 }
 
-/// Returns the heading of an agent without a store, and the place of that heading.
+/// Returns the sort position and heading of the group for an agent that has no store.
 std::pair<int, QString> groupOfAgent(const Agent &agent)
 {
     if (agent.status == api::AgentStatus::Revoked)
@@ -134,7 +135,7 @@ QString discoveryModeText(const Store &store)
 {
     if (!store.autoDiscover)
         return tr("off");
-    // Older servers tell no interval, and discover every hour.
+    // Older servers don't report an interval, and run a discovery every hour.
     constexpr int hour = 3600;
     const int seconds = store.discoverEverySeconds.value_or(hour);
     return seconds == hour ? tr("hourly") : tr("every %1").arg(durationText(seconds));
@@ -216,7 +217,7 @@ std::vector<Column<StoreRow>> storeColumns()
 
 namespace {
 
-/// Leaves out what the grey line says.
+/// Returns the store's notes, except for any that the grey `line` already contains.
 std::vector<Note> notesOfStore(const Store &store, const QString &line)
 {
     std::vector<Note> notes;
@@ -236,7 +237,7 @@ bool isJobOf(const api::Job &job, const Store &store)
 {
     if (job.storeId)
         return job.storeId == store.id;
-    // A discovery that somebody has started has only a scope.
+    // A manually started discovery has no store ID, so match it by its scope.
     const QString name = job.agentScope.value("cluster_name"_L1).toString();
     const QUuid agent = job.claimedBy.value_or(QUuid());
     return job.agentScope.value("provider"_L1).toString() == store.providerType &&
@@ -344,7 +345,7 @@ RecordAction<StoreRow> agentAdding(Session &session)
                                                   .vaultMount = store.defaultMount,
                                                   .clusters = {store.name}});
                 },
-            // The new agent would get a store with a name.
+            // Not offered for an unnamed store, because the new agent's store would get a name.
             .isShown = [](const Store &store) { return !store.name.isEmpty(); },
             .placement = ActionPlacement::Main};
 }
@@ -459,7 +460,7 @@ public:
         panel().addAboveRows(*m_tooOld);
     }
 
-    /// Also takes the ID of an agent, and `status=offline` for the stores of such agents.
+    /// Also accepts an agent's ID, or `status=offline` to show the stores with offline agents.
     void open(const QString &filter) override
     {
         RecordPage::open(filter == "status=offline"_L1 ? u"agents=offline"_s : filter);
@@ -493,7 +494,7 @@ private:
         fetchWhole<Store>(
             callOf(session(), &BrokerApis::inventory, &client::InventoryApi::stores), context,
             [this, addAgents, done](const client::ApiResult<client::Page<Store>> &stores) {
-                // An older server has only agents.
+                // Older servers have no list of stores, so only the agents are shown.
                 if (!stores && !client::isMissingFeature(stores.error()))
                     return done(client::apiFailure(stores));
                 if (stores)
@@ -541,7 +542,8 @@ private:
     Section jobsOf(const StoreRow &row)
     {
         constexpr std::size_t shown = 5;
-        // The server filters jobs by their agent, but not by their store.
+        // The server can filter jobs by agent but not by store, so search this many recent jobs
+        // locally.
         constexpr int searched = 200;
         const auto jobs = load<client::Page<api::Job>>(
             u"jobs"_s,

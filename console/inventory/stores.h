@@ -1,4 +1,4 @@
-// The rows of the page of stores.
+// The rows on the stores page.
 #pragma once
 
 #include "console/tables/table_model.h"
@@ -10,7 +10,7 @@ namespace sb::console {
 
 class Session;
 
-/// A store, or an agent that serves none. Such a row has the ID and the name of the agent.
+/// A store, or an agent that doesn't serve any. An agent's row uses the agent's ID and name.
 struct StoreRow : api::Store
 {
     bool isAgent = false;

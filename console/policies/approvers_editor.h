@@ -1,4 +1,4 @@
-// Editor for who approves, in lines that read “Needs 1 from leads”, “and 1 from security”, and “In
+// Editor for who must approve. Its lines read “Needs 1 from leads”, “and 1 from security” and “In
 // an emergency on-call”.
 #pragma once
 
@@ -19,7 +19,7 @@ public:
     /// `names` must outlive the editor.
     ApproversEditor(NameDirectory &names, QWidget *parent);
 
-    /// The form places this link.
+    /// Returns the link that adds a line. The form adds it to its own layout.
     [[nodiscard]] QPushButton *adder() const { return m_add; }
 
     void setWorkflow(const api::Workflow &workflow);
@@ -39,7 +39,8 @@ private:
     };
 
     QHBoxLayout *addRow(const QString &start);
-    /// `none` is the entry without a role. `detail` has a place for the number of holders.
+    /// Creates a list of roles. `none` is the text of the entry for no role. `detail` has a
+    /// placeholder for the number of holders.
     QComboBox *makeRoles(const QString &none, const QString &detail);
     void addLine();
     void addEmergency();

@@ -45,7 +45,7 @@ void ChannelsEditor::addLine(const QString &channel)
     kind->setObjectName(u"channelKind"_s);
     kind->setAccessibleName(tr("Channel"));
     kind->setToolTip(tr("Determines the notification format"));
-    // A newer server may have further kinds.
+    // Include the channel's own kind, because a newer server may support more kinds.
     QStringList kinds{u"email"_s, u"slack"_s, u"teams"_s, u"webhook"_s,
                       channel.section(u':', 0, 0)};
     kinds.removeDuplicates();
@@ -112,7 +112,8 @@ QStringList ChannelsEditor::value() const
             channels.append(line.kind->currentData().toString() + u':' + address);
     }
     channels.removeDuplicates();
-    // Another order would look like a change in the audit trail.
+    // If the channels are the same, keep their original order. Reordering them would look like a
+    // change in the audit trail.
     return std::is_permutation(channels.begin(), channels.end(), m_given.begin(), m_given.end())
                ? m_given
                : channels;

@@ -1,5 +1,5 @@
-// Editor for those whom a workflow or a watch notifies: ticks for requester and approvers, and a
-// list of addresses. Its value has the channels as the API writes them, such as `slack:URL`.
+// Editor for who a workflow or watch notifies: checkboxes for the requester and approvers, and a
+// list of addresses. Its value is a list of channels in the API's format, such as `slack:URL`.
 #pragma once
 
 #include "console/forms/tick_list.h"
@@ -18,15 +18,15 @@ class ChannelsEditor : public QWidget
 public:
     explicit ChannelsEditor(QWidget *parent);
 
-    /// The form places this link.
+    /// Returns the link that adds a line. The form adds it to its own layout.
     [[nodiscard]] QPushButton *adder() const { return m_add; }
 
-    /// For channels that belong to no request.
+    /// Hides the requester and approver checkboxes, for channels that aren't about a request.
     void offerOnlyAddresses();
     void setValue(const QStringList &channels);
-    /// Leaves out lines without an address.
+    /// Returns the channels, skipping lines without an address.
     [[nodiscard]] QStringList value() const;
-    /// Returns what is wrong with the first address that cannot be one. Empty if there is none.
+    /// Returns an error message for the first invalid address, or an empty string if all are valid.
     [[nodiscard]] QString problem() const;
 
 Q_SIGNALS:
@@ -47,7 +47,7 @@ private:
     QPushButton *m_add = nullptr;
     QVBoxLayout *m_column;
     std::vector<Line> m_lines;
-    /// The channels of `setValue`.
+    /// The channels that were passed to `setValue`.
     QStringList m_given;
 };
 

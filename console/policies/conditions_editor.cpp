@@ -25,7 +25,7 @@ QString labelOfCondition(const QString &key)
     return key == pathCondition ? tr("Path") : labelOfBound(key);
 }
 
-/// Returns texts and their values.
+/// Returns the choices for a condition, as pairs of label and value.
 std::vector<std::pair<QString, QString>> conditionValues(const QString &key,
                                                          const NameDirectory &names)
 {
@@ -64,7 +64,8 @@ ConditionsEditor::ConditionsEditor(NameDirectory &names, QWidget *parent)
     followLines();
     connect(&names, &NameDirectory::changed, this, [this] {
         for (const Line &line : m_lines) {
-            // Another list would move the cursor of somebody who types a path.
+            // Skip fields without choices, because refilling the list would move the cursor while
+            // the user is typing a path.
             if (!conditionValues(line.key, m_names).empty())
                 offerValues(line, chosenValue(*line.value));
         }
@@ -81,7 +82,7 @@ QStringList ConditionsEditor::freeKeys(const QString &own) const
         if (line.key != own)
             keys.removeOne(line.key);
     }
-    // A newer server may have further keys.
+    // Keep an unknown key, because a newer server may support more keys.
     if (!own.isEmpty() && !keys.contains(own))
         keys.append(own);
     return keys;

@@ -1,4 +1,4 @@
-// Editor for where a rule applies, with a line for each condition that is set: “Project is shop”.
+// Editor for where a rule applies. It has one line for each condition, such as “Project is shop”.
 #pragma once
 
 #include "console/session/name_directory.h"
@@ -19,14 +19,15 @@ public:
     /// `names` must outlive the editor.
     ConditionsEditor(NameDirectory &names, QWidget *parent);
 
-    /// The form places this link.
+    /// Returns the link that adds a line. The form adds it to its own layout.
     [[nodiscard]] QPushButton *adder() const { return m_add; }
 
     /// Adds a line without a value, and gives it the focus.
     void addCondition();
     void setValue(const api::Selector &selector);
     [[nodiscard]] api::Selector value() const;
-    /// A line without a value is a mistake, because the rule would apply more widely than it looks.
+    /// Returns an error message if a line is invalid. A line without a value is an error, because
+    /// the rule would apply more widely than it appears to.
     [[nodiscard]] QString problem() const;
 
 Q_SIGNALS:
@@ -46,7 +47,7 @@ private:
     void removeLine(const Line &line);
     void showKey(const Line &line, const QString &value);
     void offerValues(const Line &line, const QString &value);
-    /// Returns the keys that no line has, and `own`.
+    /// Returns the keys that no line uses yet, plus `own`.
     [[nodiscard]] QStringList freeKeys(const QString &own = {}) const;
     void followLines();
 

@@ -1,4 +1,5 @@
-// What a change or a read needs in each folder, and the rules that cover nothing.
+// The “By folder” page: the approvals that a change or read needs in each folder, and the rules
+// that don't cover anything.
 #include "shared/api/coverage.h"
 
 #include "console/forms/list_dialog.h"
@@ -202,7 +203,8 @@ private:
         dialog->open();
     }
 
-    /// Asks the server again, because the list may be old or may have failed.
+    /// Fetches the coverage again for the export, because the list may be out of date or may have
+    /// failed to load.
     void exportTo(const QString &path)
     {
         const auto write = [this, path](const client::ApiResult<api::Coverage> &response) {

@@ -1,4 +1,4 @@
-// The columns of the page “By folder”.
+// The columns on the “By folder” page.
 #pragma once
 
 #include "console/tables/table_model.h"
@@ -8,7 +8,7 @@
 
 namespace sb::console {
 
-/// `ruleOf` says what kind of rule a folder has.
+/// `ruleOf` returns the text that describes which kind of rule a folder has.
 [[nodiscard]] std::vector<Column<api::CoverageRow>>
 coverageColumns(const std::function<QString(const api::CoverageRow &)> &ruleOf);
 

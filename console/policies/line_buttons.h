@@ -16,7 +16,8 @@ namespace sb::console {
     return link;
 }
 
-/// Keeps its room while it is hidden, so that all lines end alike.
+/// Returns the button that removes a line. It keeps its space while hidden, so that the ends of all
+/// lines are aligned.
 [[nodiscard]] inline QToolButton *makeLineRemover(const Action &action, QWidget *parent)
 {
     auto *cross = new QToolButton(parent);

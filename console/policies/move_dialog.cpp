@@ -1,4 +1,4 @@
-// Moves a rule to another place in the order.
+// The dialog that moves a rule to a different position in the evaluation order.
 #include "console/forms/form_fields.h"
 #include "console/policies/policy_order.h"
 #include "console/policies/rule_list.h"
@@ -10,7 +10,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The value of the form is the index of the rule that will follow the moved one.
+/// The form's value: the index of the rule that will come after the moved one.
 struct RulePosition
 {
     QVariant before = {};
@@ -64,7 +64,8 @@ private:
             const QString other = u"%1: %2"_s.arg(labelOf(rule), whereOf(rule, std::cref(m_names)));
             if (at < own)
                 found.emplace_back(tr("Above %1").arg(other), static_cast<int>(at));
-            // Below a rule for all requests, it would never decide.
+            // Stop at a rule that matches all requests, because the moved rule would never apply
+            // below it.
             if (at != own && rule.position > 0 && rule.selector.empty())
                 break;
             if (at > own)
@@ -105,7 +106,8 @@ private:
         fetchTag(0);
     }
 
-    /// The list has no tags. They come first, so an unchanged list proves that they are its own.
+    /// Fetches the ETag of each policy to edit, because the list doesn't include them. The list is
+    /// then reloaded. If it's unchanged, the ETags must belong to the versions that the user saw.
     void fetchTag(std::size_t at)
     {
         const client::RuleApi &calls = m_session.apis().rules;
@@ -142,7 +144,7 @@ private:
 
     Session &m_session;
     NameDirectory &m_names;
-    /// As the user has seen them.
+    /// The rules as the user last saw them.
     Rules m_rules;
     QUuid m_id;
     Edits m_edits;

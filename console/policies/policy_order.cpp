@@ -9,12 +9,13 @@ namespace {
 
 /// Largest priority that the server accepts, positive or negative.
 constexpr int priorityBound = 1'000'000;
-/// Distance to the neighbour at either end of the list, so that later policies fit in between.
+/// The gap to leave when moving a policy to either end of the list, so that others can be inserted
+/// later.
 constexpr int room = 10;
 
-/// Shifts the neighbours at the edge of the gap; `step` is 1 upwards and -1 downwards. The moved
-/// policy comes first in the result. Returns nothing when the shift would exceed the priority
-/// range.
+/// Gives `moved` the `priority`, and shifts any neighbours that are in the way, starting at
+/// `nearest`. `step` is 1 to shift them up and -1 to shift them down. The moved policy comes first
+/// in the result. Returns std::nullopt if a priority would go out of range.
 template <typename Iterator>
 std::optional<std::vector<PriorityChange>> pushed(const QUuid &moved, int priority,
                                                   Iterator nearest, const Iterator &end, int step)
@@ -56,7 +57,7 @@ std::vector<PriorityChange> movedPolicy(const std::vector<api::Policy> &policies
     // There are fewer policies than priorities, so at least one direction has room.
     std::vector<PriorityChange> changes =
         up && (!down || up->size() <= down->size()) ? *up : down.value();
-    // The farthest policy moves first, so that no change passes another policy.
+    // Move the farthest policy first, so that no shifted policy overtakes another.
     std::reverse(changes.begin(), changes.end());
     return changes;
 }

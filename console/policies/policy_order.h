@@ -15,10 +15,10 @@ struct PriorityChange
     bool operator==(const PriorityChange &) const = default;
 };
 
-/// Returns the fewest changes that move the policy at `from` directly before the one at `before`.
-/// `policies.size()` moves it to the end. The result is empty when the policy is already there.
-/// `policies` must be in evaluation order. Neighbours without a gap between them are shifted too.
-/// The moved policy comes last.
+/// Returns the fewest priority changes that move the policy at `from` to just before the one at
+/// `before`. Pass `policies.size()` to move it to the end. The result is empty if the policy is
+/// already there. `policies` must be in evaluation order. If there's no gap at the destination,
+/// neighbours are shifted too. The moved policy's change comes last.
 [[nodiscard]] std::vector<PriorityChange> movedPolicy(const std::vector<api::Policy> &policies,
                                                       std::size_t from, std::size_t before);
 

@@ -42,7 +42,7 @@ QString testedApprovers(const api::Explanation &explanation)
     return lines.join(u'\n');
 }
 
-/// Returns `Decides`, or why the rule does not.
+/// Returns `Applies`, or the reason why the rule doesn't apply.
 QString triedText(const api::ConsideredPolicy &tried, const NameOf &nameOf)
 {
     if (tried.outcome == api::PolicyOutcome::Matched)
@@ -117,7 +117,7 @@ void PolicySimulator::findSecrets(const QString &words)
         return;
     m_session.apis().inventory.secrets(
         {.search = words}, {.limit = SecretPicker::maxSuggested}, m_search, [this](auto response) {
-            // Without suggestions, the path can still be typed.
+            // Ignore errors, because the user can still type the path without suggestions.
             if (response)
                 m_secret->suggest(std::move(response->items), std::cref(m_names),
                                   !m_place.hasPlace());
@@ -133,12 +133,12 @@ void PolicySimulator::fillFrom(const api::DiscoveredSecret &secret)
     m_isPlaceOfName = true;
     m_place.forgetTyped();
     m_place.fill(place);
-    // The suggestion can arrive after the user has started the test.
+    // The suggestion can arrive after the user has started the test, so run it again.
     if (call().isRunning() || !m_verdict->isHidden())
         simulate();
 }
 
-/// Finds the place as the form of a real request does.
+/// Resolves the secret's place the same way as the real request form, then runs the test.
 void PolicySimulator::send()
 {
     forgetResult();
@@ -158,7 +158,7 @@ void PolicySimulator::send()
 
 void PolicySimulator::takeResolved(const api::Location &where)
 {
-    // The test finds the store of a plain path by the same rules.
+    // For a plain path, the provider is enough, because the test finds the store by the same rules.
     if (m_secret->text().trimmed() == where.effectiveRef) {
         if (!m_place.hasPlace())
             m_place.fill({.provider = where.providerType});
@@ -169,7 +169,7 @@ void PolicySimulator::takeResolved(const api::Location &where)
     PlaceFields::Place place =
         testedPlace(where.providerType, where.clusterName.value_or(QString()),
                     where.kvMount.value_or(QString()));
-    // A name says nothing about these two.
+    // The name doesn't determine the project or environment, so keep what was entered.
     place.project = m_place.texts().project;
     place.environment = m_place.texts().environment;
     m_place.forgetTyped();

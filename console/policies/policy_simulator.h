@@ -1,5 +1,5 @@
-// Tests a request. Nothing is sent to approvers or agents. The result says which rule decides, and
-// why the others do not.
+// Tests a request without sending anything to approvers or agents. The result shows which rule
+// applies, and why the others don't.
 #pragma once
 
 #include "console/forms/form_dialog.h"
@@ -21,7 +21,7 @@ public:
 
     [[nodiscard]] SecretPicker &secret() { return *m_secret; }
 
-    /// Returns the displayed result. Empty without one.
+    /// Returns the displayed result, or an empty string if there is none.
     [[nodiscard]] QString verdict() const
     {
         return m_verdict->isHidden() ? QString() : m_verdict->text();
@@ -44,7 +44,8 @@ private:
     SecretPicker *m_secret;
     QComboBox *m_action;
     PlaceFields m_place;
-    /// The place has come with the name of the secret, and goes with it.
+    /// True if the place was derived from the secret's name, so it must be reset when the name is
+    /// edited.
     bool m_isPlaceOfName = false;
     Banner *m_verdict;
     FactList *m_facts;

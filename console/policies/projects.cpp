@@ -25,7 +25,7 @@ using api::Project;
 
 namespace {
 
-/// For the sentence about the effect, and the dry run below it.
+/// The height reserved for the description of the effect and the dry run below it.
 constexpr int roomForPreview = 144;
 
 QString targetText(const api::EnvironmentTarget &target)
@@ -59,7 +59,7 @@ api::WatchRule &watchIn(Environment &environment)
     return environment.watch ? *environment.watch : environment.watch.emplace();
 }
 
-/// Returns e.g. `Due after 90 days; Changes outside; E-mail: shop@example.org`.
+/// Returns e.g. `Due after 90 days; Outside changes; Email: shop@example.org`.
 QString watchText(const Environment &environment)
 {
     const api::WatchRule rule = watchOf(environment);
@@ -126,7 +126,8 @@ ListRow projectRow(const Project &project)
             .note = ownerOf(project)};
 }
 
-/// True if the name of an environment tells the stage: `eu-staging`, but not `pre-staging`.
+/// True if the environment's name implies the stage, as `eu-staging` does but `pre-staging`
+/// doesn't.
 bool namesStage(const QString &name, const QString &stage)
 {
     if (stage == api::toName(api::EnvironmentType::Prod))
@@ -336,7 +337,8 @@ QDialog *newEnvironment(Session &session, const Project &project, QWidget *paren
     QComboBox *stage =
         form->choice(u"type"_s, tr("&Type"), &Environment::type, always(environmentStages()),
                      {.tip = tr("Rules and roles can apply to all environments of a given type")});
-    // Policies depend on the stage, so a forgotten field should be right.
+    // Guess the stage from the name until the user picks one. Policies depend on the stage, so it
+    // should be right even if the user overlooks the field.
     const auto following =
         QObject::connect(name, &QLineEdit::textChanged, stage, [stage](const QString &typed) {
             int at = 0;
@@ -353,7 +355,8 @@ QDialog *newEnvironment(Session &session, const Project &project, QWidget *paren
             tr("Rules and roles for the “%1” type will apply to this environment's requests.")
                 .arg(stageOf(typed))};
     });
-    // Requesters can name the new environment, and may get a weaker policy with it.
+    // Preview the effect, because requesters could get a weaker policy by naming the new
+    // environment.
     form->preview(session, [](const Environment &typed) {
         return typed.name.isEmpty() ? DryRunCalls() : DryRunCalls{client::dry_run::creating(typed)};
     });
@@ -406,7 +409,8 @@ QDialog *editWatch(Session &session, const Project &project, const Environment &
         return static_cast<int>(watchOf(each).maxAgeSeconds / secondsOfDay);
     };
     const auto setDays = [=](Environment &each, const int &days) {
-        // An age that sbctl has set may have hours too.
+        // An age set with sbctl may include hours, so only overwrite it if the number of days was
+        // changed.
         if (days != daysOf(each))
             watchIn(each).maxAgeSeconds = days * secondsOfDay;
     };
@@ -449,7 +453,7 @@ QDialog *editTargets(Session &session, const Project &project, const Environment
                      QWidget *parent)
 {
     const QString name = oneLine(environment.name);
-    // Several projects may have an environment of the same name.
+    // The title names the project, because several projects may have an environment with this name.
     auto *form = new RecordForm<Environment>(
         u"editTargetsDialog"_s,
         tr("Edit secret paths for “%1” in “%2”").arg(name, oneLine(project.name)),
@@ -476,7 +480,8 @@ QDialog *editTargets(Session &session, const Project &project, const Environment
                 if (response)
                     return done(std::move(response));
                 client::ApiError error = response.error();
-                // The user sees lines and labels, not the members of a list.
+                // Rewrite the error's JSON pointers in terms of the lines and labels that the user
+                // sees.
                 const QString pointer = u"/targets"_s;
                 for (core::ErrorDetail &detail : error.error.details) {
                     if (!detail.pointer.startsWith(pointer + u'/'))

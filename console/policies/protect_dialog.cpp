@@ -1,4 +1,4 @@
-// Gives a folder its own approvers in one step.
+// The dialog that gives a folder its own approvers in one step.
 #include "console/forms/change_preview.h"
 #include "console/forms/choice_detail.h"
 #include "console/forms/chosen_value.h"
@@ -27,7 +27,8 @@ using api::ProtectionInput;
 
 namespace {
 
-/// Returns the folder with the path that was probably meant. Empty if more than the path is wrong.
+/// Returns the folder with its path corrected as `mistake` suggests, or an empty string if more
+/// than the path is wrong.
 QString correctedFolder(QString folder, const api::PathCheck &mistake)
 {
     const QString key = u"secret_ref_prefix"_s;
@@ -41,7 +42,8 @@ QString correctedFolder(QString folder, const api::PathCheck &mistake)
                                                         : QString();
 }
 
-/// The label of a whole store or mount ends in “(everything)”, and leaves out the only store.
+/// Returns the folder name to send for a list entry. The label of a whole store or mount can't be
+/// used as it is: it ends in “(everything)”, and omits the store if there's only one.
 QString nameToProtect(const api::SecretFolder &listed)
 {
     if (!listed.secretRefPrefix.isEmpty())
@@ -57,7 +59,8 @@ ChipChoice approvingPerson(const QString &address, const QString &name = {})
         .kind = tr("Person"), .value = address, .text = address, .name = name, .icon = u"user"_s};
 }
 
-/// Nobody can check the name of a group, so a mistyped person must never become one.
+/// Returns the choice for a group. It's never preselected, because group names can't be verified,
+/// and a mistyped person must not turn into a group.
 ChipChoice approvingGroup(const QString &name)
 {
     return {.kind = tr("Group"),
@@ -67,7 +70,7 @@ ChipChoice approvingGroup(const QString &name)
             .isDoubtful = true};
 }
 
-/// Empty unless each word is an address.
+/// Returns the words in `text` if all of them are email addresses, or else an empty list.
 QStringList approverAddressesIn(const QString &text)
 {
     static const QRegularExpression separator(uR"([\s,;]+)"_s);
@@ -78,7 +81,7 @@ QStringList approverAddressesIn(const QString &text)
 ChipChoices approverChoices(const ChipChoices &known, const QString &typed, bool hasGroups)
 {
     ChipChoices found = choicesMatching(known, typed);
-    // The dry run tells whether these users exist.
+    // Accept unknown addresses, because the dry run checks whether these users exist.
     if (found.isEmpty() && !approverAddressesIn(typed).isEmpty())
         found.append(approvingPerson(typed));
     const ChipChoice group = approvingGroup(typed);
@@ -113,7 +116,7 @@ public:
         m_preview->offerCorrection([this](const api::PathCheck &mistake) {
             m_folder->setEditText(correctedFolder(typed().folder, mistake));
         });
-        // A second line of chips takes no room from the note.
+        // Reserve space for a second line of chips, so that it doesn't take any from the note.
         m_approvers->parentWidget()->layout()->addItem(
             new QSpacerItem(0, scaled(60), QSizePolicy::Fixed, QSizePolicy::Minimum));
         reserveRoom(160);
@@ -138,7 +141,8 @@ protected:
                                  .arg(oneLine(rest)));
         if (m_approvers->chips().isEmpty() && !input.production)
             return showFault(u"/approvers"_s, tr("Add at least one person or group."));
-        // The server refuses if it has other objections by now.
+        // Accept only the objections that the user saw. If the server has others by now, it
+        // refuses.
         input.weaken = m_accepted.contains("weaken"_L1);
         input.anyway = m_accepted.contains("anyway"_L1);
         QObject *context = call().start();
@@ -157,7 +161,8 @@ private:
         return input;
     }
 
-    /// `main` gets the free width, and the focus of the label.
+    /// Adds a row of several widgets. `main` gets the spare width, and is the widget that the label
+    /// focuses.
     void addLine(const QString &pointer, const QString &label, const QList<QWidget *> &parts,
                  QWidget *main)
     {
@@ -197,7 +202,7 @@ private:
         m_production->setToolTip(tr("Mark this folder's requests as production. If you add no "
                                     "approvers, the folder will use your production rule"));
         addLine(u"/folder"_s, tr("&Folder"), {m_folder, m_production}, m_folder);
-        // The mark follows the name of the folder until the user sets it.
+        // The Production checkbox follows the folder's name until the user clicks it.
         const auto following = connect(m_folder, &QComboBox::editTextChanged, this, [this] {
             m_production->setChecked(api::endOfProduction(chosenValue(*m_folder)) > 0);
         });
@@ -267,7 +272,8 @@ private:
         tryInput();
     }
 
-    /// Without the lists, addresses and groups can still be typed.
+    /// Fetches the users and groups to suggest. If they aren't available, addresses and groups can
+    /// still be typed.
     void fetchApprovers()
     {
         if (!m_session.may(model::permissions::userEdit))
@@ -311,7 +317,8 @@ private:
                                });
     }
 
-    /// A wrong default mount makes a folder look empty, and its rule would protect nothing.
+    /// Fetches the stores' warnings about their mounts. A wrong default mount makes a folder look
+    /// empty, and its rule would then protect nothing.
     void fetchMountNotes()
     {
         if (!m_session.may(model::permissions::agentList))
@@ -351,7 +358,8 @@ private:
         });
     }
 
-    /// The button then accepts the objections that the user sees. It warns about a real loss.
+    /// Turns the dry run's response into a preview, and records its objections, which the send
+    /// button will then accept. The button's text warns if there's a real loss of protection.
     PreviewResult consider(const client::ApiResult<api::Protection> &response)
     {
         m_accepted.clear();
@@ -366,7 +374,8 @@ private:
                 previewResult.lines += m_mountNotes;
         } else if (m_approvers->chips().isEmpty() &&
                    response.error().error.code == core::ErrorCode::InvalidValue) {
-            // The folder cannot join a rule for production, so the form is just not complete yet.
+            // The folder can't join a production rule, so it needs approvers. Show no error,
+            // because the form is merely incomplete.
             previewResult = {};
         }
         if (previewResult.mistake &&
@@ -382,12 +391,12 @@ private:
     QSpinBox *m_approvals = new QSpinBox(this);
     ChipField *m_approvers;
     ChipChoices m_people;
-    /// Those that have a role.
+    /// The groups that have a role.
     ChipChoices m_groups;
     bool m_hasProvider = false;
     QStringList m_mountNotes;
     ChangePreview *m_preview = nullptr;
-    /// `weaken` and `anyway`, as far as the objections need them.
+    /// The flags that the current objections require: `weaken`, `anyway` or both.
     QStringList m_accepted;
 };
 

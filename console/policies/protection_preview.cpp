@@ -18,7 +18,7 @@ PreviewResult protectionPreview(const client::ApiResult<api::Protection> &respon
     for (const api::Objection &objection : response->objections) {
         if (!objection.isMixed)
             result.tone = Tone::Warning;
-        // The effect says the same with names.
+        // Skip an objection about a weakening if the effect already describes it, with names.
         if (objection.code != api::ObjectionCode::Weaker || objection.isAccepted ||
             effect.lines.isEmpty())
             shown.append(objection.text);
@@ -28,7 +28,7 @@ PreviewResult protectionPreview(const client::ApiResult<api::Protection> &respon
         if (!row.isWeaker)
             shown.removeAll(row.text);
     }
-    // Without a summary, nothing tells which notes may be folded.
+    // Without a summary, we can't tell which notes may be folded away, so show them all.
     shown += response->summary.isEmpty() ? response->notes : response->warnings;
     result.lines.clear();
     result.details.clear();

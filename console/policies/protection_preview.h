@@ -1,4 +1,4 @@
-// The note about protecting a folder, or about taking that back.
+// The preview for protecting a folder or removing its protection.
 #pragma once
 
 #include "console/forms/change_preview.h"
@@ -6,8 +6,8 @@
 
 namespace sb::console {
 
-/// Shows the result of a dry run, its objections, and all that weakens a rule or widens access. The
-/// rest are details.
+/// Builds the preview from a dry run's response. The main lines show the result, any objections,
+/// and everything that weakens a rule or widens access. The rest goes in the details.
 [[nodiscard]] PreviewResult protectionPreview(const client::ApiResult<api::Protection> &response);
 
 } // namespace sb::console

@@ -25,11 +25,13 @@ QString ruleSecretsText(int count)
     return counted(count, tr("secret"), tr("secrets"));
 }
 
-/// Fills the box with those of `all` who have the role. An empty `role` takes all.
+/// Fills the box with the approvers in `all` who have the role, or with all of them if `role` is
+/// empty.
 PeopleBox withApprovers(PeopleBox box, const Loaded<Approvers> &all, const QString &role)
 {
     constexpr qsizetype most = 6;
-    // Older servers do not have the list, or not that for emergencies.
+    // Older servers lack the list of approvers, or the one for emergencies, so don't show that as
+    // an error.
     if (!all) {
         box.text = all.status == 404 || all.status == 400 ? QString() : all.text;
         return box;
@@ -165,7 +167,7 @@ ListRow RuleDescriber::rowOf(const Rule &rule) const
 
 Action RuleDescriber::moving(const QUuid &id, const QUuid &otherId, bool isAbove) const
 {
-    // The list may have changed when the user presses the button.
+    // Look up the indexes when the button is clicked, because the list may have changed by then.
     const auto dialog = [=, describer = *this](QWidget *parent) {
         const auto indexOf = [&describer](const QUuid &each) {
             return static_cast<int>(describer.find(each) - describer.rules.begin());
@@ -295,7 +297,7 @@ Section RuleDescriber::approversOf(const Rule &rule) const
         .name = u"approvers"_s, .title = tr("Approvers"), .text = termsOf(workflow, rule.selector)};
     if (workflow.minApprovers == 0)
         return section;
-    // Only a policy has a place, on which its people depend.
+    // Approvers depend on where a rule applies, so they can only be listed for a policy.
     const auto load = [&](const QString &key, auto method) {
         if (!rule.isPolicy())
             return Loaded<Approvers>();
@@ -381,7 +383,7 @@ DetailContent RuleDescriber::contentOf(const Rule &rule) const
                                                    : tr("Unused workflow");
     Sentence title = isInUse ? ruleSentence(rule.selector, whereOf(rule, nameOf()), needs)
                              : workflowSentence(needs);
-    // The approvers, which are the range after the place, begin a line.
+    // Start the approvers, which are the marked range after the place, on a new line.
     if (isInUse)
         title.text[title.marks.at(1).from - 1] = u'\n';
     std::vector<Note> notes = notesOf(rule);

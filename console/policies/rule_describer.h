@@ -1,4 +1,4 @@
-// Describes a rule as a list row, and as the detail beside the list.
+// Describes a rule for its list row and for the detail pane.
 #pragma once
 
 #include "console/parts/bar.h"
@@ -6,23 +6,23 @@
 
 namespace sb::console {
 
-/// What the server has worked out about all rules together.
+/// The server's analysis of all rules together.
 struct RuleInsights
 {
     std::vector<api::LintFinding> findings = {};
-    /// Why `findings` is not known. Empty if it is.
+    /// Why the findings aren't available. Empty if they are.
     QString withoutFindings = {};
     std::optional<api::Coverage> coverage = {};
-    /// Why there is no `coverage`.
+    /// Why `coverage` isn't available.
     QString withoutCoverage = {};
-    /// Indexes of its rows, by the name of the deciding policy. That is empty for the default
-    /// workflow.
+    /// Indexes into the coverage rows, keyed by the name of the deciding policy. The default
+    /// workflow has an empty key.
     QHash<QString, std::vector<std::size_t>> folders = {};
 
     void take(api::Coverage found);
 };
 
-/// All references must outlive it.
+/// The objects that it refers to must outlive it.
 struct RuleDescriber
 {
     Session &session;
@@ -32,7 +32,7 @@ struct RuleDescriber
 
     [[nodiscard]] ListRow rowOf(const Rule &rule) const;
     [[nodiscard]] DetailContent contentOf(const Rule &rule) const;
-    /// Returns the segments of the bar.
+    /// Returns the segments of the coverage bar.
     [[nodiscard]] std::vector<Segment> segments() const;
 
 private:
@@ -42,7 +42,8 @@ private:
     [[nodiscard]] std::vector<Chip> chipsOf(const Rule &rule) const;
     [[nodiscard]] Action moving(const QUuid &id, const QUuid &otherId, bool isAbove) const;
     [[nodiscard]] Note noteOf(const Rule &rule, const api::LintFinding &finding) const;
-    /// Offers to add the finding's suggested condition to the rule that comes first.
+    /// Returns a note that offers to add the finding's suggested condition to the rule that takes
+    /// precedence.
     [[nodiscard]] Note exceptionNote(const api::LintFinding &finding) const;
     [[nodiscard]] std::vector<Note> notesOf(const Rule &rule) const;
     [[nodiscard]] Sentence roleLink(Sentence start, const QUuid &role, const QString &name) const;

@@ -44,7 +44,8 @@ RuleDialog *workflowDialog(Session &session, NameDirectory &names, const Workflo
                           isNew ? tr("&Create workflow") : tr("&Save workflow"), parent);
 }
 
-/// The server makes one dry run at a time for a user, and may still work on that of a closed form.
+/// Asks for the default channels, retrying while the server is busy. The server runs one dry run at
+/// a time per user, and may still be working on one from a closed form.
 void askForChannelsWhenFree(Session &session, int attempts, QObject *context,
                             const client::ResponseCallback<QStringList> &done)
 {
@@ -149,11 +150,12 @@ void RuleDialog::offerChannels()
     askForChannels();
 }
 
-/// This is a dry run, which the server would refuse during that of the preview. So it comes first.
+/// Asking for the channels is itself a dry run, which the server would refuse while the preview's
+/// is running, so it's done first.
 void RuleDialog::askForChannels()
 {
     constexpr int attempts = 6;
-    // Without an answer, as from an older server, the form shows that nobody is told.
+    // If this fails, as it does with older servers, the form just shows that nobody is notified.
     askForChannelsWhenFree(m_session, attempts, this, [this](const auto &usual) {
         if (!usual)
             return;
@@ -206,7 +208,7 @@ void RuleDialog::addMore()
         addWorkflowChoice();
     }
     addWorkflowState();
-    // In the card, each label stands on the line of its field.
+    // Inside the card, each label is on the same line as its field.
     for (QLabel *label : card->findChildren<QLabel *>()) {
         if (!label->buddy())
             continue;
@@ -234,7 +236,8 @@ void RuleDialog::addPolicySettings()
     line(u"name"_s, tr("&Name"), inPolicy(&Policy::name),
          {.tip = tr("Shown on requests to explain why they need approval"),
           .placeholder = tr("Leave empty to name the rule after its location")});
-    // “Move” changes the priority, and “Disable” the status of a saved rule.
+    // These have no fields: the priority is changed with “Move”, and a saved rule's status with
+    // “Disable”.
     addUnshown(
         tr("Priority"),
         {.fill =
@@ -261,13 +264,14 @@ void RuleDialog::addWorkflowChoice()
 {
     const auto textOf = [this](const NameDirectory::Entry &entry) {
         const Workflow each = m_names.workflow(entry.first).value_or(Workflow());
-        // The list is too narrow for the names of several roles.
+        // With several roles, just show the number of approvals, because the list is too narrow for
+        // their names.
         const QString needs = each.furtherGroups.empty()
                                   ? needsOf(each, std::cref(m_names))
                                   : tr("%1 approvals").arg(api::approvalsNeeded(each));
         return oneLine(u"%1 (%2)"_s.arg(entry.second, each.enabled ? needs : tr("disabled")));
     };
-    // No existing workflow is preset, because it could let requests through without approval.
+    // Don't preselect an existing workflow, because it might let requests through without approval.
     reference(u"workflow_id"_s, m_mayEditWorkflow ? tr("Wor&kflow") : tr("A&pprovers"),
               inPolicy(&Policy::workflowId), m_names, Kind::Workflows,
               {.tip = tr("Several rules can share approvers, channels and time limits"),
@@ -283,7 +287,7 @@ void RuleDialog::addSeconds(const QString &key, const QString &label,
 {
     const auto offered = [=](const QVariant &chosen) {
         std::set<qint64> all = usual;
-        // A value that sbctl has set is offered, too.
+        // Also offer the current value, which may be an unusual one set with sbctl.
         all.insert(chosen.toLongLong());
         Choices choices;
         for (const qint64 seconds : all)
@@ -350,8 +354,8 @@ void RuleDialog::addTimeLimits()
     limit(u"reveal_ttl_seconds"_s, tr("&Reveal within"),
           {api::revealTtlOf,
            [](RuleDraft &each, std::int64_t seconds) {
-               // Otherwise the server's own rule has the same result, and older servers refuse the
-               // member.
+               // Only set the member if the value changes. Otherwise the server's default gives the
+               // same result, and older servers would refuse the member.
                if (seconds != api::revealTtlOf(each))
                    each.revealTtlSeconds = seconds;
            }},
@@ -398,7 +402,7 @@ void RuleDialog::addOutcome()
                      return grantApproverRole(m_session, m_names, each.policy.selector,
                                               settingsOf(each).value_or(Workflow()), owner);
                  });
-    // The effect names roles, and counts their holders.
+    // Update the effect when the names change, because it names roles and counts their holders.
     if (m_approvers)
         connect(&m_names, &NameDirectory::changed, m_approvers, &ApproversEditor::edited);
     if (m_policyId)
@@ -412,7 +416,7 @@ void RuleDialog::addOutcome()
             });
     QVBoxLayout &side = addSide();
     side.addWidget(m_outcome, 1);
-    // Here the notes cover no field.
+    // Move the notes to the side column, where they don't cover any field.
     for (Banner *note : findChildren<Banner *>()) {
         if (note != &problemNote())
             side.addWidget(note);
@@ -488,7 +492,7 @@ void RuleDialog::sumUp(const RuleDraft &draft)
 void RuleDialog::updateSendText()
 {
     Workflow needed = settingsOf(typed()).value_or(Workflow());
-    // Requests can be approved even if nobody has the emergency role.
+    // Ignore the emergency role, because requests can be approved even if nobody has it.
     needed.emergencyRoleId.reset();
     if (m_preview->isRealLoss())
         sendButton().setText(m_policyId ? tr("&Save weaker rule") : tr("&Save weaker workflow"));

@@ -1,5 +1,6 @@
-// The one form for a rule: where its policy applies, and what its workflow needs. It also edits a
-// workflow alone. rule_dialog.cpp has its fields, and rule_saving.cpp its calls.
+// The single form for a rule: where its policy applies, and what its workflow requires. It can also
+// edit a workflow on its own. The fields are in rule_dialog.cpp, and the calls are in
+// rule_saving.cpp.
 #pragma once
 
 #include "console/forms/edit_dialog.h"
@@ -14,7 +15,7 @@
 
 namespace sb::console {
 
-/// The content of the form. Its policy has no workflow while that is a new one.
+/// The form's content. While the workflow is new, `policy` has no workflow ID.
 struct RuleDraft : api::Workflow
 {
     api::Policy policy = {};
@@ -25,12 +26,12 @@ struct RuleDraft : api::Workflow
 class RuleDialog final : public FormFields<RuleDraft, EditDialogBase>
 {
 public:
-    /// Without a `policy`, the form is that of the workflow alone.
+    /// Without a `policy`, the form only edits the workflow.
     RuleDialog(Session &session, NameDirectory &names, const std::optional<api::Policy> &policy,
                const api::Workflow &workflow, const QString &title, const QString &sendText,
                QWidget *parent);
 
-    /// Ticks the usual channels of the server as soon as the form has its content.
+    /// Ticks the server's default channels as soon as the form has loaded.
     void offerChannels();
 
 private:
@@ -50,11 +51,13 @@ private:
     void addSeconds(const QString &key, const QString &label, std::int64_t api::Workflow::*member,
                     const std::set<qint64> &usual, const std::function<QString(qint64)> &textOf,
                     const QString &tip);
-    /// Hides the last field while the rule has another workflow than that of the form.
+    /// Hides the most recently added field while the rule uses a different workflow from the one
+    /// that the form edits.
     void onlyIfOwn();
     void addOutcome();
     void showDecision(const std::optional<api::RuleDecision> &decision);
-    /// Shows all that follows from the input without a call. Returns the note about it.
+    /// Updates everything that can be derived from the input without calling the server. Returns
+    /// the note to show about the rule.
     RuleEffect follow(const RuleDraft &draft);
     void sumUp(const RuleDraft &draft);
     void updateSendText();
@@ -63,7 +66,8 @@ private:
 
     [[nodiscard]] bool hasOwnWorkflow(const RuleDraft &draft) const;
     [[nodiscard]] bool changesWorkflow(const RuleDraft &draft) const;
-    /// Returns the settings that the rule will have. nullopt until a workflow is chosen.
+    /// Returns the workflow settings that the rule will have, or nullopt if no workflow has been
+    /// chosen yet.
     [[nodiscard]] std::optional<api::Workflow> settingsOf(const RuleDraft &draft) const;
     [[nodiscard]] WorkflowAction workflowActionOf(const RuleDraft &draft) const;
     [[nodiscard]] api::Policy policyOf(const RuleDraft &draft) const;
@@ -78,7 +82,7 @@ private:
     void offerMoveAbove(const api::LintFinding &finding, QObject *context,
                         const client::ResponseCallback<Doubt<std::any>> &done);
 
-    /// Returns true if a rule shares the workflow that did not before.
+    /// Records which other rules share the workflow. Returns true if any of them didn't before.
     bool noteSharers(const Rules &rules);
     void send() override;
     void fetch(QObject *context, const client::ResponseCallback<Version> &done) override;
@@ -102,25 +106,25 @@ private:
 
     Session &m_session;
     NameDirectory &m_names;
-    /// nullopt: the form has only a workflow. Null: the policy is new.
+    /// nullopt if the form only edits a workflow. A null ID if the policy is new.
     std::optional<QUuid> m_policyId;
     bool m_mayEditWorkflow;
-    /// As the server has it.
+    /// The policy as stored on the server.
     api::Policy m_policy;
-    /// As the server has it. Without an ID, it does not exist yet.
+    /// The workflow as stored on the server. It has no ID if it doesn't exist yet.
     client::Versioned<api::Workflow> m_workflow;
-    /// Set once the user has chosen to put the rule above one that hides it.
+    /// Set once the user has chosen to move the rule above one that shadows it.
     std::optional<int> m_priority;
-    /// Stand for the new objects in a series of calls.
+    /// Placeholder IDs that refer to the new objects within a series of calls.
     QUuid m_newWorkflowId = QUuid::createUuid();
     QUuid m_newPolicyId = QUuid::createUuid();
-    /// Name of the workflow in a series that may be saved, although no response has said so. The
-    /// next attempt must be the same, so that the server repeats its response.
+    /// The workflow name used in a series of calls that got no response, but may have been saved. A
+    /// retry must send the same calls, so that the server replays its response.
     QString m_sentName;
     QString m_sendText;
     bool m_offersChannels = false;
     QStringList m_usualChannels;
-    // A form has only the parts that it needs and that the user may edit.
+    // These parts only exist if the form needs them and the user may edit them.
     ConditionsEditor *m_conditions = nullptr;
     ApproversEditor *m_approvers = nullptr;
     ChannelsEditor *m_channels = nullptr;
@@ -131,7 +135,7 @@ private:
     ChangePreview *m_preview = nullptr;
     RuleOutcome *m_outcome;
     Banner *m_note;
-    /// Names the rule that comes first, whose priority is `m_otherPriority`.
+    /// Names the rule that takes precedence. Its priority is `m_otherPriority`.
     Banner *m_outranked;
     int m_otherPriority = 0;
 };

@@ -22,10 +22,10 @@ Rule ruleOfWorkflow(const api::Workflow &workflow, int position)
             position};
 }
 
-/// The server lists `policies` in the order in which it tries them.
+/// Combines policies and workflows into rules. The server returns `policies` in evaluation order.
 Rules rulesOf(const std::vector<api::Policy> &policies, std::vector<api::Workflow> workflows)
 {
-    // “Details” shows the source.
+    // Reduce the channels in the source to their hosts, because “Details” shows the source.
     for (api::Workflow &workflow : workflows)
         workflow.source.insert(u"notification_channels"_s, QJsonArray::fromStringList(withHostsOnly(
                                                                workflow.notificationChannels)));
@@ -35,7 +35,7 @@ Rules rulesOf(const std::vector<api::Policy> &policies, std::vector<api::Workflo
     bool hasRuleForAll = false;
     for (const api::Policy &policy : policies) {
         const auto workflow = std::ranges::find(workflows, policy.workflowId, &api::Workflow::id);
-        // Both were removed between the two calls.
+        // The policy and its workflow were removed between the two calls.
         if (workflow == workflows.end())
             continue;
         const bool isTried = policy.enabled && workflow->enabled;
@@ -149,7 +149,8 @@ void saveTogether(Session &session, ChangePreview &preview, const DryRunCalls &c
                   const QString &key, QObject *context,
                   const client::ResponseCallback<api::EffectResponse> &done)
 {
-    // Without an effect, the user has chosen to go on anyway.
+    // If the preview has no effect to show, the user has chosen to continue anyway, which counts as
+    // being warned.
     const bool isWarned = !preview.isPending() && (preview.isWeaker() || preview.lacksEffect());
     const auto explain = [done, &preview](const client::ApiResult<api::EffectResponse> &saved) {
         if (saved || saved.error().error.details.empty())
@@ -160,7 +161,8 @@ void saveTogether(Session &session, ChangePreview &preview, const DryRunCalls &c
             refusal.error.message = tr("Not saved: this change would now weaken a rule. Review its "
                                        "updated effect, then try again.");
         }
-        // They repeat the message, with the number of a call that the user does not know.
+        // Drop the details. They only repeat the message, with a call index that means nothing to
+        // the user.
         refusal.error.details.clear();
         done(client::apiFailure(refusal));
     };

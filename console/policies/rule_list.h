@@ -1,4 +1,4 @@
-// Policies and workflows as one list of rules, in the order in which they decide.
+// Presents policies and workflows as one list of rules, in evaluation order.
 #pragma once
 
 #include "console/forms/change_preview.h"
@@ -11,14 +11,16 @@
 
 namespace sb::console {
 
-/// A policy with its workflow. A workflow that stands alone has its own ID, name and source here.
+/// A policy with its workflow. For a standalone workflow, the ID, name and source are the
+/// workflow's own.
 struct Rule : api::Policy
 {
     enum class Kind { Policy, DefaultWorkflow, UnusedWorkflow };
 
     Kind kind = Kind::Policy;
     api::Workflow workflow = {};
-    /// Counts from 1. A rule that is never tried has 0.
+    /// The position in the evaluation order, starting at 1. It's 0 for a rule that is never
+    /// evaluated.
     int position = 0;
 
     [[nodiscard]] bool isPolicy() const { return kind == Kind::Policy; }
@@ -28,33 +30,33 @@ struct Rule : api::Policy
 
 using Rules = std::vector<Rule>;
 
-/// Policies come first, then the default workflow unless a policy stands for it, and then the
-/// unused workflows.
+/// Fetches all rules. Policies come first, then the default workflow unless a policy already
+/// represents it, and then unused workflows.
 void fetchRules(const client::RuleApi &calls, QObject *context,
                 const client::ResponseCallback<Rules> &done);
 
-/// Returns `Folder crm/prod/`, or the name of a workflow that applies nowhere.
+/// Returns e.g. `Folder crm/prod/`, or the workflow's name if it doesn't apply anywhere.
 [[nodiscard]] QString whereOf(const Rule &rule, const NameOf &nameOf);
 [[nodiscard]] QString needsOf(const Rule &rule, const NameOf &nameOf);
-/// Returns `rule 2`, or the name of a rule without a position.
+/// Returns e.g. `rule 2`, or the rule's name if it has no position.
 [[nodiscard]] QString labelOf(const Rule &rule);
 
 /// What protects the secrets of a folder.
 enum class RuleCover { OwnRule, DefaultRule, NeedsRule, Refused };
 
-/// Returns the names of the policies that are for all requests.
+/// Returns the names of the policies that match all requests.
 [[nodiscard]] QSet<QString> policiesForAll(const Rules &rules);
 [[nodiscard]] RuleCover coverOf(const api::CoverageRow &folder, const QSet<QString> &forAll);
 [[nodiscard]] QString coverText(RuleCover cover);
 
-/// Lint and coverage cost the server much. This says when a page may ask for them again.
+/// Limits how often a page reloads the lint and coverage, which are expensive for the server.
 class CostlyLoad
 {
 public:
-    /// For the opening of a page, and for F5.
+    /// Makes a reload due immediately. Call this when the page is opened, or on F5.
     void demand() { m_rest = {}; }
 
-    /// Only a change of rules ends the rest.
+    /// Makes a reload due early, but only if the events could affect the rules.
     void follow(const ReceivedEvents &events);
 
     [[nodiscard]] bool isDue() const { return m_rest.hasExpired(); }
@@ -65,13 +67,15 @@ private:
     QDeadlineTimer m_rest;
 };
 
-/// The place that is offered at first is that before the rule at the index `before`.
+/// Returns the dialog that moves the rule at index `from`. It initially suggests the position
+/// before the rule at index `before`.
 [[nodiscard]] QDialog *moveRule(Session &session, NameDirectory &names, const Rules &rules,
                                 int from, int before, QWidget *parent);
-/// The form of the rule, which offers to tell people by e-mail.
+/// Returns the rule's form, with email notifications preselected if the server offers them.
 [[nodiscard]] QDialog *addChannel(Session &session, NameDirectory &names, const Rule &rule,
                                   QWidget *parent);
-/// Saves all calls or none. They may weaken the rules only if `preview` has warned of that.
+/// Applies all of the calls or none. They may only weaken the rules if `preview` has warned about
+/// it.
 void saveTogether(Session &session, ChangePreview &preview, const DryRunCalls &calls,
                   const QString &key, QObject *context,
                   const client::ResponseCallback<api::EffectResponse> &done);

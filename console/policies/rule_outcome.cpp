@@ -40,7 +40,7 @@ CardLine lineOfFolder(const api::EffectRow &row)
                                              : counted(row.secrets, tr("secret"), tr("secrets"));
     return {.badge = {.icon = u"project"_s},
             .title = Sentence(oneLine(row.folder)).add(u"  "_s + secrets, Emphasis::Muted),
-            // Otherwise the changes of the rule say it.
+            // If the folder keeps its rule, the list of the rule's changes already covers this.
             .note = keepsItsRule(row) ? QString() : oneLine(withCapitalStart(change)),
             .status = row.isMixed      ? Chip{tr("changed"), Tone::Info}
                       : row.isWeaker   ? Chip{tr("weaker"), Tone::Warning}
@@ -110,7 +110,8 @@ RuleOutcome::RuleOutcome(QWidget *parent)
       m_folders(new SectionView(this)), m_decided(new SectionView(this)),
       m_kept(new SectionView(this))
 {
-    // It takes what the notes below it leave, so that a long list hides no warning.
+    // Take only the space that the notes below leave free, so that a long list can't hide a
+    // warning.
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     setMinimumHeight(scaled(96));
     QFont large = fontOf(TextRole::Heading);

@@ -1,5 +1,5 @@
-// The column beside the form of a rule: what it says after saving, what changes, and for which
-// secrets.
+// The column next to the rule form. It shows what the rule will say after saving, what changes, and
+// which secrets are affected.
 #pragma once
 
 #include "console/forms/change_preview.h"
@@ -13,12 +13,14 @@ class RuleOutcome final : public FormArea
 public:
     explicit RuleOutcome(QWidget *parent);
 
-    /// `terms` stand in place of the changes while there are none.
+    /// Shows the rule and its changes. If there are no changes, `terms` is shown in their place.
     void showRule(const Sentence &rule, const QString &terms,
                   const std::vector<Difference> &changes);
-    /// Shows the folders of a dry run. Returns its warnings, which need a note.
+    /// Shows the folders that a dry run affects. Returns its warnings, for the caller to show in a
+    /// note.
     [[nodiscard]] Sentence showPreviewResult(const PreviewResult &result);
-    /// Until a dry run shows that the rule decides, its sentence is no promise.
+    /// Shows whether the rule would apply. Until a dry run confirms that, the caption says that its
+    /// sentence is conditional.
     void showDecision(const std::optional<api::RuleDecision> &decision);
 
 private:

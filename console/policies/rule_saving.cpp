@@ -1,4 +1,4 @@
-// Loads, tries and saves the policy and the workflow of a RuleDialog.
+// Loads, dry-runs and saves a RuleDialog's policy and workflow.
 #include "console/policies/rule_dialog.h"
 #include "shared/api/object_json.h"
 #include "shared/client/dry_run_calls.h"
@@ -30,8 +30,8 @@ client::ApiResult<api::WrittenPolicy> writtenPolicyIn(const api::DryRunResponse 
     return *policy;
 }
 
-/// Returns the first finding that says that the policy does not decide its requests, or that it
-/// takes those of another.
+/// Returns the first finding that says that the policy is shadowed, never matches, or shadows
+/// another policy.
 std::optional<api::LintFinding> findingAbout(const api::WrittenPolicy &policy)
 {
     const QUuid &id = policy.id;
@@ -44,7 +44,7 @@ std::optional<api::LintFinding> findingAbout(const api::WrittenPolicy &policy)
     return std::nullopt;
 }
 
-/// `finding` is about another rule, which the edited rule overrides.
+/// Returns the warning for a `finding` about another rule, which the edited rule overrides.
 Doubt<std::any> doubtAboutOverriding(const api::LintFinding &finding)
 {
     Doubt<std::any> doubt{
@@ -70,7 +70,7 @@ bool appliesToNoSecret(const QUuid &policyId, const api::DryRun &dryRun)
            });
 }
 
-/// Compares what saving would send, without what only the server sets.
+/// Compares the bodies that saving would send, ignoring members that only the server sets.
 bool haveSameSettings(const Workflow &one, const Workflow &stored)
 {
     const auto bodyOf = [&stored](Workflow workflow) {
@@ -144,7 +144,7 @@ Workflow RuleDialog::workflowOf(const RuleDraft &draft) const
     if (!m_policyId || !workflow.id.isNull())
         return workflow;
     workflow.source = {};
-    // A copy of the default workflow is not the default.
+    // A copy of the default workflow must not become the default.
     workflow.isDefault = workflow.isDefault && !m_workflow.value.isDefault;
     const auto taken = m_names.entries(Kind::Workflows);
     const auto isTaken = [&](const NameDirectory::Entry &entry) {
@@ -164,7 +164,7 @@ DryRunCalls RuleDialog::callsOf(const RuleDraft &draft) const
     if ((m_conditions && !m_conditions->problem().isEmpty()) ||
         (action == WorkflowAction::Create && !m_mayEditWorkflow))
         return {};
-    // No rule uses a new workflow yet.
+    // No rule uses a new workflow yet, so there is no effect to preview.
     if (!m_policyId && action == WorkflowAction::Create && !draft.isDefault)
         return {};
     DryRunCalls series;
@@ -179,25 +179,27 @@ DryRunCalls RuleDialog::callsOf(const RuleDraft &draft) const
     return series;
 }
 
-/// Runs the lint as if the rule were saved, and offers a place above the rule that hides it.
+/// Runs the lint as if the rule had been saved. If another rule would shadow it, offers to move it
+/// above that rule.
 void RuleDialog::doubt(const RuleDraft &draft, QObject *context,
                        const client::ResponseCallback<Doubt<std::any>> &done)
 {
     using Found = Doubt<std::any>;
     const DryRunCalls tried = callsOf(draft);
-    // Without a dry run, the user has chosen to go on anyway.
+    // If the preview's dry run failed, the user has already chosen to continue anyway.
     if (tried.empty() || m_preview->lacksEffect())
         return done(Found());
     calls().tryWithWarnings(tried, context,
                             [=, this](const client::ApiResult<api::DryRun> &dryRun) {
-                                // Older servers have no dry run.
+                                // Older servers don't support dry runs and return 404.
                                 if (!dryRun && dryRun.error().status != 404)
                                     return done(client::apiFailure(dryRun));
                                 if (!dryRun || dryRun->responses.size() < tried.size())
                                     return done(Found());
-                                // Saving a single object reports why it fails, or repeats a call
-                                // whose response was lost. The error for a series doesn't name a
-                                // field.
+                                // Report the refusal here only for a series, whose own error
+                                // wouldn't name a field. Otherwise go on to save: a single call
+                                // reports why it fails, and a call whose response was lost must be
+                                // repeated.
                                 if (const auto refusal = refusedInputOf(*dryRun)) {
                                     if (tried.size() == 1 || !m_sentName.isEmpty())
                                         return done(Found());
@@ -220,7 +222,8 @@ void RuleDialog::reviewWarnings(const api::DryRun &dryRun, QObject *context,
     const auto finding = findingAbout(*policy);
     if (!finding && policy->selector == m_policy.selector && appliesToNoSecret(m_policy.id, dryRun))
         return warnIfNeverMatches(context, done);
-    // The user chose “Move above”, and the form already shows what the move gives up.
+    // The finding is about another rule. Don't warn if the user chose “Move above” and the form
+    // already shows what that weakens.
     if (finding && finding->policyId != policy->id)
         return done(m_priority && m_preview->isWeaker() ? Found() : doubtAboutOverriding(*finding));
     if (!finding || !finding->otherPolicyId)
@@ -228,8 +231,9 @@ void RuleDialog::reviewWarnings(const api::DryRun &dryRun, QObject *context,
     offerMoveAbove(*finding, context, done);
 }
 
-/// A dry run doesn't check the path of an unchanged policy. Only the slow company-wide lint reports
-/// that such a path starts with its mount.
+/// Runs the full lint to check whether the rule can never match. A dry run doesn't check the path
+/// of an unchanged policy, so only this slow, company-wide lint reports a path that wrongly starts
+/// with its mount.
 void RuleDialog::warnIfNeverMatches(QObject *context,
                                     const client::ResponseCallback<Doubt<std::any>> &done)
 {
@@ -247,7 +251,7 @@ void RuleDialog::warnIfNeverMatches(QObject *context,
 void RuleDialog::offerMoveAbove(const api::LintFinding &finding, QObject *context,
                                 const client::ResponseCallback<Doubt<std::any>> &done)
 {
-    // The form says that already, and its button is “Save anyway”.
+    // The form already shows that another rule takes precedence, and its button says “Save anyway”.
     if (m_preview->isOutranked())
         return done(Doubt<std::any>());
     const auto offerMove = [=, this](const client::ApiResult<client::Versioned<Policy>> &other) {
@@ -299,10 +303,11 @@ void RuleDialog::fetchWorkflow(const client::Versioned<Policy> &policy, QObject 
         done(Version{.entityTag = policy.entityTag, .object = stored});
         if (!isFirst) {
             auto draft = std::any_cast<RuleDraft>(fields().typed(stored));
-            // The typed settings are for this rule, also if it has got another workflow.
+            // The edits belong to this rule, so keep them even if the rule has been given a
+            // different workflow.
             if (m_mayEditWorkflow && draft.policy.workflowId == former)
                 draft.policy.workflowId = id;
-            // After a conflict, the same input has another effect.
+            // After a conflict, the same input has a different effect, so refresh the preview.
             fillFields(draft);
             m_preview->renew();
         } else if (m_mayEditWorkflow) {
@@ -326,7 +331,7 @@ void RuleDialog::send()
 {
     if (m_policy.id.isNull() || workflowActionOf(typed()) != WorkflowAction::Replace)
         return EditDialogBase::send();
-    // Another rule may have got the workflow since the form was opened.
+    // Another rule may have started using the workflow since the form was opened.
     const auto recount = [this](const client::ApiResult<Rules> &rules) {
         if (!rules)
             return fail(rules.error());
@@ -351,7 +356,8 @@ void RuleDialog::replace(const std::any &object, const QByteArray &policyTag, QO
         return savePolicy(policyOf(draft), policyTag, context, done);
     if (action == WorkflowAction::Create || policyOf(draft) != m_policy)
         return saveBoth(draft, policyTag, context, done);
-    // Only the workflow changes, but for the place that the user has seen.
+    // Only the workflow changes. Still check that the policy is unchanged, because the user edited
+    // the workflow for the place that the form showed.
     calls().policy(m_policy.id, context,
                    [=, this, workflow = workflowOf(draft)](const auto &policy) {
                        if (!policy)
@@ -369,7 +375,8 @@ void RuleDialog::saveBoth(const RuleDraft &draft, const QByteArray &policyTag, Q
     if (m_policy.id.isNull()) {
         series.back().newId = m_newPolicyId;
     } else {
-        // Saving the original as it is changes nothing, but fails if the copy is out of date.
+        // Also save the original workflow unchanged. That has no effect, but it makes the series
+        // fail if the copy is based on an outdated version.
         if (workflowActionOf(draft) == WorkflowAction::Create)
             series.insert(series.begin(), client::dry_run::saving(m_workflow.value));
         series.front().ifMatch = QString::fromUtf8(m_workflow.entityTag);

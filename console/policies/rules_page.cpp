@@ -1,4 +1,4 @@
-// The rules in the order in which they decide, below a bar of what they cover.
+// The page that lists the rules in evaluation order, below a bar that shows what they cover.
 #include "console/policies/policy_simulator.h"
 #include "console/policies/protection_preview.h"
 #include "console/policies/rule_describer.h"
@@ -41,7 +41,8 @@ bool mayUnprotect(const Session &session)
            session.may(permissions::userRoleEdit) && session.may(permissions::workflowEdit);
 }
 
-/// Also removes what protecting the folder has made for the rule.
+/// Returns the confirmation for removing a protected folder's rule, along with everything that was
+/// created for it when the folder was protected.
 QDialog *protectionRemoval(Session &session, const Confirmation &question, const QUuid &id,
                            QWidget *parent)
 {
@@ -139,7 +140,7 @@ public:
     }
 
 protected:
-    /// The ID of a workflow leads to its first rule.
+    /// Given a workflow's ID, returns the row of the first rule that uses it.
     int rowShowing(const QString &id) override
     {
         if (const int row = model().rowOf(id); row >= 0)
@@ -181,7 +182,7 @@ private:
         return static_cast<int>(std::ranges::count_if(model().rows(), &Rule::isPolicy));
     }
 
-    /// Asks for lint and coverage.
+    /// Fetches the lint findings and coverage.
     void examine()
     {
         using Findings = client::Page<api::LintFinding>;
@@ -233,7 +234,7 @@ private:
                                     ? tr("Loading…")
                                     : tr("You do not have permission to list secrets.")};
     CostlyLoad m_costly;
-    /// The rules that `m_insights` is about.
+    /// The rules that `m_insights` was fetched for.
     Rules m_examined;
     client::CallSlot m_lint{this};
     client::CallSlot m_coverage{this};
@@ -258,7 +259,7 @@ Record<Rule> RulesPage::record()
         .many = tr("rules"),
         .empty = {.title = tr("No rules"),
                   .detail = tr("Without rules, the server refuses all requests.")},
-        // Letters that the user types in the list search the first column.
+        // The name comes first, because typing in the list searches the first column.
         .columns =
             {{u"name"_s, tr("Name"), &Rule::name},
              {u"position"_s, tr("Position"),
@@ -370,7 +371,7 @@ void RulesPage::addWorkflowActions(Record<Rule> &record)
         .dialog = [this](const Rule &,
                          QWidget *parent) { return editWorkflow(session(), names(), {}, parent); },
         .notice = always(tr("Workflow created. To use it, select it in a rule.")),
-        // It stands at the end of the list, where the new workflow appears.
+        // Only offer this on the rows at the end of the list, where the new workflow will appear.
         .isShown = [](const Rule &rule) { return rule.selector.empty(); },
         .placement = ActionPlacement::Menu};
     (mayEditPolicies() ? record.actions.emplace_back() : record.creation) = creation;

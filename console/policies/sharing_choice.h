@@ -1,4 +1,4 @@
-// Asks whether an edit is also for the other rules that have the same workflow.
+// Asks whether an edit should also apply to the other rules that share the workflow.
 #pragma once
 
 #include "console/policies/rule_list.h"
@@ -14,7 +14,8 @@ class SharingChoice final : public QWidget
 public:
     explicit SharingChoice(QWidget *parent);
 
-    /// Returns true if one of them is new. The choice then returns to “only this rule”.
+    /// Sets the other rules that share the workflow. Returns true if any of them is new, in which
+    /// case the choice is reset to “only this rule”.
     bool setOthers(const Rules &others, const NameOf &nameOf);
 
     [[nodiscard]] bool hasOthers() const { return !m_others.isEmpty(); }

@@ -31,7 +31,7 @@ struct TargetsEditor::Line
     QLineEdit *path = nullptr;
     QLineEdit *cluster = nullptr;
     QLineEdit *mount = nullptr;
-    /// Above the fields of the first line.
+    /// The column headings, which are only shown on the first line.
     std::vector<QLabel *> headings = {};
 
     [[nodiscard]] EnvironmentTarget target() const
@@ -42,7 +42,8 @@ struct TargetsEditor::Line
                 .secretRefPrefix = textIn(*path).value_or(QString())};
     }
 
-    /// True for a line that the user has not filled in. Its provider is a preset.
+    /// True if the user hasn't filled in the line. The provider doesn't count, because it's
+    /// preselected.
     [[nodiscard]] bool isBlank() const
     {
         return !textIn(*path) && !textIn(*cluster) && !textIn(*mount);
@@ -79,7 +80,7 @@ TargetsEditor::Line &TargetsEditor::addLine(const EnvironmentTarget &target)
     made->provider->setToolTip(tr("The type of secret store"));
     for (const api::ProviderType &type : api::providerTypes)
         made->provider->addItem(type.name.toString(), type.name.toString());
-    // A newer server may have other providers.
+    // Keep an unknown provider, because a newer server may support more.
     if (!target.providerType.isEmpty() && made->provider->findData(target.providerType) < 0)
         made->provider->addItem(target.providerType, target.providerType);
     made->provider->setCurrentIndex(std::max(0, made->provider->findData(target.providerType)));
@@ -135,7 +136,7 @@ TargetsEditor::Line &TargetsEditor::addLine(const EnvironmentTarget &target)
                         made->widget);
     row->addWidget(gone, 0, Qt::AlignBottom);
     m_list->addWidget(made->widget);
-    // A layout shows new widgets later, but only a visible one can have the focus.
+    // The layout would only show the widget later, but it must be visible to receive the focus.
     made->widget->show();
     connect(made->provider, &QComboBox::currentIndexChanged, this, &TargetsEditor::edited);
     m_lines.push_back(std::move(line));
@@ -192,7 +193,7 @@ QString TargetsEditor::describe(const QString &pointer, const QString &fault) co
     const QStringList parts = pointer.split(u'/', Qt::SkipEmptyParts);
     if (parts.isEmpty())
         return fault;
-    // Counts the lines that `value` leaves out, too.
+    // Map the target's index to a line number, allowing for the blank lines that `value` skips.
     int before = parts.front().toInt();
     std::size_t at = 0;
     while (at + 1 < m_lines.size() && (m_lines[at]->isBlank() || before-- > 0))

@@ -1,5 +1,5 @@
-// Editor for the secrets of an environment: a provider and a path in each line, and the cluster and
-// KV mount if only secrets there belong to the environment.
+// Editor for the secrets that belong to an environment. Each line has a provider and a path, and
+// can be limited to one cluster or KV mount.
 #pragma once
 
 #include "shared/api/project.h"
@@ -23,11 +23,11 @@ public:
     ~TargetsEditor() override;
 
     void setValue(const std::vector<api::EnvironmentTarget> &targets);
-    /// Leaves out empty lines.
+    /// Returns the targets, skipping empty lines.
     [[nodiscard]] std::vector<api::EnvironmentTarget> value() const;
-    /// Returns the text of a server's error about `value()`, whose JSON pointer is `pointer`, with
-    /// the line and the field that the user sees. `/2/cluster_name` is the cluster of the third
-    /// target.
+    /// Prefixes a server error about `value()` with the line and field that the user sees.
+    /// `pointer` is the error's JSON pointer. For example, `/2/cluster_name` is the cluster of the
+    /// third target.
     [[nodiscard]] QString describe(const QString &pointer, const QString &fault) const;
 
 Q_SIGNALS:

@@ -10,11 +10,12 @@ namespace sb::console {
 std::chrono::milliseconds restAfter(std::chrono::milliseconds load,
                                     std::chrono::milliseconds loadBefore)
 {
-    // So much of a load is the network's time, which costs the server nothing.
+    // The part of a load that is assumed to be network latency, which costs the server nothing.
     constexpr std::chrono::milliseconds network(50);
     constexpr std::chrono::milliseconds shortest(1000);
     constexpr std::chrono::milliseconds longest(10'000);
-    // One slow reply must not hold up the view. A costly list is slow each time.
+    // Use the faster of the two loads, so that one slow response doesn't delay the view. An
+    // expensive list is slow every time.
     return std::clamp<std::chrono::milliseconds>(10 * (std::min(load, loadBefore) - network),
                                                  shortest, longest);
 }
@@ -28,10 +29,10 @@ ChangeFollower::ChangeFollower(Session &session, client::CallSlot &call,
     connect(&m_call, &client::CallSlot::runningChanged, this, [this](bool isRunning) {
         if (isRunning)
             return m_rest.stop();
-        // Queued, because the call's callback may go on with the next page of a list.
+        // Queued, because the call's callback may go on to fetch the next page of a list.
         QMetaObject::invokeMethod(this, &ChangeFollower::noteEndOfCall, Qt::QueuedConnection);
     });
-    // After a login or an outage, the user sees current data at once.
+    // End the pause after a sign-in or an outage, so that the user sees current data immediately.
     const auto endRest = [this] {
         m_load.invalidate();
         m_rest.stop();

@@ -1,5 +1,5 @@
-// Loads a view again after changes on the server. It rests between these loads, so that many open
-// consoles do not overload the server.
+// Reloads a view after changes on the server. It pauses between reloads, so that many open consoles
+// don't overload the server.
 #pragma once
 
 #include "shared/client/call_slot.h"
@@ -15,21 +15,23 @@ namespace sb::console {
 
 class Session;
 
-/// Returns the rest after two loads of these durations. resources/web/reloads.js has the same rule.
+/// Returns how long to pause, given the durations of the last two loads. resources/web/reloads.js
+/// uses the same rule.
 [[nodiscard]] std::chrono::milliseconds restAfter(std::chrono::milliseconds load,
                                                   std::chrono::milliseconds loadBefore);
 
 class ChangeFollower : public QObject
 {
 public:
-    /// `reload` starts the view's call in `call`. Any other call there ends the rest, because the
-    /// user has acted. `session` and `call` must outlive this object.
+    /// `reload` must start the view's call in `call`. Any other call in that slot ends the pause,
+    /// because it comes from a user action. `session` and `call` must outlive this object.
     ChangeFollower(Session &session, client::CallSlot &call, std::function<void()> reload);
 
-    /// All changes during a call or a rest lead to one more load.
+    /// Requests a reload. All changes that arrive during a call or a pause are combined into one
+    /// more load.
     void noteChange();
 
-    /// True if a change would not be loaded at once.
+    /// True if a change wouldn't be loaded immediately.
     [[nodiscard]] bool isWaiting() const;
 
 private:
@@ -40,7 +42,7 @@ private:
     client::CallSlot &m_call;
     std::function<void()> m_reload;
     bool m_isStale = false;
-    /// Valid during a load for a change.
+    /// Times the current reload. Only valid while a reload triggered by a change is running.
     QElapsedTimer m_load;
     std::chrono::milliseconds m_loadBefore = std::chrono::milliseconds::max();
     QTimer m_rest;

@@ -18,7 +18,8 @@ struct ConnectionProfile
     QString name = {};
     QUrl server = {};
     EnvironmentKind environment = EnvironmentKind::Other;
-    /// PEM file that replaces the system's root certificates. Empty: the system's.
+    /// A PEM file to use instead of the system's root certificates. If empty, the system's are
+    /// used.
     QString caFile = {};
     /// SHA-256 of the server's certificate (DER) in 64 lower-case hexadecimal digits, or empty. If
     /// set, any other certificate is rejected, even one with a valid signature.

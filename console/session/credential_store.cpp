@@ -33,13 +33,14 @@ void wipeAfter(QKeychain::Job &job, QByteArray bytes)
                      [bytes = std::move(bytes)]() mutable { core::wipe(bytes); });
 }
 
-/// Jobs have no parent and delete themselves when they finish. QtKeychain keeps a raw pointer to a
-/// job until then, even after this store is destroyed. A job without a reply stays until the
-/// process ends.
+/// Starts a job. Jobs have no parent and delete themselves when they finish, because QtKeychain
+/// keeps a raw pointer to them until then, even after this store is destroyed. A job that never
+/// gets a reply lives until the process exits.
 void start(QKeychain::Job &job, const QString &key)
 {
     job.setAutoDelete(true);
-    // The Credential Manager knows only the key, among those of all programs.
+    // The Windows Credential Manager identifies entries by key alone, across all programs, so
+    // prefix the key with the service.
     job.setKey(core::isWindows ? service + u'/' + key : key);
     job.start();
 }
@@ -54,7 +55,7 @@ CredentialStore::~CredentialStore() = default;
 void CredentialStore::read(const QString &key, QObject *context, Callback callback)
 {
     auto *job = new QKeychain::ReadPasswordJob(service);
-    // Runs even if `context` has been destroyed.
+    // Wipe the secret even if `context` has been destroyed.
     connect(job, &QKeychain::Job::finished, job, [job] { wipeAfter(*job, job->binaryData()); });
     connect(job, &QKeychain::Job::finished, context,
             [job, callback = std::move(callback)](QKeychain::Job *) {

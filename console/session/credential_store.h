@@ -1,5 +1,5 @@
-// Stores passwords and tokens in the system's keychain and nowhere else. Without a keychain nothing
-// is stored, and the result reports that.
+// Stores passwords and tokens in the system keychain, and nowhere else. If there is no keychain,
+// nothing is stored, and the result says so.
 #pragma once
 
 #include "shared/core/secret_bytes.h"
@@ -25,7 +25,7 @@ struct KeychainResponse
 {
     KeychainState state = KeychainState::Available;
     std::optional<core::SecretBytes> secret = {};
-    /// Error text of the keychain.
+    /// The keychain's error message.
     QString problem = {};
 };
 

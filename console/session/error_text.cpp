@@ -39,8 +39,8 @@ QString sentenceOf(QString text)
     return text.endsWith(u'.') ? text : text + u'.';
 }
 
-/// The server's message names fields as the API does. Its details are the same facts, so they
-/// replace it.
+/// Returns the server's message for display. The message uses the API's field names, so the error's
+/// details, which state the same facts, are used instead if there are any.
 QString serverMessageOf(const ApiError &error)
 {
     QStringList sentences;
@@ -91,7 +91,8 @@ QString meaningOf(ErrorCode code)
     }
 }
 
-/// The server names the permission by its key, and perhaps the object or a missing scope after it.
+/// Rewords a missing-permission error. The server names the permission by its key, optionally
+/// followed by the object or by a note that it must be granted without a scope.
 QString missingPermissionText(const ApiError &error)
 {
     static const QRegularExpression form(
@@ -113,7 +114,8 @@ QString missingPermissionText(const ApiError &error)
     return need + u' ' + tr("Ask an administrator.");
 }
 
-/// The client's message begins with the method and the address of the call.
+/// Returns the message for a server that didn't respond. The client's message starts with the
+/// call's method and URL, which are usually removed.
 QString silenceText(const ApiError &error)
 {
     static const QRegularExpression call(u"^[A-Z]+ \\S+: "_s);

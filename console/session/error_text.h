@@ -5,11 +5,12 @@
 
 namespace sb::console {
 
-/// Returns one or two sentences. Names the field if the server did. Contains no secrets.
+/// Describes the error in one or two sentences, naming the field if the server did. The text never
+/// contains secrets.
 [[nodiscard]] QString problemText(const client::ApiError &error);
 
-/// Returns the text for a password, a code or a login with the identity provider that was refused.
-/// The server says which of them was wrong, and what else is possible.
+/// Returns the message for a refused password, code or identity provider login. The server's
+/// message says which one was wrong, and what the alternatives are.
 [[nodiscard]] QString proofProblemText(const client::ApiError &error);
 
 } // namespace sb::console

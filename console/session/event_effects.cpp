@@ -17,13 +17,14 @@ bool touchesRequest(const ChangeNotice &event, const api::AccessRequest &request
         return true;
     if (request.setId && setIdOf(event) == request.setId && !isStep(event))
         return true;
-    // Servers up to version 0.4.0 do not name the secret.
+    // Servers up to version 0.4.0 don't name the secret, so assume a match in that case.
     const QString path = event.content.value("effective_ref"_L1).toString();
     return !isStep(event) &&
            (path.isEmpty() || request.effectiveRef.isEmpty() || path == request.effectiveRef);
 }
 
-/// True if the request had left the queues before this event, unless it waits for a review.
+/// True if the event comes after the decision, so its request had already left the queues, unless
+/// it's waiting for a review.
 bool followsTheDecision(const ChangeNotice &event)
 {
     const QString target = event.content.value("data"_L1)["target"_L1].toString();
@@ -52,7 +53,7 @@ bool isStep(const ChangeNotice &event)
 bool isOwnAction(const ChangeNotice &event, const QUuid &user)
 {
     const QString id = core::toText(user);
-    // A requester who approves their own request may do so in another program.
+    // Self-approvals don't count, because the requester may have approved in another program.
     const bool isVote = event.type == "request.approve"_L1 &&
                         event.content.value("requester_id"_L1).toString(id) != id;
     return event.content.value("actor"_L1).toString() == u"user:"_s + id &&

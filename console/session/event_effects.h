@@ -1,5 +1,5 @@
-// What the server's events can have changed, so that views load nothing else.
-// resources/web/event_effects.js has the same rules.
+// Works out what the server's events may have changed, so that views only reload what they need.
+// resources/web/event_effects.js uses the same rules.
 #pragma once
 
 #include "shared/api/access_request.h"
@@ -13,31 +13,34 @@ namespace sb::console {
 /// interruption. In that case, anything may have changed.
 using ReceivedEvents = std::vector<client::ChangeNotice>;
 
-/// Returns the set of the event's request, if it is in one.
+/// Returns the ID of the set that the event's request belongs to, if any.
 [[nodiscard]] std::optional<QUuid> setIdOf(const client::ChangeNotice &event);
 
-/// True for a step of a job, a value or a rollout. Only the details of its request show it.
+/// True for an intermediate step of a job, value or rollout. These steps are only shown in the
+/// request's details.
 [[nodiscard]] bool isStep(const client::ChangeNotice &event);
 
-/// True if the event is the submission or the vote for which `user` follows its request. Whoever
-/// follows a request fetches it once after that action.
+/// True if the event is the submission or vote that made `user` follow the request. Code that
+/// follows a request already fetches it once after that action.
 [[nodiscard]] bool isOwnAction(const client::ChangeNotice &event, const QUuid &user);
 
-/// True unless all events are about requests. A new grant, for example, can change every view.
+/// True unless all of the events are about requests. A new grant, for example, can change every
+/// view.
 [[nodiscard]] bool mayChangeAnything(const ReceivedEvents &events);
-/// Other requests for the same secret count too, because they can cause warnings. So do
-/// the other members of its set.
+/// True if the events may have changed `request`. Events about other requests for the same secret
+/// count too, because they can cause warnings, and so do events about other members of its set.
 [[nodiscard]] bool mayChangeRequest(const ReceivedEvents &events,
                                     const api::AccessRequest &request);
 [[nodiscard]] bool mayChangeList(const ReceivedEvents &events);
-/// For a list of requests that wait for a decision or a review. It has these `rows` now.
+/// True if the events may have changed a list of requests awaiting a decision or review. `rows` is
+/// the list's current content.
 [[nodiscard]] bool mayChangeQueue(const ReceivedEvents &events,
                                   const std::vector<api::AccessRequest> &rows);
-/// True if the user may be able to approve a further request in an emergency.
+/// True if there may be another request that the user can approve in an emergency.
 [[nodiscard]] bool mayAddEmergency(const ReceivedEvents &events);
 
-/// True if the request waits for an agent, or if one of its times has passed since it was loaded.
-/// No event, or only a late one, tells what becomes of the request then.
+/// True if the request may change without a timely event, because it's waiting for an agent or one
+/// of its deadlines has passed since it was loaded.
 [[nodiscard]] bool changesUnheard(const api::AccessRequest &request, core::Timestamp now);
 
 } // namespace sb::console

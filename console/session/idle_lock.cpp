@@ -9,8 +9,8 @@ namespace sb::console {
 
 namespace {
 
-/// Timers stop while the machine sleeps. This is therefore the longest delay before the lock after
-/// wake-up.
+/// The longest interval between checks. Timers stop while the machine sleeps, so this is also the
+/// longest delay before locking after it wakes up.
 constexpr std::chrono::milliseconds maxWait = std::chrono::seconds(5);
 
 } // namespace
@@ -48,7 +48,8 @@ bool IdleLock::check()
 
 void IdleLock::noteInput(std::chrono::milliseconds ago)
 {
-    // An answer from before the machine slept must not prevent the lock.
+    // Check the limit first, so that a response from before the machine slept can't prevent the
+    // lock.
     if (m_timer.isActive() && check())
         m_lastTouch = std::max(m_lastTouch, m_clock() - ago);
 }

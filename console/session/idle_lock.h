@@ -1,4 +1,4 @@
-// Detects that there was no user input for some time, including sleep.
+// Detects when there has been no user input for some time. Time spent asleep counts too.
 #pragma once
 
 #include "shared/core/system.h"
@@ -18,8 +18,8 @@ class IdleLock : public QObject
 public:
     using Clock = std::function<std::chrono::milliseconds()>;
 
-    /// Watches keyboard and mouse events of the whole application. `noteInput` adds those of other
-    /// programs.
+    /// Watches keyboard and mouse events in the whole application. Use `noteInput` to report input
+    /// in other programs.
     explicit IdleLock(QObject *parent = nullptr, Clock clock = core::timeSinceBoot);
 
     /// Zero disables the lock.
@@ -27,19 +27,20 @@ public:
 
     [[nodiscard]] bool isWatching() const { return m_timer.isActive(); }
 
-    /// There was input in another program, that long ago.
+    /// Reports that another program received input `ago` milliseconds ago.
     void noteInput(std::chrono::milliseconds ago);
 
     [[nodiscard]] bool eventFilter(QObject *watched, QEvent *event) override;
 
 Q_SIGNALS:
     void idled();
-    /// Emitted every few seconds. Whoever knows of input in other programs calls `noteInput`.
+    /// Emitted every few seconds. A receiver that knows about input in other programs should call
+    /// `noteInput`.
     void inputWanted();
 
 private:
-    /// Returns false when the limit has passed, because the next input may come from another
-    /// person.
+    /// Checks the idle time. If the limit has passed, emits `idled` and returns false. The caller
+    /// must then ignore any input, which may come from someone else.
     bool check();
 
     Clock m_clock;

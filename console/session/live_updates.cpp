@@ -10,13 +10,14 @@ using std::chrono::milliseconds;
 
 /// Polling interval without the event stream.
 constexpr milliseconds pollEvery(4000);
-/// Polling interval with the event stream, while a change may come without an event.
+/// The polling interval with the event stream, for changes that may not produce an event.
 constexpr milliseconds livePollEvery(60'000);
-/// Otherwise only one in so many polls is made. resources/web/main.js also waits five minutes.
+/// Unless a refresh is needed sooner, only one in this many polls refreshes while the stream is
+/// live. resources/web/main.js also waits five minutes.
 constexpr int pollsPerRefresh = 5;
-/// Random addition to both intervals, so that many clients do not poll at the same time.
+/// Random jitter added to both intervals, so that clients don't all poll at the same time.
 constexpr milliseconds pollSpread(2000);
-/// Events of one change arrive within this time.
+/// The events caused by one change arrive within this time.
 constexpr milliseconds gatherTime(120);
 /// Retry interval after the server rejected the stream. The server may have been upgraded since.
 constexpr std::chrono::minutes refusalTime(5);
@@ -101,8 +102,8 @@ void LiveUpdates::setLive(bool isLive)
 void LiveUpdates::poll()
 {
     schedulePoll();
-    // An open transaction in the database holds events back, and the stream's position stands still
-    // then. A quiet server looks the same, and can afford the calls.
+    // Refresh if the stream's position hasn't moved, because an open database transaction may be
+    // holding events back. An idle server looks the same, but it can afford the extra calls.
     const QString position = m_stream->lastEventId();
     const bool hasMoved = std::exchange(m_polledAt, position) != position;
     Q_EMIT aboutToPoll();

@@ -22,9 +22,10 @@ public:
     explicit LiveUpdates(crypto::RandomSource &random, QObject *parent = nullptr);
     ~LiveUpdates() override;
 
-    /// Follows that server. `http` must live until stop(). `server` has the format of ApiChannel.
+    /// Starts following events from `server`, which has the format that ApiChannel expects. `http`
+    /// must stay alive until stop().
     void start(client::HttpClient &http, const QUrl &server, core::SecretBytes token);
-    /// No signal is emitted until the next start().
+    /// Stops following events. No signals are emitted until the next start().
     void stop();
 
     /// True while the event stream is connected. Otherwise the server is polled.
@@ -36,7 +37,7 @@ public:
 Q_SIGNALS:
     /// A receiver may call refreshAtNextPoll().
     void aboutToPoll();
-    /// Displayed data may be out of date. Events that arrive together cause one signal.
+    /// Displayed data may be out of date. Events that arrive together are reported in one signal.
     void refreshDue(const sb::console::ReceivedEvents &events);
     /// The event stream was connected or lost.
     void liveChanged(bool isLive);

@@ -11,7 +11,7 @@ namespace {
 
 constexpr int pageSize = 1000;
 
-/// Returns true if the value is new.
+/// Stores the value, and returns true if it's new or different.
 template <typename Key, typename T>
 bool putName(QHash<Key, T> &known, const Key &id, const T &value)
 {
@@ -45,14 +45,14 @@ void NameDirectory::refresh(Kind kind)
         return;
     if (kind == Kind::Agents && !m_session.may(permissions::agentList))
         return;
-    // Others see only their own grants.
+    // Without this permission, the server would only return the user's own grants.
     if (kind == Kind::Grants && !m_session.may(permissions::userRoleEdit))
         return;
     m_coming[static_cast<int>(kind)].clear();
     if (kind == Kind::Grants)
         m_comingGrants.clear();
     fetch(kind, {.limit = pageSize});
-    // Texts about a workflow name its approver role.
+    // Fetch the roles too, because descriptions of a workflow name its approver role.
     if (kind == Kind::Workflows)
         refresh(Kind::Roles);
 }
@@ -83,7 +83,8 @@ auto NameDirectory::receiving(Kind kind, Name name, std::function<void(client::P
 {
     return slotOf(kind).ending<client::Page<T>>([this, kind, name, next = std::move(next)](
                                                     client::ApiResult<client::Page<T>> response) {
-        // Views show ids instead of names after an error. The list itself reports the error.
+        // Ignore errors. Views then show ids instead of names, and the list itself reports the
+        // error.
         if (!response)
             return;
         std::vector<Entry> &coming = m_coming[static_cast<int>(kind)];

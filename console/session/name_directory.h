@@ -1,5 +1,5 @@
-// Names of users, roles, projects, policies and other objects by id. Emits `changed` when new
-// names have arrived.
+// Maps the ids of users, roles, projects, policies and other objects to their names. Emits
+// `changed` when new names arrive.
 #pragma once
 
 #include "console/session/session.h"
@@ -27,36 +27,40 @@ public:
     /// `session` must outlive the directory.
     explicit NameDirectory(Session &session, QObject *parent = nullptr);
 
-    /// Fetches all names of that kind that the user may see. Emits `changed` if they are others
-    /// than before, so that no list of choices is rebuilt while somebody chooses.
+    /// Fetches all names of that kind that the user may see. Only emits `changed` if they differ
+    /// from before, so that a list of choices isn't rebuilt while someone is choosing.
     void refresh(Kind kind);
-    /// The same after a change, which a call that is running may have missed.
+    /// Like `refresh`, but restarts a running call. Use it after a change that the running call may
+    /// have missed.
     void reload(Kind kind);
-    /// Fetches the names if `ids` has one that was not there before.
+    /// Refreshes the names if `ids` contains an id that hasn't been passed before.
     void learn(Kind kind, const QSet<QUuid> &ids);
 
-    /// Returns the id itself while its name is unknown.
+    /// Returns the object's name, or the id itself while the name is unknown.
     [[nodiscard]] QString nameOf(const QUuid &id) const;
 
-    /// The same. `std::cref(directory)` is a function that returns names.
+    /// Same as `nameOf`, so that `std::cref(directory)` can be used as a function that returns
+    /// names.
     [[nodiscard]] QString operator()(const QUuid &id) const { return nameOf(id); }
 
     /// Returns the entries sorted by name.
     [[nodiscard]] std::vector<Entry> entries(Kind kind) const;
-    /// Returns nothing while the workflow is unknown.
+    /// Returns the workflow, or std::nullopt if it hasn't been fetched.
     [[nodiscard]] std::optional<api::Workflow> workflow(const QUuid &id) const;
-    /// Returns nothing while the role is unknown.
+    /// Returns the role, or std::nullopt if it hasn't been fetched.
     [[nodiscard]] std::optional<api::Role> role(const QUuid &id) const;
-    /// Returns nothing until `refresh(Kind::Grants)` has fetched them.
+    /// Returns the user's grants, or std::nullopt until `refresh(Kind::Grants)` has fetched them.
     [[nodiscard]] std::optional<std::vector<api::UserRole>> grantsOf(const QUuid &userId) const;
-    /// Returns the number of users who have the role in any scope, under the same condition.
+    /// Returns the number of users who have the role in any scope, or std::nullopt until the grants
+    /// have been fetched.
     [[nodiscard]] std::optional<int> holdersOf(const QUuid &roleId) const;
     /// Returns the names of the policies that use the workflow. Needs `refresh(Kind::Policies)`.
     [[nodiscard]] QStringList policiesOf(const QUuid &workflowId) const;
-    /// Returns the names of environments as choices for a field, each once. Several projects may
-    /// have an environment of the same name.
+    /// Returns the distinct environment names as choices for a field. Several projects may have an
+    /// environment with the same name.
     [[nodiscard]] std::vector<std::pair<QString, QString>> environmentChoices() const;
-    /// False until `refresh(Kind::Environments)` has fetched the environment.
+    /// Whether the environment is a production environment. False until
+    /// `refresh(Kind::Environments)` has fetched it.
     [[nodiscard]] bool isProduction(const QUuid &projectId, const QString &environment) const;
 
 Q_SIGNALS:
@@ -68,7 +72,7 @@ private:
     void fetch(Kind kind, const client::PageRequest &page);
     client::CallSlot &slotOf(Kind kind);
     void sortGrantsByUser();
-    /// Returns its name.
+    /// Records whether the environment is production, and returns its name.
     QString noteEnvironment(const api::Environment &environment);
 
     Session &m_session;
@@ -79,14 +83,14 @@ private:
     QSet<QUuid> m_learned;
     QHash<QUuid, api::Workflow> m_workflows;
     QHash<QUuid, api::Role> m_roles;
-    /// By id of the project and name of the environment.
+    /// Keyed by project id and environment name.
     QHash<std::pair<QUuid, QString>, bool> m_isProduction;
     std::vector<api::UserRole> m_comingGrants;
-    /// By id of the user.
+    /// Keyed by user id.
     std::optional<QHash<QUuid, std::vector<api::UserRole>>> m_grants;
-    /// By id of the policy.
+    /// Keyed by policy id.
     QHash<QUuid, QUuid> m_workflowOfPolicy;
-    /// Something is new since the last `changed`.
+    /// True if anything has changed since `changed` was last emitted.
     bool m_hasChanged = false;
 };
 

@@ -1,4 +1,4 @@
-// Settings file of the console: connection profiles, look, and view layouts per profile. It
+// The console's settings file: connection profiles, the theme, and each profile's view layouts. It
 // contains no secrets.
 #pragma once
 
@@ -45,7 +45,7 @@ public:
     [[nodiscard]] std::chrono::seconds clipboardTime() const;
     void setClipboardTime(std::chrono::seconds time);
 
-    /// Effect of closing the window when there is a tray.
+    /// What closing the window does when there is a tray.
     [[nodiscard]] ClosingChoice closing() const;
     void setClosing(ClosingChoice choice);
 
@@ -53,8 +53,8 @@ public:
     [[nodiscard]] QByteArray windowGeometry() const;
     void setWindowGeometry(const QByteArray &geometry);
 
-    /// Layout of a view, e.g. `inbox/table`, in the profile of `setLayoutProfile`. Empty when
-    /// nothing is stored.
+    /// Returns the layout of a view, e.g. `inbox/table`, for the profile set with
+    /// `setLayoutProfile`. Empty if nothing is stored.
     [[nodiscard]] QByteArray layout(const QString &view) const;
     void setLayout(const QString &view, const QByteArray &layout);
 

@@ -20,7 +20,7 @@ void ProofQueue::end(bool isProven)
     if (m_waiting.empty())
         return;
     const auto waiting = std::exchange(m_waiting, {});
-    // The dialog closes first, because the calls may open others.
+    // Emit this first so that the dialog closes, because the calls may open other dialogs.
     Q_EMIT ended();
     for (const auto &done : waiting)
         done(isProven);

@@ -1,5 +1,5 @@
-// Calls that the server has refused because the last sign-in is too long ago. They wait until the
-// user has proven their identity again.
+// Holds calls that the server refused because the last sign-in is too old, until the user has
+// reauthenticated.
 #pragma once
 
 #include "shared/client/broker_client.h"
@@ -18,19 +18,20 @@ class ProofQueue : public QObject
 public:
     using QObject::QObject;
 
-    /// A client::ProofRequest.
+    /// Queues a refused call. The signature matches client::ProofRequest.
     void add(const client::ApiError &why, std::function<void(bool)> done);
 
-    /// Sends all waiting calls again, or reports to each that it was refused.
+    /// Retries all waiting calls if `isProven` is true. Otherwise, each of them fails with its
+    /// refusal.
     void end(bool isProven);
 
-    /// How long ago the proof may be, for the strictest of the waiting calls. 0: unknown.
+    /// The maximum age of the sign-in that the strictest waiting call accepts, or 0 if unknown.
     [[nodiscard]] int maxAgeSeconds() const { return m_maxAgeSeconds; }
 
 Q_SIGNALS:
-    /// The first call waits.
+    /// Emitted when the first call is queued.
     void proofWanted();
-    /// No call waits any longer.
+    /// Emitted when no calls are waiting any more.
     void ended();
 
 private:

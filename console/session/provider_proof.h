@@ -1,5 +1,4 @@
-// Lets the signed-in user prove their identity again with the identity provider, in the system's
-// browser.
+// Lets the signed-in user reauthenticate with the identity provider, in the system browser.
 #pragma once
 
 #include "console/session/session.h"
@@ -20,8 +19,8 @@ public:
     ProviderProof(const Session &session, QObject *parent);
     ~ProviderProof() override;
 
-    /// Opens the browser. The provider asks the user to sign in, unless that was at most
-    /// `maxAgeSeconds` ago. Another start drops the callback of this one.
+    /// Opens the browser. The provider asks the user to sign in, unless they did so within the last
+    /// `maxAgeSeconds`. Starting again drops the previous callback.
     void start(int maxAgeSeconds, client::ResponseCallback<void> callback);
 
 private:

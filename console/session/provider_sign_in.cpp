@@ -66,7 +66,8 @@ void ProviderSignIn::ask(const ConnectionProfile &profile)
         m_question->apis.broker.get(
             contract::pathOf(contract::routes::authMethods), {}, &m_question->context,
             [this, server](const client::ApiResult<client::JsonResponse> &response) {
-                // Older servers do not know this route. Others report errors at the sign-in.
+                // Ignore errors. Older servers don't have this route, and any other error is
+                // reported when signing in.
                 if (!response)
                     return;
                 m_asked = server;
@@ -89,7 +90,7 @@ void ProviderSignIn::start(const ConnectionProfile &profile,
     const auto settings = transportFor(profile);
     if (!settings)
         return refuse(settings.error());
-    // The person may have changed the address since the answer.
+    // Only use the browser address if the user hasn't changed the server since it responded.
     m_attempt = std::make_unique<Attempt>(
         *settings, profile.server, profile.server == m_asked ? m_forBrowser : profile.server);
     client::BrowserLogin &login = m_attempt->login;
@@ -139,7 +140,7 @@ void ProviderSignIn::exchange(const QString &code, const core::SecretBytes &pass
     m_attempt->login.exchange(
         m_attempt->apis.broker, code, password, &m_attempt->context,
         [this, code, callback = std::move(callback)](client::ApiResult<LoginSession> response) {
-            // An error with details is about the code, which no password can mend.
+            // An error with details is about the code, so trying another password wouldn't help.
             const bool isWrongPassword =
                 !response && !m_code.isEmpty() && response.error().error.details.empty() &&
                 response.error().error.code == core::ErrorCode::InvalidCredentials;

@@ -1,4 +1,4 @@
-// Sign-in with the identity provider of a server, in the system's browser.
+// Signs in with a server's identity provider, in the system browser.
 #pragma once
 
 #include "console/session/connection_profile.h"
@@ -20,35 +20,36 @@ public:
     explicit ProviderSignIn(QObject *parent);
     ~ProviderSignIn() override;
 
-    /// Asks the server for its identity provider. Answers to earlier questions are dropped.
+    /// Asks the server for its identity provider. Responses to earlier calls are dropped.
     void ask(const ConnectionProfile &profile);
 
-    /// Returns the provider's name. Empty if the server has none or has not answered yet.
+    /// Returns the provider's name, or an empty string if the server has none or hasn't responded
+    /// yet.
     [[nodiscard]] const QString &provider() const { return m_provider; }
 
     /// False if only emergency accounts can sign in with a password.
     [[nodiscard]] bool hasPasswords() const { return m_hasPasswords; }
 
-    /// Opens the browser. `callback` gets the new session, or an error, also when nobody signs in
-    /// for too long. It is dropped by `cancel`.
+    /// Opens the browser. `callback` receives the new session or an error, which includes a timeout
+    /// if nobody signs in. `cancel` drops the callback.
     void start(const ConnectionProfile &profile,
                client::ResponseCallback<client::LoginSession> callback);
-    /// Opens the browser again for the running sign-in, which then has its whole time again.
-    /// Returns false if there is no browser.
+    /// Reopens the browser for the running sign-in, and restarts its timeout. Returns false if
+    /// there is no browser.
     bool openBrowser();
 
-    /// Returns whether the last `start` ended with the question for the password of an existing
+    /// Whether the last `start` ended with the server asking for the password of an existing
     /// account (client::needsPassword).
     [[nodiscard]] bool wantsPassword() const { return !m_code.isEmpty(); }
 
-    /// Continues that sign-in.
+    /// Continues a sign-in for which `wantsPassword` is true.
     void link(const core::SecretBytes &password,
               client::ResponseCallback<client::LoginSession> callback);
     void cancel();
 
 Q_SIGNALS:
     void providerChanged();
-    /// The user has signed in with the browser. The session follows.
+    /// The user has signed in with the browser. The session will be passed to the callback next.
     void browserReturned();
 
 private:
@@ -60,14 +61,14 @@ private:
 
     QString m_provider;
     bool m_hasPasswords = true;
-    /// The server that has answered last, and its address for browsers.
+    /// The last server that responded, and the address that browsers use for it.
     QUrl m_asked;
     QUrl m_forBrowser;
-    /// Code of a sign-in that waits for a password.
+    /// The code of a sign-in that is waiting for a password.
     QString m_code;
     std::unique_ptr<Question> m_question;
     std::unique_ptr<Attempt> m_attempt;
-    /// Time for the user to sign in with the browser.
+    /// Limits how long the user has to sign in with the browser.
     QTimer m_timeout{this};
 };
 

@@ -10,10 +10,11 @@ using namespace Qt::StringLiterals;
 namespace {
 
 const QString view = u"audit/searches"_s;
-/// Apart from the searches, whose format older consoles read too.
+/// Stored separately from the searches, because older consoles must still be able to read those.
 const QString secretsView = u"audit/secrets-of-searches"_s;
 
-/// Marks the end of a relative period. The start is then a number of seconds before now.
+/// An end time with this value marks a relative period. The start is then a number of seconds
+/// before now.
 constexpr qint64 countedBack = std::numeric_limits<qint64>::max();
 
 /// The smallest number represents a missing time.

@@ -12,7 +12,7 @@ using client::ApiError;
 
 namespace {
 
-/// Connection to one address. Its context owns it.
+/// A connection to one address, owned by its context.
 struct Probe final : QObject
 {
     Probe(const client::TransportSettings &settings, const QUrl &server, QObject *context)
@@ -22,8 +22,8 @@ struct Probe final : QObject
     BrokerApis apis;
 };
 
-/// True when the reply comes from a Secret Broker. Without a token, it rejects the call with an
-/// error code of its own. With 404, the address has a wrong path.
+/// True if the response comes from a Secret Broker server, which rejects a call without a token
+/// with one of its own error codes. A 404 means that the address has the wrong path.
 bool isBroker(const client::ApiResult<api::SignedInUser> &response)
 {
     return response || (!response.error().codeName.isEmpty() && response.error().status != 404);
@@ -58,7 +58,7 @@ void findServer(const ConnectionProfile &profile, bool hasScheme, QObject *conte
         const bool isStranger = error.kind == ApiError::Kind::Malformed && error.status < 300;
         callback(client::apiFailure(isStranger ? strangerAt(tried.server, error.status) : error));
     };
-    // The lookup may use the network and must not block the window.
+    // The proxy lookup may use the network and must not block the window.
     client::lookUpProxies(tried.server, context, [=] { probe->apis.users.me(context, decide); });
 }
 

@@ -7,7 +7,7 @@
 
 namespace sb::console {
 
-/// Returns the address at which the server responds. An address of this machine that was typed
+/// Passes the address at which the server responds to `callback`. A local address that was typed
 /// without a scheme is tried with http first, because a test server has no certificate.
 /// Destroying `context` cancels the search.
 void findServer(const ConnectionProfile &profile, bool hasScheme, QObject *context,

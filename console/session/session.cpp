@@ -21,8 +21,8 @@ constexpr std::chrono::milliseconds settleTime(1000);
 /// Polling interval for permissions, because not every user receives an event when a role changes.
 constexpr std::chrono::minutes permissionTime(1);
 
-/// Other errors with this status are about one call: a wrong password or code, or a sign-in that is
-/// too long ago.
+/// True if the error means that the session has ended. Other 401 errors only concern one call: a
+/// wrong password or code, or a sign-in that is too old.
 bool hasEndedSession(const ApiError &error)
 {
     using core::ErrorCode;
@@ -156,7 +156,8 @@ void Session::fetchUser()
 void Session::enter(const api::SignedInUser &user)
 {
     std::exchange(m_signIn, nullptr)->deleteLater();
-    // Pages stay empty until the password is changed, so userChanged is emitted after that.
+    // Pages stay empty until the password has been changed, so userChanged is only emitted after
+    // that.
     if (user.mustChangePassword)
         return demandPassword();
     if (user.mustSetUpSecondFactor)
@@ -223,7 +224,7 @@ void Session::failSignIn(const ApiError &error)
     std::exchange(m_signIn, nullptr)->deleteLater();
     core::SecretBytes password = std::move(m_password);
     dropToken();
-    // The password is right. It is sent again with the code.
+    // The password was correct, so keep it to send again with the code.
     if (client::needsCode(error))
         m_password = std::move(password);
     setState(m_stateBefore);
@@ -278,14 +279,15 @@ void Session::observe(const client::CallReport &report)
     const ApiError *error = report.error;
     if (error && error->kind == ApiError::Kind::Cancelled)
         return;
-    // A view may have missed a change.
+    // A view may have missed a change because of this error.
     if (error && error->isTransient())
         m_live.refreshAtNextPoll();
     if (error && error->isServerAway()) {
         if (!isSignedIn())
             return;
-        // A reply with a code comes from the server itself. It may report an unreachable backend,
-        // such as ArgoCD or the key management service.
+        // A response with an error code comes from the server itself, and may only mean that a
+        // backend such as ArgoCD or the key management service is unreachable. So check before
+        // going offline.
         if (error->codeName.isEmpty())
             goOffline(*error);
         else if (!m_question.isRunning())
@@ -381,7 +383,7 @@ void Session::askWhetherItIsThere()
             if (!response && response.error().isServerAway() && isSignedIn())
                 goOffline(response.error());
         });
-    // The machine may have moved to a network with another proxy.
+    // Look up the proxy again, because the machine may have moved to a different network.
     client::lookUpProxies(m_profile.server, context,
                           [this, context, callback] { m_apis->users.me(context, callback); });
 }

@@ -31,7 +31,8 @@ public:
         SignedIn,
         /// Signed in, but the server rejects all other calls until the password is changed.
         PasswordDue,
-        /// The same until the user has a second factor.
+        /// Signed in, but the server rejects all other calls until the user has set up a second
+        /// factor.
         SecondFactorDue,
         /// The server has ended the session. Displayed data stays visible, but no action is
         /// possible.
@@ -53,31 +54,34 @@ public:
     /// `code` is empty until the server asks for it (client::needsCode).
     void signIn(const ConnectionProfile &profile, const QString &email, core::SecretBytes password,
                 core::SecretBytes code = {});
-    /// Continues with a stored token, under the same conditions.
+    /// Resumes a session with a stored token. The result and the conditions are the same as for
+    /// `signIn`.
     void resume(const ConnectionProfile &profile, core::SecretBytes token);
     void cancelSignIn();
 
-    /// Returns the password that led to PasswordDue, to SecondFactorDue or to the question for a
-    /// code, once. Empty when none was typed.
+    /// Returns and forgets the password that led to PasswordDue, SecondFactorDue or the prompt for
+    /// a code. Empty if none was typed.
     [[nodiscard]] core::SecretBytes takePassword() { return std::exchange(m_password, {}); }
 
-    /// Continues with SecondFactorDue. `password` is the one that the user has just typed, if any.
+    /// Switches to SecondFactorDue. `password` is the one that the user has just typed, if any.
     void demandSecondFactor(core::SecretBytes password = {});
 
-    /// Call it for a call that ends this session, such as a password change. Others may be refused
-    /// before its answer arrives. Until `context` is destroyed, that does not lead to Expired.
+    /// Call this before making a call that ends this session, such as a password change. Other
+    /// calls may be refused before its response arrives. Until `context` is destroyed, those
+    /// refusals don't switch the state to Expired.
     void expectEnd(QObject *context) { m_endingCall = context; }
 
-    /// Call it when the answer to that call says that the session had ended before. Leads to
-    /// Expired.
+    /// Switches to Expired. Call this if the response to the call announced with `expectEnd` says
+    /// that the session had already ended.
     void noticeEnd();
 
-    /// Calls that wait for a proof of identity.
+    /// The calls that are waiting for the user to reauthenticate.
     [[nodiscard]] ProofQueue &proofs() { return m_proofs; }
 
-    /// Also ends the session on the server.
+    /// Signs out, and also ends the session on the server.
     void signOut();
-    /// Also ends the session on the server, but keeps the pages for the same user.
+    /// Locks the console. This also ends the session on the server, but the pages are kept in case
+    /// the same user signs back in.
     void lock();
 
     [[nodiscard]] const ConnectionProfile &profile() const { return m_profile; }
@@ -100,10 +104,10 @@ public:
 
     [[nodiscard]] const BrokerApis &apis() const { return *m_apis; }
 
-    /// Start of the current connection failure, or nothing while the server is reachable.
+    /// When the current connection failure began, or std::nullopt while the server is reachable.
     [[nodiscard]] std::optional<core::Timestamp> offlineSince() const { return m_offlineSince; }
 
-    /// HTTP status of the failure, also of a proxy, or 0 without any reply.
+    /// The HTTP status of the failure, which may come from a proxy, or 0 if there was no response.
     [[nodiscard]] int offlineStatus() const { return m_offlineStatus; }
 
     /// Time until the next attempt to reach the server.
@@ -113,8 +117,8 @@ public:
     /// True while the server sends events. Otherwise it is polled.
     [[nodiscard]] bool isLive() const { return m_live.isLive(); }
 
-    /// With events, `refreshDue` comes by itself only every five minutes. It comes every minute
-    /// while `context` exists and `isNeeded` returns true.
+    /// Makes `refreshDue` fire every minute while `context` exists and `isNeeded` returns true.
+    /// Otherwise, with live events, it only fires unprompted every five minutes.
     void pollWhile(QObject *context, const std::function<bool()> &isNeeded);
 
 Q_SIGNALS:
@@ -137,7 +141,8 @@ Q_SIGNALS:
     void happened(const sb::client::ChangeNotice &notice);
 
 private:
-    /// Returns false and emits signInFailed when no data may be sent to that server.
+    /// Sets up the connection to the profile's server. Returns false and emits signInFailed if no
+    /// data may be sent to it.
     [[nodiscard]] bool connectTo(const ConnectionProfile &profile);
     void adopt(core::SecretBytes token);
     void fetchUser();
@@ -155,7 +160,8 @@ private:
     void endOffline();
     void scheduleRetry();
     void probe();
-    /// Smallest possible call. It needs only the server and its database.
+    /// Checks whether the server is reachable with the smallest possible call, which only needs the
+    /// server and its database.
     void askWhetherItIsThere();
 
     State m_state = State::SignedOut;
@@ -175,7 +181,8 @@ private:
     int m_offlineStatus = 0;
     QByteArray m_reportedCertificate;
     QTimer m_retry;
-    /// Runs after a first successful reply, because the next call may fail again.
+    /// Started by the first successful response after an outage. We wait before reporting the
+    /// server as back, because the next call may fail again.
     QTimer m_settle;
     QTimer m_permissionCheck;
     client::CallSlot m_question{this};

@@ -1,4 +1,5 @@
-// Connection settings of a profile for HTTP calls, with the rules for sending data to its server.
+// Derives a profile's HTTP connection settings, and enforces the rules for sending data to its
+// server.
 #pragma once
 
 #include "console/session/connection_profile.h"
@@ -6,8 +7,8 @@
 
 namespace sb::console {
 
-/// Returns InvalidValue with the reason when nothing may be sent to that server: plain http to
-/// another machine, or an unreadable certificate file.
+/// Returns the settings, or InvalidValue with the reason if nothing may be sent to the server: it
+/// uses plain http to another machine, or the certificate file is unreadable.
 [[nodiscard]] core::Result<client::TransportSettings>
 transportFor(const ConnectionProfile &profile);
 
