@@ -9,7 +9,8 @@ set(CMAKE_VISIBILITY_INLINES_HIDDEN ON)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_POSITION_INDEPENDENT_CODE ON)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
-# The presets quick and release compile this many files of a library at once. Names in anonymous namespaces are therefore unique per library.
+# The quick and release presets compile up to this many of a library's files as one unit, so names in anonymous namespaces must be unique
+# within each library.
 set(CMAKE_UNITY_BUILD_BATCH_SIZE 100)
 
 set(all_programs server agent cli console)
@@ -25,11 +26,11 @@ cmake_dependent_option(SB_BUILD_TESTS "Build the tests" ON "NOT left_out" OFF)
 cmake_dependent_option(SB_BUILD_BENCHMARKS "Build the benchmarks" ON "NOT left_out" OFF)
 set(SB_SANITIZE "" CACHE STRING "Sanitizers for the whole build, e.g. address,undefined or thread")
 
-# Only the preset quick turns it on: packages, and the test that two builds are equal, must really compile.
+# Only the quick preset enables this. Packages and the reproducible-build test must really compile everything.
 option(SB_USE_CCACHE "Compile through ccache, if it is installed" OFF)
 find_program(SB_CCACHE ccache)
 if(SB_USE_CCACHE AND SB_CCACHE)
-    # Without these settings and flags, ccache stores nothing that uses a precompiled header.
+    # Without these settings and flags, ccache doesn't cache anything that uses a precompiled header.
     set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_DEPEND=1 CCACHE_SLOPPINESS=pch_defines,time_macros ${SB_CCACHE})
     add_compile_options("$<$<CXX_COMPILER_ID:Clang>:SHELL:-Xclang -fno-pch-timestamp>" $<$<CXX_COMPILER_ID:GNU>:-fpch-preprocess>)
 endif()
@@ -47,7 +48,7 @@ if("server" IN_LIST SB_PROGRAMS OR "agent" IN_LIST SB_PROGRAMS)
 endif()
 if(NOT SB_PROGRAMS STREQUAL "server")
     find_package(yaml-cpp 0.7 REQUIRED)
-    # Version 0.7 has only the target's old name.
+    # Version 0.7 only provides the target under its old name.
     if(NOT TARGET yaml-cpp::yaml-cpp)
         add_library(yaml-cpp::yaml-cpp ALIAS yaml-cpp)
     endif()
@@ -59,7 +60,7 @@ if("server" IN_LIST SB_PROGRAMS)
     pkg_check_modules(libpq REQUIRED IMPORTED_TARGET libpq)
     pkg_check_modules(oath REQUIRED IMPORTED_TARGET liboath)
     pkg_check_modules(fido2 REQUIRED IMPORTED_TARGET libfido2)
-    # For its PKCS#11 header. The server loads the module of the HSM at run time.
+    # Only needed for its PKCS#11 header. The server loads the HSM's module at run time.
     pkg_check_modules(p11kit REQUIRED IMPORTED_TARGET p11-kit-1)
 endif()
 

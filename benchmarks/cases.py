@@ -1,4 +1,4 @@
-"""The calls that measure.py compares. The small company is created through the API, so it fits every version of the schema."""
+"""The calls that measure.py compares. The small company is created through the API, so it works with every schema version."""
 
 import base64
 import contextlib
@@ -22,16 +22,16 @@ SECRETS = 1000
 CROWD = 8000
 SET_SIZE = 50
 REQUESTS = "/api/v1/requests"
-# What sb-agent says about itself in each heartbeat and claim.
+# What sb-agent reports about itself in each heartbeat and claim.
 AGENT = {"stores": [{"provider_type": "vault", "cluster_name": "eu"}], "abilities": ["versions", "generate", "remove", "undo"]}
 
-# Returns the callers for one round of so many calls.
+# Takes the number of calls in a round, and returns the callers that make them.
 Round = Callable[[int], list[Caller]]
 Program = Literal["server", "database"]
 
 
 class Company:
-    """A project whose environment claims the secrets of a store, and an agent that has discovered them."""
+    """A project whose environment covers a store's secrets, and an agent that has discovered them."""
 
     def __init__(self, server: MeasuredServer):
         self.server = server
@@ -49,15 +49,15 @@ class Company:
         report = {"cluster_name": "eu", "provider_type": "vault", "items": items}
         send(self.port, encode("POST", self.agent_path + "/secrets/bulk", self.agent, report))
 
-        # Each pass over the secrets changes other keys, so that no request has a warning about another one.
+        # Each pass over the secrets changes different keys, so that no request gets a warning about another one.
         self.patches = (self.patch(f"shop/{number}", str(turn)) for turn in itertools.count() for number in range(SECRETS))
 
     def analyze(self) -> None:
-        """Does now what PostgreSQL would otherwise do at some time during the rounds."""
+        """Vacuums, analyzes and checkpoints now, so that PostgreSQL doesn't do it at some point during the rounds."""
         psql(self.database, "VACUUM ANALYZE; CHECKPOINT")
 
     def add_agent(self, provider: str) -> tuple[str, Headers]:
-        """Returns the path of the agent and the headers of its calls."""
+        """Creates an agent. Returns its API path and the headers for its calls."""
         body = {"name": f"{provider} {os.urandom(8).hex()}", "scope": {"provider_type": provider},
                 "public_key": base64.b64encode(os.urandom(32)).decode(), "public_key_algorithm": "x25519"}
         agent = send(self.port, post("/api/v1/agents", self.admin, body))
@@ -69,7 +69,7 @@ class Company:
             "justification": "benchmark", "key_values": {key + suffix: os.urandom(16).hex() for key in ("USER", "PASSWORD", "TOKEN")}})
 
     def submit(self, count: int) -> list[str]:
-        """Returns the IDs of new pending patches."""
+        """Submits `count` patches and returns their IDs."""
         return [request["id"] for request in send_all(self.port, itertools.islice(self.patches, count))]
 
     def approvals(self, ids: Iterable[str]) -> Iterator[bytes]:
@@ -82,7 +82,7 @@ class Company:
 
 @dataclass(frozen=True)
 class Setup:
-    """The folder of an sb-server, and the size and the folder of its large company."""
+    """The directory that contains sb-server, the size of its large company, and the directory that keeps the company's data."""
 
     programs: str
     size: float
@@ -106,12 +106,13 @@ def small(setup: Setup) -> Iterator[Company]:
 
 
 def large(setup: Setup) -> contextlib.AbstractContextManager[LargeCompany]:
-    # These cases depend on the people and the open requests, so a short history will do. Sweepers would blur their few calls.
+    # These cases depend on the people and the open requests, so a short history is enough. The sweepers are paused, because they would add
+    # noise to the few calls.
     return large_company(setup.programs, setup.size, os.path.join(setup.keep, "40-requests"), requests_per_team=40, **RESTING)
 
 
 def middle(setup: Setup) -> contextlib.AbstractContextManager[LargeCompany]:
-    """Has 6,000 requests. On a busy machine, the baseline's discovery needs more than the usual time for a statement."""
+    """A company with 6,000 requests. The statement timeout is raised, because the baseline's discovery exceeds it on a busy machine."""
     return large_company(setup.programs, min(setup.size, 0.04), os.path.join(setup.keep, "150-requests"), requests_per_team=150,
                          PGOPTIONS="-c statement_timeout=60s", **RESTING)
 
@@ -121,7 +122,7 @@ def rounds_of(calls: Iterator[bytes]) -> Round:
 
 
 def rounds_in_series(calls: Iterator[bytes]) -> Round:
-    """Uses one connection, for calls that take long or that wait for each other."""
+    """Like `rounds_of`, but uses a single connection, for calls that are slow or that would wait for each other."""
     return lambda count: senders(itertools.islice(calls, count))[:1]
 
 
@@ -135,9 +136,9 @@ def read(company: Company, total: int) -> Round:
 
 def read_in_crowd(company: Company, total: int) -> Round:
     send_all(company.port, (company.patch("shop/crowded") for _ in range(CROWD)))
-    # The worst case: statistics that know only this secret make a scan of the table look cheaper than the index.
+    # The worst case: with statistics that only cover this secret, a table scan looks cheaper than the index.
     company.analyze()
-    # Autovacuum would renew the statistics after a tenth more rows.
+    # Add only a few rows, because autovacuum would refresh the statistics once the table grows by a tenth.
     return rounds_of(company.reads(CROWD // 20))
 
 
@@ -159,14 +160,14 @@ def submit(company: Company, total: int) -> Round:
 
 def approve(company: Company, total: int) -> Round:
     ids = company.submit(total + SECRETS)
-    # Statistics of empty tables of votes and jobs would lead to plans that no server in use has.
+    # Approve some first. Statistics for empty vote and job tables would produce query plans that no real server has.
     send_all(company.port, company.approvals(ids[:SECRETS]))
     company.analyze()
     return rounds_of(company.approvals(ids[SECRETS:]))
 
 
 def approve_in_fifties(company: Company, total: int, as_sets: bool = False) -> Round:
-    """Each counted call is a series of 50 votes on one connection, as a client sends them after one confirmation."""
+    """Counts a series of 50 votes on one connection as one call, which is how a client sends them after a single confirmation."""
     send_all(company.port, company.approvals(company.submit(SECRETS)))
     ids: list[str] = []
     for series in range(total):
@@ -192,7 +193,7 @@ def approve_sets(company: Company, total: int) -> Round:
 
 
 def claim_and_complete(company: Company, total: int) -> Round:
-    # With some jobs to spare, no claim waits in the last round.
+    # Queue some spare jobs, so that no claim has to wait in the last round.
     send_all(company.port, company.approvals(company.submit(max(SECRETS, total + 100))))
     company.analyze()
     claim = encode("POST", company.agent_path + "/jobs/claim", {**company.agent, "Prefer": "wait=25"}, AGENT)
@@ -214,7 +215,7 @@ def claim_and_complete(company: Company, total: int) -> Round:
 
 
 def changes_in(company: LargeCompany, environment: str) -> Iterator[bytes]:
-    """Returns submissions of all teams in turn."""
+    """Returns calls that submit changes for each team in turn."""
     return (team.change(team.developers[0], team.secrets[environment][turn % len(team.secrets[environment])])
             for turn in itertools.count() for team in company.teams)
 
@@ -239,7 +240,7 @@ def read_with_mail(company: LargeCompany, total: int) -> Round:
 
 
 def list_with_two_groups(company: LargeCompany, total: int) -> Round:
-    # Without a role, the first group is everybody who may approve.
+    # Without a role, the first group consists of everybody who may approve.
     psql(company.server.owner, "UPDATE workflow_definitions SET approver_role_id = NULL")
     team = company.teams[-1]
     send_all(company.port, (team.change(team.developers[0], secret) for secret in team.secrets["prod"][-10:]))
@@ -273,13 +274,13 @@ def update_inbox(company: LargeCompany, total: int) -> Round:
             if cursor:
                 yield encode("GET", f"{INBOX}&limit=1&cursor={cursor}", headers)
 
-    # A round is too short for each database connection to settle on its plans.
+    # Warm up first, because one round is too short for every database connection to settle on its query plans.
     drive(company.port, [client(200)])
     return lambda count: [client(count)]
 
 
 def submit_and_approve_minimal(company: LargeCompany, total: int) -> Round:
-    """A server that doesn't support the preference sends full responses."""
+    """Submits and approves with `Prefer: return=minimal`. A server that doesn't support the preference sends full responses."""
     def minimal(call: bytes) -> bytes:
         return call.replace(b"\r\n", b"\r\nPrefer: return=minimal\r\n", 1)
 
@@ -298,7 +299,7 @@ def submit_and_approve_minimal(company: LargeCompany, total: int) -> Round:
 
 
 def lint_with_gaps(company: LargeCompany, total: int) -> Round:
-    # Each team watches one environment.
+    # Each team watches one environment, so outdated discoveries produce one gap per team.
     psql(company.server.owner, "UPDATE discoveries SET finished_at = now() - interval '3 days'")
     call = encode("GET", "/api/v1/policies/lint", company.staff["admin"].headers)
     # The baseline words this finding differently.
@@ -322,9 +323,9 @@ def grant_for_folder(company: LargeCompany, total: int) -> Round:
 
 
 def grant_for_project(company: LargeCompany, total: int) -> Round:
-    # With one worker, all calls reach the same prepared statements, whose plans can change at the sixth run.
+    # With a single worker, all calls use the same prepared statements, whose plans can change on the sixth run.
     company.server.restart(DATABASE_MAX_CONNS="10")
-    # No open request waits for this role.
+    # No open request is waiting for this role.
     role = psql(company.server.owner, "SELECT id FROM roles WHERE name = 'developer'")
     admin = company.staff["admin"].headers
     grants = (post("/api/v1/user-roles", admin, {"user_id": person.id, "role_id": role, "scope": {"project_id": team.project_id}})
@@ -341,7 +342,7 @@ def discover_new_secrets(company: LargeCompany, total: int) -> Round:
     send(company.port, post("/api/v1/jobs", company.staff["admin"].headers, job))
     claimed = send(company.port, agent.claim())
     claim = {**agent.headers, "X-Claim-Id": claimed["claim_id"]}
-    # All rounds are parts of this one discovery.
+    # Extend the claim, because all rounds are part of this one discovery.
     psql(company.server.owner, f"UPDATE sync_jobs SET claim_expires_at = now() + interval '1 day' WHERE id = '{claimed['id']}'")
     reports = (encode("POST", agent.path + "/secrets/bulk", claim, {
         "cluster_name": agent.store, "provider_type": "vault", "provider_config": {"kvMount": MOUNT},
@@ -353,7 +354,7 @@ def discover_new_secrets(company: LargeCompany, total: int) -> Round:
 
 
 def series_of_policies(company: LargeCompany, length: int) -> Iterator[dict[str, Any]]:
-    """Returns bodies for a dry run or for `apply`. Each policy is new, and for the folder of one team."""
+    """Returns bodies for a dry run or for `apply`. Each policy is new and covers one team's folder."""
     calls = ({"method": "POST", "path": "/api/v1/policies", "body": {
         "name": f"folder {number}", "workflow_id": id_of("workflow prod", 0), "priority": 500, "selector": {"secret_ref_prefix": team.folder}}}
         for number, team in enumerate(itertools.cycle(company.teams)))
@@ -403,13 +404,13 @@ class Case(Generic[AnyCompany]):
     title: str
     # The lowest accepted ratio of the baseline's CPU time to ours.
     floor: float
-    # About the calls per second on 2 cores. It sets the number of calls in a round.
+    # The approximate calls per second on 2 cores, which determines the number of calls in a round.
     rate: int
     start: Callable[[Setup], contextlib.AbstractContextManager[AnyCompany]]
     prepare: Callable[[AnyCompany, int], Round]
-    # If set, the baseline is the measured server itself, with this data.
+    # If set, the baseline is the measured server itself, with data prepared by this function.
     prepare_baseline: Callable[[AnyCompany, int], Round] | None = None
-    # Whose CPU time the ratio compares.
+    # The programs whose CPU time is included in the ratio.
     counted: tuple[Program, ...] = ("server", "database")
     # With `prepare_baseline`, the size of the baseline's company relative to ours.
     baseline_scale: float = 1

@@ -1,6 +1,6 @@
-"""Fills the tables of today's version or of 0.7.0 with a company. See "The large company" in benchmarks/README.md.
+"""Fills the tables of the current version or of 0.7.0 with a company. See "The large company" in benchmarks/README.md.
 
-Every object has a number, and its ID follows from that number. So nobody has to look it up.
+Every object has a number from which its ID is derived, so IDs never have to be looked up.
 """
 
 import hashlib
@@ -12,7 +12,7 @@ STORES_AT_SIZE_1 = 100
 TEAMS_PER_STORE = 10
 TEAMS_PER_UNIT = 5
 PEOPLE_PER_TEAM = 10
-# The places in a team. The first approver's grant names the project, and the second one's names the folder.
+# The positions in a team. The first approver's grant is scoped to the project, and the second approver's to the folder.
 DEVELOPERS, ON_CALL, APPROVERS, LEAD = range(6), 6, (7, 8), 9
 SECRETS_PER_TEAM = 50
 # The numbers of a team's secrets in each environment.
@@ -21,7 +21,7 @@ KEYS = [f"KEY_{number}" for number in range(10)]
 MOUNT = "secret"
 REQUESTS_PER_TEAM = 1000
 PENDING_PER_TEAM = 4
-# Those with a role for the whole company, besides the three users of `sb-server dev`. No workflow names the role `security`.
+# The company-wide roles of the staff, who exist in addition to the three users of `sb-server dev`. No workflow uses the role `security`.
 STAFF = ["admin", "admin", "approver", "approver", "auditor", "security"]
 LARGE_TABLES = ["secrets", "access_requests", "approvals", "sync_jobs", "secret_wraps", "audit_events"]
 
@@ -42,7 +42,7 @@ def agent_secret(store: int) -> str:
     return f"{store:043}"
 
 
-# The functions above in SQL. PostgreSQL inlines them.
+# SQL versions of the functions above. PostgreSQL inlines them.
 FUNCTIONS = f"""
     CREATE FUNCTION pg_temp.id(kind text, number bigint) RETURNS uuid IMMUTABLE RETURN md5(kind || ' ' || number::text)::uuid;
     CREATE FUNCTION pg_temp.folder(team int) RETURNS text IMMUTABLE
@@ -140,7 +140,7 @@ STORES = f"""
 
 
 def history_rows(requests_per_team: int) -> str:
-    """Two years of work, oldest first. The teams take turns, and each does the same in its turn."""
+    """Returns SQL that inserts two years of requests, oldest first. The teams take turns, and all do the same thing in a given turn."""
     return f"""
     CREATE TEMP TABLE history AS
         SELECT n, turn, pg_temp.id('request', n) AS id, pg_temp.person(n % :teams, turn % {len(DEVELOPERS)}) AS requester,
@@ -213,7 +213,7 @@ def seed(database: str, size: float, requests_per_team: int = REQUESTS_PER_TEAM)
     """Adds the company to a database. Its owner must be a superuser."""
     stores = stores_at(size)
     teams = stores * TEAMS_PER_STORE
-    # Without triggers and foreign keys, and with the indexes built at the end, this takes a fraction of the time.
+    # Seeding takes a fraction of the time with triggers and foreign keys disabled, and with the indexes built at the end.
     psql(database, f"""
         \\set stores {stores}
         \\set teams {teams}

@@ -1,4 +1,4 @@
-"""The calls that growth.py measures, with the parameters that sbctl, the console, the pages and sb-agent give them."""
+"""The calls that growth.py measures, with the parameters that sbctl, the console, the web pages and sb-agent use."""
 
 import json
 import time
@@ -13,7 +13,7 @@ from load import encode, post
 from visit import Expect, Visit
 
 API = "/api/v1/"
-# Its store and its unit are complete at every size.
+# This team's store and unit are complete at every company size.
 TEAM = 7
 INBOX = "requests?may_decide=true&with_reviews=true&with_summary=true&limit=1000"
 ON_CALL_INBOX = "requests?may_use_emergency=true&with_summary=true&limit=1000"
@@ -23,7 +23,7 @@ OVERVIEW = "overview?days=14&time_zone=UTC"
 CLAIM = "agent's claim"
 
 SAME, EMPTY, WHOLE, SEARCH = Expect.SAME, Expect.EMPTY, Expect.WHOLE, Expect.SEARCH
-# Who calls, the path behind /api/v1/, and what to expect. The names in braces are those of `read_arguments`.
+# Each entry has the caller, the path after /api/v1/, and what to expect. The names in braces come from `read_arguments`.
 READS = [
     ("developer", "auth/methods", SAME),
     ("developer", "users/me", SAME),
@@ -33,7 +33,7 @@ READS = [
     ("developer", "auth/second-factor", SAME),
     ("developer", "wanted-values", EMPTY),
     *[(who, OVERVIEW, SAME) for who in ("developer", "approver")],
-    # A report: it counts the requests of the whole company in these days.
+    # For an admin, this is a report: it counts the whole company's requests in that period.
     ("admin", OVERVIEW, SEARCH),
 
     *[(who, INBOX, SAME) for who in ("approver", "folder's approver", "lead", "store's approver")],
@@ -58,7 +58,7 @@ READS = [
     *[(who, "requests?id_prefix={pending:.8}", SAME) for who in ("developer", "approver", "admin")],
     *[(who, "requests/{pending}", SAME) for who in ("developer", "pipeline", "approver")],
     ("approver", "requests/{pending}/timeline", SAME),
-    # It names every policy, and why it applies or not.
+    # The response lists every policy, and why it does or doesn't apply.
     ("approver", "requests/{pending}/explain", WHOLE),
     ("developer", "requests/{executed}", SAME),
     ("developer", "requests/{executed}/timeline", SAME),
@@ -66,7 +66,7 @@ READS = [
     ("developer", "secrets?limit=1", SAME),
     *[(who, SECRETS, SAME) for who in ("developer", "folder's approver", "store's approver")],
     *[("developer", path, SAME) for path in ("secrets?limit=100", DUE_SECRETS, "secrets-summary")],
-    # These count all secrets of the company, or sort them by a date that depends on their environment.
+    # These count all of the company's secrets, or sort them by a date that depends on their environment.
     *[("admin", path, SEARCH) for path in (SECRETS, "secrets?limit=100", DUE_SECRETS, "secrets-summary")],
     *[(who, SECRETS + "&changed_outside=true", EMPTY) for who in ("developer", "admin")],
     ("admin", SECRETS + "&label=team:t7", SAME),
@@ -74,7 +74,7 @@ READS = [
     *[(who, SECRETS + "&search=team-7/+key_3&with_keys=true", SEARCH) for who in ("developer", "admin")],
     ("developer", "secrets?search=secret-2&limit=6&status=present", SEARCH),
     ("developer", "secret-names?secret_name={secret_name}", SAME),
-    # A text without a store is searched in all stores.
+    # A name without a store is searched for in all stores.
     ("developer", "secret-names?secret_name={secret:.8}", SEARCH),
     ("developer", "secrets/{secret}", SAME),
     *[(who, "secrets/{secret}/" + part, SAME) for who in ("developer", "admin") for part in ("details", "history?limit=50")],
@@ -104,7 +104,7 @@ READS = [
 def read_arguments(company: LargeCompany) -> dict[str, str]:
     team = company.teams[TEAM]
     developer, secret = team.developers[0], team.secrets["prod"][3]
-    # In these turns, the first developer has asked for a change in prod. That holds for 370 and for 1,000 requests of a team.
+    # In these turns, the first developer requested a change in prod. This is true with both 370 and 1,000 requests per team.
     pending, executed = (id_of("request", (company.requests_per_team - back) * len(company.teams) + TEAM) for back in (4, 40))
     return {"me": developer.id, "email": developer.email, "project": team.project_id, "folder": team.folder, "secret": secret.id,
             "secret_name": f"{team.agent.store}:{secret.ref}", "store": team.agent.store_id, "agent": team.agent.id,
@@ -120,13 +120,13 @@ def read_call(company: LargeCompany, who: str, path: str) -> bytes:
 
 
 class Scene:
-    """Those who act in one round of a scenario. Each round has another team or secret, so that no work piles up."""
+    """The participants in one round of a scenario. Each round uses a different team or secret, so that no work piles up."""
 
     def __init__(self, visit: Visit, environment: str = "dev"):
         self.visit = visit
         self.company = visit.company
         turn = next(visit.turns)
-        # The first team is unlike the others.
+        # Skip the first team, which differs from the others.
         self.team: Team = self.company.teams[1 + turn % (TEAMS_PER_STORE - 1)]
         secrets = self.team.secrets[environment]
         self.secret: Secret = secrets[-1 - turn // (TEAMS_PER_STORE - 1) % len(secrets)]
@@ -134,7 +134,7 @@ class Scene:
         self.request = ""
 
     def submit(self, name: str | None, call: bytes | None = None) -> Any:
-        """Submits a change, unless there is another call. The other methods then mean this request."""
+        """Submits a change, or sends `call` instead if given. The other methods then act on the resulting request."""
         request = self.visit.call(name, call or self.team.change(self.developer, self.secret))
         self.request = request["id"]
         return request
@@ -155,7 +155,7 @@ class Scene:
         self.act(name, self.developer, "cancel", actor_id=self.developer.id)
 
     def execute(self, is_measured: bool = False) -> None:
-        """The agent does its jobs up to the first that is no inspection. Submissions have queued those."""
+        """Runs the agent's jobs up to and including the first that isn't an inspection. Submissions queue those inspections."""
         while "secret_ref" in (job := self.claim(is_measured))["payload"]:
             if is_measured:
                 self.visit.samples[CLAIM].drop_last()
@@ -309,7 +309,7 @@ def refresh(visit: Visit) -> None:
 
 @dataclass(frozen=True)
 class Scenario:
-    """Calls that follow each other. A scenario leaves no open request, so that those after it find the same company."""
+    """A sequence of calls. A scenario leaves no request open, so that later scenarios find the company unchanged."""
 
     name: str
     play: Callable[[Visit], Any]
@@ -321,7 +321,7 @@ def scenarios() -> Iterator[Scenario]:
     for function in (login, events, metrics, idle_agent, refresh, change, two_groups, nobody_can_approve, read, access, emergency, reminder,
                      asked_value, discovery, preview):
         yield Scenario(function.__name__.replace("_", " "), function)
-    # It names every policy, too.
+    # Like `explain`, its response lists every policy.
     yield Scenario("simulation", simulation, WHOLE)
     for who, path, expect in READS:
         def play(visit: Visit, who: str = who, path: str = path) -> None:

@@ -35,21 +35,22 @@ from large_company import LargeCompany, Person, Secret, Team, add_options, large
 from load import encode, post
 from processes import resident_mib
 
-# A claim is held on purpose. The inbox of a company-wide approver has a thousand rows, and costs by that answer.
+# These are listed last because they are expected to be slow: the server holds a claim on purpose, and a company-wide approver's inbox
+# returns a thousand rows.
 LISTED_LAST = (CLAIM, "GET requests that wait, company")
 TO_AGENT = "last approval, until the agent has the job"
 TO_INBOX = "last approval, until the team's other approver has loaded the change"
 TO_WIDE_INBOX = "last approval, until a company-wide approver has loaded the change"
 TO_APPROVERS = "submission, until the team's approvers have loaded the request"
 
-# With three inboxes in each team and three for the whole company, these make 200.
+# With three inboxes per team and three for the whole company, these add up to 200 inboxes.
 WORKING_TEAMS = 64
 STORE_INBOXES = 5
 SHARE_OF_READS = 0.3
 SHARE_WITH_TWO_GROUPS = 0.3
-# From the moment at which an inbox has the request, until the approver opens it. The vote comes as much later again.
+# The range of time between a request appearing in an inbox and the approver opening it. The vote follows after the same delay.
 THINKING_SECONDS = (0.5, 2)
-# A request that takes longer is not executed.
+# A request that takes longer than this counts as not executed.
 TIMEOUT_SECONDS = 60
 WARM_UP_SECONDS = 10
 RAISE_FACTOR = 1.5
@@ -63,18 +64,18 @@ class Office:
         self.agent = agent
         self.approvers = approvers
         self.lead = lead
-        # In turn, so that two requests seldom meet at one secret.
+        # Use the secrets in turn, so that two requests rarely target the same one.
         self.secrets = {name: itertools.cycle(reversed(secrets)) for name, secrets in team.secrets.items()}
 
 
 @dataclass
 class Errand:
-    """All that is random about one request. It is drawn on arrival, so the server's speed does not change it."""
+    """All the random choices for one request. They are drawn when it arrives, so they don't depend on the server's speed."""
     office: Office
     requester: Person
     secret: Secret
     is_read: bool
-    # The last one completes the approval.
+    # The last voter completes the approval.
     voters: list[Inbox]
     onlooker: Inbox
     thinking: float
@@ -85,7 +86,7 @@ class Step:
     """The results at one rate."""
     rate: float
     tally: Tally
-    # In cores: server, PostgreSQL and this process.
+    # CPU use in cores, for the server, PostgreSQL and this process.
     cpu: list[float]
     server_mib: float
     mails: int
@@ -115,7 +116,7 @@ class Day:
             self.add_inbox(agent.keeper, "store")
         self.wide_inboxes = [self.add_inbox(Person("staff", number), "company")
                              for number, role in enumerate(company_rows.STAFF) if role == "approver"]
-        # It hears of every request, and none waits for it.
+        # This inbox receives events about every request, but no request needs its approval.
         self.add_inbox(company.staff["security"], "other role")
 
     def add_inbox(self, person: Person, reach: str) -> Inbox:
@@ -123,11 +124,11 @@ class Day:
         return self.inboxes[-1]
 
     async def open(self) -> None:
-        """Starts all that goes on without requests."""
+        """Starts all the activity that continues even without requests."""
         prometheus = Client(self.traffic)
         self.traffic.start(every(15, 0, lambda: prometheus.send(encode("GET", "/metrics", {}))))
         self.traffic.start(every(0, 0, self.note_loop_lag))
-        # One after the other, because people do not all arrive in the same second.
+        # Open the inboxes one by one, because people don't all arrive in the same second.
         for inbox in self.inboxes:
             if not await ends_within(TIMEOUT_SECONDS, inbox.open(self.random.random())):
                 raise SystemExit(f"The inbox of {inbox.person.email} has not loaded. Failed calls: {self.traffic.tally.problems or 'none'}")
@@ -163,7 +164,7 @@ class Day:
                 if errand.is_read:
                     is_executed = await sbctl.wait_and_reveal(request_id)
                 else:
-                    # A change does not wait. The requester looks at it later, with another command.
+                    # sbctl doesn't wait for a change. The requester checks on it later, with another command.
                     sbctl.close()
                     await errand.office.agent.completion_of(request_id).wait()
                     is_executed = await sbctl.is_executed(request_id)
@@ -182,11 +183,11 @@ class Day:
         tally.delays[TO_APPROVERS].append(time.monotonic() - submitted_at)
         for earlier_approvals, voter in enumerate(errand.voters):
             await asyncio.sleep(errand.thinking)
-            # The vote does not depend on these calls.
+            # The vote doesn't depend on these calls, so ignore failures.
             with contextlib.suppress(Failed):
                 await voter.show(request_id)
             await asyncio.sleep(errand.thinking)
-            # The agent can have the job before the approver has the response, so times count from the call.
+            # The agent can receive the job before the approver gets the response, so measure from the start of the call.
             voted_at = time.monotonic()
             await voter.approve(request_id, earlier_approvals)
         agent = errand.office.agent
@@ -196,7 +197,7 @@ class Day:
         tally.delays[TO_AGENT].append(agent.claimed_at[request_id] - voted_at)
 
     async def let_requests_arrive(self, rate: float, seconds: float) -> list[asyncio.Task[None]]:
-        """A slow server does not delay an arrival. Returns the tasks of the requests."""
+        """Starts requests at random times, regardless of how slow the server is. Returns their tasks."""
         began = time.monotonic()
         errands = []
         for moment in sorted(self.random.uniform(0, seconds) for _ in range(math.ceil(rate * seconds))):
@@ -260,7 +261,7 @@ def report(step: Step) -> str:
 
 
 async def run_steps(company: LargeCompany, options: argparse.Namespace) -> list[Step]:
-    """Returns the steps up to the first whose rate does not hold."""
+    """Runs the steps, up to and including the first whose rate can't be sustained, and returns them."""
     steps: list[Step] = []
     async with asyncio.TaskGroup() as tasks:
         day = Day(company, Traffic(company.port, tasks, options.full_reloads))
@@ -273,7 +274,7 @@ async def run_steps(company: LargeCompany, options: argparse.Namespace) -> list[
             print(f"\nMeasuring {rate:g} requests a second for {options.seconds:g} s, after a warm-up", flush=True)
             steps.append(await day.measure(rate, options.seconds))
             print(report(steps[-1]), flush=True)
-        # A task misses its cancellation if one of its calls fails at that moment.
+        # Keep cancelling, because a task misses its cancellation if one of its calls fails at the same moment.
         while others := asyncio.all_tasks() - {asyncio.current_task()}:
             for task in others:
                 task.cancel()
@@ -303,11 +304,11 @@ def main() -> None:
     options = parser.parse_args()
     if options.raises and not options.rate:
         parser.error("--raise needs a rate above 0")
-    # The clients have more connections than the usual limit of 1,024 files allows.
+    # The clients need more connections than the usual limit of 1,024 open files allows.
     _, most_files = resource.getrlimit(resource.RLIMIT_NOFILE)
     resource.setrlimit(resource.RLIMIT_NOFILE, (most_files, most_files))
     with large_company(options.programs, options.size, options.keep) as company:
-        # Otherwise the collector would stop the event loop to look at all people and secrets.
+        # Otherwise the garbage collector would stall the event loop while it scans all the people and secrets.
         gc.freeze()
         *held, last = asyncio.run(run_steps(company, options))
     faults = faults_of(last.tally)

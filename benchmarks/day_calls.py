@@ -1,4 +1,4 @@
-"""Sends the calls of a working day from one event loop, and notes their times."""
+"""Sends a working day's calls from one event loop, and records how long they take."""
 
 import asyncio
 import contextlib
@@ -12,7 +12,7 @@ from typing import Any
 from load import CONTENT_LENGTH, next_cursor
 
 TIMEOUT_SECONDS = 30
-# That of browsers and of Qt, for one server.
+# The limit per server in browsers and in Qt.
 CONNECTIONS_PER_CLIENT = 6
 # A smaller buffer would pause the socket several times for a long list.
 BUFFER_BYTES = 4 << 20
@@ -23,15 +23,15 @@ Connection = tuple[asyncio.StreamReader, asyncio.StreamWriter]
 
 
 class Failed(Exception):
-    """A call has failed, and the tally has that already."""
+    """A call has failed, and the failure is already recorded in the tally."""
 
 
 @dataclass
 class Tally:
-    """What has happened at one rate. Times are seconds."""
+    """The results collected at one rate. Times are in seconds."""
     calls: defaultdict[str, list[float]] = field(default_factory=lambda: defaultdict(list))
     failures: Counter[str] = field(default_factory=Counter)
-    # The first one for each kind of call.
+    # The first error for each kind of call.
     problems: dict[str, str] = field(default_factory=dict)
     delays: defaultdict[str, list[float]] = field(default_factory=lambda: defaultdict(list))
     loop_lags: list[float] = field(default_factory=list)
@@ -45,7 +45,7 @@ class Tally:
 
 
 class Traffic:
-    """What all clients share."""
+    """The state that all clients share."""
 
     def __init__(self, port: int, tasks: asyncio.TaskGroup, full_reloads: bool):
         self.port = port
@@ -54,13 +54,13 @@ class Traffic:
         self.tally = Tally()
 
     def start(self, work: Coroutine[Any, Any, object]) -> asyncio.Task[None]:
-        """Runs `work` beside the caller. A failed call ends only this work, and any other exception ends the run."""
+        """Runs `work` in the background. A failed call only ends that task, but any other exception ends the whole run."""
         async def run() -> None:
             with contextlib.suppress(Failed):
                 await work
 
         task = self.tasks.create_task(run())
-        # The end of the run may cancel a task that has not begun.
+        # The end of the run may cancel a task before it starts, so close the coroutine explicitly.
         task.add_done_callback(lambda _: work.close())
         return task
 
@@ -75,7 +75,7 @@ def kind_of(call: bytes) -> str:
 
 
 async def response_to(call: bytes, connection: Connection) -> tuple[bytes, bytes]:
-    """Returns the head and the body. That of an event stream stays unread."""
+    """Sends the call, and returns the response's headers and body. An event stream's body is left unread."""
     reader, writer = connection
     writer.write(call)
     head = await reader.readuntil(b"\r\n\r\n")
@@ -84,7 +84,7 @@ async def response_to(call: bytes, connection: Connection) -> tuple[bytes, bytes
 
 
 class Client:
-    """The connections of one program. It opens another one when all are busy."""
+    """One program's connection pool. It opens another connection when all are busy."""
 
     def __init__(self, traffic: Traffic):
         self.traffic = traffic
@@ -107,11 +107,11 @@ class Client:
             return body, next_cursor(head.decode())
 
     async def events(self, call: bytes) -> AsyncIterator[bytes]:
-        """Yields an empty line once the stream is open, and then each line with a position or data. The end of a stream is a failure."""
+        """Yields an empty line once the stream is open, then each `id` or `data` line. The end of the stream counts as a failure."""
         _, _, (reader, writer) = await self.measure(call, kind_of(call))
         with contextlib.closing(writer), contextlib.suppress(*BROKEN):
             yield b""
-            # A chunk has whole events, so its size is just another line to skip.
+            # Chunks contain whole events, so a chunk's size is just another line to skip.
             async for line in reader:
                 if line.startswith((b"id: ", b"data: ")):
                     yield line
@@ -139,6 +139,6 @@ class Client:
                 return *await response_to(call, connection), connection
             except BaseException as error:
                 connection[1].close()
-                # The server closes idle connections. Browsers and Qt then repeat the call on another one.
+                # The server closes idle connections. Like browsers and Qt, retry the call on another one.
                 if not (is_reused and isinstance(error, BROKEN)):
                     raise

@@ -1,4 +1,4 @@
-"""Makes the calls of our clients, at the moments at which they make them. Each class names the sources that it follows."""
+"""Simulates our clients by making the same calls at the same moments. Each class names the source files that it mirrors."""
 
 import abc
 import asyncio
@@ -19,24 +19,24 @@ from load import Headers, encode, post
 EMERGENCIES = REQUESTS + "?may_use_emergency=true"
 CLAIM = "POST agents/{id}/jobs/claim, held"
 MAX_TO_NOTIFY = 50
-# While events tell of each change, a window loads everything only this often.
+# While events report every change, a window only does a full reload at this interval.
 LOAD_SECONDS = 300
 # The defaults of SB_CLAIM_CONCURRENCY and SB_CLAIM_INTERVAL.
 JOBS_AT_ONCE = 4
 CLAIM_PAUSE_SECONDS = 5
 
 Load = Callable[[], Awaitable[object]]
-# Empty if no event tells what has changed.
+# An event is empty if it isn't known what has changed.
 Event = dict[str, Any]
 
 
 def rest_after(load_seconds: float, load_before: float) -> float:
-    """The rule of resources/web/reloads.js and console/session/change_follower.cpp."""
+    """Returns the pause after a load, using the same rule as resources/web/reloads.js and console/session/change_follower.cpp."""
     return min(max(10 * (min(load_seconds, load_before) - 0.05), 1), 10)
 
 
 def is_step(event: Event) -> bool:
-    """This and the next three follow resources/web/event_effects.js and console/session/event_effects.cpp."""
+    """This function and the next three mirror resources/web/event_effects.js and console/session/event_effects.cpp."""
     if event["type"] == "wrap.retrieve":
         return bool(event["actor"].startswith("agent:"))
     return bool(event["type"].startswith(("job.", "wrap.", "request.gitops")) and event["type"] != "wrap.expire")
@@ -47,7 +47,7 @@ def is_own_vote(event: Event, person: Person) -> bool:
 
 
 def may_change_queue(event: Event, rows: bytes | None) -> bool:
-    """`rows` is None during a load."""
+    """Returns whether the event may have changed the queue. `rows` is None during a load."""
     if "request_id" not in event:
         return True
     follows_decision = event["type"].startswith("wrap.") or (event["type"] == "request.transition" and event["data"]["target"] == "executed")
@@ -64,7 +64,7 @@ def is_open(request: dict[str, Any]) -> bool:
 
 
 def row_at(rows: bytes, start: int) -> dict[str, Any]:
-    """Parses only one row, because a long list would stop the event loop. Returns nothing if no row starts there."""
+    """Parses the row at `start`, or returns an empty dict if there is none. Parsing a whole list would stall the event loop."""
     text = rows[start:start + 65536].decode(errors="ignore") if start > 0 else ""
     return dict(json.JSONDecoder().raw_decode(text)[0]) if text.startswith("{") else {}
 
@@ -87,13 +87,13 @@ async def every(seconds: float, first_after: float, load: Load) -> None:
 
 
 class Reloader:
-    """Loads one part of a window. All that happens during a load or a rest leads to one more load."""
+    """Reloads one part of a window. All changes during a load or the pause after it are combined into one more load."""
 
     def __init__(self, traffic: Traffic, load: Load, rest: Callable[[float, float], float] = rest_after, pause: float = 0):
-        """`pause` is the shortest time between two loads, and the rest after a load that the person has caused."""
+        """`pause` is the minimum time between two loads. It's also the whole pause after a load that the user caused."""
         self.stale = asyncio.Event()
         self.acted = asyncio.Event()
-        # True during a load and a rest.
+        # True during a load and the pause after it.
         self.is_waiting = False
         traffic.start(self.run(load, rest, pause))
 
@@ -130,35 +130,35 @@ def without_rest(traffic: Traffic, load: Load) -> Reloader:
 
 
 class Inbox(abc.ABC):
-    """A visible window with the list of waiting requests, and one request beside it."""
+    """A visible window that shows the list of waiting requests, with one request next to it."""
 
     def __init__(self, traffic: Traffic, person: Person, headers: Headers, reach: str):
         self.traffic = traffic
         self.person = person
         self.headers = headers
-        # How much of the company the person sees. The lists of each reach have their own row in the results.
+        # How much of the company the person sees. The results have a separate row for the lists of each reach.
         self.reach = reach
         self.client = Client(traffic)
         self.waiting = WaitingList(self.client, headers, reach)
         self.shown = ""
-        # The last answer for the shown request.
+        # The last response for the shown request.
         self.request: dict[str, Any] = {}
-        # Of the event stream, now and at the last poll.
+        # The event stream's position, now and at the last poll.
         self.position = self.polled_position = b""
         self.polls_since_load = 0
         self.is_loading_rows = False
         self.emergency_rows = b""
         self.may_have_emergencies = True
-        # The last answer for each request that the person has decided, until it ends.
+        # The last response for each request that the person has voted on, kept until the request ends.
         self.followed: dict[str, dict[str, Any]] = {}
-        # The last list as JSON, and the moment at which its load began.
+        # The last list as JSON, and the time when its load began.
         self.rows = b""
         self.rows_asked_at = 0.0
         self.loaded = asyncio.Condition()
 
     @abc.abstractmethod
     def start_timers(self, phase: float) -> None:
-        """`phase` is from 0 to 1, so that the timers of the windows do not fire together."""
+        """Starts the timers. `phase` is between 0 and 1, and staggers them so that the windows don't all fire together."""
 
     @abc.abstractmethod
     def on_event(self, event: Event) -> None:
@@ -185,7 +185,7 @@ class Inbox(abc.ABC):
                 self.on_event(json.loads(line.partition(b"data: ")[2]) if line else {})
 
     def start_polls(self, seconds: int, phase: float) -> None:
-        """The window has been open for a while, so a run shorter than five minutes has its share of the loads."""
+        """Starts polling as if the window had been open for a while, so that a run under five minutes gets its share of full reloads."""
         polls_per_load = round(LOAD_SECONDS / seconds)
 
         async def poll() -> None:
@@ -199,7 +199,7 @@ class Inbox(abc.ABC):
         self.traffic.start(every(seconds, seconds * share, poll))
 
     def needs_polling(self) -> bool:
-        """No request of this day reaches its expiry or has a later time."""
+        """Ignores deadlines, because no request in this benchmark expires or is scheduled for later."""
         return self.emergency_rows.strip() not in (b"", b"[]") or self.request.get("status") == "approved" or b'"status":"approved"' in self.rows
 
     async def get(self, path: str, kind: str = "") -> bytes:
@@ -266,7 +266,7 @@ class Inbox(abc.ABC):
         await self.wait_for(lambda: request_id.encode() in self.rows)
 
     async def wait_until_gone(self, request_id: str, decided_at: float) -> None:
-        # An older list may lack the request because that list is older than the request, too.
+        # Require a list that was loaded after the decision. An older one may lack the request simply because it predates it.
         await self.wait_for(lambda: self.rows_asked_at > decided_at and request_id.encode() not in self.rows)
 
     async def show(self, request_id: str) -> None:
@@ -283,7 +283,7 @@ class Inbox(abc.ABC):
 
 
 class BrowserInbox(Inbox):
-    """Follows main.js, inbox.js, request_page.js and notices.js in resources/web, on a wide screen."""
+    """Mirrors main.js, inbox.js, request_page.js and notices.js in resources/web, on a wide screen."""
 
     def __init__(self, traffic: Traffic, person: Person, reach: str):
         token = person.headers["Authorization"].removeprefix("Bearer ")
@@ -333,7 +333,7 @@ class BrowserInbox(Inbox):
             self.list.after_change()
 
     async def show(self, request_id: str) -> None:
-        # A notice takes over the request whose page the person leaves.
+        # When the person leaves a request's page, a notice takes over following that request.
         self.notices.after_action()
         await super().show(request_id)
 
@@ -371,7 +371,7 @@ class BrowserInbox(Inbox):
 
 
 class ConsoleInbox(Inbox):
-    """Follows live_updates, notifier, inbox_page, request_actions, request_detail and request_watch in console/."""
+    """Mirrors live_updates, notifier, inbox_page, request_actions, request_detail and request_watch in console/."""
 
     def __init__(self, traffic: Traffic, person: Person, reach: str):
         super().__init__(traffic, person, person.headers, reach)
@@ -384,7 +384,7 @@ class ConsoleInbox(Inbox):
         self.gathered: list[Event] = []
         self.emergencies = without_rest(traffic, lambda: self.get_emergencies("&limit=1"))
         self.gathering = without_rest(traffic, self.gather_events)
-        # The IDs of the requests that are to be fetched, in their order.
+        # The IDs of the requests to fetch, in order.
         self.to_notify: dict[str, None] = {}
         self.to_watch: dict[str, None] = {}
         self.notifier = without_rest(traffic, lambda: self.fetch_each(self.to_notify))
@@ -447,7 +447,7 @@ class ConsoleInbox(Inbox):
 
     def after_vote(self, request_id: str) -> None:
         self.is_deciding = False
-        # The page goes on to the next request.
+        # The page moves on to the next request.
         self.shown = id_of_another(self.rows, request_id) or request_id
         self.shown_row = self.find_shown_row()
         self.watch_again(request_id)
@@ -465,9 +465,9 @@ class ConsoleInbox(Inbox):
 
     async def load_list(self) -> None:
         await self.load_rows()
-        # Without another row, the details go on showing the outcome.
+        # Move on if the shown request has left the list. If there's no other row, the details keep showing its outcome.
         if self.shown.encode() not in self.rows and not self.is_deciding and first_id(self.rows):
-            # A notice tells why the request has left the inbox.
+            # The console fetches the request for a notice that says why it left the inbox.
             self.traffic.start(self.get(f"{REQUESTS}/{self.shown}"))
             self.shown = first_id(self.rows)
         if (row := self.find_shown_row()) and row != self.shown_row:
@@ -483,14 +483,14 @@ class ConsoleInbox(Inbox):
 
 
 class RunningAgent:
-    """Follows agent/app/agent.cpp. Its store answers at once."""
+    """Mirrors agent/app/agent.cpp. Its store responds instantly."""
 
     def __init__(self, traffic: Traffic, agent: Agent):
         self.traffic = traffic
         self.agent = agent
         self.client = Client(traffic)
         self.room = asyncio.Semaphore(JOBS_AT_ONCE)
-        # When the job of each request has arrived, and whether it is completed.
+        # When each request's job arrived, and whether it has completed.
         self.claimed_at: dict[str, float] = {}
         self.completed: dict[str, asyncio.Event] = {}
 
@@ -527,7 +527,7 @@ class RunningAgent:
 
 
 class Sbctl(Client):
-    """One command of a developer at a terminal. Follows named_targets, request_targets, awaited_read and reveal_command in cli/requests."""
+    """One command run by a developer. Mirrors named_targets, request_targets, awaited_read and reveal_command in cli/requests."""
 
     def __init__(self, traffic: Traffic, team: Team, person: Person):
         super().__init__(traffic)
@@ -550,7 +550,7 @@ class Sbctl(Client):
         return bool(json.loads(await self.get(f"{REQUESTS}/{request_id}"))["status"] == "executed")
 
     async def wait_and_reveal(self, request_id: str) -> bool:
-        """Returns whether a value has arrived."""
+        """Waits for the read to finish and reveals its values. Returns whether there were any."""
         path = f"{REQUESTS}/{request_id}"
         pause = 0.1
         await asyncio.sleep(pause)

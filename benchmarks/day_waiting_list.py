@@ -12,7 +12,7 @@ MAX_SECRETS_PER_UPDATE = 20
 
 
 class Row(NamedTuple):
-    """Sorts in the reverse of the server's order."""
+    """A row of the list. Rows sort in the reverse of the server's order."""
     created_at: str
     id: str
     secret_id: str
@@ -68,7 +68,7 @@ class WaitingList:
         return b"[" + b",".join(row.text for row in self.rows[:INBOX_ROWS]) + b"]"
 
     async def reload_secrets(self, secrets: set[str]) -> None:
-        """In this company, each secret has one ID, and its pending requests fit on a page."""
+        """Reloads the rows of these secrets. In this company, each secret has one ID, and its pending requests fit on one page."""
         for secret in secrets:
             body, _ = await self.get(f"secret_id={secret}&limit={INBOX_ROWS}", ", one secret")
             self.rows = [row for row in self.rows if row.secret_id != secret]

@@ -1,7 +1,7 @@
-"""Compares the CPU time of each daily call in a large company and in one of a tenth of its size.
+"""Compares the CPU time of each daily call in a large company and in one a tenth of its size.
 
-The cost of a call shall depend on its response, not on the company. Only searches, reports, the coverage, some sweeps, and lists or
-totals of the whole company may grow with it. Each call goes alone to a server at rest. The last rows measure the sweepers and the mails.
+A call's cost should depend on its response, not on the company's size. Only searches, reports, the coverage, some sweeps, and company-wide
+lists or totals may grow with it. Each call is sent on its own to an idle server. The last rows measure the sweepers and the emails.
 
 A single row can miss its limit by chance. Repeat it with more rounds: `--only "two groups,overview" --rounds 200`.
 """
@@ -23,20 +23,20 @@ from processes import RESTING
 from visit import Expect, Samples, Visit
 
 MAX_RATIO = 2
-# For a cost that may grow in line with the company or with the response.
+# The tolerance for a cost that may grow in proportion to the company or the response.
 SLACK = 1.5
 # Names and counts have more digits in a larger company.
 MAX_SIZE_RATIO = 1.25
-# PostgreSQL may change the plan of a prepared statement at its sixth run.
+# PostgreSQL may change a prepared statement's plan on its sixth run.
 WARM_UP_ROUNDS = 6
-# The fewest connections leave the server one worker for calls, so a short warm-up reaches all that answer.
+# With the minimum number of connections, the server has a single worker for calls, so a short warm-up is enough.
 SETTINGS: dict[str, Any] = RESTING | {"DATABASE_MAX_CONNS": "10"}
-# These look at each open request, of which a larger company has more. tst_list_plans checks that they read no history.
+# These sweepers check every open request, and a larger company has more. tst_list_plans checks that they don't read the history.
 WITH_OPEN_WORK = {"SB_METRICS_REFRESH", "SB_WORKER_REQUESTS_EXPIRED_INTERVAL"}
 MAILS = "a submission with its mails"
 SUBMISSIONS = 18
 
-# The name of a row, what to expect, and the samples of the small and of the large company.
+# A row's name, what to expect, and the samples for the small and the large company.
 Row = tuple[str, Expect, Samples, Samples]
 
 
@@ -58,12 +58,12 @@ def restart(visits: list[Visit], **settings: str) -> None:
         visit.company.send_heartbeats()
     for visit in visits:
         visit.begin()
-        # Every sweeper runs once after a start.
+        # Every sweeper runs once at startup, so wait for them to finish.
         visit.cpu_at_rest(0.3)
 
 
 def idle_second(name: str, visits: list[Visit], settings: dict[str, str], seconds: int, rounds: int) -> Row:
-    """Measures both servers at once, while nobody calls. In a round of so many seconds, each sweeper of this row runs."""
+    """Measures both servers at once while they get no calls. Each round lasts `seconds`, long enough for this row's sweepers to run."""
     restart(visits, **settings)
     small, large = Samples(), Samples()
     for _ in range(rounds):
@@ -73,14 +73,14 @@ def idle_second(name: str, visits: list[Visit], settings: dict[str, str], second
         time.sleep(seconds)
         for samples, visit, first in zip((small, large), visits, before):
             samples.add(first, visit.cpu(), 0, seconds)
-    # Other sweepers and PostgreSQL's own processes add to some rounds, so the cheapest one counts.
+    # Other sweepers and PostgreSQL's own processes inflate some rounds, so use the cheapest one.
     for samples in (small, large):
         samples.server, samples.database = [min(samples.server)], [min(samples.database)]
     return name, Expect.SEARCH if WITH_OPEN_WORK & settings.keys() else Expect.SAME, small, large
 
 
 def mails(visit: Visit) -> Samples:
-    """The size of the response is the number of mails."""
+    """Measures submissions including their emails. The sample's size is the number of emails."""
     server, sink = visit.company.server, visit.company.mail
     psql(server.owner, "DELETE FROM notification_outbox")
     restart([visit], SB_WORKER_NOTIFICATIONS_INTERVAL="200ms")
@@ -89,7 +89,7 @@ def mails(visit: Visit) -> Samples:
         Scene(visit, "prod").submit(None)
     deadline = time.monotonic() + TIMEOUT_SECONDS
     count = earlier
-    # Asking the database would add to its time.
+    # Watch the mail sink, because querying the database would add to its CPU time.
     while count == earlier or count != sink.count:
         if time.monotonic() > deadline:
             raise SystemExit("The mails do not arrive.")
@@ -112,7 +112,7 @@ def measure(visits: list[Visit], options: argparse.Namespace) -> Iterator[Row]:
                 visit.company.send_heartbeats()
         if is_wanted(scenario.name):
             yield from play(scenario, visits, options.rounds)
-    # Mails that wait would blur the rows of the sweepers.
+    # Pending emails would add noise to the sweepers' rows.
     for visit in visits:
         psql(visit.company.server.owner, "DELETE FROM notification_outbox")
     if is_wanted(name := "an idle second, with only the sweepers that have no setting"):
@@ -126,7 +126,7 @@ def measure(visits: list[Visit], options: argparse.Namespace) -> Iterator[Row]:
 
 
 def judge(expect: Expect, small: Samples, large: Samples, scale: float) -> tuple[float, float, str]:
-    """Returns the ratio of the CPU times, its limit, and what is wrong."""
+    """Returns the ratio of the CPU times, its limit, and a description of any failure."""
     ratio = sum(large.milliseconds()) / sum(small.milliseconds())
     size_ratio = max(1, large.size()) / max(1, small.size())
     limit = max(MAX_RATIO, SLACK * {Expect.SEARCH: scale, Expect.WHOLE: size_ratio}.get(expect, 1))

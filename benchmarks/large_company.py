@@ -45,7 +45,7 @@ def base64url(raw: bytes) -> bytes:
 
 
 class Person:
-    """A user with a session. The password is that of the developer of `sb-server dev`."""
+    """A user with a session. The password is the same as the developer's in `sb-server dev`."""
 
     def __init__(self, kind: str, number: int):
         self.id = id_of(kind, number)
@@ -54,7 +54,7 @@ class Person:
 
     @cached_property
     def headers(self) -> Headers:
-        """Signs the login with the key of this server, because checking a password takes a tenth of a second."""
+        """Signs a token with this server's key instead of logging in, because checking a password takes a tenth of a second."""
         now = int(time.time())
         claims = {"iss": "secrets-bridge", "sub": self.id, "iat": now, "exp": now + 8 * 3600, "email": self.email, "jti": self.session}
         text = b".".join(base64url(json.dumps(part, separators=(",", ":")).encode()) for part in ({"alg": "HS256", "typ": "JWT"}, claims))
@@ -67,7 +67,7 @@ class Secret:
     ref: str
     environment: str
     labels: dict[str, str]
-    # As the store has it.
+    # The current version in the store.
     version: int = 1
 
     def state(self) -> dict[str, Any]:
@@ -83,7 +83,7 @@ class Agent:
         self.headers = {"X-Agent-Secret": rows.agent_secret(number)}
         self.store = f"store-{number}"
         self.store_id = id_of("store", number)
-        # Approves in the whole store.
+        # A person who may approve requests anywhere in this store.
         self.keeper = Person("keeper", number)
         self.secrets: dict[str, Secret] = {}
         self.about = {"stores": [{"provider_type": "vault", "cluster_name": self.store, "default_mount": rows.MOUNT}], "abilities": ABILITIES}
@@ -140,7 +140,7 @@ class Team:
         self.approvers = [people[place] for place in rows.APPROVERS]
         self.lead = people[rows.LEAD]
         self.on_call = people[rows.ON_CALL]
-        # The API token of the first developer.
+        # The headers with the first developer's API token.
         self.pipeline = {"Authorization": f"Bearer sbt_{number:043}"}
         labels = {"team": f"t{number}", "tier": "gold"}
         self.secrets = {name: [Secret(id_of("secret", number * rows.SECRETS_PER_TEAM + each), f"{self.folder}{name}/secret-{each}", name, labels)
@@ -172,15 +172,16 @@ class LargeCompany:
         self.requests_per_team = requests_per_team
         self.agents = [Agent(number) for number in range(rows.stores_at(size))]
         self.teams = [Team(number, self.agents[number // rows.TEAMS_PER_STORE]) for number in range(len(self.agents) * rows.TEAMS_PER_STORE)]
-        # By their role for the whole company: admin, approver, auditor and security.
+        # The staff, keyed by their company-wide role: admin, approver, auditor and security.
         self.staff = {role: Person("staff", number) for number, role in enumerate(rows.STAFF)}
-        # Each store has just been discovered, however old the kept data is. So no watch has a gap, and the next discovery is due in an hour.
+        # Mark every store as just discovered, however old the kept data is. That way no watch has a gap, and the next discovery is due in
+        # an hour.
         psql(server.owner, """
             UPDATE discoveries SET started_at = now(), finished_at = now();
             INSERT INTO sync_jobs (job_type, status, correlation_id, discover_target, is_automatic, finished_at)
             SELECT 'discover', 'succeeded', gen_random_uuid(), 'store:' || id, true, now() FROM stores""")
         self.send_heartbeats()
-        # Autovacuum would do this at some time during the run.
+        # Otherwise autovacuum would do this at some point during the run.
         psql(server.owner, "ANALYZE agents, stores, store_agents")
 
     def send_heartbeats(self) -> None:
@@ -199,7 +200,7 @@ class LargeCompany:
 
 
 def add_options(parser: argparse.ArgumentParser) -> None:
-    """Adds the options for the arguments of `large_company`."""
+    """Adds the command-line options that provide the arguments of `large_company`."""
     parser.add_argument("--programs", required=True)
     parser.add_argument("--size", type=float, default=1, help="1 is a million requests, and 0.01 is the smallest company")
     parser.add_argument("--keep", metavar="DIR", help="keeps the seeded data in this folder, and starts from a copy of it")
@@ -216,16 +217,16 @@ def make_data(programs: str, size: float, requests_per_team: int, directory: str
 
 
 def copy(source: str, target: str) -> None:
-    # Unlike shutil, cp keeps the owner, on which PostgreSQL insists.
+    # Unlike shutil, cp preserves the owner, which PostgreSQL requires.
     subprocess.run(["cp", "--archive", "--reflink=auto", "--no-target-directory", source, target], check=True)
-    # Otherwise the first commits of the run may wait for these gigabytes.
+    # Otherwise the run's first commits might have to wait for these gigabytes to reach the disk.
     subprocess.run(["sync", "--file-system", target], check=True)
 
 
 @contextlib.contextmanager
 def large_company(programs: str, size: float, keep: str | None = None, *, requests_per_team: int = rows.REQUESTS_PER_TEAM,
                   **settings: str) -> Iterator[LargeCompany]:
-    """Starts a server with these settings and a mail server. A run never changes the data in `keep`, which has one company of each size."""
+    """Starts a server with these settings, plus a mail server. `keep` has one company per size, and a run never changes that data."""
     with contextlib.ExitStack() as stack:
         directory = stack.enter_context(tempfile.TemporaryDirectory(prefix="sb-company-"))
         data = os.path.join(directory, "data")

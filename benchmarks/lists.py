@@ -27,7 +27,7 @@ from processes import RESTING
 
 COVERAGE = [("admin", "coverage"), ("project's", "coverage"), ("admin", "coverage/folders")]
 DRY_RUN = "/api/v1/dry-run"
-# Approvers whose permission covers only a folder, a store or a project. Each also lists the secrets there.
+# Approvers whose permission only covers a folder, a store or a project. Each of them can also list the secrets there.
 SCOPED = ["team's", "cluster's", "project's"]
 TEAM = 7
 
@@ -90,7 +90,7 @@ def pages(company: LargeCompany):
 
 
 def grants_to_remove(company: LargeCompany) -> Iterator[str]:
-    """Returns the ID of an approver's grant again and again, and puts the grant back each time."""
+    """Repeatedly yields the ID of an approver's grant, restoring the grant each time."""
     owner, team = company.server.owner, company.teams[TEAM]
     row = psql(owner, f"""SELECT to_jsonb(g) FROM user_roles g JOIN roles r ON r.id = g.role_id
                           WHERE r.name = 'approver' AND g.user_id = '{team.approvers[1].id}'""")
@@ -132,7 +132,7 @@ class Client:
         self.headers |= {role: person.headers for role, person in zip(SCOPED, [team.approvers[1], team.agent.keeper, team.approvers[0]])}
 
     def call(self, role, path, bodies=None):
-        """Returns (milliseconds, Link header). With `bodies`, it sends the next one in a POST, or deletes the next ID."""
+        """Returns (milliseconds, Link header). With `bodies`, takes the next item and either POSTs it or, if it's an ID, deletes it."""
         method, content, headers = "GET", None, {**self.headers[role], "Content-Type": "application/json"}
         item = next(bodies) if bodies else None
         if isinstance(item, str):

@@ -1,6 +1,6 @@
 """Sends calls to a server over many connections at once.
 
-A caller is a generator. It yields a call and gets the response. Each caller has its own connection.
+A caller is a generator that yields a call and receives the response. Each caller has its own connection.
 """
 
 import json
@@ -35,7 +35,7 @@ def next_cursor(headers: str) -> str:
 
 
 def post(path: str, headers: Headers, body: Any) -> bytes:
-    """Returns a call with a new Idempotency-Key, as sbctl, the console and the pages send it."""
+    """Returns a POST with a new Idempotency-Key, the way sbctl, the console and the web pages send it."""
     return encode("POST", path, {**headers, "Idempotency-Key": str(uuid.uuid4())}, body)
 
 
@@ -48,7 +48,7 @@ class Connection:
         self.received = b""
 
     def send_next(self, body: bytes | None = None) -> bool:
-        """Gives the caller the body of its last response, and sends its next call. Returns False if it has none."""
+        """Passes the last response's body to the caller, and sends its next call. Returns False if it has no more calls."""
         try:
             self.call = next(self.caller) if body is None else self.caller.send(body)
         except StopIteration:
@@ -73,14 +73,14 @@ class Connection:
 
 
 def drive(port: int, callers: Iterable[Caller]) -> float:
-    """Runs the callers to their end. Returns the seconds that they took."""
+    """Runs the callers until they finish. Returns the elapsed seconds."""
     connections = {each.socket.fileno(): each for each in (Connection(port, caller) for caller in callers)}
     try:
         with select.epoll() as poll:
             began = time.perf_counter()
             active = 0
             for descriptor, connection in connections.items():
-                # The server may close an unused connection while another call is still running.
+                # Only poll connections in use, because the server may close an idle one while another call is still running.
                 if connection.send_next():
                     poll.register(descriptor, select.EPOLLIN)
                     active += 1
@@ -114,7 +114,7 @@ def senders(calls: Iterable[bytes], bodies: list[bytes] | None = None) -> list[C
 
 
 def send_all(port: int, calls: Iterable[bytes]) -> list[Any]:
-    """Returns the JSON of the responses, in the order of their arrival."""
+    """Sends the calls, and returns the JSON of the responses in the order in which they arrived."""
     bodies: list[bytes] = []
     drive(port, senders(calls, bodies))
     return [json.loads(body) if body else None for body in bodies]

@@ -1,4 +1,4 @@
-"""A mail server on loopback that counts mails and keeps none."""
+"""A mail server on loopback that counts emails and discards them."""
 
 import socketserver
 import threading

@@ -56,13 +56,13 @@ SERIES = 100
 
 @dataclass
 class Side:
-    """One server of a comparison, and what its rounds have measured."""
+    """One of the two servers in a comparison, and the measurements from its rounds."""
 
     server: MeasuredServer
     callers: Round
     calls: int
     rates: list[float] = field(default_factory=list)
-    # Microseconds for each call, in each round.
+    # The microseconds per call in each round.
     server_cpu: list[float] = field(default_factory=list)
     database_cpu: list[float] = field(default_factory=list)
 
@@ -90,19 +90,19 @@ def compare(case: Case[Any], options: argparse.Namespace) -> bool:
     """Prints one row of the table. Returns False if the floor is missed."""
     setups = [(setup_of(options), case.prepare)]
     if not options.alone:
-        # The baseline cannot read the tables of a later version, so it seeds the same rows for itself.
+        # The baseline can't read a later version's tables, so it seeds its own copy of the same rows.
         other = Setup(options.baseline, options.size, os.path.join(options.keep, "baseline"))
         if case.prepare_baseline:
             other = Setup(options.programs, options.size * case.baseline_scale, options.keep)
         setups.append((other, case.prepare_baseline or case.prepare))
-    # With a fixed number of calls, the tables of both servers grow alike.
+    # With a fixed number of calls, both servers' tables grow at the same rate.
     calls = math.ceil(case.rate * options.seconds)
     with contextlib.ExitStack() as stack:
         sides = []
         for setup, prepare in setups:
             company = stack.enter_context(case.start(setup))
             sides.append(Side(company.server, prepare(company, calls * (options.rounds + 1)), calls))
-        # A first round opens the connections to the database and prepares the statements.
+        # A warm-up round opens the database connections and prepares the statements.
         for side in sides:
             drive(side.server.port, side.callers(calls))
         if options.alone:
@@ -154,7 +154,7 @@ def herd(options: argparse.Namespace) -> bool:
         company.analyze()
         # An agent's first claim costs several times as much as later ones.
         send_all(server.port, claims)
-        # The time and the CPU time at the start and the end of the measurement.
+        # The wall-clock time and CPU time at the start and end of the measurement.
         marks: list[tuple[float, float]] = []
         seconds = options.seconds * options.rounds
         warming_up, measured = len(claims), 0
@@ -190,7 +190,7 @@ def large_submit(options: argparse.Namespace) -> bool:
 
 
 def large_series(options: argparse.Namespace) -> bool:
-    """Checks that a long series fits into the time that the server gives it."""
+    """Checks that a long series finishes within the server's time limit."""
     with large(setup_of(options)) as company:
         admin, body = company.staff["admin"].headers, next(series_of_policies(company, SERIES))
         responses = send(company.port, encode("POST", "/api/v1/dry-run", {**admin, "Prefer": "lint-once"}, body))["answers"]
@@ -211,7 +211,7 @@ def bulk(options: argparse.Namespace) -> bool:
     with running(options.programs) as server:
         company = Company(server)
         call = encode("POST", company.agent_path + "/secrets/bulk", company.agent, report)
-        # One connection, because the server would close idle ones meanwhile.
+        # Use a single connection, because the server would close idle ones in the meantime.
         times = [drive(server.port, senders([call])[:1]) for _ in range(2)]
     print(f"\nA report of {BULK_SECRETS:,} secrets: **{times[0]:.1f} s**, and **{times[1]:.1f} s** when they are known "
           f"(limit: {MAX_BULK_SECONDS}).", flush=True)

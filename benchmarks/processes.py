@@ -11,13 +11,13 @@ from load import Headers, encode, send
 TICKS = os.sysconf("SC_CLK_TCK")
 # Starting on the data of a large company can take minutes.
 START_SECONDS = 600
-# `sb-server dev` is a server too. Only the measured one shall send mails, sweep, and count the rows for its metrics.
+# `sb-server dev` is a server too. These settings leave it to the measured server to send emails, sweep, and count rows for metrics.
 RESTING: dict[str, Any] = {"SB_METRICS_REFRESH": "1h"} | {f"SB_WORKER_{name}_INTERVAL": "1h" for name in (
     "NOTIFICATIONS", "WRAPS_EXPIRED", "REQUESTS_EXPIRED", "JOBS_RECOVERY", "AGENTS_STALE", "SECRETS_STALE")}
 
 
 def fields_of(pid):
-    """Returns the fields of /proc/PID/stat behind the name."""
+    """Returns the fields of /proc/PID/stat that follow the process name."""
     with open(f"/proc/{pid}/stat") as file:
         return file.read().rpartition(")")[2].split()
 
@@ -33,7 +33,7 @@ def children_of(pid: int) -> list[int]:
 
 def cpu_seconds(pid: int) -> float:
     """Returns the CPU time of all threads of a process to the nanosecond, or 0 if it has ended."""
-    # The clock that clock_getcpuclockid(3) returns. Python lacks that function.
+    # This is the clock ID that clock_getcpuclockid(3) would return. Python lacks that function.
     clock = (~pid << 3) | 2
     try:
         return time.clock_gettime(clock)
@@ -47,13 +47,13 @@ def resident_mib(pid):
 
 
 class MeasuredServer:
-    """`sb-server serve` with its access log. `sb-server dev` provides its database and users."""
+    """Runs `sb-server serve` with its access log enabled. `sb-server dev` provides its database and users."""
 
     def __init__(self, programs, directory, **settings):
         self.directory = directory
         # Both processes need the same keys.
         self.settings = dict(KEYS, LOG_LEVEL="info", SB_LOGIN_RATE="100000", SB_RATE_LIMIT="0", SB_DRAIN_DELAY="0s", **settings)
-        # The additional settings of the last restart.
+        # The extra settings passed to the last restart.
         self.overrides: dict[str, str] = {}
         self.dev = Server(directory, programs=programs, name="dev", start_seconds=START_SECONDS).dev(self.settings | RESTING)
         self.program, self.database_url, self.users = self.dev.program, self.dev.database_url, self.dev.users
@@ -73,7 +73,7 @@ class MeasuredServer:
         return self.measured.process.pid
 
     def restart(self, **settings: str) -> None:
-        """Starts the measured server again, with these settings besides its first ones."""
+        """Restarts the measured server with these settings in addition to its original ones."""
         self.measured.stop()
         self.overrides = settings
         self.measured.serve(self.database_url, self.settings | settings)

@@ -14,12 +14,12 @@ from harness import home, psql, run, start
 from large_company import add_options, large_company
 from processes import resident_mib
 
-# For sbctl, and for what the server grows by. A million rows have five times as much as CSV.
+# The limit for sbctl's memory, and for the server's growth. A million rows of CSV are five times this size.
 AIM_MIB = 64
 
 
 def peak_mib(pid):
-    """Returns 0 for a process that has ended. ru_maxrss would include the memory of this Python process, from before the exec."""
+    """Returns the peak memory, or 0 if the process has ended. ru_maxrss would include this Python process's memory before the exec."""
     with open(f"/proc/{pid}/status") as file:
         return sum(int(line.split()[1]) for line in file if line.startswith("VmHWM:")) / 1024
 
@@ -38,7 +38,7 @@ def measure(server, sbctl, environment, arguments, rows_of):
             time.sleep(0.05)
         seconds = time.monotonic() - began
         report.seek(0)
-        # Without the heading, or the lines with the brackets.
+        # Don't count the CSV header, or the JSON's two bracket lines.
         rows = sum(1 for _ in csv.reader(report)) - 1 if "csv" in arguments else sum(1 for _ in report) - 2
     if process.returncode != 0 or rows != expected:
         raise SystemExit(f"sbctl ended with {process.returncode} and wrote {rows:,} of {expected:,} rows.")

@@ -22,7 +22,7 @@ def migrate(server, database):
     began = time.monotonic()
     run([server.program, "migrate", "--app-role", "sb_app"], {"DATABASE_URL": database}, timeout=None)
     took = time.monotonic() - began
-    # A migration is recorded with the time at which it begins.
+    # Each migration is recorded with its start time.
     print(psql(database, f"""
         SELECT format('| `%s` | %s |', name, round(seconds, 1))
         FROM (SELECT number, name, applied_at,
@@ -38,7 +38,7 @@ def main():
     parser.add_argument("--size", type=float, default=1)
     options = parser.parse_args()
     with tempfile.TemporaryDirectory(prefix="sb-upgrade-") as directory:
-        # Only its PostgreSQL is used.
+        # Only this server's PostgreSQL is used.
         server = MeasuredServer(options.programs, directory)
         try:
             psql(server.owner, "CREATE DATABASE released")

@@ -1,4 +1,4 @@
-"""Sends single calls to a quiet server, and notes the CPU time of each."""
+"""Sends single calls to an idle server, and records the CPU time of each."""
 
 import enum
 import http.client
@@ -58,7 +58,7 @@ class Visit:
         self.begin()
 
     def begin(self) -> None:
-        """Forgets the samples, and looks for new processes of PostgreSQL."""
+        """Clears the samples, and picks up any new PostgreSQL processes."""
         self.samples.clear()
         self.backends = children_of(self.company.server.postmaster)
 
@@ -66,7 +66,7 @@ class Visit:
         return cpu_seconds(self.company.server.pid), sum(map(cpu_seconds, self.backends))
 
     def cpu_at_rest(self, pause: float = 0.001) -> tuple[float, float]:
-        """Waits until the server and PostgreSQL have used next to no time for a pause. So the work behind a response counts, too."""
+        """Returns the CPU times once the server and PostgreSQL have been nearly idle for `pause`, so that work after a response counts."""
         deadline = time.monotonic() + TIMEOUT_SECONDS
         now = self.cpu()
         while time.monotonic() < deadline:
@@ -80,7 +80,7 @@ class Visit:
         return socket.create_connection(("127.0.0.1", self.company.port), TIMEOUT_SECONDS)
 
     def call(self, name: str | None, call: bytes) -> Any:
-        """Returns the JSON of the response. A call without a name only prepares another one, and is not measured."""
+        """Sends the call and returns the response's JSON. A call without a name only prepares another one, so it isn't measured."""
         with self.connect() as connection:
             before = self.cpu_at_rest()
             connection.sendall(call)
@@ -97,7 +97,9 @@ class Visit:
         return content
 
     def open(self, name: str, call: bytes, beginning: bytes) -> None:
-        """Measures a call that the server keeps open, and breaks it off. Until then, the response must have this beginning, or none."""
+        """Measures a call that the server keeps open, then aborts it. The response must start with `beginning`, or be absent if that's
+        empty.
+        """
         with self.connect() as connection:
             before = self.cpu_at_rest()
             connection.sendall(call)

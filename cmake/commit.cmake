@@ -1,10 +1,10 @@
-# cmake -DSOURCE=DIR -DTARGET=DIR -P commit.cmake: writes the commit of the sources to commit.txt and commit.cpp in TARGET.
-# Both files change only with the commit. It is empty if the sources do not tell it.
+# cmake -DSOURCE=DIR -DTARGET=DIR -P commit.cmake: writes the sources' commit to commit.txt and commit.cpp in TARGET.
+# Both files only change when the commit does. The commit is empty if it can't be determined.
 cmake_minimum_required(VERSION 3.25)
 
 # "git archive" writes the commit into this file.
 file(STRINGS ${SOURCE}/cmake/commit.txt commit REGEX "^[0-9a-f]+$")
-# Without this condition, Git would answer for any repository above the sources.
+# Without this condition, Git would report the commit of any repository in a parent directory.
 if(NOT commit AND EXISTS ${SOURCE}/.git)
     set(git git --no-optional-locks -C ${SOURCE})
     execute_process(COMMAND ${git} rev-parse --verify HEAD OUTPUT_VARIABLE commit RESULT_VARIABLE failure ERROR_VARIABLE reason)

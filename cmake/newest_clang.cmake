@@ -1,7 +1,7 @@
-# Chooses the newest Clang that works here. It builds in half the time of g++. Without one, CMake takes the system's compiler.
-# The variable CXX and -DCMAKE_CXX_COMPILER override the choice.
+# Chooses the newest Clang that works here, because it builds in half the time of g++. If there is none, CMake uses the system compiler. CXX
+# or -DCMAKE_CXX_COMPILER overrides the choice.
 
-# Clang takes the C++ library of the newest GCC that it finds, even if only parts of that GCC are installed.
+# Checks that a compiler can link. Clang uses the C++ library of the newest GCC it finds, even if that GCC is only partly installed.
 function(sb_can_link result compiler)
     set(program ${CMAKE_BINARY_DIR}/CMakeFiles/can_link)
     file(WRITE ${program}.cpp "#include <new>\nint main() {}\n")

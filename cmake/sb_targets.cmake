@@ -1,8 +1,8 @@
-# Functions for all targets of the project: sb_add_library and sb_add_program. They set the common flags.
+# Defines sb_add_library and sb_add_program, which create the project's targets with the common flags.
 
 set(SB_OPTIMIZATION -O2 CACHE STRING "How much a release build is optimised")
 
-# Without optimisation, this macro has no effect, and the glibc of many systems warns of it.
+# _FORTIFY_SOURCE has no effect without optimisation, and glibc warns about that on many systems.
 if(NOT SB_OPTIMIZATION STREQUAL "-O0")
     set(fortify -D_FORTIFY_SOURCE=2)
 endif()
@@ -14,15 +14,15 @@ target_compile_options(sb_options INTERFACE
     # With optimisation, g++ 12 reports false uninitialised reads of std::optional. It also reports false null dereferences in QHash, so
     # -Wnull-dereference is not used. The sanitizers and clang-tidy find real errors of both kinds.
     $<$<AND:$<CXX_COMPILER_ID:GNU>,$<CONFIG:Release,RelWithDebInfo>>:-Wno-maybe-uninitialized>
-    # libstdc++ 12 calls a function that it has deprecated itself. g++ reports our own uses of such functions.
+    # libstdc++ 12 calls one of its own deprecated functions. g++ still reports our own uses of deprecated functions.
     $<$<CXX_COMPILER_ID:Clang>:-Wno-deprecated-declarations>
-    # No test uses Apple's compiler, so a warning that only it reports would reach users first, and stop their build.
+    # No test uses Apple's compiler, so users would be the first to see a warning that only it reports. That must not break their build.
     $<$<CXX_COMPILER_ID:AppleClang>:-Wno-error>
     $<$<CONFIG:Release,RelWithDebInfo>:${SB_OPTIMIZATION} ${fortify} -fstack-protector-strong>
-    # Builds in different directories produce identical files.
+    # Makes builds in different directories produce identical files.
     $<$<CONFIG:Release,RelWithDebInfo>:-ffile-prefix-map=${PROJECT_SOURCE_DIR}=.>)
 if(WIN32)
-    # The first option allows the many sections of large files. The second one adds the library for the checks of stack and buffers.
+    # -mbig-obj allows the many sections in large object files. -fstack-protector-strong links the library for stack and buffer checks.
     target_compile_options(sb_options INTERFACE -Wa,-mbig-obj)
     target_link_options(sb_options INTERFACE -fstack-protector-strong)
 elseif(NOT APPLE)
@@ -32,7 +32,7 @@ target_compile_definitions(sb_options INTERFACE
     QT_NO_CAST_FROM_ASCII QT_NO_CAST_TO_ASCII QT_NO_CAST_FROM_BYTEARRAY QT_NO_URL_CAST_FROM_STRING QT_NO_FOREACH
     QT_NO_NARROWING_CONVERSIONS_IN_CONNECT QT_DISABLE_DEPRECATED_BEFORE=0x060400 QT_NO_KEYWORDS)
 if(Qt6_VERSION VERSION_GREATER_EQUAL 6.5)
-    # Qt 6.4 is supported, so functions that later versions deprecate are still needed.
+    # We support Qt 6.4, so we still need functions that later versions deprecate.
     target_compile_definitions(sb_options INTERFACE QT_WARN_DEPRECATED_UP_TO=0x060400)
 endif()
 target_include_directories(sb_options INTERFACE ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/generated)
@@ -47,8 +47,8 @@ if(SB_MOLD AND NOT WIN32 AND NOT APPLE)
     target_link_options(sb_options INTERFACE -fuse-ld=mold)
 endif()
 
-# The precompiled header halves the time of a build. The compiler accepts it only if a target defines the same macros. Therefore all
-# targets define the macros of the Qt modules that the shared code uses.
+# The precompiled header halves the build time, but the compiler only accepts it for targets that define the same macros. So all targets
+# define the macros of every Qt module that the shared code uses.
 target_compile_definitions(sb_options INTERFACE QT_CORE_LIB QT_NETWORK_LIB QT_SQL_LIB QT_HTTPSERVER_LIB QT_WEBSOCKETS_LIB)
 option(SB_PRECOMPILE_API "Precompile shared/api. A whole build is faster, but a change there compiles every file again" ON)
 if(NOT SB_PRECOMPILE_API)
@@ -58,21 +58,22 @@ add_library(sb_precompiled STATIC cmake/precompiled.cpp)
 target_link_libraries(sb_precompiled PRIVATE sb_options Qt6::Core tl::expected)
 target_precompile_headers(sb_precompiled PRIVATE cmake/precompiled.h)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-    # The compiler may use up to 1 GB of memory before it searches for garbage, which takes a tenth of its time.
+    # Let the compiler use up to 1 GB of memory before it collects garbage, which otherwise takes a tenth of its time.
     target_compile_options(sb_options INTERFACE "SHELL:--param ggc-min-heapsize=1000000")
 endif()
 if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang" OR CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
-    # Programs use the precompiled header of the libraries. Clang and g++ 13 or later accept it only with the same -fPIC.
+    # Programs reuse the libraries' precompiled header, which Clang and g++ 13 or later only accept with the same -fPIC setting.
     target_compile_options(sb_options INTERFACE -fPIC)
 endif()
 
-# Later formats of Qt's resources hold the time of each file, so the programs of two checkouts would differ.
+# Later Qt resource formats store each file's timestamp, so two checkouts would produce different programs.
 set(SB_RCC_OPTIONS --format-version 1 --no-zstd)
 set(CMAKE_AUTORCC_OPTIONS ${SB_RCC_OPTIONS})
 
-# Without this, CMake searches a library for QObjects only after the libraries below it are built.
+# Without this, CMake only scans a library for QObjects after its dependencies have been built.
 set(CMAKE_AUTOGEN_ORIGIN_DEPENDS OFF)
-# CMake gives these folders to moc. It needs no header of libstdc++, spends most of its time on them, and in Qt 6.4 cannot parse <concepts>.
+# CMake passes these directories to moc, so remove those of libstdc++. moc doesn't need those headers, spends most of its time on them, and
+# can't parse <concepts> in Qt 6.4.
 list(FILTER CMAKE_CXX_IMPLICIT_INCLUDE_DIRECTORIES EXCLUDE REGEX "/c\\+\\+")
 
 # Common settings of libraries, programs and tests. Uses the arguments that the calling function has parsed:
@@ -105,16 +106,16 @@ function(_sb_use_replacements system)
     foreach(replacement IN LISTS found)
         string(REPLACE _${system}.cpp .cpp replaced ${replacement})
         list(TRANSFORM ARG_SOURCES REPLACE "^${replaced}$" ${replacement})
-        # The macros of system headers such as windows.h must not reach other files.
+        # Keep it out of unity builds, so that macros from system headers such as windows.h don't leak into other files.
         set_source_files_properties(${replacement} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
     endforeach()
     set(ARG_SOURCES ${ARG_SOURCES} PARENT_SCOPE)
 endfunction()
 
-# sb_add_library(NAME [FOLDERS …] [SOURCES …] [POSIX …] [LINUX …] [PUBLIC …] [PRIVATE …] [MOC] [TEST] [PRECOMPILED …]): adds a static library.
+# sb_add_library(NAME [FOLDERS …] [SOURCES …] [POSIX …] [LINUX …] [PUBLIC …] [PRIVATE …] [MOC] [TEST] [PRECOMPILED …])
 #
-# It has the SOURCES, and each .cpp file in and below the FOLDERS except main.cpp and tests. Only Linux and macOS compile the files after
-# POSIX, and only Linux those after LINUX. X_windows.cpp replaces X.cpp on Windows, and X_macos.cpp replaces it on macOS.
+# Adds a static library made of the SOURCES and every .cpp file under the FOLDERS, except main.cpp and tests. POSIX files are only compiled
+# on Linux and macOS, and LINUX files only on Linux. X_windows.cpp replaces X.cpp on Windows, and X_macos.cpp does so on macOS.
 function(sb_add_library name)
     cmake_parse_arguments(ARG "MOC;TEST" "PRECOMPILED" "FOLDERS;SOURCES;POSIX;LINUX;PUBLIC;PRIVATE" ${ARGN})
     foreach(folder IN LISTS ARG_FOLDERS)
@@ -137,7 +138,7 @@ function(sb_add_library name)
     _sb_finish_target(${name})
 endfunction()
 
-# Every build asks for the commit. A new one compiles this one file, and links the programs again.
+# Every build checks the current commit. If it has changed, only this one file is recompiled, and the programs are relinked.
 set(SB_COMMIT_FILE ${PROJECT_BINARY_DIR}/generated/commit.txt)
 add_custom_target(sb_find_commit BYPRODUCTS ${SB_COMMIT_FILE} ${PROJECT_BINARY_DIR}/generated/commit.cpp VERBATIM
     COMMAND ${CMAKE_COMMAND} -DSOURCE=${PROJECT_SOURCE_DIR} -DTARGET=${PROJECT_BINARY_DIR}/generated -P ${PROJECT_SOURCE_DIR}/cmake/commit.cmake)

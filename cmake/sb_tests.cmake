@@ -3,7 +3,7 @@
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tests/core.txt)
 file(STRINGS ${PROJECT_SOURCE_DIR}/tests/core.txt SB_CORE REGEX "^[a-z0-9_]+$")
 
-# Sets `folders` to the folders from tests/ down to this directory, such as "server;server/identity".
+# Sets `folders` to each folder on the path from tests/ down to `directory`, such as "server;server/identity".
 function(_sb_folders_of directory)
     cmake_path(RELATIVE_PATH directory BASE_DIRECTORY ${PROJECT_SOURCE_DIR}/tests)
     set(folders "")
@@ -14,7 +14,7 @@ function(_sb_folders_of directory)
     set(folders ${folders} PARENT_SCOPE)
 endfunction()
 
-# Sets `tier` to core or full, for a test of this CMakeLists.txt.
+# Sets `tier` to core or full for a test in the current CMakeLists.txt.
 function(_sb_tier_of name labels)
     _sb_folders_of(${CMAKE_CURRENT_SOURCE_DIR})
     list(GET folders 0 folder)
@@ -27,12 +27,12 @@ endfunction()
 
 # sb_add_test([FOLDER/]NAME LIBS … [SOURCES …] [LABELS …] [TIMEOUT s] [PRECOMPILED …] [ALONE]): adds the Qt Test program NAME.cpp.
 #
-# With SB_JOIN_TESTS, as in the presets quick and release, the tests of a CMakeLists.txt are one program for the core and one for the rest.
-# These compile and link much faster. Each test keeps its target and its file name. ALONE keeps a test out of them, for example because it
-# replaces the heap.
+# With SB_JOIN_TESTS, which the quick and release presets set, the tests in a CMakeLists.txt are joined into one program for the core tier
+# and one for the rest. These compile and link much faster. Each test keeps its own target and file name. ALONE builds a test separately,
+# for example because it replaces the heap.
 option(SB_JOIN_TESTS "Build one program for all tests of a folder" OFF)
 set(SB_TESTS_DIR ${CMAKE_BINARY_DIR}/tests)
-# More tests in a file make the whole build faster, and the build after an edit slower.
+# More tests per file make a full build faster, but a rebuild after an edit slower.
 set(SB_TESTS_PER_FILE 48)
 add_custom_target(sb_thread_tests)
 function(sb_add_test path)
@@ -67,7 +67,7 @@ function(sb_add_test path)
     endif()
     add_test(NAME ${name} COMMAND ${SB_TESTS_DIR}/${name})
     if(NOT ARG_TIMEOUT)
-        # It ends a test that hangs. Beside others, a correct one can take ten times as long as alone.
+        # The timeout is only meant to end a hung test. Running alongside others, a correct test can take ten times as long as on its own.
         set(ARG_TIMEOUT 600)
     endif()
     if(SB_SANITIZE)
@@ -76,7 +76,7 @@ function(sb_add_test path)
     cmake_path(GET source PARENT_PATH directory)
     _sb_folders_of(${directory})
     list(APPEND ARG_LABELS ${folders})
-    # Without QTEST_FUNCTION_TIMEOUT, Qt Test ends each test function after five minutes.
+    # Without QTEST_FUNCTION_TIMEOUT, Qt Test aborts each test function after five minutes.
     set_tests_properties(${name} PROPERTIES TIMEOUT ${ARG_TIMEOUT} LABELS "${ARG_LABELS}"
         ENVIRONMENT "QTEST_FUNCTION_TIMEOUT=${ARG_TIMEOUT}000;QT_QPA_PLATFORM=offscreen;TZ=UTC;SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};SB_SOURCE_DIR=${PROJECT_SOURCE_DIR}")
     if("threads" IN_LIST ARG_LABELS)
@@ -127,10 +127,10 @@ function(sb_add_python_test script)
     endforeach()
 endfunction()
 
-# sb_apply_labels(): completes the tests of this CMakeLists.txt. Without sb_add_test, call it at the end.
+# sb_apply_labels(): finishes setting up the tests in this CMakeLists.txt. Call it at the end if the file doesn't use sb_add_test.
 #
-# Each test gets its name, its folders and its tiers as labels, by which scripts/test selects. A test that is a script also gets a target
-# of its name, which builds the targets in SB_SCRIPTS_NEED.
+# Labels each test with its name, folders and tiers, which scripts/test uses to select tests. A test that is a script also gets a target
+# with the same name, which builds the targets in SB_SCRIPTS_NEED.
 function(sb_apply_labels)
     _sb_folders_of(${CMAKE_CURRENT_SOURCE_DIR})
     get_property(tests DIRECTORY PROPERTY TESTS)
@@ -156,7 +156,7 @@ function(sb_apply_labels)
     endforeach()
 endfunction()
 
-# sb_add_other_tests(ARGUMENTS…): calls sb_add_test with these arguments for each test in and below this folder that is not added yet.
+# sb_add_other_tests(ARGUMENTS…): calls sb_add_test with these arguments for each test under this folder that hasn't been added yet.
 function(sb_add_other_tests)
     file(GLOB_RECURSE paths CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} tst_*.cpp)
     foreach(path IN LISTS paths)
@@ -168,7 +168,7 @@ function(sb_add_other_tests)
     endforeach()
 endfunction()
 
-# sb_tests_start(PROGRAM…): building a test of this CMakeLists.txt also builds these programs.
+# sb_tests_start(PROGRAM…): declares the programs that this file's tests start, so that building a test also builds them.
 function(sb_tests_start)
     get_property(paths DIRECTORY PROPERTY SB_TEST_PATHS)
     foreach(path IN LISTS paths)
@@ -188,7 +188,7 @@ function(_sb_add_test_program name)
     set_target_properties(${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${SB_TESTS_DIR})
 endfunction()
 
-# _sb_moc(MOC SOURCE): runs moc on a file with QObjects. This is much faster than CMake's search for QObjects.
+# _sb_moc(MOC SOURCE): runs moc on a file with QObjects. This is much faster than letting CMake scan for them.
 function(_sb_moc moc source)
     set(includes ${PROJECT_SOURCE_DIR} $<TARGET_PROPERTY:Qt6::Core,INTERFACE_INCLUDE_DIRECTORIES>
         $<TARGET_PROPERTY:Qt6::Test,INTERFACE_INCLUDE_DIRECTORIES>)
@@ -196,7 +196,7 @@ function(_sb_moc moc source)
         COMMAND Qt6::moc "-I$<JOIN:${includes},;-I>" -o ${moc} ${source})
 endfunction()
 
-# Adds the program that holds a folder's tests of one tier, and a hard link to it for each test.
+# Adds the program that contains a folder's tests for one tier, and a hard link to it for each test.
 function(_sb_join_tests tier)
     foreach(list JOINED JOINED_FILES JOINED_SOURCES JOINED_LIBS JOINED_PRECOMPILED)
         get_property(${list} DIRECTORY PROPERTY SB_${tier}_${list})
@@ -223,7 +223,7 @@ function(_sb_join_tests tier)
     endforeach()
 
     set_source_files_properties(${PROJECT_SOURCE_DIR}/tests/main.cpp PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
-    # These files are joined already.
+    # These files are already joined, so keep them out of the unity build.
     set_source_files_properties(${PROJECT_SOURCE_DIR}/tests/main.cpp ${files} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
     _sb_add_test_program(${program} SOURCES ${PROJECT_SOURCE_DIR}/tests/main.cpp ${files} ${JOINED_SOURCES} LIBS ${JOINED_LIBS}
         PRECOMPILED ${JOINED_PRECOMPILED})

@@ -6,7 +6,7 @@ import sys
 
 
 def classes_for_moc(text: str) -> str:
-    """moc knows no raw strings, and takes their braces and quotes for code."""
+    """Returns the classes with Q_OBJECT. Raw strings are emptied, because moc would take their braces and quotes for code."""
     objects = [found for found in re.findall(r'^class \w+.*?^\};', text, re.M | re.S) if 'Q_OBJECT' in found]
     return re.sub(r'R"(\w*)\(.*?\)\1"', '""', '\n'.join(objects), flags=re.S)
 

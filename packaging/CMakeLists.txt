@@ -26,8 +26,7 @@ set(settings_page ${PROJECT_SOURCE_DIR}/docs/configuration.md)
 set(changelog ${CMAKE_CURRENT_SOURCE_DIR}/debian/changelog)
 set(package_files)
 
-# Timestamp of all generated files: the date of the newest changelog entry. Two builds then have
-# equal bytes.
+# All generated files use the date of the newest changelog entry as their timestamp, so that builds are reproducible.
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${changelog})
 file(STRINGS ${changelog} signature REGEX "^ -- " LIMIT_COUNT 1)
 string(REGEX REPLACE "^.*>  " "" date "${signature}")
@@ -58,11 +57,11 @@ endfunction()
 # program with its manual page, changelog, copyright and bill of materials.
 function(sb_package component package program section)
     cmake_parse_arguments(ARG "" "" "MAN;LOADS" ${ARGN})
-    # Strip here and not in CPack, because the bill of materials has the hash of the shipped file.
+    # Strip here rather than in CPack, because the bill of materials contains the hash of the shipped file.
     add_custom_command(OUTPUT ${program} COMMAND ${SB_STRIP} -o ${program} $<TARGET_FILE:${program}> DEPENDS ${program} VERBATIM)
     list(APPEND package_files ${CMAKE_CURRENT_BINARY_DIR}/${program})
     if(SB_BUNDLE)
-        # The program finds them there in the build directory, too.
+        # With the libraries in this directory, the program also finds them when run from the build directory.
         set(libraries ${PROJECT_BINARY_DIR}/lib/${package})
         set(bundled ${CMAKE_CURRENT_BINARY_DIR}/${component}.bundled.json)
         set_target_properties(${program} PROPERTIES INSTALL_RPATH $ORIGIN/../lib/${package}/lib)
@@ -124,7 +123,7 @@ endif()
 if("agent" IN_LIST SB_PROGRAMS)
     sb_package(agent secret-broker-agent sb-agent 8)
     sb_service(agent SB_AGENT_PRIVATE_KEY_FILE=/var/lib/secret-broker-agent/agent.key)
-    # The image needs the release that the package is built for. Debian testing has a name, but no number.
+    # The image needs the Debian release that the package is built for. Debian testing has a name, but no number.
     cmake_host_system_information(RESULT SB_DEBIAN_RELEASE QUERY DISTRIB_VERSION_ID)
     if(NOT SB_DEBIAN_RELEASE)
         cmake_host_system_information(RESULT SB_DEBIAN_RELEASE QUERY DISTRIB_VERSION_CODENAME)
@@ -137,7 +136,7 @@ endif()
 if("cli" IN_LIST SB_PROGRAMS)
     sb_package(cli secret-broker-cli sbctl 1 MAN --commands)
     foreach(shell bash zsh fish)
-        # Like the manual page, it needs a program that runs.
+        # Depend on the manual page, because like it, this needs a program that can run.
         sb_generate(sbctl.${shell} DEPENDS sbctl.1.gz COMMAND $<TARGET_FILE:sbctl> completion ${shell})
     endforeach()
     install(FILES ${CMAKE_CURRENT_BINARY_DIR}/sbctl.bash DESTINATION share/bash-completion/completions RENAME sbctl COMPONENT cli)
@@ -157,7 +156,7 @@ if("console" IN_LIST SB_PROGRAMS)
         COMPONENT console)
 endif()
 
-# The bills of materials need dpkg. A system without it still builds the programs and the tests.
+# The bills of materials need dpkg. Without it, the programs and tests can still be built.
 find_program(SB_DPKG_QUERY dpkg-query)
 if(SB_DPKG_QUERY)
     set(by_default ALL)

@@ -1,11 +1,11 @@
 #!/bin/bash
-# Functions for the scripts that build. They source this file, and call the functions in the root of the repository.
+# Functions for the scripts that build. Source this file, and call the functions from the repository's root.
 
 source "$(dirname "${BASH_SOURCE[0]}")/system.sh"
-# Before the script reaches anything that an old Bash lacks.
+# Check now, before the script reaches anything that an old Bash doesn't support.
 check_system
 
-# Prints the KiB of memory that programs can still take. In a container, its limit counts too.
+# Prints the available memory in KiB, taking a container's limit into account.
 available_memory() {
     local limit
     {
@@ -26,7 +26,7 @@ max_jobs() {
     echo "${CMAKE_BUILD_PARALLEL_LEVEL:-$jobs}"
 }
 
-# Reads the output of Ninja, and prints a line at most every 15 seconds.
+# Reads Ninja's output, and prints a progress line at most every 15 seconds.
 show_progress() {
     local line shown=$SECONDS
     while IFS= read -r line; do
@@ -54,15 +54,16 @@ compile() { # PRESET TARGET…
     local jobs
     jobs=$(max_jobs)
     echo "== building in build/$1, parallel jobs: $jobs"
-    # With nice, the work beside the build ends first, and no core waits for it.
+    # With nice, any work running alongside the build finishes first, so no core sits idle waiting for it.
     NINJA_STATUS='[%f/%t] ' nice cmake --build --preset "$1" --parallel "$jobs" --target "${@:2}" 2>&1 |
         tee --append "build/$1.log" | show_progress
 }
 
-# Needs `configure` first, and `set -o pipefail`.
+# Requires `set -o pipefail` and an earlier call to `configure`.
 build() { # PRESET TARGET…
     compile "$@" && return
-    # The files of a package keep their old times, so Ninja misses an update of the system's headers. Clang notices it.
+    # Packages keep their files' old timestamps, so Ninja misses updates to system headers. Clang notices them, so delete the precompiled
+    # headers and retry.
     if grep -q 'error: file .* has been modified since' "build/$1.log"; then
         echo "== the system's headers have changed since the last build"
         find "build/$1/" -name '*.pch' -delete
@@ -72,7 +73,7 @@ build() { # PRESET TARGET…
     fail_build "$1"
 }
 
-# Prints the commit, or nothing if the tree differs from it or is no clone.
+# Prints the current commit, or nothing if the tree has changes or isn't a Git clone.
 clean_commit() {
     local changes
     if [ -e .git ] && changes=$(git status --porcelain --untracked-files=normal) && [ -z "$changes" ]; then

@@ -1,6 +1,6 @@
 #!/bin/bash
-# What scripts/demo and scripts/try share: a server, an agent, and Ada, Ben and Dora. Nothing here approves a request.
-# They set `root` before they source this file, and `data` to a private folder before they start anything. They also define `fail`.
+# Shared by scripts/demo and scripts/try: starts a server and an agent, and sets up Ada, Ben and Dora. Nothing here approves a request. The
+# caller must define `fail`, set `root` before sourcing this file, and set `data` to a private folder before starting anything.
 # shellcheck disable=SC2154
 
 source "$root/scripts/build.sh"
@@ -17,14 +17,14 @@ build_programs() ( # PROGRAM…
         configure "$preset" && build "$preset" "$@"
 )
 
-# The settings reach no command line, where other users could read them. Ctrl+C does not reach the program, so that
-# `stop_last` decides the order. If the script is killed, the kernel ends the program.
+# Starts a program in the background. The settings never appear on a command line, where other users could read them. Ctrl+C doesn't reach
+# the program, so `stop_last` controls the shutdown order. If the script is killed, the kernel ends the program.
 start() { # NAME [SETTING=VALUE…] /PROGRAM…
     (
         while shift && [[ $1 != /* ]]; do
             export "${1?}"
         done
-        # Bash passes on exported functions and names such as “a.b”, although it lists neither as a variable.
+        # Unset exported functions and names such as “a.b”, which Bash passes on even though it doesn't list them as variables.
         mapfile -d '' unlisted < <(env -0 | cut -z -d = -f 1 | sed -zE '/^[A-Za-z_][A-Za-z0-9_]*$/d')
         exec env "${unlisted[@]/#/--unset=}" setpriv --pdeathsig TERM setsid "$@"
     ) </dev/null >"$data/$1.out" 2>"$data/$1.log" &
@@ -44,9 +44,9 @@ stop_programs() {
     done
 }
 
-# Sets `url`, and everybody's `password`.
+# Starts the server, and sets `url` and the `password` that all users share.
 start_server() { # ADDRESS:PORT [SETTING=VALUE…]
-    # Links need the address. With port 0, it is not known yet. In a container, the host's loopback leads to 0.0.0.0.
+    # Links need the public address, which isn't known yet with port 0. In a container, 0.0.0.0 is reached through the host's loopback.
     local public=${SB_PUBLIC_URL:-}
     [ -n "$public" ] || [ "${1##*:}" = 0 ] || public=http://${1/#0.0.0.0:/127.0.0.1:}
     password=$(random_text)
@@ -77,7 +77,7 @@ log_in() { # PERSON [EMAIL [PASSWORD]]
     quietly "$1" login "${2:-$1@example.org}" --password-stdin <<<"${3:-$password}"
 }
 
-# The server's three users become Ada, Ben and Dora.
+# Renames the server's three users to Ada, Ben and Dora.
 name_people() {
     log_in ada admin@secret-broker.dev
     quietly ada user update approver@secret-broker.dev --email ben@example.org --name 'Ben Okafor'
@@ -86,7 +86,7 @@ name_people() {
     log_in ada
 }
 
-# Waits until the server knows the store.
+# Starts an agent, and waits until the server knows its store.
 start_agent() { # PROVIDER STORE SETTING=VALUE…
     quietly ada agent create "$2-1" --provider "$1" --store "$2" --identity-file "$data/identity.json"
     start agent "${@:3}" "SB_CP_ENDPOINT=$url" SB_INSECURE_TRANSPORT=true "SB_IDENTITY_FILE=$data/identity.json" "SB_CLUSTER_NAME=$2" \

@@ -18,7 +18,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-# Older versions also search the headers of Qt and of the standard library, and take two thirds longer.
+# Older versions also check the Qt and standard library headers, and take two thirds longer.
 CLANG_TIDY = "clang-tidy-22"
 BATCH = 200
 # Matches top-level functions, types and constants.
@@ -29,24 +29,24 @@ DEFINITIONS = re.compile(
     r"|(?:static |inline |constexpr |const |constinit |thread_local )+[^=({]*?\b(?P<constant>\w+)(?:\[[^\]]*\])?\s*[={(;])",
     re.MULTILINE)
 FINDING = re.compile(r"^(?P<file>/[^:\n]+):(?P<line>\d+):(?P<rest>\d+: (?P<kind>error|warning|note): .*)$")
-# Only g++ checks for shadowed names here. In a batch, Clang would report the constants of other files.
+# Only g++ checks for shadowed names here. In a batch, Clang would report names that shadow other files' constants.
 NOT_FOR_CLANG = {"-Werror", "-Wshadow"}
-# The full depth of the analyzer takes three times as long as everything else.
+# At full depth, the analyzer takes three times as long as everything else.
 SHALLOW = ["-Xclang", "-analyzer-config", "-Xclang", "mode=shallow"]
-# g++ may use 2 GB before it searches for garbage.
+# Let g++ use 2 GB before it collects garbage.
 MUCH_MEMORY = ["--param", "ggc-min-heapsize=2000000"]
 
 
 def compile_flags(entry):
-    """Returns the flags of an entry of compile_commands.json, each as one word.
+    """Returns the flags of an entry in compile_commands.json, each as one word.
 
-    Launcher, compiler, input and output are left out.
+    The launcher, compiler, input and output are left out.
     """
     words = shlex.split(entry["command"].replace(" -isystem ", " -isystem"))
     start = next(i for i, word in enumerate(words) if word.startswith("-"))
     flags, skip = [], False
     for word in words[start:]:
-        # Qt Test defines two macros differently for each folder. No test uses them.
+        # Drop two Qt Test macros that differ between folders. No test uses them.
         if skip or word in NOT_FOR_CLANG or word.startswith("-DQT_TESTCASE_"):
             skip = False
         elif word in ("-o", "-c", "--param"):
@@ -76,12 +76,12 @@ def own_names(file):
 
 
 def unit_of(file):
-    """Returns the same text for files that are known to compile together, because the build joins them too."""
+    """Returns a key that is the same for files known to compile together, because the build also joins them."""
     return file if "/tests/" in file or file.endswith("main.cpp") else os.path.dirname(file)
 
 
 def batches(files):
-    """Yields the batches for files with one configuration. Two units of a batch define no common name."""
+    """Splits files that share a configuration into batches, so that no two units in a batch define the same name."""
     waiting = [(file, own_names(file)) for file in sorted(files)]
     while waiting:
         batch: list[str] = []
@@ -98,24 +98,24 @@ def batches(files):
 
 
 def text_without_moc(file):
-    """Files that moc generates may be missing. Only the linker needs them."""
+    """Returns the file's text without its moc includes. Those files may not have been generated, and only the linker needs them."""
     return re.sub(r'^#include "(\w+\.moc|moc_\w+\.cpp)"$', "", Path(file).read_text(encoding="utf-8"), flags=re.MULTILINE)
 
 
 def lines_of(file, number):
-    """Returns the file as a part of a batch: a list of (line of the file, text)."""
+    """Returns the file's contribution to a batch, as a list of (original line number, text)."""
     lines = list(enumerate(text_without_moc(file).splitlines(), 1))
     if is_test_program(file):
         # As in the build (cmake/join_tests.py), each test gets a namespace.
         includes = [one for one in lines if one[1].startswith("#include")]
         body = [one for one in lines if not one[1].startswith(("#include", "Q_DECLARE_METATYPE"))]
         lines = [*includes, (1, f"namespace test_{number} {{"), *body, (1, "}")]
-    # Several programs in one batch each define main.
+    # Rename main, because several programs in one batch may each define it.
     return [(1, f"#define main main_{number}"), *lines, (1, "#undef main")]
 
 
 def write_batch(path, files):
-    """Writes the files as one text. Returns a list that has the original file and line at each line number."""
+    """Concatenates the files. Returns a list that maps each line number to the original file and line."""
     origin, text = [("", 0)], []
     for number, file in enumerate(files):
         for at, line in lines_of(file, number):
@@ -126,23 +126,23 @@ def write_batch(path, files):
 
 
 def compiler_fault(flags, file):
-    """Returns what g++ says about a file that it refuses, otherwise an empty text."""
+    """Returns g++'s errors if it rejects the file, or else an empty string."""
     done = subprocess.run(["g++", "-fsyntax-only", "-Werror", "-Wshadow", *flags, *MUCH_MEMORY, file], stderr=subprocess.PIPE, text=True,
                           check=False)
     return f"{file}: g++ ended with {done.returncode}\n{done.stderr.rstrip()}" if done.returncode else ""
 
 
 def fault_alone(flags, path, file):
-    """Lets g++ read one file of the batch at `path`."""
+    """Checks a single file from the batch at `path` with g++."""
     copy = f"{path}.alone.cpp"
     Path(copy).write_text(f'#line 1 "{file}"\n{text_without_moc(file)}', encoding="utf-8")
     return compiler_fault(flags, copy).replace(copy, file)
 
 
 def faults_of_batch(flags, path, origin):
-    """Returns the faults that g++ finds in the files of a batch.
+    """Returns the errors that g++ finds in a batch's files.
 
-    Each file with a fault is read again alone, because the fault may come from another file of the batch.
+    Each file with an error is checked again on its own, because the error may be caused by another file in the batch.
     """
     fault = compiler_fault(flags, path)
     if not fault:
@@ -174,7 +174,8 @@ class Linter:
             findings += faults_of_batch(flags, path, origin)
         if not misfits or len(files) == 1:
             return findings
-        # Findings in a text that does not compile may be false. An error in a header does not tell which file causes it.
+        # Findings in a batch that doesn't compile may be false, so split it and retry. An error in a header doesn't show which file caused
+        # it.
         apart = [file for file in files if file in misfits]
         if len(apart) in (0, len(files)):
             apart = files[:len(files) // 2]
@@ -229,7 +230,7 @@ def main():
     tests = {file for file in wanted if file.startswith(f"{root}/tests/")}
     work = [(list(dict.fromkeys(flag for file in batch for flag in flags_of[file])), config_for(folder), batch)
             for folder, files in ((root, wanted - tests), (f"{root}/tests", tests)) for batch in batches(files)]
-    # The largest first, so that no core waits at the end.
+    # Start with the largest batches, so that no core is left idle at the end.
     work.sort(key=lambda one: -len(one[-1]))
 
     linter = Linter(build, root, ["--checks=-clang-analyzer-*"] if given.no_analyzer else [])

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Checks the rules of style that no linter knows. Standard input has the paths of the repository's files, one on each line."""
+"""Checks the style rules that no linter covers. Reads the paths of the repository's files from standard input, one per line."""
 import collections
 import functools
 import re
@@ -15,16 +15,16 @@ LIMITED_FOLDERS = {"server", "agent", "cli", "console", "tests"}
 COUNTED = CPP | {".txt", ".py", ".sh", ".json"}
 TEXTS = CPP | {".sql", ".txt", ".cmake", ".py", ".sh", ".md", ""}
 
-# A reference may continue in the next line, after the characters that begin a comment.
+# A reference may continue on the next line, after the comment markers.
 GAP = r"[\s/*#-]+"
 NUMBER = r"(?:[A-Z]\d*|\d+(?:\.\d+)*)\b(?!\()"
-# Matches a reference to a document that has no name. tests/support/test_style.py has examples.
+# Matches a reference to an unnamed document. See tests/support/test_style.py for examples.
 REFERENCE = re.compile(
     rf"(?P<standard>(?:RFC \d+|\bstandard),{GAP})?\b[Ss]ections?{GAP}{NUMBER}"
     rf"|\b[Cc]ontract,?{GAP}(?:sections?{GAP})?{NUMBER}"
     rf"|\b(?:as|by|from|in|of|per|see|to){GAP}the{GAP}contract\b"
     r"|[Tt]heContract\w*")
-# Migrations 0001 to 0012 have references. Databases store their checksums, so these files can never change.
+# Migrations 0001 to 0012 contain such references, but can never change, because databases store their checksums.
 EXCUSED = re.compile(r"sql/migrations/00(0\d|1[0-2])_")
 
 # Words that identifiers must not contain, with what to use instead. Each has a standard term, or could mean several things.
@@ -54,7 +54,7 @@ BANNED = {word: advice for words, advice in {
 # Standard terms, and two names that mirror released ones: the JSON member nobody_is_told and the notification event "answered".
 ALLOWED_PHRASES = re.compile(r"\b(look(s|ed|ing)? (up|a?likes?)|typed answers?)\b")
 ALLOWED_IDENTIFIERS = {"nobodyIsTold", "Answered"}
-# Python's files and RapidJSON's streams have this method.
+# Python files and RapidJSON streams have a tell() method, which is allowed.
 STREAM_POSITION = r"\.[Tt]ell\(\)"
 
 
@@ -98,7 +98,7 @@ def findings_of_file(path: Path, text: str) -> Iterator[str]:
             yield f"{path}: has {lines} lines, and at most {MAX_LINES} are allowed. Give each job its own file"
         for word in sorted(EMPTY_WORDS.intersection(path.stem.split("_"))):
             yield f"{path}: “{word}” does not say what the file does"
-    # The search for these words is much faster than that for a reference.
+    # Check for these substrings first, which is much faster than searching for a reference.
     if ("ontract" in text or "ection" in text) and not EXCUSED.match(str(path)):
         for match in REFERENCE.finditer(text):
             if not match["standard"]:

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Finds out whether this system can build the programs. It must also run in the Bash 3.2 of a Mac.
+# Checks whether this system can build the programs. This file must also run in Bash 3.2 on a Mac.
 
 suggest_container() {
     cat >&2 <<'TEXT'
@@ -25,7 +25,7 @@ check_system() {
     [[ $OSTYPE == linux* ]] || refuse_system "it is not Linux"
     if ! command -v apt-get >/dev/null; then
         command -v cmake >/dev/null || refuse_system "it has neither apt nor cmake. See scripts/packages.txt for the dependencies"
-    # Before its first update, apt knows no package at all.
+    # Before its first update, apt doesn't know any packages, so only refuse if it knows ninja-build.
     elif ! is_installed qt6-httpserver-dev && [[ $(apt-cache madison ninja-build) && ! $(apt-cache madison qt6-httpserver-dev) ]]; then
         refuse_system "qt6-httpserver-dev is not available from apt"
     fi

@@ -1,5 +1,5 @@
-# sb_embed(NAME PREFIX ROOT FILE…): adds the library sb_NAME_files, which holds the files below ROOT as the resources :/PREFIX/….
-# A change of these files then compiles nothing else.
+# sb_embed(NAME PREFIX ROOT FILE…): adds the library sb_NAME_files, which embeds the files under ROOT as the resources :/PREFIX/…. Changing
+# these files then doesn't recompile anything else.
 function(sb_embed name prefix root)
     set(entries "")
     foreach(file IN LISTS ARGN)
@@ -17,11 +17,11 @@ sb_embed(migrations sql ${PROJECT_SOURCE_DIR}/sql ${migrations})
 file(GLOB pages CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/web/*)
 list(FILTER pages INCLUDE REGEX "\\.(html|js|css|svg)$")
 sb_embed(web web ${PROJECT_SOURCE_DIR}/resources/web ${pages})
-# A new file of description/ is listed in description.qrc (tst_openapi compares).
+# List each new file under description/ in description.qrc. tst_openapi checks this.
 qt_add_resources(description openapi/description.qrc OPTIONS ${SB_RCC_OPTIONS})
 sb_add_library(sb_description_files SOURCES ${description} PUBLIC Qt6::Core)
 
-# Each subject is one library, and may use those before it. tests/architecture/tst_include_edges.cpp has the exact order.
+# Each subject is one library, and may use the ones before it. tests/architecture/tst_include_edges.cpp defines the exact order.
 set(below sb_api sb_checks sb_codec sb_contract sb_core sb_crypto sb_lock sb_model sb_outbound sb_process Qt6::HttpServer Qt6::Network Qt6::Sql)
 macro(sb_add_subject name)
     sb_add_library(sb_server_${name} FOLDERS ${name} PUBLIC ${below} ${ARGN})
@@ -46,7 +46,7 @@ sb_add_subject(app MOC PRIVATE sb_web_files)
 sb_add_subject(commands PRIVATE PkgConfig::libpq)
 sb_add_program(sb-server SOURCES commands/main.cpp LIBS sb_server_commands sb_wiping_heap)
 
-# sb-server finds these relative to itself, in a build as in the package.
+# sb-server finds these scripts relative to itself, in a build directory just as in the package.
 foreach(script backup restore database-login)
     configure_file(${PROJECT_SOURCE_DIR}/scripts/${script} ${CMAKE_BINARY_DIR}/lib/secret-broker/${script} COPYONLY)
 endforeach()

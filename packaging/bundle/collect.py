@@ -13,8 +13,8 @@ from pathlib import Path
 
 GLIBC = {"ld-linux-x86-64.so.2", "libc.so.6", "libdl.so.2", "libm.so.6", "libpthread.so.0", "libresolv.so.2", "librt.so.1"}
 TLS = "qt6/plugins/tls/libqopensslbackend.so"
-# Files below PREFIX/lib that are loaded by name. There is no plugin for OpenGL: it would load the system's drivers, which need the
-# system's versions of the bundled libraries.
+# Files under PREFIX/lib that are loaded by name at run time. The OpenGL plugin is left out, because it would load the system's drivers,
+# which need the system's versions of the bundled libraries.
 LOADED = {
     "sb-agent": [TLS],
     "sbctl": [TLS],
@@ -25,11 +25,12 @@ LOADED = {
 }
 # Packages whose code is compiled into the programs.
 COMPILED_IN = {"cpp-expected", "rapidjson", "valijson"}
-# These packages lack the texts of their licences. Paths are absolute or below PREFIX.
+# These packages don't include their licence texts. The paths are absolute or relative to PREFIX.
 GCC = ("/usr/share/common-licenses/GPL-3", "share/licenses/gcc-libs/RUNTIME.LIBRARY.EXCEPTION")
 LICENCES = {"libgcc": GCC, "libstdcxx": GCC, "libfreetype6": ("/usr/share/doc/libfreetype6/copyright",)}
-# conda writes PREFIX into the libraries. On another machine, whoever can create that directory could make them trust a certificate or
-# load code. Fonts, keyboards and D-Bus are the system's. The rest, such as OpenSSL's settings and modules, would not fit these versions.
+# conda embeds PREFIX in the libraries, so we replace it. Otherwise, anyone who can create that directory on another machine could make them
+# trust a certificate or load code. Fonts, keyboard layouts and D-Bus use the system's files. Everything else points to /nonexistent,
+# because the system's OpenSSL settings and modules, for example, wouldn't match these versions.
 PLACES = (("/etc", "/etc"), ("/share", "/usr/share"), ("/var", "/var"), ("", "/nonexistent"))
 
 
@@ -39,7 +40,7 @@ def needed_by(path):
 
 
 def libraries_of(program, prefix):
-    """Returns paths below PREFIX/lib."""
+    """Returns the libraries that the program needs, as paths relative to PREFIX/lib."""
     found, waiting = set(), {*needed_by(program), *LOADED[program.name]}
     while waiting:
         name = waiting.pop()
@@ -49,7 +50,7 @@ def libraries_of(program, prefix):
 
 
 def without_prefix(content, prefix):
-    """Replaces the prefix in all C strings. Each keeps its size."""
+    """Replaces the prefix in all C strings, padding each to its original size."""
     def replaced(found):
         text = found[0]
         for below, place in PLACES:

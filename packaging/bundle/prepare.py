@@ -15,7 +15,7 @@ from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
 POOL = "http://deb.debian.org/debian/pool/main"
-# conda-forge has no libqrencode, and QtKeychain only for Qt 5.
+# conda-forge has no libqrencode, and only has QtKeychain for Qt 5.
 SOURCES = (
     ({"name": "qrencode", "version": "4.1.1", "license": "LGPL-2.1-or-later", "url": f"{POOL}/q/qrencode/qrencode_4.1.1.orig.tar.bz2",
       "sha256": "e455d9732f8041cf5b9c388e345a641fd15707860f928e94507b1961256a6923"},
@@ -24,7 +24,7 @@ SOURCES = (
       "sha256": "f4254dc8f0933b06d90672d683eab08ef770acd8336e44dfa030ce041dc2ca22"},
      ("-DBUILD_WITH_QT6=ON", "-DBUILD_TRANSLATIONS=OFF", "-DBUILD_TESTING=OFF")),
 )
-# These have only headers. Those of this machine are used, so the bundle reads JSON exactly as the Debian packages do.
+# These libraries are header-only. We use this machine's copies, so that the bundle parses JSON exactly as the Debian packages do.
 HEADERS = (("rapidjson", "rapidjson-dev", "MIT"), ("valijson", "libvalijson-dev", "BSD-2-Clause"))
 
 
@@ -33,7 +33,7 @@ def run(*command):
 
 
 def write_record(prefix, record, licence):
-    """Describes a library from Debian, with the text of its licence where conda's packages have it."""
+    """Writes the record for a library from Debian, and puts its licence text where conda's packages keep theirs."""
     place = prefix / "debian-meta" / record["name"]
     (place / "info/licenses").mkdir(parents=True)
     shutil.copy(licence, place / "info/licenses")
@@ -41,10 +41,10 @@ def write_record(prefix, record, licence):
 
 
 def install_from_conda(prefix):
-    # The texts of the licences stay in the directory of the downloads, so it must not be a cache that others clean.
+    # The licence texts stay in the download directory, so it must not be a cache that something else may clean.
     os.environ["CONDA_PKGS_DIRS"] = str(prefix.with_name("downloads"))
     run("micromamba", "create", "--yes", "--quiet", "--prefix", prefix, "--file", HERE / "conda.lock")
-    # Otherwise the compiler writes this directory into each program, as a place to look for libraries.
+    # Otherwise the compiler would embed this directory in every program as a library search path.
     for specs in prefix.glob("lib/gcc/*/*/specs"):
         text = specs.read_text(encoding="utf-8")
         specs.unlink()

@@ -25,7 +25,7 @@ def entry(setting, chosen):
     if setting.default and not setting.has_literal_default:
         notes.append(f"default: {plain(setting.default)}")
     meaning = plain(setting.meaning)
-    # A text that starts with code, such as a value, keeps its lower-case letter.
+    # If the text starts with code, such as a value, don't capitalise it.
     text = meaning if setting.meaning.startswith("`") else meaning[:1].upper() + meaning[1:]
     if notes:
         text = f"{text} ({', '.join(notes)})".strip()

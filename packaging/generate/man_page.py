@@ -41,8 +41,8 @@ def output_of(program, *arguments):
 def blocks(lines):
     """Parses help lines into (term, body) pairs. The term is None for plain text.
 
-    A line with an indentation of two begins a term. Its body is the text after two or more blanks on that line,
-    and all lines with a deeper indentation. Options on the next line still belong to the term.
+    A line indented by two spaces starts a term. Its body is the text after two or more spaces on that line, plus all lines that are
+    indented further. Options on the next line are still part of the term.
     """
     found: list[tuple[str | None, str]] = []
     for line in lines:
@@ -82,7 +82,7 @@ def command_words(name, term):
 
 def option_text(option):
     text = option["help"]
-    # A value such as `yes|no` lists its words already.
+    # A value such as `yes|no` already lists its words.
     if "words" in option and "|" not in option["value"]:
         text += ": " + ", ".join(option["words"])
     return text + (" (repeatable)" if option["repeatable"] else "")
@@ -117,7 +117,7 @@ def environment_section(name, page_path):
 
 
 def parts_of(name, text):
-    """Returns the purpose, the following lines and the lines of the exit codes of a --help text."""
+    """Splits a --help text into the purpose, the lines that follow it, and the lines about exit codes."""
     first, _, rest = text.partition("\n")
     if first.startswith("Usage: "):
         # Format of Qt's own parser: usage, purpose, options.
@@ -133,7 +133,7 @@ def parts_of(name, text):
 
 def main(program, section, version, epoch, page_path, *flags):
     name = os.path.basename(program)
-    # The first help of sbctl has only the commands for every day.
+    # sbctl's plain --help only lists the everyday commands.
     whole_help = ("help", "--all") if name == "sbctl" else ("--help",)
     purpose, lines, exit_codes = parts_of(name, output_of(program, *whole_help))
     found = blocks(lines)
@@ -148,7 +148,7 @@ def main(program, section, version, epoch, page_path, *flags):
     if name not in WITHOUT_SETTINGS:
         page += environment_section(name, page_path)
     if exit_codes:
-        # Either a list, or a sentence over several lines.
+        # The exit codes are either a list or a sentence that spans several lines.
         is_list = exit_codes[0].startswith("  ")
         page += [".SH EXIT STATUS", *(render(blocks(exit_codes)) if is_list else [roff(" ".join(exit_codes) + ".")])]
     if name in DAEMONS:

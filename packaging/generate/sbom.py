@@ -26,9 +26,9 @@ def libraries_of(program):
 
 
 def owners_of(paths):
-    """Returns the Debian packages of the files. A package may still list a path from before the /usr merge."""
+    """Returns the Debian packages that own the files. A package may still list a path from before the /usr merge."""
     names = {name: path for path in paths for name in (path, path.removeprefix("/usr"))}
-    # One call for all files, because each call reads the file lists of all packages.
+    # Make one call for all files, because each call reads every package's file list.
     done = subprocess.run(["dpkg-query", "--search", *names], capture_output=True, check=False,
                           env={**os.environ, "LC_ALL": "C.UTF-8"})
     owners = {}
@@ -82,7 +82,7 @@ def bundled_entry(record):
         "checksums": [{"algorithm": "SHA256", "checksumValue": record["sha256"]}] if "sha256" in record else [],
         "filesAnalyzed": False,
         "licenseConcluded": "NOASSERTION",
-        # Not all of conda-forge's names of licences are valid in SPDX.
+        # Some of conda-forge's licence names aren't valid SPDX.
         "licenseDeclared": "NOASSERTION",
         "licenseComments": record["license"],
         "copyrightText": "NOASSERTION",
@@ -106,7 +106,7 @@ def own_file(path):
 
 
 def source_of(program):
-    """Returns the member that names the commit, if the program knows it."""
+    """Returns the SPDX member that names the program's commit, or an empty dict if the program doesn't know it."""
     commit = re.search(r"\((\S+)\)$", output_of(os.path.abspath(program), "--version").strip())
     return {"sourceInfo": f"built from commit {commit.group(1)}"} if commit else {}
 

@@ -1,8 +1,8 @@
-# What Windows reads from a program's file: icon, version and manifest. pack.py makes the installer of these programs.
+# The resources that Windows reads from an executable: icon, version and manifest. pack.py builds the installer from these programs.
 find_program(SB_RSVG rsvg-convert REQUIRED)
 find_program(SB_ICOTOOL icotool REQUIRED)
 
-# Black lines would be lost on a dark task bar.
+# Recolour the icon, because black lines would be invisible on a dark taskbar.
 set(drawing ${PROJECT_SOURCE_DIR}/resources/icons/app.svg)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${drawing})
 file(READ ${drawing} svg)
@@ -32,6 +32,6 @@ endfunction()
 sb_describe(sb-console "Secret Broker")
 sb_describe(sbctl "Command line of Secret Broker")
 if(TARGET sb-console)
-    # Otherwise a terminal would open beside the window.
+    # Otherwise a terminal would open along with the window.
     target_link_options(sb-console PRIVATE -mwindows)
 endif()

@@ -36,12 +36,12 @@ class Archive:
 class Library:
     source: str
     licence: str
-    # They run in an empty directory beside "../source". {prefix}, {here} and {jobs} are filled in.
+    # The commands run in an empty directory next to "../source". {prefix}, {here} and {jobs} are substituted.
     commands: Commands
     needs: tuple[str, ...] = ()
-    # With a file outside of "debian", the archive of the library's makers is enough if the mirror lacks Debian's part.
+    # If this file is outside "debian", the upstream archive alone is enough when the mirror lacks Debian's patches.
     licence_file: str = "debian/copyright"
-    # Instead of the source package of this release. It gets no patches.
+    # An archive to use instead of this release's source package. It doesn't get Debian's patches.
     archive: Archive | None = None
 
     @property
@@ -60,25 +60,26 @@ def without(features: str) -> list[str]:
     return [f"-DFEATURE_{feature}=OFF" for feature in features.split()]
 
 
-# Qt takes most of the time of the first build, and much more of it with its own choice, -O3. The parameter lets the compiler use
-# 1 GB of memory before it searches for garbage.
+# Qt takes up most of the first build, and would take much longer with its default of -O3. The --param lets the compiler use 1 GB of memory
+# before it collects garbage.
 QT = ("-DQT_BUILD_EXAMPLES=OFF", "-DQT_BUILD_TESTS=OFF", "-DQT_USE_DEFAULT_CMAKE_OPTIMIZATION_FLAGS=ON",
       "-DCMAKE_CXX_FLAGS_RELEASE=-O1 -DNDEBUG -w --param=ggc-min-heapsize=1000000")
-# TLS is that of Windows, which knows the certificates of the system. Debian's package lacks the header for tablets. The
-# fonts need the feature direct2d; direct2d1_1 is only a second plugin for the screen.
+# Use Windows' own TLS, which knows the system's certificates. Debian's package lacks the header for tablets. Fonts need the direct2d
+# feature, while direct2d1_1 is only a second platform plugin.
 QT_BASE = ("-DINPUT_opengl=no", "-DINPUT_openssl=no", "-DFEATURE_schannel=ON",
            *without("sql dbus opengl vulkan printsupport testlib concurrent xml tabletevent tuiotouch direct2d1_1 gif jpeg freetype pdf "
                     "textodfwriter textmarkdownreader textmarkdownwriter mdiarea wizard fontdialog colordialog lcdnumber undoview "
                     "columnview datawidgetmapper splashscreen graphicsview style_windowsvista ico dnslookup "
                     "system_zlib system_pcre2 system_png system_harfbuzz"))
-# Only the algorithms of shared/crypto. It must read no settings and load no modules: on Windows, any user can create their directories.
+# Build only the algorithms that shared/crypto uses. OpenSSL must not read settings or load modules, because any user can create their
+# directories on Windows.
 OPENSSL = tuple(f"no-{part}" for part in "shared tests autoload-config dso engine module legacy deprecated sock ui-console aria bf blake2 "
                 "camellia cast cmp cms comp ct des dh dsa ec2m idea md4 mdc2 ocsp rc2 rc4 rmd160 seed sm2 sm3 sm4 srp ts whirlpool".split())
 SHARED = "-DBUILD_SHARED_LIBS=ON"
 LIBRARIES = (
     Library("qt6-base", "LGPL-3.0-only", with_cmake(*QT, *QT_BASE)),
     Library("qtkeychain", "BSD-3-Clause",
-            # It passes an option that only Microsoft's compiler knows.
+            # Remove an option that only Microsoft's compiler understands.
             (("sed", "--in-place", "s| /utf-8||", "../source/qtkeychain/CMakeLists.txt"),
              *with_cmake(SHARED, "-DBUILD_WITH_QT6=ON", "-DBUILD_TRANSLATIONS=OFF", "-DBUILD_TESTING=OFF")),
             needs=("qt6-base",), licence_file="COPYING",
@@ -96,10 +97,10 @@ LIBRARIES = (
                                       ("cp", "--recursive", "../source/include/openssl", "include/openssl", "{prefix}/include")),
             licence_file="LICENSE.txt"),
 )
-# These have only headers. Those of this machine are used, so JSON is read exactly as in the Debian packages.
+# These libraries are header-only. We use this machine's copies, so that JSON is parsed exactly as in the Debian packages.
 HEADERS = (("libexpected-dev", "tl", "tl-expected", "CC0-1.0"), ("rapidjson-dev", "rapidjson", "RapidJSON", "MIT"),
            ("libvalijson-dev", "valijson", "valijson", "BSD-2-Clause"))
-# Their DLLs or their code are in the installer.
+# Packages whose DLLs or code end up in the installer.
 RUNTIMES = (("gcc-mingw-w64-base", "GPL-3.0-or-later WITH GCC-exception-3.1"), ("mingw-w64-common", "ZPL-2.1 AND MIT"), ("nsis-common", "Zlib"))
 
 
@@ -112,7 +113,7 @@ def output_of(*command: str | Path) -> str:
 
 
 class SourcePackages:
-    """Debian's source packages, from the mirrors of this machine. The lists are kept apart from those of the system, so root is not needed."""
+    """Debian's source packages, from this machine's mirrors. It keeps its own package lists, so it doesn't need root."""
 
     def __init__(self, place: Path):
         self.patches = place / "patches"
@@ -129,7 +130,8 @@ class SourcePackages:
         run("apt-get", *self.options, "update", "--error-on=any")
 
     def fetch(self, library: Library, part: str, folder: Path) -> Path | None:
-        """Fetches the part "tar" or "diff", unless the folder has it. Returns None if the mirror lists it, but does not have it."""
+        """Fetches the "tar" or "diff" part unless it's already in `folder`. Returns None if the mirror lists an optional diff but lacks it.
+        """
         command = ("apt-get", *self.options, "source", "--only-source", "--download-only", f"--{part}-only", library.source)
         name = re.findall(r"' (\S+\.tar\.\w+) ", output_of(*command, "--print-uris"))[0]
         done = subprocess.run(command, check=False, cwd=folder, stderr=subprocess.PIPE, text=True)
@@ -177,7 +179,7 @@ def provide(library: Library, sources: SourcePackages, place: Path) -> None:
               "toolchain": hashlib.sha256(b"".join((HERE / name).read_bytes() for name in ("toolchain.cmake", "wiping_heap.c"))).hexdigest()}
     if record_of(prefix, library.source) == record:
         return
-    # A build that was interrupted goes on where it stopped.
+    # An interrupted build resumes where it stopped.
     work = place / "work" / library.source
     begun = work / "begun.json"
     if not begun.exists() or json.loads(begun.read_text(encoding="utf-8")) != record:

@@ -11,14 +11,14 @@ from libraries import COMPILER, HERE, HOST, output_of, run
 
 SOURCE = HERE.parent.parent
 PROGRAMS = ("sb-console.exe", "sbctl.exe")
-# Qt loads them by name.
+# Qt loads these by name at run time.
 PLUGINS = ("platforms/qwindows.dll", "tls/qschannelbackend.dll")
-# Debian's copyright files refer to them.
+# Debian's copyright files refer to these licences.
 COMMON_LICENCES = ("Apache-2.0", "CC0-1.0", "GPL-2", "GPL-3", "LGPL-2.1", "LGPL-3")
 
 
 def add_binary(path: Path, target: Path, stage: Path, prefix: Path) -> None:
-    """Adds the file, and the DLLs that it needs. Those that neither PREFIX nor the compiler has are parts of Windows."""
+    """Adds the file and the DLLs that it needs. A DLL that neither PREFIX nor the compiler provides is part of Windows."""
     target.parent.mkdir(parents=True, exist_ok=True)
     run(f"{HOST}-strip", "-o", target, path)
     for name in re.findall(r"DLL Name: (\S+)", output_of(f"{HOST}-objdump", "--private-headers", target)):
@@ -72,7 +72,7 @@ def main(build: Path, prefix: Path, version: str, installer: Path) -> None:
     add_licences(stage / "licenses", prefix)
     run(sys.executable, SOURCE / "packaging/generate/pack_manual.py", SOURCE, "console", stage / "docs")
     (build / "files.nsh").write_text(macros_for(stage), encoding="utf-8")
-    # Windows wants four numbers.
+    # Windows requires a version with four numbers.
     numbers = ".".join([*re.findall(r"\d+", version), "0", "0", "0"][:3] + ["0"])
     defines = {"VERSION": version, "NUMBERS": numbers, "ICON": build / "packaging/windows/app.ico", "OUTPUT": installer, "FILES": build / "files.nsh"}
     run("makensis", "-V2", "-WX", "-INPUTCHARSET", "UTF8", *(f"-D{name}={value}" for name, value in defines.items()), HERE / "installer.nsi")

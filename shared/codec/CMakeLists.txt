@@ -18,20 +18,19 @@ if(APPLE)
     # The compiler doesn't search Homebrew's folders. Versions after RapidJSON 1.1.0 use the second name.
     target_include_directories(sb_codec SYSTEM PUBLIC ${RAPIDJSON_INCLUDE_DIRS} ${RapidJSON_INCLUDE_DIRS})
 else()
-    # sbctl checks no schemas, so macOS doesn't need valijson.
+    # sbctl doesn't validate schemas, so macOS doesn't need valijson.
     target_sources(sb_codec PRIVATE json_schema.cpp)
 endif()
 
 if(CMAKE_CXX_COMPILER_ID MATCHES "Clang")
-    # RapidJSON 1.1 and valijson have errors in templates that nobody uses, so a template is only read where it is used.
+    # RapidJSON 1.1 and valijson have errors in unused templates, so only parse a template when it's used.
     target_compile_options(sb_codec PRIVATE -fdelayed-template-parsing -Wno-delayed-template-parsing-in-cxx20)
 endif()
 
-# Optimised in every build, because this third-party code processes every body.
-# Tests of large bodies then measure the code of the project.
+# Always optimised, because this third-party code processes every body. That way, tests with large bodies measure our own code.
 set_source_files_properties(json_schema.cpp PROPERTIES COMPILE_OPTIONS -O2 SKIP_PRECOMPILE_HEADERS ON)
 
-# The server reads no YAML.
+# The server doesn't read YAML, so a server-only build has no yaml-cpp.
 if(TARGET yaml-cpp::yaml-cpp)
     sb_add_library(sb_yaml SOURCES yaml_reader.cpp yaml_tree.cpp PUBLIC sb_codec PRIVATE yaml-cpp::yaml-cpp)
 endif()

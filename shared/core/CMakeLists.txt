@@ -21,10 +21,10 @@ sb_add_library(sb_core
     PUBLIC Qt6::Core tl::expected
     PRIVATE PkgConfig::sodium)
 if(WIN32)
-    # packaging/windows/toolchain.cmake adds its own to every program.
+    # On Windows, packaging/windows/toolchain.cmake links its own wiping heap into every program.
     add_library(sb_wiping_heap INTERFACE)
 elseif(NOT APPLE)
-    # For the server and the console. Replaces free() and realloc() of the whole process.
+    # For the server and the console. Replaces free() and realloc() for the whole process.
     add_library(sb_wiping_heap OBJECT wiping_heap.cpp)
     target_link_libraries(sb_wiping_heap PRIVATE sb_options ${CMAKE_DL_LIBS})
 endif()

@@ -8,7 +8,7 @@ sb_add_library(sb_lock
         ssh_signature.cpp
     PUBLIC sb_api sb_core sb_crypto
     PRIVATE PkgConfig::sodium)
-# The server reads no file of people, and so needs no YAML.
+# The server doesn't read any user-written files, so it needs no YAML.
 if(TARGET yaml-cpp::yaml-cpp)
     sb_add_library(sb_lock_yaml SOURCES lock_yaml.cpp PUBLIC sb_lock PRIVATE sb_yaml)
     sb_add_library(sb_lock_client

@@ -14,5 +14,5 @@ sb_add_library(sb_outbound
         proxy.cpp
     PUBLIC sb_core sb_process Qt6::Network
     PRIVATE sb_codec sb_crypto CURL::libcurl OpenSSL::Crypto)
-# The caller sends these calls, so programs that use only this library need no libcurl.
+# The caller sends the Vault library's calls, so programs that only use that library don't need libcurl.
 add_subdirectory(vault)
