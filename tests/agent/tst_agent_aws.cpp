@@ -59,7 +59,7 @@ private Q_SLOTS:
 
     void cleanupTestCase() { m_fixture.agent.reset(); }
 
-    void jobsWaitWhileTheProfileHasNoKeys()
+    void jobsWaitUntilAwsProfileHasCredentials()
     {
         const QTemporaryDir folder;
         const QString file = folder.filePath(u"credentials"_s);
@@ -179,7 +179,7 @@ private Q_SLOTS:
         }
     }
 
-    void writingTextToBinarySecretAddsNote()
+    void textWrittenToBinarySecretIsStoredAsBinaryWithNote()
     {
         const QString name = u"bytes"_s;
         for (const QJsonObject &config : {m_whole, QJsonObject()}) {

@@ -171,7 +171,7 @@ private Q_SLOTS:
         QCOMPARE(m_vault->content(u"file"_s), R"({"value":"a","id":1})"_ba);
     }
 
-    void aLostRaceIsReportedAndNotRepaired()
+    void overwrittenConcurrentWriteIsReportedButNotRestored()
     {
         m_vault->put(u"db"_s, R"({"K":"old","OTHER":"1"})");
         QString other;
@@ -284,7 +284,7 @@ private Q_SLOTS:
         QCOMPARE(m_vault->count("token"), 2);
     }
 
-    void aLongRetryAfterIsHeeded()
+    void writeRetryRespectsLongRetryAfterHeader()
     {
         QElapsedTimer sinceRefusal;
         std::atomic<qint64> pause = 0;
@@ -323,7 +323,7 @@ private Q_SLOTS:
                     .error.contains(u"certificate"_s));
     }
 
-    void aDisabledSecretCanOnlyBeReplacedWhole()
+    void disabledSecretAllowsOnlyWholeValueReplacement()
     {
         const QJsonObject off{{u"enabled"_s, false}};
         m_vault->put(u"db"_s, "older", madeAgo(90, {}, off));
@@ -364,7 +364,7 @@ private Q_SLOTS:
             QVERIFY(item[u"expires_at_source"].toString().startsWith("9999-12-31"_L1));
     }
 
-    void aKnownVersionIsNotReadAgain()
+    void inspectionSkipsReadingValueIfVersionIsUnchanged()
     {
         const QString known = m_vault->put(u"db"_s, R"({"A":"1"})", madeAgo(60));
         const auto inspect = [&] {
@@ -408,7 +408,7 @@ private Q_SLOTS:
         QCOMPARE(m_vault->count("versions"), asked);
     }
 
-    void eachLoginWorks_data()
+    void federatedAndManagedIdentityLoginsSucceed_data()
     {
         QTest::addColumn<QString>("setting");
         QTest::addColumn<QByteArray>("path");
@@ -417,7 +417,7 @@ private Q_SLOTS:
         QTest::newRow("machine") << u"SB_AZURE_MANAGED_IDENTITY"_s << "/metadata/"_ba;
     }
 
-    void eachLoginWorks()
+    void federatedAndManagedIdentityLoginsSucceed()
     {
         QFETCH(QString, setting);
         QFETCH(QByteArray, path);

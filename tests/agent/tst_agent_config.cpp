@@ -70,7 +70,7 @@ private Q_SLOTS:
         QCOMPARE(readWithStores(firstStore + entry + "params\n").problems, QStringList());
     }
 
-    void aDatabaseMountReplacesTheKvStore()
+    void databaseMountSettingSelectsVaultDbInsteadOfKvStore()
     {
         QProcessEnvironment environment = goodEnvironment();
         environment.insert(u"SB_VAULT_DB_MOUNT"_s, u"database"_s);
@@ -189,7 +189,7 @@ private Q_SLOTS:
     }
 
     /// The process often has an access key of another account, which would win.
-    void storesFileProfileOverridesProcessCredentials()
+    void awsProfileInStoresFileOverridesEnvironmentCredentials()
     {
         QTemporaryFile file;
         QVERIFY(file.open() &&
@@ -342,7 +342,7 @@ private Q_SLOTS:
         }
     }
 
-    void quotedSettingValuesAreReported()
+    void quotesAroundSettingValueCauseErrorOrWarning()
     {
         QProcessEnvironment environment = goodEnvironment();
         environment.insert(u"SB_CLUSTER_NAME"_s, u"\"eu\""_s);

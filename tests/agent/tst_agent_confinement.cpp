@@ -46,7 +46,7 @@ private Q_SLOTS:
         QVERIFY(provider.read({.secretRef = u"db"_s, .config = {{u"kvMount"_s, u"kv"_s}}}, {}));
     }
 
-    void aScopeCannotLeaveTheFolder()
+    void listingScopeCannotEscapeKvPrefix()
     {
         const test::Kv2Server vault;
         VaultSettings settings = test::settingsFor(vault);

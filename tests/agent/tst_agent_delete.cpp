@@ -536,9 +536,9 @@ private Q_SLOTS:
         QVERIFY(failsWith(end, u"Someone else may have deleted"_s) && !end.wroteNothing);
     }
 
-    void nothingIsDeletedWithoutTheServersConsent_data() { addTypes(); }
+    void secretIsNotDeletedIfServerRejectsWrite_data() { addTypes(); }
 
-    void nothingIsDeletedWithoutTheServersConsent()
+    void secretIsNotDeletedIfServerRejectsWrite()
     {
         QFETCH(QString, type);
         Scene scene(type);

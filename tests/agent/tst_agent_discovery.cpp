@@ -93,7 +93,7 @@ private Q_SLOTS:
         m_vault.reset();
     }
 
-    void filesAreListedByTheirRefs()
+    void discoveryListsOnlySecretFilesAndOmitsTheirContent()
     {
         writeFile(u"web"_s);
         writeFile(u"pay/db"_s);
@@ -411,7 +411,7 @@ private Q_SLOTS:
     }
 
     /// Each part passes a proxy that accepts 1 MiB.
-    void aLargeListingIsSplit()
+    void largeListingIsSplitIntoSeveralReports()
     {
         constexpr int count = 15;
         QByteArrayList names;

@@ -179,7 +179,7 @@ private Q_SLOTS:
         QCOMPARE(m_google->content(m_db), R"({"A":"new","B":"2"})"_ba);
     }
 
-    void aWriteIsSentOnceAndALostRaceIsReported_data()
+    void writeIsSentOnceAndReportsOverwrittenConcurrentWrite_data()
     {
         QTest::addColumn<std::optional<GoogleFault>>("fault");
         QTest::addColumn<bool>("isRaced");
@@ -193,7 +193,7 @@ private Q_SLOTS:
         }
     }
 
-    void aWriteIsSentOnceAndALostRaceIsReported()
+    void writeIsSentOnceAndReportsOverwrittenConcurrentWrite()
     {
         QFETCH(std::optional<GoogleFault>, fault);
         QFETCH(bool, isRaced);
@@ -288,7 +288,7 @@ private Q_SLOTS:
         }
     }
 
-    void aDamagedValueIsNeitherUsedNorStored()
+    void valueCorruptedInTransitIsNeitherReturnedNorStored()
     {
         std::atomic<int> calls = 0;
         m_google->intercept([&](const QByteArray &operation) {

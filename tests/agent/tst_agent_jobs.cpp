@@ -226,7 +226,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->secret(u"app"_s), before);
     }
 
-    void aReadPostsTheChosenKeys_data()
+    void readJobUploadsOnlyRequestedKeys_data()
     {
         QTest::addColumn<QStringList>("keys");
         QTest::addColumn<QStringList>("posted");
@@ -235,7 +235,7 @@ private Q_SLOTS:
         QTest::newRow("one is absent") << QStringList{u"A"_s, u"missing"_s} << QStringList{u"A"_s};
     }
 
-    void aReadPostsTheChosenKeys()
+    void readJobUploadsOnlyRequestedKeys()
     {
         QFETCH(QStringList, keys);
         QFETCH(QStringList, posted);
@@ -253,7 +253,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->plane.count("/dek"), static_cast<int>(posted.size()));
     }
 
-    void aReadThatFindsNothingFails_data()
+    void readFailsIfSecretOrAllRequestedKeysAreMissing_data()
     {
         QTest::addColumn<QString>("ref");
         QTest::addColumn<QStringList>("keys");
@@ -263,7 +263,7 @@ private Q_SLOTS:
         QTest::newRow("nothing in it") << u"empty"_s << QStringList();
     }
 
-    void aReadThatFindsNothingFails()
+    void readFailsIfSecretOrAllRequestedKeysAreMissing()
     {
         QFETCH(QString, ref);
         QFETCH(QStringList, keys);

@@ -70,7 +70,7 @@ private Q_SLOTS:
         m_cluster->remove(app);
     }
 
-    void bytesArePatchedAndRead()
+    void binaryValuesCanBePatchedAndRead()
     {
         const QByteArray bytes("\x00\xfe\xff", 3);
         m_cluster->put(app, {{u"other"_s, bytes}});

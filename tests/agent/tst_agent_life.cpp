@@ -60,7 +60,7 @@ private Q_SLOTS:
 
     void cleanup() { m_fixture.reset(); }
 
-    void theLeaseIsRenewedWhileAJobWorks()
+    void leaseIsRenewedWhileJobIsRunning()
     {
         // A lease of 3 s is renewed after 1 s. The job takes longer than two leases.
         m_fixture->plane.setLease(3s);
@@ -148,7 +148,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->secret(u"app"_s), ""_ba);
     }
 
-    void aCompletionIsRetriedUntilTheServerResponds()
+    void jobCompletionCallIsRetriedUntilItSucceeds()
     {
         const auto attempts = std::make_shared<std::atomic<int>>(0);
         m_fixture->plane.intercept([attempts](const ScriptedRequest &request) {

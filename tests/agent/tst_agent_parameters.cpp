@@ -143,7 +143,7 @@ private Q_SLOTS:
         QCOMPARE(m_aws->content(m_db), "old"_ba);
     }
 
-    void aChangeKeepsEverythingButTheValue_data()
+    void patchPreservesParameterAttributes_data()
     {
         QTest::addColumn<QJsonObject>("members");
         QTest::newRow("default key") << QJsonObject();
@@ -156,7 +156,7 @@ private Q_SLOTS:
         QTest::newRow("StringList") << QJsonObject{{u"Type"_s, u"StringList"_s}};
     }
 
-    void aChangeKeepsEverythingButTheValue()
+    void patchPreservesParameterAttributes()
     {
         QFETCH(const QJsonObject, members);
         // The attributes are only on the second page of the history.
@@ -328,9 +328,9 @@ private Q_SLOTS:
         QCOMPARE(m_aws->content(u"/shop/new"_s), R"({"A":"1","B":"x"})"_ba);
     }
 
-    void aLostRaceIsReportedAndNeverRemovesEncryption_data() { addResponseRows(); }
+    void concurrentSwitchToSecureStringIsPreservedAndReported_data() { addResponseRows(); }
 
-    void aLostRaceIsReportedAndNeverRemovesEncryption()
+    void concurrentSwitchToSecureStringIsPreservedAndReported()
     {
         m_aws->put(m_db, "old", {{u"Type"_s, u"String"_s}});
         before("PutParameter", [this, fault = faultOfRow()] {
@@ -380,9 +380,9 @@ private Q_SLOTS:
         QVERIFY2(note.contains(u"“live”"_s) && note.contains("version 2"_L1), qPrintable(note));
     }
 
-    void labelsOnOlderVersionsAreNoted_data() { addResponseRows(); }
+    void labelsOnOlderVersionsAreReportedInNote_data() { addResponseRows(); }
 
-    void labelsOnOlderVersionsAreNoted()
+    void labelsOnOlderVersionsAreReportedInNote()
     {
         m_aws->put(m_db, "old", {{u"Labels"_s, QJsonArray{u"live"_s, u"eu"_s}}});
         // The labels are on different pages of the history.
@@ -422,7 +422,7 @@ private Q_SLOTS:
         QCOMPARE(end.status + end.note, u"succeeded"_s);
     }
 
-    void recoveredWriteSucceedsEvenIfHistoryIsDenied()
+    void writeWithLostResponseSucceedsEvenIfHistoryAccessIsDenied()
     {
         before("PutParameter", [this] {
             before("GetParameterHistory", [] { return AwsFault{.type = "AccessDeniedException"}; });

@@ -89,7 +89,7 @@ private Q_SLOTS:
             QVERIFY2(agent.output().contains(word), word);
     }
 
-    void aWrongFlagIsRefused_data()
+    void invalidArgumentsExitWithUsageError_data()
     {
         QTest::addColumn<QStringList>("arguments");
         QTest::newRow("unknown") << QStringList{u"--colour"_s, u"red"_s};
@@ -98,7 +98,7 @@ private Q_SLOTS:
         QTest::newRow("no flag") << QStringList{u"run"_s};
     }
 
-    void aWrongFlagIsRefused()
+    void invalidArgumentsExitWithUsageError()
     {
         QFETCH(QStringList, arguments);
         AgentProcess agent({}, arguments);
@@ -155,7 +155,7 @@ private Q_SLOTS:
         QVERIFY(fixture.agent->output().contains("SB_IDENTITY_FILE"));
     }
 
-    void theKeyFileIsMadeOnceAndKept()
+    void privateKeyFileIsCreatedOnceAndReusedAfterRestart()
     {
         AgentFixture fixture;
         const QString path = fixture.root.path() + u"/agent.key"_s;

@@ -183,7 +183,7 @@ private Q_SLOTS:
         }
     }
 
-    void heartbeatsNameMountsAndAbilities()
+    void heartbeatsIncludeDefaultMountsAndAgentAbilities()
     {
         m_stores->variables[u"SB_VAULT_KV_MOUNT"_s] = u"team/kv/"_s;
         m_stores->start();
@@ -236,9 +236,9 @@ private Q_SLOTS:
         QCOMPARE(undone.secret, m_stores->writtenState(type, {u"B"_s, u"C"_s, u"A"_s}));
     }
 
-    void aMissingSecretIsReported_data() { addStoreTypes(); }
+    void jobsReportMissingSecretAsAbsent_data() { addStoreTypes(); }
 
-    void aMissingSecretIsReported()
+    void jobsReportMissingSecretAsAbsent()
     {
         QFETCH(QString, type);
         QCOMPARE(m_stores->discover(type), (QJsonObject{{u"cluster_name"_s, u""_s},
@@ -276,7 +276,7 @@ private Q_SLOTS:
         QCOMPARE(m_stores->inspect(type).secret, absent);
     }
 
-    void aLaterVersionIsNotAttributedToThePatch()
+    void reclaimedPatchReportsItsOwnVersionInsteadOfLatest()
     {
         m_stores->put(u"vault"_s, {u"A"_s});
         m_stores->vault.put("kv/data/shop/db", R"({"A":"new"})");
@@ -307,7 +307,7 @@ private Q_SLOTS:
     }
 
     /// The server would take a difference for a change outside.
-    void inspectionsAgreeWithListings()
+    void inspectionAndDiscoveryHandleEmptyAndUnsupportedSecrets()
     {
         m_stores->aws.createEmpty(shopDb);
         QCOMPARE(m_stores->discover(u"aws-sm"_s).value(u"items"_s).toArray().size(), 1);
@@ -340,7 +340,7 @@ private Q_SLOTS:
     }
 
     /// A read would make the secret look used in AWS.
-    void aKnownVersionIsNotReadAgain()
+    void inspectionSkipsReadingUnchangedVersionInAwsButNotInVault()
     {
         const auto inspect = [&](const QString &type, const QString &known) {
             const QUuid job =
@@ -535,9 +535,9 @@ private Q_SLOTS:
                     !request.body.contains("unchanged_keys"));
     }
 
-    void aPatchReportsItsUnchangedKeys_data() { addStoreTypes(); }
+    void patchReportsKeysThatAlreadyHadRequestedValue_data() { addStoreTypes(); }
 
-    void aPatchReportsItsUnchangedKeys()
+    void patchReportsKeysThatAlreadyHadRequestedValue()
     {
         QFETCH(QString, type);
         const auto unchangedAfter = [&](const QByteArray &valueOfB) {

@@ -111,7 +111,7 @@ private Q_SLOTS:
         QCOMPARE(m_vault.version("kv/data/none"), 0);
     }
 
-    void plainTextSecretRejectsKeyRemovalAndUndoFromJson()
+    void removingPlainTextValueOrUndoingSwitchToJsonIsRejected()
     {
         m_aws.put(u"plain"_s, "text");
         expectRefusal(remove(u"aws-sm"_s, u"plain"_s, {u"value"_s}), "cannot be removed");
@@ -138,7 +138,7 @@ private Q_SLOTS:
         QCOMPARE(m_vault.content(path), R"({"other":"2"})"_ba);
     }
 
-    void undoDoesNotOverwriteNewerValuesWithoutPriorWarning()
+    void undoFailsIfItWouldOverwriteNewerValuesWithoutWarning()
     {
         const QByteArray path = "kv/data/newer";
         const auto back = [&] {

@@ -192,7 +192,7 @@ private Q_SLOTS:
         QCOMPARE(m_vault->content(path), R"({"K":"v"})"_ba);
     }
 
-    void longVaultOutageLosesLeaseWithoutFailingJob()
+    void leaseExpiryDuringVaultOutageCountsJobAsLostNotFailed()
     {
         m_fixture->plane.setLease(3s);
         m_fixture->plane.intercept([](const ScriptedRequest &request) {
@@ -213,7 +213,7 @@ private Q_SLOTS:
         QVERIFY(m_fixture->agent->output().contains("The secret store is not responding"));
     }
 
-    void aDenialFailsTheJobAtOnce()
+    void vaultPermissionErrorFailsJobAndNamesCapability()
     {
         m_vault->intercept([](const ScriptedRequest &request) {
             return request.target.contains("/data/")

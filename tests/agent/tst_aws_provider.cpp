@@ -226,7 +226,7 @@ private Q_SLOTS:
         QCOMPARE(m_aws->count(operation), 1);
     }
 
-    void aLostResponseCausesNoSecondEffect_data()
+    void retryAfterLostResponseCreatesNoDuplicateVersion_data()
     {
         QTest::addColumn<QByteArray>("operation");
         QTest::addColumn<int>("kind");
@@ -238,7 +238,7 @@ private Q_SLOTS:
         }
     }
 
-    void aLostResponseCausesNoSecondEffect()
+    void retryAfterLostResponseCreatesNoDuplicateVersion()
     {
         QFETCH(QByteArray, operation);
         QFETCH(int, kind);
@@ -287,7 +287,7 @@ private Q_SLOTS:
     }
 
     /// AWS keeps only the label of the previous version, so the job's write is not certain.
-    void repeatedWriteFailsAfterTwoLaterChanges()
+    void retriedWriteFailsIfSecretHasSinceChangedTwice()
     {
         m_aws->put(m_app.secretRef, R"({"K":"old"})");
         QCOMPARE(write(m_app, stored(m_app), R"({"K":"ours"})"), std::nullopt);
@@ -442,7 +442,7 @@ private Q_SLOTS:
     }
 
     /// The time of the last change would be that of a tag.
-    void aListingHasTheTimeOfTheCurrentVersion()
+    void listingIncludesCreationTimeOfCurrentVersion()
     {
         const auto listedTime = [&] {
             return m_provider->list({}, {}).value().at(0).versionCreatedAt;

@@ -78,7 +78,7 @@ private Q_SLOTS:
         QCOMPARE(isStoreTrouble(written.error()), waits);
     }
 
-    void aRaceIsReportedEvenIfTheOtherVersionIsCurrent()
+    void concurrentWriteIsReportedEvenIfItsVersionIsCurrent()
     {
         m_vault->put(m_name, "{}");
         m_vault->intercept([this](const QByteArray &operation) {

@@ -57,7 +57,7 @@ private Q_SLOTS:
         QCOMPARE(agent::outlineOfBytes(secretOf(content), false).jsonError, error);
     }
 
-    void aKeyIsSet_data()
+    void settingKeyUpdatesJsonAndReportsWhetherItChanged_data()
     {
         QTest::addColumn<QByteArray>("before");
         QTest::addColumn<QByteArray>("value");
@@ -99,7 +99,7 @@ private Q_SLOTS:
             "{\"K\":\"\xc3\xa4\xf0\x9f\x94\x91\"}");
     }
 
-    void aKeyIsSet()
+    void settingKeyUpdatesJsonAndReportsWhetherItChanged()
     {
         QFETCH(QByteArray, before);
         QFETCH(QByteArray, value);
@@ -116,7 +116,7 @@ private Q_SLOTS:
     }
 
     /// The requester must know, because an application may not accept the text.
-    void aChangedTypeIsReported()
+    void settingKeyReportsWhenJsonTypeChangesToString()
     {
         auto bundle = Bundle::parse(secretOf(R"({"n":5,"o":{},"z":null,"t":"5"})"));
         QCOMPARE(*bundle->set(u"n"_s, secretOf("6")), Bundle::Change::Made);
@@ -126,7 +126,7 @@ private Q_SLOTS:
         QCOMPARE(*bundle->set(u"t"_s, secretOf("six")), Bundle::Change::Made);
     }
 
-    void lostInnerFieldsAreReported()
+    void replacingObjectReportsRemovedNestedFields()
     {
         const auto changeBy = [](const char *value) {
             return *Bundle::parse(secretOf(R"({"db":{"host":"h","tls":{"ca":1}}})"))
@@ -254,7 +254,7 @@ private Q_SLOTS:
         QCOMPARE(textOf(bundle.toJson()), "{}"_ba);
     }
 
-    void bytesAreKeptInBase64()
+    void base64BundleEncodesAndDecodesBinaryValues()
     {
         const QByteArray bytes("a\0\xff", 3);
         auto bundle = Bundle::parse(secretOf(R"({"A":"YQ==","B":"/w=="})"), ValueForm::Base64);

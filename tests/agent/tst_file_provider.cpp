@@ -310,7 +310,7 @@ private Q_SLOTS:
     }
 
     /// The operator must fix a problem that affects every secret. Approved work waits until then.
-    void aProblemWithTheRootIsReported()
+    void unusableRootDirectoryIsReportedAsStoreProblem()
     {
         FileProvider provider(m_root->path());
         QVERIFY(provider.probe({}).has_value());
@@ -342,7 +342,7 @@ private Q_SLOTS:
         QVERIFY(provider.write(target, {}, SecretBytes::copyOf("{}"), {}).has_value());
     }
 
-    void aSecretIsMadeAndReplaced()
+    void writeCreatesAndReplacesSecretFile()
     {
         FileProvider provider(m_root->path());
         const Target target{.secretRef = u"team/web/app"_s};

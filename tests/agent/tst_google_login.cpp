@@ -245,7 +245,7 @@ private Q_SLOTS:
         QVERIFY(m_problems.contains("GOOGLE_APPLICATION_CREDENTIALS cannot be used"_L1));
     }
 
-    void aStoreWithItsOwnLoginIgnoresTheSharedFile()
+    void storeWithOwnLoginIgnoresSharedCredentialsFile()
     {
         QProcessEnvironment shared;
         shared.insert(u"GOOGLE_APPLICATION_CREDENTIALS"_s,

@@ -399,7 +399,7 @@ private Q_SLOTS:
     }
 
     /// A wrong address must not fail requests as if their Secrets were missing.
-    void aResponseFromAnotherServerIsRejected()
+    void notFoundFromNonKubernetesEndpointIsStoreProblem()
     {
         KubernetesProvider provider(settings("/elsewhere"), m_random);
         const auto secret = provider.read(m_app, {});
@@ -419,7 +419,7 @@ private Q_SLOTS:
         }
     }
 
-    void listsHaveOnlyMetadata()
+    void listingRespectsScopeAndIncludesMetadata()
     {
         for (const char *name : {"hr/a", "shop/a", "shop/b", "shop/c", "shop/d"})
             m_cluster->put(QString::fromLatin1(name), {{u"K"_s, "v"}},

@@ -151,7 +151,7 @@ private Q_SLOTS:
         }
     }
 
-    void aDeletedSecretIsNotMadeAgain_data()
+    void secretDeletedDuringPatchIsNotRecreated_data()
     {
         QTest::addColumn<bool>("comesBack");
         QTest::newRow("replaced by another tool") << true;
@@ -160,7 +160,7 @@ private Q_SLOTS:
 
     /// `kubectl replace --force` deletes a Secret and then creates it. That would fail if the agent
     /// had created one in between, and the other keys would be lost.
-    void aDeletedSecretIsNotMadeAgain()
+    void secretDeletedDuringPatchIsNotRecreated()
     {
         QFETCH(bool, comesBack);
         const QString app = u"shop/db"_s;

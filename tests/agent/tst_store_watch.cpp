@@ -86,7 +86,7 @@ private Q_SLOTS:
                           .provider = std::make_unique<WatchedStore>(m_isWell, m_probes)};
     }
 
-    void noTroubleIsReportedUntilTheFirstProbeEnds()
+    void storeIsPausedWithoutErrorUntilFirstProbeFinishes()
     {
         m_isWell = false;
         StoreWatch watch(m_stores, m_random, 1h);

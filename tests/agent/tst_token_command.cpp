@@ -36,7 +36,7 @@ private:
 
 private Q_SLOTS:
 
-    void theOutputIsTheToken()
+    void trimmedCommandOutputIsUsedAsToken()
     {
         const StoreSettings stores = storesWith(uR"(printf " %s\r\n" $HOME)"_s);
         QCOMPARE(m_problems, QString());
@@ -80,7 +80,7 @@ private Q_SLOTS:
         }
     }
 
-    void commandConflictsWithOtherLoginMethods()
+    void tokenCommandCannotBeCombinedWithOtherLoginMethods()
     {
         for (const QString &other : {u"SB_AZURE_CLIENT_SECRET"_s, u"AZURE_FEDERATED_TOKEN_FILE"_s,
                                      u"SB_AZURE_MANAGED_IDENTITY"_s,

@@ -49,7 +49,7 @@ private Q_SLOTS:
 
     /// Vault returns all names of a folder in one reply, which can exceed the limit of other
     /// replies.
-    void aLongListIsRead()
+    void listingAcceptsSixMegabyteResponse()
     {
         Kv2Server vault;
         vault.put("kv/data/app", "{}");
@@ -65,7 +65,7 @@ private Q_SLOTS:
     }
 
     /// Envoy refuses methods that it does not know.
-    void aListingNeedsOnlyGet()
+    void listingUsesOnlyHttpGet()
     {
         Kv2Server vault;
         vault.put("kv/data/team/app", "{}");

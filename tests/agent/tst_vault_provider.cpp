@@ -104,7 +104,7 @@ private Q_SLOTS:
     }
 
     /// Version 1 would accept the new values in a place where no reader finds them.
-    void aMountOfVersion1IsNotWrittenTo()
+    void readFromKvVersion1MountIsRejected()
     {
         Kv2Server vault;
         vault.makeVersion1("kv");
@@ -117,7 +117,7 @@ private Q_SLOTS:
         QCOMPARE(provider.read(app, {}).error().message, read.error().message);
     }
 
-    void aDeniedReadReportsAMountThatIsNotKv()
+    void deniedReadOnNonKvMountReportsWrongEngineType()
     {
         Kv2Server vault;
         vault.intercept([](const ScriptedRequest &request) -> std::optional<ScriptedResponse> {
@@ -134,7 +134,7 @@ private Q_SLOTS:
         QCOMPARE(read.error().message, u"The mount “database” is not a KV version 2 engine."_s);
     }
 
-    void aHiddenMountVersionIsDetectedFromTheResponse()
+    void kvVersion1IsDetectedOnWriteIfMountLookupIsDenied()
     {
         Kv2Server vault;
         vault.makeVersion1("kv");
@@ -231,7 +231,7 @@ private Q_SLOTS:
         }
     }
 
-    void vaultErrorsAreReported_data()
+    void vaultErrorsMapToCodesWithoutLeakingSecrets_data()
     {
         QTest::addColumn<ScriptedResponse>("response");
         QTest::addColumn<ErrorCode>("code");
@@ -262,7 +262,7 @@ private Q_SLOTS:
             ErrorCode::Forbidden);
     }
 
-    void vaultErrorsAreReported()
+    void vaultErrorsMapToCodesWithoutLeakingSecrets()
     {
         QFETCH(ScriptedResponse, response);
         QFETCH(ErrorCode, code);
@@ -329,7 +329,7 @@ private Q_SLOTS:
         QCOMPARE(provider.list({.config = config}, {}).error().message, words);
     }
 
-    void aRoleLogsInOnceAndAgainWhenItsTokenIsRefused()
+    void kubernetesLoginTokenIsReusedUntilVaultRejectsIt()
     {
         Kv2Server vault;
         vault.put(appPath, "{}");
@@ -356,7 +356,7 @@ private Q_SLOTS:
         QCOMPARE(vault.logins(), 3);
     }
 
-    void forbiddenIsReturnedAfterOneNewLoginAttempt()
+    void deniedReadRetriesLoginOnceThenFailsAsForbidden()
     {
         Kv2Server vault;
         vault.allowLogin("kubernetes", u"broker"_s, u"jwt"_s);

@@ -90,9 +90,9 @@ private Q_SLOTS:
         }
     }
 
-    void anchorsLeadToHeadings_data() { relativeLinksPointToExistingFiles_data(); }
+    void anchorLinksPointToExistingHeadings_data() { relativeLinksPointToExistingFiles_data(); }
 
-    void anchorsLeadToHeadings()
+    void anchorLinksPointToExistingHeadings()
     {
         QFETCH(QString, page);
         for (const QString &link : captures(sourceText(page), u"\\]\\(([^):#]*#[^)]+)\\)"_s)) {

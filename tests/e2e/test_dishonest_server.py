@@ -249,7 +249,7 @@ class Waiting(AgentTest):
         return (("locked", [LOCKED], "is locked"), ("removed", [OPEN], NO_PLACE),
                 ("narrowed", [{**self.BOTH, "unsigned": others}], NO_PLACE))
 
-    def test_an_unsigned_change_is_checked_before_each_write(self):
+    def test_lock_file_is_rechecked_before_each_unsigned_write(self):
         steps = {"the server delays its consent": (self.server, "write", (503, None)), "the store is busy": (self.vault, "write", (429, None)),
                  "another writer is first": (self.vault, "write", None)}
         for when, (service, step, response) in steps.items():
@@ -262,7 +262,7 @@ class Waiting(AgentTest):
                     self.assertEqual(self.vault.calls.count(("write", DB)), int(service is self.vault))
         self.assertIn("sb_agent_lock_refusals_total 9\n", self.probe("metrics"))
 
-    def test_change_to_same_value_is_refused_if_secret_becomes_locked(self):
+    def test_no_op_change_is_refused_if_secret_becomes_locked(self):
         self.change_at(self.server, "fetch", [LOCKED], None)
         end = self.send_unsigned("prod/db", values=[("A", OLD["A"].encode())])
         self.assert_refused(end, "is locked", [("read", DB)])
@@ -281,7 +281,7 @@ class Waiting(AgentTest):
         self.change_at(self.server, "write", [self.BOTH, OPEN])
         self.assertEqual((self.send_unsigned("prod/db")["status"], self.stored()), ("succeeded", {**self.NEW, "A": "evil"}))
 
-    def test_an_unsigned_read_is_checked_before_each_value(self):
+    def test_lock_file_is_rechecked_before_each_value_of_unsigned_read(self):
         for service, step in ((self.vault, "read"), (self.server, "dek"), (self.server, "wraps")):
             for name, places, cause in self.changes("read"):
                 with self.subTest(step=step, place=name):
@@ -342,7 +342,7 @@ class Time(AgentTest):
         self.assertEqual((self.send(Order("set: A", age=-600))["status"], self.vault.calls), ("released", []))
         self.assert_refused(self.send(Order("set: A", age=3600)), "order expired at")
 
-    def test_a_replay_has_the_same_result_and_no_effect(self):
+    def test_replayed_order_returns_same_result_without_writing_again(self):
         order = Order("generate: 32 0123456789 A")
         self.vault.on["read"] = lambda: time.sleep(0.3)
         for _ in range(3):
@@ -485,7 +485,7 @@ class Start(AgentTest):
         first.kill()
         self.wait_for_readyz('"ready"')
 
-    def test_journal_write_error_releases_job_with_cause(self):
+    def test_job_is_released_with_reason_if_journal_cannot_be_written(self):
         # Python ignores the signal for a file that is too large, and the agent inherits that.
         self.start(restore_signals=False)
         resource.prlimit(self.agent.pid, resource.RLIMIT_FSIZE, (os.path.getsize(self.journal) + 10,) * 2)

@@ -107,7 +107,7 @@ class Life(LockedTest):
             self.assertEqual(run.result(), f"{CANARY}\ninput")
         self.check_canary_is_unseen()
 
-    def test_a_correction_is_approved_in_an_emergency(self):
+    def test_a_correction_of_locked_change_can_get_emergency_approval(self):
         site.sbctl("admin", "workflow", "update", site.sbctl_json("admin", "workflow", "list")[0]["id"], "--emergency-role", "approver")
         first = site.request("patch file prod/fix --value-stdin A --generate B", "wrong")
         self.check(site.at_terminal("developer", f"request correct {first['id']} --key C"), 1, "Keeping the value of “A” is not supported")
@@ -161,14 +161,14 @@ class Life(LockedTest):
         self.assertLess(made.out.index("Locked: file prod/form"), made.out.index("Value for"))
         self.check_canary_is_unseen()
 
-    def test_the_form_needs_confirmation_for_locked_path_in_other_store(self):
+    def test_the_form_needs_confirmation_if_path_is_locked_in_another_store(self):
         run = site.at_terminal("developer", "request", ("What do you want to do?", "2\n"), ("Secret:", "prod/twin"),
                                ("Other secret: prod/twin", "\n"),
                                ("Store type:", "fil\n"), ("Store name", "elsewhere\n"), ("Continue without a lock?", "\n"))
         self.check(run, 1, "Nothing was done")
         self.assertNotIn("Key:", run.out)
 
-    def test_a_typed_secret_name_needs_no_confirmation(self):
+    def test_a_typed_secret_name_skips_unlocked_secret_confirmation(self):
         first = site.request("patch file dev/typed --also dev/second --value-stdin A", "one")[0]
         second = site.request(f"correct {first['id']} --secret dev/typed --value-stdin B", "two")
         self.assertCountEqual(second["target_keys"], ["A", "B"])
@@ -190,7 +190,7 @@ class Life(LockedTest):
                 sent = self.correction_of(person, earlier, f"--secret {after[1]} --kv-prefix={after[0]}")
                 self.assertEqual((sent["target_provider_config"].get("kvPrefix", ""), sent["target_secret_ref"]), after)
 
-    def test_original_scope_is_kept_only_with_lock_file_and_same_name(self):
+    def test_original_scope_is_kept_in_correction_only_with_lock_and_same_name(self):
         place = {"cluster_name": "eu", "environment": "test", "project_id": str(uuid.uuid4())}
         for person, secret, kept in (("developer", "dev/db", place), ("developer", "dev/other", {}), ("admin", "dev/db", {})):
             sent = self.correction_of(person, place | {"target_scope": place}, f"--secret {secret}")
@@ -257,7 +257,7 @@ class Keys(LockedTest):
         self.check(site.attempt("admin", "request read file prod/audited --justification no"), 1, "This secret is locked")
         self.assertIn("file prod/audited", site.sbctl("admin", "audit", "-o", "json"))
 
-    def test_an_old_lock_file_causes_hint_to_update_it(self):
+    def test_an_outdated_lock_file_fails_approval_with_update_hint(self):
         variables = {"SB_SIGNING_KEY": f"{site.folder}/laptop"}
         site.attempt("developer", "key create", **variables)
         self.enroll("developer", variables, people=("developer",))
@@ -277,7 +277,7 @@ class Keys(LockedTest):
         self.check(site.attempt("developer", "request patch file dev/db --value-stdin A --justification no", CANARY), 1, "damaged.json")
         self.check_canary_is_unseen()
 
-    def test_an_old_order_is_deleted(self):
+    def test_an_outdated_saved_order_is_deleted_on_next_request(self):
         old, young = (site.own_file("developer", "orders/" + site.request("read file prod/db")["id"]) for _ in range(2))
         with open(old, "r+", encoding="utf-8") as file:
             # Four years keep a leap day.
@@ -287,7 +287,7 @@ class Keys(LockedTest):
         site.request("read file prod/db")
         self.assertEqual((os.path.exists(old), os.path.exists(young)), (False, True))
 
-    def test_a_key_is_never_replaced(self):
+    def test_a_key_is_not_overwritten_by_key_create(self):
         self.check(site.attempt("developer", "key create"), 1, "You already have a key")
         self.assertEqual([site.sbctl("developer", "key", "show").strip()], site.keys[site.email_of("developer")])
         self.assertEqual(os.stat(site.own_file("developer", "keys")).st_mode & 0o777, 0o700)
@@ -312,7 +312,7 @@ class Keys(LockedTest):
             site.sbctl(each, "lock", "add", site.lock, "--yes")
         wait_for(lambda: site.sent("/lock"), "the agent reports the new file")
 
-    def test_a_hardware_key_signs(self):
+    def test_a_hardware_key_can_sign_approval(self):
         variables = {"SB_SIGNING_KEY": f"{site.folder}/hardware", "SSH_SK_PROVIDER": SK_DUMMY}
         self.check(site.attempt("approver", "key create --hardware", **variables), 0, "sk-ssh-ed25519@openssh.com ")
         self.enroll("approver", variables)
@@ -320,7 +320,7 @@ class Keys(LockedTest):
         self.check(site.attempt("approver", f"request approve {request['id']} --order {id_of(request['order'])}", **variables), 0, "approved")
         self.check(site.attempt("developer", f"request watch {request['id']}"), 0, CONFIRMED)
 
-    def test_a_passphrase_is_asked_for(self):
+    def test_a_protected_key_needs_its_passphrase_to_sign(self):
         variables = {"SB_SIGNING_KEY": f"{site.folder}/guarded"}
         self.check(site.at_terminal("developer", "key create", ("no passphrase):", "open sesame\n"), ("again:", "open sesame\n"), **variables),
                    0, "ssh-ed25519 ")
@@ -332,7 +332,7 @@ class Keys(LockedTest):
         self.check(site.at_terminal("developer", "request patch file prod/db --key A --reason new --yes", ("A:", "new\n"), ("again:", "new\n"),
                                     ("passphrase", "wrong\n"), ("Try again?", "\n"), ("passphrase", "open sesame\n"), **variables), 0, "Requested")
 
-    def test_a_signature_of_another_key_is_not_sent(self):
+    def test_a_signature_made_with_wrong_key_is_not_sent(self):
         tools = f"{site.folder}/tools"
         os.mkdir(tools)
         with open(f"{tools}/ssh-keygen", "w", encoding="utf-8") as file:
@@ -589,7 +589,7 @@ class DishonestServer(LockedTest):
         self.lie_about(self.open, lambda request: without_order(request) | {"status": "executed", "type": "read", "progress_text": CONFIRMED})
         self.check_unconfirmed(self.open["id"])
 
-    def test_a_finished_set_does_not_replace_the_receipt(self):
+    def test_a_finished_set_without_receipt_is_reported_as_unconfirmed(self):
         counts = dict.fromkeys("pending approved failed rejected cancelled expired unknown".split(), 0) | {"executed": 2}
         finished = {"id": self.open["id"], "size": 2, "counts": counts, "needs_approval": 0, "is_corrected": False,
                     "action": "change 2 secrets", "progress_text": "Done."}
@@ -616,7 +616,7 @@ class DishonestServer(LockedTest):
             start = "" if words["progress_text"] else "Executed. "
             self.check(site.at_terminal("developer", f"request watch {self.open['id']}"), 1, f"The server reports: {start}{CONFIRMED}")
 
-    def test_submission_executed_without_receipt_is_unconfirmed(self):
+    def test_submission_claimed_as_executed_without_receipt_is_unconfirmed(self):
         site.proxy.lies["/signed"] = lambda request: request | {"status": "executed"}
         line = "request patch file prod/quick --generate A --justification quick --yes"
         for run in (site.attempt("developer", line), site.attempt("developer", f"{line} --also prod/b"), site.at_terminal("developer", line)):
@@ -718,7 +718,7 @@ class DishonestServer(LockedTest):
         self.assertEqual(site.sent("/signed"), [])
         self.check(run, 1, "has no order")
 
-    def test_an_undo_from_another_machine_is_shown_first(self):
+    def test_an_undo_of_order_from_another_machine_needs_confirmation(self):
         foreign = self.done | {"id": str(uuid.uuid4())}
         self.lie_about(foreign, lambda _: foreign)
         self.check(self.undo(foreign), 2, self.UNDONE)
@@ -727,7 +727,7 @@ class DishonestServer(LockedTest):
         self.lie_about(foreign, lambda _: foreign | {"target_keys": ["NOTE"]})
         self.check(self.undo(foreign, f"--order {id_of(foreign['order'])}"), 1, "does not match its signed order")
 
-    def test_an_approver_sees_the_undone_order(self):
+    def test_an_approver_of_undo_sees_original_order(self):
         undo = json.loads(self.undo(self.done).out)
         sent = site.sent("/signed")[-1]
         self.lie_about(undo, lambda _: undo | {"order": sent["order"], "signatures": [sent["signature"]]})

@@ -316,7 +316,7 @@ class SetsWithReleasedPrograms(ReleasedTest):
         self.wait_until_executed(*self.members)
         self.assertEqual([self.secret(name)["K"] for name in ("user", "password", "host")], ["new user", password, "new host"])
 
-    def test_old_votes_count_and_only_the_last_one_starts_the_writes(self):
+    def test_set_is_written_only_after_last_vote_from_old_sbctl(self):
         for member in self.members[:2]:
             self.sbctl("approver", f"request approve {member}")
         self.assertIn("Nothing is written until", self.sbctl("developer", f"-o json request show {self.members[0]}"))
@@ -325,7 +325,7 @@ class SetsWithReleasedPrograms(ReleasedTest):
         self.sbctl("developer", f"request watch {self.members[0]}")
         self.check_all_is_written()
 
-    def test_an_old_emergency_approval_is_refused(self):
+    def test_emergency_approval_of_set_member_from_old_sbctl_is_refused(self):
         for member in self.members:
             self.assertIn("set", self.sbctl("approver", f"request emergency {member} --reason outage", succeeds=False))
             self.assertEqual(self.status_of(member), "pending")
@@ -337,13 +337,13 @@ class SetsWithReleasedPrograms(ReleasedTest):
         self.assertEqual([self.status_of(member) for member in self.members], [status] * 3)
         self.check_nothing_is_written()
 
-    def test_an_old_rejection_ends_the_set(self):
+    def test_rejecting_member_with_old_sbctl_ends_whole_set(self):
         self.check_that_it_ends_the_set("approver", f"request reject {self.members[1]} --reason no", "rejected")
 
-    def test_an_old_withdrawal_ends_the_set(self):
+    def test_withdrawing_member_with_old_sbctl_ends_whole_set(self):
         self.check_that_it_ends_the_set("developer", f"request cancel {self.members[1]}", "cancelled")
 
-    def test_an_old_correction_stays_in_the_set_and_needs_its_own_vote(self):
+    def test_correction_from_old_sbctl_stays_in_set_and_needs_own_vote(self):
         for member in self.members[:2]:
             self.sbctl("approver", f"request approve {member}")
         self.members[1] = json.loads(self.sbctl("developer", f"-o json request correct {self.members[1]} --value-stdin K", "corrected"))["id"]
@@ -352,7 +352,7 @@ class SetsWithReleasedPrograms(ReleasedTest):
         self.sbctl("approver", f"request approve {self.members[1]}")
         self.check_all_is_written("corrected")
 
-    def test_an_old_server_never_starts_a_write(self):
+    def test_approved_set_is_not_written_until_new_server_runs(self):
         self.stop(self.new)
         self.start(self.released, self.new, SB_WORKER_REQUESTS_EXPIRED_INTERVAL="100ms")
         for member in self.members:

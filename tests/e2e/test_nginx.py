@@ -134,7 +134,7 @@ class BehindNginx(programs.ProgramTest):
         self.assertEqual(export.stdout, "")
         self.assertIn("proxy_http_version 1.1", export.stderr)
 
-    def test_suggested_directive_is_enough_for_exports(self):
+    def test_exports_work_with_only_proxy_http_version_added(self):
         self.use_tls()
         self.start_bare("proxy_http_version 1.1;")
         self.check_exports()

@@ -56,7 +56,7 @@ class RoleDeletion(DatabaseTest):
             self.ask(200, "developer", f"POST /requests/{request}/cancel")
         self.delete(204)
 
-    def test_a_deletion_waits_for_a_submission(self):
+    def test_role_deletion_waits_for_concurrent_submission_and_fails(self):
         self.edit_workflow(further_groups=self.groups)
         self.sql("""CREATE FUNCTION hold_commit() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN PERFORM pg_advisory_xact_lock(1); RETURN NULL; END';
                     CREATE CONSTRAINT TRIGGER hold_commit AFTER INSERT ON access_requests INITIALLY DEFERRED
@@ -68,7 +68,7 @@ class RoleDeletion(DatabaseTest):
         self.assertEqual(self.status_of(submission.result()), "pending")
         deletion.result()
 
-    def test_a_submission_waits_for_a_deletion(self):
+    def test_submission_waits_for_concurrent_role_deletion_and_fails(self):
         self.edit_workflow(further_groups=self.groups)
         with self.transaction(f"UPDATE workflow_definitions SET further_groups = '[]'; DELETE FROM roles WHERE id = '{self.role}'"):
             submission = self.start_and_see_wait(self.ask, 409, "developer", "POST /requests", {

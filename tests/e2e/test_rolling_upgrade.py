@@ -83,7 +83,7 @@ class RollingUpgrade(DatabaseTest):
                          {migration.read()}
                          COMMIT;""")
 
-    def test_no_call_is_refused(self):
+    def test_no_call_is_refused_during_rolling_upgrade(self):
         self.install(NEW)
         ports = [self.start(NEW, SB_DRAIN_DELAY="3s") for _ in range(2)]
         load = Load(self.start_proxy(ports))

@@ -78,13 +78,13 @@ class SettingsFile(unittest.TestCase):
             with self.subTest(words[0]):
                 self.assertIn("Cannot read sever.env: No such file", self.command(*words, file="sever.env", code=1 if words == ["doctor"] else 2))
 
-    def test_an_unusable_file_only_warns_if_the_environment_has_a_database(self):
+    def test_an_unreadable_file_is_only_a_warning_if_database_url_is_set(self):
         os.chmod(self.write("closed.env", self.text), 0)
         for file in ("sever.env", "closed.env"):
             output = self.command("migrate", file=file, env={"DATABASE_URL": self.database.url()})
             self.assertRegex(output, f"warning: Cannot read {file}: .* Using the database “{self.database.name}”")
 
-    def test_another_login_to_the_same_database_gets_no_warning(self):
+    def test_another_role_for_same_database_causes_no_warning(self):
         keywords = f"user=sb_owner dbname={self.database.name} port=5432"
         for env in ({"DATABASE_URL": self.database.url()}, {"DATABASE_URL": keywords, "PGHOST": self.database.host},
                     {"DATABASE_URL_FILE": self.write("owner-url", self.database.url())}):
@@ -114,14 +114,14 @@ class SettingsFile(unittest.TestCase):
         self.write("shared.env", f"DATABASE_URL={shop.url(self.role)}\n")
         self.assertIn("Applied", self.command("migrate", file="shared.env", env=env))
 
-    def test_a_pipe_is_read_once(self):
+    def test_a_pipe_can_be_used_as_env_file(self):
         os.mkfifo(self.folder / "pipe", 0o600)
         os.chown(self.folder / "pipe", *self.owner)
         writer = start(["dd", "if=server.env", "of=pipe", "status=none"], cwd=self.folder)
         self.addCleanup(stop, writer)
         self.assertIn("ok    database", self.command("doctor", file="pipe"))
 
-    def test_a_line_without_effect_causes_warning(self):
+    def test_a_line_that_is_ignored_causes_warning_with_line_number(self):
         for more, numbers in (("SB_SECOND_FACTOR: required\n", [6]), ("\r\n  SB_SECOND_FACTOR required\r\n", [7]), ("sb_second_factor=required", [6]),
                               (f'NOTE="{PASSWORD}\nSB_SECOND_FACTOR=required\nLOG_LEVEL=warn\n', [7, 8]),
                               ("NOTE=C:\\\nSB_SECOND_FACTOR=required\n", [7]),
@@ -132,7 +132,7 @@ class SettingsFile(unittest.TestCase):
                     output = self.command(*words, file="typo.env")
                     self.assertEqual([number for number in range(20) if f"Line {number} of typo.env" in output], numbers, output)
 
-    def test_the_server_starts_despite_a_line_without_effect(self):
+    def test_the_server_starts_with_warning_about_ignored_line(self):
         self.write("typo.env", self.text + "SB_SECOND_FACTOR: required\n")
         log = self.folder / "serve.log"
         self.addCleanup(stop, start([*self.program, "serve", "--env-file", "typo.env"], log=str(log), cwd=self.folder))
@@ -149,7 +149,7 @@ class SettingsFile(unittest.TestCase):
             self.write("typo.env", self.text + more)
             self.assertIn("warning: Line 6 of typo.env", self.command(*words.split(), file="typo.env", env=env, code=1))
 
-    def test_a_malformed_database_line_gets_a_warning(self):
+    def test_a_malformed_database_url_line_causes_warning(self):
         env = {"DATABASE_URL": self.database.url()}
         for start_of_line in ("export DATABASE_URL=", "DATABASE_URL: ", "DATABSE_URL="):
             self.write("typo.env", f"{start_of_line}postgresql://sb:{PASSWORD}@localhost/other\n")

@@ -57,7 +57,7 @@ class Spreadsheets(programs.ProgramTest):
             INSERT INTO user_roles (user_id, role_id) SELECT u.id, r.id FROM users u, roles r WHERE u.display_name = '=1+1' AND r.name = 'developer'
             """], check=True)
 
-    def test_reports_have_every_row_and_no_formula(self):
+    def test_csv_reports_open_in_libreoffice_with_all_rows_and_no_formulas(self):
         subprocess.run([f"{SOURCE}/scripts/install-packages", "libreoffice-calc"], check=True)
         self.assertEqual(len(self.formulas_in(self.opened(b"a,=1+1\r\n", "44"))), 1, "LibreOffice must run formulas for this test")
         self.fill()

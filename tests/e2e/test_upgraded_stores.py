@@ -137,7 +137,7 @@ class Version4(Shapes, DatabaseTest):
                      UPDATE sync_jobs SET scope_cluster = '{name}' WHERE scope_provider = 'vault';
                      UPDATE secrets SET cluster_name = '{name}' WHERE provider_type = 'vault'""")
 
-    def test_previously_served_name_becomes_store_alias(self):
+    def test_name_used_by_past_jobs_becomes_store_alias(self):
         self.has_served("eu-1")
         self.add_agent("vault", "dev")
         self.assertIn("“eu-1” is now an alias of the vault store without a name", self.upgrade())
@@ -165,7 +165,7 @@ class Version4(Shapes, DatabaseTest):
         self.claimed_by("vault", agent, name)
         return self.sql(f"SELECT ARRAY(SELECT name FROM served_stores WHERE agent_id = a.id), store_note FROM agents a WHERE id = '{agent}'")
 
-    def test_misnamed_agent_keeps_store_only_under_reported_name(self):
+    def test_misnamed_agent_keeps_store_until_its_name_is_corrected(self):
         agent = self.add_misnamed_agent()
         self.assertNotIn("Since the upgrade", self.upgrade())
         self.assertRegex(self.served_after(agent, "prod"),
@@ -192,7 +192,7 @@ class Version4(Shapes, DatabaseTest):
             self.assertRegex(self.served_after(agent, name), r"^\{\}\|It receives no jobs")
         self.assertEqual(self.served_after(agent, "dev"), "{dev}|")
 
-    def test_agents_without_a_name_keep_their_stores(self):
+    def test_agents_reporting_no_store_name_keep_their_stores(self):
         single, unnamed = self.add_agent("vault", "dev"), self.agents["vault"]
         self.sql(f"""UPDATE agents SET stores = '{json.dumps(self.stores("vault", ""))}' WHERE id = '{single}';
                      UPDATE agents SET scope_clusters = '{{eu,us}}' WHERE id = '{unnamed}'""")
@@ -219,7 +219,7 @@ class Version4(Shapes, DatabaseTest):
             FROM access_requests r JOIN secrets s ON s.id = r.secret_id LEFT JOIN stores st ON st.id = r.store_id
             WHERE r.status = 'executed' AND r.target_provider_type = 'vault'"""), f"{store}|t")
 
-    def test_a_forgotten_store_keeps_its_changes(self):
+    def test_past_change_stays_assigned_to_deleted_store(self):
         self.has_served_beside_prod("dev")
         self.has_forgotten("dev")
         self.assert_change_ends_in("dev true")
@@ -229,16 +229,16 @@ class Version4(Shapes, DatabaseTest):
         self.has_forgotten("dev")
         self.assert_change_ends_in("dev true")
 
-    def test_change_for_other_name_is_not_assigned_to_only_store(self):
+    def test_change_with_unknown_store_name_is_not_assigned_to_sole_store(self):
         self.has_served_beside_prod("dev")
         self.assert_change_ends_in("no store")
 
-    def test_change_for_other_name_is_unassigned_with_several_stores(self):
+    def test_change_with_unknown_store_name_is_unassigned_with_several_stores(self):
         self.has_served_beside_prod("dev")
         self.add_agent("vault", "test")
         self.assert_change_ends_in("no store")
 
-    def test_change_for_name_in_agent_scope_is_assigned_to_its_store(self):
+    def test_change_with_store_name_in_agent_scope_goes_to_agents_store(self):
         self.has_served_beside_prod("eu")
         self.sql(f"UPDATE agents SET scope_clusters = '{{prod,eu}}' WHERE id = '{self.agents['vault']}'")
         self.assert_change_ends_in("prod false")
@@ -314,7 +314,7 @@ class Merge(DatabaseTest):
     def somebody_waits(self):
         return self.sql("SELECT pid FROM pg_stat_activity WHERE datname = current_database() AND wait_event = 'advisory'")
 
-    def test_a_submission_waits_for_a_merge(self):
+    def test_submission_waits_for_running_store_merge(self):
         with ThreadPoolExecutor() as calls:
             with self.merge_runs():
                 submission = calls.submit(self.submit, "db", key_values={"K": "v"})

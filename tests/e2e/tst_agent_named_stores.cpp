@@ -109,7 +109,7 @@ private Q_SLOTS:
         QCOMPARE(eu.version(placeInVault), 1);
     }
 
-    void storeFromEnvironmentVariablesServesOtherNamesInScope()
+    void envConfiguredStoreHandlesOtherStoreNamesInAgentScope()
     {
         Kv2Server eu;
         Kv2Server us;

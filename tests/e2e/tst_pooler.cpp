@@ -147,7 +147,7 @@ private Q_SLOTS:
         QCOMPARE(test::People(server.url()).call("GET", u"/readyz"_s, {}).status, 200);
     }
 
-    void sharedSessionsAreRefused_data()
+    void transactionAndStatementPoolModesAreRefused_data()
     {
         QTest::addColumn<QByteArray>("settings");
         QTest::newRow("transaction") << "pool_mode = transaction"_ba;
@@ -155,7 +155,7 @@ private Q_SLOTS:
         QTest::newRow("statement") << "pool_mode = statement"_ba;
     }
 
-    void sharedSessionsAreRefused()
+    void transactionAndStatementPoolModesAreRefused()
     {
         QFETCH(QByteArray, settings);
         const Pooler pooler(settings);

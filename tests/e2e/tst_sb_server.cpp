@@ -83,7 +83,7 @@ private Q_SLOTS:
     void stopsCleanly();
     void gracefulShutdownFinishesRunningCalls();
     void programsDoNotLinkGuiLibraries();
-    void waitsWithEpoll();
+    void serverUsesOneEpollInstance();
     void helpAndVersionArePrinted();
     void badCommandLineExitsWithUsageError_data();
     void badCommandLineExitsWithUsageError();
@@ -250,7 +250,7 @@ void TestSbServer::programsDoNotLinkGuiLibraries()
 }
 
 /// With Qt's own event loop, each open inbox would add to the cost of every call.
-void TestSbServer::waitsWithEpoll()
+void TestSbServer::serverUsesOneEpollInstance()
 {
     if (::geteuid() != 0)
         QSKIP("only root may list the server's open files");

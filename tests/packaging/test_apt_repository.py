@@ -56,7 +56,7 @@ class AptRepository(unittest.TestCase):
         for name in self.packages:
             self.assertIn("Candidate: 0.", self.apt("apt-cache", "policy", f"secret-broker-{name}").stdout)
 
-    def test_apt_refuses_another_signature(self):
+    def test_apt_refuses_repository_signed_with_another_key(self):
         shutil.copytree(self.repository, f"{self.directory}/copy")
         run(f"{SOURCE}/scripts/apt-repository", f"{self.directory}/copy", "stranger@example.org", env=self.environment)
         with open(f"{self.directory}/apt/etc/sources.list", "w", encoding="ascii") as sources:

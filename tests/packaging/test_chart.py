@@ -204,7 +204,7 @@ class Chart(unittest.TestCase):
             run(f"{HELM}/helm", "package", CHART, "--version", version, "--destination", self.place.name, env=self.environment())
             self.accepted(self.rendered(EVERYTHING, "another", f"{self.place.name}/secret-broker-{version}.tgz"))
 
-    def test_a_quota_admits_every_pod(self):
+    def test_a_quota_on_namespace_resources_admits_chart_pods(self):
         self.cluster.kubectl("create", "namespace", "limited")
         for account in ("default", "trial-server", "trial-agent"):
             self.cluster.kubectl("--namespace", "limited", "create", "serviceaccount", account)
@@ -375,7 +375,7 @@ class Chart(unittest.TestCase):
                     self.assertEqual("checked with /readyz" in output.partition("NOTES:")[2], images is older)
                     self.assertEqual("set server.readinessPath to /readyz" in output.partition("NOTES:")[2], images is unknown)
 
-    def test_the_alerts_match_scraped_metrics_targets(self):
+    def test_the_alert_rules_and_agent_port_match_scrape_config(self):
         objects = self.objects(USUAL)
         job = objects["Service/sb-metrics"]["metadata"]["labels"][objects["ServiceMonitor/sb-server"]["spec"]["jobLabel"]]
         with open(f"{SOURCE}/docs/monitoring/alerts.yml", encoding="utf-8") as rules:

@@ -36,7 +36,7 @@ class Compose(unittest.TestCase):
         ports = [port for service in self.services.values() for port in service.get("ports", [])]
         self.assertEqual([(port["host_ip"], port["target"]) for port in ports], [("127.0.0.1", 8080)])
 
-    def test_our_programs_are_unprivileged(self):
+    def test_broker_services_are_read_only_and_drop_all_capabilities(self):
         ours = {name: service for name, service in self.services.items() if service["image"] == IMAGE}
         self.assertEqual(set(ours), {"keys", "server", "people", "agent"})
         for name, service in ours.items():

@@ -249,7 +249,7 @@ class Image(unittest.TestCase):
         self.assertNotIn("Entrypoint", settings)
         self.assertEqual(settings["Cmd"], ["sb-server", "serve"])
 
-    def test_content_has_sboms_and_no_setuid_files_or_build_leftovers(self):
+    def test_image_has_sboms_and_no_setuid_files_or_build_leftovers(self):
         mounted = self.podman("image", "mount", self.image).strip()
         self.addCleanup(self.podman, "image", "unmount", "--all")
         found = run("find", mounted, "-type", "f", "-printf", "%m /%P\n")

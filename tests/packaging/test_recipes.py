@@ -32,7 +32,7 @@ class Recipes(unittest.TestCase):
                     limit = re.search(r"--store (\S+)", command)
                     self.assertTrue(limit and limit.group(1) in named, named)
 
-    def test_an_agent_uses_tls(self):
+    def test_examples_except_compose_connect_agent_over_tls(self):
         for name, text in recipes().items():
             if name != "Compose":
                 with self.subTest(name):

@@ -60,7 +60,7 @@ class BesideKeycloak(unittest.TestCase):
         # Keycloak sends no groups for a person without one.
         self.assertFalse(approves())
 
-    def test_a_pipeline_logs_in(self):
+    def test_a_pipeline_login_requires_matching_subject_and_audience(self):
         broker = self.company.broker
         subject, token = self.provider.add_workload("deploy", self.url)
         broker.trust(self.provider.issuer(), "--claim", f"sub={subject}")

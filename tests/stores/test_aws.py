@@ -41,7 +41,7 @@ class BesideAws(unittest.TestCase):
         self.executed(read)
         self.assertIn("new", self.broker.sbctl("developer", "reveal", read, "--key", "PASSWORD"))
 
-    def test_a_removal_of_key_can_be_undone(self):
+    def test_a_removed_key_is_restored_by_undo(self):
         self.aws.must("CreateSecret", Name="shop/undo", SecretString='{"PORT":5432,"OLD":"x"}')
         change = self.broker.approved("patch", "aws-sm", "shop/undo", "--remove", "OLD", "--value-stdin", "NEW", given="y")
         self.executed(change)

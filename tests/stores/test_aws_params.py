@@ -49,7 +49,7 @@ class BesideParameterStore(unittest.TestCase):
         self.assertEqual(self.executed(self.broker.approved("undo", change))["version_after"], "3")
         self.assertEqual((self.aws.value(name), self.attributes(name)), ("old", attributes))
 
-    def test_a_removal_of_key_can_be_undone(self):
+    def test_a_removed_key_is_restored_by_undo(self):
         self.aws.put("/shop/db", '{"PORT":5432,"OLD":"x"}', Type="String")
         change = self.broker.approved("patch", "aws-params", "/shop/db", "--remove", "OLD", "--value-stdin", "NEW", given="y")
         self.assertIn("unencrypted", self.executed(change)["note"])
@@ -71,13 +71,13 @@ class BesideParameterStore(unittest.TestCase):
         self.assertIn("“alias/aws/ssm”", self.executed(request["id"])["note"])
         self.assertEqual(self.aws.value("/shop/login"), '{"USER":"dora"}')
 
-    def test_a_label_on_an_older_version_is_noted(self):
+    def test_a_label_left_on_an_older_version_is_mentioned_in_the_result(self):
         self.aws.put("/shop/old", "first")
         self.aws.must("LabelParameterVersion", Name="/shop/old", Labels=["live"])
         self.aws.put("/shop/old", "second")
         self.assertIn("“live” will still receive version 1.", self.executed(self.broker.patch("/shop/old", "value", "third"))["note"])
 
-    def test_a_parameter_without_a_slash_is_listed_with_one(self):
+    def test_a_parameter_without_leading_slash_is_listed_with_one(self):
         self.aws.put("flat", "old")
         self.broker.sbctl("admin", "job", "discover", "aws-params", "--store", "day", "--wait")
         self.assertIn("/flat", [secret["secret_ref"] for secret in json.loads(self.broker.sbctl("admin", "secret", "list"))["items"]])

@@ -101,7 +101,7 @@ class DatabaseUsers(DatabaseSite):
         self.call("admin", f"PUT /users/{account}/enabled", {"enabled": False})
         self.expect_removed(request, user)
 
-    def test_a_user_expires_with_a_shorter_max_ttl(self):
+    def test_a_user_expires_early_if_the_role_has_a_shorter_max_ttl(self):
         self.add_role("shop-brief", "20s")
         request = self.approved("shop-brief")
         user = self.reveal(request)
@@ -241,7 +241,7 @@ class DatabaseUsers(DatabaseSite):
         psql(self.broker.server.database_url, change % "split_part(lease_id, 'other/', 2)")
         self.expect_removed(request, user)
 
-    def test_a_lost_response_is_not_retried(self):
+    def test_a_lost_response_from_vault_does_not_create_a_second_user(self):
         before = self.creations()
         self.to_vault.lose_response("^/v1/database/creds/")
         request = self.approved()
@@ -249,7 +249,7 @@ class DatabaseUsers(DatabaseSite):
         self.assertEqual(self.creations(), before + 1)
         wait_for(lambda: not self.in_database(request), "the user is revoked", pause=0.5)
 
-    def test_a_user_with_lost_record_response_is_still_removed(self):
+    def test_a_user_whose_recording_got_no_response_is_still_removed(self):
         def cut_off():
             self.to_server.is_down = True
             self.agent.terminate()
@@ -275,7 +275,7 @@ class DatabaseUsers(DatabaseSite):
         psql(self.broker.server.database_url, reverse)
         self.expect_removed(request, user)
 
-    def test_a_shorter_token_role_also_shortens_the_expiry_in_the_database(self):
+    def test_a_shorter_token_role_ttl_also_shortens_the_database_users_expiry(self):
         command = RIGHTS[RIGHTS.index("bao write auth/token/roles"):RIGHTS.index("bao policy write secret-broker-database-agent")]
         self.shell(command.replace("8h", "10m"))
         self.addCleanup(self.shell, command)
@@ -283,7 +283,7 @@ class DatabaseUsers(DatabaseSite):
         self.reveal(request)
         self.end(request)
 
-    def test_with_plain_drop_role_an_undroppable_user_works_until_expiry(self):
+    def test_with_plain_drop_role_a_user_who_owns_a_table_works_until_expiry(self):
         self.add_role("shop-plain", "15s", 'DROP ROLE \\"{{name}}\\";')
         request = self.approved("shop-plain")
         user = self.reveal(request)
@@ -370,7 +370,7 @@ class AnyDatabaseTests(DatabaseSite):
         listed = self.shown(request)["database_users"][0]
         self.assertTrue(listed["works_until"] <= listed["removed_at"] <= listed["ends_at"], listed)
 
-    def test_a_user_that_was_dropped_by_hand_is_removed(self):
+    def test_a_user_that_was_dropped_by_hand_is_marked_as_removed(self):
         request = self.approved()
         user = self.reveal(request)
         self.database.drop_user(user["username"])
@@ -401,7 +401,7 @@ class AnyDatabaseTests(DatabaseSite):
         self.assertEqual(self.shown(request)["database_users"][0]["confirmed_by"], self.broker.users["admin"]["email"])
         self.assertNotIn(user["username"], self.doctor())
 
-    def test_a_broken_grant_fails_once_and_the_agent_logs_why(self):
+    def test_a_broken_grant_statement_is_not_retried_and_the_cause_is_logged(self):
         self.add_role("shop-broken", mistake=self.BROKEN_GRANT)
         creations, users = self.creations(), set(self.database.temporary_users())
         failed = self.wait_until(self.approved("shop-broken"), lambda shown: shown["status"] == "failed")
@@ -410,7 +410,7 @@ class AnyDatabaseTests(DatabaseSite):
         self.assertEqual(self.creations(), creations + 1)
         self.assertLessEqual(len(set(self.database.temporary_users()) - users), 1)
 
-    def test_the_agent_does_not_log_a_quoted_statement(self):
+    def test_the_agent_does_not_log_sql_quoted_in_a_database_error(self):
         self.add_role("shop-typo", mistake=("'{{password}}'", "'{{password}}' 'canary-{{password}}'"))
         self.wait_until(self.approved("shop-typo"), lambda shown: shown["status"] == "failed")
         self.assertRegex(self.agent_log(), "database/creds/shop-typo.*syntax.* near …")
@@ -434,7 +434,7 @@ class WithRealVault(DatabaseUsers, AnyDatabaseTests):
     BEFORE_REVOKING = "GRANT openbao TO CURRENT_USER;"
     BROKEN_GRANT = ("ROLE openbao;", 'ROLE openbao; GRANT SELECT ON missing TO "{{name}}";')
 
-    def test_a_dropped_user_is_not_removed_while_its_connection_is_open(self):
+    def test_a_dropped_user_is_not_marked_as_removed_while_still_connected(self):
         request = self.approved()
         user = self.reveal(request)
         session = self.database.keep_reading(user)

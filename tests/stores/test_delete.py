@@ -96,7 +96,7 @@ class Delete:
         self.carry_out(json.loads(self.broker.sbctl("developer", *command.split(), "--reason", "still in use")))
         self.assertEqual(self.read(ref), VALUES)
 
-    def test_a_write_after_the_request_fails_the_delete(self):
+    def test_a_write_after_the_request_makes_the_delete_fail(self):
         ref = self.known("shop/busy")
         request = self.ask_to_delete(ref)
         self.put(ref, {"PASSWORD": "newer"})

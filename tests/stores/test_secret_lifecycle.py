@@ -302,7 +302,7 @@ class InAws(BusyLife, unittest.TestCase):
     def delete(self, ref):
         self.aws.must("DeleteSecret", SecretId=ref, ForceDeleteWithoutRecovery=True)
 
-    def test_a_whole_value_is_replaced(self):
+    def test_a_whole_value_change_replaces_all_keys(self):
         self.put("shop/file", {"id": "old"})
         request = self.submit("shop/file", key_values={"value": '{"key": "new"}'}, target_provider_config={"wholeValue": True})
         self.assertEqual([key["state"] for key in self.carry_out(request)["key_changes"]["keys"]], ["replaced"])

@@ -159,7 +159,7 @@ class InAwsParams(Rotation, unittest.TestCase):
     def name_of(self, key):
         return self.prefix + key
 
-    def test_promoting_twelve_settings_needs_two_confirmations(self):
+    def test_promoting_twelve_settings_to_prod_needs_two_confirmations(self):
         sources, targets = ([f"/shop/{stage}/{key}" for key in SETTINGS] for stage in ("staging", "prod"))
         for source, target in zip(sources, targets):
             self.put(source, f"from {source}")
@@ -174,7 +174,7 @@ class InAwsParams(Rotation, unittest.TestCase):
         self.assertEqual([self.value(target) for target in targets], [f"from {source}" for source in sources])
         self.check_cost(Cost(confirmations=2, emails=6, chat_messages=4), sets=2)
 
-    def test_running_with_twelve_parameters_needs_one_confirmation(self):
+    def test_running_a_command_with_twelve_parameters_needs_one_confirmation(self):
         for key in SETTINGS:
             self.put(self.name_of(key), f"value of {key}")
         self.protect(self.prefix)

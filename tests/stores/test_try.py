@@ -98,7 +98,7 @@ class Promises:
             trial.sbctl("ben", "approve", request)
             self.assertIn("_REFUSE_OTHER_", trial.sbctl("ada", "request", "watch", request))
 
-    def test_after_declining_no_credentials_or_store_are_accessed(self):
+    def test_after_declining_the_prompt_no_credentials_or_store_are_accessed(self):
         trial = self.start()
         trial.wait_for_output(QUESTION)
         trial.type("\n")
@@ -221,7 +221,7 @@ class InFakeVault(VaultPromises, unittest.TestCase):
         self.shell["PATH"] = f"{self.directory}/bin"
         self.ends_with("“vault” for your login, but it is not on your PATH")
 
-    def test_the_agent_ca_setting_is_the_fallback(self):
+    def test_the_agent_ca_setting_is_used_if_no_ca_bundle_is_set(self):
         for name in ("SB_VAULT_CA_FILE", "VAULT_CACERT"):
             self.shell[name] = f"{name}.pem"
             self.assertIn(f"CA {name}.pem", self.start().wait_for_output("Store .*\n")[0])
@@ -438,7 +438,7 @@ class InAwsParams(Promises, unittest.TestCase):
     def stored(self, secret, _):
         return self.aws.value(secret)
 
-    def test_a_larger_store_does_not_print_pagination_hint(self):
+    def test_a_larger_store_does_not_cause_a_pagination_hint(self):
         for name in ("/a", "/b"):
             self.aws.put(name, "old")
         trial = self.start("--yes", *self.arguments)
@@ -494,7 +494,7 @@ class InAzure(CloudPromises, unittest.TestCase):
         with urllib.request.urlopen(login, timeout=DEADLINE_SECONDS, context=tls) as response:
             self.credential = json.load(response)["access_token"]
 
-    def test_the_agent_ca_setting_is_the_fallback(self):
+    def test_the_agent_ca_setting_is_used_if_no_ca_bundle_is_set(self):
         self.shell["SB_AZURE_CA_FILE"] = self.shell.pop("REQUESTS_CA_BUNDLE")
         self.assertIn("CA ca.pem", self.start().wait_for_output("Store .*\n")[0])
 

@@ -247,7 +247,7 @@ private Q_SLOTS:
         person.expect(areInViewInOrder(u".fields"_s, {u".reason"_s, u".remark.bad"_s}));
     }
 
-    void newWarningIsShownBeforeTheApprovalCounts_data()
+    void newWarningMustBeConfirmedBeforeApprovalIsAccepted_data()
     {
         QTest::addColumn<QString>("opener");
         QTest::addColumn<QString>("field");
@@ -256,7 +256,7 @@ private Q_SLOTS:
         QTest::newRow("emergency") << u"Emergency…"_s << u"Reason"_s << u"Approve without votes"_s;
     }
 
-    void newWarningIsShownBeforeTheApprovalCounts()
+    void newWarningMustBeConfirmedBeforeApprovalIsAccepted()
     {
         QFETCH(const QString, opener);
         QFETCH(const QString, field);
@@ -302,7 +302,7 @@ private Q_SLOTS:
         QTRY_COMPARE(votesOn(id), 1);
     }
 
-    void newWarningStopsOneApprovalOfABatch()
+    void newWarningBlocksOnlyAffectedRequestInBatch()
     {
         const QStringList ids = submitBatch(u"warned"_s);
         test::Visitor &person = visit(u"/"_s);
@@ -407,7 +407,7 @@ private Q_SLOTS:
                  count);
     }
 
-    void backgroundTabKeepsItsCountCurrent()
+    void backgroundTabUpdatesRequestCountInTitle()
     {
         test::Visitor &person = visit(u"/requests/"_s + change(u"shop/prod/db"_s));
         person.expect(u"document.title.startsWith('(1) shop/prod/db')"_s);
@@ -433,7 +433,7 @@ private Q_SLOTS:
         pollUntil(u"Sign in again"_s);
     }
 
-    void failedRolloutIsNotGreen()
+    void failedRolloutIsShownAsFailureNotSuccess()
     {
         const QString id = change(u"shop/staging/mailer"_s);
         m_fixture->post(id, u"approve"_s, u"approver"_s);

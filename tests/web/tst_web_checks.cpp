@@ -218,7 +218,7 @@ private Q_SLOTS:
                     .contains(model::warningText(u"requester_has_access"_s)));
     }
 
-    void approverSeesFindingsAndObjections()
+    void approverSeesValueProblemsAndColleaguesComments()
     {
         const QString ref = u"shop/prod/gateway"_s;
         m_fixture->writeSecret(ref, R"({"CA":"a","TLS_CERT":"b","API_KEY":"c","SALT":"d"})");
@@ -258,7 +258,7 @@ private Q_SLOTS:
         person.miss(u"value problem"_s);
     }
 
-    void objectionMustBeShownBeforeApproval_data()
+    void colleaguesObjectionMustBeShownBeforeApproval_data()
     {
         QTest::addColumn<QJsonObject>("facts");
         const QJsonDocument table = QJsonDocument::fromJson(
@@ -267,7 +267,7 @@ private Q_SLOTS:
             QTest::newRow(qUtf8Printable(each[u"name"].toString())) << each.toObject();
     }
 
-    void objectionMustBeShownBeforeApproval()
+    void colleaguesObjectionMustBeShownBeforeApproval()
     {
         QFETCH(const QJsonObject, facts);
         const ObjectionCase scene{facts};
@@ -358,7 +358,7 @@ private Q_SLOTS:
         QVERIFY(broker().get(path, u"approver"_s).body.contains(text.toUtf8()));
     }
 
-    void emptyValueIsConfirmedOnce()
+    void emptyValueNeedsOnlyOneConfirmation()
     {
         test::Visitor &person =
             visit(u"/new?ref=shop/staging/a&key=PASSWORD&justification=j"_s, u"developer"_s);

@@ -181,7 +181,7 @@ private Q_SLOTS:
         person.see(u"No similar requests are waiting"_s);
     }
 
-    void aCompetingRequestIsRedAndLinked()
+    void competingRequestIsShownAsRedWarningWithLink()
     {
         const QString first = change(u"shop/staging/mailer"_s);
         test::Visitor &person =
@@ -379,7 +379,7 @@ private Q_SLOTS:
         person.see(u"a pipeline in “acme/shop”"_s);
     }
 
-    void requesterAlertsOnCallWhoFindsRequestInTwoTaps()
+    void onCallUserFindsRequestInTwoTapsAfterUrgentAlert()
     {
         broker().sql("INSERT INTO roles (name, permissions) VALUES ('on call', '[]');"
                      "UPDATE workflow_definitions SET emergency_role_id = "
@@ -410,7 +410,7 @@ private Q_SLOTS:
         person.see(u"Give emergency approval?"_s);
     }
 
-    void formWithFiveKeysTakesAScreenAndAHalf()
+    void formWithFiveKeysFitsInAboutOneAndAHalfScreens()
     {
         broker().sql("UPDATE workflow_definitions SET justification_hint = 'Name the ticket'");
         test::PlayedStore store(broker(), u"billing"_s, {{u"billing/db"_s, {}}});
@@ -525,7 +525,7 @@ private Q_SLOTS:
             performance.getEntriesByType('resource').filter(({name}) => !name.includes('/api/'))))"_s);
     }
 
-    void accountHasPasswordSecondFactorAndSessions()
+    void accountPageManagesPasswordSecondFactorAndSessions()
     {
         broker().addUser(u"ada"_s, {u"developer"_s});
         const auto statusOfLogin = [&](const QByteArray &token) {
@@ -621,7 +621,7 @@ private Q_SLOTS:
     }
 
     /// Runs last because it adds a second store, after which secret names include their store.
-    void formRequestsADatabaseUser()
+    void databaseUserCanBeRequestedInForm()
     {
         broker().sql(
             "UPDATE workflow_definitions SET max_access_seconds = 7200, further_groups = '[]'");

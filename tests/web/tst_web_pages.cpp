@@ -42,32 +42,32 @@ private Q_SLOTS:
     void cleanupTestCase();
 
     void emailLinkLeadsToApprovalAfterProviderSignIn();
-    void revealedValueIsHiddenAndLeavingUncopiedAsksFirst();
+    void revealedValueIsMaskedAndLeavingWithoutCopyingNeedsConfirmation();
     void listUpdatesLiveAndKeepsPosition();
     void voteCountsOnceAndIsReconfirmedIfEffectChanges();
     void batchDecisionCastsOneVotePerRequest();
     void failureAfterApprovalStaysVisible();
-    void webAddressesAreLinks();
-    void filesAreLoadedUnchanged();
-    void valuesAreCopiedAndSaved();
+    void urlsInReasonsAndCommentsBecomeLinks();
+    void valuesAreLoadedFromFilesUnchanged();
+    void revealedValuesCanBeCopiedAndSaved();
     void outstandingApproverGroupIsShownWithItsMembers();
     void userSuppliedMarkupIsShownAsPlainText();
     void anotherOriginCannotUseTheCookie();
     void formWritesTypedPastedAndRandomValues();
-    void alphabetAndStoreAreAlwaysVisible();
+    void correctionShowsAndKeepsAlphabetAndAwsTags();
     void requesterRepliesToCommentAndPostponesChange();
     void timedAccessAllowsRepeatReveal();
-    void removalIsUndone();
-    void emergencyIsUsedAndReviewed();
+    void keyRemovalCanBeUndone();
+    void emergencyApprovalCanBeGivenAndReviewed();
     void valuesCanBeRequestedFromOtherPeople();
     void everyConfirmationShowsRequestDetails();
-    void formOutlivesTheSession();
+    void formInputSurvivesSessionExpiryOnlyForSameUser();
     void providerSignInAndFreshLoginWorkInAnotherTab();
     void tabsShareSignInAndSignOut();
-    void misspeltKeyIsSeenBeforeApproval();
-    void formOffersKeysAndWarns();
+    void approverIsWarnedAboutMisspelledKey();
+    void formSuggestsExistingKeysAndWarnsAboutSimilarOnes();
     void secretPageShowsDetailsAndActions();
-    void developersStartAtTheirSecrets();
+    void developersLandOnSearchableListOfTheirSecrets();
     void envFileParsingMatchesConsole();
     void newcomerSetsUpPasswordAndSecondFactor();
 
@@ -196,7 +196,7 @@ void TestWebPages::emailLinkLeadsToApprovalAfterProviderSignIn()
     person.see(storedValue);
 }
 
-void TestWebPages::revealedValueIsHiddenAndLeavingUncopiedAsksFirst()
+void TestWebPages::revealedValueIsMaskedAndLeavingWithoutCopyingNeedsConfirmation()
 {
     test::Visitor &person = *m_person;
     broker().approve(m_fixture->submit(u"developer"_s, u"shop/staging/mailer"_s, QJsonArray()));
@@ -345,17 +345,17 @@ void TestWebPages::failureAfterApprovalStaysVisible()
     test::approveAndSeeFailure(*m_person, *m_fixture, std::bind_front(&TestWebPages::visit, this));
 }
 
-void TestWebPages::webAddressesAreLinks()
+void TestWebPages::urlsInReasonsAndCommentsBecomeLinks()
 {
     test::followLinks(*m_person, *m_fixture, std::bind_front(&TestWebPages::visit, this));
 }
 
-void TestWebPages::filesAreLoadedUnchanged()
+void TestWebPages::valuesAreLoadedFromFilesUnchanged()
 {
     test::loadFiles(*m_person, *m_fixture, std::bind_front(&TestWebPages::visit, this));
 }
 
-void TestWebPages::valuesAreCopiedAndSaved()
+void TestWebPages::revealedValuesCanBeCopiedAndSaved()
 {
     test::copyAndSaveValues(*m_person, *m_fixture, std::bind_front(&TestWebPages::visit, this));
 }
@@ -469,7 +469,7 @@ void TestWebPages::formWritesTypedPastedAndRandomValues()
     person.see(u"Withdrawn by "_s);
 }
 
-void TestWebPages::alphabetAndStoreAreAlwaysVisible()
+void TestWebPages::correctionShowsAndKeepsAlphabetAndAwsTags()
 {
     test::correctWithAlphabetAndTags(*m_person, *m_fixture,
                                      std::bind_front(&TestWebPages::visit, this));
@@ -483,7 +483,7 @@ void TestWebPages::timedAccessAllowsRepeatReveal()
     test::askForHoursAndRevealAgain(*m_person, broker());
 }
 
-void TestWebPages::emergencyIsUsedAndReviewed()
+void TestWebPages::emergencyApprovalCanBeGivenAndReviewed()
 {
     const auto ask = [&] { return m_fixture->submit(u"developer"_s, u"shop/prod/db"_s, oneValue); };
     visit(u"approver"_s, u"/requests/"_s + ask());
@@ -497,7 +497,7 @@ void TestWebPages::requesterRepliesToCommentAndPostponesChange()
     test::replyAndPostpone(*m_person, broker(), id);
 }
 
-void TestWebPages::removalIsUndone()
+void TestWebPages::keyRemovalCanBeUndone()
 {
     const QString id = m_fixture->submit(u"developer"_s, u"shop/prod/legacy"_s, oneValue);
     visit(u"developer"_s, u"/requests/"_s + id);
@@ -514,7 +514,7 @@ void TestWebPages::everyConfirmationShowsRequestDetails()
     test::readEveryConfirmation(*m_person, *m_fixture, std::bind_front(&TestWebPages::visit, this));
 }
 
-void TestWebPages::formOutlivesTheSession()
+void TestWebPages::formInputSurvivesSessionExpiryOnlyForSameUser()
 {
     test::Visitor &person = *m_person;
     visit(u"developer"_s, u"/new?ref=shop/staging/db&key=PASSWORD&justification=late"_s);
@@ -604,12 +604,12 @@ void TestWebPages::tabsShareSignInAndSignOut()
     person.miss(u"for two tabs"_s);
 }
 
-void TestWebPages::misspeltKeyIsSeenBeforeApproval()
+void TestWebPages::approverIsWarnedAboutMisspelledKey()
 {
     test::noticeAMisspeltKey(*m_person, *m_fixture, std::bind_front(&TestWebPages::visit, this));
 }
 
-void TestWebPages::formOffersKeysAndWarns()
+void TestWebPages::formSuggestsExistingKeysAndWarnsAboutSimilarOnes()
 {
     test::fillFormForASecret(*m_person, *m_fixture, std::bind_front(&TestWebPages::visit, this));
 }
@@ -620,7 +620,7 @@ void TestWebPages::secretPageShowsDetailsAndActions()
                                  std::bind_front(&TestWebPages::visit, this));
 }
 
-void TestWebPages::developersStartAtTheirSecrets()
+void TestWebPages::developersLandOnSearchableListOfTheirSecrets()
 {
     test::searchSecrets(*m_person, *m_fixture, std::bind_front(&TestWebPages::visit, this));
 }

@@ -219,7 +219,7 @@ private Q_SLOTS:
         person.checkLayout(u"set-50-failed"_s);
     }
 
-    void warningOutsideProductionComesFirstButStaysSelected()
+    void memberWithWarningIsListedFirstButStaysSelectedOutsideProduction()
     {
         const QStringList refs = addSecrets(u"shop/staging/warned-"_s, 2);
         const QStringList ids = m_fixture->submitSet(refs, oneValue);
@@ -269,7 +269,7 @@ private Q_SLOTS:
         person.see(u"It stays in the set"_s);
     }
 
-    void lastApprovalIsAnnounced()
+    void dialogShowsWhenVoteIsTheFinalApproval()
     {
         broker().sql("UPDATE workflow_definitions SET min_approvers = 2");
         const QString last = u"Yours is the last approval"_s;
@@ -301,7 +301,7 @@ private Q_SLOTS:
         person.see(u"2 of 2 secrets were written."_s);
     }
 
-    void commentOnAnApprovedMemberStopsTheLastVote()
+    void newCommentOnApprovedMemberBlocksFinalVote()
     {
         const QStringList refs = addSecrets(u"shop/prod/objected-"_s, 3);
         const QStringList ids = m_fixture->submitSet(refs, oneValue);
@@ -321,7 +321,7 @@ private Q_SLOTS:
         person.see(u"3 of 3 secrets were written."_s);
     }
 
-    void approverWithPartialRightsSeesOnlyACount()
+    void approverSeesOnlyCountOfMembersOutsideTheirScope()
     {
         const QStringList refs{u"shop/prod/team/a"_s, u"shop/prod/hidden/b"_s};
         m_fixture->addSecrets(refs);
@@ -339,7 +339,7 @@ private Q_SLOTS:
         QCOMPARE(statusesOf(ids), u"pending pending"_s);
     }
 
-    void failedWriteIsNeverGreen()
+    void setWithFailedWriteIsNeverShownAsSuccess()
     {
         const QStringList refs = addSecrets(u"shop/prod/failing-"_s, 2);
         const QStringList ids = m_fixture->submitSet(refs, oneValue);
@@ -407,7 +407,7 @@ private Q_SLOTS:
                  2);
     }
 
-    void endingAccessFromARepeatRevealNamesTheSet()
+    void endAccessDialogOnRepeatRevealMentionsWholeSet()
     {
         broker().sql("UPDATE workflow_definitions SET max_access_seconds = 3600");
         const QStringList refs = addSecrets(u"shop/prod/repeated-"_s, 2);
@@ -431,7 +431,7 @@ private Q_SLOTS:
         m_fixture->post(id, u"end-access"_s, u"developer"_s);
     }
 
-    void rejectionAndWithdrawalTakeOneCall()
+    void rejectingOrWithdrawingSetTakesOneApiCall()
     {
         const QStringList refs = addSecrets(u"shop/prod/ended-"_s, 3);
         QStringList ids = m_fixture->submitSet(refs, oneValue);
@@ -449,7 +449,7 @@ private Q_SLOTS:
         QCOMPARE(statusesOf(ids), u"cancelled cancelled cancelled"_s);
     }
 
-    void endingAccessReportsRemainingAccess()
+    void endingAccessShowsWarningIfSomeAccessRemains()
     {
         const QStringList ids =
             m_fixture->submitSet(addSecrets(u"shop/prod/timed-"_s, 2), QJsonArray());

@@ -204,7 +204,7 @@ private Q_SLOTS:
         person.expect(u"calls.filter(({isPlainLook}) => isPlainLook).length === 1"_s);
     }
 
-    void mineTabCountsCommentUntilRequesterReplies()
+    void mineTabShowsCommentBadgeUntilRequesterReplies()
     {
         broker().grant(broker().idOf(u"approver"_s), u"developer"_s,
                        R"({"secret_ref_prefix":"shop/"})");
@@ -242,7 +242,7 @@ private Q_SLOTS:
     }
 
     /// init() cannot withdraw the request of this test, so the test is the last.
-    void warningMissedByPageStopsApproval()
+    void approvalIsBlockedByWarningThatPageHasNotShown()
     {
         broker().addUser(u"dora"_s, {u"developer"_s});
         test::Visitor &person = openRequest(u"dora"_s);

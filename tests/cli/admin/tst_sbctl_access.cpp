@@ -53,7 +53,7 @@ private Q_SLOTS:
 
     void cleanupTestCase() { m_fixture.reset(); }
 
-    void disablingTheLastApproverWarns()
+    void disablingLastApproverPrintsWarning()
     {
         const SbctlRun disabled = admin(u"user disable cem@example.org"_s);
         QCOMPARE(disabled.out, "disabled\n"_ba);
@@ -64,7 +64,7 @@ private Q_SLOTS:
         QVERIFY2(enabling.has("has the role “shop” in folder shop/"), enabling.shown());
     }
 
-    void addingEndDateWithoutExistingScopePromptsOrWarns()
+    void temporaryGrantThatWidensScopePromptsOrWarns()
     {
         const QString line = u"grant add cem@example.org shop --until 2097-01-10"_s;
         test::Terminal declined = atTerminal(line);

@@ -89,7 +89,7 @@ private Q_SLOTS:
                      u"^0 .*not a known store type"_s);
     }
 
-    void revokingAsksFirst()
+    void revokingAgentPromptsForConfirmation()
     {
         for (const QString &name : {u"asked"_s, u"unasked"_s})
             QCOMPARE(piped(u"agent create "_s + name).exitCode, 0);

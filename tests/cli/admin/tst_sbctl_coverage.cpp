@@ -56,11 +56,11 @@ private Q_SLOTS:
     void commonPathMistakesAreReportedWithAdvice_data();
     void commonPathMistakesAreReportedWithAdvice();
     void terminalPromptsBeforeWeakeningRule();
-    void aTerminalShowsWhatAPathCovers();
+    void setTargetsShowsCoveredSecretsInTerminal();
     void nonInteractiveWeakeningPrintsWarning();
-    void weakeningOfChangesAndReadsIsReportedInOneWarning();
+    void oneWarningListsEveryWayRuleIsWeakened();
     void diffAndApplyReportNetWeakeningOfWholeFile();
-    void weakeningThatArisesDuringPromptIsReported();
+    void applyReportsRuleWeakenedByChangeMadeDuringPrompt();
 
 private:
     SbctlRun admin(const QString &line, const QByteArray &input = {})
@@ -186,7 +186,7 @@ void TestSbctlCoverage::terminalPromptsBeforeWeakeningRule()
     QVERIFY2(unprompted->has("Warning: " + weakerCrm), unprompted->shown());
 }
 
-void TestSbctlCoverage::aTerminalShowsWhatAPathCovers()
+void TestSbctlCoverage::setTargetsShowsCoveredSecretsInTerminal()
 {
     const QString line =
         u"environment set-targets crm/live --target provider_type=vault,secret_ref_prefix="_s;
@@ -212,7 +212,7 @@ void TestSbctlCoverage::nonInteractiveWeakeningPrintsWarning()
              deleted.error.constData());
 }
 
-void TestSbctlCoverage::weakeningOfChangesAndReadsIsReportedInOneWarning()
+void TestSbctlCoverage::oneWarningListsEveryWayRuleIsWeakened()
 {
     QCOMPARE(protectCrm().exitCode, 0);
     const QString wide = u"wide --min-approvers 2 --emergency-role admin --max-access 8h"_s;
@@ -251,7 +251,7 @@ void TestSbctlCoverage::diffAndApplyReportNetWeakeningOfWholeFile()
     QCOMPARE(admin(u"diff -f - --fail-if-weaker"_s, mistypedFile).exitCode, 0);
 }
 
-void TestSbctlCoverage::weakeningThatArisesDuringPromptIsReported()
+void TestSbctlCoverage::applyReportsRuleWeakenedByChangeMadeDuringPrompt()
 {
     QCOMPARE(protectCrm().exitCode, 0);
     QCOMPARE(admin(u"policy create spare --workflow two --match secret_ref_prefix=crm/"_s).exitCode,

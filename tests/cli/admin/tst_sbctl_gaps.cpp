@@ -44,7 +44,7 @@ private Q_SLOTS:
                      u"This appears to be production. Changes have no rule"_s);
     }
 
-    void theCoverageNamesSelfApprovalAndEmergencies()
+    void coverageMentionsSelfApprovalAndEmergencyRole()
     {
         addRule("allow_self_approval: true, emergency_role: admin", "crm/prod/");
         VERIFY_MATCH(outputOf(u"coverage"_s),
@@ -57,7 +57,7 @@ private Q_SLOTS:
                      u"no approval +This appears to be production[^.]*\\.\n"_s);
     }
 
-    void theCoverageNamesTimedAccess()
+    void coverageMentionsMaximumDurationOfTimedAccess()
     {
         addRule("max_access_seconds: 28800", "crm/prod/");
         VERIFY_MATCH(outputOf(u"coverage"_s),
@@ -66,7 +66,7 @@ private Q_SLOTS:
         QVERIFY(!outputOf(u"coverage"_s).contains(u"8 hours"));
     }
 
-    void protectReportsApprovalsOfSubfolderWithOwnRule()
+    void protectReportsApprovalsRequiredBySubfolderRule()
     {
         addRule("min_approvers: 0, justification_pattern: OPS", "crm/prod/ci/");
         const QString lax = outputOf(m_protect);

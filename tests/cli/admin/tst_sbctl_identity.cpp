@@ -20,7 +20,7 @@ private Q_SLOTS:
     void initTestCase();
     void adminCanAddListDisableAndUnlockUsers();
     void passwordsCanBeSetAndChanged();
-    void erasingANameAsksFirst();
+    void erasingUserNamePromptsForConfirmationInTerminal();
     void rolesCanBeCreatedUpdatedAndDeleted();
     void scopedGrantsCanBeAddedListedAndRemoved();
     void apiTokensCanBeCreatedListedAndRevoked();
@@ -126,7 +126,7 @@ void TestSbctlIdentity::passwordsCanBeSetAndChanged()
         4);
 }
 
-void TestSbctlIdentity::erasingANameAsksFirst()
+void TestSbctlIdentity::erasingUserNamePromptsForConfirmationInTerminal()
 {
     const QString email = u"former@example.org"_s;
     const QStringList erase{u"user"_s, u"erase-name"_s, email};

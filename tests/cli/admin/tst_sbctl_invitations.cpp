@@ -17,7 +17,7 @@ class TestSbctlInvitations : public QObject
 
 private Q_SLOTS:
 
-    void withoutAMailServerTheLinksAreShown()
+    void invitationLinksArePrintedIfNoMailServerIsConfigured()
     {
         SbctlFixture fixture(
             test::ProgramFixture::Environment{{u"SB_PUBLIC_URL"_s, u"https://sb.example.org"_s}});

@@ -76,7 +76,7 @@ class TestSbctlProtect : public QObject
 
 private Q_SLOTS:
 
-    void showsThePlanAndNamesTheMissingOption()
+    void protectShowsPlanAndSuggestsMissingFlags()
     {
         SbctlFixture fixture;
         fixture.programs.startAgent();
@@ -122,7 +122,7 @@ private Q_SLOTS:
         QVERIFY2(!created.contains(u"WEAKER"), qPrintable(created));
     }
 
-    void aProtectionSurvivesExportAndApply()
+    void folderProtectionSurvivesExportAndApply()
     {
         TwoStores site;
         VERIFY_MATCH(site.protect(u"eu:shop/prod/ --production"_s), u"^0 "_s);

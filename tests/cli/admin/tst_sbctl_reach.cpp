@@ -55,7 +55,7 @@ private Q_SLOTS:
         expect(u"policy lint"_s, note);
     }
 
-    void aRuleForEmptyEnvironmentsGetsANote()
+    void lintReportsRuleThatAppliesToNoKnownSecrets()
     {
         sql("UPDATE environment_targets SET secret_ref_prefix = 'later/' || secret_ref_prefix");
         expect(u"policy lint"_s, "The rule “production” applies to no known secrets.");
@@ -77,7 +77,7 @@ private Q_SLOTS:
         expect(u"policy approvers production"_s, "Sue");
     }
 
-    void aRuleForSeveralProjectsNamesThoseWithoutApprovers()
+    void lintAndDoctorNameEnvironmentWithTooFewApprovers()
     {
         const QByteArray note = "Too few people can approve in “crm/prod”, where the rule "
                                 "“production” requires 1 approval from security.";

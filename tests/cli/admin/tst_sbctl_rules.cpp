@@ -36,10 +36,10 @@ private Q_SLOTS:
     void trailingSlashIsNotSuggestedForStoresWithoutFolders();
     void simulateShowsMatchingPolicyAndWarnings();
     void projectsCanBeReferencedByName();
-    void shellsCompleteNames_data();
-    void shellsCompleteNames();
+    void tabCompletesWorkflowNamesInBashAndZsh_data();
+    void tabCompletesWorkflowNamesInBashAndZsh();
     void grantListShowsOwnEmailToNonAdmin();
-    void fishCompletesNames();
+    void tabCompletesWorkflowNamesInFish();
     void completionPrintsNothingWhenNotLoggedIn();
     void lintReportsPolicyThatNeverMatches();
     void lintAddsNoteWhenPolicyNowAppliesToMoreSecrets();
@@ -216,7 +216,7 @@ void TestSbctlRules::projectsCanBeReferencedByName()
     QVERIFY2(unknown.error.contains("Did you mean “bank”?"), unknown.error.constData());
 }
 
-void TestSbctlRules::shellsCompleteNames_data()
+void TestSbctlRules::tabCompletesWorkflowNamesInBashAndZsh_data()
 {
     QTest::addColumn<QString>("shell");
     QTest::addColumn<QStringList>("options");
@@ -228,7 +228,7 @@ void TestSbctlRules::shellsCompleteNames_data()
         << "autoload -Uz compinit; compinit -u -D; source <(sbctl completion zsh)"_ba;
 }
 
-void TestSbctlRules::shellsCompleteNames()
+void TestSbctlRules::tabCompletesWorkflowNamesInBashAndZsh()
 {
     QFETCH(QString, shell);
     QFETCH(QStringList, options);
@@ -252,7 +252,7 @@ void TestSbctlRules::grantListShowsOwnEmailToNonAdmin()
     QVERIFY2(terminal.has("developer@secret"), terminal.shown());
 }
 
-void TestSbctlRules::fishCompletesNames()
+void TestSbctlRules::tabCompletesWorkflowNamesInFish()
 {
     QProcess fish;
     fish.setProcessEnvironment(shellEnvironment());

@@ -213,7 +213,7 @@ private Q_SLOTS:
         QVERIFY(content().startsWith(first) && content().contains(R"("action":"auth.login")"));
     }
 
-    void anEditOfAnyColumnIsFound_data()
+    void editToAnyEventColumnIsDetected_data()
     {
         QTest::addColumn<QByteArray>("assignment");
         QTest::addColumn<QString>("expected");
@@ -228,7 +228,7 @@ private Q_SLOTS:
             << "occurred_at = '2001-01-01'"_ba << u"1, missing middle"_s;
     }
 
-    void anEditOfAnyColumnIsFound()
+    void editToAnyEventColumnIsDetected()
     {
         QFETCH(QByteArray, assignment);
         QCOMPARE(found(), u"0"_s);
@@ -245,7 +245,7 @@ private Q_SLOTS:
     }
 
     /// The forged event is newer than all that the copy has.
-    void aBackdatedEventIsFound()
+    void backdatedEventIsDetected()
     {
         QCOMPARE(found(), u"0"_s);
         QCOMPARE(found(u"--days 1"_s), u"0"_s);
@@ -323,7 +323,7 @@ private Q_SLOTS:
         QCOMPARE(found(u"--days 5"_s), u"1, changed last, missing old, changed last"_s);
     }
 
-    void acceptingCoversOnlyWhatWasShown()
+    void acceptFlagAppliesOnlyToPreviouslyReportedDifferences()
     {
         VERIFY_MATCH(mirror(u"--accept nothing"_s).ending(), u"(?s)^0 .*Nothing to accept"_s);
         tamper(deletion("old") + edit("last", "status = 'success'"));
@@ -410,7 +410,7 @@ $)"_s);
         QCOMPARE(found(u"--accept known"_s), u"0, accepted twice a, accepted twice b"_s);
     }
 
-    void theServerCanNeitherAcceptNorHideADifference()
+    void serverCannotHideDifferenceOrMarkItAccepted()
     {
         lie({.body = lineOf(u"a"_s)});
         QCOMPARE(found(), u"0"_s);
@@ -451,7 +451,7 @@ $)"_s);
         QCOMPARE(copied(), u"old middle last"_s);
     }
 
-    void aSecondRunIsRefusedUntilTheFirstIsKilled()
+    void mirrorFileStaysLockedUntilFirstRunIsKilled()
     {
         lie({.silent = true});
         QProcess first;
@@ -521,7 +521,7 @@ $)"_s);
         VERIFY_MATCH(mirror().ending(), u"^2 .*Specify a file"_s);
     }
 
-    void differencesFromArchiveAndRestoreMustBeAccepted()
+    void eventsRemovedByArchiveOrRestoreAreFlaggedUntilAccepted()
     {
         const QString backup = m_dir->filePath(u"backup"_s);
         const auto archive = [&](int days) {

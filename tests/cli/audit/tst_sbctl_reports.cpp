@@ -169,7 +169,7 @@ private Q_SLOTS:
                  u"1 sbctl: Some were archived.\n"_s);
     }
 
-    void aTerminalShowsWhyAValueIsUnclear()
+    void knownValuesReportExplainsUnclearStateInTerminal()
     {
         const ScriptedHttpServer server([](const ScriptedRequest &) -> ScriptedResponse {
             return {

@@ -84,7 +84,7 @@ private Q_SLOTS:
     void serviceAccountCanDiffAndApplyWithTokenFile();
     void applyRequiresConfirmation();
     void applyDoesNotOverwriteConcurrentChange();
-    void savesAllOrNothing();
+    void applySavesAllChangesOrNone();
     void planTooLargeForOneTransactionIsAppliedStepByStep();
     void movingTargetBetweenProdEnvironmentsIsNotWeakening();
     void applyListsOpenRequestsThatKeepOldRules();
@@ -428,7 +428,7 @@ void TestSbctlConfig::applyDoesNotOverwriteConcurrentChange()
 }
 
 /// Each time, somebody changes the rules while the plan waits for the answer.
-void TestSbctlConfig::savesAllOrNothing()
+void TestSbctlConfig::applySavesAllChangesOrNone()
 {
     QTemporaryDir folder;
     QFile file(folder.filePath(u"w.yaml"_s));

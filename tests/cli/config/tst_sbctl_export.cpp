@@ -79,7 +79,7 @@ private Q_SLOTS:
 
     void cleanupTestCase() { m_fixture.reset(); }
 
-    void fullUrlsGetAWarning()
+    void exportWarnsIfOutputContainsFullWebhookUrls()
     {
         const SbctlRun whole = admin(u"export"_s);
         QCOMPARE(whole.out.count("hidden"), 4);
@@ -87,7 +87,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->runLine(u"developer"_s, u"export"_s).ending(), u"0 "_s);
     }
 
-    void aShortenedExportHasNoChanges()
+    void exportWithShortenedUrlsProducesEmptyDiff()
     {
         for (const QString &form : {u"table"_s, u"json"_s}) {
             const SbctlRun exported = admin(u"export --shorten-urls -o "_s + form);
@@ -99,7 +99,7 @@ private Q_SLOTS:
         }
     }
 
-    void otherChangesKeepTheStoredUrls()
+    void applyingFileWithShortenedUrlsPreservesFullUrls()
     {
         const QByteArrayList channels{"'slack:https://127.0.0.1/...'", m_second, m_third};
         const QByteArray age = "max_age_seconds: 90d, ";
@@ -145,7 +145,7 @@ private Q_SLOTS:
         QCOMPARE(admin(u"export"_s).out, before);
     }
 
-    void aNewObjectNeedsFullUrls()
+    void newWorkflowOrEnvironmentRequiresFullWebhookUrls()
     {
         for (QByteArray file : {workflowWith({m_short}), watchWith({m_short})}) {
             file.replace("name: ", "name: new-");
@@ -162,7 +162,7 @@ private Q_SLOTS:
         VERIFY_MATCH(asPipeline(u"outsider"_s, {}, u"diff -f -"_s, file).ending(), u"^1 "_s);
     }
 
-    void removalsShowNoUrls()
+    void diffHidesWebhookUrlsOfPrunedObjects()
     {
         for (const QString &form : {u"table"_s, u"json"_s}) {
             const SbctlRun run =

@@ -160,7 +160,7 @@ private Q_SLOTS:
                  QStringList{u"The group “a” still holds the role “devs” in folder shop/."_s});
     }
 
-    void aGroupsMemberMayKeepTheRole()
+    void diffReportsRoleKeptThroughDirectGrantOrGroup()
     {
         apply("grants: [{role: devs, users: [kim@example.org], until: \"2097-01-10T00:00:00Z\"}]\n"
               "group_roles: [{role: devs, groups: [team]}]");
@@ -252,7 +252,7 @@ private Q_SLOTS:
         QVERIFY(!result.out.contains("dora"));
     }
 
-    void eachMissingKeyGetsItsDefault_data()
+    void keysOmittedFromFileAreResetToDefaults_data()
     {
         QTest::addColumn<QString>("file");
         QTest::addColumn<QString>("keys");
@@ -285,7 +285,7 @@ private Q_SLOTS:
             << u"max_age_seconds: 9d"_s;
     }
 
-    void eachMissingKeyGetsItsDefault()
+    void keysOmittedFromFileAreResetToDefaults()
     {
         QFETCH(const QString, file);
         QFETCH(const QString, keys);

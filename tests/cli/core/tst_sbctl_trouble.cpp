@@ -144,7 +144,7 @@ private Q_SLOTS:
         }
     }
 
-    void gatewayJsonDoesNotConfirmARevocation()
+    void jsonFromProxyIsNotMistakenForSuccessfulRevocation()
     {
         const ScriptedHttpServer gateway([](const ScriptedRequest &) {
             return ScriptedResponse{.body = R"({"status":"maintenance"})"};
@@ -172,7 +172,7 @@ private Q_SLOTS:
         QCOMPARE(server.requests().size(), 2U);
     }
 
-    void readWarnsWithoutFetchingItsRequestAgain()
+    void readWarnsAboutOutdatedValuesWithoutRefetchingRequest()
     {
         const QByteArray id = requestId.toLatin1();
         const QByteArray path = "/api/v1/requests/" + id;

@@ -467,7 +467,7 @@ private Q_SLOTS:
                  u"0"_s);
     }
 
-    void oddNamesThatExistKeepWorking()
+    void existingNamesThatResembleTyposAreAccepted()
     {
         for (const auto &[typed, resolved] :
              {std::pair("secret/data/both", "data/both"),
@@ -510,7 +510,7 @@ private Q_SLOTS:
         VERIFY_MATCH(literal.ending(), u"^0 sbctl: Warning: A key name contains “=”"_s);
     }
 
-    void theServerWarnsOfAValueInAKey()
+    void serverWarnsIfKeyNameAppearsToContainValue()
     {
         QFile file(m_fixture->runtimeDirectory(m_developer) + u"/value"_s);
         QVERIFY(file.open(QIODevice::WriteOnly) && file.write("new") == 3 && file.flush());
@@ -567,7 +567,7 @@ private Q_SLOTS:
         VERIFY_MATCH(developer(u"secrets get"_s).ending(), u"(?s)^2 .*No secrets match"_s);
     }
 
-    void aNearMissGetsASuggestion_data()
+    void slightlyWrongArgumentGetsSuggestedFix_data()
     {
         QTest::addColumn<QString>("expected");
         const QString suggestion = u"Did you mean “crm/prod/db”\\?"_s;
@@ -578,7 +578,7 @@ private Q_SLOTS:
         QTest::newRow("store show eu") << u"^5 .*type before the name: vault “eu”"_s;
     }
 
-    void aNearMissGetsASuggestion()
+    void slightlyWrongArgumentGetsSuggestedFix()
     {
         QFETCH(const QString, expected);
         VERIFY_MATCH(admin(QString::fromUtf8(QTest::currentDataTag())).ending(), expected);

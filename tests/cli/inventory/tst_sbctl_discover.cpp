@@ -51,7 +51,7 @@ private Q_SLOTS:
         QCOMPARE(admin(discovery({u"-o"_s, u"json"_s})).json()[u"status"].toString(), u"queued"_s);
     }
 
-    void aTerminalWaitsForAnAgent()
+    void discoveryInTerminalWaitsForAgentAndPrintsResult()
     {
         Terminal terminal(programPath(u"sbctl"_s), discovery(),
                           m_fixture->environmentOf(u"admin"_s));

@@ -131,7 +131,7 @@ private Q_SLOTS:
         VERIFY_MATCH(developer(change + u"typo:shop/db"_s).ending(), u"“typo”.* as %3A"_s);
     }
 
-    void theFormOffersAndChecksKeys()
+    void requestFormListsKnownKeysAndWarnsAboutUnknownOnes()
     {
         const auto form = open(u"developer"_s, u"request"_s);
         for (const auto &[question, typedAnswer] :
@@ -353,7 +353,7 @@ private Q_SLOTS:
         VERIFY_MATCH(shown(u"secret show shop/tls"_s), u"due: +Due on .*2097-11-30"_s);
     }
 
-    void changesOutsideAreListedUnlessIgnored()
+    void outsideChangesAreListedUnlessIgnoredOrAcknowledged()
     {
         for (
             const QString &command :
@@ -380,7 +380,7 @@ private Q_SLOTS:
         QCOMPARE(secret(u"shop/tls"_s)[u"outside_changes"], true);
     }
 
-    void revealWarnsIfReadRanAheadOfPendingChange()
+    void revealWarnsIfSecretWasReadBeforePendingChange()
     {
         for (const QString &command : {u"request watch %1"_s, u"reveal %1"_s,
                                        u"run --request %1 --key DB_PASSWORD -- true"_s}) {
@@ -396,7 +396,7 @@ private Q_SLOTS:
     }
 
     /// An earlier test has changed the file by hand.
-    void fileSecretDatesAreShownWithOrEarlier()
+    void fileSecretDatesAreLabeledAsUpperBounds()
     {
         QCOMPARE(admin(u"environment set-watch shop/prod --max-age 20d"_s).exitCode, 0);
         const QString page = shown(u"secret show shop/db"_s).simplified();

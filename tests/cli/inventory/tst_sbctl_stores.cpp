@@ -65,7 +65,7 @@ private Q_SLOTS:
 
     void cleanupTestCase() { m_fixture.reset(); }
 
-    void theListHasEachStoreAndItsProblem()
+    void storeListShowsEachStoreAndAnyProblem()
     {
         const QString list = shown(u"store list"_s);
         VERIFY_MATCH(list, uR"(vault +eu +\d +0 +kv +1 h)"_s);
@@ -220,7 +220,7 @@ private Q_SLOTS:
         QVERIFY(!shown(u"doctor"_s).contains(u"bypass"));
     }
 
-    void aNewDefaultMountIsReportedAndConfirmed()
+    void changedDefaultMountCausesWarningUntilConfirmed()
     {
         QCOMPARE(admin(u"agent revoke plain"_s).exitCode, 0);
         QVERIFY(!shown(u"doctor"_s).contains(u"default mount"));
@@ -248,7 +248,7 @@ private Q_SLOTS:
         QVERIFY(!shown(u"doctor"_s).contains(u"default mount"));
     }
 
-    void onlyAStoreWithoutAgentsIsForgotten()
+    void storeCanBeForgottenOnlyIfNoAgentServesIt()
     {
         VERIFY_MATCH(admin(u"store forget file"_s).ending(), u"^6 .*“local” still serves"_s);
         QCOMPARE(admin(u"agent revoke local"_s).exitCode, 0);
@@ -324,7 +324,7 @@ private Q_SLOTS:
         }
     }
 
-    void anAgentCreatedForAnAliasMustBeReplaced()
+    void aliasCannotBeDroppedUntilItsAgentIsRevoked()
     {
         const auto start = [&](const QString &agent, const QString &name) {
             m_agents[agent] =

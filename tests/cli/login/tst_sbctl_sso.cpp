@@ -183,7 +183,7 @@ private Q_SLOTS:
         QVERIFY(!QByteArray(terminal.shown()).contains(code));
     }
 
-    void serverWithoutAProviderIsReported()
+    void ssoLoginFailsIfServerHasNoIdentityProvider()
     {
         ProgramFixture plain;
         plain.startServer();

@@ -26,7 +26,7 @@ private Q_SLOTS:
     void theRequesterIsWarnedThatNobodyCanApprove();
     void valuesAreReadFromFileAndStdin();
     void approvedReadIsRevealedOnceToRequester();
-    void oddKeysAreRevealed();
+    void revealHandlesBlankAndControlCharactersInKeyNames();
     void revealWritesValueToPrivateFile();
     void timedAccessAllowsRepeatedRevealsUntilEnded();
     void requestsCanBeRejectedAndCancelled();
@@ -34,7 +34,7 @@ private Q_SLOTS:
     void agentsCanBeCreatedListedAndRevoked();
     void discoveredSecretsAreListed();
     void watchReportsTheOutcome();
-    void scriptsOfTheFirstReleaseWork();
+    void scriptsWrittenForFirstReleaseStillWork();
     void passwordChangeAndLogoutEndSession();
 
     void cleanupTestCase() { m_fixture.reset(); }
@@ -181,7 +181,7 @@ void TestSbctl::approvedReadIsRevealedOnceToRequester()
 }
 
 /// Provider keys may have any name. No name makes the read fail or moves the terminal's cursor.
-void TestSbctl::oddKeysAreRevealed()
+void TestSbctl::revealHandlesBlankAndControlCharactersInKeyNames()
 {
     QFile file(m_fixture->programs.filePath(u"cli-odd"_s));
     QVERIFY(file.open(QIODevice::WriteOnly));
@@ -432,7 +432,7 @@ void TestSbctl::watchReportsTheOutcome()
     QVERIFY2((watched.out + watched.error).contains("failed"), watched.out.constData());
 }
 
-void TestSbctl::scriptsOfTheFirstReleaseWork()
+void TestSbctl::scriptsWrittenForFirstReleaseStillWork()
 {
     QTemporaryDir place;
     QProcessEnvironment environment = m_fixture->environmentOf(u"script"_s);

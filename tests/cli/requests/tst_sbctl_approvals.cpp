@@ -119,7 +119,7 @@ private Q_SLOTS:
         QVERIFY2(left.contains("Which?") && !left.contains("Live."), left.constData());
     }
 
-    void aColleagueIsWarnedOfTheRequestersAccess()
+    void userEnteringValueIsWarnedThatRequesterHasTimedAccess()
     {
         const QString admin = u"admin"_s;
         piped(admin, u"workflow create hours --max-access 4h"_s);
@@ -213,7 +213,7 @@ private Q_SLOTS:
         QVERIFY(!QByteArray(scripted.out + scripted.error).contains("Objection"));
     }
 
-    void deleteOptionStillAsksAboutAComment()
+    void approveWithDeleteFlagStillPromptsIfRequestHasComment()
     {
         carryOut(submit(u"patch file retired --generate K"_s));
         const QString id = tried(u"developer"_s, u"delete retired --reason old -o json"_s)
@@ -302,7 +302,7 @@ private Q_SLOTS:
         }
     }
 
-    void aShortenedGrantIsReportedAndListedWithItsLastDay()
+    void addingEndDateToPermanentGrantWarnsAndListShowsDate()
     {
         const QString admin = u"admin"_s;
         piped(admin, u"user add ana@example.org"_s);

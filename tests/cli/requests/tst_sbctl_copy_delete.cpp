@@ -160,7 +160,7 @@ private Q_SLOTS:
             QVERIFY(!written.contains(form));
     }
 
-    void namedKeysAreCopiedAndOthersStay()
+    void copyingSelectedKeysLeavesOtherKeysUnchanged()
     {
         VERIFY_MATCH(copy(u"shop/db shop/cache PORT --not-before \"in 2h\" --due 90d"_s).ending(),
                      u"(?s)^0 .*“PORT” looks like.*If the destination key already has that type"_s);
@@ -220,7 +220,7 @@ private Q_SLOTS:
         QCOMPARE(reveals(), before);
     }
 
-    void anEarlierReadCanBeUsed()
+    void copyCanUseExistingReadRequest()
     {
         QCOMPARE(developer(u"request read file shop/db --key USER --reason x"_s).exitCode, 0);
         const QString option = u" --reason x --request "_s + newestId();
@@ -281,7 +281,7 @@ private Q_SLOTS:
                      u"^1 .*This is an ARN. Use the name"_s);
     }
 
-    void lostInnerFieldsGetANote()
+    void copyThatRemovesNestedFieldsAddsNote()
     {
         store(u"shop/part"_s, {{u"DB"_s, QJsonObject{{u"user"_s, 1}}}});
         store(u"shop/whole"_s, {{u"DB"_s, QJsonObject{{u"user"_s, 2}, {u"host"_s, 3}}}});
@@ -327,7 +327,7 @@ private Q_SLOTS:
         QCOMPARE(reveals(), before);
     }
 
-    void ctrlCAtAQuestionWithdrawsTheRead()
+    void ctrlCAtCopyPromptWithdrawsReadRequest()
     {
         Terminal terminal(programPath(u"sbctl"_s),
                           QProcess::splitCommand(u"copy shop/db ticket/new USER --reason OPS-1"_s),
@@ -354,7 +354,7 @@ private Q_SLOTS:
                      u"Warning: Skipped .*“LARGE”"_s);
     }
 
-    void aPersonIsAskedBeforeATypeChanges()
+    void copyPromptsIfValueTypeMayChange()
     {
         QCOMPARE(developer(u"request read file shop/db --reason x"_s).exitCode, 0);
         const QString id = newestId();
@@ -455,7 +455,7 @@ private Q_SLOTS:
     }
 
     /// The last one, because names without a store mean something else beside a second store.
-    void aCopiedKeyReplacesAWholeSecret()
+    void copyWithWholeValueFlagReplacesEntireSecret()
     {
         AwsSecretsServer aws;
         aws.put(u"shop/key"_s, R"({"key": "old", "id": "old"})");

@@ -134,7 +134,7 @@ private Q_SLOTS:
         QCOMPARE(requests().size(), 0);
     }
 
-    void aValueIsChangedAndRead()
+    void valueCanBeChangedAndReadBackInteractively()
     {
         const auto change = open(m_developer, u"change shop/db PASSWORD"_s);
         QVERIFY2(typeAtPrompt(*change, "Value for PASSWORD: ", "new-valeu") &&
@@ -188,7 +188,7 @@ private Q_SLOTS:
         QCOMPARE(requests().at(0)[u"reject_reason"].toString(), u"misspelt"_s);
     }
 
-    void aConfirmedWarningIsNotRepeated()
+    void warningIsNotRepeatedAfterUserConfirmsIt()
     {
         for (const QString &secrets : {u"shop/new"_s, u"shop/one --also shop/two"_s}) {
             const auto change =
@@ -381,7 +381,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->runLine(m_approver, u"approve "_s + link).exitCode, 0);
     }
 
-    void aVotesCommentKeepsItsLines()
+    void multilineApprovalCommentIsShownAsQuotedBlock()
     {
         QCOMPARE(
             m_fixture->runLine(m_developer, u"request read file shop/db --reason x"_s).exitCode, 0);

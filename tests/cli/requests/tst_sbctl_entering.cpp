@@ -47,7 +47,7 @@ private Q_SLOTS:
 
     void cleanupTestCase() { m_site.reset(); }
 
-    void everyBadValueIsCaught_data()
+    void eachKindOfValueProblemTriggersWarningAndPrompt_data()
     {
         QTest::addColumn<QByteArray>("value");
         QTest::addColumn<QByteArray>("finding");
@@ -75,7 +75,7 @@ private Q_SLOTS:
             "certificate expires soon");
     }
 
-    void everyBadValueIsCaught()
+    void eachKindOfValueProblemTriggersWarningAndPrompt()
     {
         QFETCH(QByteArray, value);
         QFETCH(QByteArray, finding);
@@ -123,7 +123,7 @@ private Q_SLOTS:
         QCOMPARE(stored(u"/shop/dev/B"_s), "b "_ba);
     }
 
-    void aCorrectionIsCheckedToo()
+    void correctedValueIsAlsoCheckedForProblems()
     {
         const QString id =
             m_site->json(u"change /shop/prod/A --generate value --reason x"_s)[u"id"].toString();
@@ -190,7 +190,7 @@ private Q_SLOTS:
         QCOMPARE(stored(u"/shop/dev/ONE"_s) + stored(u"/shop/dev/TWO"_s), "plainplain"_ba);
     }
 
-    void jsonIsOnlyCreatedAfterAWarning()
+    void creatingJsonParameterCausesWarning()
     {
         const QString warning = u"creates a JSON object"_s;
         const QString line = u"change params:/shop/dev/NEW --generate TOKEN --reason x --wait"_s;
@@ -227,7 +227,7 @@ private Q_SLOTS:
         QVERIFY2(!QByteArray(change->shown()).contains("has no key"), change->shown());
     }
 
-    void aMissingSlashIsRefusedBeforeAnyPrompt()
+    void nameWithoutLeadingSlashIsRejectedBeforeAnyPrompt()
     {
         const auto change = m_site->open(u"change params:shop/dev/A"_s);
         QVERIFY2(change->exitCode() == 1 && change->has("“/shop/dev/A”"), change->shown());

@@ -103,7 +103,7 @@ private Q_SLOTS:
         QVERIFY(m_site->parameters.versions(u"/shop/prod/DB_USER"_s).empty());
     }
 
-    void jsonOutputIsTheFirstRequestOfTheFullSet()
+    void folderChangePrintsFirstRequestAndSetSizeAsJson()
     {
         const QJsonObject first = m_site->json(u"change /shop/dev/ --reason x --generate NEW "
                                                u"--env-file "_s +
@@ -115,7 +115,7 @@ private Q_SLOTS:
         QCOMPARE(stored(u"/shop/dev/NEW"_s).size(), 32);
     }
 
-    void aSingleKeyMakesAnOrdinaryRequest()
+    void folderChangeWithOneKeyCreatesRequestWithoutSet()
     {
         const QJsonObject done =
             m_site->json(u"change /shop/dev/ --generate a --reason x --wait"_s);
@@ -327,7 +327,7 @@ private Q_SLOTS:
         QCOMPARE(stored(u"/shop/dev/A"_s), "fits"_ba);
     }
 
-    void aCorrectionReplacesOneMember()
+    void correctionReplacesOnlyOneRequestInSet()
     {
         const QString id = m_site
                                ->json(u"change /shop/prod/ --generate DB_USER --generate "
@@ -352,7 +352,7 @@ private Q_SLOTS:
         QCOMPARE(stored(u"/shop/prod/DB_PASSWORD"_s), "fixed"_ba);
     }
 
-    void aCorrectionAcceptsTheSubmittedName()
+    void correctionAcceptsKeyNameAsOriginallyTyped()
     {
         const QString id = changeOfTwo(u"/shop/prod/"_s, u"DB_USER"_s, u"DB_PASSWORD"_s);
         VERIFY_MATCH(run(u"request correct %1 --value-file DB_USER=%2"_s.arg(
@@ -363,7 +363,7 @@ private Q_SLOTS:
         QCOMPARE(stored(u"/shop/prod/db-user"_s), "from a file"_ba);
     }
 
-    void correctingReasonListsSetMembersWithOldReason()
+    void correctingReasonPointsToRequestsThatStillHaveOldReason()
     {
         const QString id = changeOfTwo(u"/shop/prod/"_s, u"DB_USER"_s, u"DB_PASSWORD"_s);
         const QString second = m_site->pending().last();
@@ -386,7 +386,7 @@ private Q_SLOTS:
         QVERIFY2(change->has("Each secret needs 2 approvals."), change->shown());
     }
 
-    void aRefusedCorrectionGivesTheStatus()
+    void correctingWithdrawnRequestFailsAndShowsStatus()
     {
         const QString id = changeOfTwo(u"/shop/prod/"_s, u"DB_USER"_s, u"DB_PASSWORD"_s);
         VERIFY_MATCH(run(u"request cancel "_s + id), u"^0 "_s);
@@ -394,7 +394,7 @@ private Q_SLOTS:
                      u"^1 .*status is “withdrawn”"_s);
     }
 
-    void aHalfFailedUndoCanBeFinished()
+    void partiallyFailedSetUndoCanBeRetried()
     {
         const QString id = changeOfTwo(u"/shop/pair/"_s, u"A"_s, u"B"_s);
         VERIFY_MATCH(run(u"request watch "_s + id), u"^0 "_s);
@@ -504,7 +504,7 @@ private Q_SLOTS:
         QCOMPARE(statusesOf(newestSet()), u"executed executed"_s);
     }
 
-    void aRejectedReadWithdrawsTheOthers()
+    void runWithdrawsRemainingReadsIfOneIsRejected()
     {
         const auto command = m_site->open(
             u"run --secret /shop/prod/ --key DB_USER --key API_URL --reason x -- echo started"_s);
@@ -566,7 +566,7 @@ private Q_SLOTS:
         QCOMPARE(stored(u"/many/50/P50"_s), "new"_ba);
     }
 
-    void namesAreMatchedExactlyWithoutListPermission()
+    void userWithoutListPermissionMustGiveExactNames()
     {
         runSql(m_site->sbctl.programs.databaseUrl(),
                "UPDATE roles SET permissions = permissions - 'secret.list' "

@@ -120,7 +120,7 @@ private Q_SLOTS:
 
     void cleanupTestCase() { m_site.reset(); }
 
-    void commentsAreSeenBeforeTheVote_data()
+    void commentsAreShownToApproverBeforeVoting_data()
     {
         QTest::addColumn<QJsonObject>("row");
         QFile file(qEnvironmentVariable("SB_SOURCE_DIR") +
@@ -132,7 +132,7 @@ private Q_SLOTS:
             QTest::newRow(qPrintable(row[u"name"].toString())) << row.toObject();
     }
 
-    void commentsAreSeenBeforeTheVote()
+    void commentsAreShownToApproverBeforeVoting()
     {
         QFETCH(const QJsonObject, row);
         const QString kind = row[u"kind"].toString();
@@ -181,7 +181,7 @@ private Q_SLOTS:
         }
     }
 
-    void commentOnAnApprovedMemberIsShownBeforeTheLastVote()
+    void commentOnApprovedRequestInSetIsShownBeforeFinalVote()
     {
         const QStringList ids = m_site->changeTogether({freshName(), freshName()});
         m_site->run("admin", u"approve "_s + ids[0]);
@@ -194,7 +194,7 @@ private Q_SLOTS:
         withdraw(ids);
     }
 
-    void newCommentOnAnApprovedMemberStopsTheLastVote()
+    void newCommentOnApprovedRequestInSetRequiresReconfirmation()
     {
         m_site->fixture.login(u"approver"_s);
         for (const QString &command : {u"approve "_s, u"request emergency --reason down "_s}) {

@@ -154,7 +154,7 @@ private Q_SLOTS:
         }
     }
 
-    void aReadWritesTheExactValueEvenIfTheKeysAreUnknown_data()
+    void readOutputsExactValueEvenIfKeysAreUnknown_data()
     {
         QTest::addColumn<QString>("store");
         QTest::addColumn<QByteArray>("content");
@@ -181,7 +181,7 @@ private Q_SLOTS:
         QTest::newRow("-o env") << hidden << "abc"_ba << u"-o env"_s << "value='abc'\n"_ba;
     }
 
-    void aReadWritesTheExactValueEvenIfTheKeysAreUnknown()
+    void readOutputsExactValueEvenIfKeysAreUnknown()
     {
         QFETCH(QString, store);
         QFETCH(QByteArray, content);
@@ -204,7 +204,7 @@ private Q_SLOTS:
         QCOMPARE(file.readAll(), expected);
     }
 
-    void keyNameIsPrintedInTerminalByRevealAndForOtherStores()
+    void keyNameIsPrintedForTerminalsRevealCommandAndOtherStores()
     {
         m_unreported->put(u"/new/plain"_s, "s3cret");
         const auto terminal = open(u"read unreported:/new/plain --reason x --yes"_s);
@@ -240,7 +240,7 @@ private Q_SLOTS:
         QTRY_COMPARE(m_parameters->content(u"/shop/dev/TOKEN"_s).size(), 30);
     }
 
-    void ssmTypeNamesSuggestAwsParams()
+    void usingSsmAsStoreTypeSuggestsAwsParams()
     {
         for (const QString &line : {u"request read %1 /shop/dev/TOKEN --reason x"_s,
                                     u"job discover %1"_s, u"agent create for-%1 --provider %1"_s}) {
@@ -300,7 +300,7 @@ private Q_SLOTS:
             QVERIFY(!outputOf(line).contains(u"start with a slash"_s));
     }
 
-    void protectingAFolderLeavesLongerNamesAlone()
+    void protectingFolderDoesNotAffectSiblingWithSamePrefix()
     {
         const QString email = value("SELECT email FROM users WHERE email LIKE 'approver%'");
         VERIFY_MATCH(outputOf(u"protect /shop/prod --yes --approver "_s + email), u"^0 "_s);

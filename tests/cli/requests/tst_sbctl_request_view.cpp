@@ -404,7 +404,7 @@ private Q_SLOTS:
         }
     }
 
-    void approversSeeDurationRemovalAndLink()
+    void approverSeesAccessDurationKeyRemovalAndValueLinkWarning()
     {
         const QString admin = u"admin"_s;
         const QString approver = u"approver"_s;
@@ -535,7 +535,7 @@ policies: [{name: hours, workflow: hours, selector: {secret_ref_prefix: test/hou
         QCOMPARE(QJsonDocument::fromJson(arrived.readAll())[u"K"], u"one\ntwo\n"_s);
     }
 
-    void eachWarningHasItsLevelAfterAChangeOfRules()
+    void jsonHasLevelAndTextForEachWarningAfterRuleChange()
     {
         const QString id = submit(u"patch file test/moved/a --remove OLD"_s);
         piped(u"admin"_s, u"workflow create moved --min-approvers 2"_s);

@@ -232,7 +232,7 @@ private Q_SLOTS:
                  again.error.constData());
     }
 
-    void aPipelineGetsKeysOfTwoSecrets()
+    void runInPipelineInjectsKeysFromTwoSecretsOnlyIfApproved()
     {
         QFile file(m_fixture->programs.filePath(u"mail"_s));
         QVERIFY(file.open(QIODevice::WriteOnly));

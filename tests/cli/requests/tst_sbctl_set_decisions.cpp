@@ -143,7 +143,7 @@ private Q_SLOTS:
         QVERIFY(m_site->run("developer", u"request watch "_s + ids[0]).out.endsWith("executed\n"));
     }
 
-    void memberCorrectedDuringTheQuestionNeedsItsOwnVote()
+    void requestCorrectedDuringPromptNeedsSeparateApproval()
     {
         const QStringList names = freshNames(2);
         const QStringList ids = m_site->changeTogether(names);
@@ -181,7 +181,7 @@ private Q_SLOTS:
         QCOMPARE(m_site->states(ids), u"done done done done done"_s);
     }
 
-    void namingSeveralMembersOnlyApprovesThose()
+    void onlyRequestsNamedOnCommandLineAreApproved()
     {
         const QStringList ids = m_site->changeTogether(freshNames(3));
         const auto terminal = m_site->open("approver", u"approve %1 %2"_s.arg(ids[0], ids[2]));

@@ -74,7 +74,7 @@ private Q_SLOTS:
 
     void cleanupTestCase() { m_site.reset(); }
 
-    void endingAccessCoversMembersThatHaveNotStarted()
+    void endAccessAlsoClosesUnrevealedRequestsInSet()
     {
         for (const auto &[person, status] :
              {std::pair("developer", u"cancelled"_s), {"approver", u"rejected"_s}}) {
@@ -90,7 +90,7 @@ private Q_SLOTS:
         }
     }
 
-    void endingAccessWorksThroughASetOfRepeatReveals()
+    void endAccessOnRepeatRevealAlsoEndsOriginalAccess()
     {
         const QStringList names = freshNames(3);
         reveal(timedReads(names));
@@ -116,7 +116,7 @@ private Q_SLOTS:
         QCOMPARE(runningCount(), before - 3);
     }
 
-    void listOnlyCountsRunningAccess()
+    void listWithRunningFlagCountsOnlyActiveAccessInSet()
     {
         const QStringList names = freshNames(5);
         const QStringList ids = timedReads(names);
@@ -187,7 +187,7 @@ private Q_SLOTS:
         QVERIFY(!shownTo("admin", review + urgent[1]).contains(u"own review"));
     }
 
-    void resultsKeepTheAgentsNotes()
+    void watchOutputForSetIncludesAgentNotes()
     {
         const QStringList ids = m_site->changeTogether(freshNames(1) << u"/shop/prod/NEW"_s);
         VERIFY_MATCH(shownTo("approver", u"approve --set --yes "_s + ids[0]),
@@ -239,7 +239,7 @@ private Q_SLOTS:
         QCOMPARE(terminal->exitCode(), 4);
     }
 
-    void firstApproverLearnsThatAnotherIsNeeded()
+    void approveReportsThatAnotherApprovalIsNeeded()
     {
         m_site->run("admin", u"workflow update standard --min-approvers 2"_s);
         const QStringList ids = m_site->changeTogether(freshNames(2));

@@ -121,7 +121,7 @@ private Q_SLOTS:
     }
 
     /// A reader that closes the pipe is not an error. A full disk is.
-    void closedPipeIsIgnoredButFullDiskOrLostSecretFails_data()
+    void outputErrorFailsCommandUnlessClosedPipeLosesNoSecret_data()
     {
         QTest::addColumn<QString>("command");
         QTest::addColumn<int>("exitCode");
@@ -138,7 +138,7 @@ private Q_SLOTS:
             << u"\"$0\" token create admin@secret-broker.dev x | true"_s << 1 << true;
     }
 
-    void closedPipeIsIgnoredButFullDiskOrLostSecretFails()
+    void outputErrorFailsCommandUnlessClosedPipeLosesNoSecret()
     {
         QFETCH(QString, command);
         QFETCH(int, exitCode);

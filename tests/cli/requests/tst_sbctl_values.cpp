@@ -128,7 +128,7 @@ private Q_SLOTS:
         }
     }
 
-    void misspelledKeySucceedsWithNeedsAttentionNote()
+    void patchWithMisspelledKeySucceedsButIsFlagged()
     {
         store(u"db"_s, {{u"PASSWORD"_s, u"old"_s}});
         const QString id = idOf(request(u"patch file db --value-stdin PASWORD"_s, "new"));
@@ -198,7 +198,7 @@ private Q_SLOTS:
             QCOMPARE(lines.error.contains("value of "_ba + key), key < 'E');
     }
 
-    void terminalPrintsValuesVerbatimUnlessInvisibleCharacters()
+    void terminalQuotesOnlyValuesWithInvisibleCharacters()
     {
         const QString id = readable(
             {{u"A"_s, uR"(Tr0ub4$dor"x\1 ü)"_s}, {u"B"_s, u"a\x1b[2Jb"_s}, {u"C"_s, u"blank "_s}});

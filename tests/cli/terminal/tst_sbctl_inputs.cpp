@@ -235,7 +235,7 @@ private Q_SLOTS:
             run(server, {u"diff"_s, u"-f"_s, file}).error.contains("too old to support due dates"));
     }
 
-    void anOlderServerStillShowsASecret()
+    void secretShowWorksWithOlderServerButOmitsKeys()
     {
         const ScriptedHttpServer server([](const ScriptedRequest &asked) {
             return asked.target.endsWith(workflowId)
@@ -466,7 +466,7 @@ private Q_SLOTS:
                  refused.error.constData());
     }
 
-    void quotedSettingValueIsReported()
+    void quotesAroundServerSettingCauseUsageError()
     {
         const ScriptedHttpServer server([](const ScriptedRequest &) { return ScriptedResponse(); });
         const Run refused = run(server, {u"whoami"_s}, u"SB_SERVER=\"'$SB_SERVER'\""_s);

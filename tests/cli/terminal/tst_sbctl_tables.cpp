@@ -163,10 +163,10 @@ private Q_SLOTS:
     void pipedTablesKeepReleasedFormat();
     void terminalsGetReadableTables_data();
     void terminalsGetReadableTables();
-    void namesReplaceIds();
+    void terminalTablesShowNamesInsteadOfIds();
     void theInboxShowsTheReason();
     void eventsAreReadable();
-    void theAuditTrailIsInSentences();
+    void auditEventsAreShownAsSentences();
     void tableWidthFollowsTerminalOrColumnsVariable();
     void closedPipeDoesNotCauseError_data();
     void closedPipeDoesNotCauseError();
@@ -285,7 +285,7 @@ void TestSbctlTables::terminalsGetReadableTables()
     }
 }
 
-void TestSbctlTables::namesReplaceIds()
+void TestSbctlTables::terminalTablesShowNamesInsteadOfIds()
 {
     const auto hasLine = [&](const QStringList &words, const QStringList &parts) {
         const QStringList lines = linesAtTerminal(words, u"admin"_s, 160);
@@ -363,7 +363,7 @@ void TestSbctlTables::eventsAreReadable()
     QVERIFY2(event.match(lines.last()).hasMatch(), qPrintable(lines.last()));
 }
 
-void TestSbctlTables::theAuditTrailIsInSentences()
+void TestSbctlTables::auditEventsAreShownAsSentences()
 {
     const QString action = u"gitops_app_mapping.create"_s;
     // A sentence goes on in the next line, and loses nothing.

@@ -250,7 +250,7 @@ private Q_SLOTS:
     }
 
     /// Each value can be revealed only once, so a forgotten argument must not do it.
-    void revealWithoutARequestAsksFirst()
+    void revealWithoutRequestIdPromptsForConfirmation()
     {
         const SbctlRun unasked = m_fixture->run(u"developer"_s, {u"reveal"_s});
         QCOMPARE(unasked.exitCode, 2);

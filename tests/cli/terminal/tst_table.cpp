@@ -32,7 +32,7 @@ private Q_SLOTS:
 
     void initTestCase() { sb::core::chooseUtf8(); }
 
-    void theLeastUsefulColumnIsCutFirst()
+    void leastImportantColumnIsDroppedBeforeOthersAreTruncated()
     {
         const std::vector<QStringList> rows{{u"1f0c9a77"_s, u"vault"_s,
                                              u"production/payments/database"_s, u"Ada Lovelace"_s,
@@ -66,7 +66,7 @@ private Q_SLOTS:
         QCOMPARE(firstLine(27), u"NAME PATH"_s);
     }
 
-    void keptWholeColumnIsNeverTruncated()
+    void columnMarkedKeptWholeIsNeverTruncated()
     {
         const QString longName = u"us:payments/production/integrations/stripe"_s;
         const QString text =
@@ -114,7 +114,7 @@ private Q_SLOTS:
         QCOMPARE(cellsOf(lines.at(2).section(u"x\\u001b"_s, 0, 0)), start);
     }
 
-    void textsAreCutBetweenCharacters()
+    void truncationNeverSplitsWideOrCombiningCharacters()
     {
         QCOMPARE(cellsOf(u"日本e\u0301🚨"), 7);
         QCOMPARE(cutAtEnd(u"日本語"_s, 6), u"日本語"_s);

@@ -195,7 +195,7 @@ private Q_SLOTS:
         QVERIFY2(isServing, agent.readAll().constData());
     }
 
-    void aMintedAgentCanLogIn()
+    void agentCreatedInDialogCanLogIn()
     {
         ConsoleFixture fixture;
         fixture.signIn(u"admin"_s);

@@ -139,7 +139,7 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor([&] { return page->panel().shownState() == u"empty"_s; }));
     }
 
-    void accessIsRequestedFromTheListOfSecrets()
+    void readRequestCanBeSubmittedFromSecretList()
     {
         ConsoleFixture fixture;
         const auto agent = fixture.broker.mintAgent();

@@ -254,7 +254,7 @@ private Q_SLOTS:
                      console::InboxPage::View::All);
     }
 
-    void anEmergencyIsRedUntilItsReview()
+    void emergencyApprovalIsShownInRedUntilReviewed()
     {
         ConsoleFixture fixture;
         fixture.broker.sql("UPDATE workflow_definitions SET emergency_role_id = "

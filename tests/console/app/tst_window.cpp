@@ -237,7 +237,7 @@ private Q_SLOTS:
         QCOMPARE(chip->text(), u"Production"_s);
     }
 
-    void theSearchFindsObjects()
+    void commandPaletteFindsUsersSecretsAndRequests()
     {
         ConsoleFixture fixture;
         const test::SeededData data = test::seed(fixture.broker);
@@ -293,7 +293,7 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor([&] { return window.y() == top; }));
     }
 
-    void aFormNoticesThatTheServerIsBack()
+    void formErrorUpdatesWhenServerIsBackOnline()
     {
         test::ProxiedFixture fixture;
         fixture.signIn(u"admin"_s);

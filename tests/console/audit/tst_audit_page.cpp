@@ -181,7 +181,7 @@ private Q_SLOTS:
         QTRY_VERIFY(detailOf(page).contains(u"Approvals needed: 1"_s));
     }
 
-    void anEditIsFoundByKeyboardAndShowsBeforeAndAfter()
+    void keyboardSearchFindsEditEventWithOldAndNewValues()
     {
         ConsoleFixture fixture;
         fixture.broker.sql(
@@ -284,7 +284,7 @@ private Q_SLOTS:
         }
     }
 
-    void eachPermissionShowsOnlyItsOwnTabs()
+    void userSeesOnlyTabsAllowedByTheirPermissions()
     {
         ConsoleFixture fixture;
         fixture.broker.submitPatch();

@@ -112,7 +112,7 @@ private Q_SLOTS:
             "auth.login 1, user_role.grant 2, auth.login 1");
     }
 
-    void aMixedChangeIsNotRed()
+    void partlyWeakeningChangeIsShownAsInfoInsteadOfRed()
     {
         std::vector<AuditEvent> events = eventsOf(u"a protection.weaken 1"_s);
         const auto tones = [&events] {

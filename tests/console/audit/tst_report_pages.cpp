@@ -56,7 +56,7 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor([&] { return exports() == 2; }));
     }
 
-    void ordinaryContentFitsASmallLaptop()
+    void reportColumnsFitSmallLaptopScreen()
     {
         ConsoleFixture fixture;
         fixture.broker.sql("UPDATE workflow_definitions SET emergency_role_id = "
@@ -111,7 +111,7 @@ private Q_SLOTS:
         QVERIFY(note->isVisible() && note->text().contains(u"Enter a date like"));
     }
 
-    void theTrailIsFilteredByASecret()
+    void auditTrailCanBeFilteredBySecret()
     {
         ConsoleFixture fixture;
         const QString id = fixture.broker.submitRead();

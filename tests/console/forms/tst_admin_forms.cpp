@@ -83,7 +83,7 @@ class TestAdminForms : public QObject
 
 private Q_SLOTS:
 
-    void aPolicyIsMadeWithItsWorkflowAndApprovers()
+    void policyFormAlsoCreatesWorkflowAndGrantsApproverRole()
     {
         ConsoleFixture fixture;
         fixture.addRole(u"security"_s, R"(["secret.approve","secret.list"])");
@@ -281,7 +281,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.count("user_roles WHERE scope <> '{}'"), 1);
     }
 
-    void suppliedValueCountsAsKnownToSupplierNotRequester()
+    void enteredValueCountsAsKnownOnlyToUserWhoEnteredIt()
     {
         ConsoleFixture fixture;
         const QString id =

@@ -181,7 +181,7 @@ private Q_SLOTS:
         QTRY_VERIFY(dialog.height() >= first + 300);
     }
 
-    void dialogsFitSupportKeyboardAndIgnoreMouseWheel()
+    void everyDialogFitsScreenWorksByKeyboardAndIgnoresMouseWheel()
     {
         test::ConsoleFixture fixture;
         fixture.window().resize(1280, 700);

@@ -66,7 +66,7 @@ class TestIntegrations : public QObject
 
 private Q_SLOTS:
 
-    void withoutGitopsThereIsNoPage()
+    void integrationsPageIsHiddenIfGitopsIsDisabled()
     {
         ConsoleFixture fixture;
         fixture.signIn(u"admin"_s);

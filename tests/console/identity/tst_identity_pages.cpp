@@ -46,7 +46,7 @@ class TestIdentityPages : public QObject
 
 private Q_SLOTS:
 
-    void aListInADialogReportsAFailedExport()
+    void failedListExportShowsErrorInsideDialog()
     {
         ConsoleFixture fixture;
         fixture.signIn(u"developer"_s);

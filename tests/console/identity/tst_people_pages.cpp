@@ -55,7 +55,7 @@ class TestPeoplePages : public QObject
 
 private Q_SLOTS:
 
-    void aRoleIsMadeChangedAndDeleted()
+    void roleCanBeCreatedEditedAndDeleted()
     {
         ConsoleFixture fixture;
         fixture.signIn(u"admin"_s);
@@ -106,7 +106,7 @@ private Q_SLOTS:
         QTRY_COMPARE(page->notice(), u"Role “release” removed. This affects no users yet."_s);
     }
 
-    void aConcurrentChangeIsReported()
+    void roleFormWarnsBeforeOverwritingConcurrentEdit()
     {
         ConsoleFixture fixture;
         const Reply made = fixture.broker.post(u"/api/v1/roles"_s, u"admin"_s,

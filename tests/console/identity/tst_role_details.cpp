@@ -212,7 +212,7 @@ private Q_SLOTS:
         QTRY_VERIFY(test::selectedRowIn(page).contains(u"nobody"));
     }
 
-    void revokingAGrantMentionsTheRemainingGroup()
+    void revokingGrantWarnsIfUserKeepsRoleThroughGroup()
     {
         ConsoleFixture fixture;
         addLeads(fixture);
@@ -245,7 +245,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.count("user_roles WHERE from_group"), 0);
     }
 
-    void aWiderGrantOffersTheIntendedScope()
+    void grantFormOffersToRestoreExistingNarrowerScope()
     {
         ConsoleFixture fixture;
         fixture.addRole(u"leads"_s, R"(["secret.approve"])");

@@ -117,7 +117,7 @@ private Q_SLOTS:
         QCOMPARE(test::detailIn(page, u"ID"_s), vault.argumentOf(database).left(36));
     }
 
-    void onlyEnterLooksUpTheKeysOfAllEnvironments()
+    void keysOfOtherEnvironmentsAreFetchedOnlyOnPressingEnter()
     {
         ConsoleFixture fixture;
         test::PlayedVault vault = environmentsIn(fixture);
@@ -251,7 +251,7 @@ private Q_SLOTS:
         QCOMPARE(rowsIn(page).last(), u"<b>x<, b>"_s);
     }
 
-    void aMinimumAgeIsLabeledAsSuch()
+    void inexactValueAgeIsLabeledAsLowerBound()
     {
         ConsoleFixture fixture;
         test::PlayedVault vault = shopIn(fixture);
@@ -357,7 +357,7 @@ private Q_SLOTS:
                         u" changed “DB_PASSWORD”. Undone just now."_s);
     }
 
-    void changeAndReadOpenTheFormForThisSecret()
+    void changeReadAndRotateButtonsPrefillFormWithSecret()
     {
         ConsoleFixture fixture;
         const test::PlayedVault vault = shopIn(fixture);
@@ -462,7 +462,7 @@ private Q_SLOTS:
         }
     }
 
-    void anOlderServerStillListsAndSearches()
+    void secretListAndSearchWorkWithOlderServer()
     {
         test::ProxiedFixture fixture;
         shopIn(fixture);

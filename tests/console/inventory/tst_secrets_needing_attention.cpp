@@ -109,7 +109,7 @@ private Q_SLOTS:
                      u"7 overdue, 7 of which have a pending change."_s);
     }
 
-    void theListIsOrderedByDateFilteredAndExported()
+    void secretListCanBeSortedByDueDateFilteredAndExported()
     {
         ConsoleFixture fixture;
         overdueShopIn(fixture);
@@ -149,7 +149,7 @@ private Q_SLOTS:
                  u"Request 2 &changes"_s);
     }
 
-    void aRuleThatSecretsShareIsShownOnce()
+    void ruleSharedBySeveralSecretsIsShownOnce()
     {
         ConsoleFixture fixture;
         overdueShopIn(fixture);

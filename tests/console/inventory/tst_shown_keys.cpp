@@ -84,7 +84,7 @@ class TestShownKeys : public QObject
 
 private Q_SLOTS:
 
-    void anApproverSeesAMisspeltKeyAsSoonAsTheAgentHasChecked()
+    void approverSeesMisspelledKeyWarningOnceKeyCheckFinishes()
     {
         ConsoleFixture fixture;
         test::PlayedVault vault = shopIn(fixture);
@@ -218,7 +218,7 @@ private Q_SLOTS:
         }
     }
 
-    void theFormOffersKeysAndWarnsBeforeSending()
+    void requestFormSuggestsKeysAndWarnsAboutUnknownNames()
     {
         ConsoleFixture fixture;
         test::PlayedVault vault = shopIn(fixture);
@@ -317,7 +317,7 @@ private Q_SLOTS:
         QVERIFY(!sent.contains("DB_USER") && !sent.contains("canary"));
     }
 
-    void lockWipesHiddenValueAndKeyNameIsNotTrimmed()
+    void keyEditorWipesHiddenValueAndKeepsSpaceInKeyName()
     {
         using Kind = console::KeyRow::Kind;
         console::KeyValueEditor keys;

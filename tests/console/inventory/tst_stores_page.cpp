@@ -45,7 +45,7 @@ class TestStoresPage : public QObject
 
 private Q_SLOTS:
 
-    void discoverNowReachesThisStoreAndShowsTheResult_data()
+    void discoverNowRunsOnlyOnSelectedStoreAndShowsResult_data()
     {
         QTest::addColumn<QString>("name");
         QTest::addColumn<QString>("title");
@@ -53,7 +53,7 @@ private Q_SLOTS:
         QTest::newRow("without a name") << QString() << u"Vault (unnamed)"_s;
     }
 
-    void discoverNowReachesThisStoreAndShowsTheResult()
+    void discoverNowRunsOnlyOnSelectedStoreAndShowsResult()
     {
         QFETCH(QString, name);
         QFETCH(QString, title);
@@ -78,7 +78,7 @@ private Q_SLOTS:
         QTRY_VERIFY(test::sectionIn(page, u"jobs"_s).endsWith(u"No jobs."_s));
     }
 
-    void canToggleDiscoveryConfirmMountAndForgetStore()
+    void adminCanToggleDiscoveryConfirmMountAndForgetStore()
     {
         ConsoleFixture fixture;
         test::PlayedVault vault(fixture.broker);

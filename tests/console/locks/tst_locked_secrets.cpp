@@ -118,7 +118,7 @@ private Q_SLOTS:
 
     void cleanupTestCase() { m_fixture.reset(); }
 
-    void keyIsReusedAndReplacingOrRemovingLockAsksFirst()
+    void locksDialogReusesKeyAndPromptsToReplaceOrRemoveLock()
     {
         QDialog *locks = fixture().openLocks();
         QGuiApplication::clipboard()->clear();
@@ -245,7 +245,7 @@ private Q_SLOTS:
         QCOMPARE(fixture().valueInVault(ref), u"old"_s);
     }
 
-    void repeatedAttemptSendsTheSameOrder()
+    void retryResendsSameSignedOrderUnlessValueChanged()
     {
         const QString ref = newRef();
         SubmitRequestDialog *form = fixture().openForm(ref);
@@ -417,7 +417,7 @@ private Q_SLOTS:
         QVERIFY(!buttonOf(dialog).isVisible());
     }
 
-    void undoIsNotSignedBeforeItsChangeIsShown()
+    void undoCannotBeSignedUntilOriginalChangeHasLoaded()
     {
         const QString ref = newRef();
         const QString change = changeByCarl(ref);
@@ -450,7 +450,7 @@ private Q_SLOTS:
         SB_TRY_CONTAINS(orderIn(undo, u"undoneOrder"_s), ref + u" for dora"_s);
     }
 
-    void undoOfChangeSignedWithOldKeyIsSentAndStored()
+    void changeSignedWithOldKeyCanBeUndone()
     {
         const QString ref = newRef();
         const QString change = changeByCarl(ref);

@@ -182,7 +182,7 @@ private Q_SLOTS:
         checkLayout(form, u"form-lookalike"_s);
     }
 
-    void multiSecretFormSealsLockedAndConfirmsUnlockedValues()
+    void multiSecretFormSealsLockedValuesAndPromptsForOthers()
     {
         console::FormDialog *form = formForSeveral("sealed-canary", "plain-canary");
         LockedFixture::pressSend(form);
@@ -195,7 +195,7 @@ private Q_SLOTS:
         QVERIFY(!fixture().hasReachedServer("sealed-canary"));
     }
 
-    void noValueIsSentBeforeTheServerReportsLocks_data()
+    void noValueIsSentUntilLockCheckSucceeds_data()
     {
         QTest::addColumn<QString>("kind");
         QTest::newRow("one secret") << u"one"_s;
@@ -203,7 +203,7 @@ private Q_SLOTS:
         QTest::newRow("form for several") << u"several"_s;
     }
 
-    void noValueIsSentBeforeTheServerReportsLocks()
+    void noValueIsSentUntilLockCheckSucceeds()
     {
         QFETCH(QString, kind);
         removeLockFile();
@@ -348,7 +348,7 @@ private Q_SLOTS:
         QTRY_VERIFY(fixture().hasReachedServer("asked-canary"));
     }
 
-    void valueLinkIsRefusedIfLockedAndConfirmedOtherwise()
+    void valueLinkIsRefusedForLockedSecretAndPromptsForOthers()
     {
         api::AccessRequest request{.requesterId = fixture().session().user().id,
                                    .status = api::RequestStatus::Pending,

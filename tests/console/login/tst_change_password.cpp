@@ -95,7 +95,7 @@ private Q_SLOTS:
                  1);
     }
 
-    void cancellingKeepsStoredSession()
+    void cancellingPasswordChangeKeepsStoredSession()
     {
         ConsoleFixture fixture;
         console::ConnectionProfile profile = fixture.store().profiles().front();
@@ -146,7 +146,7 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor([&] { return fixture.session().isSignedIn(); }));
     }
 
-    void decliningSignsOutAndShowsWhy()
+    void decliningRequiredPasswordChangeSignsOutAndShowsReason()
     {
         ConsoleFixture fixture;
         const QPointer<ChangePasswordDialog> dialog = dialogAfterLogin(fixture);

@@ -38,7 +38,7 @@ private Q_SLOTS:
         QVERIFY(!fixture.window().currentPage());
     }
 
-    void aFailedSignInSuggestsTheProvider()
+    void failedPasswordSignInSuggestsIdentityProvider()
     {
         test::ScriptedBroker broker;
         broker.setResponse(

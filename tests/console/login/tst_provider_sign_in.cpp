@@ -75,7 +75,7 @@ private Q_SLOTS:
         QDesktopServices::unsetUrlHandler(u"http"_s);
     }
 
-    void refusalIsShown()
+    void identityProviderDenialShowsError()
     {
         m_provider.behave({.error = u"access_denied"_s});
         auto *login = m_fixture->dialog<console::LoginDialog>();
@@ -119,7 +119,7 @@ private Q_SLOTS:
         timeout->setInterval(std::chrono::minutes(10));
     }
 
-    void existingAccountAsksForItsPassword()
+    void firstSsoSignInToExistingAccountRequiresPassword()
     {
         m_provider.behave(
             {.person = {{u"sub"_s, u"app-1"_s}, {u"email"_s, u"approver@example.org"_s}}});

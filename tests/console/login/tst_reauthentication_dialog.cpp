@@ -77,7 +77,7 @@ private:
 
 private Q_SLOTS:
 
-    void theVoteContinuesAfterThePassword()
+    void approvalContinuesAfterPasswordIsReentered()
     {
         ConsoleFixture fixture;
         requireFreshVotes(fixture);

@@ -190,7 +190,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.session().state(), Session::State::SignedOut);
     }
 
-    void aNewPasswordNeedsACodeToo()
+    void signInAfterPasswordChangeRequiresSecondFactorCode()
     {
         ConsoleFixture fixture;
         const test::OwnFactor factor = test::enableSecondFactor(fixture.broker, u"developer"_s);

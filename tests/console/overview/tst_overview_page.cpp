@@ -90,7 +90,7 @@ private Q_SLOTS:
     }
 
     /// The demo has such a rule, because it runs without a mail server.
-    void ruleWithoutChannelsIsShownAsInfoOnly()
+    void ruleWithoutNotificationChannelsIsShownAsInfoOnly()
     {
         const api::Workflow workflow{.id = QUuid::createUuid(), .notificationChannels = {}};
         const api::Policy policy{.selector = {{u"environment_type"_s, u"prod"_s}},
@@ -135,7 +135,7 @@ private Q_SLOTS:
                     .contains(u"analytics/prod/"_s));
     }
 
-    void aFindingNamesTheGroupThatLacksApprovers()
+    void overviewNamesRoleThatHasTooFewApprovers()
     {
         ConsoleFixture fixture;
         const test::SampleCompany company(fixture.broker);
@@ -236,7 +236,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.count("audit_events WHERE status = 'denied'"), 0);
     }
 
-    void theRulesAreCheckedOnlyWhenTheyMayHaveChanged()
+    void lintAndCoverageReloadOnlyOnRuleChangeOrRefresh()
     {
         test::ProxiedFixture fixture;
         console::Page *page = overviewOf(fixture, u"admin"_s);

@@ -118,7 +118,7 @@ private Q_SLOTS:
         QCOMPARE(file.readAll(), shop.broker.get(u"/api/v1/coverage?csv=true"_s, u"ida"_s).body);
     }
 
-    void partlyDefaultCoverageIsLabeledDefaultRule()
+    void coverageIsLabeledDefaultIfReadsOrChangesUseDefaultRule()
     {
         const api::Requirement own{.workflowId = QUuid::createUuid(), .policy = u"own"_s};
         const api::Requirement usual{.workflowId = QUuid::createUuid(), .policy = u"all"_s};
@@ -134,7 +134,7 @@ private Q_SLOTS:
         QCOMPARE(cover({}, {}), u"Refused"_s);
     }
 
-    void mistypedPathsAreCaughtEvenIfSavedBeforePreview()
+    void mistypedPathBlocksSaveEvenBeforePreviewLoads()
     {
         CoveredShop shop;
         shop.signIn(u"admin"_s);
@@ -226,7 +226,7 @@ private Q_SLOTS:
         QCOMPARE(shop.broker.count("policy_rules WHERE name = 'shop' AND enabled"), 1);
     }
 
-    void failedDryRunNeedsConfirmationAndShowsEffectAfterSave_data()
+    void savingAfterFailedDryRunNeedsConfirmationAndShowsEffect_data()
     {
         QTest::addColumn<QString>("page");
         QTest::addColumn<QString>("button");
@@ -235,7 +235,7 @@ private Q_SLOTS:
         QTest::newRow("form") << u"policies"_s << u"editPolicy"_s;
     }
 
-    void failedDryRunNeedsConfirmationAndShowsEffectAfterSave()
+    void savingAfterFailedDryRunNeedsConfirmationAndShowsEffect()
     {
         QFETCH(QString, page);
         QFETCH(QString, button);
@@ -310,7 +310,7 @@ private Q_SLOTS:
         QCOMPARE(shop.broker.count("policy_rules WHERE name = 'shop' AND enabled"), 0);
     }
 
-    void storeRenameAndMountChangePreviewWeakening()
+    void previewWarnsIfStoreRenameOrMountChangeWeakensRules()
     {
         CoveredShop shop;
         const QString lax =
@@ -330,7 +330,7 @@ private Q_SLOTS:
         QCOMPARE(shop.broker.count("stores WHERE name = 'eu-1' AND default_mount = 'kv'"), 1);
     }
 
-    void environmentTypeChangePreviewsWeakening()
+    void previewWarnsIfEnvironmentTypeChangeWeakensRules()
     {
         CoveredShop shop;
         const QString id =
@@ -374,7 +374,7 @@ private Q_SLOTS:
                     .contains(u"Covers 2 secrets"_s));
     }
 
-    void everythingOptionProtectsWholeStore()
+    void choosingEverythingAsFolderPreviewsWholeStoreProtection()
     {
         CoveredShop shop;
         shop.signIn(u"admin"_s);
@@ -408,7 +408,7 @@ private Q_SLOTS:
         QCOMPARE(shop.broker.count("protections"), 0);
     }
 
-    void aProtectionIsSummarizedAndRemovedWithItsRule()
+    void protectedFolderIsSummarizedAndDeletingRuleRemovesItsRole()
     {
         CoveredShop shop;
         shop.broker.sql(
@@ -469,7 +469,7 @@ private Q_SLOTS:
                         .contains(u"are not detected"));
     }
 
-    void protectFormPresetsProductionAndAcceptsApprovers()
+    void protectFormPreselectsProductionFromFolderName()
     {
         CoveredShop shop;
         shop.signIn(u"admin"_s);

@@ -55,7 +55,7 @@ private Q_SLOTS:
         m_fixture.reset();
     }
 
-    void aRuleShowsWhoApprovesAndWhere()
+    void rulesPageShowsApproversAndScopeOfEachRule()
     {
         console::ObjectPage *page = rulesFor(u"admin"_s);
         QCOMPARE(page->panel().view().currentSourceRow(), 0);
@@ -109,7 +109,7 @@ private Q_SLOTS:
         QTRY_COMPARE(calls(), before + 4);
     }
 
-    void policyAndWorkflowPermissionsShowOnlyOwnActions()
+    void policyAndWorkflowEditorsSeeOnlyPermittedActions()
     {
         for (const QString &permission : {u"policy.edit"_s, u"workflow.edit"_s}) {
             m_fixture->addRole(permission, "[\"" + permission.toUtf8() + "\"]");

@@ -134,7 +134,7 @@ private Q_SLOTS:
         QVERIFY(test::sectionIn(m_form, u"decided"_s).endsWith(u"applies to 2 secrets."));
     }
 
-    void previewNeverCollapsesWeakeningOrWiderAccess()
+    void previewNeverHidesWeakerRulesOrWiderAccessUnderDetails()
     {
         const console::PreviewResult result =
             console::previewResultOf({.rows = {{{}, {}, {}, true, false, {}, u"weaker"_s},
@@ -146,7 +146,7 @@ private Q_SLOTS:
         QCOMPARE(result.details, (QStringList{u"stricter"_s, u"kept"_s}));
     }
 
-    void thePageShowsOnlyTheHostOfAWebhook()
+    void policyPageShowsOnlyHostOfWebhookUrl()
     {
         auto *page = m_fixture->page<console::TablePage>(u"policies"_s);
         test::chooseRow(page, u"Default rule"_s);
@@ -167,7 +167,7 @@ private Q_SLOTS:
             QVERIFY(table.widthOfTexts(column) <= table.columnWidth(column));
     }
 
-    void protectingWithMixedEffectIsShownAsInfoOnly()
+    void protectionThatIsStricterButAllowsEmergenciesIsShownAsInfo()
     {
         const std::unique_ptr<QDialog> form(
             console::protectFolder(m_fixture->session(), u"analytics/prod/"_s));
@@ -188,7 +188,7 @@ private Q_SLOTS:
             1);
     }
 
-    void promotedRuleIsSavedDirectlyAndAcceptsSuggestedCondition()
+    void outrankedRuleCanBeMovedUpSavedAndGivenSuggestedCondition()
     {
         open(u"newPolicy"_s);
         test::setCondition(m_form, u"secret_ref_prefix"_s, u"shop/prod/"_s);

@@ -104,7 +104,7 @@ class TestRulePages : public QObject
 
 private Q_SLOTS:
 
-    void aWorkflowIsMadeChangedAndDeleted()
+    void workflowCanBeCreatedEditedAndDeleted()
     {
         ConsoleFixture fixture;
         fixture.signIn(u"admin"_s);

@@ -146,7 +146,7 @@ private Q_SLOTS:
             1);
     }
 
-    void editingOnlyTheWorkflowWarnsAboutAMountInThePath()
+    void mountInPathWarningAppearsEvenIfOnlyWorkflowIsEdited()
     {
         RuledCrm crm;
         crm.broker.sql("DELETE FROM policy_rules WHERE name = 'crm'");
@@ -164,7 +164,7 @@ private Q_SLOTS:
         QCOMPARE(crm.rules(), u"kv/crm/ careful 3"_s);
     }
 
-    void editAppliesToRulesNewWorkflowAfterConflict()
+    void retryAfterConflictEditsWorkflowThatRuleNowUses()
     {
         RuledCrm crm;
         crm.addRule("shop", 90);
@@ -202,7 +202,7 @@ private Q_SLOTS:
         QCOMPARE(crm.broker.count("policy_rules WHERE priority = 70"), 1);
     }
 
-    void aWeakeningThatTheFormHasNotShownIsNotSaved()
+    void saveIsRefusedIfRuleBecameWeakeningAfterPreview()
     {
         RuledCrm crm;
         crm.vault.write(u"shop/db"_s, {u"KEY"_s});
@@ -220,7 +220,7 @@ private Q_SLOTS:
         QCOMPARE(crm.rules(), u"crm/ careful 2, shop/ Folder shop/ 1"_s);
     }
 
-    void moveIsSavedAtomically()
+    void policyMoveIsRefusedIfAnotherPriorityChangedConcurrently()
     {
         RuledCrm crm;
         crm.addRule("first", 201);
@@ -257,7 +257,7 @@ private Q_SLOTS:
         QVERIFY(crm.proxy.requests("POST /api/v1/apply").empty());
     }
 
-    void formAsksWhenWorkflowBecomesSharedDuringEdit()
+    void workflowSharedDuringEditRequiresChoiceBeforeSaving()
     {
         RuledCrm crm;
         const auto form = crm.open(u"editPolicy"_s);

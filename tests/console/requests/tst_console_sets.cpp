@@ -147,7 +147,7 @@ private Q_SLOTS:
         QCOMPARE(inbox->notices().shown().tone, console::Tone::Good);
     }
 
-    void membersThatNeedAttentionComeFirstAndUnselected()
+    void setMembersWithWarningsOrCommentsAreListedFirstAndUnselected()
     {
         ConsoleFixture fixture;
         SampleShop shop(fixture.broker);
@@ -174,7 +174,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.count("access_requests WHERE status = 'pending'"), 5);
     }
 
-    void aCorrectedMemberNeedsItsOwnVote()
+    void correctedSetMemberNeedsItsOwnVote()
     {
         ConsoleFixture fixture;
         SampleShop shop(fixture.broker);
@@ -201,7 +201,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.count("sync_jobs WHERE job_type = 'patch'"), 3);
     }
 
-    void seenCommentOnOneMemberDoesNotBlockApprovingSet()
+    void memberDeselectedByCommentCanBeReselectedAndApproved()
     {
         ConsoleFixture fixture;
         SampleShop shop(fixture.broker);
@@ -216,7 +216,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.count("access_requests WHERE status = 'approved'"), 2);
     }
 
-    void anObjectionToAnApprovedMemberStopsTheLastVote()
+    void newCommentOnApprovedSetMemberInterruptsFinalVote()
     {
         test::ProxiedFixture fixture;
         SampleShop shop(fixture.broker);
@@ -268,7 +268,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.proxy.requests("POST /api/v1/requests/").size(), 1U);
     }
 
-    void aPageIsGreenOnlyIfEveryMemberWasWritten()
+    void setOutcomeIsGreenOnlyIfEveryMemberWasWritten()
     {
         ConsoleFixture fixture;
         SampleShop shop(fixture.broker);
@@ -327,7 +327,7 @@ private Q_SLOTS:
         QVERIFY2(!rows.front().contains(u"waiting for"_s), qPrintable(rows.front()));
     }
 
-    void colleaguesVotePausesSetApprovalForReconfirmation()
+    void setApprovalMustBeReconfirmedAfterColleagueVotes()
     {
         test::ProxiedFixture fixture;
         SampleShop shop(fixture.broker);
@@ -367,7 +367,7 @@ private Q_SLOTS:
         QVERIFY(spy.wasDisabled);
     }
 
-    void anUnwrittenSetIsRequestedAgainAsAWhole()
+    void cancelledSetCanBeResubmittedAsAWhole()
     {
         ConsoleFixture fixture;
         SampleShop shop(fixture.broker);
@@ -456,7 +456,7 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::child<QCheckBox>(dialog, u"together"_s)->isChecked());
     }
 
-    void endingAccessAppliesToSetAndReportsRemainingAccess()
+    void endingAccessToSetReportsSecretsThatRemainAccessible()
     {
         test::ProxiedFixture fixture;
         SampleShop shop(fixture.broker);
@@ -506,14 +506,14 @@ private Q_SLOTS:
         QCOMPARE(fixture.proxy.requests("GET /api/v1/requests").size(), before + 1);
     }
 
-    void theFormSubmitsASet_data()
+    void requestFormCanSubmitSeveralSecretsAsOneSet_data()
     {
         QTest::addColumn<bool>("isChange");
         QTest::newRow("changes") << true;
         QTest::newRow("reads") << false;
     }
 
-    void theFormSubmitsASet()
+    void requestFormCanSubmitSeveralSecretsAsOneSet()
     {
         QFETCH(const bool, isChange);
         ConsoleFixture fixture;

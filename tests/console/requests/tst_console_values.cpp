@@ -214,7 +214,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.count("secret_wraps"), 1);
     }
 
-    void aParameterWithoutAKeyGetsThePlainValue()
+    void awsParameterKeyDefaultsToValueAndOtherKeyWarnsAboutJson()
     {
         ConsoleFixture fixture;
         addParameterStore(fixture.broker);

@@ -323,7 +323,7 @@ private Q_SLOTS:
         QVERIFY(!ConsoleFixture::child<QPushButton>(inbox, u"reject"_s)->isVisible());
     }
 
-    void dialogAndDetailKeepRequestDecidedElsewhere()
+    void requestDecidedElsewhereStaysOpenInDialogAndDetailPane()
     {
         ConsoleFixture fixture;
         fixture.broker.addUser(u"zoe"_s, {u"approver"_s});

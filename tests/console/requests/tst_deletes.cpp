@@ -31,7 +31,7 @@ class TestDeletes : public QObject
 
 private Q_SLOTS:
 
-    void aDeleteIsApprovedAndUndone()
+    void secretDeletionCanBeApprovedAndUndone()
     {
         ConsoleFixture fixture;
         test::BrokerFixture &broker = fixture.broker;
@@ -121,7 +121,7 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor([&] { return secret.exists(); }));
     }
 
-    void deleteIsNotSentBeforePreviewOrIfPreviewRefuses()
+    void deleteFormCannotBeSubmittedBeforePreviewOrAfterRefusal()
     {
         ConsoleFixture fixture;
         fixture.broker.sql(test::listedSecret("eu", "kubernetes", "shop/db"));

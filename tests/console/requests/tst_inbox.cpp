@@ -348,7 +348,7 @@ private Q_SLOTS:
         QCOMPARE(core::toText(page->detail().shownId()), id);
     }
 
-    void anEmergencyIsNotGreenBeforeItsReview()
+    void unreviewedEmergencyApprovalIsNotShownAsSuccess()
     {
         const api::AccessRequest request{.status = api::RequestStatus::Executed,
                                          .emergency = api::Emergency()};
@@ -422,7 +422,7 @@ private Q_SLOTS:
         QTRY_VERIFY(factIn(page, u"In an emergency"_s).contains(u"You alerted them"_s));
     }
 
-    void theSearchOpensLinksAndIds()
+    void searchOpensRequestOrSecretFromLinkOrId()
     {
         ConsoleFixture fixture;
         test::PlayedVault vault = shopOf(fixture);
@@ -453,7 +453,7 @@ private Q_SLOTS:
         QTRY_COMPARE(factIn(fixture.window().currentPage(), u"Store"_s), u"Vault · eu-1 · kv"_s);
     }
 
-    void theFirstResultStaysSelectedWhileOthersArrive()
+    void topSearchResultIsSelectedAsMoreResultsArrive()
     {
         console::CommandPalette palette({}, nullptr);
         const auto *list = ConsoleFixture::child<QListWidget>(&palette, u"commands"_s);

@@ -374,7 +374,7 @@ private Q_SLOTS:
             [&] { return noticeTitles.join(u'\n').contains(u"requested a change"_s); }));
     }
 
-    void theRequesterRepliesAndCorrectsTheRequest()
+    void requesterCanReplyToCommentAndCorrectRequest()
     {
         ConsoleFixture fixture;
         fixture.signIn(u"developer"_s);
@@ -431,7 +431,7 @@ private Q_SLOTS:
         QCOMPARE(core::toText(page->detail().shownId()), first);
     }
 
-    void aRemovalIsCorrectedAndUndone()
+    void keyRemovalRequestCanBeCorrectedAndUndone()
     {
         ConsoleFixture fixture;
         fixture.signIn(u"developer"_s);
@@ -472,7 +472,7 @@ private Q_SLOTS:
         QCOMPARE(shown().justification, u"xx"_s);
     }
 
-    void correctionAndDraftKeepTagFilterAndAccessDuration()
+    void tagFilterAndAccessDurationSurviveCorrectionAndDraft()
     {
         ConsoleFixture fixture;
         fixture.broker.sql("UPDATE workflow_definitions SET max_access_seconds = 3600");

@@ -158,7 +158,7 @@ private Q_SLOTS:
         QTRY_COMPARE(inbox->detail().request().justification, u"Hotfix, OPS-823"_s);
     }
 
-    void theEffectIsNotSplitIntoSentences()
+    void approvalEffectIsShownWholeWithoutBoldFirstSentence()
     {
         ConsoleFixture fixture;
         test::SampleCompany company(fixture.broker);
@@ -284,7 +284,7 @@ private Q_SLOTS:
         QVERIFY(votes.back().body.contains("Checked with Dora"));
     }
 
-    void anUnseenWarningStopsOnlyItsRequestInABatch()
+    void unseenWarningBlocksOnlyAffectedRequestInBatch()
     {
         test::ProxiedFixture fixture;
         test::SampleCompany company(fixture.broker);
@@ -444,7 +444,7 @@ private Q_SLOTS:
         }
     }
 
-    void aFailedRolloutIsNotGreen()
+    void failedRolloutIsNotShownAsSuccess()
     {
         ConsoleFixture fixture;
         const test::SampleCompany company(fixture.broker);

@@ -86,7 +86,7 @@ class TestReveal : public QObject
 
 private Q_SLOTS:
 
-    void readWarnsThatValuesMayBeOutdatedByChange()
+    void revealDialogWarnsThatValuesMayBeOutdated()
     {
         ConsoleFixture fixture;
         api::AccessRequest request;
@@ -248,7 +248,7 @@ private Q_SLOTS:
         QVERIFY(!reveal->isVisible());
     }
 
-    void aDatabaseUserIsRequestedAndShown()
+    void databaseUserCanBeRequestedAndAppearsInRequestDetails()
     {
         ConsoleFixture fixture;
         fixture.broker.sql("UPDATE workflow_definitions SET max_access_seconds = 14400");
@@ -271,7 +271,7 @@ private Q_SLOTS:
         savePicture(*page->window(), u"console-database-user"_s);
     }
 
-    void adminFindsDatabaseUserAndConfirmsRemoval()
+    void adminCanFindDatabaseUserAndConfirmItWasRemoved()
     {
         ConsoleFixture fixture;
         fixture.broker.sql("UPDATE workflow_definitions SET max_access_seconds = 14400");
@@ -414,7 +414,7 @@ private Q_SLOTS:
             ConsoleFixture::waitFor([] { return QGuiApplication::clipboard()->text().isEmpty(); }));
     }
 
-    void aValueRevealedElsewhereIsLabeled()
+    void valueAlreadyRevealedElsewhereShowsError()
     {
         ConsoleFixture fixture;
         const QString id = readableRequest(fixture, {{u"A"_s, "a"}});

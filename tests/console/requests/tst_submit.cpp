@@ -311,7 +311,7 @@ private Q_SLOTS:
         }));
     }
 
-    void loadingAgentsKeepsProviderUserHasEdited()
+    void loadingAgentListKeepsProviderOnceUserHasEditedItsFields()
     {
         ConsoleFixture fixture;
         fixture.broker.mintAgent(R"({"provider_type":"file"})");
@@ -361,7 +361,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.value("SELECT environment FROM access_requests"), u"prod"_s);
     }
 
-    void aFinishedRequestCanBeMadeAgain()
+    void requestAgainPrefillsSecretAndKeysButNotValues()
     {
         ConsoleFixture fixture;
         const QString id = fixture.broker.submitPatch(R"({"A":"1","B":"2"})");
@@ -624,7 +624,7 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor([&] { return requestsIn(fixture) == 1; }));
     }
 
-    void onlyInAwsAValueCanReplaceTheWholeSecret()
+    void replaceWholeSecretOptionIsOfferedOnlyForAws()
     {
         ConsoleFixture fixture;
         SubmitRequestDialog *dialog = openDialog(fixture);

@@ -89,7 +89,7 @@ private Q_SLOTS:
         QVERIFY(!console.store().find(id)->isLoginRemembered);
     }
 
-    void anExportOutlivesARestartOfTheServer()
+    void auditExportRetriesAfter503AndSucceeds()
     {
         ScriptedBroker broker;
         ScriptedConsole console(broker.server.url());
@@ -189,7 +189,7 @@ private Q_SLOTS:
     }
 
     /// Version 0.5.0 ignores `Prefer: approvers`.
-    void approversComeFromExplainEndpointOnOlderServer()
+    void approversAreLoadedFromExplainEndpointOnOlderServer()
     {
         const QByteArray one = lists + '/' + test::requestId(0);
         QByteArray pending = test::requestOf(0, "pending");
@@ -276,7 +276,7 @@ private Q_SLOTS:
         QVERIFY(shows(inbox, u"empty"_s));
     }
 
-    void anOverloadedServerIsReportedAndWaitedFor()
+    void offlineBannerIsShownOn503UntilServerRecovers()
     {
         ScriptedBroker broker;
         broker.setResponse("GET /api/v1/events", {.status = 404});

@@ -214,7 +214,7 @@ private Q_SLOTS:
         QCOMPARE(changed.join(u' '), views);
     }
 
-    void ownSubmitAndApproveEventsAreRecognized()
+    void submitAndApproveEventsAreRecognizedAsUsersOwnActions()
     {
         const QUuid user(QString::fromLatin1(test::requestId(1)));
         const QString me = core::toText(user);
@@ -391,7 +391,7 @@ private Q_SLOTS:
         QVERIFY(partialLoads >= 10);
     }
 
-    void onlySomeEventsReloadTheWholeWaitingList()
+    void waitingListFullyReloadsOnlyIfChangeMayAffectOtherSecrets()
     {
         WatchedInbox watched;
         console::WaitingList list(watched.fixture.session());
@@ -419,7 +419,7 @@ private Q_SLOTS:
         QVERIFY(reloadsAll());
     }
 
-    void waitingCountOnOtherTabReloadsOnlyAffectedSecret()
+    void waitingCountIsUpdatedByFetchingOnlyAffectedSecret()
     {
         WatchedInbox watched;
         watched.inbox->showView(console::InboxPage::View::Decided);
@@ -431,14 +431,14 @@ private Q_SLOTS:
         QTRY_VERIFY(!counts.isEmpty() && counts.last().first() == 2);
     }
 
-    void approversComeFromDetailsWithoutExplainCall_data()
+    void approversAreShownWithoutCallingExplainEndpoint_data()
     {
         QTest::addColumn<bool>("hasGroups");
         QTest::newRow("one group") << false;
         QTest::newRow("two groups") << true;
     }
 
-    void approversComeFromDetailsWithoutExplainCall()
+    void approversAreShownWithoutCallingExplainEndpoint()
     {
         QFETCH(const bool, hasGroups);
         ConsoleFixture fixture;

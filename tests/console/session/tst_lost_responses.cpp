@@ -268,7 +268,7 @@ private Q_SLOTS:
         }
     }
 
-    void anAgentWhoseSecretGotLostIsNotMadeTwice()
+    void retryAfterLostResponseDoesNotCreateDuplicateAgent()
     {
         Fixture fixture;
         fixture.signIn(u"admin"_s);
@@ -352,7 +352,7 @@ private Q_SLOTS:
         QCOMPARE(asked(), before + 1);
     }
 
-    void escapeStopsRevealingAll()
+    void escapeCancelsRevealAllAfterCurrentValue()
     {
         Fixture fixture;
         fixture.signIn(u"developer"_s);

@@ -20,7 +20,7 @@ class TestServerDisconnects : public QObject
 
 private Q_SLOTS:
 
-    void eachSignInFailsWithAMessage()
+    void signInFailsWithMessageForEachKindOfDisconnect()
     {
         const QTemporaryDir folder;
         const QString script =

@@ -129,7 +129,7 @@ private Q_SLOTS:
     }
 
     /// A password change ends all sessions before its response arrives.
-    void expiryIsDeferredWhileSessionEndingCallIsPending()
+    void sessionDoesNotExpireOn401WhileItsEndIsExpected()
     {
         ScriptedBroker broker;
         broker.setResponse("GET /api/v1/events", {.silent = true});
@@ -283,7 +283,7 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor([&] { return !banner->isVisible(); }));
     }
 
-    void keychainJobsOutliveTheirStore()
+    void destroyingCredentialStoreWithPendingJobsDropsCallbacks()
     {
         const QString key = u"nothing of that name"_s;
         bool isCalled = false;

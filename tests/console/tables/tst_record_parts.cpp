@@ -203,7 +203,7 @@ private Q_SLOTS:
         QCOMPARE(page.width(), 1158);
     }
 
-    void namesArePlainTextAndIdsAreUnderDetails()
+    void namesAreShownAsPlainTextAndIdsAppearInDetails()
     {
         const QString name = u"<b>x</b>"_s;
         ThingsPage page(*m_fixture, 1);
@@ -217,7 +217,7 @@ private Q_SLOTS:
         QCOMPARE(test::detailIn(&page, u"ID"_s), core::toText(thing(name).id));
     }
 
-    void aBarReportsItsNumbersAndOpensASegment()
+    void barHasAccessibleCountsAndClickableSegments()
     {
         Bar bar(u"Coverage"_s, Qt::Horizontal);
         QString opened;

@@ -357,7 +357,7 @@ private Q_SLOTS:
         QVERIFY(view.isColumnHidden(all.back()));
     }
 
-    void listUsesDefaultSortUnlessLayoutHasOne()
+    void defaultSortAppliesUnlessSavedLayoutHasSortOrder()
     {
         std::vector<Column<api::AccessRequest>> columns = requestColumns();
         for (Column<api::AccessRequest> &column : columns)

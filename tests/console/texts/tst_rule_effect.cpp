@@ -145,7 +145,7 @@ private Q_SLOTS:
         QCOMPARE(effect.tone, isWarning ? Tone::Warning : Tone::Info);
     }
 
-    void aDisabledPolicyHasNoEffect()
+    void disabledPolicyIsDescribedAsHavingNoEffect()
     {
         const RuleEffect effect = policyEffect({.enabled = false}, workflow(0), nameOf);
         QVERIFY2(effect.text.startsWith(u"Disabled: has no effect until you enable it."_s),
@@ -230,13 +230,13 @@ private Q_SLOTS:
                  (RuleEffect{u"Alone. Nina can approve requests, everywhere."_s, Tone::Warning}));
     }
 
-    void anApproverGroupNeedsNoPermissions()
+    void grantOfApproverRoleWithoutPermissionsIsNotAWarning()
     {
         const api::Role role{.name = u"security"_s, .workflowText = u"Counts."_s};
         QCOMPARE(grantEffect(u"Nina"_s, role, {}, nameOf), (RuleEffect{u"Counts."_s, Tone::Info}));
     }
 
-    void anEnvironmentWithoutSecretsIsAWarning()
+    void environmentWithoutTargetsShowsWarning()
     {
         api::Environment environment{.name = u"prod"_s};
         QCOMPARE(targetsEffect(environment).tone, Tone::Warning);

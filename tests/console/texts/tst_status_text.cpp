@@ -95,7 +95,7 @@ private Q_SLOTS:
         QCOMPARE(found.join(u' '), links);
     }
 
-    void randomValuesAreDescribed()
+    void randomValueTextShowsLengthAndAlphabet()
     {
         const QString usual = u"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789"_s;
         QCOMPARE(api::generatedText({}), QString());

@@ -29,7 +29,7 @@ class Runs(unittest.TestCase):
         output = self.run_to(r"^(All \d{3} kept|Missed: \d+ of \d{3})", "growth.py", "--rounds", "1", *self.keep)
         self.assertEqual(re.findall(r".*\*\*(?:empty|not empty|unequal answers)\*\*", output), [])
 
-    def test_a_comparison_lists_cases_below_their_threshold(self):
+    def test_baseline_comparison_lists_cases_below_their_threshold(self):
         cases = ["set", "summaries", "large-nobody", "large-read", "large-groups", "large-inbox", "large-gaps", "large-grant",
                  "large-discovery", "large-project", "large-apply"]
         output = self.run_to(r"^Missed: |^Nothing was missed", "measure.py", "--baseline", BIN,
@@ -41,12 +41,12 @@ class Runs(unittest.TestCase):
         self.assertIn("p99 of a submission", output)
         self.assertIn("of 100** policies", output)
 
-    def test_a_day_benchmark_runs_to_completion(self):
+    def test_day_benchmark_runs_to_completion(self):
         output = self.run_to(r"\S", "day.py", "--seconds", "3", *self.keep)
         self.assertRegex(output, "Nothing failed|Failed at 1 ")
         self.assertNotIn("/explain", output)
 
-    def test_a_day_benchmark_without_requests_reports_cpu_usage(self):
+    def test_day_benchmark_without_requests_reports_cpu_usage(self):
         output = self.run_to(r"\S", "day.py", "--rate", "0", "--seconds", "1", *self.keep)
         self.assertRegex(output, r"Requests: 0 of 0 executed.*\nCPU in cores: server \d\.\d+, PostgreSQL \d\.\d+")
         self.assertRegex(output, "Nothing failed|Failed at 0 ")
@@ -55,7 +55,7 @@ class Runs(unittest.TestCase):
     def test_list_benchmark_has_no_refused_calls(self):
         self.assertNotIn("refused", self.run_to(r"^All \d+ were answered", "lists.py", "--calls", "2", *self.keep))
 
-    def test_reports_have_all_rows(self):
+    def test_report_benchmark_runs_to_completion(self):
         self.run_to(r"^\| `access -o csv`|^An aim was missed", "reports.py", *self.keep)
 
     def test_upgrade_benchmark_runs_to_completion(self):
@@ -63,7 +63,7 @@ class Runs(unittest.TestCase):
 
 
 class Verdicts(unittest.TestCase):
-    def test_a_call_is_judged_by_its_time_and_its_response(self):
+    def test_verdict_depends_on_call_duration_and_response_size(self):
         # The small company has needed 1 ms for 100 bytes.
         for expect, milliseconds, size, is_empty, fault in [
                 (Expect.SAME, 2, 110, False, ""), (Expect.SAME, 2.1, 100, False, "missed"), (Expect.SAME, 1, 200, False, "unequal answers"),

@@ -57,7 +57,7 @@ class LargeJson(WatchedServerTest):
     def test_long_member_name_in_dry_run_uses_little_memory(self):
         self.assert_little_memory(200, "developer", "POST /dry-run", dry_run(LONG_NAME_ABOVE_LONG_LIST))
 
-    def test_wide_object_in_a_dry_run_costs_about_as_much_as_a_list(self):
+    def test_wide_object_in_dry_run_takes_similar_cpu_time_as_list(self):
         names = [f"member{number:05}" for number in range(15_000)]
         as_object, as_list = (self.cpu_seconds(200, "developer", "POST /dry-run", dry_run({"a": value}))
                               for value in (dict.fromkeys(names, "text"), names * 2))

@@ -61,7 +61,7 @@ class LargePages(WatchedServerTest):
                      UPDATE access_requests SET target_provider_config = jsonb_build_object('tagFilter', jsonb_build_object('a', repeat('a', {size})))
                      WHERE id = ANY('{{{','.join(requests)}}}')""")
 
-    def test_page_ends_exactly_at_the_limit(self):
+    def test_page_can_fill_but_not_exceed_byte_limit(self):
         first, second, _ = self.add_requests(3)
         self.pad([first, second], 0)
         room = MAX_BYTES - len(self.get("/api/v1/requests?limit=2")[0])
@@ -104,7 +104,7 @@ class LargePages(WatchedServerTest):
         found, _ = self.sbctl("admin", "secret list")
         self.assertEqual(([row["secret_ref"] for row in found["items"]], found["total"]), (list("abcd"), 4))
 
-    def test_rows_of_several_batches_make_one_page(self):
+    def test_page_spanning_several_query_batches_is_complete_and_ordered(self):
         self.add_requests(1)
         self.copy_request(699)
         self.assertEqual(self.pages("requests?limit=500"), [(500, None), (200, None)])

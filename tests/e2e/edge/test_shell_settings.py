@@ -24,7 +24,7 @@ class Scripts(DatabaseTest):
         self.assertIn("SB_TEST_POSTGRES=", printed)
         self.assertEqual([name for name in FOREIGN if f"{name}=" in printed], [])
 
-    def test_script_lists_every_documented_setting_for_removal(self):
+    def test_shell_settings_script_lists_every_documented_setting(self):
         with open(f"{SOURCE}/docs/configuration.md", encoding="utf-8") as page:
             names = set(re.findall(r"(?m)^\| `([A-Z0-9_]+)` \|", page.read()))
         self.assertIn("DATABASE_URL", names)

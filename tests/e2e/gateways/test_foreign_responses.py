@@ -132,7 +132,7 @@ class ForeignResponses(GatewayTest):
         self.check(second, 0, "already revealed: A.")
         self.assertEqual(first.stdout + second.stdout, LINES)
 
-    def test_retried_timed_access_reveals_all_values_again(self):
+    def test_retried_reveal_with_timed_access_returns_all_values(self):
         for workflow in self.sbctl_json("admin", "workflow", "list"):
             self.sbctl("admin", "workflow", "update", workflow["id"], "--max-access", "1h")
         request = self.ready_read("--for", "1h")

@@ -65,7 +65,7 @@ class BehindHaproxy(programs.ProgramTest):
         self.assertEqual(reveal.wait(DEADLINE_SECONDS), 0)
         self.assertEqual(dict(line.split("=") for line in file.read_text(encoding="utf-8").splitlines()), self.values)
 
-    def test_server_redirect_has_text_that_clients_recognize(self):
+    def test_server_redirect_body_has_text_that_clients_recognize(self):
         status, text = get(self.port, "//healthz")
         self.assertEqual(status, 308)
         self.assertRegex(text, "^Behind a proxy, a path must not")

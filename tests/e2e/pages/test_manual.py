@@ -81,7 +81,7 @@ class Manual(TrialTest):
         self.type(f"sleep 1; sbctl project create {project}; {nightly}")
         return backup
 
-    def test_a_restore_takes_the_newest_backup(self):
+    def test_a_restore_uses_the_newest_backup(self):
         request = self.ask("app/db")
         backup = self.back_up_before_and_after("later")
         self.type("sbctl project create lost")

@@ -76,7 +76,7 @@ class Recovery(TrialTest):
         (value,) = self.call(f"GET /requests/{request}/wraps")
         return self.attempt(f"POST /requests/{request}/wraps/{value['id']}/consume", {})[0]
 
-    def test_restore_closes_all_open_items(self):
+    def test_restore_ends_open_requests_invitations_and_enrollments(self):
         for workflow in self.call("GET /workflows"):
             self.call(f"PUT /workflows/{workflow['id']}", workflow | {"max_access_seconds": 3600})
         self.change("first")

@@ -57,7 +57,7 @@ class Weakening(PageTest):
         self.assertEqual(self.weakenings(), known + 1)
         self.approve_alone("shop/prod/pay/db", exit_code=0)
 
-    def test_protect_only_warns_about_an_emergency_grant(self):
+    def test_protect_warns_but_succeeds_if_it_widens_emergency_approval(self):
         self.open_teams()
         self.script("sbctl workflow update standard --emergency-role on-call")
         self.script("sbctl grant add ben@example.org on-call --scope environment_type=prod")
@@ -85,7 +85,7 @@ class Weakening(PageTest):
         self.assertEqual(self.weakenings(), 1)
         self.assertNotIn("us:", self.script("sbctl workflow update free --min-approvers 3"))
 
-    def test_taking_folder_out_of_production_only_warns(self):
+    def test_taking_folder_out_of_production_warns_but_is_not_weakening(self):
         self.open_site(ben="")
         self.add_store({"shop/prod/db": {"K": "1"}, "pay/db": {"K": "1"}}, "vault", "eu")
         self.script("sbctl protect shop/prod/ --approver ben@example.org --production")

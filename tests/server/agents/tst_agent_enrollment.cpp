@@ -37,7 +37,7 @@ private:
 
 private Q_SLOTS:
 
-    void aTokenWorksOnce()
+    void enrollmentTokenWorksOnceButAllowsIdenticalRetry()
     {
         BrokerFixture fixture;
         const QJsonObject invited =

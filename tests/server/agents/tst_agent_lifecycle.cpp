@@ -21,20 +21,20 @@ class TestAgentLifecycle : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void mintStoresOnlyAHash();
-    void mintRejectsInvalidInput_data();
-    void mintRejectsInvalidInput();
-    void listsPageByPage();
-    void setsThePublicKey();
+    void creatingAgentStoresOnlyHashOfItsSecret();
+    void creatingAgentRejectsInvalidInput_data();
+    void creatingAgentRejectsInvalidInput();
+    void agentListIsPagedWithoutGapsOrDuplicates();
+    void settingPublicKeyIsValidatedAndAudited();
     void heartbeatReactivatesStaleAgent();
-    void staleAgentsMayStillClaim();
-    void revokeFreesJobs();
+    void staleAgentCanStillClaimJobs();
+    void revokingAgentRequeuesItsClaimedJobs();
     void revokeIsFinalAndIdempotent();
     void revokedAgentCannotClaimOrContinueJobs();
     void revokeDuringConcurrentClaimsLeavesNoJobClaimed();
 };
 
-void TestAgentLifecycle::mintStoresOnlyAHash()
+void TestAgentLifecycle::creatingAgentStoresOnlyHashOfItsSecret()
 {
     JobFixture fixture;
     const auto minted = fixture.enrollment.mint(
@@ -54,7 +54,7 @@ void TestAgentLifecycle::mintStoresOnlyAHash()
     QVERIFY(!other->secret.equals(minted->secret));
 }
 
-void TestAgentLifecycle::mintRejectsInvalidInput_data()
+void TestAgentLifecycle::creatingAgentRejectsInvalidInput_data()
 {
     QTest::addColumn<QString>("name");
     QTest::addColumn<QJsonObject>("scope");
@@ -71,7 +71,7 @@ void TestAgentLifecycle::mintRejectsInvalidInput_data()
     QTest::newRow("good") << u"new"_s << QJsonObject{{u"cluster"_s, u"eu"_s}} << 32 << u"none"_s;
 }
 
-void TestAgentLifecycle::mintRejectsInvalidInput()
+void TestAgentLifecycle::creatingAgentRejectsInvalidInput()
 {
     QFETCH(QString, name);
     QFETCH(QJsonObject, scope);
@@ -86,7 +86,7 @@ void TestAgentLifecycle::mintRejectsInvalidInput()
     QCOMPARE(fixture.count("audit_events WHERE action = 'agent.mint'"), minted ? 2 : 1);
 }
 
-void TestAgentLifecycle::listsPageByPage()
+void TestAgentLifecycle::agentListIsPagedWithoutGapsOrDuplicates()
 {
     JobFixture fixture;
     std::vector<QUuid> made;
@@ -116,7 +116,7 @@ void TestAgentLifecycle::listsPageByPage()
     QCOMPARE(claimed, 1);
 }
 
-void TestAgentLifecycle::setsThePublicKey()
+void TestAgentLifecycle::settingPublicKeyIsValidatedAndAudited()
 {
     JobFixture fixture;
     const QUuid agent = fixture.mint();
@@ -159,7 +159,7 @@ void TestAgentLifecycle::heartbeatReactivatesStaleAgent()
              u"agent_auth_rejected"_s);
 }
 
-void TestAgentLifecycle::staleAgentsMayStillClaim()
+void TestAgentLifecycle::staleAgentCanStillClaimJobs()
 {
     JobFixture fixture;
     const QUuid agent = fixture.mint();
@@ -168,7 +168,7 @@ void TestAgentLifecycle::staleAgentsMayStillClaim()
     QCOMPARE(fixture.claim(agent).id, job);
 }
 
-void TestAgentLifecycle::revokeFreesJobs()
+void TestAgentLifecycle::revokingAgentRequeuesItsClaimedJobs()
 {
     JobFixture fixture;
     const QUuid gone = fixture.mint();

@@ -34,7 +34,7 @@ class TestAgentTargeting : public QObject
 
 private Q_SLOTS:
 
-    void readsScopes_data()
+    void agentScopeIsParsedAndValidated_data()
     {
         QTest::addColumn<QJsonObject>("scope");
         QTest::addColumn<QString>("providers");
@@ -80,7 +80,7 @@ private Q_SLOTS:
             {u"/scope/cluster"_s, u"/scope/provider"_s, u"/scope/x"_s});
     }
 
-    void readsScopes()
+    void agentScopeIsParsedAndValidated()
     {
         QFETCH(QJsonObject, scope);
         QFETCH(QStringList, pointers);
@@ -96,7 +96,7 @@ private Q_SLOTS:
         QCOMPARE(agentScopeFromStored(scope), *read);
     }
 
-    void neverWidensADamagedScope_data()
+    void malformedStoredScopeNeverWidensAccess_data()
     {
         QTest::addColumn<QJsonObject>("scope");
         QTest::addColumn<QString>("clusters");
@@ -110,7 +110,7 @@ private Q_SLOTS:
             << QJsonObject{{u"cluster"_s, u"a"_s}, {u"cluster_name"_s, u"b"_s}} << u""_s;
     }
 
-    void neverWidensADamagedScope()
+    void malformedStoredScopeNeverWidensAccess()
     {
         QFETCH(QJsonObject, scope);
         QTEST(show(agentScopeFromStored(scope).clusters), "clusters");
@@ -157,7 +157,7 @@ private Q_SLOTS:
         QTEST(mayServe(*normaliseAgentScope(scope), me, *target), "serves");
     }
 
-    void refusesWrongTargets_data()
+    void malformedJobTargetIsRejected_data()
     {
         QTest::addColumn<QJsonObject>("target");
         QTest::addColumn<QStringList>("pointers");
@@ -179,7 +179,7 @@ private Q_SLOTS:
             << QStringList{u"/agent_scope/cluster_name"_s};
     }
 
-    void refusesWrongTargets()
+    void malformedJobTargetIsRejected()
     {
         QFETCH(QJsonObject, target);
         const auto read = jobTargetFrom(target);

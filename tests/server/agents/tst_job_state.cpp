@@ -36,7 +36,7 @@ class TestJobState : public QObject
 
 private Q_SLOTS:
 
-    void lapsedClaimsFailJobAtAttemptOrIdleLimit_data()
+    void jobFailsAfterTooManyAttemptsOrUnusedClaims_data()
     {
         QTest::addColumn<int>("attempts");
         QTest::addColumn<int>("idle");
@@ -55,7 +55,7 @@ private Q_SLOTS:
         QTest::newRow("both at their end") << 3 << 9 << false << 10 << true;
     }
 
-    void lapsedClaimsFailJobAtAttemptOrIdleLimit()
+    void jobFailsAfterTooManyAttemptsOrUnusedClaims()
     {
         QFETCH(int, attempts);
         QFETCH(int, idle);
@@ -72,7 +72,7 @@ private Q_SLOTS:
             QVERIFY(!verdict.failureReason->isEmpty());
     }
 
-    void storeTroubleDoesNotCountAsAttempt()
+    void storeErrorDoesNotCountAsAttempt()
     {
         api::Job troubled = job();
         troubled.attempts = 3;

@@ -220,7 +220,7 @@ private Q_SLOTS:
         QCOMPARE(storesWithJobsFor(nameless, u"-"_s), QString());
     }
 
-    void storeNameInRefusedAgentsScopeDoesNotMatchOtherStores()
+    void unnamedStoreDoesNotGetJobsForNameInRefusedAgentsScope()
     {
         const QUuid unnamed = started(u"-"_s);
         const QUuid refused = started(u"deb@dev"_s);

@@ -62,7 +62,7 @@ class TestApplyRoutes : public QObject
 
 private Q_SLOTS:
 
-    void savesAllCallsOncePerIdempotencyKey()
+    void applySavesAllCallsOnlyOncePerIdempotencyKey()
     {
         Site site;
         const QUuid ada = site.addUser(u"ada"_s, {u"admin"_s});
@@ -150,7 +150,7 @@ private Q_SLOTS:
         QCOMPARE(site.apply({addShop, resign}, {}, u"ada"_s).status, 200);
     }
 
-    void refusesRemovingLastAdminAndGrantingByApiToken()
+    void applyCannotRemoveLastAdminOrGrantRolesWithApiToken()
     {
         Site site;
         const QString role = site.value("SELECT id FROM roles WHERE name = 'admin'");

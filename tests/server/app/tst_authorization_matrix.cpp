@@ -94,7 +94,7 @@ private Q_SLOTS:
     void agentRoutesRequireAgentsOwnSecret();
     void scimTokensWorkOnlyOnScimRoutes();
     void requestAccessDependsOnOwnershipAndRole();
-    void onlyTheRequesterReveals();
+    void onlyRequesterCanRevealValues();
     void scopedApproverSeesOnlyRequestsInScope();
     void refusedVotesAreAudited();
 };
@@ -358,7 +358,7 @@ void TestAuthorizationMatrix::requestAccessDependsOnOwnershipAndRole()
 }
 
 /// Other users try first, while the values of an executed read are available.
-void TestAuthorizationMatrix::onlyTheRequesterReveals()
+void TestAuthorizationMatrix::onlyRequesterCanRevealValues()
 {
     BrokerFixture fixture;
     fixture.addUser(u"neighbour"_s, {u"developer"_s});

@@ -240,7 +240,7 @@ private Q_SLOTS:
                  200);
     }
 
-    void cookieWithoutThePrefixIsIgnoredWithHttps()
+    void unprefixedSessionCookieIsIgnoredOverHttps()
     {
         QCOMPARE(
             get(mePath, {{"Cookie"_ba, "sb=" + broker().tokenOf(u"admin"_s)}, ownHeader}).status,

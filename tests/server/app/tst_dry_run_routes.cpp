@@ -59,9 +59,9 @@ private Q_SLOTS:
 
     void cleanupTestCase() { m_fixture.reset(); }
 
-    void laterCallsSeeEarlierOnes();
+    void laterCallsInDryRunSeeEffectsOfEarlierOnes();
     void rejectsWhatTheRouteWouldReject();
-    void showsTheLintAfterTheCalls();
+    void dryRunReturnsLintFindingsForResultingRules();
     void callersPermissionsStillApply();
     void unsupportedRoutesAreRejected_data();
     void unsupportedRoutesAreRejected();
@@ -87,7 +87,7 @@ private:
     QString m_tables;
 };
 
-void TestDryRunRoutes::laterCallsSeeEarlierOnes()
+void TestDryRunRoutes::laterCallsInDryRunSeeEffectsOfEarlierOnes()
 {
     const QJsonObject target{{u"provider_type"_s, u"file"_s}, {u"secret_ref_prefix"_s, u"prod/"_s}};
     const QString environmentId = u"44444444-4444-4444-8444-444444444444"_s;
@@ -121,7 +121,7 @@ void TestDryRunRoutes::rejectsWhatTheRouteWouldReject()
     QCOMPARE(refused["errors"_L1][0]["pointer"_L1].toString(), u"/name"_s);
 }
 
-void TestDryRunRoutes::showsTheLintAfterTheCalls()
+void TestDryRunRoutes::dryRunReturnsLintFindingsForResultingRules()
 {
     const Reply reply = run({
         post(u"workflows"_s, {{u"name"_s, u"many"_s}, {u"min_approvers"_s, 50}}, workflowId),

@@ -119,7 +119,7 @@ private Q_SLOTS:
     }
 
     /// Consoles put the permission into words.
-    void aRefusalNamesThePermission()
+    void permissionErrorNamesMissingPermission()
     {
         test::SecretFixture fixture;
         const test::Reply report = fixture.get(u"/api/v1/reports/access"_s, u"developer"_s);

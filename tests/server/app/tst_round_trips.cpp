@@ -127,7 +127,7 @@ private Q_SLOTS:
     void requestFetchMakesExpectedRoundTripsInEachState();
     void everyGetRouteHasRoundTripCount();
     void writesMakeExpectedNumberOfRoundTrips();
-    void aRepeatedApproverIsLookedUpOnce();
+    void duplicateApproverEmailsAddNoRoundTrips();
 
     void cleanupTestCase() { m_fixture.reset(); }
 
@@ -331,7 +331,7 @@ void TestRoundTrips::writesMakeExpectedNumberOfRoundTrips()
                  (what + ": " + QByteArray::number(waited[what])).constData());
 }
 
-void TestRoundTrips::aRepeatedApproverIsLookedUpOnce()
+void TestRoundTrips::duplicateApproverEmailsAddNoRoundTrips()
 {
     // The unknown address ends the call right after the lookups.
     const auto protectWith = [&](const QByteArray &approvers) {

@@ -129,7 +129,7 @@ private Q_SLOTS:
         QCOMPARE(findingsOf(result).filter(u"prefix_without_slash"_s).size(), 100);
     }
 
-    void applySavesAHundredPoliciesWithoutTheLint()
+    void applySavesAHundredPoliciesWithoutLintingEachCall()
     {
         Series series;
         series.applyPolicies(100);

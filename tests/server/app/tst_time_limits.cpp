@@ -95,7 +95,7 @@ private Q_SLOTS:
         QCOMPARE_LT(timer.elapsed(), services::IdleAgents::soon.count());
     }
 
-    void otherServersNotifyImmediately()
+    void eventsReachListenersOnOtherServersImmediately()
     {
         BrokerFixture fixture;
         const auto another = fixture.startAnother();

@@ -266,7 +266,7 @@ private Q_SLOTS:
                  (std::vector<int>{0, 1, 2, 0, 1, 2}));
     }
 
-    void anUnfinishedTransactionIsNotSkipped()
+    void exportDoesNotSkipEventsOfOpenTransaction()
     {
         BrokerFixture fixture;
         auto slow = std::make_unique<storage::Transaction>(fixture.db.database.connection());
@@ -307,7 +307,7 @@ private Q_SLOTS:
         QCOMPARE(numbersOf(linesOf(exported(fixture, u"?action=test.row"_s))), upTo(1, 2));
     }
 
-    void exportSucceedsIfLimitEndsBeforeHeldBackEvents()
+    void exportSucceedsIfLimitIsReachedBeforeHeldBackEvents()
     {
         BrokerFixture fixture;
         addRows(fixture, 3);

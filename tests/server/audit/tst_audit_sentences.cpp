@@ -142,7 +142,7 @@ private Q_SLOTS:
                      qPrintable(phrase.words.toString()));
     }
 
-    void anEventBecomesASentence_data()
+    void eventsAreRenderedAsSentences_data()
     {
         QTest::addColumn<QString>("head");
         QTest::addColumn<QString>("metadata");
@@ -204,7 +204,7 @@ private Q_SLOTS:
         row("system of.tomorrow x:1", "", "The server performed the action “of.tomorrow”.");
     }
 
-    void anEventBecomesASentence()
+    void eventsAreRenderedAsSentences()
     {
         QFETCH(QString, head);
         QFETCH(QString, metadata);
@@ -212,7 +212,7 @@ private Q_SLOTS:
         QCOMPARE(worded(head, metadata).text, text);
     }
 
-    void namesAreMarkedAsRangesAndInsertedLiterally()
+    void namesAreInsertedVerbatimAndTheirPositionsRecorded()
     {
         const auto event =
             worded(u"user:ADA user_role.grant user_role:GONE"_s,

@@ -459,7 +459,7 @@ private Q_SLOTS:
         QCOMPARE(rowsOfAda(secret), rows);
     }
 
-    void currentAndReplacedStatesAreCorrectForRandomHistories()
+    void randomHistoriesNeverMislabelValueAsCurrentOrReplaced()
     {
         std::set<QString> states;
         for (unsigned seed = 0; seed < 2000; ++seed) {
@@ -480,7 +480,7 @@ private Q_SLOTS:
         QCOMPARE(states.size(), std::size_t(3));
     }
 
-    void aKeyThatTwoUsersKnowCountsOnce()
+    void keyKnownToTwoUsersIsCountedOnce()
     {
         const SecretPast secret =
             Past().reveal({keyA, keyB}).type({keyA}).lastNotCompared().generate(keyB).secret;
@@ -493,7 +493,7 @@ private Q_SLOTS:
         QCOMPARE(summary.unclear, 0);
     }
 
-    void summaryIncludesCurrentAndUnclearCounts()
+    void summaryStatesHowManyKnownValuesAreOrMayBeInUse()
     {
         const auto sentence = [](int current, int unclear) {
             return domain::knownValuesSentence({.current = current, .unclear = unclear}, u"a@b"_s,

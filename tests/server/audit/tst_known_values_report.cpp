@@ -331,7 +331,7 @@ private Q_SLOTS:
     }
 
     /// Messages, webhooks and the event stream are made from the other tables.
-    void unchangedKeysAreNotExposedOutsideReport()
+    void unchangedKeysReportedByAgentDoNotLeakOutsideReport()
     {
         Firm firm;
         firm.sql("UPDATE workflow_definitions SET notification_channels = "

@@ -158,7 +158,7 @@ private Q_SLOTS:
         QCOMPARE(ada().value(u"from_groups"), QJsonArray{u"leads"_s});
     }
 
-    void keyNamedValueMeansAllKeysOnlyInSomeStoreTypes()
+    void keyCalledValueIsReportedAsAllKeysForAzureAndGcp()
     {
         BrokerFixture fixture;
         fixture.submitRead();

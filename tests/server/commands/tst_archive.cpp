@@ -46,7 +46,7 @@ private Q_SLOTS:
     void initTestCase();
     void invalidArgumentsFailWithoutDeletingRows_data();
     void invalidArgumentsFailWithoutDeletingRows();
-    void onlyTheOwnerDeletesAndOnlyOldRows();
+    void onlyTableOwnerCanDeleteAuditEventsAndOnlyOldOnes();
     void noFileIsWrittenWithoutOldRecords();
     void fullDiskFailsWithoutDeletingRows();
     void killedRunLeavesArchiveFileAndAuditEvent();
@@ -205,7 +205,7 @@ void TestArchive::invalidArgumentsFailWithoutDeletingRows()
     QCOMPARE(bytesOfFile(m_dir.filePath(u"notes"_s)), "my notes\n"_ba);
 }
 
-void TestArchive::onlyTheOwnerDeletesAndOnlyOldRows()
+void TestArchive::onlyTableOwnerCanDeleteAuditEventsAndOnlyOldOnes()
 {
     const Ended ended =
         runServer(arguments(u"a"_s), {{u"DATABASE_URL"_s, m_fixture.databaseUrl()}});

@@ -47,10 +47,10 @@ private Q_SLOTS:
     void standardConformingStringsOffIsRefused();
     void migrateRequiresPublicSchema();
     void migrateRequiresDatabaseOwner();
-    void doctorWarnsOfMissingNotificationsAndFreshLogin();
+    void doctorWarnsIfNotificationsOrFreshLoginAreNotConfigured();
     void checkConfigTestsDatabaseSchemaKmsAndListener();
     void checkConfigReadsServiceEnvFile();
-    void onlyDoctorRefusesARootToken();
+    void vaultRootTokenFailsDoctorButNotCheckConfig();
     void aFailingKeyServiceIsExplained();
     void portInUseErrorNamesOwningProcess();
     void portsBelow1024AreExplained();
@@ -174,7 +174,7 @@ void TestDependencyChecks::migrateRequiresDatabaseOwner()
     QVERIFY2(ended.error.contains("a role that owns the database"), ended.error.constData());
 }
 
-void TestDependencyChecks::doctorWarnsOfMissingNotificationsAndFreshLogin()
+void TestDependencyChecks::doctorWarnsIfNotificationsOrFreshLoginAreNotConfigured()
 {
     const QString url = PostgresFixture::instance().freshDatabase();
     Settings settings = complete(url);
@@ -214,7 +214,7 @@ void TestDependencyChecks::checkConfigTestsDatabaseSchemaKmsAndListener()
         QVERIFY2(good.out.contains(tried), good.out.constData());
 }
 
-void TestDependencyChecks::onlyDoctorRefusesARootToken()
+void TestDependencyChecks::vaultRootTokenFailsDoctorButNotCheckConfig()
 {
     FakeVault vault;
     Settings settings = complete(PostgresFixture::instance().freshDatabase());

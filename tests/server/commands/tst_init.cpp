@@ -31,15 +31,15 @@ private Q_SLOTS:
     void missingInputsAreReported();
     void firstRunCreatesDatabaseAdminAndSettings();
     void secondRunIsRefused();
-    void existingRolePasswordChangesOnlyWithTakeOver();
+    void existingDatabaseRoleGetsNewPasswordOnlyWithTakeOverFlag();
     void noPasswordIsPrintedIfSavingFails();
     void existingEnvFileSettingsAreUsedAndKept();
-    void givenSettingsAreKept_data();
-    void givenSettingsAreKept();
+    void settingsFromEnvironmentAreWrittenToEnvFile_data();
+    void settingsFromEnvironmentAreWrittenToEnvFile();
     void promptsForAdminEmailInTerminal();
     void serverStarts();
-    void serveReadsNoFileByDefault();
-    void serveRejectsAnUnusableFile();
+    void serveHasNoDefaultEnvFile();
+    void serveRejectsMissingOrMalformedEnvFile();
     void doctorReportsMisconfiguration_data();
     void doctorReportsMisconfiguration();
     void doctorChecksWhoCanReadTheSettings();
@@ -160,7 +160,7 @@ void TestInit::secondRunIsRefused()
 }
 
 /// A second machine with the same database has no settings file, but the server's role exists.
-void TestInit::existingRolePasswordChangesOnlyWithTakeOver()
+void TestInit::existingDatabaseRoleGetsNewPasswordOnlyWithTakeOverFlag()
 {
     const QString url = settingsFrom(m_envFile).at(u"DATABASE_URL"_s);
     QFile::rename(m_envFile, m_envFile + u".old"_s);
@@ -230,7 +230,7 @@ void TestInit::existingEnvFileSettingsAreUsedAndKept()
     QVERIFY(made.contains("\nAPI_ADDR=\":8080\"\n"));
 }
 
-void TestInit::givenSettingsAreKept_data()
+void TestInit::settingsFromEnvironmentAreWrittenToEnvFile_data()
 {
     const QString secret = u"0123456789abcdef0123456789abcdef0123"_s;
     QTest::addColumn<Settings>("given");
@@ -242,7 +242,7 @@ void TestInit::givenSettingsAreKept_data()
                                           {u"LOG_LEVEL"_s, u"warn"_s}};
 }
 
-void TestInit::givenSettingsAreKept()
+void TestInit::settingsFromEnvironmentAreWrittenToEnvFile()
 {
     QFETCH(Settings, given);
     const QString file = m_dir.filePath(u"kept.env"_s);
@@ -302,12 +302,12 @@ void TestInit::serverStarts()
     QVERIFY2(errors.contains("Ignoring DATABASE_URL and SB_JOB_LEASE"), errors.constData());
 }
 
-void TestInit::serveReadsNoFileByDefault()
+void TestInit::serveHasNoDefaultEnvFile()
 {
     QCOMPARE(app::commandLineFrom({u"serve"_s}).value().envFile, QString());
 }
 
-void TestInit::serveRejectsAnUnusableFile()
+void TestInit::serveRejectsMissingOrMalformedEnvFile()
 {
     const auto rejects = [](const QString &path, int exitCode, const char *message) {
         const Ended ended = runServer({u"serve"_s, u"--env-file"_s, path}, {});

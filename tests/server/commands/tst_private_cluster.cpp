@@ -70,7 +70,7 @@ private Q_SLOTS:
     void startsDespiteStalePidFile();
     void startsDespiteEmptyLockFiles();
     void leftoversOfKilledInitdbAreDiscarded();
-    void longPathsGetAShortSocket();
+    void startsEvenIfDirectoryPathIsTooLongForSocket();
     void missingParentIsReported();
 
 private:
@@ -259,7 +259,7 @@ void TestPrivateCluster::leftoversOfKilledInitdbAreDiscarded()
     QVERIFY(!QFile::exists(directory + u"/data.new"_s));
 }
 
-void TestPrivateCluster::longPathsGetAShortSocket()
+void TestPrivateCluster::startsEvenIfDirectoryPathIsTooLongForSocket()
 {
     const QString parent = m_parent.filePath(QString(120, u'p'));
     QVERIFY(QDir().mkpath(parent));

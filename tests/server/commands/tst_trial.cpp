@@ -61,7 +61,7 @@ private Q_SLOTS:
     void printedCommandsLeadToAnApprovedRequest();
     void existingDataIsLeftAlone();
     void agentWithItsOwnSettingsIsLeftAlone();
-    void anInterruptedRunIsContinued();
+    void rerunCompletesInterruptedTrialSetup();
     void cleanupTestCase();
 
 private:
@@ -266,7 +266,7 @@ void TestTrial::agentWithItsOwnSettingsIsLeftAlone()
     QVERIFY(!QFile::exists(m_dir.filePath(u"beside/identity.json"_s)));
 }
 
-void TestTrial::anInterruptedRunIsContinued()
+void TestTrial::rerunCompletesInterruptedTrialSetup()
 {
     const QStringList command = arguments(u"twice"_s) << u"--password-stdin"_s;
     const Settings given{{u"API_ADDR"_s, u"127.0.0.1:%1"_s.arg(freePort())}};

@@ -86,20 +86,20 @@ private Q_SLOTS:
 
     void requestEventsReachTheRequester();
     void usersReceiveOnlyWhatTheyMaySee();
-    void secretIdRequiresAccessToTheRequest();
+    void eventsIncludeSecretIdOnlyIfUserMaySeeRequest();
     void refusalsProduceNoEvents();
     void objectEventsAreFilteredByPermission();
     void missedEventsAreDeliveredOnceAfterReconnect();
     void laterEventsWaitForEarlierOpenTransaction();
-    void aLostSessionEndsTheStream();
+    void streamEndsAtNextEventAfterLogoutOrUserIsDisabled();
     void revokedGrantStopsEventDelivery();
-    void otherTeamsListenersAddNoRoundTrips();
+    void listenersFromOtherTeamsAddNoDatabaseRoundTrips();
     void newGrantAppliesToOpenStreamImmediately();
     void aLogoutEndsAnIdleStream();
     void apiTokenReceivesPermittedEventsUntilRevoked();
     void unusableLastEventIdCausesResetEvent();
     void invalidTokenOrQueryIsRefused();
-    void drainEndsTheStream();
+    void serverShutdownEndsOpenStream();
     void listenersPerUserAreLimited();
     void streamsCannotUseUpAllConnections();
 };
@@ -163,7 +163,7 @@ void TestEvents::usersReceiveOnlyWhatTheyMaySee()
     }
 }
 
-void TestEvents::secretIdRequiresAccessToTheRequest()
+void TestEvents::eventsIncludeSecretIdOnlyIfUserMaySeeRequest()
 {
     test::SecretFixture fixture;
     test::PlayedAgent agent(fixture, test::servedVault(u"eu"_s, u"kv"_s));
@@ -291,7 +291,7 @@ void TestEvents::laterEventsWaitForEarlierOpenTransaction()
     fixture.db.database.closeThreadConnection();
 }
 
-void TestEvents::aLostSessionEndsTheStream()
+void TestEvents::streamEndsAtNextEventAfterLogoutOrUserIsDisabled()
 {
     BrokerFixture fixture;
     fixture.addUser(u"second"_s, {u"admin"_s});
@@ -327,7 +327,7 @@ void TestEvents::revokedGrantStopsEventDelivery()
     QCOMPARE(event->data.value("request_id"_L1).toString(), id);
 }
 
-void TestEvents::otherTeamsListenersAddNoRoundTrips()
+void TestEvents::listenersFromOtherTeamsAddNoDatabaseRoundTrips()
 {
     constexpr int bystanders = 15;
     TwoTeamsFixture fixture;
@@ -448,7 +448,7 @@ void TestEvents::invalidTokenOrQueryIsRefused()
     QCOMPARE(fixture.get(u"/api/v1/events?a=b"_s, u"admin"_s).error(), u"invalid_query"_s);
 }
 
-void TestEvents::drainEndsTheStream()
+void TestEvents::serverShutdownEndsOpenStream()
 {
     BrokerFixture fixture(
         [](config::ServerConfig &config) { config.shutdownGrace = std::chrono::hours(1); });

@@ -52,7 +52,7 @@ class TestAgentSideRoutes : public QObject
 
 private Q_SLOTS:
     void releaseRequiresCurrentClaimAndRequeuesJob();
-    void releaseShowsStoreErrorAndClaimCanExcludeProviders();
+    void releasedJobShowsStoreErrorAndClaimsCanExcludeProviders();
     void completeRequiresCurrentClaimAndValidStatus();
     void renewingUnknownJobReturns404();
     void recordingWriteRequiresClaimAndRejectsDeletedSecret();
@@ -90,7 +90,7 @@ void TestAgentSideRoutes::releaseRequiresCurrentClaimAndRequeuesJob()
     QCOMPARE(claimed(fixture, other).path, held.path);
 }
 
-void TestAgentSideRoutes::releaseShowsStoreErrorAndClaimCanExcludeProviders()
+void TestAgentSideRoutes::releasedJobShowsStoreErrorAndClaimsCanExcludeProviders()
 {
     BrokerFixture fixture;
     const auto agent = fixture.mintAgent();

@@ -80,7 +80,7 @@ private Q_SLOTS:
         QVERIFY(older.claim().isEmpty());
     }
 
-    void userMustBeRecordedBeforeValuesAreSent()
+    void databaseUserMustBeRecordedBeforeValuesAreSent()
     {
         Shop shop;
         const QString id = shop.submitApproved(readOfRole());
@@ -99,7 +99,7 @@ private Q_SLOTS:
         QCOMPARE(shop.states(id), notRemoved);
     }
 
-    void userCannotOutliveTimedAccess()
+    void databaseUserCannotOutliveTimedAccess()
     {
         Shop shop;
         const QString id = shop.submitApproved(readOfRole());
@@ -127,7 +127,7 @@ private Q_SLOTS:
         QCOMPARE(shop.trySubmit(readOfRole()).object().value(u"status").toString(), u"pending"_s);
     }
 
-    void eachClaimHasItsOwnUser()
+    void reclaimedJobGetsNewDatabaseUserAndOldOneIsRemoved()
     {
         Shop shop;
         const QString id = shop.submitApproved(readOfRole());
@@ -211,14 +211,14 @@ private Q_SLOTS:
         QCOMPARE(thread.count(u"confirmed the removal of database user"), 12);
     }
 
-    void unrevealedUserIsRemovedWhenRequestEnds_data()
+    void unrevealedDatabaseUserIsRemovedWhenRequestEnds_data()
     {
         QTest::addColumn<QString>("ending");
         for (const char *ending : {"reject", "cancel", "expiry", "disabled"})
             QTest::newRow(ending) << QString::fromLatin1(ending);
     }
 
-    void unrevealedUserIsRemovedWhenRequestEnds()
+    void unrevealedDatabaseUserIsRemovedWhenRequestEnds()
     {
         QFETCH(const QString, ending);
         Shop shop;
@@ -242,7 +242,7 @@ private Q_SLOTS:
         QCOMPARE(shop.states(id), removed);
     }
 
-    void theRemovalStartsBeforeTheLeaseExpires()
+    void databaseUserRemovalStartsBeforeLeaseExpires()
     {
         Shop shop;
         const QString id = shop.withRunningAccess();
@@ -256,14 +256,14 @@ private Q_SLOTS:
         QCOMPARE(shop.states(id), removed);
     }
 
-    void leaseExpiredBeforeLookupStaysUnconfirmedWithoutAlert_data()
+    void alreadyExpiredLeaseLeavesUserRemovalUnconfirmedWithoutAlert_data()
     {
         QTest::addColumn<bool>("isRevealed");
         QTest::newRow("revealed") << true;
         QTest::newRow("not revealed") << false;
     }
 
-    void leaseExpiredBeforeLookupStaysUnconfirmedWithoutAlert()
+    void alreadyExpiredLeaseLeavesUserRemovalUnconfirmedWithoutAlert()
     {
         QFETCH(const bool, isRevealed);
         Shop shop;
@@ -294,7 +294,7 @@ private Q_SLOTS:
         QVERIFY(shop.archivable().at(0).record.contains("confirmed_by"));
     }
 
-    void aFailedRemovalIsReportedAndRetried()
+    void failedDatabaseUserRemovalIsReportedAndRetried()
     {
         Shop shop;
         const QString id = shop.withRunningAccess();
@@ -316,7 +316,7 @@ private Q_SLOTS:
         QVERIFY(!shop.store().contains(u"database_user_note"));
     }
 
-    void anEarlierLookupDoesNotProveARevocation()
+    void leaseFoundByEarlierClaimDoesNotProveUserWasRemoved()
     {
         Shop shop;
         const QString id = shop.withRunningAccess();
@@ -330,7 +330,7 @@ private Q_SLOTS:
         QCOMPARE(shop.overdue(), 1);
     }
 
-    void aLostLeaseAlertsUntilSomeoneConfirmsTheRemoval()
+    void missingLeaseRaisesAlertUntilUserRemovalIsConfirmed()
     {
         Shop shop;
         const QString id = shop.withRunningAccess();
@@ -372,7 +372,7 @@ private Q_SLOTS:
         QCOMPARE(shop.sweep(), 0);
     }
 
-    void confirmingRemovalRequiresPriorAttemptAndRetriesContinue()
+    void userRemovalCanBeConfirmedOnlyAfterAttemptAndIsStillRetried()
     {
         Shop shop;
         const QString id = shop.withRunningAccess();
@@ -403,7 +403,7 @@ private Q_SLOTS:
         QVERIFY2(!shop.thread(id).contains(u"could not create"), qPrintable(shop.thread(id)));
     }
 
-    void confirmedRemovalBlocksArchivingUntilLeaseIsChecked()
+    void archivingWaitsForLeaseCheckEvenIfUserRemovalIsConfirmed()
     {
         Shop shop;
         const QString id = shop.withRunningAccess();
@@ -439,7 +439,7 @@ private Q_SLOTS:
         QCOMPARE(shop.confirm(id, {}, u"dba"_s).status, 200);
     }
 
-    void textsDescribeADatabaseUser()
+    void requestTextsDescribeDatabaseUserAndAccessPeriod()
     {
         Shop shop;
         const QString pending =
@@ -473,7 +473,7 @@ private Q_SLOTS:
         QCOMPARE(found(u"again-2"_s), QStringList());
     }
 
-    void removalsSurviveARecovery()
+    void databaseUsersAreStillRemovedAfterRecovery()
     {
         Shop shop;
         const QString ended = shop.withRunningAccess();
@@ -488,7 +488,7 @@ private Q_SLOTS:
         QCOMPARE(shop.count("database_users WHERE removed_at IS NOT NULL"), 2);
     }
 
-    void restoreKeepingOpenRequestsLeavesUsersActive()
+    void restoreWithKeepOpenLeavesDatabaseUsersActive()
     {
         Shop shop;
         const QString id = shop.withRunningAccess();
@@ -500,7 +500,7 @@ private Q_SLOTS:
         QCOMPARE(shop.states(id), active);
     }
 
-    void usersFollowAMergedStoreAndKeepTheirIssuer()
+    void userRemovalAfterStoreMergeGoesToNewAgentWithOriginalIssuer()
     {
         Shop shop;
         const QString id = shop.withRunningAccess();
@@ -517,7 +517,7 @@ private Q_SLOTS:
         QCOMPARE(shop.states(id), notRemoved);
     }
 
-    void reportsAndArchivesWaitForTheRemoval()
+    void databaseUserStaysInReportsAndBlocksArchivingUntilRemoved()
     {
         Shop shop;
         const QString id = shop.withRunningAccess();
@@ -565,7 +565,7 @@ private Q_SLOTS:
         QCOMPARE(shop.archivable().size(), 1U);
     }
 
-    void protectCoverageAndLintWarnIfTimedAccessIsOff()
+    void missingTimedAccessIsFlaggedByProtectCoverageAndLint()
     {
         Shop shop;
         shop.sql("UPDATE workflow_definitions SET max_access_seconds = 0");

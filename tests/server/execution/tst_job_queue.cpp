@@ -38,7 +38,7 @@ private Q_SLOTS:
     void claimRespectsAgentScope();
     void onlyOnePatchPerSecretIsClaimedAtATime();
     void expiredRequestsAreNotClaimed();
-    void claimExtendsOnlyItsOwnSoonExpiringValues();
+    void claimExtendsOnlyThatJobsValuesThatExpireSoon();
     void claimExtendsButNeverShortensWrapLifetime();
     void renewalIsCappedAtMaximumLease();
     void renewalRequiresCurrentUnexpiredClaim();
@@ -140,7 +140,7 @@ void TestJobQueue::onlyOnePatchPerSecretIsClaimedAtATime()
     QCOMPARE(fixture.claimed(agent).requestId, second);
 }
 
-void TestJobQueue::claimExtendsOnlyItsOwnSoonExpiringValues()
+void TestJobQueue::claimExtendsOnlyThatJobsValuesThatExpireSoon()
 {
     JobFixture fixture;
     fixture.setWorkflow("wrap_ttl_approved_seconds = 3600, wrap_ttl_claimed_seconds = 600");

@@ -234,7 +234,7 @@ private Q_SLOTS:
                      qPrintable(ended->whatToCheck));
     }
 
-    void versionsAreRecorded()
+    void completingJobRecordsSecretVersionsBeforeAndAfterWrite()
     {
         JobFixture fixture;
         const QUuid agent = fixture.mint();

@@ -225,7 +225,7 @@ private Q_SLOTS:
         QCOMPARE(submit(undo).value().clusterName, std::nullopt);
     }
 
-    void unnamedStoreAcceptsAnyNameUntilRuleNamesAStore()
+    void unnamedStoreGetsJobsForAnyStoreNameUntilARuleNamesAStore()
     {
         const QUuid agent = started(u"-"_s);
         const QUuid before = approved(inStore(JobFixture::aRead(), u"prdo"_s));
@@ -360,7 +360,7 @@ private Q_SLOTS:
         QCOMPARE(test::codeOf(asLimited()), u"missing_permission"_s);
     }
 
-    void inferenceRulesOutStoreOnlyAfterCompleteDiscovery()
+    void inferenceExcludesAStoreOnlyAfterCompleteDiscovery()
     {
         started(u"eu+us"_s);
         found("us");
@@ -430,14 +430,14 @@ private Q_SLOTS:
         QCOMPARE(submit(JobFixture::aRead())->requiredApprovals, 2);
     }
 
-    void requestPredatingItsStoreFailsIfWorkflowDiffers_data()
+    void requestCreatedBeforeItsStoreFailsIfStoreUsesAnotherWorkflow_data()
     {
         QTest::addColumn<QString>("agent");
         QTest::newRow("with stores") << u"prod"_s;
         QTest::newRow("without stores") << u"old@prod"_s;
     }
 
-    void requestPredatingItsStoreFailsIfWorkflowDiffers()
+    void requestCreatedBeforeItsStoreFailsIfStoreUsesAnotherWorkflow()
     {
         QFETCH(const QString, agent);
         addStrictPolicy();
@@ -459,7 +459,7 @@ private Q_SLOTS:
         QVERIFY(warningsOf(misspelt.id).contains(code));
     }
 
-    void pendingRequestIsAssignedStoreBeforeNewerChangeRuns()
+    void olderRequestIsAssignedToStoreBeforeNewerChangeRuns()
     {
         const QUuid older = submit(JobFixture::aPatch()).value().id;
         approved(JobFixture::aPatch());
@@ -468,7 +468,7 @@ private Q_SLOTS:
         QCOMPARE(place(), 0);
     }
 
-    void requestPredatingStoresFailsIfSeveralMatch()
+    void requestCreatedBeforeAnyStoreFailsIfSeveralStoresMatch()
     {
         const auto unnamed = submit(JobFixture::aRead()).value();
         started(u"eu+us"_s);
@@ -478,7 +478,7 @@ private Q_SLOTS:
                  qPrintable(failed->progressText));
     }
 
-    void requestPredatingStoresFailsIfItCouldBypassStoreRule()
+    void requestCreatedBeforeAnyStoreFailsIfItCouldBypassAStoreRule()
     {
         addStrictPolicy();
         const QUuid id = approved(JobFixture::aRead());
@@ -490,7 +490,7 @@ private Q_SLOTS:
                  qPrintable(failed->progressText));
     }
 
-    void movingAChangeRequiresReenteringItsValues()
+    void correctionThatChangesStoreRequiresReenteringValues()
     {
         const QUuid unnamed = submit(JobFixture::aPatch()).value().id;
         started(u"eu"_s);

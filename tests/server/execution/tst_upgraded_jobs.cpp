@@ -107,7 +107,7 @@ class TestUpgradedJobs : public QObject
 
 private Q_SLOTS:
 
-    void upgradeMarksWaitingChangesWithRequiredAgentAbilities_data()
+    void changesWaitingAtUpgradeAreOfferedOnlyToCapableAgents_data()
     {
         QTest::addColumn<int>("known");
         QTest::addColumn<bool>("isQueued");
@@ -118,7 +118,7 @@ private Q_SLOTS:
         }
     }
 
-    void upgradeMarksWaitingChangesWithRequiredAgentAbilities()
+    void changesWaitingAtUpgradeAreOfferedOnlyToCapableAgents()
     {
         QFETCH(const int, known);
         QFETCH(const bool, isQueued);
@@ -156,7 +156,7 @@ private Q_SLOTS:
             uR"(later waits, mixed ["K"] generates, plain, removal ["K"], undo {"version_after": "4", "version_before": "3"})"_s);
     }
 
-    void upgradeKeepsDatabaseUserStateAndAlertsOnLostLease()
+    void upgradeMarksDatabaseUserWithLostLeaseAsOverdueForRemoval()
     {
         const QString url = PostgresFixture::ownerUrl(PostgresFixture::instance().freshDatabase());
         test::runSql(url, "SET client_min_messages = warning; DROP SCHEMA public CASCADE; "

@@ -116,7 +116,7 @@ public:
 
 private Q_SLOTS:
 
-    void roundTripsDoNotGrowPerUnrelatedWaitingAgent()
+    void idleAgentsAddLessThanOneDatabaseRoundTripEachPerJob()
     {
         constexpr int bystanders = 10;
         WaitingFixture fixture;

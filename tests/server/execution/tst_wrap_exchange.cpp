@@ -47,7 +47,7 @@ private Q_SLOTS:
     void wrapCanBeFetchedOnlyOnceWithoutClaimId();
     void sameClaimCanFetchWrapAgain();
     void onlyNewClaimCanFetchAfterClaimExpires();
-    void agentWithoutClaimGetsNotFound();
+    void fetchingWrapWithoutClaimReturnsNotFound();
     void tamperedWrapsAreNotDecrypted_data();
     void tamperedWrapsAreNotDecrypted();
     void kmsOutageDoesNotConsumeWrap();
@@ -58,7 +58,7 @@ private Q_SLOTS:
     void agentCannotChooseTheKmsKey();
     void damagedEnvelopesAreRefused();
     void kmsDecryptionFailureDoesNotConsumeDataKey();
-    void postRequiresCurrentClaim();
+    void postingWrapRequiresCurrentClaim();
 };
 
 void TestWrapExchange::wrapCanBeFetchedOnlyOnceWithoutClaimId()
@@ -116,7 +116,7 @@ void TestWrapExchange::onlyNewClaimCanFetchAfterClaimExpires()
     QVERIFY(!fixture.exchange.fetch(JobFixture::asAgent(agent), wrap, first.claimId));
 }
 
-void TestWrapExchange::agentWithoutClaimGetsNotFound()
+void TestWrapExchange::fetchingWrapWithoutClaimReturnsNotFound()
 {
     JobFixture fixture;
     const QUuid agent = fixture.mint();
@@ -324,7 +324,7 @@ void TestWrapExchange::kmsDecryptionFailureDoesNotConsumeDataKey()
     QVERIFY(fixture.exchange.post(call, underDek(request, *dek, "v")));
 }
 
-void TestWrapExchange::postRequiresCurrentClaim()
+void TestWrapExchange::postingWrapRequiresCurrentClaim()
 {
     JobFixture fixture;
     const QUuid agent = fixture.mint();

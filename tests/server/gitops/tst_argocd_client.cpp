@@ -48,9 +48,9 @@ private Q_SLOTS:
     void observeRolloutCollectsResourcesAndChecksProject();
     void dryRunSyncIsNotCountedAsOperation();
     void malformedResponsesAreRejectedOrSanitized();
-    void theProjectIsSent();
+    void projectNameIsSentAsQueryParameter();
     void multipleSourceRevisionsAreCombined();
-    void longTextsAreCutBetweenCharacters();
+    void longRevisionIsTruncatedAtCharacterBoundary();
     void parsesLargeTreesAndLists();
 
 private:
@@ -104,7 +104,7 @@ void TestArgocdClient::sendsNamespaceAndEncodesApplicationName()
 }
 
 /// Without a project, ArgoCD also returns 403 for a missing application.
-void TestArgocdClient::theProjectIsSent()
+void TestArgocdClient::projectNameIsSentAsQueryParameter()
 {
     ArgocdServer server;
     server.set(u"shop"_s, {});
@@ -133,7 +133,7 @@ void TestArgocdClient::multipleSourceRevisionsAreCombined()
 }
 
 /// PostgreSQL rejects half of a surrogate pair.
-void TestArgocdClient::longTextsAreCutBetweenCharacters()
+void TestArgocdClient::longRevisionIsTruncatedAtCharacterBoundary()
 {
     ArgocdServer server;
     const QString whole(499, u'x');

@@ -47,7 +47,7 @@ private Q_SLOTS:
     void endpointListIsPagedByName();
     void discoveryListsApplicationsAndRecordsHealth();
     void failedDiscoveryReturns503WithCause();
-    void atMostTwoCallsWaitForArgocd();
+    void atMostTwoConcurrentCallsWaitForUnresponsiveArgocd();
     void shutdownCancelsPendingArgocdCall();
     void createHonorsIdempotencyKey();
 
@@ -342,7 +342,7 @@ void TestArgocdEndpointRoutes::failedDiscoveryReturns503WithCause()
     QCOMPARE(m_fixture->argocd.requests().size(), calls);
 }
 
-void TestArgocdEndpointRoutes::atMostTwoCallsWaitForArgocd()
+void TestArgocdEndpointRoutes::atMostTwoConcurrentCallsWaitForUnresponsiveArgocd()
 {
     const QString path = endpointsPath + u'/' + m_fixture->addEndpoint() + u"/discovered-apps"_s;
     m_fixture->argocd.setMood(ArgocdMood::Silent);

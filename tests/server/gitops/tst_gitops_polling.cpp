@@ -99,7 +99,7 @@ class TestGitopsPolling : public QObject
 
 private Q_SLOTS:
     void batchTakesLeastRecentlyPolledFirst();
-    void twoServersShareTheWork();
+    void concurrentServersPollEachApplicationOnce();
     void expiredClaimOfKilledServerIsTakenOver();
     void resultIsNotStoredAfterClaimIsLost();
     void batchIsSharedFairlyBetweenEndpoints();
@@ -125,7 +125,7 @@ void TestGitopsPolling::batchTakesLeastRecentlyPolledFirst()
     QCOMPARE(fixture.polling().pollDue(PollFixture::system()), 0);
 }
 
-void TestGitopsPolling::twoServersShareTheWork()
+void TestGitopsPolling::concurrentServersPollEachApplicationOnce()
 {
     PollFixture fixture;
     fixture.watched(12);

@@ -40,7 +40,7 @@ private Q_SLOTS:
     void successfulSyncMarksRolloutApplied();
     void newRevisionAloneDoesNotMarkRolloutApplied();
     void newHealthyWorkloadMarksRolloutApplied();
-    void stableAppIsAppliedAfterOneMinuteAndThreePolls();
+    void rolloutIsMarkedAppliedAfterOneMinuteAndThreeStablePolls();
     void syncErrorAfterChangeMarksRolloutFailed();
     void driftBackToOldRevisionKeepsRolloutActive();
     void timeoutMarksRolloutUnverified();
@@ -137,7 +137,7 @@ void TestGitopsRollout::newHealthyWorkloadMarksRolloutApplied()
     QCOMPARE(seen.value("observed_state"_L1).toObject().value("resource_count"_L1).toInt(), 1);
 }
 
-void TestGitopsRollout::stableAppIsAppliedAfterOneMinuteAndThreePolls()
+void TestGitopsRollout::rolloutIsMarkedAppliedAfterOneMinuteAndThreeStablePolls()
 {
     const QString id = watched();
     QCOMPARE(m_fixture->polled(id, 5).value("polling_state"_L1).toString(), u"active"_s);

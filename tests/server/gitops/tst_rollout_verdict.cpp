@@ -72,7 +72,7 @@ private Q_SLOTS:
     void pollSequenceGivesExpectedVerdict_data();
     void pollSequenceGivesExpectedVerdict();
     void stablePollsAreNotEnoughWithoutSoakTime();
-    void aNewWorkloadMustBeHealthy();
+    void rolloutIsNotAppliedUntilNewWorkloadIsHealthy();
     void enumNamesRoundTrip();
 };
 
@@ -194,7 +194,7 @@ void TestRolloutVerdict::stablePollsAreNotEnoughWithoutSoakTime()
     QCOMPARE(judgement.verdict, RolloutVerdict::Applied);
 }
 
-void TestRolloutVerdict::aNewWorkloadMustBeHealthy()
+void TestRolloutVerdict::rolloutIsNotAppliedUntilNewWorkloadIsHealthy()
 {
     const auto verdictOf = [](const RolloutState &state, int stablePolls) {
         return judgeRollout(state, {.stablePolls = stablePolls}, executedAt, at(90),

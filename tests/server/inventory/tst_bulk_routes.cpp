@@ -61,7 +61,7 @@ private Q_SLOTS:
     void idsAreReturnedInItemOrder();
     void rediscoveredSecretIsUpdatedInPlace();
     void secretsInUnlistedFoldersAreExemptFromMissingCheck();
-    void listedFolderStoresOnlyAdjacentUnlistedPrefixes();
+    void eachListedFolderRecordsOnlyNeighboringUnlistedPrefixes();
     void nestedFoldersAreStoredOnce();
     void folderLimitAppliesAcrossAllPostsOfJob();
     void oversizedLabelsAreDropped();
@@ -175,7 +175,7 @@ void TestBulkRoutes::secretsInUnlistedFoldersAreExemptFromMissingCheck()
     QCOMPARE(post(R"("hr/")").status, 400);
 }
 
-void TestBulkRoutes::listedFolderStoresOnlyAdjacentUnlistedPrefixes()
+void TestBulkRoutes::eachListedFolderRecordsOnlyNeighboringUnlistedPrefixes()
 {
     BrokerFixture fixture;
     const Reply reply = fixture.asAgent(

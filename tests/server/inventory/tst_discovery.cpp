@@ -93,7 +93,7 @@ private Q_SLOTS:
             QCOMPARE(checked.error().details.front().pointer, pointer);
     }
 
-    void targetsBecomeJobs()
+    void discoveryTargetsAreConvertedToJobPayloadsAndAgentScopes()
     {
         const auto targets = discoverTargetsFrom(
             parsed(R"([{"name":"eu","cluster":"prod-eu","provider_type":"vault",)"
@@ -114,7 +114,7 @@ private Q_SLOTS:
             QVERIFY(checkDiscoveryPayload(payloadOf(target)));
     }
 
-    void aConfiguredTargetMayExceedTheSizeLimits()
+    void configuredTargetMayExceedProviderConfigSizeLimit()
     {
         QVERIFY(
             discoverTargetsFrom(parsed(R"([{"name":"eu","cluster":"eu","provider_type":"aws-sm",)"

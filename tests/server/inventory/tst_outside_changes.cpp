@@ -25,16 +25,16 @@ private Q_SLOTS:
 
     void discoveryDetectsChangedNewAndDeletedSecrets();
     void nextRequestWarnsAboutOutsideChange();
-    void patchDetectsUnexpectedVersion();
+    void unexpectedVersionFoundByPatchIsFlaggedAsOutsideChange();
     void changesMadeThroughBrokerAreNotFlagged();
     void listingConcurrentWithWriteIsNotFlagged();
     void outdatedListingIsIgnored();
     void newVersionAfterUnknownWriteOutcomeIsNotFlagged();
     void detectionCanBeDisabledPerSecret();
-    void listingOfDifferentDefaultMountIsNotFlagged();
+    void switchingDefaultMountIsNotFlaggedAsOutsideChange();
     void staleListingWithoutClaimIdIsNotFlagged();
     void recreatingDeletedSecretThroughBrokerIsNotFlagged();
-    void googleListingMayLagForHours();
+    void staleGoogleListingIsIgnoredForAFewHours();
     void differentCreationTimeCountsAsNewVersion();
 
 private:
@@ -89,7 +89,7 @@ void TestOutsideChanges::nextRequestWarnsAboutOutsideChange()
     QVERIFY(!warnsOf(m_fixture->submit(patch())));
 }
 
-void TestOutsideChanges::patchDetectsUnexpectedVersion()
+void TestOutsideChanges::unexpectedVersionFoundByPatchIsFlaggedAsOutsideChange()
 {
     m_fixture->change(*m_agent, patch(), secretWith(2, {u"K"_s}), secretWith(3, {u"K"_s}));
     m_agent->discover({{u"shop/db"_s, 3}});
@@ -163,7 +163,7 @@ void TestOutsideChanges::detectionCanBeDisabledPerSecret()
     QCOMPARE(noticed(), u"changed shop/db"_s);
 }
 
-void TestOutsideChanges::listingOfDifferentDefaultMountIsNotFlagged()
+void TestOutsideChanges::switchingDefaultMountIsNotFlaggedAsOutsideChange()
 {
     m_agent->serve(test::servedVault(u"eu"_s, u"hr"_s));
     m_agent->discover({{u"shop/pay"_s, 1}}, {{u"provider_config"_s, QJsonObject()}});
@@ -195,7 +195,7 @@ void TestOutsideChanges::recreatingDeletedSecretThroughBrokerIsNotFlagged()
     QCOMPARE(noticed(), u"gone shop/db"_s);
 }
 
-void TestOutsideChanges::googleListingMayLagForHours()
+void TestOutsideChanges::staleGoogleListingIsIgnoredForAFewHours()
 {
     PlayedAgent google(*m_fixture,
                        {{u"provider_type"_s, u"gcp-sm"_s}, {u"cluster_name"_s, u"us"_s}});

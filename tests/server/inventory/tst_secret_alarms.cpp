@@ -116,7 +116,7 @@ private Q_SLOTS:
         m_fixture.reset();
     }
 
-    void tagsShowDaysOverdueOrUntilDue()
+    void tagsShowDaysOverdueOrDaysUntilDue()
     {
         const auto now = core::Timestamp::fromSeconds(1'800'000'000);
         const auto tags = [&](std::int64_t hours, bool mayBeEarlier = false) {
@@ -135,7 +135,7 @@ private Q_SLOTS:
         QCOMPARE(tags(721), QString());
     }
 
-    void listsAreSortedByDateOrProjectOverAllPages()
+    void sortingByDueDateOrProjectAppliesAcrossPages()
     {
         m_fixture->sql(R"(
             WITH project AS (INSERT INTO projects (name) VALUES ('animals') RETURNING id),
@@ -161,7 +161,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->get(u"/api/v1/secrets?sort=age"_s, u"admin"_s).status, 400);
     }
 
-    void summaryCountsOnlySecretsVisibleToCaller()
+    void summaryIncludesOnlySecretsVisibleToCaller()
     {
         m_fixture->grant(m_fixture->addUser(u"team"_s), u"developer"_s,
                          R"({"secret_ref_prefix":"ads/"})");
@@ -252,7 +252,7 @@ private Q_SLOTS:
         QCOMPARE(mark(), noticed);
     }
 
-    void patchDetectingOutsideChangeLeavesItFlagged()
+    void patchDoesNotClearOutsideChangeThatItDetected()
     {
         ++m_version;
         change(bothKeys);

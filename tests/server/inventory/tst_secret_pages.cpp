@@ -49,7 +49,7 @@ private Q_SLOTS:
     void historyListsOnlyRequestsVisibleToCaller();
     void requestsAndAuditEventsAreFilteredBySecret();
     void knownKeysAreKeptIfVersionIsUnchanged();
-    void theSearchFindsKeys();
+    void searchMatchesKeyNamesOnlyWhenRequested();
     void searchesIgnoreTheCaseOfAllLetters();
     void nameWithSpecialCharactersWaitsForCapableAgent();
     void onlyCapableAgentInspectsNameWithSpecialCharacters();
@@ -57,7 +57,7 @@ private Q_SLOTS:
     void caseFoldingTableStaysSmallForManyDistinctLetters();
     void searchMatchesPercentEscapesAndDoubleSlashesLiterally();
     void detailsExplainWhyNameCannotBeRequested();
-    void ownDueDateOverridesStoreExpiryAndMaxAge();
+    void customDueDateOverridesStoreExpiryAndMaxAge();
     void googleExpiryCanOnlyMoveDueDateEarlier();
     void onlyNewValuesResetDueDate();
     void undoRestoresPreviousDueDate();
@@ -228,7 +228,7 @@ void TestSecretPages::knownKeysAreKeptIfVersionIsUnchanged()
     QCOMPARE(m_fixture->count("sync_jobs WHERE payload ->> 'known_version' = '2'"), 0);
 }
 
-void TestSecretPages::theSearchFindsKeys()
+void TestSecretPages::searchMatchesKeyNamesOnlyWhenRequested()
 {
     m_fixture->inspect(*m_agent, m_secret, secretWith(1, {u"STRIPE_KEY"_s, u"URL"_s}));
     QCOMPARE(m_fixture->listed(u"search=stripe"_s), QStringList());
@@ -374,7 +374,7 @@ void TestSecretPages::detailsExplainWhyNameCannotBeRequested()
     }
 }
 
-void TestSecretPages::ownDueDateOverridesStoreExpiryAndMaxAge()
+void TestSecretPages::customDueDateOverridesStoreExpiryAndMaxAge()
 {
     // Details decide in C++, and lists in SQL.
     const auto isDueIn = [&](int days) {

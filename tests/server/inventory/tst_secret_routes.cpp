@@ -75,7 +75,7 @@ private Q_SLOTS:
     void invalidQueriesReturn400();
     void paginationHasNoGapsOrDuplicates();
     void searchPagesThroughWidelySpacedMatches();
-    void offsetsStillWork();
+    void offsetPaginationIsSupported();
     void scopedGrantShowsOnlySecretsInScope_data();
     void scopedGrantShowsOnlySecretsInScope();
     void environmentTargetsDetermineSecretOwnership();
@@ -246,7 +246,7 @@ void TestSecretRoutes::searchPagesThroughWidelySpacedMatches()
     QVERIFY(path.isEmpty());
 }
 
-void TestSecretRoutes::offsetsStillWork()
+void TestSecretRoutes::offsetPaginationIsSupported()
 {
     BrokerFixture fixture;
     seedSecrets(fixture);

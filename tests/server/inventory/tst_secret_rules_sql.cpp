@@ -224,7 +224,7 @@ private Q_SLOTS:
         QVERIFY(sources == everySource);
     }
 
-    void monitoringGapIsAttributedToSecretsEnvironment()
+    void monitoringGapIsAttributedToEnvironmentThatOwnsSecret()
     {
         QRandomGenerator random = test::seededGenerator();
         const test::TestDatabase db;

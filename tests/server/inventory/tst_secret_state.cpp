@@ -308,7 +308,7 @@ class TestSecretState : public QObject
 
 private Q_SLOTS:
 
-    void aDiscoveryScopeIsAFolderIfTheStoreHasFolders()
+    void discoveryScopeGetsTrailingSlashOnlyIfStoreHasFolders()
     {
         const auto prefixOf = [](const QString &type, const QString &scope) {
             api::JobPayload payload;
@@ -378,7 +378,7 @@ private Q_SLOTS:
         QVERIFY(!isChange(u"aws-sm"_s, 60'000'000));
     }
 
-    void ageIsResetAfterStoreWasForgotten()
+    void ageIsResetWhenSecretOfForgottenStoreReappears()
     {
         const KnownState forgotten{.version = {.name = u"1"_s, .hasOlderValue = true},
                                    .dates = {.age = {.changedAt = onDay(-400), .isExact = true}}};

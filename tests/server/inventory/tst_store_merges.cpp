@@ -157,7 +157,7 @@ private Q_SLOTS:
         QCOMPARE(split.schedule(), 0);
     }
 
-    void anAdditionalMountKeepsItsSchedule()
+    void mergeKeepsDiscoveryScheduleOfAdditionalMount()
     {
         SplitStore split;
         split.watchShop({});
@@ -192,7 +192,7 @@ private Q_SLOTS:
         }));
     }
 
-    void secretsAndRequestsKeepTheirMounts()
+    void mergeKeepsOriginalMountsOfSecretsAndRequests()
     {
         SplitStore split(u"legacy"_s);
         split.former->discover({{u"shop/db"_s, 5}});

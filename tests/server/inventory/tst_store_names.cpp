@@ -298,7 +298,7 @@ private Q_SLOTS:
         QVERIFY(m_fixture->trySubmit(changeIn("")).body.contains("no unnamed store"));
     }
 
-    void requestForUnnamedStoreFailsIfSeveralStoresAreAllNamed()
+    void requestForUnnamedStoreFailsIfOnlyNamedStoresExist()
     {
         PlayedAgent prod(*m_fixture, vaultCalled("prod"));
         PlayedAgent dev(*m_fixture, vaultCalled("dev"));

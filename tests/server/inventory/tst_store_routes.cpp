@@ -133,17 +133,17 @@ private Q_SLOTS:
     void perStoreDiscoveryIntervalOverridesServerSetting();
     void throttledDiscoveryWaitsForNextInterval();
     void discoveringUnnamedStoreRequiresNewerAgent();
-    void onlyAFinishedDiscoveryMakesSecretsMissing();
+    void secretsAreMarkedMissingOnlyAfterSuccessfulDiscovery();
     void unlistableFoldersAreReportedAndNotMarkedMissing();
-    void anAgentListsOneStoreAtATime();
+    void oneDiscoveryPerAgentIsScheduledAtATime();
     void mountsNamedByTargetsAreDiscovered();
     void mountsFailIndependently();
-    void targetsAreDiscoveredIfTheirMountIsDenied();
+    void targetFoldersAreDiscoveredIfListingTheirMountIsDenied();
     void targetsAreDiscoveredIfTheDefaultMountIsDenied();
-    void aFoldersDiscoveryLeavesOtherSecretsAlone();
-    void aTargetWithoutASlashIsDiscoveredThroughItsFolder();
+    void discoveringFolderDoesNotMarkSecretsOutsideItMissing();
+    void targetWithoutTrailingSlashIsDiscoveredThroughParentFolder();
     void deniedSubfoldersAreReported();
-    void filesThatOlderAgentsSkipAreNotMissing();
+    void dotfilesSkippedByOlderAgentsAreNotMarkedMissing();
 };
 
 void TestStoreRoutes::aStoreShowsItsAgentsAndSecrets()
@@ -401,7 +401,7 @@ void TestStoreRoutes::discoveringUnnamedStoreRequiresNewerAgent()
     QVERIFY(!request.contains("cluster_name"_L1));
 }
 
-void TestStoreRoutes::onlyAFinishedDiscoveryMakesSecretsMissing()
+void TestStoreRoutes::secretsAreMarkedMissingOnlyAfterSuccessfulDiscovery()
 {
     SecretFixture fixture;
     PlayedAgent agent(fixture, servedVault(u"eu"_s, u"secret"_s));
@@ -445,7 +445,7 @@ void TestStoreRoutes::unlistableFoldersAreReportedAndNotMarkedMissing()
     QVERIFY(!test::textsOf(request["warnings"_L1]).contains(u"unseen_secret"_s));
 }
 
-void TestStoreRoutes::anAgentListsOneStoreAtATime()
+void TestStoreRoutes::oneDiscoveryPerAgentIsScheduledAtATime()
 {
     SecretFixture fixture(withQuickDiscoveries);
     PlayedAgent agent(fixture, servedVault(u"eu"_s, u"secret"_s));
@@ -528,7 +528,7 @@ void TestStoreRoutes::mountsFailIndependently()
     QCOMPARE(vault.state(), u"working: Discovery of mount “infra” failed: Too many calls."_s);
 }
 
-void TestStoreRoutes::targetsAreDiscoveredIfTheirMountIsDenied()
+void TestStoreRoutes::targetFoldersAreDiscoveredIfListingTheirMountIsDenied()
 {
     TwoMounts vault;
     const QStringList all{u"infra"_s, u"infra//shop/"_s, u"secret"_s};
@@ -584,7 +584,7 @@ void TestStoreRoutes::targetsAreDiscoveredIfTheDefaultMountIsDenied()
     QCOMPARE(vault.state(), u"working: "_s);
 }
 
-void TestStoreRoutes::aFoldersDiscoveryLeavesOtherSecretsAlone()
+void TestStoreRoutes::discoveringFolderDoesNotMarkSecretsOutsideItMissing()
 {
     TwoMounts vault;
     vault.sql("UPDATE environment_targets SET kv_mount = 'secret'");
@@ -597,7 +597,7 @@ void TestStoreRoutes::aFoldersDiscoveryLeavesOtherSecretsAlone()
     QCOMPARE(vault.listed(u"status=missing"_s), QStringList{u"shop/old"_s});
 }
 
-void TestStoreRoutes::aTargetWithoutASlashIsDiscoveredThroughItsFolder()
+void TestStoreRoutes::targetWithoutTrailingSlashIsDiscoveredThroughParentFolder()
 {
     TwoMounts vault;
     vault.sql("UPDATE environment_targets SET secret_ref_prefix = 'shop/db'");
@@ -634,7 +634,7 @@ void TestStoreRoutes::deniedSubfoldersAreReported()
     }
 }
 
-void TestStoreRoutes::filesThatOlderAgentsSkipAreNotMissing()
+void TestStoreRoutes::dotfilesSkippedByOlderAgentsAreNotMarkedMissing()
 {
     SecretFixture fixture;
     PlayedAgent agent(fixture, {{u"provider_type"_s, u"file"_s}, {u"cluster_name"_s, u"eu"_s}});

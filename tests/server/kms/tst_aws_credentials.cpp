@@ -24,8 +24,8 @@ private Q_SLOTS:
     void getsCredentialsFromWebIdentityToken();
     void getsCredentialsFromContainerEndpoint();
     void getsCredentialsFromInstanceMetadata();
-    void aRefusalIncludesItsReason_data();
-    void aRefusalIncludesItsReason();
+    void errorIncludesReasonFromCredentialEndpoint_data();
+    void errorIncludesReasonFromCredentialEndpoint();
     void failsWithoutCallingKmsIfCredentialsAreMissing();
     void cachedCredentialsAreUsedWhileRefreshFails();
     void rejectedCredentialsAreReloaded();
@@ -201,7 +201,7 @@ void TestAwsCredentials::getsCredentialsFromInstanceMetadata()
     QCOMPARE(machine.requests().size(), 3U);
 }
 
-void TestAwsCredentials::aRefusalIncludesItsReason_data()
+void TestAwsCredentials::errorIncludesReasonFromCredentialEndpoint_data()
 {
     QTest::addColumn<QString>("source");
     QTest::addColumn<int>("status");
@@ -225,7 +225,7 @@ void TestAwsCredentials::aRefusalIncludesItsReason_data()
                          << u"status 403: AccessDenied: Not for (token)"_s;
 }
 
-void TestAwsCredentials::aRefusalIncludesItsReason()
+void TestAwsCredentials::errorIncludesReasonFromCredentialEndpoint()
 {
     QFETCH(QString, source);
     QFETCH(int, status);

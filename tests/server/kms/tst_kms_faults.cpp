@@ -74,8 +74,8 @@ private Q_SLOTS:
     void cleanup();
     void valuesSurviveKeyServiceFailure_data();
     void valuesSurviveKeyServiceFailure();
-    void startIsRefusedWithoutTheKey_data();
-    void startIsRefusedWithoutTheKey();
+    void serverDoesNotStartIfKmsKeyIsUnavailable_data();
+    void serverDoesNotStartIfKmsKeyIsUnavailable();
 
 private:
     /// Returns a server that uses this key service. Reuses the server of the previous test if
@@ -186,7 +186,7 @@ void TestKmsFaults::valuesSurviveKeyServiceFailure()
         204);
 }
 
-void TestKmsFaults::startIsRefusedWithoutTheKey_data()
+void TestKmsFaults::serverDoesNotStartIfKmsKeyIsUnavailable_data()
 {
     QTest::addColumn<KmsBackend>("backend");
     QTest::newRow("Vault") << KmsBackend::VaultTransit;
@@ -195,7 +195,7 @@ void TestKmsFaults::startIsRefusedWithoutTheKey_data()
 }
 
 /// The server does not start if another key service wrapped the keys in the database.
-void TestKmsFaults::startIsRefusedWithoutTheKey()
+void TestKmsFaults::serverDoesNotStartIfKmsKeyIsUnavailable()
 {
     QFETCH(KmsBackend, backend);
     const TestDatabase db;

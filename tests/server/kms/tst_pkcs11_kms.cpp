@@ -47,7 +47,7 @@ private Q_SLOTS:
     void concurrentCallsSucceed();
     void recoversAfterTokenIsRemovedAndRestored();
     void finalizedModuleIsReinitialized();
-    void aWrongPinIsTriedOnce();
+    void wrongPinIsNotRetried();
     void checkPinFailsForWrongPinButNotMissingToken();
     void checkPinWaitsForSlowFirstLogin_data();
     void checkPinWaitsForSlowFirstLogin();
@@ -272,7 +272,7 @@ void TestPkcs11Kms::finalizedModuleIsReinitialized()
     QCOMPARE(good.load(), 8);
 }
 
-void TestPkcs11Kms::aWrongPinIsTriedOnce()
+void TestPkcs11Kms::wrongPinIsNotRetried()
 {
     config::Pkcs11Settings wrong = settings();
     wrong.pin = core::SecretBytes::copyOf("4321");

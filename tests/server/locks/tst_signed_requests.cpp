@@ -358,7 +358,7 @@ private Q_SLOTS:
         }
     }
 
-    void anApprovalCountsOnlyWhileItsKeyIsInTheFile()
+    void approvalIsValidOnlyWhileItsSigningKeyIsInLockFile()
     {
         LockedBroker broker;
         broker.sql("UPDATE workflow_definitions SET min_approvers = 2");
@@ -497,7 +497,7 @@ private Q_SLOTS:
                  1);
     }
 
-    void sealedValueIsConsumedOnlyWithSealedParameter()
+    void consumingSealedValueRequiresSealedQueryParameter()
     {
         LockedBroker broker;
         lock::Order order = test::orderBy(carl);

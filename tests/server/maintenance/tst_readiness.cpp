@@ -52,7 +52,7 @@ class TestReadiness : public QObject
 
 private Q_SLOTS:
 
-    void aProbeDuringTheFirstCheckGetsItsResult()
+    void concurrentProbeReceivesResultOfFirstReadinessCheck()
     {
         test::TestDatabase db;
         const storage::Migrator migrator(db.database, storage::embeddedMigrations());

@@ -38,7 +38,7 @@ private Q_SLOTS:
     void revokedSessionsDoNotConsumeQuota();
     void unknownAndHiddenRequestsConsumeSameQuota();
     void refusedCallsWithLargeBodiesConsumeQuota();
-    void limitedAgentsGetEmptyResponses();
+    void rateLimitedAgentsGetEmptyResponses();
     void callsForClaimedJobAreNotLimited();
     void longPollingClaimCountsAsOneCall();
     void zeroLimitDisablesRateLimiting();
@@ -177,7 +177,7 @@ void TestRateLimit::refusedCallsWithLargeBodiesConsumeQuota()
     QCOMPARE(fixture.get(mePath, u"nobody"_s).status, 429);
 }
 
-void TestRateLimit::limitedAgentsGetEmptyResponses()
+void TestRateLimit::rateLimitedAgentsGetEmptyResponses()
 {
     BrokerFixture fixture(limitOf(4));
     const auto agent = fixture.mintAgent();

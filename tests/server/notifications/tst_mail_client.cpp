@@ -107,7 +107,7 @@ private Q_SLOTS:
         QTEST(server.mails()[0].method, "method");
     }
 
-    void aRefusedLoginReportsOnlyItsCodes_data()
+    void loginErrorIncludesOnlySmtpStatusCodes_data()
     {
         QTest::addColumn<QByteArray>("reply");
         QTest::addColumn<QString>("expectedError");
@@ -117,7 +117,7 @@ private Q_SLOTS:
             << "535 pass word is wrong"_ba << u"Login denied (535)"_s;
     }
 
-    void aRefusedLoginReportsOnlyItsCodes()
+    void loginErrorIncludesOnlySmtpStatusCodes()
     {
         QFETCH(QByteArray, reply);
         SmtpServer server;

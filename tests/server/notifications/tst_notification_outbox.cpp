@@ -102,23 +102,23 @@ class TestNotificationOutbox : public QObject
 private Q_SLOTS:
     void newMessagesAreClaimedBeforeRetries();
     void concurrencyIsLimitedPerReceiver();
-    void unsupportedChannelsAreLeftToOtherServersAtFirst();
+    void serverClaimsMessagesForUnsupportedChannelsOnlyAfterDelay();
     void emailClaimsLastLongerThanWebhookClaims();
     void releasedMessageIsDueImmediately();
     void autoApprovedRequestSendsOneNotification();
     void deliveryIsRoundRobinAcrossRequesters();
-    void requestBurstIsMergedExceptForWebhooks();
-    void burstIsHeldUntilPauseOrMaxDelay();
+    void burstOfRequestsIsCombinedIntoOneMessageExceptForWebhooks();
+    void burstIsHeldUntilRequesterPausesOrMaxDelayPasses();
     void burstIsRedeliveredUnchangedAfterServerCrash();
     void concurrentServersAnnounceABurstOnce();
     void obsoleteMessagesAreSkippedExceptForWebhooks();
-    void emergencyEmailDoesNotAskForCompletedReview();
+    void emergencyEmailDoesNotAskForReviewIfAlreadyReviewed();
     void colleagueIsNotifiedWhenValueIsNoLongerNeeded();
     void newlyEligibleApproverIsRemindedOnce();
     void messagesIncludeLocationAndScheduledTime();
-    void approversAreWarnedOfAnUndoOverNewerValues();
+    void approversAreWarnedIfUndoWouldOverwriteNewerValues();
     void approvalEmailWarnsRequesterIfNoAgentIsOnline();
-    void afterRestoreOnlyClosingNotificationsAreSent();
+    void onlyRequestClosedNotificationsAreSentAfterDatabaseRestore();
     void expiryMessageWarnsOnlyIfChangeMayHaveBeenWritten();
 };
 
@@ -178,7 +178,7 @@ void TestNotificationOutbox::concurrencyIsLimitedPerReceiver()
 
 /// A new setting reaches the servers one after the other, so another server may be able to send.
 /// After 5 minutes this server tries anyway, so that the failure is reported.
-void TestNotificationOutbox::unsupportedChannelsAreLeftToOtherServersAtFirst()
+void TestNotificationOutbox::serverClaimsMessagesForUnsupportedChannelsOnlyAfterDelay()
 {
     RequestFixture fixture;
     const QUuid dora = fixture.addUser(u"dora"_s, {u"developer"_s});
@@ -273,7 +273,7 @@ void TestNotificationOutbox::autoApprovedRequestSendsOneNotification()
              u"approved"_s);
 }
 
-void TestNotificationOutbox::requestBurstIsMergedExceptForWebhooks()
+void TestNotificationOutbox::burstOfRequestsIsCombinedIntoOneMessageExceptForWebhooks()
 {
     MessageFixture fixture;
     fixture.submitTen();
@@ -306,7 +306,7 @@ void TestNotificationOutbox::requestBurstIsMergedExceptForWebhooks()
     QCOMPARE(deliveries.size(), 22);
 }
 
-void TestNotificationOutbox::burstIsHeldUntilPauseOrMaxDelay()
+void TestNotificationOutbox::burstIsHeldUntilRequesterPausesOrMaxDelayPasses()
 {
     MessageFixture fixture;
     fixture.submitTen();
@@ -394,7 +394,7 @@ void TestNotificationOutbox::obsoleteMessagesAreSkippedExceptForWebhooks()
              0);
 }
 
-void TestNotificationOutbox::emergencyEmailDoesNotAskForCompletedReview()
+void TestNotificationOutbox::emergencyEmailDoesNotAskForReviewIfAlreadyReviewed()
 {
     MessageFixture fixture;
     (void)fixture.submitted(fixture.dora, RequestFixture::aRead());
@@ -501,7 +501,7 @@ void TestNotificationOutbox::messagesIncludeLocationAndScheduledTime()
     }
 }
 
-void TestNotificationOutbox::approversAreWarnedOfAnUndoOverNewerValues()
+void TestNotificationOutbox::approversAreWarnedIfUndoWouldOverwriteNewerValues()
 {
     MessageFixture fixture;
     fixture.setWorkflow(
@@ -533,7 +533,7 @@ void TestNotificationOutbox::approvalEmailWarnsRequesterIfNoAgentIsOnline()
 }
 
 /// The backup has unsent messages that ask for votes and for a value, and that report an approval.
-void TestNotificationOutbox::afterRestoreOnlyClosingNotificationsAreSent()
+void TestNotificationOutbox::onlyRequestClosedNotificationsAreSentAfterDatabaseRestore()
 {
     MessageFixture fixture;
     fixture.addUser(u"cleo"_s, {u"developer"_s});

@@ -262,7 +262,7 @@ private Q_SLOTS:
                     .contains(u" used emergency approval for their own request to change "_s));
     }
 
-    void messagesIncludeScheduleCorrectionAndCommenter()
+    void messagesIncludeScheduledTimeCorrectedRequestAndCommenter()
     {
         Notification notification = aNotification();
         notification.event = domain::NotificationEvent::Commented;

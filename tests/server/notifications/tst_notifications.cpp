@@ -49,7 +49,7 @@ private Q_SLOTS:
     void rejectionAndFailureTriggerWebhooks();
     void failedDeliveryIsRetried();
     void retryAfterPausesDeliveryToReceiver();
-    void bothSecretsSignWhileOneIsRotatedOut();
+    void webhookIsSignedWithOldAndNewSecretDuringRotation();
     void severalServersSendEachMessageOnce();
     void messageClaimedByKilledServerIsRetried();
     void deliveryStopsAfterMaxAgeOr410();
@@ -57,7 +57,7 @@ private Q_SLOTS:
     void privateAddressesAreNotCalled();
     void deliversToSlackTeamsAndEmail();
     void rolledBackRequestSendsNoNotification();
-    void aWatchNotifiesEachChannelOnce();
+    void monitoringNotificationsAreSentToEachChannelOnce();
 };
 
 void TestNotifications::aWebhookReceivesTheWholeLifecycle()
@@ -200,7 +200,7 @@ void TestNotifications::retryAfterPausesDeliveryToReceiver()
     QTRY_COMPARE(fixture.count("notification_outbox WHERE finished_at IS NULL"), 0);
 }
 
-void TestNotifications::bothSecretsSignWhileOneIsRotatedOut()
+void TestNotifications::webhookIsSignedWithOldAndNewSecretDuringRotation()
 {
     ScriptedHttpServer receiver(always(200), receiverIdentity().configuration);
     constexpr std::string_view old = "the secret until yesterday";
@@ -379,7 +379,7 @@ void TestNotifications::rolledBackRequestSendsNoNotification()
     QVERIFY(receiver.requests().empty());
 }
 
-void TestNotifications::aWatchNotifiesEachChannelOnce()
+void TestNotifications::monitoringNotificationsAreSentToEachChannelOnce()
 {
     ScriptedHttpServer hook(always(200), receiverIdentity().configuration);
     ScriptedHttpServer slack(always(200), receiverIdentity().configuration);

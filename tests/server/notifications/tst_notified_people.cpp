@@ -245,7 +245,7 @@ private Q_SLOTS:
         }
     }
 
-    void anEmptyListOfChannelsStaysEmpty()
+    void explicitlyEmptyChannelListIsNotReplacedWithDefaults()
     {
         BrokerFixture fixture([](config::ServerConfig &config) {
             config.notifications.mail.url = QUrl(u"smtp://localhost:1"_s);
@@ -298,7 +298,7 @@ private Q_SLOTS:
         QCOMPARE(warningsOf(served), QStringList());
     }
 
-    void onlyPartOfALargeGroupIsNotified()
+    void atMostFiftyApproversAreNotifiedPerRequest()
     {
         BrokerFixture fixture;
         fixture.sql(

@@ -124,25 +124,25 @@ class TestWatchMessages : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void dueThresholdsAreReportedOnceAndOverdueWeekly();
-    void updatesWaitForTheNextDay();
-    void aChangedSecretIsReportedWhenItComesDueAgain();
+    void upcomingDueDatesAreReportedOncePerThresholdAndOverdueWeekly();
+    void dueSecretsAreReportedAtMostOncePerDay();
+    void rotatedSecretIsReportedWhenItComesDueAgain();
     void onlyMonitoredSecretsAreReported();
     void firstAddedChannelIsNotifiedOfAlreadyDueSecrets();
     void monitoringGapsAreReportedWeekly_data();
     void monitoringGapsAreReportedWeekly();
-    void truncatedListKeepsNewEntries();
+    void truncatedMessageStillListsNewlyDueSecrets();
     void outsideChangesAreSentInOneMessageAfterDiscovery();
     void anUnfinishedDiscoveryIsReportedAfterAnHour();
-    void nothingIsSentAfterTheWatchIsOff();
+    void outsideChangesAreNotSentAfterMonitoringIsTurnedOff();
     void concurrentServersQueueEachMessageOnce();
     void messagesSurviveServerCrash();
-    void mailsExplainWhatToDo();
+    void monitoringEmailsIncludeNextSteps();
     void inexactAgeIsMarkedAsLowerBound();
     void markupInNamesIsEscaped();
 };
 
-void TestWatchMessages::dueThresholdsAreReportedOnceAndOverdueWeekly()
+void TestWatchMessages::upcomingDueDatesAreReportedOncePerThresholdAndOverdueWeekly()
 {
     WatchFixture fixture;
     fixture.addSecrets("'shop/pay'", 32);
@@ -156,7 +156,7 @@ void TestWatchMessages::dueThresholdsAreReportedOnceAndOverdueWeekly()
                                  u"46 shop/pay overdue"_s}));
 }
 
-void TestWatchMessages::updatesWaitForTheNextDay()
+void TestWatchMessages::dueSecretsAreReportedAtMostOncePerDay()
 {
     WatchFixture fixture;
     fixture.addSecrets("'shop/a'", 20);
@@ -167,7 +167,7 @@ void TestWatchMessages::updatesWaitForTheNextDay()
     QCOMPARE(fixture.deliveries(), u"shop/b overdue, shop/a within_30_days"_s);
 }
 
-void TestWatchMessages::aChangedSecretIsReportedWhenItComesDueAgain()
+void TestWatchMessages::rotatedSecretIsReportedWhenItComesDueAgain()
 {
     WatchFixture fixture;
     fixture.sql("UPDATE environment_watches SET max_age_seconds = 14 * 86400");
@@ -272,7 +272,7 @@ void TestWatchMessages::monitoringGapsAreReportedWeekly()
     QCOMPARE(fixture.deliveries(), expected);
 }
 
-void TestWatchMessages::truncatedListKeepsNewEntries()
+void TestWatchMessages::truncatedMessageStillListsNewlyDueSecrets()
 {
     WatchFixture fixture;
     fixture.addSecrets("'shop/' || repeat('x', 400) || generate_series(1, 500)", -10);
@@ -323,7 +323,7 @@ void TestWatchMessages::anUnfinishedDiscoveryIsReportedAfterAnHour()
              qPrintable(text));
 }
 
-void TestWatchMessages::nothingIsSentAfterTheWatchIsOff()
+void TestWatchMessages::outsideChangesAreNotSentAfterMonitoringIsTurnedOff()
 {
     WatchFixture fixture;
     fixture.addSecrets("'shop/a'", 90);
@@ -392,7 +392,7 @@ void TestWatchMessages::inexactAgeIsMarkedAsLowerBound()
     QVERIFY(secrets.at(1)["may_be_due_earlier"_L1].isUndefined());
 }
 
-void TestWatchMessages::mailsExplainWhatToDo()
+void TestWatchMessages::monitoringEmailsIncludeNextSteps()
 {
     WatchFixture fixture;
     fixture.addSecrets("'shop/pay'", 90);

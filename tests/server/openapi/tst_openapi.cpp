@@ -67,7 +67,7 @@ private Q_SLOTS:
     void everyRouteIsDocumented();
     void authRequirementsAreDocumented();
     void gitopsRoutesAreOmittedWhenDisabled();
-    void isCacheable();
+    void openApiDocumentIsCacheableByEtag();
     void everyDescriptionFileIsEmbedded();
     void everySchemaHasValidExamples();
     void schemaNamesDoNotClashInGeneratedCode();
@@ -157,7 +157,7 @@ void TestOpenApi::gitopsRoutesAreOmittedWhenDisabled()
     initTestCase();
 }
 
-void TestOpenApi::isCacheable()
+void TestOpenApi::openApiDocumentIsCacheableByEtag()
 {
     const QString path = u"/api/v1/openapi.json"_s;
     const Reply whole = m_fixture->get(path, {});

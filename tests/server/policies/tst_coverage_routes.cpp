@@ -81,18 +81,18 @@ private Q_SLOTS:
         m_fixture.reset();
     }
 
-    void secretsWithTheSameRulesShareARow();
+    void coverageGroupsSecretsWithSameRulesIntoOneRow();
     void aTargetWithoutAPathCoversItsMount();
     void weakestCaseIsShownWhenRuleDependsOnEnvironment();
     void folderListIncludesSecretCounts();
-    void eachWeakeningIsReported_data();
-    void eachWeakeningIsReported();
+    void everyKindOfRuleWeakeningIsReportedAndAudited_data();
+    void everyKindOfRuleWeakeningIsReportedAndAudited();
     void stricterRuleIsNotReportedAsWeakening();
     void weakeningIsReportedForEmptyFolder();
-    void weakeningIsReportedForRequestsThatNameEnvironment();
-    void weakeningByFirstDefaultMountIsAudited();
-    void effectListsGrantsThatGainSecrets();
-    void grantEffectListsCoveredSecretsWithoutRuleChanges();
+    void weakeningIsReportedForRequestsThatSpecifyAnEnvironment();
+    void ruleWeakeningCausedByInitialDefaultMountIsAudited();
+    void effectListsGrantsThatWouldCoverMoreSecrets();
+    void effectOfGrantListsCoveredSecretsButNoRuleChanges();
     void pathIsCheckedAgainstKnownSecrets();
     void lintFailsOnlyForPathsThatCanNeverMatch();
     void simulationWarnsAboutUndiscoveredSecret();
@@ -185,7 +185,7 @@ void TestCoverageRoutes::addEditor(const QByteArray &scope)
                      withIds(scope));
 }
 
-void TestCoverageRoutes::secretsWithTheSameRulesShareARow()
+void TestCoverageRoutes::coverageGroupsSecretsWithSameRulesIntoOneRow()
 {
     const QJsonValue coverage = m_fixture->read(u"/coverage"_s, u"auditor"_s);
     QCOMPARE(
@@ -258,7 +258,7 @@ void TestCoverageRoutes::folderListIncludesSecretCounts()
     QCOMPARE(m_fixture->get(u"/api/v1/coverage/folders?limit=0"_s, u"admin"_s).status, 400);
 }
 
-void TestCoverageRoutes::eachWeakeningIsReported_data()
+void TestCoverageRoutes::everyKindOfRuleWeakeningIsReportedAndAudited_data()
 {
     QTest::addColumn<QByteArray>("before");
     QTest::addColumn<QByteArray>("call");
@@ -301,7 +301,7 @@ void TestCoverageRoutes::eachWeakeningIsReported_data()
         "store.default_mount.set", 2);
 }
 
-void TestCoverageRoutes::eachWeakeningIsReported()
+void TestCoverageRoutes::everyKindOfRuleWeakeningIsReportedAndAudited()
 {
     QFETCH(const QByteArray, before);
     QFETCH(const QByteArray, call);
@@ -382,7 +382,7 @@ void TestCoverageRoutes::weakeningIsReportedForEmptyFolder()
 }
 
 /// Without targets, the weakest way stays as it is. But those who name production lose its rule.
-void TestCoverageRoutes::weakeningIsReportedForRequestsThatNameEnvironment()
+void TestCoverageRoutes::weakeningIsReportedForRequestsThatSpecifyAnEnvironment()
 {
     m_fixture->sql("DELETE FROM environment_targets");
     for (const QJsonValue &tried :
@@ -394,7 +394,7 @@ void TestCoverageRoutes::weakeningIsReportedForRequestsThatNameEnvironment()
     }
 }
 
-void TestCoverageRoutes::weakeningByFirstDefaultMountIsAudited()
+void TestCoverageRoutes::ruleWeakeningCausedByInitialDefaultMountIsAudited()
 {
     m_fixture->sql(test::listedSecret("us", "vault", "pay/db") +
                    freePolicy(R"('{"kv_mount": "play"}')"));
@@ -405,7 +405,7 @@ void TestCoverageRoutes::weakeningByFirstDefaultMountIsAudited()
              u"store.default_mount.set 1"_s);
 }
 
-void TestCoverageRoutes::effectListsGrantsThatGainSecrets()
+void TestCoverageRoutes::effectListsGrantsThatWouldCoverMoreSecrets()
 {
     for (const QString &name : {u"ada"_s, u"ben"_s})
         m_fixture->grant(m_fixture->addUser(name), u"leads"_s,
@@ -420,7 +420,7 @@ void TestCoverageRoutes::effectListsGrantsThatGainSecrets()
             u"The grant of “leads” to ada@example.org and 1 more (project=shop) gains 1 secret."_s});
 }
 
-void TestCoverageRoutes::grantEffectListsCoveredSecretsWithoutRuleChanges()
+void TestCoverageRoutes::effectOfGrantListsCoveredSecretsButNoRuleChanges()
 {
     const Reply granted = change(
         "POST", "/user-roles",

@@ -301,7 +301,7 @@ class TestCoverageSeeded : public QObject
 private Q_SLOTS:
     void coverageAndEffectMatchRealRequestsAfterRandomEdits_data();
     void coverageAndEffectMatchRealRequestsAfterRandomEdits();
-    void easierRequestsAreReportedAsWeaker();
+    void editsThatMakeApprovalEasierAreReportedAsWeaker();
 
     /// The seeds reach the cases that matter.
     void cleanupTestCase() { QVERIFY(m_weakerSecrets > 0); }
@@ -411,7 +411,7 @@ void TestCoverageSeeded::coverageAndEffectMatchRealRequestsAfterRandomEdits()
     }
 }
 
-void TestCoverageSeeded::easierRequestsAreReportedAsWeaker()
+void TestCoverageSeeded::editsThatMakeApprovalEasierAreReportedAsWeaker()
 {
     std::vector<Probe> probes;
     for (const QString &store : {u"eu"_s, u"later"_s}) {

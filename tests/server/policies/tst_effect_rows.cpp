@@ -128,7 +128,7 @@ class TestEffectRows : public QObject
 
 private Q_SLOTS:
 
-    void eachKindOfRuleIsCompared_data()
+    void effectCountsChangedSecretsForEachKindOfRuleEdit_data()
     {
         QTest::addColumn<int>("row");
         int row = 0;
@@ -136,7 +136,7 @@ private Q_SLOTS:
             QTest::newRow(one.kind) << row++;
     }
 
-    void eachKindOfRuleIsCompared()
+    void effectCountsChangedSecretsForEachKindOfRuleEdit()
     {
         QFETCH(int, row);
         const RuleEdit &one = ruleEdits().at(static_cast<std::size_t>(row));
@@ -264,7 +264,7 @@ private Q_SLOTS:
         QCOMPARE(effectInShop(before, after).weakerSecrets, 1);
     }
 
-    void aStoreThatIsNotConnectedOnlyAddsWeakerRows()
+    void onlyWeakeningIsReportedForUnconnectedStore()
     {
         RuleSet before = rulesOfShop();
         before.claims.front().target.clusterName = u"us"_s;
@@ -291,7 +291,7 @@ private Q_SLOTS:
                  qPrintable(warning));
     }
 
-    void stricterReadsDoNotOffsetWeakerChanges()
+    void stricterReadRulesDoNotOffsetWeakerChangeRules()
     {
         RuleSet before = rulesOfShop();
         before.workflows.front().maxAccessSeconds = 60;

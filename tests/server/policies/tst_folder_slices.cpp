@@ -248,7 +248,7 @@ private Q_SLOTS:
         compareWarnings(tx, company.anyWorkflow());
     }
 
-    void anUnknownStoreNameAffectsOtherFolders()
+    void sliceConsidersOtherFoldersIfPolicyNamesUnknownStore()
     {
         Scenario company(m_fixture);
         company.store("file", "");

@@ -43,7 +43,7 @@ class TestGroupRules : public QObject
 
 private Q_SLOTS:
 
-    void wrongGroupsAreRefused_data()
+    void invalidApproverGroupsAreRejected_data()
     {
         QTest::addColumn<api::Workflow>("workflow");
         QTest::addColumn<QString>("pointer");
@@ -62,7 +62,7 @@ private Q_SLOTS:
                 u"/further_groups/0/min_approvers"_s);
     }
 
-    void wrongGroupsAreRefused()
+    void invalidApproverGroupsAreRejected()
     {
         QFETCH(api::Workflow, workflow);
         const auto checked = checkWorkflow(workflow);

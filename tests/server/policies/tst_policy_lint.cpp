@@ -104,7 +104,7 @@ class TestPolicyLint : public QObject
 
 private Q_SLOTS:
 
-    void findsTies_data()
+    void findsOverlappingPoliciesWithSamePriority_data()
     {
         QTest::addColumn<LintInput>("input");
         QTest::addColumn<QString>("expected");
@@ -137,7 +137,7 @@ private Q_SLOTS:
             "1>3 2>3");
     }
 
-    void findsTies()
+    void findsOverlappingPoliciesWithSamePriority()
     {
         QFETCH(const LintInput, input);
         QFETCH(const QString, expected);
@@ -375,7 +375,7 @@ private Q_SLOTS:
 
     void reportsWeakerRuleReachableByOmittingMount() { reportsExpectedFindings(); }
 
-    void aliasesCountAsTheirStore()
+    void lintTreatsAliasAsTheStoreItRefersTo()
     {
         const Selector former{{u"cluster_name"_s, u"prod"_s}};
         LintInput input =
@@ -409,14 +409,14 @@ private Q_SLOTS:
         QCOMPARE(found(inEu({rule(1, vault, strict), rule(2, {}, lax)})), QStringList());
     }
 
-    void anEnvironmentWithoutTargetsCanLackApprovers()
+    void reportsApproverShortageInEnvironmentWithoutTargets()
     {
         LintInput input = world({rule(1, {{u"environment_type"_s, u"other"_s}}, lax)});
         input.voters = {voter(1, dev)};
         QVERIFY(findLocalShortages(input).at(0).detail.contains(u"in “shop/prod”, where"));
     }
 
-    void approversOfDifferentEnvironmentsDoNotAddUp()
+    void approversOfDifferentEnvironmentsAreNotCombinedForQuorum()
     {
         LintInput input = typedWorld({rule(1, {}, strict)});
         input.voters = {voter(1, dev), voter(2, prod)};

@@ -96,7 +96,7 @@ private Q_SLOTS:
                  reach == VoterReach::None);
     }
 
-    void searchContinuesOnlyForGroupsWithTooFewApprovers()
+    void approverSearchContinuesOnlyForGroupsWithTooFewApprovers()
     {
         std::vector<PossibleVoter> voters(5000, {.name = u"Abe"_s, .grants = {approver()}});
         voters.push_back({.name = u"Zoe"_s, .grants = {approver(), lead()}});
@@ -111,7 +111,7 @@ private Q_SLOTS:
 
     /// A grant for an environment covers requests that name a mount only for secrets that the
     /// environment claims. If it claims any, it takes no other requests.
-    void environmentGrantCoversAllRequestsOnlyWithTargets()
+    void grantCoversWholeEnvironmentOnlyIfEnvironmentHasTargets()
     {
         const Scope prod{{u"environment"_s, u"prod"_s}};
         const PossibleVoter voter{.grants = {approver(prod)}};

@@ -62,7 +62,7 @@ class TestProtectionLifecycle : public QObject
 
 private Q_SLOTS:
 
-    void folderJoinsProductionOnlyIfProductionRuleWouldApply()
+    void folderCanUseProductionRuleOnlyIfThatRuleWouldApply()
     {
         Shop shop;
         VERIFY_SAYS(shop.protect(joining), 422, "no production rule");
@@ -87,7 +87,7 @@ private Q_SLOTS:
         VERIFY_SAYS(shop.protect(joining, u"eu:shop/prod/pay/"_s), 422, "would not apply");
     }
 
-    void joiningProductionNeedsApproversWhoseScopeCoversFolder()
+    void usingProductionRuleNeedsApproversWhoseScopeCoversFolder()
     {
         Shop shop;
         const QString role =
@@ -101,7 +101,7 @@ private Q_SLOTS:
         QVERIFY(shop.approves(u"eva"_s, shop.ask(u"shop/prod/db"_s)));
     }
 
-    void aGroupIsShownWithItsKnownMembers()
+    void protectShowsNumberOfKnownMembersOfApproverGroup()
     {
         Shop shop;
         shop.sql(R"(INSERT INTO user_identities (user_id, issuer, subject, groups)
@@ -122,7 +122,7 @@ private Q_SLOTS:
                  QStringList{u"canon-prod/"_s});
     }
 
-    void monitoringGapsAreOnlyNotesUntilMonitoringIsEdited()
+    void monitoringGapIsOnlyALintNoteUntilMonitoringIsEdited()
     {
         Shop shop;
         const auto findings = [&] {
@@ -137,7 +137,7 @@ private Q_SLOTS:
         QCOMPARE(findings().filter(u"Monitoring is incomplete"_s).size(), 1);
     }
 
-    void existingEnvironmentGetsNoteInsteadOfMonitoring()
+    void protectingAgainLeavesMonitoringOffAndShowsNote()
     {
         Shop shop;
         const auto note = [&](const QString &who) {
@@ -188,7 +188,7 @@ private Q_SLOTS:
         QCOMPARE(remains(shop), u"1112"_s);
     }
 
-    void unrecordedObjectsAreComparedByContent()
+    void unprotectWithoutRecordDetectsEditsByComparingSettings()
     {
         Shop shop;
         VERIFY_STATUS(shop.protect(), 200);
@@ -230,7 +230,7 @@ private Q_SLOTS:
         VERIFY_SAYS(shop.protect(), 409, "Delete both first");
     }
 
-    void unrecordedProtectionsCanBeNestedAndRemovedById()
+    void protectionsWithoutRecordCanBeRemovedEvenIfNested()
     {
         Shop shop;
         for (const QString &folder : {prod, u"shop/prod/pay/"_s, u"eu:"_s})
@@ -303,7 +303,7 @@ private Q_SLOTS:
         QTEST(remains(shop), "left");
     }
 
-    void editedPolicyCanBeRemovedOnlyById()
+    void protectionWithEditedPolicyCanBeRemovedOnlyByPolicyId()
     {
         Shop shop;
         VERIFY_STATUS(shop.protect(), 200);

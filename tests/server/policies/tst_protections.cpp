@@ -45,7 +45,7 @@ private Q_SLOTS:
         QCOMPARE(shop.listed({}, u"ben"_s).size(), 2);
     }
 
-    void createsOrdinaryObjectsAndAuditsEach()
+    void protectCreatesAndAuditsEnvironmentRoleWorkflowAndPolicy()
     {
         Shop shop;
         VERIFY_STATUS(shop.protect(R"("production":true,"approver_groups":["leads"])"), 200);
@@ -85,7 +85,7 @@ private Q_SLOTS:
         QCOMPARE(saved.json()[u"effect"][u"lines"], tried.json()[u"effect"][u"lines"]);
     }
 
-    void mistakesAreRejectedOrRequireAnywayFlag()
+    void invalidInputIsRejectedAndLikelyMistakesNeedAnywayFlag()
     {
         Shop shop;
         QCOMPARE(shop.objections(), QStringList());
@@ -122,7 +122,7 @@ private Q_SLOTS:
                  QStringList{u"too_few_approvers"_s});
     }
 
-    void wrongPathSharedByObjectsProducesOneWarning()
+    void mistypedFolderGetsOneWarningForPolicyEnvironmentAndGrant()
     {
         Shop shop;
         VERIFY_STATUS(shop.protect(R"("anyway":true)", u"shop/prd/"_s), 200);
@@ -167,7 +167,7 @@ private Q_SLOTS:
         QCOMPARE(shop.workflowOf(u"db"_s, Shop::inMount(u"other"_s)), u"eu:"_s);
     }
 
-    void aMountWithOtherApproversIsNamedAsAnException()
+    void protectingStoreListsMountWithOtherApproversAsException()
     {
         Shop shop;
         const QString role = shop.value("SELECT id FROM roles WHERE name = 'approver'");
@@ -200,7 +200,7 @@ private Q_SLOTS:
         QCOMPARE(shop.read(u"/coverage"_s)[u"gaps"], QJsonValue(QJsonArray()));
     }
 
-    void protectingAgainAfterStoreRenameLetsAliasBeDropped()
+    void oldStoreNameCanBeDroppedAfterProtectingAgain()
     {
         Shop shop;
         VERIFY_STATUS(shop.protect(), 200);
@@ -245,7 +245,7 @@ private Q_SLOTS:
         QVERIFY(finding[u"suggested_condition"].isUndefined());
     }
 
-    void tradeOffRequiresWeakenFlagAndAuditShowsBothSides()
+    void partlyWeakerRuleNeedsWeakenFlagAndAuditShowsGainAndLoss()
     {
         Shop shop;
         shop.addRule(u"production"_s, R"("min_approvers":2,"max_access_seconds":3600)",
@@ -267,7 +267,7 @@ private Q_SLOTS:
         QVERIFY(!event[u"metadata"].toObject().contains(u"has_more_folders"));
     }
 
-    void tradeOffAuditCountsAllSecretsButListsTenFolders()
+    void auditOfPartlyWeakerRuleCountsAllSecretsButListsTenFolders()
     {
         Shop shop;
         const QString workflow =
@@ -294,7 +294,7 @@ private Q_SLOTS:
         QVERIFY(event[u"note"].toString().endsWith(u"Only the first 10 folders are listed."));
     }
 
-    void effectListsOpenRequestsThatKeepPreviousRules()
+    void dryRunListsOpenRequestsThatKeepPreviousRules()
     {
         Shop shop;
         shop.addEnvironment(u"prod"_s, u"shop/prod/"_s);
@@ -392,7 +392,7 @@ private Q_SLOTS:
         QCOMPARE(shop.protect({}, u"kv/shop/prod/"_s).error(), u"cluster_ambiguous"_s);
     }
 
-    void unnamedStoreIsAcceptedOnlyIfOnlyOneOfItsType()
+    void unnamedStoreCanBeProtectedOnlyIfNoOtherStoreHasItsType()
     {
         SecretFixture site;
         test::PlayedAgent agent(site, test::servedVault({}, u"kv"_s));
@@ -495,7 +495,7 @@ private Q_SLOTS:
         QCOMPARE(shop.workflowOf(u"shop/prod/pay/key"_s), u"strict"_s);
     }
 
-    void copiesTheWorkflowAndWeakensOnlyIfAsked()
+    void protectCopiesCurrentWorkflowAndNeedsFlagToWeakenIt()
     {
         Shop shop;
         shop.addRule(u"tickets"_s, R"("min_approvers":3,"justification_pattern":"because")",
@@ -509,7 +509,7 @@ private Q_SLOTS:
         QCOMPARE(shop.count("workflow_definitions WHERE justification_pattern = 'because'"), 2);
     }
 
-    void onlyStricterSubfolderRulesStillApply_data()
+    void subfolderRuleStillAppliesAfterProtectOnlyIfStricter_data()
     {
         QTest::addColumn<int>("approvals");
         QTest::addColumn<int>("priority");
@@ -518,7 +518,7 @@ private Q_SLOTS:
         QTest::newRow("weaker") << 0 << 9000 << u"shop/prod"_s;
     }
 
-    void onlyStricterSubfolderRulesStillApply()
+    void subfolderRuleStillAppliesAfterProtectOnlyIfStricter()
     {
         QFETCH(const int, approvals);
         QFETCH(const int, priority);
@@ -531,7 +531,7 @@ private Q_SLOTS:
         QCOMPARE(shop.workflowOf(u"shop/prod/db"_s), u"shop/prod"_s);
     }
 
-    void reusesEnvironmentOrRequiresWeakenToMoveItsSecrets()
+    void protectReusesEnvironmentAndNeedsWeakenFlagToMoveSecretsOut()
     {
         Shop shop;
         shop.addEnvironment(u"all"_s, u"shop/"_s);
@@ -608,7 +608,7 @@ private Q_SLOTS:
         VERIFY_STATUS(shop.protect({}, prod, holderOf(needed)), 200);
     }
 
-    void tokensTemporaryAdministratorsAndOldLoginsAreRefused()
+    void protectRejectsTokensTemporaryAdminsAndStaleLogins()
     {
         Shop shop([](config::ServerConfig &config) {
             config.adminFreshLogin = std::chrono::minutes(15);

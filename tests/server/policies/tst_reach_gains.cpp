@@ -89,8 +89,8 @@ class TestReachGains : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void migrateListsRulesAndGrantsThatMayCoverMore_data();
-    void migrateListsRulesAndGrantsThatMayCoverMore();
+    void migrateListsRulesAndGrantsThatMayNowCoverMoreSecrets_data();
+    void migrateListsRulesAndGrantsThatMayNowCoverMoreSecrets();
     void lintListsRulesAndGrantsWidenedByDefaultMount();
     void lintHasNoNotesForNewStoresOrNewRules_data();
     void lintHasNoNotesForNewStoresOrNewRules();
@@ -98,7 +98,7 @@ private Q_SLOTS:
     void lintReportsMonitoringGaps();
 };
 
-void TestReachGains::migrateListsRulesAndGrantsThatMayCoverMore_data()
+void TestReachGains::migrateListsRulesAndGrantsThatMayNowCoverMoreSecrets_data()
 {
     QTest::addColumn<int>("known");
     QTest::addColumn<bool>("hasVault");
@@ -108,7 +108,7 @@ void TestReachGains::migrateListsRulesAndGrantsThatMayCoverMore_data()
     QTest::newRow("without Vault") << 71 << false;
 }
 
-void TestReachGains::migrateListsRulesAndGrantsThatMayCoverMore()
+void TestReachGains::migrateListsRulesAndGrantsThatMayNowCoverMoreSecrets()
 {
     QFETCH(const int, known);
     QFETCH(const bool, hasVault);

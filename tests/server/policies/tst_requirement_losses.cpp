@@ -267,7 +267,7 @@ private Q_SLOTS:
         QVERIFY(!domain::lossesOf(before, after, api::RequestType::Read).isEmpty());
     }
 
-    void droppingARequiredRoleIsARealLoss()
+    void droppingRequiredRoleIsNotOffsetByMoreApprovals()
     {
         Workflow before = twoLeadsWithTicket();
         before.minApprovers = 1;

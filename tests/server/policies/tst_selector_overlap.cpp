@@ -227,7 +227,7 @@ private Q_SLOTS:
         QCOMPARE(validateSelector(selector, projects(), environments()).isEmpty(), reaches);
     }
 
-    void claimsLocationsOnlyIfAllNamedEnvironmentsHaveTargets()
+    void selectorImpliesLocationsOnlyIfAllItsEnvironmentsHaveTargets()
     {
         QVERIFY(claimsLocations({{u"environment"_s, u"prod"_s}}, environments()));
         QVERIFY(!claimsLocations({{u"environment"_s, u"dev"_s}}, environments()));

@@ -52,7 +52,7 @@ private Q_SLOTS:
     void putReplacesSettingsButKeepsName();
     void putOfUnchangedWorkflowIsNoOp();
     void putRejectsMissingRequiredFields();
-    void revealTtlIsCappedByApprovedWrapTtlUnlessSet();
+    void defaultRevealTtlIsCappedByApprovedWrapTtl();
     void staleIfMatchRejectsUpdateAndDelete();
     void systemWorkflowCanBeEditedButNotDeleted();
     void changesAndDeniedAttemptsAreAudited();
@@ -266,7 +266,7 @@ void TestWorkflowRoutes::putRejectsMissingRequiredFields()
 
 /// Versions up to 0.2.0 kept read values as long as an approval is valid, and do not know this
 /// member.
-void TestWorkflowRoutes::revealTtlIsCappedByApprovedWrapTtlUnlessSet()
+void TestWorkflowRoutes::defaultRevealTtlIsCappedByApprovedWrapTtl()
 {
     const auto ttlOf = [&](const QJsonObject &workflow) {
         return m_workflows->read(workflow).value("reveal_ttl_seconds"_L1).toInt();

@@ -87,7 +87,7 @@ private Q_SLOTS:
         }
     }
 
-    void checksTheProviderType()
+    void targetDoesNotMatchSecretOfAnotherProviderType()
     {
         QVERIFY(!winningClaim(claims, {.providerType = u"file"_s, .effectiveRef = u"pay/x"_s}));
         QVERIFY(!winningClaim({}, location(u"pay/x"_s)));
@@ -194,7 +194,7 @@ private Q_SLOTS:
         }
     }
 
-    void listsEveryCandidatePlace()
+    void listsEveryEnvironmentThatLocationCouldBelongTo()
     {
         using enum sb::api::EnvironmentType;
         const std::vector<EnvironmentClaim> all{
@@ -258,7 +258,7 @@ private Q_SLOTS:
         QCOMPARE_LT(sb::test::relativeCost(marks, match), 20);
     }
 
-    void theLongestDecompositionStillMatches()
+    void nameMatchesEvenWithLongestUnicodeDecomposition()
     {
         QCOMPARE(spelledAsStored(u"\u03b1\u0313\u0300\u0345"_s, {u"\u1f82"_s}), u"\u1f82"_s);
     }

@@ -30,7 +30,7 @@ private Q_SLOTS:
 
     void omittedFieldsKeepTheirValues();
     void disablingAllSettingsRemovesWatch();
-    void onlyAChangeRaisesTheRevision();
+    void revisionIncreasesOnlyIfSettingsChange();
     void badValuesAreRefused();
     void scopedUserConfiguresOnlyOwnEnvironment();
     void channelUrlsAreRedactedExceptForEditors();
@@ -87,7 +87,7 @@ void TestEnvironmentWatch::disablingAllSettingsRemovesWatch()
     QCOMPARE(m_fixture->count("environment_watches"), 0);
 }
 
-void TestEnvironmentWatch::onlyAChangeRaisesTheRevision()
+void TestEnvironmentWatch::revisionIncreasesOnlyIfSettingsChange()
 {
     QCOMPARE(put(everything, u"admin"_s, {{"If-Match", "\"1\""}}).header("etag"), "\"2\""_ba);
     QCOMPARE(put(everything).header("etag"), "\"2\""_ba);

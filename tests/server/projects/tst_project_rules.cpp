@@ -53,7 +53,7 @@ private Q_SLOTS:
         QVERIFY(!maySeeEnvironment(bound, bank, u"dev"_s));
     }
 
-    void tokenPermissionsNarrowScopesAndEditAccess()
+    void tokenPermissionsLimitUsersScopesAndRightToEdit()
     {
         Caller identity = editor({});
         identity.grants.push_back(

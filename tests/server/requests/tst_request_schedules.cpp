@@ -167,10 +167,10 @@ class TestRequestSchedules : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void invariantsHoldAfterEveryStep();
+    void invariantsHoldAfterEveryStepOfRandomActionSequences();
 };
 
-void TestRequestSchedules::invariantsHoldAfterEveryStep()
+void TestRequestSchedules::invariantsHoldAfterEveryStepOfRandomActionSequences()
 {
     const int schedules = fromEnvironment("SB_SCHEDULES", 60);
     const bool repeat = qEnvironmentVariableIsSet("SB_SCHEDULE_SEED");

@@ -62,16 +62,16 @@ private Q_SLOTS:
     void changeCannotBeStoppedAfterAgentFetchesValue();
     void readCanBeStoppedUntilFirstReveal();
     void requesterCannotRejectOwnRequest();
-    void aRejectionReplacesTheApproval();
+    void rejectionReplacesSameVotersEarlierApproval();
     void disablingRequesterRejectsApprovedRequests();
     void disablingRequesterErasesUnrevealedValues();
     void jobsOfDisabledRequesterAreNotClaimed();
-    void disablingStopsConcurrentlyApprovedRequest();
-    void disablingStopsConcurrentlyCompletedRead();
-    void autoApprovedSubmissionFailsDuringConcurrentDisabling();
-    void disablingEndsAndAuditsConcurrentlyStartedAccess();
+    void disablingRequesterStopsConcurrentlyApprovedRequest();
+    void disablingRequesterStopsConcurrentlyCompletedRead();
+    void autoApprovedSubmissionFailsWhileRequesterIsBeingDisabled();
+    void disablingRequesterEndsAndAuditsConcurrentlyStartedAccess();
     void concurrentDisablingAndEndingAccessDoNotDeadlock();
-    void completionLocksRequestBeforeJob();
+    void completingJobLocksRequestBeforeLockingJob();
 
 private:
     static void disable(JobFixture &fixture, const QUuid &user, services::EndedRequests &stopped);
@@ -211,7 +211,7 @@ void TestRequestStop::requesterCannotRejectOwnRequest()
     QCOMPARE(codeOf(fixture.decision.cancel(fixture.as(fixture.dora), request)), u"none"_s);
 }
 
-void TestRequestStop::aRejectionReplacesTheApproval()
+void TestRequestStop::rejectionReplacesSameVotersEarlierApproval()
 {
     JobFixture fixture;
     fixture.setWorkflow("min_approvers = 2");
@@ -319,7 +319,7 @@ void TestRequestStop::disableBehind(JobFixture &fixture, storage::Transaction &f
 }
 
 /// The deciding vote has seen an enabled requester and has not committed yet.
-void TestRequestStop::disablingStopsConcurrentlyApprovedRequest()
+void TestRequestStop::disablingRequesterStopsConcurrentlyApprovedRequest()
 {
     JobFixture fixture;
     const QUuid request = fixture.submitted(fixture.dora, JobFixture::aPatch());
@@ -338,7 +338,7 @@ void TestRequestStop::disablingStopsConcurrentlyApprovedRequest()
 }
 
 /// While the disabling waits for one request, an agent completes another one.
-void TestRequestStop::disablingStopsConcurrentlyCompletedRead()
+void TestRequestStop::disablingRequesterStopsConcurrentlyCompletedRead()
 {
     JobFixture fixture;
     std::array requests{fixture.approvedRead(), fixture.approvedRead()};
@@ -361,7 +361,7 @@ void TestRequestStop::disablingStopsConcurrentlyCompletedRead()
 }
 
 /// The disabling has already searched for requests and has not committed yet.
-void TestRequestStop::autoApprovedSubmissionFailsDuringConcurrentDisabling()
+void TestRequestStop::autoApprovedSubmissionFailsWhileRequesterIsBeingDisabled()
 {
     JobFixture fixture;
     fixture.setWorkflow("min_approvers = 0");
@@ -387,7 +387,7 @@ void TestRequestStop::autoApprovedSubmissionFailsDuringConcurrentDisabling()
     QCOMPARE(fixture.count("access_requests"), 0);
 }
 
-void TestRequestStop::disablingEndsAndAuditsConcurrentlyStartedAccess()
+void TestRequestStop::disablingRequesterEndsAndAuditsConcurrentlyStartedAccess()
 {
     JobFixture fixture;
     fixture.setWorkflow("min_approvers = 0, max_access_seconds = 3600");
@@ -452,7 +452,7 @@ void TestRequestStop::concurrentDisablingAndEndingAccessDoNotDeadlock()
     QCOMPARE(fixture.count("secret_wraps WHERE shredded_at IS NULL"), 0);
 }
 
-void TestRequestStop::completionLocksRequestBeforeJob()
+void TestRequestStop::completingJobLocksRequestBeforeLockingJob()
 {
     JobFixture fixture;
     const QUuid agent = fixture.mint();

@@ -55,7 +55,7 @@ class TestAlikeRequests : public QObject
 
 private Q_SLOTS:
 
-    void eachReasonAgainstBatchingIsExplained()
+    void explainsWhyRequestsCannotBeBatched()
     {
         using R = AccessRequest;
         const std::vector<std::pair<QString, std::function<void(R &)>>> rows{
@@ -136,7 +136,7 @@ private Q_SLOTS:
         QVERIFY(api::whyNotTogether(staged, waiting(5)).contains(u"rest of that set"));
     }
 
-    void flaggedSetMembersStartUnselectedDependingOnEnvironment()
+    void flaggedMembersStartUnselectedExceptForWarningsInStaging()
     {
         using R = AccessRequest;
 
@@ -177,7 +177,7 @@ private Q_SLOTS:
         QCOMPARE(secondsOf(api::inConfirmationOrder(members)), (QList<qint64>{2, 4, 1, 3}));
     }
 
-    void membersForOtherApproversAreCounted()
+    void textShowsHowManyMembersNeedOtherApprovers()
     {
         const api::RequestSet set{.size = 12, .needsApproval = 5};
         QCOMPARE(api::otherApproversText(set, 2), u"3 more need other approvers."_s);

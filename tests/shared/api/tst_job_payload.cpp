@@ -12,7 +12,7 @@ class TestJobPayload : public QObject
 
 private Q_SLOTS:
 
-    void everyMemberIsReadAndWritten()
+    void allKnownPayloadFieldsRoundTrip()
     {
         QJsonObject json = QJsonDocument::fromJson(R"({
             "target_provider_type": "vault", "target_provider_config": {"kvMount": "kv"},

@@ -15,7 +15,7 @@ class TestLaterText : public QObject
 
 private Q_SLOTS:
 
-    void aGrantIncludesItsLastDay()
+    void grantEndDateIsInclusive()
     {
         const QDateTime now({2027, 3, 26}, {15, 0}, QTimeZone("Europe/Berlin"));
         for (const auto &[typed, utc] : {std::pair("2027-03-26", "2027-03-26T23:00:00Z"),

@@ -175,7 +175,7 @@ private Q_SLOTS:
         QCOMPARE(api::creationBody(bell), R"({"owner_name":"Ada"})"_ba);
     }
 
-    void absentIdsAreEmptyText()
+    void absentIdRoundTripsAsEmptyString()
     {
         codec::JsonWriter json;
         api::writeObject(json, Bell());
@@ -186,7 +186,7 @@ private Q_SLOTS:
         QCOMPARE(read->ownerId, std::nullopt);
     }
 
-    void emptyTextInResponsesIsAbsent()
+    void emptyStringInResponseIsReadAsAbsent()
     {
         const auto read =
             readFrom(R"({"name":"","owner":{"id":"","name":""}})", api::objectFrom<Bell>);
@@ -194,12 +194,12 @@ private Q_SLOTS:
         QVERIFY(!read->ownerName);
     }
 
-    void creationBodyLeavesEmptyTextOut()
+    void creationBodyOmitsEmptyStrings()
     {
         QCOMPARE(api::creationBody(Bell{.ownerName = QString()}), "{}"_ba);
     }
 
-    void nullInBodiesIsAbsent()
+    void nullInRequestBodyIsReadAsAbsent()
     {
         const auto text = readFrom(R"({"owner_name":null})", api::newObjectFrom<Bell>);
         QVERIFY(text);
@@ -231,7 +231,7 @@ private Q_SLOTS:
         QVERIFY(!responseFrom(R"({"name":"Ada"})"));
     }
 
-    void secretIsNotKeptForDisplay()
+    void secretFieldIsRemovedFromJsonKeptForDisplay()
     {
         const auto read =
             responseFrom(R"({"id":"5b000000-0000-4000-8000-00000000000a","key":"k","bell":true})");
@@ -257,7 +257,7 @@ private Q_SLOTS:
                                                  {u"/note"_s, u"must be a string"_s}}));
     }
 
-    void nullIsAnAbsentMember()
+    void nullFieldIsTreatedAsAbsentOnCreation()
     {
         const auto bicycle = newFrom(R"({"name":"Ada","note":null,"owner":null,"photo":null})");
         QVERIFY(bicycle);
@@ -275,7 +275,7 @@ private Q_SLOTS:
         QVERIFY(!newFrom(R"({"name":"Ada","lock_code":"1234"})"));
     }
 
-    void creationRefusesSomeResponseFields()
+    void creationRejectsFieldMarkedRefusedToCreate()
     {
         const auto read = newFrom(R"({"name":"Ada","is_stolen":false})");
         QVERIFY(!read);
@@ -304,7 +304,7 @@ private Q_SLOTS:
                  R"({"name":"Ada","note":"old"})"_ba);
     }
 
-    void changeUsesChangeableFieldsOnly()
+    void changeIgnoresUnchangeableFieldsAndNeedsRequiredOnes()
     {
         const auto read = changeFrom(R"({"name":"Ada","colour":7,"bell":true})");
         QVERIFY(read);

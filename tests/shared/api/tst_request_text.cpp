@@ -13,7 +13,7 @@ class TestRequestText : public QObject
 private Q_SLOTS:
     void timePlaceholdersBecomeLocalTimes_data();
     void timePlaceholdersBecomeLocalTimes();
-    void everyWarningHasALine();
+    void eachWarningIsShownAsServerTextOrFallback();
     void historyTextOmitsUnknownFacts();
     void requestUrlIsEmptyWithoutPublicUrl();
 };
@@ -41,7 +41,7 @@ void TestRequestText::timePlaceholdersBecomeLocalTimes()
     QCOMPARE(api::withLocalTimes(text), shown);
 }
 
-void TestRequestText::everyWarningHasALine()
+void TestRequestText::eachWarningIsShownAsServerTextOrFallback()
 {
     api::AccessRequest request{.warnings = {u"no_live_agent"_s, u"unknown_code"_s}};
     QCOMPARE(api::warningLines(request),

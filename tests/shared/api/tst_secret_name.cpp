@@ -51,7 +51,7 @@ class TestSecretName : public QObject
 
 private Q_SLOTS:
 
-    void aNameIsWrittenAndReadBack_data()
+    void formattedNameResolvesBackToSameLocation_data()
     {
         QTest::addColumn<QString>("stores");
         QTest::addColumn<QString>("place");
@@ -85,7 +85,7 @@ private Q_SLOTS:
         row("file/a/b: c,vault/", "file/a/b: c||db", "a%2Fb%3A%20c:db");
     }
 
-    void aNameIsWrittenAndReadBack()
+    void formattedNameResolvesBackToSameLocation()
     {
         QFETCH(QString, stores);
         QFETCH(QString, place);

@@ -381,7 +381,7 @@ private Q_SLOTS:
         }
     }
 
-    void timeIsLinearInTheSize_data()
+    void checkTimeGrowsLinearlyWithValueSize_data()
     {
         QTest::addColumn<QByteArray>("start");
         QTest::addColumn<QByteArray>("piece");
@@ -398,7 +398,7 @@ private Q_SLOTS:
     }
 
     /// With 16 times the input, quadratic work would take 256 times as long.
-    void timeIsLinearInTheSize()
+    void checkTimeGrowsLinearlyWithValueSize()
     {
         QFETCH(const QByteArray, start);
         QFETCH(const QByteArray, piece);

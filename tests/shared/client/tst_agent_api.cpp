@@ -138,7 +138,7 @@ private Q_SLOTS:
         QCOMPARE(job.error().kind, ApiError::Kind::Malformed);
     }
 
-    void aRefusalKeepsTheServersError()
+    void errorResponseKeepsServersErrorCodeAndStatus()
     {
         Fixture fixture({.status = 409, .body = R"({"error":"claim_lost","message":"gone"})"});
         const auto response = client::await<void>([&](QObject *context, auto callback) {
@@ -194,7 +194,7 @@ private Q_SLOTS:
             R"("abilities":["versions","generate","remove","undo","discover_unnamed","any_names"]})"_ba);
     }
 
-    void aSealedWrapIsRead()
+    void sealedWrapResponseIsParsed()
     {
         Fixture fixture({.body =
                              R"({"wrap_id":"55555555-5555-4555-8555-555555555555","key_name":"K",)"

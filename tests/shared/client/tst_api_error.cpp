@@ -134,7 +134,7 @@ private Q_SLOTS:
         QVERIFY(!error.error.message.isEmpty());
     }
 
-    void gatewayResponseIsMarkedForeignWithoutStatus_data()
+    void gatewayErrorsAreDistinguishedFromServerErrors_data()
     {
         QTest::addColumn<int>("status");
         QTest::addColumn<QByteArray>("type");
@@ -159,7 +159,7 @@ private Q_SLOTS:
         QTest::newRow("another problem") << 401 << problem << R"({"title":"No"})"_ba << true;
     }
 
-    void gatewayResponseIsMarkedForeignWithoutStatus()
+    void gatewayErrorsAreDistinguishedFromServerErrors()
     {
         QFETCH(int, status);
         QFETCH(QByteArray, type);

@@ -37,7 +37,7 @@ private Q_SLOTS:
         }
     }
 
-    void linesAreRead_data()
+    void envLinesAreParsedIntoValuesOrReportedAsProblems_data()
     {
         QTest::addColumn<QByteArray>("text");
         QTest::addColumn<QString>("values");
@@ -96,7 +96,7 @@ private Q_SLOTS:
         row("another encoding", "A=z\xfcrich", {}, 1);
     }
 
-    void linesAreRead()
+    void envLinesAreParsedIntoValuesOrReportedAsProblems()
     {
         QFETCH(QByteArray, text);
         QFETCH(QString, values);

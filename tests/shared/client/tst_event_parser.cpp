@@ -21,7 +21,7 @@ class TestEventParser : public QObject
 
 private Q_SLOTS:
 
-    void eventsAreRead()
+    void eventIdTypeAndDataAreParsed()
     {
         const auto events = parsed("retry: 2000\nid: 1-0\n\n: a comment\nid: 2-1\nevent: a.b\n"
                                    "data: {\"x\":1}\n\nevent:c\ndata:one\ndata: two\n\ndata\n\n");

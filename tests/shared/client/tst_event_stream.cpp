@@ -113,7 +113,7 @@ private Q_SLOTS:
         QCOMPARE(follower.notices[1].requestId(), u"r3"_s);
     }
 
-    void aResetIsReported()
+    void resetEventIsReportedAndStreamResumesFromItsId()
     {
         ScriptedHttpServer server([](const ScriptedRequest &request) {
             return request.header("last-event-id") == "1-1"

@@ -192,7 +192,7 @@ private Q_SLOTS:
         QCOMPARE(server.requests().size(), 2U);
     }
 
-    void givingUpCancelsPendingCalls()
+    void giveUpAllCancelsPendingCalls()
     {
         ScriptedHttpServer server(
             [](const ScriptedRequest &) { return ScriptedResponse{.silent = true}; });
@@ -297,7 +297,7 @@ private Q_SLOTS:
         QVERIFY(exchange(client, request).has_value());
     }
 
-    void aWaitingCallCanBeStopped()
+    void stopTokenCancelsPendingCall()
     {
         ScriptedHttpServer server(
             [](const ScriptedRequest &) { return ScriptedResponse{.silent = true}; });

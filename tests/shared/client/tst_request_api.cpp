@@ -80,15 +80,15 @@ class TestRequestApi : public QObject
 
 private Q_SLOTS:
     void readsMaximumSizePage();
-    void shortenedPageIsCompleted();
-    void shortenedPageFailsIfALaterPartFails_data();
-    void shortenedPageFailsIfALaterPartFails();
+    void clientFetchesRestOfPageThatServerCutShort();
+    void listFailsIfRestOfShortenedPageCannotBeFetched_data();
+    void listFailsIfRestOfShortenedPageCannotBeFetched();
     void readsAllTimelinePages();
     void timelineFailsIfLaterPageFails();
     void voteIsResentWithoutNewFieldForOlderServer();
     void seenWarningsAreDroppedOnlyForOlderServers();
-    void aLostValueIsRequestedAgain();
-    void aRefusedValueIsNotRequestedAgain();
+    void revealIsRetriedWithSameIdempotencyKeyIfResponseIsLost();
+    void revealIsNotRetriedIfServerRejectsIt();
 };
 
 void TestRequestApi::readsMaximumSizePage()
@@ -112,7 +112,7 @@ void TestRequestApi::readsMaximumSizePage()
     QCOMPARE(plain->value.toArray().size(), 1000);
 }
 
-void TestRequestApi::shortenedPageIsCompleted()
+void TestRequestApi::clientFetchesRestOfPageThatServerCutShort()
 {
     QList<ScriptedResponse> parts{shortenedPage("a", 2), shortenedPage("b", 1),
                                   shortenedPage("c", 0)};
@@ -129,7 +129,7 @@ void TestRequestApi::shortenedPageIsCompleted()
              "/api/v1/requests?search=a%26b&limit=1&cursor=b"_ba);
 }
 
-void TestRequestApi::shortenedPageFailsIfALaterPartFails_data()
+void TestRequestApi::listFailsIfRestOfShortenedPageCannotBeFetched_data()
 {
     QTest::addColumn<ScriptedResponse>("rest");
     QTest::newRow("an error") << ScriptedResponse{.status = 403,
@@ -139,7 +139,7 @@ void TestRequestApi::shortenedPageFailsIfALaterPartFails_data()
     QTest::newRow("no cursor") << shortenedPage("", 1);
 }
 
-void TestRequestApi::shortenedPageFailsIfALaterPartFails()
+void TestRequestApi::listFailsIfRestOfShortenedPageCannotBeFetched()
 {
     QFETCH(ScriptedResponse, rest);
     Fixture fixture([&](const ScriptedRequest &request) {
@@ -252,7 +252,7 @@ void TestRequestApi::seenWarningsAreDroppedOnlyForOlderServers()
     }
 }
 
-void TestRequestApi::aLostValueIsRequestedAgain()
+void TestRequestApi::revealIsRetriedWithSameIdempotencyKeyIfResponseIsLost()
 {
     int calls = 0;
     Fixture fixture([&calls](const ScriptedRequest &) {
@@ -277,7 +277,7 @@ void TestRequestApi::aLostValueIsRequestedAgain()
         QCOMPARE(each.header("idempotency-key"), sent.at(0).header("idempotency-key"));
 }
 
-void TestRequestApi::aRefusedValueIsNotRequestedAgain()
+void TestRequestApi::revealIsNotRetriedIfServerRejectsIt()
 {
     Fixture fixture([](const ScriptedRequest &) {
         return ScriptedResponse{.status = 410,

@@ -24,7 +24,7 @@ private Q_SLOTS:
     void validJsonIsAccepted();
     void byteOrderMarksInStringsAreKept();
     void membersAreFoundInAnyOrder();
-    void pointersNameTheWholePath();
+    void jsonPointerContainsFullEscapedPath();
     void doublesAreParsedWithFullPrecision();
     void integerReaderAcceptsOnlyInt64Literals_data();
     void integerReaderAcceptsOnlyInt64Literals();
@@ -32,7 +32,7 @@ private Q_SLOTS:
     void fieldErrorsAreReportedTogether();
     void nullMeansAbsent();
     void strictReaderRejectsUnknownMembers();
-    void mutationsNeverCrash();
+    void randomlyMutatedJsonNeverCrashesParser();
 };
 
 void TestJsonReader::invalidJsonIsRejected_data()
@@ -130,7 +130,7 @@ void TestJsonReader::membersAreFoundInAnyOrder()
     QCOMPARE(document->root().members().front().first, u"b"_s);
 }
 
-void TestJsonReader::pointersNameTheWholePath()
+void TestJsonReader::jsonPointerContainsFullEscapedPath()
 {
     const auto document = JsonDocument::parseObject(R"({"x":0,"a/b":[0,{"y":0,"c~d":1}]})");
     QVERIFY(document);
@@ -263,7 +263,7 @@ void TestJsonReader::strictReaderRejectsUnknownMembers()
     QCOMPARE(read.error().message, u"Unknown member “unknown”. Use known."_s);
 }
 
-void TestJsonReader::mutationsNeverCrash()
+void TestJsonReader::randomlyMutatedJsonNeverCrashesParser()
 {
     bool isGiven = false;
     const int given = qEnvironmentVariableIntValue("SB_TEST_SEED", &isGiven);

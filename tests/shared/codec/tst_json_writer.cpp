@@ -18,7 +18,7 @@ private Q_SLOTS:
     void writesFieldsOfEachType();
     void absentOptionalFieldsAreOmitted();
     void writesNestedJson();
-    void writesAgainAfterTake();
+    void writerCanBeReusedAfterTake();
     void writesStringsOfAnyLength();
 };
 
@@ -66,7 +66,7 @@ void TestJsonWriter::writesNestedJson()
     QCOMPARE(json.take(), R"({"a":[1,2.5,null,true,"x"],"big":9007199254740993})"_ba);
 }
 
-void TestJsonWriter::writesAgainAfterTake()
+void TestJsonWriter::writerCanBeReusedAfterTake()
 {
     JsonWriter json;
     json.beginArray().integer(1).endArray();

@@ -244,7 +244,7 @@ private Q_SLOTS:
         QCOMPARE(lineOf(last.lines, u"/a/b"_s), 3);
     }
 
-    void aValueBelowALongKeyHasTheLineOfItsParent()
+    void valueUnderOverlongKeyGetsLineNumberOfAncestor()
     {
         const QString key(500, u'k');
         const auto read =
@@ -283,7 +283,7 @@ private Q_SLOTS:
         QCOMPARE(read->lines, lines);
     }
 
-    void onlyMergeKeyGetsLineNumberForMergedMembers()
+    void mergeKeyHasLineNumberButMergedMembersDoNot()
     {
         const auto read = readYaml("a: &x\n  b: 1\nc:\n  <<: *x\n  d: 1\n"_ba, YamlReading::Typed);
         QVERIFY(read);

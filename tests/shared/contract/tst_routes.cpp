@@ -11,12 +11,12 @@ class TestRoutes : public QObject
 
 private Q_SLOTS:
 
-    void leavesATemplateWithoutArgumentsAlone()
+    void routeWithoutParametersIsReturnedUnchanged()
     {
         QCOMPARE(pathOf(routes::requests), u"/api/v1/requests"_s);
     }
 
-    void fillsIdsInOrder()
+    void idsAreSubstitutedIntoPathInOrder()
     {
         const QUuid first(u"11111111-1111-4111-8111-11111111111A"_s);
         const QUuid second(u"22222222-2222-4222-8222-222222222222"_s);

@@ -10,13 +10,13 @@ class TestBase64Text : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void roundTrip();
+    void bytesRoundTripThroughBase64AndBase64Url();
     void invalidBase64IsRejected_data();
     void invalidBase64IsRejected();
     void base64UrlRejectsPaddingAndStandardAlphabet();
 };
 
-void TestBase64Text::roundTrip()
+void TestBase64Text::bytesRoundTripThroughBase64AndBase64Url()
 {
     for (int size = 0; size < 100; ++size) {
         QByteArray bytes;

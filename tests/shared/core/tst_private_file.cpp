@@ -94,7 +94,7 @@ private Q_SLOTS:
         QVERIFY(!S_ISREG(facts.st_mode));
     }
 
-    void probeLeavesFolderUnchanged()
+    void writabilityCheckLeavesFolderUnchanged()
     {
         const QTemporaryDir other;
         const QString path = other.filePath(u"secret"_s);

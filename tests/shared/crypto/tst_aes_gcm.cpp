@@ -34,7 +34,7 @@ class TestAesGcm : public QObject
 private Q_SLOTS:
     void matchesTestVectors_data();
     void matchesTestVectors();
-    void roundTrip();
+    void plaintextOfVariousSizesRoundTrips();
     void wrongKeyOrNonceSizeIsRejected_data();
     void wrongKeyOrNonceSizeIsRejected();
     void truncatedCiphertextIsRejected();
@@ -90,7 +90,7 @@ void TestAesGcm::matchesTestVectors()
     QCOMPARE(test::bytesOf(*opened), plaintext);
 }
 
-void TestAesGcm::roundTrip()
+void TestAesGcm::plaintextOfVariousSizesRoundTrips()
 {
     for (const qsizetype size : {0, 1, 15, 16, 17, 4096, 1024 * 1024}) {
         const QByteArray plaintext(size, 'x');

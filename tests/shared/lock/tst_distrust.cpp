@@ -54,7 +54,7 @@ class TestDistrust : public QObject
 
 private Q_SLOTS:
 
-    void plaintextValueRequiresTypedOrConfirmedSecretName_data()
+    void sendingPlaintextValueRequiresTypedOrConfirmedSecretName_data()
     {
         using lock::Secrets;
         QTest::addColumn<Secrets>("secrets");
@@ -99,7 +99,7 @@ private Q_SLOTS:
         row("locked and open", {inVault(u"prod/db"_s), open}, {open}, u"Only some"_s);
     }
 
-    void plaintextValueRequiresTypedOrConfirmedSecretName()
+    void sendingPlaintextValueRequiresTypedOrConfirmedSecretName()
     {
         QFETCH(lock::Secrets, secrets);
         QFETCH(lock::Secrets, intended);
@@ -111,7 +111,7 @@ private Q_SLOTS:
         QVERIFY(lock::secretsToConfirm({}, secrets, intended).value().empty());
     }
 
-    void onlyEnteredValuesCountAsCarryingValue()
+    void generatedKeptRemovedAndAskedKeysCarryNoValue()
     {
         std::vector<client::PatchValue> values;
         values.push_back({.generate = api::GeneratedValue()});

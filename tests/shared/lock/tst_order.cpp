@@ -171,7 +171,7 @@ private Q_SLOTS:
                                             u"Reason: rotation"_s}));
     }
 
-    void keyNamedValueIsDescribedAsWholeSecret()
+    void orderForKeyNamedValueIsDescribedAsAffectingWholeSecret()
     {
         const auto orderWith = [](const QByteArray &ending) {
             return lock::orderFrom(endingWith(ending)

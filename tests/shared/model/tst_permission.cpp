@@ -70,7 +70,7 @@ private Q_SLOTS:
             (QStringList{u"approve requests"_s, u"read the audit trail"_s, u"use “secret.eat”"_s}));
     }
 
-    void findsByKey()
+    void permissionIsFoundOnlyByExactKey()
     {
         QVERIFY(findPermission(u"audit.read"));
         QCOMPARE(findPermission(u"audit.read")->group, u"Observability"_s);

@@ -72,7 +72,7 @@ private Q_SLOTS:
     }
 
     /// Only builds an address.
-    void googleGetsAccessTypeOfflineInsteadOfScope()
+    void googleLoginUsesAccessTypeParameterInsteadOfOfflineScope()
     {
         const auto pageOf = [](const QString &issuer) {
             const oidc::Provider provider({.issuer = issuer, .clientId = u"broker"_s});

@@ -186,7 +186,7 @@ private Q_SLOTS:
         QCOMPARE(faultWith(withLoopback, u"localhost"_s), QString());
     }
 
-    void aFailedLookupKeepsTheLastRoute()
+    void lastRouteIsReusedIfDnsLookupFails()
     {
         Proxy proxy{.exceptions = {.networks = {QHostAddress::parseSubnet(u"10.0.0.0/8"_s)}}};
         const auto routeWith = [&](const QList<QHostAddress> &addresses) {
@@ -243,7 +243,7 @@ private Q_SLOTS:
         QCOMPARE(seen.header("proxy-authorization"), QByteArray());
     }
 
-    void theCertificateIsStillChecked()
+    void targetCertificateIsVerifiedThroughProxy()
     {
         if (test::ForwardProxy::isConfined())
             QSKIP(test::ForwardProxy::whyConfined);
@@ -281,7 +281,7 @@ private Q_SLOTS:
         QCOMPARE(proxy.tunnels(), QStringList{at(u"localhost"_s)});
     }
 
-    void aProxyErrorIsNotAResponseFromTheTarget()
+    void proxyFailureIsReportedAsErrorNotAsTargetResponse()
     {
         if (test::ForwardProxy::isConfined())
             QSKIP(test::ForwardProxy::whyConfined);

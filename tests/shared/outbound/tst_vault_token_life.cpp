@@ -67,7 +67,7 @@ private Q_SLOTS:
         QCOMPARE(vault::warningOf(lookedUp(data), u"SB_X"_s, now), warning);
     }
 
-    void shortenedRenewalSetsExpiryDate()
+    void renewalWithShorterLeaseSetsTokenExpiryDate()
     {
         const auto before =
             lookedUp(token(R"("ttl":3000,"creation_ttl":3600,"renewable":true)", 40 * day));

@@ -113,7 +113,7 @@ private Q_SLOTS:
         notifier.stopping();
     }
 
-    void anUnreachableManagerIsLogged()
+    void failureToReachServiceManagerIsLogged()
     {
         qputenv("NOTIFY_SOCKET", "/nowhere/at/all");
         ServiceNotifier notifier;

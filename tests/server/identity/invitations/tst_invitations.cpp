@@ -125,7 +125,7 @@ private Q_SLOTS:
     void linkActivatesOnlyInvitedAccountOnce();
     void onlyOneOfTwoConcurrentAcceptancesSucceeds();
     void invitingExistingAccountIsConflict();
-    void aRenewalReplacesTheLink();
+    void reinvitingUserInvalidatesPreviousLink();
     void accountChangesInvalidateLink();
     void linkingProviderIdentityInvalidatesLink();
     void invitationCannotExceedInvitersPermissions();
@@ -220,7 +220,7 @@ void TestInvitations::invitingExistingAccountIsConflict()
     QCOMPARE(fixture.count("audit_events WHERE action = 'user_role.grant'"), 0);
 }
 
-void TestInvitations::aRenewalReplacesTheLink()
+void TestInvitations::reinvitingUserInvalidatesPreviousLink()
 {
     BrokerFixture fixture(withPages);
     const Reply first = invite(fixture, u"ben@example.org"_s, "developer");

@@ -48,7 +48,7 @@ private Q_SLOTS:
     void failedLoginsAreAuditedOncePerMinute();
     void lockoutIsAuditedOnce_data();
     void lockoutIsAuditedOnce();
-    void lockedAttemptsAreAudited();
+    void loginAttemptsDuringLockoutAreAudited();
     void failuresOfUnknownAgentsShareOneAuditEvent();
     void failuresOfKnownAgentsAreAuditedPerAgent();
 };
@@ -105,7 +105,7 @@ void TestFailedAttempts::lockoutIsAuditedOnce()
 }
 
 /// Attempts on a locked account are counted and audited, too.
-void TestFailedAttempts::lockedAttemptsAreAudited()
+void TestFailedAttempts::loginAttemptsDuringLockoutAreAudited()
 {
     BrokerFixture fixture;
     for (int attempt = 1; attempt <= 5; ++attempt)

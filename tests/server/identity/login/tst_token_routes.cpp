@@ -45,7 +45,7 @@ class TestTokenRoutes : public QObject
 
 private Q_SLOTS:
     void userCanCreateOwnToken();
-    void invalidOrEscalatingCreateIsRejected();
+    void creatingInvalidOrOverprivilegedTokenIsRejected();
     void repeatedIdempotencyKeyCreatesOnlyOneToken();
     void tokenCanSubmitAndApproveRequests();
     void restrictedTokenHasOnlyItsListedPermissions();
@@ -101,7 +101,7 @@ void TestTokenRoutes::userCanCreateOwnToken()
     QCOMPARE(fixture.get(path + u"?limit=1"_s, u"developer"_s).json().toArray().size(), 1);
 }
 
-void TestTokenRoutes::invalidOrEscalatingCreateIsRejected()
+void TestTokenRoutes::creatingInvalidOrOverprivilegedTokenIsRejected()
 {
     BrokerFixture fixture;
     const QString path = tokensOf(fixture.idOf(u"developer"_s));

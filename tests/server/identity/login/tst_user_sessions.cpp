@@ -52,7 +52,7 @@ private Q_SLOTS:
 
     void cleanup() { m_fixture.reset(); }
 
-    void listShowsWhereEachSessionBegan()
+    void sessionListShowsProgramHostAndAddress()
     {
         const QByteArray first = logIn(u"developer"_s, "sbctl/1.0 (laptop-7)");
         const QByteArray second = logIn(u"developer"_s, "curl/8.5.0");
@@ -131,7 +131,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->call("DELETE", unknown, u"admin"_s).status, 404);
     }
 
-    void otherUsersAndTokensNeedUserEditToManageSessions()
+    void managingSessionsAsOtherUserOrTokenRequiresUserEditPermission()
     {
         const QByteArray victim = m_fixture->tokenOf(u"approver"_s);
         const QString id = m_fixture->value("SELECT id FROM sessions");

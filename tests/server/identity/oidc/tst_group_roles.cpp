@@ -71,7 +71,7 @@ private Q_SLOTS:
 
     void cleanupTestCase() { m_fixture.reset(); }
 
-    void rolesFollowTheGroups()
+    void rolesAreGrantedAndRevokedWithGroupMembership()
     {
         QCOMPARE(m_fixture->sessionOf(member(u"ada"_s, QStringList{u"Leads"_s, u"ops"_s})).status,
                  200);
@@ -165,7 +165,7 @@ private Q_SLOTS:
         QCOMPARE(take(given), 204);
     }
 
-    void accountHasGroupRolesOnlyWhileLinked()
+    void accountHasGroupRolesOnlyWhileLinkedToProvider()
     {
         const Reply given = give("linked", "auditor");
         QJsonObject person = member(u"nobody"_s, QStringList{u"linked"_s});

@@ -192,7 +192,7 @@ private Q_SLOTS:
         QCOMPARE(valueIn(again, u"outcome"_s), u"expired"_s);
     }
 
-    void replacedKeysAreFetched()
+    void loginSucceedsAfterProviderRotatesSigningKeys()
     {
         m_fixture->restart();
         QVERIFY(!valueIn(m_fixture->logIn(), u"code"_s).isEmpty());
@@ -200,7 +200,7 @@ private Q_SLOTS:
         QVERIFY(!valueIn(m_fixture->logIn(), u"code"_s).isEmpty());
     }
 
-    void eachStepCanReachAnotherServer()
+    void loginStepsCanBeHandledByDifferentServers()
     {
         const auto other = broker().startAnother();
         test::HttpCaller otherHttp{QUrl(other->url())};
@@ -216,7 +216,7 @@ private Q_SLOTS:
         QCOMPARE(session.status, 200);
     }
 
-    void accountWithAPasswordIsLinkedOnce()
+    void linkingExistingAccountRequiresItsPasswordOnce()
     {
         m_fixture->restart();
         m_fixture->provider.behave({.person = person(u"dev-1"_s, u"Developer@example.org"_s)});
@@ -297,7 +297,7 @@ private Q_SLOTS:
         QCOMPARE(valueIn(m_fixture->logIn(), u"error"_s), u"disabled"_s);
     }
 
-    void administratorsLinkAccounts()
+    void administratorsCanLinkAndUnlinkProviderIdentities()
     {
         m_fixture->restart();
         const QString path =
@@ -453,7 +453,7 @@ private Q_SLOTS:
         m_fixture->restart();
     }
 
-    void emergencyAccountsKeepAddressAndPassword()
+    void emergencyAccountKeepsEmailAndPasswordAfterLinking()
     {
         broker().addUser(u"rescue"_s);
         m_fixture->adjust = [](config::ServerConfig &config) {
@@ -481,7 +481,7 @@ private Q_SLOTS:
         m_fixture->restart();
     }
 
-    void wrongQueriesAreRejected_data()
+    void loginStartRejectsInvalidQueryParameters_data()
     {
         QTest::addColumn<QString>("query");
         QTest::newRow("no challenge") << u"port=1"_s;
@@ -493,7 +493,7 @@ private Q_SLOTS:
             << u"challenge="_s + challenge + u"&host="_s + QString(101, u'h');
     }
 
-    void wrongQueriesAreRejected()
+    void loginStartRejectsInvalidQueryParameters()
     {
         QFETCH(QString, query);
         const Reply reply = broker().get(QString::fromLatin1(routes::oidcStart) + u'?' + query, {});

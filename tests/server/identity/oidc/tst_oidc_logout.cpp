@@ -167,7 +167,7 @@ private Q_SLOTS:
         m_fixture->adjust = [](config::ServerConfig &) {};
     }
 
-    void browsersCanLogOutAtTheProvider()
+    void browserLogoutRedirectsToProviderLogoutPageIfAvailable()
     {
         const auto logOut = [&] {
             m_fixture->restart();

@@ -204,7 +204,7 @@ private Q_SLOTS:
         QVERIFY2(end.startsWith("http://127.0.0.1:4711/?error=busy"), end.constData());
     }
 
-    void otherRoutesWaitForTheProviderWithoutBlocking_data()
+    void loginStartOrLogoutWaitingForProviderDoesNotBlockOtherCalls_data()
     {
         QTest::addColumn<Call>("call");
         QTest::newRow("start") << startCall();
@@ -214,7 +214,7 @@ private Q_SLOTS:
                                         .body = "logout_token=x"};
     }
 
-    void otherRoutesWaitForTheProviderWithoutBlocking()
+    void loginStartOrLogoutWaitingForProviderDoesNotBlockOtherCalls()
     {
         QFETCH(const Call, call);
         restartWith(minConnections);

@@ -174,7 +174,7 @@ private Q_SLOTS:
         QVERIFY(warningsIn(ending).contains(u"The end date has no effect"));
     }
 
-    void grantingSameRoleInAnotherScopeWarns()
+    void warnsWhenGrantingSameRoleInAnotherScope()
     {
         logIn();
         QCOMPARE(warningsIn(grant("approver", inShop)), QString());
@@ -191,7 +191,7 @@ private Q_SLOTS:
         QVERIFY(warningsIn(grant("auditor", inShop)).contains(u"audit.read"));
     }
 
-    void eachGrantNamesItsOwnProject()
+    void grantResponseNamesCorrectProjectForEachGrant()
     {
         logIn();
         const auto inNewProject = [&](const QByteArray &name) -> QByteArray {
@@ -205,7 +205,7 @@ private Q_SLOTS:
         QVERIFY(warningsIn(second).contains(u"also has the role “approver” in project billing."));
     }
 
-    void grantingFolderRoleOutsideItsFolderWarns()
+    void warnsWhenGrantingFolderRoleOutsideItsFolder()
     {
         logIn();
         protectShop();
@@ -237,7 +237,7 @@ private Q_SLOTS:
         QVERIFY(!warningsIn(wider).isEmpty() && !wider.body.contains("probable_scope"));
     }
 
-    void reportWarnsWhenUserWillRegainGroupRole()
+    void accessReportWarnsWhenUserWillRegainGroupRole()
     {
         logInAsLead();
         give("leads", "approver");
@@ -257,7 +257,7 @@ private Q_SLOTS:
         QCOMPARE(grantsOfKim(), 0);
     }
 
-    void grantPermissionAloneDoesNotExposeUserOrGroupNames()
+    void permissionToGrantRolesDoesNotExposeUserOrGroupNames()
     {
         logInAsLead();
         broker().sql(
@@ -275,7 +275,7 @@ private Q_SLOTS:
         QCOMPARE(call("GET", "/group-roles", {}, u"granter"_s).error(), u"missing_permission"_s);
     }
 
-    void theFormerLastAdministratorCanBeDemoted()
+    void roleKeptByLastAdministratorCanBeRevokedOnceAnotherExists()
     {
         give("leads", "admin");
         logInAsLead();
@@ -288,7 +288,7 @@ private Q_SLOTS:
         QCOMPARE(grantsOfKim(), 0);
     }
 
-    void everyChangeThatRemovesLastApproverWarns()
+    void warnsAboutEveryChangeThatRemovesLastApprover()
     {
         logInAsLead();
         protectShop();
@@ -400,7 +400,7 @@ private Q_SLOTS:
         QVERIFY(!isNamed());
     }
 
-    void aHelpdeskCannotEnableASuspendedAdministrator()
+    void helpdeskUserCannotEnableDisabledAdministrator()
     {
         const QByteArray id = provisionKim();
         patchMember(pushLeads(), "add", id);
@@ -425,7 +425,7 @@ private Q_SLOTS:
         QCOMPARE(linesOf(report()[u"warnings"]), QString());
     }
 
-    void aGroupListsItsKnownMembers()
+    void groupGrantAndAccessReportShowKnownMemberCount()
     {
         logInAsLead();
         const auto doubtsIn = [](const Reply &reply) {
@@ -457,7 +457,7 @@ private Q_SLOTS:
         QVERIFY(!isWider("west") && !isWider("eu") && isWider("us"));
     }
 
-    void environmentTypeScopeWarnsThatProjectEditIsLimited()
+    void warnsThatEnvironmentTypeScopeLimitsProjectEditPermission()
     {
         logIn();
         call("POST", "/roles", R"({"name":"owner","permissions":["project.edit"]})");
@@ -465,7 +465,7 @@ private Q_SLOTS:
                     .contains(u"but not projects or environments"));
     }
 
-    void roleRemovalsWarnAboutRemainingTimedAccess()
+    void removingRoleWarnsAboutRemainingTimedAccess()
     {
         logInAsLead();
         const QString id = broker().submitRead();
@@ -491,7 +491,7 @@ private Q_SLOTS:
         QVERIFY(!namesIt(call("PUT", "/users/" + kim() + "/enabled", R"({"enabled":false})")));
     }
 
-    void removalsDoNotReadRulesWhileHoldingGrantLock()
+    void removingAccessDoesNotReadRulesWhileHoldingGrantLock()
     {
         logInAsLead();
         protectShop();
@@ -522,7 +522,7 @@ private Q_SLOTS:
         QCOMPARE(broker().count("users WHERE NOT enabled"), 1);
     }
 
-    void scimOverrulesAnEarlierLogin()
+    void scimGroupRemovalOverridesMembershipFromEarlierLogin()
     {
         const QByteArray user = provisionKim();
         give("leads", "approver");
@@ -566,7 +566,7 @@ private Q_SLOTS:
         QVERIFY(linesOf(report()[u"warnings"]).contains(u"“kim@corp.example”"));
     }
 
-    void unlinkAndDisableWarnAboutRemainingScimAccess()
+    void unlinkingOrDisablingUserWarnsAboutRemainingScimAccess()
     {
         provisionKim();
         logIn();
@@ -576,7 +576,7 @@ private Q_SLOTS:
                     .contains(u"“directory”"));
     }
 
-    void accessReportShowsGroupRolesAndPasswordsThatKeepThem()
+    void accessReportFlagsGroupRolesRetainedThroughPasswordLogin()
     {
         give("leads", "approver");
         QCOMPARE(call("GET", "/group-roles", {}, u"auditor"_s).json().toArray().size(), 1);

@@ -53,7 +53,7 @@ class TestRoleHolders : public QObject
 
 private Q_SLOTS:
 
-    void onlyThreePermissionsShowHolders()
+    void seeingRoleHoldersRequiresGrantUserEditOrAuditPermission()
     {
         BrokerFixture fixture;
         const QString leads = addLeads(fixture);
@@ -79,7 +79,7 @@ private Q_SLOTS:
         }
     }
 
-    void aScopedPermissionShowsOnlyOwnGrants()
+    void scopedAdminSeesOnlyOwnGrantsInHolderList()
     {
         BrokerFixture fixture;
         const QString leads = addLeads(fixture);
@@ -89,7 +89,7 @@ private Q_SLOTS:
                  (QStringList{u"ann person on"_s, u"ann person on"_s}));
     }
 
-    void aRoleWithoutHoldersCountsZero()
+    void holderCountIsZeroForUnassignedRole()
     {
         BrokerFixture fixture;
         const QString id = fixture.value(

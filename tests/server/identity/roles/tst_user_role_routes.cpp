@@ -51,9 +51,9 @@ class TestUserRoleRoutes : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void grantAndRevoke();
+    void grantingRoleGivesAccessAndRevokingRemovesIt();
     void invalidOrUnauthorizedGrantIsRejected();
-    void scopesAreCheckedAtGrant();
+    void scopeIsValidatedWhenGrantingRole();
     void grantedByMustMatchCaller();
     void usersCannotGrantPermissionsTheyLack();
     void onlyAdminsAndAuditorsSeeOtherUsersGrants();
@@ -66,7 +66,7 @@ private Q_SLOTS:
     void concurrentRemovalsLeaveAtLeastOneAdministrator();
 };
 
-void TestUserRoleRoutes::grantAndRevoke()
+void TestUserRoleRoutes::grantingRoleGivesAccessAndRevokingRemovesIt()
 {
     BrokerFixture fixture;
     const QUuid user = fixture.idOf(u"nobody"_s);
@@ -118,7 +118,7 @@ void TestUserRoleRoutes::invalidOrUnauthorizedGrantIsRejected()
     QCOMPARE(fixture.count("audit_events WHERE action = 'user_role.grant'"), 0);
 }
 
-void TestUserRoleRoutes::scopesAreCheckedAtGrant()
+void TestUserRoleRoutes::scopeIsValidatedWhenGrantingRole()
 {
     BrokerFixture fixture;
     const QUuid user = fixture.idOf(u"nobody"_s);

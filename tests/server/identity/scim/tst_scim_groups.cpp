@@ -179,7 +179,7 @@ private Q_SLOTS:
         QCOMPARE(broker().asScim("GET", one).status, 404);
     }
 
-    void groupsGiveOnlyMappedRoles()
+    void groupMembershipGrantsOnlyMappedRoles()
     {
         const QString eve = user("eve");
         const QString ops = u"/Groups/"_s + created(u"/Groups"_s, R"({"displayName":"ops"})");
@@ -244,7 +244,7 @@ private Q_SLOTS:
         QCOMPARE(rolesOf("zoe"), QString());
     }
 
-    void rolesStayWithARenamedGroup()
+    void renamedGroupKeepsItsRoles()
     {
         const QString una = user("una");
         giveToGroup("crew", "developer");
@@ -277,7 +277,7 @@ private Q_SLOTS:
     }
 
     /// Otherwise the owner of any group could take the roles of another one away.
-    void temporaryGroupRenameDoesNotTakeOverRoles()
+    void groupDoesNotGainRolesByTemporarilyTakingAnotherName()
     {
         const QString jim = user("jim");
         giveToGroup("voters", "approver");
@@ -384,7 +384,7 @@ private Q_SLOTS:
         QCOMPARE(make(u"granter"_s, "mine").error(), u"escalation"_s);
     }
 
-    void aSubgroupIsSkippedAndTheRestApplies()
+    void patchIgnoresNestedGroupButAppliesOtherMemberChanges()
     {
         const QByteArray leaver = user("kira").toLatin1();
         const QByteArray inner =

@@ -107,7 +107,7 @@ private Q_SLOTS:
                  ErrorCode::InvalidField);
     }
 
-    void usersArePatched_data()
+    void userPatchOperationsAreAppliedOrRejected_data()
     {
         QTest::addColumn<QByteArray>("operations");
         QTest::addColumn<QString>("result");
@@ -150,7 +150,7 @@ private Q_SLOTS:
             row(wrong, wrong, {});
     }
 
-    void usersArePatched()
+    void userPatchOperationsAreAppliedOrRejected()
     {
         QFETCH(QByteArray, operations);
         QFETCH(QString, result);

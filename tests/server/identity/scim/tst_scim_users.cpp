@@ -597,7 +597,7 @@ private Q_SLOTS:
         QCOMPARE(page(u"startIndex=-1&count=-5"_s).value("startIndex"_L1).toInt(), 1);
     }
 
-    void erasedUserIsNotConfusedWithANamesake()
+    void newUserWithSameNameAsErasedUserGetsSeparateAccount()
     {
         const QString id = created(entraUser("oid-e1", "hopper"));
         const QString account = userOf(logIn(u"oid-e1"_s, u"hopper"_s));

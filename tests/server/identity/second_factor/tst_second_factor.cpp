@@ -120,7 +120,7 @@ class TestSecondFactor : public QObject
 
 private Q_SLOTS:
     void loginNeedsACode();
-    void enablingListsActiveApiTokens();
+    void enablingSecondFactorReturnsActiveApiTokens();
     void codeWorksOnce();
     void recoveryCodesWorkOnce();
     void wrongPasswordDoesNotRevealSecondFactorOrConsumeCodes();
@@ -129,14 +129,14 @@ private Q_SLOTS:
     void missingCodesDoNotCountTowardRateLimit();
     void wrongCodesFromManyAddressesLockOutNewAddresses();
     void wrongCodesFromKnownAddressLockOutOnlyThatAddress();
-    void addressFromPasswordOnlyLoginCountsAsNew();
-    void setUpNeedsPasswordAndCode();
+    void addressUsedOnlyBeforeSecondFactorSetupIsTreatedAsNew();
+    void secondFactorSetupRequiresPasswordAndCode();
     void setupIsLockedAfterFiveWrongCodes();
-    void setUpEndsOtherLogins();
+    void enablingSecondFactorEndsOtherSessions();
     void disablingRequiresPasswordAndCode();
     void secretsAreStoredEncrypted();
     void mandatorySecondFactorBlocksOtherRoutesUntilSetUp();
-    void requirementExemptsApiTokensAndProviderLogins();
+    void apiTokensAndProviderLoginsAreExemptFromMandatorySecondFactor();
     void administratorsCanResetSecondFactor();
     void passwordAloneCannotLinkAccountWithSecondFactor();
     void linkingIdentityRemovesSecondFactor();
@@ -181,7 +181,7 @@ void TestSecondFactor::loginNeedsACode()
 }
 
 /// Somebody who knew only the password may have created one.
-void TestSecondFactor::enablingListsActiveApiTokens()
+void TestSecondFactor::enablingSecondFactorReturnsActiveApiTokens()
 {
     BrokerFixture fixture;
     const QByteArray token = fixture.makeToken(u"developer"_s);
@@ -339,7 +339,7 @@ void TestSecondFactor::wrongCodesFromKnownAddressLockOutOnlyThatAddress()
 }
 
 /// Otherwise a thief could prepare many addresses, and guess codes from each of them later.
-void TestSecondFactor::addressFromPasswordOnlyLoginCountsAsNew()
+void TestSecondFactor::addressUsedOnlyBeforeSecondFactorSetupIsTreatedAsNew()
 {
     BrokerFixture fixture(behindAProxy);
     const QByteArray thief = "192.0.2.1";
@@ -351,7 +351,7 @@ void TestSecondFactor::addressFromPasswordOnlyLoginCountsAsNew()
              u"locked_out"_s);
 }
 
-void TestSecondFactor::setUpNeedsPasswordAndCode()
+void TestSecondFactor::secondFactorSetupRequiresPasswordAndCode()
 {
     BrokerFixture fixture;
     const QString developer = u"developer"_s;
@@ -413,7 +413,7 @@ void TestSecondFactor::setupIsLockedAfterFiveWrongCodes()
 }
 
 /// A thief who knows the password can log in before the owner sets up the second factor.
-void TestSecondFactor::setUpEndsOtherLogins()
+void TestSecondFactor::enablingSecondFactorEndsOtherSessions()
 {
     BrokerFixture fixture(requiredForAll);
     const QString requests = u"/api/v1/requests"_s;
@@ -518,7 +518,7 @@ void TestSecondFactor::mandatorySecondFactorBlocksOtherRoutesUntilSetUp()
 }
 
 /// API tokens and people who log in with the identity provider.
-void TestSecondFactor::requirementExemptsApiTokensAndProviderLogins()
+void TestSecondFactor::apiTokensAndProviderLoginsAreExemptFromMandatorySecondFactor()
 {
     ProviderFixture fixture;
     const QByteArray token = fixture.broker().makeToken(u"developer"_s);

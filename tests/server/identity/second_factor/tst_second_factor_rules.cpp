@@ -57,7 +57,7 @@ private Q_SLOTS:
         QCOMPARE(read->isRecovery, isRecovery);
     }
 
-    void recoveryCodesAreReadable()
+    void recoveryCodesAreFormattedInGroupsOfFour()
     {
         const std::array<unsigned char, 10> zeros{};
         QCOMPARE(core::toText(domain::recoveryCodeOf(zeros)), u"0000-0000-0000-0000"_s);

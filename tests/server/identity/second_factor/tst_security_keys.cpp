@@ -106,8 +106,8 @@ private Q_SLOTS:
     void windowsHelloRsaKeyProducesLoginCode();
     void wrongOriginHostOrChallengeIsRejected();
     void copiedKeyIsRefused();
-    void attemptsAreLimited();
-    void addingNeedsPasswordAndCode();
+    void failedSecurityKeyAttemptsAreRateLimited();
+    void addingSecurityKeyRequiresPasswordAndCode();
     void disablingSecondFactorInvalidatesKeys();
     void securityKeysRequirePublicUrl();
     void keyRegistrationAndLoginWorkInBrowser();
@@ -229,7 +229,7 @@ void TestSecurityKeys::copiedKeyIsRefused()
     QCOMPARE(statusAt(8), 200);
 }
 
-void TestSecurityKeys::attemptsAreLimited()
+void TestSecurityKeys::failedSecurityKeyAttemptsAreRateLimited()
 {
     BrokerFixture fixture([](config::ServerConfig &config) {
         withAPublicUrl(config);
@@ -245,7 +245,7 @@ void TestSecurityKeys::attemptsAreLimited()
     QCOMPARE(fixture.post(addPath, {}, unknown.added(ticket)).error(), u"rate_limited"_s);
 }
 
-void TestSecurityKeys::addingNeedsPasswordAndCode()
+void TestSecurityKeys::addingSecurityKeyRequiresPasswordAndCode()
 {
     BrokerFixture fixture(withAPublicUrl);
     QCOMPARE(fixture.post(beginPath, developer, passwordAnd({})).error(), u"wrong_state"_s);

@@ -91,7 +91,7 @@ private:
 
 private Q_SLOTS:
 
-    void pipelineLogsInForAnHour()
+    void pipelineLoginIsValidForOneHour()
     {
         Bench bench(m_issuer);
         const Reply made = bench.add();
@@ -116,7 +116,7 @@ private Q_SLOTS:
         QCOMPARE(bench.broker.count("api_tokens"), 1);
     }
 
-    void restoreEndsPipelineLoginsButKeepsApiTokens()
+    void databaseRestoreEndsPipelineLoginsButKeepsApiTokens()
     {
         Bench bench(m_issuer);
         QCOMPARE(bench.add().status, 201);
@@ -175,7 +175,7 @@ private Q_SLOTS:
         QCOMPARE(bench.broker.count("api_tokens"), 0);
     }
 
-    void onlyLegacyTrustAcceptsOutsiderEventsByDefault()
+    void onlyLegacyTrustsAcceptOutsiderTriggeredRunsByDefault()
     {
         Bench bench(m_issuer);
         QCOMPARE(bench.add().status, 201);
@@ -280,7 +280,7 @@ private Q_SLOTS:
         QCOMPARE(bench.logInWith("wrong").error(), u"rate_limited"_s);
     }
 
-    void newKeysAreFetchedOnce()
+    void issuerKeysAreCachedAndRefetchedOnceAfterRotation()
     {
         test::PipelineIssuer issuer;
         Bench bench(issuer);

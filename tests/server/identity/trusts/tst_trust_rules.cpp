@@ -40,7 +40,7 @@ class TestTrustRules : public QObject
 
 private Q_SLOTS:
 
-    void claimsMustNameTheWorkload_data()
+    void trustClaimsMustBeValidAndIdentifyThePipeline_data()
     {
         QTest::addColumn<QByteArray>("claims");
         QTest::addColumn<QString>("fault");
@@ -70,7 +70,7 @@ private Q_SLOTS:
         row("an audience", "{'sub':['a'],'aud':['b']}", "always SB_PUBLIC_URL");
     }
 
-    void claimsMustNameTheWorkload()
+    void trustClaimsMustBeValidAndIdentifyThePipeline()
     {
         QFETCH(QByteArray, claims);
         QFETCH(QString, fault);
@@ -100,7 +100,7 @@ private Q_SLOTS:
         }
     }
 
-    void tokensMustHaveEveryClaim_data()
+    void tokenMustMatchEveryClaimOfTrust_data()
     {
         QTest::addColumn<QByteArray>("changes");
         QTest::addColumn<QString>("refusal");
@@ -137,7 +137,7 @@ private Q_SLOTS:
         row("an object", "{'ref':{'main':1}}", "“ref” claim is missing");
     }
 
-    void tokensMustHaveEveryClaim()
+    void tokenMustMatchEveryClaimOfTrust()
     {
         QFETCH(QByteArray, changes);
         QFETCH(QString, refusal);
@@ -178,7 +178,7 @@ private Q_SLOTS:
         }
     }
 
-    void onlyOlderTrustsForGithubAreOpenToOutsiders()
+    void onlyLegacyGithubTrustsAreFlaggedAsOpenToOutsiders()
     {
         QVERIFY(api::isOpenToOutsiders(trustWith("{'repository_id':['1']}")));
         QVERIFY(api::isOpenToOutsiders(trustWith("{'sub':['repo:a/b:ref:refs/heads/main']}")));

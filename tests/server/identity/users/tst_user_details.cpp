@@ -59,11 +59,11 @@ class TestUserDetails : public QObject
 private Q_SLOTS:
     void emailAndDisplayNameCanBeChanged();
     void invalidOrEscalatingEditsAreRejected();
-    void emailCanBeReusedAfterDisabledUserIsRenamed();
+    void emailCanBeReusedAfterChangingItOnDisabledUser();
     void changingOwnEmailRequiresFreshLogin();
     void emailOfLinkedUserIsEditableOnlyWhenDisabled();
     void emergencyAccountEmailMustStayInPasswordLoginList();
-    void erasingReplacesNameAndEmailExceptInHistory();
+    void erasingUserReplacesNameAndEmailExceptInHistory();
 };
 
 void TestUserDetails::emailAndDisplayNameCanBeChanged()
@@ -124,7 +124,7 @@ void TestUserDetails::invalidOrEscalatingEditsAreRejected()
 }
 
 /// A new colleague gets the address of somebody who has left.
-void TestUserDetails::emailCanBeReusedAfterDisabledUserIsRenamed()
+void TestUserDetails::emailCanBeReusedAfterChangingItOnDisabledUser()
 {
     BrokerFixture fixture;
     const QByteArray colleague = R"({"email":"developer@example.org"})";
@@ -194,7 +194,7 @@ void TestUserDetails::emergencyAccountEmailMustStayInPasswordLoginList()
     QVERIFY(eraseName(fixture, user).body.contains("SB_PASSWORD_LOGIN_USERS"));
 }
 
-void TestUserDetails::erasingReplacesNameAndEmailExceptInHistory()
+void TestUserDetails::erasingUserReplacesNameAndEmailExceptInHistory()
 {
     BrokerFixture fixture;
     const QUuid user = fixture.idOf(u"nobody"_s);

@@ -45,8 +45,8 @@ class TestUserRoutes : public QObject
 
 private Q_SLOTS:
     void createReturnsGeneratedPasswordOnce();
-    void createWithGivenPassword();
-    void createServiceAccount();
+    void userCreatedWithGivenPasswordCanLogInButMustChangeIt();
+    void serviceAccountIsCreatedWithoutPassword();
     void invalidOrDuplicateUserIsRejected();
     void repeatedIdempotencyKeyReturnsAlreadyDone();
     void listIsPaginatedAndShowsAccountStatus();
@@ -101,7 +101,7 @@ void TestUserRoutes::createReturnsGeneratedPasswordOnce()
     QVERIFY(!fixture.get(usersPath, u"admin"_s).body.contains(password));
 }
 
-void TestUserRoutes::createWithGivenPassword()
+void TestUserRoutes::userCreatedWithGivenPasswordCanLogInButMustChangeIt()
 {
     BrokerFixture fixture;
     const Reply made = fixture.post(
@@ -117,7 +117,7 @@ void TestUserRoutes::createWithGivenPassword()
              0);
 }
 
-void TestUserRoutes::createServiceAccount()
+void TestUserRoutes::serviceAccountIsCreatedWithoutPassword()
 {
     BrokerFixture fixture;
     const Reply made =

@@ -26,7 +26,7 @@ class TestCaller : public QObject
 
 private Q_SLOTS:
 
-    void distinguishesGlobalFromScoped_data()
+    void distinguishesGlobalFromScopedPermissions_data()
     {
         const Scope dev{{u"environment"_s, u"dev"_s}};
         QTest::addColumn<Caller>("identity");
@@ -58,7 +58,7 @@ private Q_SLOTS:
             << false << true;
     }
 
-    void distinguishesGlobalFromScoped()
+    void distinguishesGlobalFromScopedPermissions()
     {
         QFETCH(Caller, identity);
         QTEST(identity.holdsGlobally(u"p"_s), "global");

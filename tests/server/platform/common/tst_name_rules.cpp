@@ -66,7 +66,7 @@ private Q_SLOTS:
         }
     }
 
-    void countsCharacters_data()
+    void surrogatePairCountsAsOneCharacter_data()
     {
         QTest::addColumn<QString>("text");
         QTest::addColumn<qsizetype>("count");
@@ -75,7 +75,7 @@ private Q_SLOTS:
         QTest::newRow("surrogate pair") << u"a🔑b"_s << qsizetype{3};
     }
 
-    void countsCharacters()
+    void surrogatePairCountsAsOneCharacter()
     {
         QFETCH(QString, text);
         QTEST(characterCount(text), "count");

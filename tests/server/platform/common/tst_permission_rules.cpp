@@ -123,7 +123,7 @@ private Q_SLOTS:
         }
     }
 
-    void refusesEscalation_data()
+    void refusesToGrantPermissionsTheCallerLacks_data()
     {
         QTest::addColumn<Caller>("granter");
         QTest::addColumn<QStringList>("permissions");
@@ -143,7 +143,7 @@ private Q_SLOTS:
             << person({grant(both)}) << QStringList{u"root"_s} << false;
     }
 
-    void refusesEscalation()
+    void refusesToGrantPermissionsTheCallerLacks()
     {
         QFETCH(Caller, granter);
         QFETCH(QStringList, permissions);
@@ -205,7 +205,7 @@ private Q_SLOTS:
 
     /// Whoever edits the role of voters could set the password of one, repair the role, and vote
     /// twice.
-    void weakeningRequiresSamePermissionsAsAccountTakeover()
+    void removingRolePermissionsHasSameChecksAsAccountTakeover()
     {
         const QStringList vote{u"secret.approve"_s};
         const QStringList edits{u"role.edit"_s, u"user.edit"_s};

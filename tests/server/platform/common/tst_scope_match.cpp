@@ -151,7 +151,7 @@ private Q_SLOTS:
     }
 
     /// The SQL function sb_scope_covers is tested with the same cases.
-    void agreesWithTheDatabase_data()
+    void scopeMatchingPassesContractCasesSharedWithSql_data()
     {
         QFile file(qEnvironmentVariable("SB_SOURCE_DIR") + u"/tests/contract/scope_cases.json"_s);
         QVERIFY2(file.open(QIODevice::ReadOnly), qPrintable(file.fileName()));
@@ -169,7 +169,7 @@ private Q_SLOTS:
         }
     }
 
-    void agreesWithTheDatabase()
+    void scopeMatchingPassesContractCasesSharedWithSql()
     {
         QFETCH(QJsonObject, scope);
         QFETCH(QJsonObject, location);
@@ -266,7 +266,7 @@ private Q_SLOTS:
         QCOMPARE(reported, pointers);
     }
 
-    void onlyNewValuesHaveALengthLimit()
+    void lengthLimitAppliesOnlyToNewScopeValues()
     {
         const Scope longest{{u"secret_ref_prefix"_s, QString(1024, u'a')}};
         QVERIFY(validateVisibleScope(longest, {}, u"/scope"_s).empty());

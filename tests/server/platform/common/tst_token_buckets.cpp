@@ -63,7 +63,7 @@ private Q_SLOTS:
     }
 
     /// Calls admitted by other servers count here too.
-    void adoptsUsageSharedAcrossServers()
+    void remainingQuotaReflectsUsageOnOtherServers()
     {
         TokenBuckets::Clock::time_point now{};
         TokenBuckets buckets(120, [&] { return now; });

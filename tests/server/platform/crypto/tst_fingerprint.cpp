@@ -22,13 +22,13 @@ class TestFingerprint : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void fingerprintIsHmacOfUseByteAndMessage();
+    void fingerprintIsHmacOfPurposeByteAndMessage();
     void differentUsesGiveDifferentFingerprints();
     void fingerprintDependsOnKey();
 };
 
 /// The database stores fingerprints, so their form must never change.
-void TestFingerprint::fingerprintIsHmacOfUseByteAndMessage()
+void TestFingerprint::fingerprintIsHmacOfPurposeByteAndMessage()
 {
     const core::SecretBytes key = test::secretOf(QByteArray(32, 'k'));
     char number = 0;

@@ -50,7 +50,7 @@ private Q_SLOTS:
                  seconds / 30);
     }
 
-    void clocksMayDifferByOneStep()
+    void codesFromAdjacentTimeStepsAreAccepted()
     {
         const auto now = core::Timestamp::fromSeconds(1111111111);
         const std::int64_t step = crypto::totpStepAt(now);

@@ -429,7 +429,7 @@ private Q_SLOTS:
     }
 
     /// The inbox reads each pending request, but not the viewer's grants once for each.
-    void anInboxSkipsTheRequestsOfOtherRoles()
+    void inboxQuerySkipsRequestsAwaitingOtherRoles()
     {
         const auto waitFor = [&](const QByteArray &role) {
             test::runSql(m_owner,

@@ -46,15 +46,15 @@ private Q_SLOTS:
     void namedParameterIsBoundOnceAndReused();
     void aTextWithNulIsRefused();
     void errorsDoNotContainParameterValues();
-    void anErrorPreventsTheCommit();
+    void transactionCannotCommitAfterFailedStatement();
     void errorInMiddleOfScriptIsReported();
     void batchInsertWritesEveryRow();
     void nestedTransactionRollsBackIndependently();
     void failedNestedTransactionCanRollBackEnclosingOne();
     void singleSelectModeLeavesNoOpenTransaction();
     void readOnlyTransactionSeesConsistentSnapshot();
-    void aWriteSeesWhatWasCommittedBeforeItsLock_data();
-    void aWriteSeesWhatWasCommittedBeforeItsLock();
+    void writeTransactionSeesLaterCommitsRegardlessOfDefaultIsolation_data();
+    void writeTransactionSeesLaterCommitsRegardlessOfDefaultIsolation();
     void noticesGoToTheLog();
     void preparedStatementsDoNotPileUp();
 
@@ -161,7 +161,7 @@ void TestTransaction::errorsDoNotContainParameterValues()
              u"42883 operator does not exist: text / unknown"_s);
 }
 
-void TestTransaction::anErrorPreventsTheCommit()
+void TestTransaction::transactionCannotCommitAfterFailedStatement()
 {
     // NOLINTNEXTLINE(clang-analyzer-deadcode.DeadStores): the analyzer does not follow exceptions
     const int before = projects();
@@ -277,7 +277,7 @@ void TestTransaction::readOnlyTransactionSeesConsistentSnapshot()
     QCOMPARE(count(), before);
 }
 
-void TestTransaction::aWriteSeesWhatWasCommittedBeforeItsLock_data()
+void TestTransaction::writeTransactionSeesLaterCommitsRegardlessOfDefaultIsolation_data()
 {
     QTest::addColumn<QString>("usual");
     for (const char *usual : {"read committed", "repeatable read", "serializable"})
@@ -285,7 +285,7 @@ void TestTransaction::aWriteSeesWhatWasCommittedBeforeItsLock_data()
 }
 
 /// Services take a lock and then read. Some companies give their clusters another default.
-void TestTransaction::aWriteSeesWhatWasCommittedBeforeItsLock()
+void TestTransaction::writeTransactionSeesLaterCommitsRegardlessOfDefaultIsolation()
 {
     QFETCH(QString, usual);
     const storage::Database strict({.url = m_db.url});

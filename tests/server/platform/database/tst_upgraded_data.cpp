@@ -52,12 +52,12 @@ private Q_SLOTS:
     void duplicateGrantsAreMerged();
     void tokensOfDisabledUsersAreRevoked();
     void loginLockoutsArePreserved();
-    void openRequestsGetTheTypeOfTheirEnvironment();
+    void upgradeSetsEnvironmentTypeOnOpenRequests();
     void lookAlikeNamesAreKeptAndFlagged();
     void nameStaysReservedAfterOldestLookAlikeIsDeleted();
     void grantsCanBeRestoredWithoutASearchPath();
-    void grantsThatGainReachAreListed_data();
-    void grantsThatGainReachAreListed();
+    void grantsThatUpgradeWillWidenAreListedBeforehand_data();
+    void grantsThatUpgradeWillWidenAreListedBeforehand();
 };
 
 void TestUpgradedData::duplicateGrantsAreMerged()
@@ -100,7 +100,7 @@ void TestUpgradedData::loginLockoutsArePreserved()
              u"* 5"_s);
 }
 
-void TestUpgradedData::openRequestsGetTheTypeOfTheirEnvironment()
+void TestUpgradedData::upgradeSetsEnvironmentTypeOnOpenRequests()
 {
     const UpgradedDatabase db(49, people + R"(
         INSERT INTO projects (name) VALUES ('shop');
@@ -177,7 +177,7 @@ void TestUpgradedData::grantsCanBeRestoredWithoutASearchPath()
              u"2"_s);
 }
 
-void TestUpgradedData::grantsThatGainReachAreListed_data()
+void TestUpgradedData::grantsThatUpgradeWillWidenAreListedBeforehand_data()
 {
     QTest::addColumn<int>("known");
     QTest::addColumn<QStringList>("listed");
@@ -188,7 +188,7 @@ void TestUpgradedData::grantsThatGainReachAreListed_data()
 }
 
 /// Roles for a project or environment now cover the secrets that it claims in KV mounts.
-void TestUpgradedData::grantsThatGainReachAreListed()
+void TestUpgradedData::grantsThatUpgradeWillWidenAreListedBeforehand()
 {
     QFETCH(const int, known);
     QFETCH(const QStringList, listed);

@@ -135,7 +135,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.poll.runs.load(), 3);
     }
 
-    void periodicRetryNeedsNoWakeUp()
+    void waitingCallIsRetriedPeriodicallyWithoutWakeUp()
     {
         DispatcherFixture fixture(20ms);
         fixture.start(fixture.poll);

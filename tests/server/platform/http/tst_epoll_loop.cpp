@@ -148,7 +148,7 @@ private Q_SLOTS:
         });
     }
 
-    void handlerMayDeleteATimerThatIsDueToo()
+    void timerHandlerCanDeleteAnotherDueTimer()
     {
         inEpollThread([] {
             std::array timers{std::make_unique<QTimer>(), std::make_unique<QTimer>()};
@@ -165,7 +165,7 @@ private Q_SLOTS:
         });
     }
 
-    void readAndWriteOfOneSocketAreSeparate()
+    void readAndWriteNotifiersOnSameSocketAreIndependent()
     {
         inEpollThread([] {
             const SocketPair pair;
@@ -190,7 +190,7 @@ private Q_SLOTS:
         });
     }
 
-    void handlerMayDeleteANotifierThatIsReadyToo()
+    void notifierHandlerCanDeleteAnotherReadyNotifier()
     {
         inEpollThread([] {
             const std::array<SocketPair, 2> pairs;
@@ -234,7 +234,7 @@ private Q_SLOTS:
         });
     }
 
-    void noEventOfAnotherThreadIsLost()
+    void eventsPostedFromAnotherThreadAreNotLost()
     {
         inEpollThread([] {
             QEventLoop loop;
@@ -274,7 +274,7 @@ private Q_SLOTS:
         });
     }
 
-    void objectsAreDeletedLater()
+    void deleteLaterDestroysObject()
     {
         inEpollThread([] {
             QEventLoop loop;

@@ -62,10 +62,10 @@ private Q_SLOTS:
     void pausedUploadIsDrainedAfterAuthFails();
     void rejectedUploadIsDroppedAtLingerLimits_data();
     void rejectedUploadIsDroppedAtLingerLimits();
-    void lingerIsShortAfterSuccessMidBodyRefusalOrDrain_data();
-    void lingerIsShortAfterSuccessMidBodyRefusalOrDrain();
+    void lingeringCloseIsShortAfterSuccessOrMidBodyErrorOrDuringDrain_data();
+    void lingeringCloseIsShortAfterSuccessOrMidBodyErrorOrDuringDrain();
     void idleConnectionIsClosed();
-    void idleConnectionOfAProxyStaysLonger();
+    void idleTimeoutIsLongerBehindProxy();
     void connectionsBeyondLimitAreRefused();
     void manyLargeUploadsKeepMemoryBounded();
 };
@@ -369,7 +369,7 @@ void TestHttpAbuse::rejectedUploadIsDroppedAtLingerLimits()
 }
 
 /// These connections hold a body in memory, or would delay the end of the server.
-void TestHttpAbuse::lingerIsShortAfterSuccessMidBodyRefusalOrDrain_data()
+void TestHttpAbuse::lingeringCloseIsShortAfterSuccessOrMidBodyErrorOrDuringDrain_data()
 {
     QTest::addColumn<QByteArray>("request");
     QTest::addColumn<int>("status");
@@ -384,7 +384,7 @@ void TestHttpAbuse::lingerIsShortAfterSuccessMidBodyRefusalOrDrain_data()
         << QByteArray(head + "Content-Length: 9000000\r\n\r\n") << 413 << true;
 }
 
-void TestHttpAbuse::lingerIsShortAfterSuccessMidBodyRefusalOrDrain()
+void TestHttpAbuse::lingeringCloseIsShortAfterSuccessOrMidBodyErrorOrDuringDrain()
 {
     QFETCH_GLOBAL(bool, isTls);
     QFETCH(QByteArray, request);
@@ -421,7 +421,7 @@ void TestHttpAbuse::idleConnectionIsClosed()
     QVERIFY(timer.elapsed() >= 200);
 }
 
-void TestHttpAbuse::idleConnectionOfAProxyStaysLonger()
+void TestHttpAbuse::idleTimeoutIsLongerBehindProxy()
 {
     QFETCH_GLOBAL(bool, isTls);
     http::Limits limits;

@@ -41,7 +41,7 @@ private Q_SLOTS:
     void jsonBodyIsAcceptedWithWrongContentType();
     void nonJsonBodyErrorExplainsCause();
     void createReturnsLocationHeader();
-    void nullMeansAbsent();
+    void nullJsonFieldIsTreatedAsAbsent();
     void responseBodyIsAcceptedAsRequestBody();
     void usersAndAgentsCanBeFetchedIndividually();
 
@@ -233,7 +233,7 @@ void TestHttpConventions::createReturnsLocationHeader()
 }
 
 /// Many clients send `null` for an absent value.
-void TestHttpConventions::nullMeansAbsent()
+void TestHttpConventions::nullJsonFieldIsTreatedAsAbsent()
 {
     const Reply made = m_fixture->post(
         u"/api/v1/requests"_s, u"developer"_s,

@@ -41,12 +41,12 @@ private Q_SLOTS:
     void onlyFirstPipelinedRequestRuns();
     void connectionHeadersMatchKeepAliveBehavior();
     void webSocketsAreRefused();
-    void noContentHasNoBody();
+    void noContentResponseHasNoBodyOrContentHeaders();
     void exceptionReturns500WithoutDetails();
     void longPollEndsOnTimeoutOrWakeUp();
     void fullQueueReturns503();
     void reservedLaneIsServedFirst();
-    void anAbandonedCallIsLoggedAfterItsWorker();
+    void callsAbandonedByClientAreLoggedOnceAsClientClosed();
     void callInterruptedByShutdownIsLogged();
     void drainFinishesRunningCallsAndClosesIdleConnections();
 };
@@ -281,7 +281,7 @@ void TestHttpServer::webSocketsAreRefused()
     QCOMPARE(fixture.handled.load(), 0);
 }
 
-void TestHttpServer::noContentHasNoBody()
+void TestHttpServer::noContentResponseHasNoBodyOrContentHeaders()
 {
     const HttpFixture fixture;
     const QByteArray response = ask(fixture, "GET /none HTTP/1.1\r\nHost: a\r\n\r\n", "\r\n\r\n");
@@ -361,7 +361,7 @@ void TestHttpServer::reservedLaneIsServedFirst()
 }
 
 /// An earlier entry would read the request while the worker writes to it.
-void TestHttpServer::anAbandonedCallIsLoggedAfterItsWorker()
+void TestHttpServer::callsAbandonedByClientAreLoggedOnceAsClientClosed()
 {
     HttpFixture fixture({}, {.workers = 1, .maxWait = never});
     const auto parked = startGet(fixture, "/wait/3600000");

@@ -60,10 +60,10 @@ private Q_SLOTS:
     void chunkedResponseContainsWholeBody();
     void connectionIsReusableAfterStream();
     void http10ClientGetsUnchunkedBodyUntilClose();
-    void headHasNoBody();
+    void headRequestToStreamReturnsNoBody();
     void streamIsLoggedOnceWhenItEnds();
     void sourceErrorTruncatesResponse();
-    void aWaitingStreamIsWoken();
+    void waitingStreamResumesOnWakeUpOrPeriodicRetry();
     void slowReaderAppliesBackpressure();
     void aStalledReaderIsDropped();
     void disconnectReleasesStreamSource();
@@ -108,7 +108,7 @@ void TestHttpStream::http10ClientGetsUnchunkedBodyUntilClose()
     QTRY_COMPARE(socket->state(), QAbstractSocket::UnconnectedState);
 }
 
-void TestHttpStream::headHasNoBody()
+void TestHttpStream::headRequestToStreamReturnsNoBody()
 {
     HttpFixture fixture;
     const auto socket = connected(fixture);
@@ -150,7 +150,7 @@ void TestHttpStream::sourceErrorTruncatesResponse()
     QTRY_COMPARE(socket->state(), QAbstractSocket::UnconnectedState);
 }
 
-void TestHttpStream::aWaitingStreamIsWoken()
+void TestHttpStream::waitingStreamResumesOnWakeUpOrPeriodicRetry()
 {
     // The server also polls without a wake-up.
     for (const bool isWoken : {true, false}) {

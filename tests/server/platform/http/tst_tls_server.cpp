@@ -51,7 +51,7 @@ private Q_SLOTS:
     void weakCiphersAreRefused();
     void speaksHttp11Only();
     void doesNotRenegotiate();
-    void respondsLikeThePlainServer();
+    void servesGetAndPostRequestsOverTls();
     void sendsHstsOnlyOverTls();
     void streamsResponsesOverTls();
     void errorResponseArrivesDespiteUnreadBody();
@@ -61,7 +61,7 @@ private Q_SLOTS:
     void handshakeFloodEvictsOnlyUnfinishedHandshakes();
     void newConnectionsGetReloadedCertificate();
     void certificateChangeUnderLoadDropsNoConnection();
-    void drainsDuringHandshakes();
+    void drainCompletesDespiteUnfinishedHandshake();
 };
 
 void TestTlsServer::acceptsOnlyTls12And13_data()
@@ -132,7 +132,7 @@ void TestTlsServer::doesNotRenegotiate()
     process.waitForFinished(deadlineMs);
 }
 
-void TestTlsServer::respondsLikeThePlainServer()
+void TestTlsServer::servesGetAndPostRequestsOverTls()
 {
     const HttpFixture fixture({}, {}, serverTls());
     QVERIFY(fixture.server->url().startsWith(u"https://127.0.0.1:"_s));
@@ -298,7 +298,7 @@ void TestTlsServer::certificateChangeUnderLoadDropsNoConnection()
     }
 }
 
-void TestTlsServer::drainsDuringHandshakes()
+void TestTlsServer::drainCompletesDespiteUnfinishedHandshake()
 {
     HttpFixture fixture({}, {}, serverTls());
     const auto mute = mutelyConnected(fixture);

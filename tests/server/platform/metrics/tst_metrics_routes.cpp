@@ -50,13 +50,13 @@ class TestMetricsRoutes : public QObject
 private Q_SLOTS:
     void countersTrackRequestsJobsAndAuditEvents();
     void manualAccessChangesAreCounted();
-    void actionsThatGrantSecondIdentityAreCounted();
+    void actionsThatCouldGiveAdminASecondIdentityAreCounted();
     void gaugesReflectDatabaseContents();
     void overdueSecretsAreCounted();
     void totalsAreNotRecomputedOnEveryRefresh();
     void automaticJobsAreNotCounted();
     void rolledBackOrReplayedCallsAreNotCounted();
-    void readinessIsReportedWithoutProbes();
+    void readinessMetricsUpdateWithoutReadinessProbes();
     void servesCachedMetricsWhileDatabaseIsDown();
     void outputPassesPromtoolCheck();
     void metricsCanUseSeparateListener();
@@ -167,7 +167,7 @@ void TestMetricsRoutes::manualAccessChangesAreCounted()
         QCOMPARE(counted(action), 1.0);
 }
 
-void TestMetricsRoutes::actionsThatGrantSecondIdentityAreCounted()
+void TestMetricsRoutes::actionsThatCouldGiveAdminASecondIdentityAreCounted()
 {
     BrokerFixture fixture([](config::ServerConfig &config) {
         config.publicUrl = config.pagesUrl = u"https://broker.example.org"_s;
@@ -362,7 +362,7 @@ void TestMetricsRoutes::rolledBackOrReplayedCallsAreNotCounted()
 }
 
 /// An alert must last as long as its cause, even if no proxy calls /readyz.
-void TestMetricsRoutes::readinessIsReportedWithoutProbes()
+void TestMetricsRoutes::readinessMetricsUpdateWithoutReadinessProbes()
 {
     BrokerFixture fixture(quickStats);
     const auto becomes = [&](const QByteArray &check, double value) {

@@ -174,7 +174,7 @@ private Q_SLOTS:
     }
 
     /// A pattern for “All” would also match the `process_` series of other programs.
-    void dashboardShowsOnlyServers()
+    void dashboardInstanceFilterListsOnlyBrokerServers()
     {
         const auto dashboard = QJsonDocument::fromJson(textOf(u"dashboard.json"_s).toUtf8());
         const QJsonValue servers = dashboard[u"templating"][u"list"][1];

@@ -23,7 +23,7 @@ private Q_SLOTS:
         QVERIFY(changesBetween(before, before).isEmpty());
     }
 
-    void nullIsNotAbsent()
+    void changeFromAbsentToNullIsRecorded()
     {
         const QJsonObject null{{u"k"_s, QJsonValue()}};
         QCOMPARE(changesBetween({}, null).value("after"_L1).toObject(), null);

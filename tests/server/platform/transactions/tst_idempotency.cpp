@@ -38,13 +38,13 @@ class TestIdempotency : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void repeatGetsTheFirstResponse();
+    void retryWithSameKeyReplaysOriginalResponse();
     void replayHonorsPreferHeaderOfRetry();
-    void minimalResponseHasTheSameEffect();
+    void preferringMinimalResponseDoesNotChangeOutcome();
     void sameKeyWithDifferentBodyIsRefused();
     void replayReturnsOriginalEtag();
     void retryWhileFirstCallRunsReturns409();
-    void keysBelongToOneCallerAndPath();
+    void idempotencyKeysAreScopedToCallerAndPath();
     void callsWithoutKeyAreNotDeduplicated();
     void racingDuplicatesHaveOneEffect();
     void failedCallDoesNotUseUpKey();
@@ -58,7 +58,7 @@ private Q_SLOTS:
     void agentCallsAndGetsIgnoreKey();
 };
 
-void TestIdempotency::repeatGetsTheFirstResponse()
+void TestIdempotency::retryWithSameKeyReplaysOriginalResponse()
 {
     BrokerFixture fixture;
     const Reply first = fixture.post(requestsPath, u"developer"_s, patchBody, keyed("a-1"));
@@ -115,7 +115,7 @@ void TestIdempotency::replayHonorsPreferHeaderOfRetry()
     QCOMPARE(fixture.count("approvals"), 2);
 }
 
-void TestIdempotency::minimalResponseHasTheSameEffect()
+void TestIdempotency::preferringMinimalResponseDoesNotChangeOutcome()
 {
     BrokerFixture fixture;
     fixture.addUser(u"second"_s, {u"approver"_s});
@@ -204,7 +204,7 @@ void TestIdempotency::retryWhileFirstCallRunsReturns409()
     QCOMPARE(fixture.count("access_requests"), 2);
 }
 
-void TestIdempotency::keysBelongToOneCallerAndPath()
+void TestIdempotency::idempotencyKeysAreScopedToCallerAndPath()
 {
     BrokerFixture fixture;
     fixture.addUser(u"neighbour"_s, {u"developer"_s});

@@ -205,7 +205,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->count("user_roles WHERE ends_at IS NOT NULL"), 0);
     }
 
-    void grantMergedIntoGroupGrantIsAuditedAsRevoked()
+    void temporaryGrantReplacedByGroupGrantIsAuditedAsRevoked()
     {
         const QByteArray ending =
             grant(m_admin, m_ana, "approver", inDays(2)).object()[u"id"].toString().toLatin1();
@@ -358,7 +358,7 @@ private Q_SLOTS:
         QCOMPARE(review(id, m_admin).error(), u"wrong_state"_s);
     }
 
-    void missingValuesBlockEmergenciesAndReminders()
+    void missingValuesBlockEmergencyApprovalAndReminders()
     {
         nameEmergencyRole();
         m_fixture->sql("UPDATE workflow_definitions SET remind_after_seconds = 3600");

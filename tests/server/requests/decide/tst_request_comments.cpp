@@ -216,7 +216,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->count(leaks), 1);
     }
 
-    void serverDoesNotClaimNotificationsOfUnknownType()
+    void serverSkipsQueuedNotificationsOfUnknownType()
     {
         m_fixture->sql(
             "DELETE FROM notification_outbox; INSERT INTO notification_outbox (request_id, event, "
@@ -243,7 +243,7 @@ private Q_SLOTS:
         }
     }
 
-    void correctionLinksToOriginalAndSendsNoCancellation()
+    void correctionLinksToOriginalAndSendsNoCancellationNotice()
     {
         for (const QByteArray &value : {R"({"keep":false})"_ba, R"({"keep":true,"from":"L"})"_ba})
             QCOMPARE(correct(R"(,"key_values":{"K":)" + value + '}').status, 400);

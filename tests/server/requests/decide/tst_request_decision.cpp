@@ -27,8 +27,8 @@ private Q_SLOTS:
     void voteDoesNotCountAfterVoterLosesPermission();
     void rejectionErasesStoredValues();
     void cancellationErasesStoredValues();
-    void refusalsAreAudited_data();
-    void refusalsAreAudited();
+    void deniedDecisionsAreAuditedIfCallerCanSeeRequest_data();
+    void deniedDecisionsAreAuditedIfCallerCanSeeRequest();
     void voteFailsIfGrantWasRevokedAfterAuthentication();
     void expiredRequestCannotBeApprovedOrRejected();
     void workflowEditsDoNotAffectPendingRequests();
@@ -220,7 +220,7 @@ void TestRequestDecision::cancellationErasesStoredValues()
              1);
 }
 
-void TestRequestDecision::refusalsAreAudited_data()
+void TestRequestDecision::deniedDecisionsAreAuditedIfCallerCanSeeRequest_data()
 {
     QTest::addColumn<QString>("who");
     QTest::addColumn<QString>("act");
@@ -241,7 +241,7 @@ void TestRequestDecision::refusalsAreAudited_data()
         << u"Norma"_s << u"approve"_s << ErrorCode::NotEligible << true;
 }
 
-void TestRequestDecision::refusalsAreAudited()
+void TestRequestDecision::deniedDecisionsAreAuditedIfCallerCanSeeRequest()
 {
     QFETCH(QString, who);
     QFETCH(QString, act);

@@ -103,7 +103,7 @@ private Q_SLOTS:
             usualWith(R"({"target_keys": ["K"], "wraps": [], "due_at": "2033-05-18T03:33:20Z"})"));
     }
 
-    void undoPayloadHasVersionsBeforeAndAfter()
+    void undoPayloadHasVersionsBeforeAndAfterOriginalChange()
     {
         AccessRequest undo = requestOf(RequestType::Patch, {u"K"_s});
         undo.undoesId = otherId;

@@ -182,14 +182,14 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->count("access_requests WHERE status = 'approved'"), ids.size());
     }
 
-    void unseenCommentOnApprovedRequestBlocksItsSet_data()
+    void unseenCommentOnApprovedMemberBlocksApprovalOfSet_data()
     {
         QTest::addColumn<QString>("verb");
         QTest::newRow("last vote") << u"approve"_s;
         QTest::newRow("emergency") << u"emergency"_s;
     }
 
-    void unseenCommentOnApprovedRequestBlocksItsSet()
+    void unseenCommentOnApprovedMemberBlocksApprovalOfSet()
     {
         QFETCH(const QString, verb);
         const QStringList ids = m_fixture->submitSet({u"app/a"_s, u"free/b"_s, u"app/c"_s});
@@ -211,7 +211,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->jobCount(), 3);
     }
 
-    void unseenCommentOnReplacedRequestBlocksItsSet()
+    void unseenCommentOnCorrectedMemberBlocksApprovalOfSet()
     {
         const QStringList ids = m_fixture->submitSet({u"shop/db0"_s, u"shop/db1"_s});
         comment(ids[0], u"colleague"_s, u"Do not approve"_s);
@@ -220,7 +220,7 @@ private Q_SLOTS:
         QCOMPARE(step(ids[1], u"approve"_s, seeing(shown(corrected, u"id"_s))).status, 200);
     }
 
-    void commentsOnHiddenMembersOrOtherReadsDoNotBlockVote()
+    void commentOnHiddenMemberOrAnotherReadInSetDoesNotBlockVote()
     {
         for (const bool isRead : {false, true}) {
             const QStringList ids = m_fixture->submitSet({u"app/a"_s, u"other/b"_s}, {}, isRead);

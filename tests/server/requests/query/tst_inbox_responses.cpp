@@ -472,7 +472,7 @@ private Q_SLOTS:
         }
     }
 
-    void aCommentAwaitsOnlyTheRequesterUntilTheyReply()
+    void commentIsFlaggedOnlyForRequesterAndOnlyUntilTheyReply()
     {
         const QString id = patch();
         const QString query = u"awaits_me=true"_s;

@@ -33,7 +33,7 @@ private Q_SLOTS:
         m_fixture.reset();
     }
 
-    void eachKeyIsReplacedNewOrRemoved();
+    void eachKeyIsShownAsReplacedNewOrRemoved();
     void warnsAboutSimilarKeyNames_data();
     void warnsAboutSimilarKeyNames();
     void combiningMarksDoNotSlowDownKeyComparison();
@@ -42,7 +42,7 @@ private Q_SLOTS:
     void viewingOtherKeysRequiresListPermission();
     void keysAreUnknownWithoutCurrentAgentReport();
     void newVersionRefreshesKeysAndKeepsSimilarKeyWarning();
-    void viewByVoterWithListPermissionTriggersKeyRefresh();
+    void keysAreRefreshedWhenVoterWithListPermissionViewsRequest();
     void warnsThatAddingKeyToPlainValueSecretWillFail();
     void approversAreWarnedAboutMalformedJson();
     void warnsAboutBinaryValueForTextSecret();
@@ -96,7 +96,7 @@ void TestKeyChanges::init()
     m_fixture->inspect(*m_agent, m_secret, secretWith(1, knownKeys));
 }
 
-void TestKeyChanges::eachKeyIsReplacedNewOrRemoved()
+void TestKeyChanges::eachKeyIsShownAsReplacedNewOrRemoved()
 {
     m_fixture->change(*m_agent, SecretFixture::patchOf(u"shop/db"_s, {u"DB_URL"_s}),
                       secretWith(1, knownKeys), secretWith(2, knownKeys));
@@ -249,7 +249,7 @@ void TestKeyChanges::newVersionRefreshesKeysAndKeepsSimilarKeyWarning()
     QVERIFY(warningsOf(id).contains(u"similar_key"_s));
 }
 
-void TestKeyChanges::viewByVoterWithListPermissionTriggersKeyRefresh()
+void TestKeyChanges::keysAreRefreshedWhenVoterWithListPermissionViewsRequest()
 {
     m_fixture->sql(R"(INSERT INTO roles (name, permissions) VALUES ('asker', '["secret.request"]'),
                       ('voter', '["secret.approve"]'))");

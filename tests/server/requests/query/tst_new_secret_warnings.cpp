@@ -102,7 +102,7 @@ private Q_SLOTS:
         QCOMPARE(textOf(m_fixture->request(id), m_json), QString());
     }
 
-    void withoutADiscoveryThePreviewStillWarnsOfJson()
+    void previewWarnsThatParameterMayBecomeJsonEvenWithoutDiscovery()
     {
         serve(u"aws-params"_s);
         QVERIFY(textOf(preview(u"/shop/new"_s, {u"K"_s}), m_json)
@@ -180,7 +180,7 @@ private Q_SLOTS:
         }
     }
 
-    void emptyPreviewOfPlainParameterDoesNotPredictFailure()
+    void previewWithoutKeysDoesNotPredictFailureForPlainParameter()
     {
         serve(u"aws-params"_s);
         m_agent->discover({{u"/shop/db"_s, 1}});
@@ -196,7 +196,7 @@ private Q_SLOTS:
         QVERIFY(summaryOf({u"K"_s}).startsWith("This change will fail"_L1));
     }
 
-    void theUndoOfANewParameterDoesNotSuggestADeleteRequest()
+    void undoOfNewParameterIsRejectedWithHintToDeleteItInStore()
     {
         serve(u"aws-params"_s);
         const QString id = m_fixture->submitApproved(change(u"/shop/new"_s, {u"value"_s}));

@@ -150,7 +150,7 @@ private Q_SLOTS:
     }
 
     /// The outbox loads the requests for emails, chats and webhooks this way.
-    void notificationsGetNeitherCommentNorTag()
+    void requestLoadedForNotificationHasNoColleagueCommentOrTag()
     {
         comment(u"zoe"_s, "Do not approve");
         storage::Transaction tx(m_fixture->db.database.connection());
@@ -187,7 +187,7 @@ private Q_SLOTS:
         QVERIFY(!m_fixture->get(path(), u"approver"_s).body.contains("hunter2"));
     }
 
-    void otherApproversGetAnEventForAComment()
+    void commentSendsEventToOtherApprovers()
     {
         test::EventReader reader(m_fixture->application->url(), m_fixture->tokenOf(u"approver"_s));
         QVERIFY(reader.isOpen());

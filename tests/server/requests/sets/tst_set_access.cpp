@@ -131,7 +131,7 @@ private Q_SLOTS:
         QCOMPARE(end(ids[0], partial).error(), u"wrong_state"_s);
     }
 
-    void unstartedAccessCanBeEndedAfterOthersExpired()
+    void unstartedAccessCanBeEndedAfterAnotherMembersAccessExpired()
     {
         for (const int named : {0, 1}) {
             const QStringList ids = m_broker->submitSet(twoSecrets, forAnHour, true);
@@ -162,7 +162,7 @@ private Q_SLOTS:
         QCOMPARE(usableCount(), 0);
     }
 
-    void errorStatesThatNoAccessWasEnded()
+    void endingAccessReturns403IfOnlyOutOfScopeAccessRemains()
     {
         const QStringList ids = m_broker->submitSet(threeSecrets, forAnHour, true);
         start(ids);
@@ -201,7 +201,7 @@ private Q_SLOTS:
         }
     }
 
-    void concurrentCorrectionIsStoppedToo()
+    void endingAccessAlsoStopsConcurrentCorrection()
     {
         for (int round = 0; round < rounds; ++round) {
             const QStringList ids = mixedSet(u"app/b"_s);

@@ -122,7 +122,7 @@ private Q_SLOTS:
                     .contains(u"other_request_waits"_s));
     }
 
-    void disabledVoterBlocksSetAndRequestReturnsToInbox()
+    void disablingVoterBlocksSetAndReturnsTheirRequestToInbox()
     {
         const QStringList ids = m_broker->submitSet(twoSecrets);
         QCOMPARE(m_broker->vote(ids[0], colleague).status, 200);
@@ -156,7 +156,7 @@ private Q_SLOTS:
         QCOMPARE(m_broker->statuses(ids), u"pending pending"_s);
     }
 
-    void olderServerCannotApproveAMember()
+    void quorumCheckOfOlderServerNeverApprovesSetMember()
     {
         const QStringList ids = m_broker->submitSet({u"free/a"_s, u"app/b"_s, u"app/c"_s});
         m_broker->approve(ids[1]);

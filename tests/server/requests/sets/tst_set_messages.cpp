@@ -100,7 +100,7 @@ private Q_SLOTS:
                               u"developer: Your changes: 3 of 3 secrets were written"_s}));
     }
 
-    void approvalMessageLinksToSetAndExplainsThatWritesWait()
+    void approvalMessageLinksToSetAndExplainsWhenSecretsAreWritten()
     {
         const QStringList ids = m_broker->submitSet(twoSecrets);
         const QString text = onlyText();
@@ -120,7 +120,7 @@ private Q_SLOTS:
                                           u"chat: developer wants to change app/single"_s}));
     }
 
-    void failureAndWritesShareOneMessage()
+    void failedAndSuccessfulWritesAreReportedInOneMessage()
     {
         const QStringList ids = m_broker->submitApprovedSet(threeSecrets);
         const auto jobs = m_broker->claimAll();
@@ -184,7 +184,7 @@ private Q_SLOTS:
                                           u"chat"_s + subject, u"colleague"_s + subject}));
     }
 
-    void remindersSkipMembersThatHaveTheirApprovals()
+    void remindersSkipMembersWithEnoughApprovals()
     {
         const QStringList ids = m_broker->submitSet(twoSecrets);
         m_broker->submit(changeOf(u"app/incomplete"_s, ofSize(2)));
@@ -231,7 +231,7 @@ private Q_SLOTS:
             u"email:developer@example.org"_s);
     }
 
-    void webhooksGetEachMemberWithItsSet()
+    void webhookIsSentForEachMemberWithSetIdAndSize()
     {
         test::setChannels(*m_broker, u"webhook:https://hooks.example/in"_s);
         const QStringList ids = m_broker->submitSet(twoSecrets);

@@ -70,7 +70,7 @@ private Q_SLOTS:
         }
     }
 
-    void rejectionOrWithdrawalBeatsTheLastVote()
+    void rejectionOrWithdrawalWinsRaceWithFinalVote()
     {
         for (int round = 0; round < rounds; ++round) {
             const QStringList ids = m_broker->submitSet(threeSecrets);
@@ -103,7 +103,7 @@ private Q_SLOTS:
         }
     }
 
-    void rejectionEndsAConcurrentCorrection()
+    void rejectingSetAlsoEndsConcurrentlySubmittedCorrection()
     {
         for (int round = 0; round < rounds; ++round) {
             const QStringList ids = m_broker->submitSet(twoSecrets);

@@ -130,7 +130,7 @@ private Q_SLOTS:
         QCOMPARE(m_broker->reject(ids[0]).error(), u"not_pending"_s);
     }
 
-    void lateRejectionIsRecordedOnMemberInVotersScope()
+    void rejectionOfPartlyWrittenSetIsRecordedOnMemberInVotersScope()
     {
         const QStringList ids = m_broker->submitApprovedSet({u"app/a"_s, u"other/b"_s, u"app/c"_s});
         m_broker->write(m_broker->claimAll().value(ids[0]));
@@ -184,7 +184,7 @@ private Q_SLOTS:
         QTRY_COMPARE(m_broker->statuses(ids), u"approved approved"_s);
     }
 
-    void sweeperEndsSetPartlyEndedByOlderServer_data()
+    void sweeperEndsRestOfSetIfOlderServerEndedOneMember_data()
     {
         QTest::addColumn<QString>("status");
         QTest::addColumn<bool>("isApproved");
@@ -194,7 +194,7 @@ private Q_SLOTS:
         QTest::newRow("withdrawn while scheduled") << u"cancelled"_s << true;
     }
 
-    void sweeperEndsSetPartlyEndedByOlderServer()
+    void sweeperEndsRestOfSetIfOlderServerEndedOneMember()
     {
         QFETCH(const QString, status);
         QFETCH(const bool, isApproved);
@@ -204,7 +204,7 @@ private Q_SLOTS:
         QTRY_COMPARE(m_broker->statuses({ids[1]}), status);
     }
 
-    void replacingMemberWithOutsideRequestCancelsSet()
+    void setIsCancelledIfMemberIsReplacedByRequestOutsideSet()
     {
         const QStringList ids = m_broker->submitSet(twoSecrets);
         const QString outside = m_broker->submitId(changeOf(twoSecrets[0]));

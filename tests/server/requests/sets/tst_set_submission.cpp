@@ -73,7 +73,7 @@ private Q_SLOTS:
         QCOMPARE(m_broker->count("access_requests"), 0);
     }
 
-    void specialRequestsCannotBeInASet()
+    void deletesRestoresSignedOrdersAndDatabaseUsersCannotJoinSet()
     {
         const api::AccessRequest plain{.storeId = QUuid::createUuid()};
         QVERIFY(domain::checkCanBeInSet(plain));
@@ -97,7 +97,7 @@ private Q_SLOTS:
         QCOMPARE(m_broker->count("access_requests"), 0);
     }
 
-    void mismatchedMemberIsRefused_data()
+    void memberWithDuplicateSecretOrOtherTypeOrScheduleIsRejected_data()
     {
         QTest::addColumn<QJsonObject>("body");
         QTest::addColumn<QString>("text");
@@ -108,7 +108,7 @@ private Q_SLOTS:
         QTest::newRow("later time") << changeOf(u"app/b"_s, tomorrow()) << u"same time"_s;
     }
 
-    void mismatchedMemberIsRefused()
+    void memberWithDuplicateSecretOrOtherTypeOrScheduleIsRejected()
     {
         QFETCH(QJsonObject, body);
         QFETCH(const QString, text);
@@ -230,7 +230,7 @@ private Q_SLOTS:
         QCOMPARE(m_broker->inboxOf(approver), QStringList({correction, last}));
     }
 
-    void correctionCannotChangeSecretTypeTimeOrSet()
+    void correctionCannotChangeSecretRequestKindScheduleOrSet()
     {
         const QJsonObject time = tomorrow();
         const QStringList ids = m_broker->submitSet(twoSecrets, time);
@@ -252,7 +252,7 @@ private Q_SLOTS:
         QVERIFY(correct(changeOf(twoSecrets[0], time)).contains("can no longer be corrected"));
     }
 
-    void undosFormANewSet()
+    void undoRequestsCanBeSubmittedAsNewSet()
     {
         const QStringList ids = m_broker->submitApprovedSet(twoSecrets);
         for (const QJsonObject &job : m_broker->claimAll())

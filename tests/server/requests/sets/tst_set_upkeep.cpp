@@ -117,7 +117,7 @@ private Q_SLOTS:
         QCOMPARE(m_broker->count("access_requests WHERE justification = 'because'"), 0);
     }
 
-    void memberThatFailsAfterAMergeEndsItsSet()
+    void wholeSetFailsIfOneMemberFailsAfterStoreMerge()
     {
         SetBroker broker;
         const test::PlayedAgent other(broker, test::servedVault(u"us"_s, u"secret"_s));
@@ -161,7 +161,7 @@ private Q_SLOTS:
             QVERIFY(!records[single].contains(column));
     }
 
-    void archiveContinuesPastAPageOfOpenSets()
+    void archivingSkipsOpenSetsAndFindsLaterRequests()
     {
         const QStringList ids = m_broker->submitApprovedSet(twoSecrets);
         m_broker->write(m_broker->claimAll().value(ids[0]));
@@ -177,7 +177,7 @@ private Q_SLOTS:
             QVERIFY(QJsonDocument::fromJson(event.record)[u"correlation_id"] != ids[0]);
     }
 
-    void archiveChecksASetOncePerPage()
+    void archivingCostGrowsLinearlyWithSetSize()
     {
         constexpr int size = 30;
         withdrawnSet(size);

@@ -51,7 +51,7 @@ private Q_SLOTS:
     void azureTargetPrefixMustBeLowercase();
     void namesAndValuesUnsupportedByStoreAreRejected_data();
     void namesAndValuesUnsupportedByStoreAreRejected();
-    void warnsIfValueKeyReplacesWholeSecret();
+    void warnsIfKeyNamedValueWouldReplaceWholeJsonSecret();
     void awsPlainValueOverwrittenWithJsonIsShownAsReplaced();
 };
 
@@ -223,7 +223,7 @@ void TestCloudSecrets::sizeLimitAppliesToSerializedValues()
     QCOMPARE(statusOf(u"kubernetes"_s, {{u"A"_s, half}, {u"B"_s, QString(half + u'x')}}), 422);
 }
 
-void TestCloudSecrets::warnsIfValueKeyReplacesWholeSecret()
+void TestCloudSecrets::warnsIfKeyNamedValueWouldReplaceWholeJsonSecret()
 {
     SecretFixture fixture;
     PlayedAgent agent(fixture, storeOf(u"azure-kv"_s));

@@ -232,7 +232,7 @@ private Q_SLOTS:
         QCOMPARE(broker.page()[u"state"], u"present"_s);
     }
 
-    void deleteDetectedAfterClaimStopsWrite()
+    void writeIsStoppedIfDeleteIsDetectedAfterJobWasClaimed()
     {
         DeletingBroker broker;
         broker.executedDelete();
@@ -445,7 +445,7 @@ private Q_SLOTS:
         QVERIFY(!broker.request(undo).value(u"undone").toObject().contains(u"is_hidden"));
     }
 
-    void lossOfRecreatedSecretIsNotAttributedToEarlierDelete()
+    void recreatedSecretThatDisappearsIsNotAttributedToEarlierDelete()
     {
         DeletingBroker broker;
         const auto text = [&] { return broker.page().value(u"keys_text").toString(); };
@@ -462,7 +462,7 @@ private Q_SLOTS:
                  qPrintable(text()));
     }
 
-    void knownValueIsReportedAsUnclearUntilRestore()
+    void knownValueOfDeletedSecretIsReportedAsUnclearUntilRestore()
     {
         DeletingBroker broker;
         broker.agent.discover({{oldRef, 6}});

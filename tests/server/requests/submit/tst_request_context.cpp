@@ -22,10 +22,10 @@ private Q_SLOTS:
 
     void everyResponseHasEnvironmentTypeAndUrl();
     void usersFirstRequestInProjectIsFlagged();
-    void firstRequestFlagIsSkippedAfterAThousandRequests();
+    void firstRequestIsNotFlaggedIfUserHasAThousandRequests();
     void lastChangeIsMostRecentlyFinishedChange();
     void historyIsShownOnlyToOtherApproversWhilePending();
-    void preferHeaderListsPossibleApprovers();
+    void possibleApproversAreListedOnlyWithPreferHeader();
 
 private:
     /// Submits a patch in the project and returns the answer.
@@ -120,7 +120,7 @@ void TestRequestContext::usersFirstRequestInProjectIsFlagged()
     QVERIFY(!isFirst(second));
 }
 
-void TestRequestContext::firstRequestFlagIsSkippedAfterAThousandRequests()
+void TestRequestContext::firstRequestIsNotFlaggedIfUserHasAThousandRequests()
 {
     m_fixture->addUser(u"busy"_s, {u"developer"_s});
     (void)submit(u"busy"_s, "d");
@@ -158,7 +158,7 @@ void TestRequestContext::historyIsShownOnlyToOtherApproversWhilePending()
     QVERIFY(historyOf(request).isUndefined());
 }
 
-void TestRequestContext::preferHeaderListsPossibleApprovers()
+void TestRequestContext::possibleApproversAreListedOnlyWithPreferHeader()
 {
     m_fixture->sql("INSERT INTO roles (name, permissions) VALUES ('security', '[]')");
     for (const QString &name : {u"sam"_s, u"sue"_s})

@@ -63,7 +63,7 @@ private Q_SLOTS:
                  refused.body.constData());
     }
 
-    void deleteRequiresFlagOnChangeAndRejectsInternalFields()
+    void deleteFlagIsRequiredAndReadsAndInternalFieldsAreRejected()
     {
         DeletingBroker broker;
         QJsonObject body = deleteOf();
@@ -182,7 +182,7 @@ private Q_SLOTS:
         broker.runRestore();
     }
 
-    void specialNameRequiresAgentSupportingDeleteAndAnyNames()
+    void deletingSecretWithSpecialNameNeedsAgentWithBothCapabilities()
     {
         DeletingBroker broker;
         const QJsonObject store = test::servedVault(u"eu"_s, u"kv"_s);

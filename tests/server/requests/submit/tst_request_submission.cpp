@@ -34,7 +34,7 @@ private Q_SLOTS:
     void patchIsStoredEncryptedAndAudited();
     void submitResponseMatchesLaterGet_data();
     void submitResponseMatchesLaterGet();
-    void readHasNoWraps();
+    void readRequestStoresNoWrappedValues();
     void emptyAndBinaryValuesAreAccepted();
     void invalidSubmissionIsNotStored_data();
     void invalidSubmissionIsNotStored();
@@ -119,7 +119,7 @@ void TestRequestSubmission::submitResponseMatchesLaterGet()
     }
 }
 
-void TestRequestSubmission::readHasNoWraps()
+void TestRequestSubmission::readRequestStoresNoWrappedValues()
 {
     RequestFixture fixture;
     const QUuid user = fixture.addUser(u"Dora"_s, {u"developer"_s});

@@ -235,7 +235,7 @@ private Q_SLOTS:
         QVERIFY(failUndo());
     }
 
-    void wholeValueConflictsWithAllKeysAndIsRejectedForReads()
+    void wholeValueChangeConflictsWithAnyKeyAndOptionIsInvalidForReads()
     {
         const QByteArray whole = R"(,"target_provider_config":{"wholeValue":true})";
         const QString other = idOf(submit(R"({"A":"v"})", "aws-sm"));

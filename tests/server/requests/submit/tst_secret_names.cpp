@@ -215,7 +215,7 @@ private Q_SLOTS:
         QCOMPARE(resolvedName(fixture, u"eu:shop/db"_s, u"stranger"_s), u"not_found"_s);
     }
 
-    void storeTypeOfNewSecretIsInferredFromOnlyMatchingTarget()
+    void newSecretGetsStoreTypeOfTheOnlyMatchingTarget()
     {
         SecretFixture fixture;
         fixture.sql(test::finishedDiscovery("eu", "vault") + test::finishedDiscovery("", "file"));
@@ -231,7 +231,7 @@ private Q_SLOTS:
         QCOMPARE(resolvedName(fixture, u"shop/new"_s), u"cluster_ambiguous"_s);
     }
 
-    void newPathCannotBeQualifiedNameOfExistingSecret()
+    void newSecretPathIsRejectedIfItIsQualifiedNameOfExistingSecret()
     {
         SecretFixture fixture;
         addThreeStores(fixture);

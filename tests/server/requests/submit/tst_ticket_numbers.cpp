@@ -78,7 +78,7 @@ private Q_SLOTS:
 
     void cleanupTestCase() { m_fixture.reset(); }
 
-    void theFirstMatchIsTheTicket_data()
+    void firstPatternMatchInReasonBecomesTicketNumber_data()
     {
         QTest::addColumn<QString>("pattern");
         QTest::addColumn<QString>("text");
@@ -99,7 +99,7 @@ private Q_SLOTS:
         QTest::newRow("slow at each start") << u"\\w{0,99}\\w{0,99}\\d"_s << longText << slow;
     }
 
-    void theFirstMatchIsTheTicket()
+    void firstPatternMatchInReasonBecomesTicketNumber()
     {
         QFETCH(QString, pattern);
         QFETCH(QString, text);

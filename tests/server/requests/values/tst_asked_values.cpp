@@ -109,7 +109,7 @@ private Q_SLOTS:
 
     void init() { m_fixture->sql("DELETE FROM access_requests"); }
 
-    void aColleagueNeedsNoRoleAndSeesOnlyTheirKey()
+    void colleagueAskedForValueNeedsNoRoleAndSeesOnlyThatKey()
     {
         QCOMPARE(submit(R"("OTHER":"v","K":)" + of("Carla")).status, 201);
         const QJsonArray wanted = wantedOf(u"carla"_s);
@@ -454,7 +454,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->count("audit_events WHERE metadata::text ~ 'length|bytes'"), 0);
     }
 
-    void keptValueIsRejectedForOtherStoreBeforeSizeCheck()
+    void movingEnteredValueToAnotherStoreIsRejectedBeforeSizeCheck()
     {
         QCOMPARE(submit(R"("K":)" + of("carla")).status, 201);
         QCOMPARE(enter(u"carla"_s, "K", QByteArray(2048, 'v')).status, 204);

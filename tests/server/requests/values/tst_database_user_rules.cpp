@@ -12,7 +12,7 @@ class TestDatabaseUserRules : public QObject
 
 private Q_SLOTS:
 
-    void labelsAreSafeInSql()
+    void databaseUserLabelContainsOnlySqlSafeCharacters()
     {
         const QUuid id(u"96ce97ed-0000-4000-8000-000000000000"_s);
         QCOMPARE(domain::databaseUserLabel(u"Dora@example.org"_s, id),
@@ -22,7 +22,7 @@ private Q_SLOTS:
         QCOMPARE(domain::databaseUserLabel(QString(200, u'a'), id).size(), 41);
     }
 
-    void retriesSlowDownToFiveMinutes()
+    void removalRetryDelayGrowsUpToLimit()
     {
         QCOMPARE(domain::removalRetrySeconds(1, false), 5);
         QCOMPARE(domain::removalRetrySeconds(3, false), 20);
@@ -30,7 +30,7 @@ private Q_SLOTS:
         QCOMPARE(domain::removalRetrySeconds(1000, true), 3600);
     }
 
-    void removalLeadTimeGrowsWithUserCount()
+    void removalStartsEarlierWhenThereAreMoreDatabaseUsers()
     {
         QCOMPARE(domain::removalLeadSeconds(3590, 0), 15);
         QCOMPARE(domain::removalLeadSeconds(3590, 99), 64);

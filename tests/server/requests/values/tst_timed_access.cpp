@@ -97,7 +97,7 @@ private Q_SLOTS:
         QCOMPARE(api::accessLengthText(172'861), u"2 days 1 minute 1 second"_s);
     }
 
-    void theFirstRevealStartsTheClock()
+    void accessPeriodStartsAtFirstReveal()
     {
         const QUuid id = readyToReveal();
         QCOMPARE(codeOf(again(id)), u"wrong_state"_s);
@@ -145,7 +145,7 @@ private Q_SLOTS:
                  1);
     }
 
-    void runningAccessStillAppliesAfterWorkflowDisablesIt()
+    void activeAccessContinuesAfterWorkflowTurnsOffTimedAccess()
     {
         running();
         m_fixture->setWorkflow("max_access_seconds = 0");
@@ -218,7 +218,7 @@ private Q_SLOTS:
         QCOMPARE(codeOf(again(first)), u"fresh_login_required"_s);
     }
 
-    void endingStopsRepeatRevealsAndShredsValues()
+    void endingAccessStopsRepeatRevealsAndErasesValues()
     {
         const QUuid first = running();
         const QUuid unrevealed = executed(again(first).value().id);

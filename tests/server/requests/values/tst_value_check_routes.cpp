@@ -219,7 +219,7 @@ private Q_SLOTS:
 
     void init() { m_fixture->sql("DELETE FROM access_requests"); }
 
-    void mistakesAreDetectedFromRequesterColleagueAndLink_data()
+    void mistakesAreDetectedInValuesFromRequesterColleagueOrLink_data()
     {
         QTest::addColumn<QByteArray>("value");
         const QByteArray pem = test::expiredCertificate();
@@ -243,7 +243,7 @@ private Q_SLOTS:
             << test::pemOf({.notBefore = now - 89 * day, .notAfter = now + day});
     }
 
-    void mistakesAreDetectedFromRequesterColleagueAndLink()
+    void mistakesAreDetectedInValuesFromRequesterColleagueOrLink()
     {
         QFETCH(const QByteArray, value);
         const QString encoded = QString::fromLatin1(value.toBase64());
@@ -264,7 +264,7 @@ private Q_SLOTS:
                      QStringList{u"K: "_s + QString::fromLatin1(QTest::currentDataTag())});
     }
 
-    void problemGetsATagButNoWarning()
+    void valueProblemAddsTagToRequestButNoWarning()
     {
         const QString id = submit({{u"A"_s, u"fine"_s}, {u"B"_s, u""_s}, {u"C"_s, expiredPem()}});
         const QJsonValue request = m_fixture->request(id);
@@ -283,7 +283,7 @@ private Q_SLOTS:
         QVERIFY(!m_fixture->request(id).contains(u"value_checks"));
     }
 
-    void informationalFindingKeepsRequestRoutine()
+    void requestWithOnlyInformationalFindingIsStillRoutine()
     {
         const QJsonObject values{{u"K"_s, u"a\r\nb\r\n"_s}};
         const QJsonValue request = m_fixture->request(submit(values, checked));
@@ -306,7 +306,7 @@ private Q_SLOTS:
         QVERIFY(!m_fixture->request(submit({{u"B"_s, generated}})).contains(u"value_checks"));
     }
 
-    void membersOfASetHaveTheirOwnResults()
+    void eachSetMemberHasItsOwnCheckResults()
     {
         test::set_broker::SetBroker broker;
         const QString id = broker.submitId(changeOf({{u"K"_s, u"fine"_s}}, {{u"set_size"_s, 2}}));
@@ -366,14 +366,14 @@ private Q_SLOTS:
         QVERIFY(!reply.body.contains("value_checks"));
     }
 
-    void overdueRequestHasNoResults()
+    void requestPastItsExpiryTimeShowsNoCheckResults()
     {
         const QString id = submit({{u"K"_s, u"changeme"_s}});
         m_fixture->sql("UPDATE access_requests SET expires_at = now() - interval '1 minute'");
         QVERIFY(!m_fixture->request(id).contains(u"value_checks"));
     }
 
-    void correctionKeepsResultsButNeverReportsKeptValues()
+    void keptValuesKeepTheirFindingsButDoNotBlockCorrection()
     {
         const QString first = submit({{u"A"_s, u"changeme"_s}, {u"B"_s, u"todo"_s}});
         const QJsonObject more = withMember(checked, u"corrects_id"_s, first);
@@ -391,7 +391,7 @@ private Q_SLOTS:
         QCOMPARE(findingsIn(m_fixture->request(third)), QStringList{u"A: placeholder"_s});
     }
 
-    void checkValuesRejectsSubmissionWithoutSideEffects()
+    void checkValuesOptionRejectsBadSubmissionWithoutSideEffects()
     {
         const QJsonObject values{{u"A"_s, u"fine"_s}, {u"B"_s, u"'todo'\n"_s}, {u"C/D"_s, u""_s}};
         const auto post = [&](const QString &path, const QJsonObject &more) {
@@ -414,7 +414,7 @@ private Q_SLOTS:
         QCOMPARE(post(u"/requests"_s, {}).status, 201);
     }
 
-    void checkValuesRejectsEnteredValueWithoutSideEffects()
+    void checkValuesOptionRejectsBadEnteredValueWithoutSideEffects()
     {
         const QString id = submit({{u"A"_s, u"changeme"_s}, {u"K"_s, askedOfCarla}});
         const QString token = newLink(submit({{u"A"_s, u"changeme"_s}, {u"K"_s, askedByLink}}));
@@ -470,7 +470,7 @@ private Q_SLOTS:
         QCOMPARE(findingsIn(reply.json()), QStringList{u"K: placeholder"_s});
     }
 
-    void settingTurnsTheChecksOff()
+    void valueChecksCanBeDisabledInServerConfig()
     {
         bool checksValues = false;
         SecretFixture fixture(

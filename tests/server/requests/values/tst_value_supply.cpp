@@ -178,7 +178,7 @@ private Q_SLOTS:
         QVERIFY(!hasLink);
     }
 
-    void emergenciesAndRemindersWaitForMissingValues()
+    void emergencyApprovalAndRemindersAreBlockedUntilValuesAreEntered()
     {
         m_fixture->setWorkflow("remind_after_seconds = 3600, emergency_role_id = (SELECT id FROM "
                                "roles WHERE name = 'approver')");
@@ -223,7 +223,7 @@ private Q_SLOTS:
                  u"2"_s);
     }
 
-    void mailsNameTheSupplier()
+    void emailsShowWhoEnteredOrDidNotEnterValue()
     {
         m_fixture->setWorkflow(R"(notification_channels = '["email:ops@example.org"]')");
         const QUuid supplied = ask(m_email);

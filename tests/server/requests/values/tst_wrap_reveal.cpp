@@ -49,7 +49,7 @@ private Q_SLOTS:
     void supersededValueReturnsNotFound();
     void kmsOutageDoesNotConsumeValue();
     void swappedCiphertextFailsToDecrypt();
-    void probeDoesNotConsumeValue();
+    void checkingAvailabilityDoesNotConsumeValue();
     void listShowsMetadataOnly();
 };
 
@@ -301,7 +301,7 @@ void TestWrapReveal::swappedCiphertextFailsToDecrypt()
     QCOMPARE(fixture.count("secret_wraps WHERE consumed_at IS NOT NULL"), 0);
 }
 
-void TestWrapReveal::probeDoesNotConsumeValue()
+void TestWrapReveal::checkingAvailabilityDoesNotConsumeValue()
 {
     ReadFixture fixture;
     QCOMPARE(

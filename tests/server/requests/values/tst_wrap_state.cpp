@@ -152,7 +152,7 @@ private Q_SLOTS:
         QCOMPARE(unmarked.has_value(), actual == u"ok"_s);
     }
 
-    void neverRevealsAPatch()
+    void valueOfPatchRequestCannotBeRevealed()
     {
         const AccessRequest request{{.id = requestId,
                                      .requesterId = requester,
