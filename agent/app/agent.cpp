@@ -55,13 +55,13 @@ Agent::Agent(const AgentConfig &config, const crypto::X25519KeyPair &keys, Store
       m_secret(config.agentSecret.clone()),
       m_lock(config.lockFile.isEmpty() ? nullptr
                                        : std::make_unique<LockGuard>(config, keys.publicKey)),
-      m_surroundings{.config = m_config,
-                     .agentSecret = m_secret,
-                     .transport = m_transport,
-                     .stores = m_stores,
-                     .privateKey = m_keys.privateKey,
-                     .random = m_random,
-                     .lock = m_lock.get()},
+      m_jobContext{.config = m_config,
+                   .agentSecret = m_secret,
+                   .transport = m_transport,
+                   .stores = m_stores,
+                   .privateKey = m_keys.privateKey,
+                   .random = m_random,
+                   .lock = m_lock.get()},
       m_http(config.transport),
       m_api(m_http, config.endpoint, config.agentId, config.agentSecret.clone()),
       m_keyBackoff(random, {.first = 250ms, .max = 30s}),
@@ -302,8 +302,8 @@ void Agent::noteStore(const QString &name, bool isWell)
     m_metrics.setStore(name, isWell);
     // Stop assuming an old server once every store gets jobs again, because it may have been
     // upgraded by the next fault.
-    m_isHandedAll = m_isHandedAll && m_watch.isAnyPaused();
-    m_isPlain = false;
+    m_isWaitingForAllStores = m_isWaitingForAllStores && m_watch.isAnyPaused();
+    m_omitsExclusions = false;
     // The heartbeat timer only runs once the server has accepted this agent's key.
     if (!m_beat.isActive())
         return;
@@ -315,18 +315,18 @@ void Agent::noteStore(const QString &name, bool isWell)
 /// was sent, because no later signal would end the pause.
 void Agent::noteOldServer()
 {
-    m_isHandedAll = m_watch.isAnyPaused();
+    m_isWaitingForAllStores = m_watch.isAnyPaused();
 }
 
 void Agent::claim()
 {
-    if (m_isStopping || m_isClaiming || m_isHandedAll || !m_watch.isAnyServing() ||
+    if (m_isStopping || m_isClaiming || m_isWaitingForAllStores || !m_watch.isAnyServing() ||
         !m_lockFault.isEmpty() || m_running.size() >= m_config.concurrency)
         return;
     m_isClaiming = true;
     QElapsedTimer since;
     since.start();
-    const auto exclusions = m_isPlain ? std::nullopt : std::optional(m_watch.leftOut());
+    const auto exclusions = m_omitsExclusions ? std::nullopt : std::optional(m_watch.leftOut());
     QStringList leftOut;
     for (const auto &[name, store] : m_stores) {
         if (m_watch.isPaused(name))
@@ -346,8 +346,8 @@ void Agent::handleClaim(const ApiResult<std::optional<ClaimedJob>> &response,
         m_metrics.countClaim(u"error"_s);
         m_isReady = m_isReady && response.error().status != 401;
         // A server that rejects the exclusions can't limit a claim to the working stores.
-        if (!m_isPlain && response.error().status == 400) {
-            m_isPlain = true;
+        if (!m_omitsExclusions && response.error().status == 400) {
+            m_omitsExclusions = true;
             noteOldServer();
         }
         noteResponse(u"claim"_s, u"The server did not respond to the poll for new jobs."_s,
@@ -368,7 +368,7 @@ void Agent::handleClaim(const ApiResult<std::optional<ClaimedJob>> &response,
 void Agent::run(const ClaimedJob &job, const QStringList &leftOut)
 {
     logJob(LogLevel::Info, u"claimed", job);
-    auto *running = new RunningJob(m_surroundings, m_api, job);
+    auto *running = new RunningJob(m_jobContext, m_api, job);
     // The server ignored our exclusions, so this job will be released again. The server fails a job
     // after ten such releases, so stop claiming until all stores accept jobs.
     if (leftOut.contains(running->store())) {

@@ -95,7 +95,7 @@ private:
     /// When this expires, the lock file is reported again, in case the server's database was
     /// restored.
     QDeadlineTimer m_lockReportEnd;
-    JobContext m_surroundings;
+    JobContext m_jobContext;
     client::HttpClient m_http;
     client::AgentApi m_api;
     client::Backoff m_keyBackoff;
@@ -111,9 +111,9 @@ private:
     bool m_isClaiming = false;
     /// True while claims are paused because the server ignores exclusions. They resume once all
     /// stores accept jobs again.
-    bool m_isHandedAll = false;
+    bool m_isWaitingForAllStores = false;
     /// True if the server rejects claims with exclusions, so we send them without any.
-    bool m_isPlain = false;
+    bool m_omitsExclusions = false;
     QHash<RunningJob *, bool> m_running;
     bool m_isReady = false;
     bool m_isStopping = false;

@@ -49,7 +49,7 @@ QByteArray notReady(const QMap<QString, QString> &stores, const QString &lockFau
 
 LocalServer::LocalServer(const Agent &agent, Paths paths) : m_agent(agent), m_paths(paths)
 {
-    connect(&m_server, &QTcpServer::newConnection, this, &LocalServer::greet);
+    connect(&m_server, &QTcpServer::newConnection, this, &LocalServer::acceptConnections);
 }
 
 core::Result<quint16> LocalServer::listen(const process::ListenAddress &address)
@@ -63,7 +63,7 @@ core::Result<quint16> LocalServer::listen(const process::ListenAddress &address)
     return m_server.serverPort();
 }
 
-void LocalServer::greet()
+void LocalServer::acceptConnections()
 {
     while (QTcpSocket *socket = m_server.nextPendingConnection()) {
         // Close the oldest connection, so that idle connections cannot block a probe.

@@ -28,7 +28,7 @@ public:
     [[nodiscard]] core::Result<quint16> listen(const process::ListenAddress &address);
 
 private:
-    void greet();
+    void acceptConnections();
     void drop(QTcpSocket *socket);
     void serve(QTcpSocket *socket);
     [[nodiscard]] QByteArray responseTo(const QByteArray &requestLine) const;

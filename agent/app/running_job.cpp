@@ -50,10 +50,10 @@ QString toName(JobOutcome outcome)
     return u"lost"_s;
 }
 
-RunningJob::RunningJob(const JobContext &surroundings, const client::AgentApi &api,
+RunningJob::RunningJob(const JobContext &jobContext, const client::AgentApi &api,
                        client::ClaimedJob job)
-    : m_surroundings(surroundings), m_transport(surroundings.transport),
-      m_agentSecret(surroundings.agentSecret.clone()), m_api(api), m_job(std::move(job)),
+    : m_jobContext(jobContext), m_transport(jobContext.transport),
+      m_agentSecret(jobContext.agentSecret.clone()), m_api(api), m_job(std::move(job)),
       m_parsed(parseJob(m_job)), m_state{.isInDoubt = m_job.earlierWrite.has_value()}
 {
     m_renewal.setSingleShot(true);
@@ -70,7 +70,7 @@ QString RunningJob::store() const
 {
     if (!m_parsed)
         return {};
-    const Stores &stores = m_surroundings.stores;
+    const Stores &stores = m_jobContext.stores;
     const auto found =
         findStore(stores, m_parsed->payload.providerType, m_parsed->payload.clusterName);
     return found == stores.end() ? QString() : found->first;
@@ -142,20 +142,19 @@ core::Result<JobResult> RunningJob::execute(const client::AgentApi &api,
         return core::failure(m_parsed);
     const auto holdsClaim = [this] { return BootClock::now() < m_leaseEndsAt.load(); };
     const JobTools tools{.api = api,
-                         .stores = m_surroundings.stores,
-                         .privateKey = m_surroundings.privateKey,
-                         .random = m_surroundings.random,
+                         .stores = m_jobContext.stores,
+                         .privateKey = m_jobContext.privateKey,
+                         .random = m_jobContext.random,
                          .holdsClaim = holdsClaim,
-                         .reportsKeyNames = m_surroundings.config.reportsKeyNames};
-    return m_surroundings.lock
-               ? executeUnderLock(*m_surroundings.lock, tools, *m_parsed, m_state, stop)
-               : executeJob(tools, *m_parsed, m_state, stop);
+                         .reportsKeyNames = m_jobContext.config.reportsKeyNames};
+    return m_jobContext.lock ? executeUnderLock(*m_jobContext.lock, tools, *m_parsed, m_state, stop)
+                             : executeJob(tools, *m_parsed, m_state, stop);
 }
 
 JobOutcome RunningJob::carryOut(const std::stop_token &stop, core::Error &error)
 {
     client::HttpClient http(m_transport);
-    const client::AgentApi api(http, m_surroundings.config.endpoint, m_surroundings.config.agentId,
+    const client::AgentApi api(http, m_jobContext.config.endpoint, m_jobContext.config.agentId,
                                m_agentSecret.clone());
     const auto result = execute(api, stop);
     if (!result)
@@ -198,7 +197,7 @@ JobOutcome RunningJob::report(const client::AgentApi &api, const core::Result<Jo
         jobReport.wroteNothing = !m_state.isInDoubt;
         jobReport.secret = m_state.isInDoubt ? std::nullopt : m_state.lastRead;
     }
-    ServerRetry retry(m_surroundings.random, {.first = 200ms, .max = 5s});
+    ServerRetry retry(m_jobContext.random, {.first = 200ms, .max = 5s});
     for (;;) {
         const auto response =
             client::await<void>([&](QObject *context, ApiCallback<void> callback) {
@@ -233,7 +232,7 @@ JobOutcome RunningJob::report(const client::AgentApi &api, const core::Result<Jo
 JobOutcome RunningJob::release(const client::AgentApi &api, const QString &storeTrouble,
                                const std::stop_token &stop) const
 {
-    ServerRetry retry(m_surroundings.random, {.first = 200ms, .max = 5s});
+    ServerRetry retry(m_jobContext.random, {.first = 200ms, .max = 5s});
     for (;;) {
         const auto response =
             client::await<void>([&](QObject *context, ApiCallback<void> callback) {

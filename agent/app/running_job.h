@@ -47,7 +47,7 @@ class RunningJob : public QObject
 
 public:
     /// Starts the job at once. `api` belongs to the calling thread, which renews the lease.
-    RunningJob(const JobContext &surroundings, const client::AgentApi &api, client::ClaimedJob job);
+    RunningJob(const JobContext &jobContext, const client::AgentApi &api, client::ClaimedJob job);
     /// Waits for the thread to end.
     ~RunningJob() override;
 
@@ -82,7 +82,7 @@ private:
     [[nodiscard]] JobOutcome release(const client::AgentApi &api, const QString &storeTrouble,
                                      const std::stop_token &stop) const;
 
-    const JobContext &m_surroundings;
+    const JobContext &m_jobContext;
     const client::TransportSettings m_transport;
     const core::SecretBytes m_agentSecret;
     const client::AgentApi &m_api;

@@ -14,12 +14,12 @@ using process::logLine;
 
 namespace {
 
-std::optional<core::Error> troubleOf(Provider &provider, bool isToBeWritten,
+std::optional<core::Error> troubleOf(Provider &provider, bool probesWriting,
                                      const std::stop_token &stop)
 {
     try {
         auto found = provider.probe(stop);
-        if (found && isToBeWritten)
+        if (found && probesWriting)
             found = provider.probeWriting(stop);
         return found ? std::nullopt : std::optional(found.error());
     } catch (const std::exception &fault) {
@@ -158,8 +158,8 @@ void StoreWatch::startProbe(const QString &name, Watched &store)
         return;
     store.isProbeOutdated = false;
     store.probeThread = std::jthread(
-        [this, name, &store, isToBeWritten = store.isPatchWaiting](const std::stop_token &stop) {
-            const auto trouble = troubleOf(*store.store.provider, isToBeWritten, stop);
+        [this, name, &store, probesWriting = store.isPatchWaiting](const std::stop_token &stop) {
+            const auto trouble = troubleOf(*store.store.provider, probesWriting, stop);
             QMetaObject::invokeMethod(
                 this, [this, name, &store, trouble] { noteProbe(name, store, trouble); },
                 Qt::QueuedConnection);

@@ -115,7 +115,7 @@ core::Failure deniedBy(const QString &message, const AwsCall &call)
 }
 
 /// Converts a permanent Secrets Manager error, meaning one that retrying wouldn't fix.
-core::Failure finalFault(const QString &fault, const QString &message, const AwsCall &call)
+core::Failure permanentFault(const QString &fault, const QString &message, const AwsCall &call)
 {
     if (fault == "ResourceNotFoundException"_L1)
         return failure(ErrorCode::NotFound,
@@ -224,7 +224,7 @@ core::Failure awsRefusal(const HttpsResponse &response, const AwsCall &call)
     if (const auto trouble = credentialsTrouble(fault, message, call))
         return *trouble;
     return call.service == AwsService::ParameterStore ? parameterFault(fault, message, call)
-                                                      : finalFault(fault, message, call);
+                                                      : permanentFault(fault, message, call);
 }
 
 } // namespace sb::agent

@@ -59,7 +59,7 @@ std::optional<QStringList> memberNamesIn(const SecretBytes &bytes)
 
 /// True if `value` looks like a new version of the file that is stored as the JSON object
 /// `content`.
-bool isNextFile(const SecretBytes &content, const SecretBytes &value)
+bool looksLikeReplacementFile(const SecretBytes &content, const SecretBytes &value)
 {
     const auto members = codec::membersOf(viewOf(content));
     if (!members || members->empty())
@@ -168,7 +168,8 @@ Result<void> checkFitsAwsForm(const StoredSecret &before, const SecretBytes &val
                            u"Check the file. To convert the secret to binary, store its first "
                            u"binary value directly in AWS."_s);
     }
-    if (!before.exists || isPlainInAws(before) || !(isBinary || isNextFile(before.content, value)))
+    if (!before.exists || isPlainInAws(before) ||
+        !(isBinary || looksLikeReplacementFile(before.content, value)))
         return {};
     return refusal(u"The secret is a JSON object. The file would be stored under the key “value” "
                    u"instead of replacing the secret, so the old content would remain in use."_s,

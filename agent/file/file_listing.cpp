@@ -49,7 +49,7 @@ bool isDirectory(const fs::directory_entry &entry)
 }
 
 /// True for a directory that this user may not list or enter.
-bool isShut(const fs::directory_entry &entry)
+bool isInaccessibleDirectory(const fs::directory_entry &entry)
 {
     return isDirectory(entry) &&
            ::faccessat(AT_FDCWD, entry.path().c_str(), R_OK | X_OK, AT_EACCESS) != 0 &&
@@ -57,7 +57,7 @@ bool isShut(const fs::directory_entry &entry)
 }
 
 /// True for `lost+found`, which a file system creates in its own root.
-bool isOfFileSystem(const fs::recursive_directory_iterator &entry)
+bool isLostAndFound(const fs::recursive_directory_iterator &entry)
 {
     return entry.depth() == 0 && entry->path().filename() == "lost+found";
 }
@@ -118,14 +118,14 @@ std::optional<FileGap> gapOfFolder(const fs::recursive_directory_iterator &entry
     // Report dangling links too, because they may point to a directory that isn't mounted.
     if (entry->is_symlink(why) && !isHidden && !entry->is_regular_file(why))
         return FileGap{folder, u"is a link"_s};
-    if (!isDirectory(*entry) || isOfFileSystem(entry) || (isHidden && !hasBundles(entry->path())))
+    if (!isDirectory(*entry) || isLostAndFound(entry) || (isHidden && !hasBundles(entry->path())))
         return std::nullopt;
     // Skip the folder if even the shortest secret name in it would be invalid.
     if (isHidden || !hasValidName(entry->path(), folder + u'x'))
         return FileGap{folder, invalidName.toString()};
     if (entry.depth() >= deepestListed)
         return FileGap{folder, u"too deep"_s};
-    if (isShut(*entry))
+    if (isInaccessibleDirectory(*entry))
         return FileGap{folder, u"permission denied"_s};
     return std::nullopt;
 }
@@ -167,7 +167,7 @@ Result<std::vector<ListedSecret>> FileProvider::list(const ListTarget &target,
         last = entry->path();
         const QString place = placeOf(last, root);
         const auto gap = isBundle(*entry) ? gapOfBundle(*entry, place) : gapOfFolder(entry, place);
-        if (gap || api::isKeptForFiles(place.section(u'/', -1)) || isOfFileSystem(entry))
+        if (gap || api::isKeptForFiles(place.section(u'/', -1)) || isLostAndFound(entry))
             entry.disable_recursion_pending();
         if (gap && (gap->ref.startsWith(prefix) || prefix.startsWith(place + u'/')))
             target.leaveOut(gap->ref, gap->why);

@@ -50,7 +50,7 @@ private:
     /// it also does if the store refused the call.
     [[nodiscard]] Result<void> send(const StoredSecret &now, const std::stop_token &stop);
     /// Called while the secret isn't in the desired state yet. Fails if the job should give up.
-    [[nodiscard]] Result<void> checkGoesOn() const;
+    [[nodiscard]] Result<void> checkShouldContinue() const;
     [[nodiscard]] JobResult resultOfDelete(const KeptVersion &deleted) const;
     [[nodiscard]] JobResult resultOfRestore() const;
 
@@ -169,7 +169,7 @@ Result<void> DeleteJob::send(const StoredSecret &now, const std::stop_token &sto
     return {};
 }
 
-Result<void> DeleteJob::checkGoesOn() const
+Result<void> DeleteJob::checkShouldContinue() const
 {
     if (m_fault && m_fault->code != ErrorCode::Unavailable && m_fault->code != ErrorCode::Conflict)
         return explained(isDelete() ? u"Could not delete the secret."_s
@@ -221,7 +221,7 @@ Result<JobResult> DeleteJob::run(const std::stop_token &stop)
             return failure(next);
         if (*next == Next::Succeed)
             return isDelete() ? resultOfDelete(now->kept.value()) : resultOfRestore();
-        auto step = checkGoesOn();
+        auto step = checkShouldContinue();
         if (step && *next == Next::Send && !m_isAccepted)
             step = send(*now, stop);
         if (!step)

@@ -45,7 +45,7 @@ QString denyingPolicy(const QString &message)
 }
 
 /// Returns the name of an admission webhook that didn't respond to the API server.
-QString silentWebhook(const QString &message)
+QString unresponsiveWebhook(const QString &message)
 {
     static const QRegularExpression form(u"failed calling webhook [\"']([^\"']+)[\"']"_s);
     return form.match(message).captured(1);
@@ -154,7 +154,7 @@ core::Failure kubernetesRefusal(const HttpResponse &response, const QString &act
         return failure(
             ErrorCode::Forbidden,
             u"The cluster's admission policy %1 rejected the change."_s.arg(core::quoted(policy)));
-    if (const QString webhook = silentWebhook(message); !webhook.isEmpty())
+    if (const QString webhook = unresponsiveWebhook(message); !webhook.isEmpty())
         return placeTrouble(
             u"The cluster's admission webhook %1 is not responding, so Kubernetes will not accept "
             u"changes to this Secret. Fix the webhook."_s.arg(core::quoted(webhook)));

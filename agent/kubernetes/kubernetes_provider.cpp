@@ -304,7 +304,7 @@ Result<QString> addPage(const HttpResponse &response, const QString &prefix,
 
 /// Returns the fresh continue token that Kubernetes sends when it rejects an expired one, or `old`
 /// if there is none. Tokens are only valid for a few minutes.
-QString renewedNext(const HttpResponse &refusal, const QString &old)
+QString renewedContinueToken(const HttpResponse &refusal, const QString &old)
 {
     const auto status = JsonDocument::parseObject(refusal.text());
     const QString next =
@@ -423,7 +423,7 @@ Result<void> KubernetesProvider::listNamespace(KubernetesChannel &channel, const
         const auto ask = [&]() {
             auto page = channel.send(pageCall(name, next), stop);
             if (page && page->status == 410)
-                next = renewedNext(*page, next);
+                next = renewedContinueToken(*page, next);
             return page && page->status != 200 ? Result<HttpResponse>(kubernetesRefusal(
                                                      *page, u"list Secrets in namespace "_s + name))
                                                : std::move(page);

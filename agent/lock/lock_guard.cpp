@@ -17,7 +17,7 @@ using core::Result;
 namespace {
 
 /// True if `path` is inside `root`. For a link, both its own location and its target count.
-bool liesBelow(const QString &path, const QString &root)
+bool isInside(const QString &path, const QString &root)
 {
     QString folder = QDir(root).canonicalPath();
     if (path.isEmpty() || root.isEmpty() || folder.isEmpty())
@@ -45,7 +45,7 @@ Result<void> LockGuard::checkOutsideFileRoots() const
     for (const QString &root : std::as_const(roots)) {
         for (const QString &path :
              {m_config.lockFile, m_config.journalFile, m_config.privateKeyFile}) {
-            if (liesBelow(path, root))
+            if (isInside(path, root))
                 return placeTrouble(
                     u"%1 is inside SB_FILE_ROOT, where jobs read and write. Move it out of %2."_s
                         .arg(path, root));

@@ -124,7 +124,7 @@ private:
     }
 
     /// Returns the job that an honest server would send if the secret were not locked.
-    [[nodiscard]] Result<ParsedJob> usualJob() const
+    [[nodiscard]] Result<ParsedJob> equivalentUnlockedJob() const
     {
         const api::AccessRequest wanted = lock::requestOf(m_order);
         const auto wraps = m_job.payload.wraps.value_or(std::vector<api::WrapOfKey>());
@@ -168,7 +168,7 @@ private:
         const auto signers = checkAllowedNow();
         if (!signers)
             return failure(signers);
-        auto job = usualJob();
+        auto job = equivalentUnlockedJob();
         if (!job)
             return job;
         const QStringList keys = job->payload.keys.value();

@@ -113,7 +113,7 @@ Result<std::optional<ListedSecret>> secretFrom(const QString &ref, const HttpRes
     return std::optional(std::move(secret));
 }
 
-QStringList takeSome(QStringList &from)
+QStringList takeBatch(QStringList &from)
 {
     const qsizetype rest = std::max<qsizetype>(from.size() - VaultChannel::atOnce, 0);
     QStringList taken = from.mid(rest);
@@ -167,7 +167,7 @@ core::Failure VaultListing::closed(const QString &capability, const QString &hin
 
 Result<void> VaultListing::openDirectories()
 {
-    const QStringList directories = takeSome(m_directories);
+    const QStringList directories = takeBatch(m_directories);
     const auto responses = ask(directories, vaultListQuery);
     // The response exceeded the size limit.
     if (!responses && responses.error().code == ErrorCode::PayloadTooLarge)
@@ -193,7 +193,7 @@ Result<void> VaultListing::openDirectories()
 
 Result<void> VaultListing::describeSecrets()
 {
-    const QStringList refs = takeSome(m_secrets);
+    const QStringList refs = takeBatch(m_secrets);
     const auto responses = ask(refs);
     if (!responses)
         return failure(responses);

@@ -116,7 +116,7 @@ Result<QString> checkIsOfPatch(const HttpResponse &next, const EarlierVersion &v
 
 /// Returns a message that explains why a version is unavailable, with `%1` as a placeholder for its
 /// number.
-QString lossOf(const QJsonObject &facts)
+QString unavailableVersionMessage(const QJsonObject &facts)
 {
     if (facts.value("destroyed"_L1).toBool())
         return u"Version %1 was destroyed in Vault."_s;
@@ -383,7 +383,7 @@ Result<StoredSecret> VaultProvider::readEarlier(const Target &target, const Earl
             return failure(response);
         if (response->status != 200)
             return failure(ErrorCode::InvalidValue,
-                           lossOf(metadataIn(*response)).arg(version.name));
+                           unavailableVersionMessage(metadataIn(*response)).arg(version.name));
         auto content = memberJson(memberJson(response->body, u"data"_s), u"data"_s);
         if (!content)
             return vaultInvalidResponse();

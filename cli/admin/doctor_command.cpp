@@ -184,7 +184,7 @@ bool checkReadiness(Report &report, const ApiResult<HttpResponse> &response)
 }
 
 /// Returns the values of the metric `name`, keyed by their labels.
-std::map<QByteArray, double> figuresOf(QByteArrayView metrics, const QByteArray &name)
+std::map<QByteArray, double> metricValues(QByteArrayView metrics, const QByteArray &name)
 {
     std::map<QByteArray, double> figures;
     for (const QByteArray &line : metrics.toByteArray().split('\n')) {
@@ -229,8 +229,8 @@ void checkMetrics(Report &report, const ApiResult<HttpResponse> &response)
                                    u"“sb-server doctor” on its host."_s);
         return;
     }
-    checkSweepers(report, figuresOf(response->text(), "sb_sweeper_runs_total"));
-    const auto reloads = figuresOf(response->text(), "sb_tls_reload_failing");
+    checkSweepers(report, metricValues(response->text(), "sb_sweeper_runs_total"));
+    const auto reloads = metricValues(response->text(), "sb_tls_reload_failing");
     if (!reloads.empty() && reloads.begin()->second != 0)
         report.bad(u"certificate"_s, u"The server cannot load the new certificate files. The old "
                                      u"certificate will remain in use until it expires."_s);

@@ -107,7 +107,7 @@ using Run = decltype(Command::run);
 
 /// Wraps `run` so that it explains the 404 from a server without SB_GITOPS_ENABLED, which has none
 /// of these routes.
-Run withReason(Run run)
+Run withDisabledHint(Run run)
 {
     return [run = std::move(run)](Session &session, const Invocation &given) {
         try {
@@ -229,7 +229,7 @@ std::vector<Command> gitopsCommands()
     for (Command &command : mappingCommands(server))
         all.push_back(std::move(command));
     for (Command &command : all)
-        command.run = withReason(std::move(command.run));
+        command.run = withDisabledHint(std::move(command.run));
     return all;
 }
 

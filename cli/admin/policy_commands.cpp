@@ -99,7 +99,7 @@ void printLintNote(const QString &text)
 
 /// Prints a note for each policy that has only one possible approver, unless it already has a
 /// finding. This isn't a mistake, so it doesn't affect the exit code.
-void noteLonelyApprovers(Session &session, const QJsonArray &findings)
+void noteSingleApprovers(Session &session, const QJsonArray &findings)
 {
     QSet<QString> needApproval;
     for (const QJsonValue &workflow : fetchAll(session, contract::pathOf(routes::workflows))) {
@@ -152,7 +152,7 @@ int lint(Session &session, const Invocation &)
             findings.value,
             {{u"POLICY"_s, u"policy_name"_s}, {u"WHAT"_s, u"code"_s}, {u"WHY"_s, u"detail"_s}});
     try {
-        noteLonelyApprovers(session, findings.value.toArray());
+        noteSingleApprovers(session, findings.value.toArray());
     } catch (const Stop &) {
         printNote(u"Could not check for rules with only one approver."_s);
     }

@@ -400,7 +400,7 @@ private:
             // first.
             for (auto &[other, was] : m_environments) {
                 if (other != name)
-                    planGivingBack(other, was, wanted, after);
+                    planTargetRelease(other, was, wanted, after);
             }
             const auto there = m_environments.find(name);
             if (there == m_environments.end()) {
@@ -452,8 +452,8 @@ private:
 
     /// Adds a step that releases the targets of environment `name` that `wanted` claims, and
     /// updates `was` to match.
-    void planGivingBack(const QString &name, QJsonObject &was, const QJsonObject &wanted,
-                        const ByName &after)
+    void planTargetRelease(const QString &name, QJsonObject &was, const QJsonObject &wanted,
+                           const ByName &after)
     {
         QJsonArray kept;
         for (const QJsonValue &target : was.value("targets"_L1).toArray()) {

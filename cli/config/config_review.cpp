@@ -232,7 +232,7 @@ private:
         const QJsonArray details = body.value("errors"_L1).toArray();
         for (const QJsonValue &detail : details) {
             const QString pointer = pointerInFile(detail["pointer"_L1].toString());
-            if (!isConsequence(step, pointer))
+            if (!isFollowOnError(step, pointer))
                 addError(step.object, step.name, pointer,
                          core::sentencesOf({{pointer, detail["detail"_L1].toString()}}));
         }
@@ -242,7 +242,7 @@ private:
 
     /// Returns whether this is a follow-on error: the member refers to an object that wasn't
     /// created because of its own error.
-    [[nodiscard]] bool isConsequence(const ConfigStep &step, const QString &pointer) const
+    [[nodiscard]] bool isFollowOnError(const ConfigStep &step, const QString &pointer) const
     {
         if (step.object == StepObject::Workflow)
             return std::ranges::any_of(rolesOf(step.after), [&](const RoleReference &named) {

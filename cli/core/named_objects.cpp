@@ -66,8 +66,8 @@ using Objects = std::vector<QJsonValue>;
 
 /// Returns the objects with exactly this name or, failing that, those that match after Unicode
 /// normalization.
-Objects namedSo(Session &session, const QString &path, const ObjectRoutes &routes,
-                const QString &text)
+Objects objectsNamed(Session &session, const QString &path, const ObjectRoutes &routes,
+                     const QString &text)
 {
     // Names never contain control characters, and the server would reject them in a URL.
     if (std::any_of(text.begin(), text.end(),
@@ -92,8 +92,8 @@ Objects namedSo(Session &session, const QString &path, const ObjectRoutes &route
 }
 
 /// Returns the objects whose ids begin with `text`.
-Objects begunSo(Session &session, const QString &path, const ObjectRoutes &routes,
-                const QString &text)
+Objects objectsWithIdPrefix(Session &session, const QString &path, const ObjectRoutes &routes,
+                            const QString &text)
 {
     client::Query filters;
     if (routes.hasIdFilter)
@@ -109,7 +109,7 @@ Objects begunSo(Session &session, const QString &path, const ObjectRoutes &route
 
 /// Returns the ID if `found` has exactly one object. Otherwise prints `problem` and the candidates,
 /// and ends the command.
-QString theOnlyOne(const Objects &found, const ObjectRoutes &routes, const QString &problem)
+QString idOfSingleMatch(const Objects &found, const ObjectRoutes &routes, const QString &problem)
 {
     if (found.size() == 1)
         return idOf(found.front());
@@ -176,7 +176,7 @@ QString idOfSecretName(Session &session, const QString &text, Objects withPath)
     if (isPlain && secret[u"location"][u"kv_mount"].isUndefined())
         return {};
     withPath.emplace_back(QJsonObject{{u"id"_s, id}, {u"secret_name"_s, secret[u"secret_name"]}});
-    return theOnlyOne(
+    return idOfSingleMatch(
         withPath, secretRoutes,
         u"“%1” is the name of one secret and the path of another. Use the ID instead:"_s.arg(
             terminalSafe(text)));
@@ -231,23 +231,24 @@ QString lookUpIdIn(Session &session, const QString &path, const ObjectRoutes &ro
             terminalSafe(text), routes.noun, QString::number(minIdPartLength)));
     const QString nouns = pluralOf(routes.noun);
     if (hasNames) {
-        const auto found = namedSo(session, path, routes, text);
+        const auto found = objectsNamed(session, path, routes, text);
         if (QString id = routes.hasSecretNames ? idOfSecretName(session, text, found) : QString();
             !id.isEmpty())
             return id;
         if (!found.empty())
-            return theOnlyOne(
+            return idOfSingleMatch(
                 found, routes,
                 u"%1 %2 are named “%3”. Use %4:"_s.arg(
                     QString::number(found.size()), nouns, terminalSafe(text),
                     routes.hasSecretNames ? u"the full name or the ID"_s : u"the ID"_s));
     }
     if (isIdPart) {
-        const auto found = begunSo(session, path, routes, text);
+        const auto found = objectsWithIdPrefix(session, path, routes, text);
         if (!found.empty())
-            return theOnlyOne(found, routes,
-                              u"%1 %2 have IDs that start with “%3”. Enter more characters:"_s.arg(
-                                  QString::number(found.size()), nouns, terminalSafe(text)));
+            return idOfSingleMatch(
+                found, routes,
+                u"%1 %2 have IDs that start with “%3”. Enter more characters:"_s.arg(
+                    QString::number(found.size()), nouns, terminalSafe(text)));
     }
     stop(u"Could not find %1 “%2”.%3"_s.arg(routes.noun, terminalSafe(text),
                                             hasNames ? suggestionFor(session, path, routes, text)

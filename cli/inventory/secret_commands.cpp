@@ -92,7 +92,7 @@ void printWhatIsNotWatched(Session &session)
 
 /// Wraps the `list` command to put what needs attention first. At a terminal, it starts with a
 /// summary, and --due-within lists the most overdue secret first.
-Command withWorkOnTop(Command list)
+Command withUrgentFirst(Command list)
 {
     list.run = [run = list.run, filters = list.options](Session &session, Invocation given) {
         if (given.has(u"--changed-outside"_s))
@@ -392,7 +392,7 @@ int discover(Session &session, const Invocation &given)
 std::vector<Command> secretCommands()
 {
     return {
-        withWorkOnTop(secretList()),
+        withUrgentFirst(secretList()),
         {.words = {secretWord, u"show"_s},
          .positionals = {secretWord},
          .help = u"Show a secret with its keys, requests and history\n\nAn agent looks up the key "

@@ -48,8 +48,8 @@ QUuid namedRequestId(Session &session, const Invocation &given)
 
 /// Continues a search until the page is full or the list ends, because each call only searches some
 /// of the requests.
-client::JsonResponse searchOn(Session &session, const Invocation &given, client::Query query,
-                              client::JsonResponse page)
+client::JsonResponse continueSearch(Session &session, const Invocation &given, client::Query query,
+                                    client::JsonResponse page)
 {
     const int limit = given.has(u"--limit"_s) ? given.value(u"--limit"_s).toInt() : 100;
     std::erase_if(query, [](const auto &each) {
@@ -106,7 +106,7 @@ int listRequests(Session &session, const Invocation &given)
     if (isInbox && !page && client::isMissingFeature(page.error()))
         page = session.tryGet(path, pageQuery(given, filters));
     if (page && given.has(u"--search"_s))
-        page = searchOn(session, given, query, std::move(*page));
+        page = continueSearch(session, given, query, std::move(*page));
     const client::JsonResponse found = session.orStop(std::move(page));
     if (isInbox && !isForPerson && session.form() != OutputForm::Json)
         noteDeletesAndRestores(found.value.toArray());

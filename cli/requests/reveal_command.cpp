@@ -145,7 +145,8 @@ qint64 roomFor(std::size_t values)
     return static_cast<qint64>(values) * usualValue;
 }
 
-int hand(Session &session, const Invocation &given, const std::vector<RevealedValue> &values)
+int outputValues(Session &session, const Invocation &given,
+                 const std::vector<RevealedValue> &values)
 {
     const bool isForShell = given.value(outputOption) == forShell;
     const bool isOne = given.has(u"--key"_s) && !isForShell;
@@ -383,7 +384,7 @@ int revealRest(Session &session, const Invocation &given, ValueOpener &opener,
                 revealedBefore.join(u", "_s))));
     const int exitCode = revealEach(session, opener, QUuid(requestId), wraps, progress);
     if (exitCode == exit_codes::done) {
-        const int handed = hand(session, given, progress.values);
+        const int handed = outputValues(session, given, progress.values);
         if (handed != exit_codes::done && given.has(u"--out"_s)) {
             if (progress.hasUsedUp)
                 keepAsPart(output, progress);
@@ -402,7 +403,7 @@ int revealRest(Session &session, const Invocation &given, ValueOpener &opener,
     if (usesParts(given) && progress.hasUsedUp)
         keepAsPart(output, progress);
     else if (!given.has(u"--out"_s) && !progress.values.empty())
-        (void)hand(session, given, progress.values);
+        (void)outputValues(session, given, progress.values);
     return exitCode;
 }
 

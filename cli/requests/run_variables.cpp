@@ -18,7 +18,7 @@ namespace {
 
 /// Returns whether loaders, shells or interpreters use this variable to decide which code runs. The
 /// match is case-insensitive, as names are on Windows.
-bool choosesCode(const QString &name)
+bool controlsCodeExecution(const QString &name)
 {
     static const QRegularExpression names(
         QRegularExpression::anchoredPattern(
@@ -64,7 +64,7 @@ core::Result<std::map<QString, QString>> keysOfVariables(const QStringList &keys
             return refuse(u"Missing key. Use --key KEY or --env NAME=KEY."_s);
         if (name.isEmpty())
             return refuse(u"Missing variable name. Use --env NAME=KEY."_s);
-        if (choosesCode(name))
+        if (controlsCodeExecution(name))
             return refuse(u"The variable %1 controls which code runs, so it cannot be set from a "
                           u"secret. Choose a different name with --env NAME=KEY."_s.arg(name));
         if (names.contains(name, core::isWindows ? Qt::CaseInsensitive : Qt::CaseSensitive))

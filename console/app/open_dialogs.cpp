@@ -13,7 +13,7 @@ namespace sb::console {
 namespace {
 
 /// True for a login or password dialog and for every dialog that it opened.
-bool leadsToLogin(const QWidget *dialog)
+bool isLoginRelated(const QWidget *dialog)
 {
     for (; dialog; dialog = dialog->parentWidget()) {
         const bool isInWindow = !dialog->isWindow();
@@ -31,7 +31,7 @@ std::vector<QPointer<QDialog>> OpenDialogs::all() const
 {
     std::vector<QPointer<QDialog>> found;
     for (QDialog *dialog : m_window.findChildren<QDialog *>()) {
-        if (!leadsToLogin(dialog))
+        if (!isLoginRelated(dialog))
             found.emplace_back(dialog);
     }
     return found;

@@ -20,7 +20,7 @@ constexpr qint64 maxMessageSize = 1024;
 /// How long to wait for the other instance. On Windows, a message is lost if the sender exits
 /// before a busy instance has read it.
 constexpr std::chrono::seconds timeout(10);
-constexpr std::chrono::seconds timeToFillLock(1);
+constexpr std::chrono::seconds lockWriteTimeout(1);
 constexpr int attemptMilliseconds = 300;
 constexpr char received = '+';
 
@@ -57,7 +57,7 @@ SingleInstance::~SingleInstance() = default;
 SingleInstance::Role SingleInstance::begin(const QString &message)
 {
     const QDeadlineTimer end(timeout);
-    const QDeadlineTimer filled(timeToFillLock);
+    const QDeadlineTimer filled(lockWriteTimeout);
     do {
         if (m_lock.tryLock(0) || m_lock.error() != QLockFile::LockFailedError) {
             listen();

@@ -150,7 +150,7 @@ std::vector<Chip> chipsOfEvent(const AuditEvent &event)
 
 /// Returns the event's note and facts on one line. Unless `hasAllFacts` is set, only facts that
 /// show a change are included.
-QString moreOfEvent(const AuditEvent &event, bool hasAllFacts)
+QString eventDetailsText(const AuditEvent &event, bool hasAllFacts)
 {
     Sentence more(api::withLocalTimes(event.note));
     for (const api::AuditFact &fact : event.facts) {
@@ -187,7 +187,7 @@ Section foldedSection(const AuditRow &row, const AuditLink &link, bool hasAllFac
         const qsizetype actor = isRun ? 0 : endOfActor(*event);
         section.lines.push_back(
             {.title = eventTitle(*event, actor > 0 ? actor + 1 : 0, link),
-             .note = moreOfEvent(*event, hasAllFacts),
+             .note = eventDetailsText(*event, hasAllFacts),
              .aside = isRun ? exactText(event->occurredAt).section(u' ', 1, 1) : QString(),
              .actions = linksOf ? linksOf(*event, isRun) : std::vector<Action>()});
     }
@@ -274,7 +274,7 @@ std::vector<Column<AuditRow>> auditRowColumns()
              .text = ofAll([](const AuditEvent &event) {
                  const QString text =
                      event.text.isEmpty() ? nameOfAction(event, Emphasis::None).text : event.text;
-                 return QString(text + u' ' + moreOfEvent(event, true)).trimmed();
+                 return QString(text + u' ' + eventDetailsText(event, true)).trimmed();
              }),
              .isName = true},
             {.id = u"codes"_s, .title = tr("Codes"), .text = ofAll([](const AuditEvent &event) {

@@ -42,7 +42,7 @@ const AuditEvent *onlyRuleIn(const std::vector<AuditEvent> &events)
     return policy ? policy : workflow;
 }
 
-bool areOfOneCall(const AuditRow &newer, const AuditRow &older)
+bool areFromSameCall(const AuditRow &newer, const AuditRow &older)
 {
     const AuditEvent &one = newer.events.back();
     const AuditEvent &other = older.events.front();
@@ -124,7 +124,7 @@ std::vector<AuditRow> foldEvents(const std::vector<AuditEvent> &events)
     for (const AuditEvent &event : events)
         rows.push_back({.events = {event}});
     // Fold by call first, so that a sign-in that changed something stays with its changes.
-    rows = joinedRows(joinedRows(std::move(rows), areOfOneCall), areSignInsOfOneDay);
+    rows = joinedRows(joinedRows(std::move(rows), areFromSameCall), areSignInsOfOneDay);
     for (AuditRow &row : rows) {
         QJsonArray sources;
         for (const AuditEvent &event : row.events)

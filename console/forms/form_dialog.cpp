@@ -22,11 +22,11 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-bool holdsWidget(QLayoutItem &item, const QWidget &widget)
+bool containsWidget(QLayoutItem &item, const QWidget &widget)
 {
     const QLayout *layout = item.layout();
     for (int at = 0; layout && at < layout->count(); ++at) {
-        if (holdsWidget(*layout->itemAt(at), widget))
+        if (containsWidget(*layout->itemAt(at), widget))
             return true;
     }
     return item.widget() == &widget;
@@ -224,7 +224,7 @@ std::pair<QFormLayout *, int> FormDialog::rowOfField(const QWidget &field) const
     for (QFormLayout *rows : m_forms) {
         for (int row = 0; row < rows->rowCount(); ++row) {
             QLayoutItem *item = rows->itemAt(row, QFormLayout::FieldRole);
-            if (item && holdsWidget(*item, field))
+            if (item && containsWidget(*item, field))
                 return {rows, row};
         }
     }
@@ -358,7 +358,7 @@ ChangePreview &FormDialog::addPreview(Session &session)
             return;
         makeRoom();
         if (!hasNewText || m_preview->refuses() || m_preview->lacksEffect())
-            return sendUnlessDead();
+            return sendUnlessBlocked();
         problemNote().showMessage(Tone::Info,
                                   tr("Not saved yet. Review the effect, then click “%1”.")
                                       .arg(m_send->text().remove(u'&')));
@@ -375,10 +375,10 @@ void FormDialog::sendIfSeen()
         m_preview->hurry();
     m_isSendWaiting = m_preview && m_preview->isPending();
     if (!m_isSendWaiting)
-        sendUnlessDead();
+        sendUnlessBlocked();
 }
 
-void FormDialog::sendUnlessDead()
+void FormDialog::sendUnlessBlocked()
 {
     if (m_preview && m_preview->refuses())
         return showProblem(tr("This path can never match a secret. Fix it before saving."));

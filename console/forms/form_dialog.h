@@ -139,7 +139,7 @@ private:
     void followInput(QWidget *part, const QWidget *field);
     void placeField(const QString &label, QWidget *field, const QString &hint, QLabel *fault);
     void sendIfSeen();
-    void sendUnlessDead();
+    void sendUnlessBlocked();
     void followCall(bool isRunning);
     /// Returns false when no field has that pointer.
     bool markField(const QString &pointer, const QString &what);

@@ -23,7 +23,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// Returns what an empty field means.
-QString withoutBound(const QString &key)
+QString emptyBoundText(const QString &key)
 {
     if (key == "secret_ref_prefix"_L1)
         return tr("Any secret");
@@ -179,7 +179,7 @@ void ScopeEditor::addLine(const QString &key)
     field->setCurrentIndex(-1);
     if (isFromList(key))
         takeOnlyMatch(*field);
-    explain(*field, withoutBound(key));
+    explain(*field, emptyBoundText(key));
     connect(field, &QComboBox::editTextChanged, this, &ScopeEditor::edited);
     showArrow(*field);
     insertRow(m_form->rowCount(), labelOfBound(key), field);
@@ -217,7 +217,7 @@ void ScopeEditor::explainMount()
     // The meaning of an empty mount depends on the other bounds. If a grant has any, it covers a
     // request that names a mount only if the secret belongs to the grant's project or environment.
     const api::Scope bounds = value();
-    explain(*mount, bounds.empty()                      ? withoutBound(u"kv_mount"_s)
+    explain(*mount, bounds.empty()                      ? emptyBoundText(u"kv_mount"_s)
                     : bounds.contains(u"environment"_s) ? tr("This environment's KV mounts")
                     : bounds.contains(u"project_id"_s)  ? tr("This project's KV mounts")
                     : bounds.contains(u"environment_type"_s)
@@ -232,7 +232,7 @@ void ScopeEditor::explainPrefix()
     const QString example = api::examplePrefix(type);
     const QString hint =
         example.endsWith(u'/') ? tr("or a path such as %1") : tr("or a prefix such as %1");
-    setWhenEmpty(key, u"%1, %2"_s.arg(withoutBound(key), hint.arg(example)));
+    setWhenEmpty(key, u"%1, %2"_s.arg(emptyBoundText(key), hint.arg(example)));
 }
 
 void ScopeEditor::setChoices(const QString &key,

@@ -106,7 +106,7 @@ Confirmation mappingRemoval(const GitopsAppMapping &mapping)
 }
 
 /// Removes trailing line breaks and spaces, which a pasted token often has.
-std::string_view withoutEnd(std::string_view token)
+std::string_view trimEnd(std::string_view token)
 {
     while (!token.empty() && (token.back() == '\n' || token.back() == '\r' || token.back() == ' '))
         token.remove_suffix(1);
@@ -154,7 +154,7 @@ protected:
         if (!isValid())
             return;
         if (const core::SecretBytes typed = m_token->take(); !typed.isEmpty())
-            m_taken = core::SecretBytes::copyOf(withoutEnd(typed.view()));
+            m_taken = core::SecretBytes::copyOf(trimEnd(typed.view()));
         if (m_taken.isEmpty())
             return showFault(u"/token_b64"_s, tr("Enter a token."));
         m_token->setPlaceholderText(tr("Same as before"));

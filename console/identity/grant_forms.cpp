@@ -198,7 +198,7 @@ private:
         fetchHolders(m_session, m_names, m_roleId, std::nullopt, context,
                      m_holderCall.ending<client::Page<UserRole>>([this](const auto &response) {
                          if (!response)
-                             return missHolders(response.error());
+                             return handleHoldersError(response.error());
                          m_holders.people = response->items;
                          fetchGroups();
                      }));
@@ -215,7 +215,7 @@ private:
             callOf(m_session, &BrokerApis::groupRoles, &client::GroupRoleApi::list), context,
             m_holderCall.ending<client::Page<GroupRole>>([this](const auto &response) {
                 if (!response)
-                    return missHolders(response.error());
+                    return handleHoldersError(response.error());
                 m_holders.groups = response->items;
                 std::erase_if(m_holders.groups,
                               [this](const GroupRole &each) { return each.roleId != m_roleId; });
@@ -223,7 +223,7 @@ private:
             }));
     }
 
-    void missHolders(const client::ApiError &error)
+    void handleHoldersError(const client::ApiError &error)
     {
         m_waiting.reset();
         presetScope();

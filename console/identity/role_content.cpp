@@ -25,7 +25,7 @@ bool seesHolders(const Session &session)
 }
 
 /// Puts short terms to the right of the name, and long ones below it.
-void putTerms(CardLine &line, const QString &terms)
+void setGrantTerms(CardLine &line, const QString &terms)
 {
     constexpr qsizetype longestAside = 24;
     if (terms.size() <= longestAside)
@@ -48,7 +48,7 @@ CardLine holderLine(Session &session, const UserRole &grant, ObjectPage &page)
         line.status = {tr("Disabled")};
     else if (grant.userKind && *grant.userKind == api::UserKind::Service)
         line.status = {tr("Service account")};
-    putTerms(line, u"%1, %2"_s.arg(grantPlace(grant.scope, page.names()), grantTerm(grant)));
+    setGrantTerms(line, u"%1, %2"_s.arg(grantPlace(grant.scope, page.names()), grantTerm(grant)));
     return line;
 }
 
@@ -102,7 +102,7 @@ Section groupSection(Session &session, const Role &role, ObjectPage &page)
                       .badge = {.icon = u"group"_s, .tone = Tone::Muted},
                       .title = Sentence().add(oneLine(grant.group), Emphasis::Bold),
                       .actions = grantLinks(session, page, grant)};
-        putTerms(line, grantPlace(grant.scope, page.names()));
+        setGrantTerms(line, grantPlace(grant.scope, page.names()));
         section.lines.push_back(line);
     }
     if (section.lines.empty())

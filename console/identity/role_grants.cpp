@@ -32,7 +32,7 @@ QString granterText(const QString &granter, const NameOf &nameOf)
 
 /// Returns the groups that grant the role. Empty if there are none, or if the signed-in user may
 /// not see them.
-QString givingGroups(const UserRole &grant)
+QString grantingGroups(const UserRole &grant)
 {
     return grant.source.value(u"from_groups").toVariant().toStringList().join(u", "_s);
 }
@@ -62,7 +62,7 @@ std::vector<Column<UserRole>> holderColumns(const NameDirectory &names)
          .title = tr("Granted by"),
          .text =
              [&names](const UserRole &row) {
-                 const QString groups = givingGroups(row);
+                 const QString groups = grantingGroups(row);
                  if (outlastsItsGroup(row))
                      return tr("a former group");
                  if (row.fromGroup)
@@ -77,7 +77,7 @@ std::vector<Column<UserRole>> holderColumns(const NameDirectory &names)
 Confirmation revocation(const UserRole &grant, const NameDirectory &names)
 {
     return {.title = tr("Revoke this role?"),
-            .what = (givingGroups(grant).isEmpty()
+            .what = (grantingGroups(grant).isEmpty()
                          ? tr("%1 will immediately lose this grant of the “%2” role (%3).")
                          : tr("%1 will keep the “%2” role (%3) through a group. Only the direct "
                               "grant will be revoked."))
@@ -156,7 +156,7 @@ QString grantTerm(const UserRole &grant)
 {
     if (outlastsItsGroup(grant))
         return tr("kept from a former group");
-    if (const QString groups = oneLine(givingGroups(grant)); !groups.isEmpty())
+    if (const QString groups = oneLine(grantingGroups(grant)); !groups.isEmpty())
         return (grant.fromGroup ? tr("from group %1") : tr("no end date, also from group %1"))
             .arg(groups);
     return grant.endsAt      ? tr("until %1").arg(api::grantEndText(*grant.endsAt))

@@ -35,7 +35,7 @@ std::vector<Column<UserSession>> sessionColumns()
 }
 
 /// Sorts the current session first, followed by the most recently used.
-void putInOrder(std::vector<UserSession> &sessions)
+void sortSessions(std::vector<UserSession> &sessions)
 {
     const auto rank = [](const UserSession &each) {
         return std::pair(each.isCurrent, each.lastUsedAt.value_or(each.createdAt));
@@ -87,7 +87,7 @@ Record<UserSession> sessions(Session &session, const QUuid &userId, const QStrin
             userId, page, context,
             [done = std::move(done)](client::ApiResult<client::Page<UserSession>> response) {
                 if (response)
-                    putInOrder(response->items);
+                    sortSessions(response->items);
                 done(std::move(response));
             });
     };

@@ -140,7 +140,7 @@ protected:
                     // can also be a secret's name with its store.
                     if (hasLabels && response->items.empty() && std::exchange(m_readsLabels, false))
                         return fetch(page);
-                    m_gap = oneLine(response->note);
+                    m_searchLimitNote = oneLine(response->note);
                 }
                 take(std::move(response));
             });
@@ -180,7 +180,7 @@ protected:
         showSelected();
         showTabs();
         showNote();
-        if (std::exchange(m_isEntering, false) && panel().quickFilter().hasFocus())
+        if (std::exchange(m_entersListOnLoad, false) && panel().quickFilter().hasFocus())
             panel().enterList();
     }
 
@@ -216,7 +216,7 @@ private:
         margins->addWidget(m_note);
         panel().addAboveRows(*above);
         connect(m_note, &Banner::actionTriggered, this,
-                [this] { m_detail.changeSeveral(secretsWithWork()); });
+                [this] { m_detail.changeSeveral(secretsNeedingChange()); });
         TableView &list = panel().view();
         list.setAccessibleDescription(
             tr("Press Enter to look up the keys, or the menu key for more actions."));
@@ -240,7 +240,7 @@ private:
         connect(&m_typing, &QTimer::timeout, this, &SecretsPage::startList);
         connect(&search, &QLineEdit::textChanged, this, [this] { m_typing.start(); });
         connect(&search, &QLineEdit::returnPressed, this, [this] {
-            m_isEntering = true;
+            m_entersListOnLoad = true;
             startList();
         });
     }
@@ -280,7 +280,7 @@ private:
         byDate->setCheckable(true);
         connect(menu, &QMenu::aboutToShow, this, [this, byDate] {
             byDate->setChecked(isByDate());
-            byDate->setEnabled(!isAboutDates());
+            byDate->setEnabled(!isDueDateView());
         });
         QMenu *only = menu->addMenu(icon(u"filter"_s), tr("&Show only"));
         for (const HeadingTab &view : rarerViewsOfSecrets())
@@ -322,13 +322,13 @@ private:
     /// change the due secrets.
     void showNote()
     {
-        const std::size_t work = isAboutDates() && session().may(model::permissions::secretRequest)
-                                     ? secretsWithWork().size()
+        const std::size_t work = isDueDateView() && session().may(model::permissions::secretRequest)
+                                     ? secretsNeedingChange().size()
                                      : 0;
         QStringList lines{m_summaryProblem.isEmpty()
                               ? QString()
                               : tr("Could not count overdue secrets. %1").arg(m_summaryProblem),
-                          m_gap, isAboutDates() ? oneLine(m_summary.text) : QString(),
+                          m_searchLimitNote, isDueDateView() ? oneLine(m_summary.text) : QString(),
                           m_view == changedOutside ? oneLine(m_summary.watchNote) : QString()};
         lines.removeAll(QString());
         if (lines.isEmpty() && work > 0)
@@ -365,12 +365,12 @@ private:
             m_detail.show(std::move(selected));
     }
 
-    [[nodiscard]] bool isAboutDates() const { return m_view == pastDue || m_view == dueSoon; }
+    [[nodiscard]] bool isDueDateView() const { return m_view == pastDue || m_view == dueSoon; }
 
-    [[nodiscard]] bool isByDate() const { return m_wantsDates || isAboutDates(); }
+    [[nodiscard]] bool isByDate() const { return m_wantsDates || isDueDateView(); }
 
     /// Returns the listed secrets that have a due date and no pending change.
-    std::vector<DiscoveredSecret> secretsWithWork()
+    std::vector<DiscoveredSecret> secretsNeedingChange()
     {
         std::vector<DiscoveredSecret> secrets;
         for (int row = 0; row < m_model.rowCount(); ++row) {
@@ -478,7 +478,7 @@ private:
     /// labels.
     bool m_readsLabels = true;
     /// The server's note on what the search didn't cover.
-    QString m_gap;
+    QString m_searchLimitNote;
     /// The total number of secrets, or 0 if unknown.
     int m_total = 0;
     api::SecretsSummary m_summary;
@@ -488,7 +488,7 @@ private:
     QTimer m_typing;
     /// The user pressed Enter in the search field, so the focus moves to the list when the rows
     /// arrive.
-    bool m_isEntering = false;
+    bool m_entersListOnLoad = false;
     client::CallSlot m_storeCall{this};
     /// A message that names a failing store and the cause. Empty if all stores are working.
     QString m_storeProblem;

@@ -34,7 +34,7 @@ QByteArrayList valueMarksOf(const RequestContent &content, const core::SecretByt
 
 /// True if the two orders differ only in the fields that are generated for each order: its nonce
 /// and times.
-bool asksTheSame(const lock::NewOrder &earlier, const lock::NewOrder &later)
+bool isSameRequest(const lock::NewOrder &earlier, const lock::NewOrder &later)
 {
     lock::Order order = later.order;
     order.once = earlier.order.once;
@@ -60,7 +60,7 @@ ApiResult<AccessRequest> withOrderKept(ApiResult<AccessRequest> response,
 }
 
 /// True if the error may be temporary, so that the same call could succeed later.
-bool mayPass(const client::ApiError &error)
+bool isTemporaryError(const client::ApiError &error)
 {
     return client::endsSeries(error) || error.isForeign() || error.status >= 500 ||
            error.status == 408 || error.status == 429;
@@ -135,7 +135,7 @@ void RequestSender::askForLocks(const std::vector<client::RequestDraft> &drafts,
               .unnamedStore = next->unnamedStore}},
             context,
             [this, place, drafts, context, done](const ApiResult<api::RequestPreview> &response) {
-                if (!response && mayPass(response.error()))
+                if (!response && isTemporaryError(response.error()))
                     return done(client::apiFailure(response));
                 // Continue without a preview. Older servers don't offer one, and a user may request
                 // a secret that they aren't allowed to list.
@@ -205,7 +205,7 @@ RequestSender::attemptFor(const lock::LockedSecret &locked, const core::SecretBy
         return failure(made);
     const QByteArrayList marks = valueMarksOf(content, signingKey);
     std::shared_ptr<const Attempt> &attempt = m_attempts[key];
-    if (attempt && attempt->valueMarks == marks && asksTheSame(attempt->made, *made))
+    if (attempt && attempt->valueMarks == marks && isSameRequest(attempt->made, *made))
         return attempt;
     made->draft.signature = lock::makeSshSignature(
         signingKey, lock::nameSpaceOf(lock::Role::Request), lock::toText(made->order));

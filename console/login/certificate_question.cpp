@@ -13,7 +13,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// Returns the fingerprint as openssl and browsers show it, in two equal lines.
-QString inBytes(const QString &fingerprint)
+QString formattedFingerprint(const QString &fingerprint)
 {
     QString text;
     for (qsizetype at = 0; at < fingerprint.size(); at += 2) {
@@ -66,9 +66,9 @@ void CertificateQuestion::ask(const ConnectionProfile &profile, const QSslCertif
                  "administrator for the new SHA-256 fingerprint."));
     m_facts->setFacts({
         {tr("Server"), profile.server.toDisplayString()},
-        {tr("Trusted"), inBytes(profile.pinnedCertificate), true},
+        {tr("Trusted"), formattedFingerprint(profile.pinnedCertificate), true},
         {profile.pinnedCertificate.isEmpty() ? tr("Fingerprint") : tr("Received"),
-         inBytes(QString::fromLatin1(client::fingerprintOf(shown))), true},
+         formattedFingerprint(QString::fromLatin1(client::fingerprintOf(shown))), true},
         {tr("Issued to"), shown.subjectInfo(QSslCertificate::CommonName).join(u", "_s)},
         {tr("Issued by"), shown.issuerInfo(QSslCertificate::CommonName).join(u", "_s)},
         {tr("Valid"), tr("%1 to %2").arg(dayOf(shown.effectiveDate()), dayOf(shown.expiryDate()))},

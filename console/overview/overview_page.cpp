@@ -36,7 +36,7 @@ QString subjectsText(const QStringList &subjects)
 }
 
 /// Returns the text that explains why a subject isn't shown.
-QString lackText(const OverviewGaps &gaps, const QString &subject)
+QString unavailableText(const OverviewGaps &gaps, const QString &subject)
 {
     return gaps.forbidden.contains(subject)
                ? tr("You do not have permission to view %1.").arg(subject)
@@ -265,7 +265,7 @@ private:
                         .action = {u"allRequests"_s, tr("Show all"), linkTo(u"requests"_s),
                                    tr("Show all requests you have access to")}};
         if (!latest)
-            section.text = lackText(gaps, tr("requests"));
+            section.text = unavailableText(gaps, tr("requests"));
         else if (latest->items.empty())
             section.text = tr("There are no requests that you have access to.");
         else
@@ -279,7 +279,7 @@ private:
         Section section{.name = u"coverage"_s, .title = tr("Coverage")};
         const auto sum = coverageSumOf(m_loader.facts());
         if (!sum) {
-            section.text = lackText(gaps, tr("folders"));
+            section.text = unavailableText(gaps, tr("folders"));
             return m_coverage->setSection(section);
         }
         const bool mayEdit = m_session.may(model::permissions::policyEdit);
@@ -309,7 +309,7 @@ private:
         if (!figures)
             return m_days->setSection({.name = u"days"_s,
                                        .title = tr("Requests"),
-                                       .text = lackText(gaps, tr("requests"))});
+                                       .text = unavailableText(gaps, tr("requests"))});
         std::vector<Segment> segments{{0, tr("executed"), Tone::Good},
                                       {0, tr("waiting"), Tone::Info},
                                       {0, tr("failed"), Tone::Bad},
@@ -362,7 +362,7 @@ private:
         Section section{.name = u"stores"_s,
                         .lines = {{.title = Sentence().add(tr("Stores"), Emphasis::Bold)}}};
         if (!stores) {
-            section.rest = {{.name = tr("Stores"), .text = lackText(gaps, tr("stores"))}};
+            section.rest = {{.name = tr("Stores"), .text = unavailableText(gaps, tr("stores"))}};
             return m_stores->setSection(section);
         }
         section.lines.front().actions = {

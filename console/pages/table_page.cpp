@@ -97,14 +97,14 @@ TablePage::~TablePage()
 
 void TablePage::refresh()
 {
-    m_isAskedAgain = m_call.isRunning() || m_retry.isActive();
-    if (!m_isAskedAgain)
+    m_isRefreshPending = m_call.isRunning() || m_retry.isActive();
+    if (!m_isRefreshPending)
         reload();
 }
 
 void TablePage::refreshIfAsked()
 {
-    if (std::exchange(m_isAskedAgain, false))
+    if (std::exchange(m_isRefreshPending, false))
         refresh();
 }
 
@@ -138,7 +138,7 @@ void TablePage::fetchAgain(int rows)
     if (m_model->rowCount() == 0)
         m_model->beginLoading();
     m_isFurther = false;
-    m_isAskedAgain = false;
+    m_isRefreshPending = false;
     m_rowsWanted = rows;
     m_model->dropCollected();
     fetchRelated();
@@ -196,7 +196,7 @@ void TablePage::fail(const client::ApiError &error)
         (error.isServerAway() && error.codeName.isEmpty()) || error.status == 401;
     const std::chrono::seconds timeout(error.error.retryAfterSeconds);
     if (timeout.count() > 0 && !isReportedElsewhere && !m_session.offlineSince()) {
-        m_isAskedAgain = true;
+        m_isRefreshPending = true;
         m_retry.start(timeout * ++m_refusals);
     }
     if (m_model->rowCount() > 0 && !isReportedElsewhere && problem != m_lastProblem)

@@ -144,7 +144,7 @@ private:
     int m_rowsWanted = 0;
     /// Delays the next attempt after a response with Retry-After.
     QTimer m_retry;
-    bool m_isAskedAgain = false;
+    bool m_isRefreshPending = false;
     /// Last reported error. It is not reported again until a call succeeds.
     QString m_lastProblem;
     /// The number of consecutive responses with Retry-After.

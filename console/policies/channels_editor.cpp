@@ -93,7 +93,7 @@ void ChannelsEditor::removeLine(QWidget *widget)
 
 void ChannelsEditor::setValue(const QStringList &channels)
 {
-    m_given = channels;
+    m_original = channels;
     while (!m_lines.empty())
         removeLine(m_lines.back().widget);
     m_people->setValue(channels);
@@ -114,8 +114,9 @@ QStringList ChannelsEditor::value() const
     channels.removeDuplicates();
     // If the channels are the same, keep their original order. Reordering them would look like a
     // change in the audit trail.
-    return std::is_permutation(channels.begin(), channels.end(), m_given.begin(), m_given.end())
-               ? m_given
+    return std::is_permutation(channels.begin(), channels.end(), m_original.begin(),
+                               m_original.end())
+               ? m_original
                : channels;
 }
 

@@ -48,7 +48,7 @@ private:
     QVBoxLayout *m_column;
     std::vector<Line> m_lines;
     /// The channels that were passed to `setValue`.
-    QStringList m_given;
+    QStringList m_original;
 };
 
 } // namespace sb::console

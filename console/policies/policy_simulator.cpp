@@ -97,13 +97,13 @@ PolicySimulator::PolicySimulator(Session &session, NameDirectory &names, QWidget
     connect(m_secret, &SecretPicker::secretChosen, this, &PolicySimulator::fillFrom);
     connect(m_secret, &QLineEdit::textChanged, this, &PolicySimulator::forgetResult);
     connect(m_secret, &QLineEdit::textEdited, this, [this] {
-        if (std::exchange(m_isPlaceOfName, false))
+        if (std::exchange(m_isPlaceFromName, false))
             m_place.fill({.provider = m_place.provider()});
     });
     connect(m_action, &QComboBox::currentIndexChanged, this, &PolicySimulator::forgetResult);
     connect(&m_place, &PlaceFields::changed, place, sumUp);
     connect(&m_place, &PlaceFields::typed, this, [this, sumUp] {
-        m_isPlaceOfName = false;
+        m_isPlaceFromName = false;
         sumUp();
         forgetResult();
     });
@@ -130,7 +130,7 @@ void PolicySimulator::fillFrom(const api::DiscoveredSecret &secret)
         testedPlace(secret.providerType, secret.clusterName, mountOf(secret));
     place.project = secret.projectId ? core::toText(*secret.projectId) : QString();
     place.environment = secret.environment.value_or(QString());
-    m_isPlaceOfName = true;
+    m_isPlaceFromName = true;
     m_place.forgetTyped();
     m_place.fill(place);
     // The suggestion can arrive after the user has started the test, so run it again.
@@ -145,7 +145,7 @@ void PolicySimulator::send()
     const QString name = m_secret->text().trimmed();
     if (name.isEmpty())
         return showFault(u"/target_secret_ref"_s, tr("Enter a secret path."));
-    if (m_isPlaceOfName || (m_place.hasPlace() && api::isPlainPath(name)))
+    if (m_isPlaceFromName || (m_place.hasPlace() && api::isPlainPath(name)))
         return simulate();
     m_session.apis().inventory.resolveName(name, call(), [this, name](const auto &secret) {
         if (secret)
@@ -165,7 +165,7 @@ void PolicySimulator::takeResolved(const api::Location &where)
         return;
     }
     m_secret->setText(where.effectiveRef);
-    m_isPlaceOfName = true;
+    m_isPlaceFromName = true;
     PlaceFields::Place place =
         testedPlace(where.providerType, where.clusterName.value_or(QString()),
                     where.kvMount.value_or(QString()));

@@ -46,7 +46,7 @@ private:
     PlaceFields m_place;
     /// True if the place was derived from the secret's name, so it must be reset when the name is
     /// edited.
-    bool m_isPlaceOfName = false;
+    bool m_isPlaceFromName = false;
     Banner *m_verdict;
     FactList *m_facts;
     Card *m_tried;

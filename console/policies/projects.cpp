@@ -128,7 +128,7 @@ ListRow projectRow(const Project &project)
 
 /// True if the environment's name implies the stage, as `eu-staging` does but `pre-staging`
 /// doesn't.
-bool namesStage(const QString &name, const QString &stage)
+bool nameImpliesStage(const QString &name, const QString &stage)
 {
     if (stage == api::toName(api::EnvironmentType::Prod))
         return api::endOfProduction(name) > 0;
@@ -343,7 +343,7 @@ QDialog *newEnvironment(Session &session, const Project &project, QWidget *paren
         QObject::connect(name, &QLineEdit::textChanged, stage, [stage](const QString &typed) {
             int at = 0;
             for (int each = 0; each < stage->count(); ++each) {
-                if (namesStage(typed, stage->itemData(each).toString()))
+                if (nameImpliesStage(typed, stage->itemData(each).toString()))
                     at = each;
             }
             stage->setCurrentIndex(at);

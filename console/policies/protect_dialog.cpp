@@ -207,8 +207,8 @@ private:
             m_production->setChecked(api::endOfProduction(chosenValue(*m_folder)) > 0);
         });
         connect(m_production, &QCheckBox::clicked, this, [following] { disconnect(following); });
-        connect(m_production, &QCheckBox::toggled, this, &ProtectDialog::tryInput);
-        connect(m_folder, &QComboBox::editTextChanged, this, &ProtectDialog::tryInput);
+        connect(m_production, &QCheckBox::toggled, this, &ProtectDialog::updatePreview);
+        connect(m_folder, &QComboBox::editTextChanged, this, &ProtectDialog::updatePreview);
     }
 
     void fetchFolders()
@@ -233,7 +233,7 @@ private:
                 }
                 m_folder->setCurrentIndex(m_folder->findText(text));
                 m_folder->setEditText(text);
-                tryInput();
+                updatePreview();
             });
     }
 
@@ -252,8 +252,8 @@ private:
         addLine(u"/approvers"_s, tr("&Who approves"),
                 {m_approvals, makeLabel(TextRole::Muted, tr("of"), this), m_approvers},
                 m_approvers);
-        connect(m_approvals, &QSpinBox::valueChanged, this, &ProtectDialog::tryInput);
-        connect(m_approvers, &ChipField::removed, this, &ProtectDialog::tryInput);
+        connect(m_approvals, &QSpinBox::valueChanged, this, &ProtectDialog::updatePreview);
+        connect(m_approvers, &ChipField::removed, this, &ProtectDialog::updatePreview);
         connect(m_approvers, &ChipField::chosen, this, &ProtectDialog::addApprover);
     }
 
@@ -269,7 +269,7 @@ private:
         chips.removeIf(std::bind_front(&ChipChoice::isSameAs, &choice));
         m_approvers->setChips(chips << choice);
         clearProblem();
-        tryInput();
+        updatePreview();
     }
 
     /// Fetches the users and groups to suggest. If they aren't available, addresses and groups can
@@ -341,7 +341,7 @@ private:
             });
     }
 
-    void tryInput()
+    void updatePreview()
     {
         ProtectionInput input = typed();
         input.dryRun = true;

@@ -441,7 +441,7 @@ RuleEffect RuleDialog::follow(const RuleDraft &draft)
     const NameOf nameOf = std::cref(m_names);
     const auto settings = settingsOf(draft);
     if (m_mayEditWorkflow)
-        sumUp(draft);
+        updateFoldSummaries(draft);
     updateSendText();
     if (!settings || (m_conditions && !m_conditions->problem().isEmpty())) {
         m_outcome->showRule(
@@ -464,7 +464,7 @@ RuleEffect RuleDialog::follow(const RuleDraft &draft)
                          : withHolders(note, nameOf(role), m_names.holdersOf(role).value_or(0));
 }
 
-void RuleDialog::sumUp(const RuleDraft &draft)
+void RuleDialog::updateFoldSummaries(const RuleDraft &draft)
 {
     Sentence reason(!draft.justificationPattern.isEmpty() ? tr("Ticket required")
                     : draft.requireJustification          ? tr("Reason required")

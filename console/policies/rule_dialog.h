@@ -59,7 +59,7 @@ private:
     /// Updates everything that can be derived from the input without calling the server. Returns
     /// the note to show about the rule.
     RuleEffect follow(const RuleDraft &draft);
-    void sumUp(const RuleDraft &draft);
+    void updateFoldSummaries(const RuleDraft &draft);
     void updateSendText();
     void askForChannels();
     void tickUsualChannels();

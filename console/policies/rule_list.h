@@ -54,17 +54,17 @@ class CostlyLoad
 {
 public:
     /// Makes a reload due immediately. Call this when the page is opened, or on F5.
-    void demand() { m_rest = {}; }
+    void demand() { m_cooldown = {}; }
 
     /// Makes a reload due early, but only if the events could affect the rules.
     void follow(const ReceivedEvents &events);
 
-    [[nodiscard]] bool isDue() const { return m_rest.hasExpired(); }
+    [[nodiscard]] bool isDue() const { return m_cooldown.hasExpired(); }
 
-    void noteLoad() { m_rest.setRemainingTime(std::chrono::minutes(5)); }
+    void noteLoad() { m_cooldown.setRemainingTime(std::chrono::minutes(5)); }
 
 private:
-    QDeadlineTimer m_rest;
+    QDeadlineTimer m_cooldown;
 };
 
 /// Returns the dialog that moves the rule at index `from`. It initially suggests the position

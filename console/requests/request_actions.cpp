@@ -41,7 +41,7 @@ namespace {
 
 const QString subjectOfSeveral = u"several"_s;
 
-QString whatWithdrawingDoes(const api::AccessRequest &request)
+QString withdrawalEffectText(const api::AccessRequest &request)
 {
     if (isInSetOfChanges(request))
         return request.isPending()
@@ -468,7 +468,7 @@ void RequestActions::withdraw(const api::AccessRequest &request)
     auto *dialog = new ConfirmDialog(
         {.title =
              isInSetOfChanges(request) ? tr("Withdraw this set?") : tr("Withdraw this request?"),
-         .what = whatWithdrawingDoes(request).arg(oneLine(request.shownName().left(400))),
+         .what = withdrawalEffectText(request).arg(oneLine(request.shownName().left(400))),
          .action = isInSetOfChanges(request) ? tr("&Withdraw set") : tr("&Withdraw request")},
         action, m_page.window());
     dialog->setAttribute(Qt::WA_DeleteOnClose);
@@ -517,18 +517,18 @@ void RequestActions::showSentSeveral(const std::vector<api::AccessRequest> &requ
     showSent(requests.back());
     showAndFollow(requests, noticeOfSubmissions);
     for (const api::AccessRequest &request : requests)
-        warnOfShownValue(request);
+        warnOfValueInReason(request);
 }
 
 void RequestActions::showSent(const api::AccessRequest &request)
 {
     Q_EMIT sent(request);
     showAndFollow(request, submissionNotice(request));
-    warnOfShownValue(request);
+    warnOfValueInReason(request);
     Q_EMIT changed();
 }
 
-void RequestActions::warnOfShownValue(const api::AccessRequest &request)
+void RequestActions::warnOfValueInReason(const api::AccessRequest &request)
 {
     const QString code = u"value_in_justification"_s;
     if (request.warnings.contains(code))

@@ -103,7 +103,7 @@ private:
     void showAndFollow(const api::AccessRequest &request, const QString &text);
     /// Warns that the reason contains a value. Only the response to a submission has this warning,
     /// so the notice stays until the user closes it.
-    void warnOfShownValue(const api::AccessRequest &request);
+    void warnOfValueInReason(const api::AccessRequest &request);
     void showNoticeForSeveral();
     void showProgress(const api::AccessRequest &before, const api::AccessRequest &now);
     void showSent(const api::AccessRequest &request);

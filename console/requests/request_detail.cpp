@@ -232,8 +232,8 @@ void RequestDetail::refresh()
 {
     // Holding an arrow key selects many requests in quick succession, so wait for the running call.
     // Only a slow one is abandoned.
-    m_isAskedAgain = m_get.isRunning() && (m_fetched == m_request.id || !m_isFetchSlow);
-    if (!m_isAskedAgain && !m_request.id.isNull() && m_session.isSignedIn())
+    m_isRefreshPending = m_get.isRunning() && (m_fetched == m_request.id || !m_isFetchSlow);
+    if (!m_isRefreshPending && !m_request.id.isNull() && m_session.isSignedIn())
         fetch();
 }
 
@@ -254,7 +254,7 @@ void RequestDetail::fetch()
         if (response && response->id == m_request.id && lacksApprovers(*response) &&
             !m_details->isChecked())
             m_policy->fetch(m_request.id);
-        if (std::exchange(m_isAskedAgain, false))
+        if (std::exchange(m_isRefreshPending, false))
             return refresh();
         if (response || m_fetched != m_request.id || response.error().status == 401 ||
             response.error().kind == client::ApiError::Kind::Cancelled)
@@ -338,7 +338,7 @@ void RequestDetail::take(const api::AccessRequest &request)
 
 void RequestDetail::clear()
 {
-    m_isAskedAgain = false;
+    m_isRefreshPending = false;
     m_timelineCall.cancel();
     m_membersCall.cancel();
     m_members.clear();

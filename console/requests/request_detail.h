@@ -126,7 +126,7 @@ private:
     client::CallSlot m_timelineCall{this};
     ChangeFollower m_changes{m_session, m_get, [this] { refresh(); }};
     /// A refresh was requested during a call, whose reply may be older than the change.
-    bool m_isAskedAgain = false;
+    bool m_isRefreshPending = false;
     /// Delays the next refresh while an agent is still looking up the secret's keys.
     QTimer m_keysPause;
     /// The error from loading the request.

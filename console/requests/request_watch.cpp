@@ -12,7 +12,7 @@ namespace {
 /// Limit the number of followed requests, because without events each refresh fetches all of them.
 constexpr std::size_t maxFollowed = 50;
 
-bool hasMoved(const api::AccessRequest &before, const api::AccessRequest &now)
+bool hasProgressed(const api::AccessRequest &before, const api::AccessRequest &now)
 {
     return before.status.text() != now.status.text() || before.approveCount != now.approveCount ||
            before.isReadyToReveal() != now.isReadyToReveal() ||
@@ -105,7 +105,7 @@ void RequestWatch::take(const QUuid &id, const client::ApiResult<api::AccessRequ
     const api::AccessRequest before = std::exchange(followed->known, *response);
     if (!isGoingOn(*response))
         m_followed.erase(followed);
-    if (hasMoved(before, *response))
+    if (hasProgressed(before, *response))
         Q_EMIT changed(before, *response);
 }
 

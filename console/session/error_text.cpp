@@ -116,7 +116,7 @@ QString missingPermissionText(const ApiError &error)
 
 /// Returns the message for a server that didn't respond. The client's message starts with the
 /// call's method and URL, which are usually removed.
-QString silenceText(const ApiError &error)
+QString noResponseText(const ApiError &error)
 {
     static const QRegularExpression call(u"^[A-Z]+ \\S+: "_s);
     if (error.error.message.contains(" through the proxy "_L1))
@@ -153,7 +153,7 @@ QString problemText(const ApiError &error)
     switch (error.kind) {
     case ApiError::Kind::Unreachable:
         return error.refusedCertificate.isEmpty()
-                   ? silenceText(error)
+                   ? noResponseText(error)
                    : tr("The server's certificate is not trusted. %1").arg(serverMessageOf(error));
     case ApiError::Kind::Refused:
         return refusalText(error);

@@ -15,7 +15,7 @@ const QString secretsView = u"audit/secrets-of-searches"_s;
 
 /// An end time with this value marks a relative period. The start is then a number of seconds
 /// before now.
-constexpr qint64 countedBack = std::numeric_limits<qint64>::max();
+constexpr qint64 relativePeriodMarker = std::numeric_limits<qint64>::max();
 
 /// The smallest number represents a missing time.
 qint64 toNumber(const std::optional<core::Timestamp> &time)
@@ -48,7 +48,7 @@ std::map<QString, client::AuditFilter> SavedSearches::all() const
             since >> until;
         if (in.status() != QDataStream::Ok)
             break;
-        if (until == countedBack) {
+        if (until == relativePeriodMarker) {
             filter.lastSeconds = since;
         } else {
             filter.since = toTime(since);
@@ -84,7 +84,7 @@ void SavedSearches::write(const std::map<QString, client::AuditFilter> &searches
         secrets.insert(name, {filter.secretId, filter.secretName});
         out << name << filter.actor << filter.action << filter.resource << filter.correlationId;
         if (filter.lastSeconds > 0)
-            out << qint64{filter.lastSeconds} << countedBack;
+            out << qint64{filter.lastSeconds} << relativePeriodMarker;
         else
             out << toNumber(filter.since) << toNumber(filter.until);
     }

@@ -29,7 +29,7 @@ bool isBroker(const client::ApiResult<api::SignedInUser> &response)
     return response || (!response.error().codeName.isEmpty() && response.error().status != 404);
 }
 
-ApiError strangerAt(const QUrl &server, int status)
+ApiError notABrokerError(const QUrl &server, int status)
 {
     return ApiError::malformed(
         tr("%1 is not a Secret Broker server.").arg(server.toDisplayString()), status);
@@ -48,16 +48,17 @@ void findServer(const ConnectionProfile &profile, bool hasScheme, QObject *conte
         return callback(
             client::apiFailure({.kind = ApiError::Kind::Refused, .error = settings.error()}));
     auto *probe = new Probe(*settings, tried.server, context);
-    const auto decide = [=, callback = std::move(callback)](
-                            const client::ApiResult<api::SignedInUser> &response) {
-        if (isBroker(response))
-            return callback(tried.server);
-        if (tried.server != profile.server)
-            return findServer(profile, true, context, callback);
-        const ApiError &error = response.error();
-        const bool isStranger = error.kind == ApiError::Kind::Malformed && error.status < 300;
-        callback(client::apiFailure(isStranger ? strangerAt(tried.server, error.status) : error));
-    };
+    const auto decide =
+        [=, callback = std::move(callback)](const client::ApiResult<api::SignedInUser> &response) {
+            if (isBroker(response))
+                return callback(tried.server);
+            if (tried.server != profile.server)
+                return findServer(profile, true, context, callback);
+            const ApiError &error = response.error();
+            const bool isStranger = error.kind == ApiError::Kind::Malformed && error.status < 300;
+            callback(client::apiFailure(isStranger ? notABrokerError(tried.server, error.status)
+                                                   : error));
+        };
     // The proxy lookup may use the network and must not block the window.
     client::lookUpProxies(tried.server, context, [=] { probe->apis.users.me(context, decide); });
 }

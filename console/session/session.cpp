@@ -127,7 +127,7 @@ bool Session::connectTo(const ConnectionProfile &profile)
     m_live.stop();
     m_profile = profile;
     m_reportedCertificate.clear();
-    m_question.cancel();
+    m_pingCall.cancel();
     if (m_apis)
         m_apis->http.giveUpAll();
     m_apis = std::make_unique<BrokerApis>(*settings, profile.server);
@@ -290,8 +290,8 @@ void Session::observe(const client::CallReport &report)
         // going offline.
         if (error->codeName.isEmpty())
             goOffline(*error);
-        else if (!m_question.isRunning())
-            askWhetherItIsThere();
+        else if (!m_pingCall.isRunning())
+            pingServer();
         return;
     }
     if (m_offlineSince)
@@ -371,15 +371,15 @@ void Session::probe()
 {
     if (!isSignedIn() || !m_offlineSince)
         return;
-    askWhetherItIsThere();
+    pingServer();
 }
 
-void Session::askWhetherItIsThere()
+void Session::pingServer()
 {
     // Success is handled in observe(), which receives the reports of all calls.
-    QObject *context = m_question.start();
+    QObject *context = m_pingCall.start();
     auto callback =
-        m_question.ending<api::SignedInUser>([this](const ApiResult<api::SignedInUser> &response) {
+        m_pingCall.ending<api::SignedInUser>([this](const ApiResult<api::SignedInUser> &response) {
             if (!response && response.error().isServerAway() && isSignedIn())
                 goOffline(response.error());
         });

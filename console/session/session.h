@@ -162,7 +162,7 @@ private:
     void probe();
     /// Checks whether the server is reachable with the smallest possible call, which only needs the
     /// server and its database.
-    void askWhetherItIsThere();
+    void pingServer();
 
     State m_state = State::SignedOut;
     /// State to restore when a login fails.
@@ -185,7 +185,7 @@ private:
     /// server as back, because the next call may fail again.
     QTimer m_settle;
     QTimer m_permissionCheck;
-    client::CallSlot m_question{this};
+    client::CallSlot m_pingCall{this};
     QPointer<QObject> m_endingCall;
     LiveUpdates m_live{m_random, this};
     ProofQueue m_proofs;

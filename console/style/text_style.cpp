@@ -19,7 +19,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// True when the text may contain characters of a right-to-left script.
-bool runsLeft(const QString &text)
+bool mayBeRightToLeft(const QString &text)
 {
     constexpr char16_t firstOfThem = 0x0590;
     if (std::all_of(text.begin(), text.end(),
@@ -89,7 +89,7 @@ template <typename Pass> char32_t nextTo(const QString &text, qsizetype at, int 
 
 /// True if the position is between letters that would otherwise be joined. This is the condition in
 /// RFC 5892, A.1.
-bool partsLetters(const QString &text, qsizetype at)
+bool separatesJoiningLetters(const QString &text, qsizetype at)
 {
     const auto isMark = [](char32_t character) {
         return QChar::joiningType(character) == QChar::Joining_Transparent;
@@ -101,7 +101,7 @@ bool partsLetters(const QString &text, qsizetype at)
 }
 
 /// True when the invisible character changes how its neighbours are displayed.
-bool isOfUse(const QString &text, qsizetype at, char32_t character)
+bool affectsRendering(const QString &text, qsizetype at, char32_t character)
 {
     constexpr char32_t nonJoiner = 0x200c;
     constexpr char32_t joiner = 0x200d;
@@ -124,7 +124,7 @@ bool isOfUse(const QString &text, qsizetype at, char32_t character)
     // In Indic scripts, the character after a virama decides whether consonants are joined.
     const auto isVirama = [](char32_t each) { return QChar::combiningClass(each) == virama; };
     if (character == nonJoiner)
-        return (isVirama(before) && QChar::isLetter(behind)) || partsLetters(text, at);
+        return (isVirama(before) && QChar::isLetter(behind)) || separatesJoiningLetters(text, at);
     if (isVirama(before) || isVirama(behind))
         return true;
     const auto isColour = [](char32_t each) {
@@ -245,7 +245,7 @@ bool isHidden(const QString &text, qsizetype at)
     const bool isUnseen = category == QChar::Other_Control ||
                           (category == QChar::Other_Format && !isAmong(signs, character)) ||
                           isAmong(blanks, character);
-    return isUnseen && !isOfUse(text, at, character);
+    return isUnseen && !affectsRendering(text, at, character);
 }
 
 QString unhidden(const QString &text)
@@ -268,7 +268,7 @@ QString oneLine(const QString &text)
     }
     // Wrap right-to-left text in isolate marks. They keep a path's segments in order, so that `a/b`
     // and `b/a` look different.
-    return runsLeft(line) ? QChar(0x2066) + line + QChar(0x2069) : line;
+    return mayBeRightToLeft(line) ? QChar(0x2066) + line + QChar(0x2069) : line;
 }
 
 } // namespace sb::console

@@ -19,9 +19,9 @@ namespace {
 constexpr int rowsAtOnce = 100;
 /// Number of rows that a filter fetches per call, and in total before the user must confirm.
 constexpr int searchedAtOnce = 1000;
-constexpr int searchedByItself = 5000;
+constexpr int autoSearchLimit = 5000;
 constexpr std::chrono::milliseconds typingPause(250);
-constexpr std::chrono::milliseconds askedAgain(500);
+constexpr std::chrono::milliseconds searchRetryDelay(500);
 
 } // namespace
 
@@ -68,7 +68,7 @@ TablePanel::TablePanel(TableModel &model, const QString &name, QWidget *parent)
     // Update the count again, because the filter removes a row before the source model does.
     connect(&m_model, &QAbstractItemModel::rowsRemoved, this, &TablePanel::updateCount);
     connect(m_filter, &TableFilterModel::filtersChanged, this, [this] {
-        m_searchLimit = m_model.rowCount() + searchedByItself;
+        m_searchLimit = m_model.rowCount() + autoSearchLimit;
         update();
         m_searchPause.start(typingPause);
     });
@@ -335,13 +335,13 @@ void TablePanel::searchOn()
         return;
     // Ask again after a pause, because the receiver ignores the signal while another call is
     // running.
-    m_searchPause.start(askedAgain);
+    m_searchPause.start(searchRetryDelay);
     Q_EMIT moreWanted(searchedAtOnce);
 }
 
 void TablePanel::searchFurther()
 {
-    m_searchLimit = m_model.rowCount() + searchedByItself;
+    m_searchLimit = m_model.rowCount() + autoSearchLimit;
     update();
     // Always fetches, even after an error or when the view is full.
     Q_EMIT moreWanted(searchedAtOnce);

@@ -189,7 +189,7 @@ void TableView::setTable(TableFilterModel &model)
     setSortingEnabled(true);
     applyFirstLayout();
     m_isRestoring = false;
-    connect(&model, &TableFilterModel::rowsChanged, this, &TableView::noticeLoss);
+    connect(&model, &TableFilterModel::rowsChanged, this, &TableView::reportLostSelection);
     connect(&model, &TableFilterModel::rowsChanged, this, &TableView::followTexts);
     connect(&model, &QAbstractItemModel::dataChanged, this, &TableView::followTexts);
     // headerDataChanged means that a column filter changed, which is part of the layout.
@@ -624,7 +624,7 @@ void TableView::showEvent(QShowEvent *event)
     m_fitter->fitSoon();
 }
 
-void TableView::noticeLoss()
+void TableView::reportLostSelection()
 {
     // Report it if a filter has hidden the selected row and no other row is selected.
     if (!m_hasCurrent || currentIndex().isValid())

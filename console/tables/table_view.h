@@ -109,7 +109,7 @@ private:
     void applyFirstLayout();
     void checkForEnd();
     void addFilters(QMenu &menu, int column);
-    void noticeLoss();
+    void reportLostSelection();
     void followTexts();
     /// Sets the heights of the displayed rows near `row`. Measuring all rows would freeze the
     /// window.

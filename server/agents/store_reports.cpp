@@ -41,7 +41,7 @@ std::vector<AuditEvent> prepareStore(storage::Transaction &tx, domain::StoreLink
 /// so normally we only record the report, and an administrator must confirm it. If nothing has used
 /// or referred to the mount yet, we correct it without confirmation, even though a scoped grant
 /// without `kv_mount` follows the default to the new mount.
-AuditEvent takeOtherMount(storage::Transaction &tx, const api::Store &store)
+AuditEvent handleChangedMount(storage::Transaction &tx, const api::Store &store)
 {
     if (!storage::stores::mayCorrectMount(tx, store.id, store.reportedMount))
         return storeEvent(
@@ -112,7 +112,7 @@ std::vector<AuditEvent> takeReportedStores(storage::Transaction &tx, const QUuid
     for (AuditEvent &event : acceptFirstMounts(tx))
         events.push_back(std::move(event));
     for (const api::Store &store : storage::stores::listOtherMountsOf(tx, agentId))
-        events.push_back(takeOtherMount(tx, store));
+        events.push_back(handleChangedMount(tx, store));
     return events;
 }
 

@@ -57,7 +57,7 @@ bool affectsSomeoneElse(const WrittenRow &row)
 /// Returns whether a user changed someone else's access. This excludes routine events: agents
 /// renewing their own secrets, logins that link or update the user's own account, and roles that
 /// come from identity provider groups, where the actor isn't a user.
-bool changesAccessByHand(const WrittenRow &row)
+bool isManualAccessChange(const WrittenRow &row)
 {
     return row.status == AuditStatus::Success && row.actor.startsWith("user:"_L1) &&
            accessActions.contains(row.action) && affectsSomeoneElse(row);
@@ -75,7 +75,7 @@ AuditMetrics::AuditMetrics(metrics::Metrics &metrics) : m_metrics(metrics)
 void AuditMetrics::written(const WrittenRow &row)
 {
     m_metrics.countAuditEvent(row.action, api::toName(row.status));
-    if (changesAccessByHand(row))
+    if (isManualAccessChange(row))
         m_metrics.countAccessChanges(row.action, 1);
     if (const char *outcome = wrapOutcome(row))
         m_metrics.countWrap(outcome);

@@ -87,7 +87,7 @@ QString labelOfMember(const QString &member)
 
 /// Returns whether the member contains the ID of one of our objects. Other members may contain
 /// strings that merely look like one.
-bool holdsOurId(const QString &member)
+bool containsOwnId(const QString &member)
 {
     static const QStringList foreign{u"client_id"_s,   u"external_id"_s, u"owner_team_id"_s,
                                      u"pipeline_id"_s, u"run_id"_s,      u"terraform_run_id"_s};
@@ -109,7 +109,7 @@ QString wordsOfText(const QString &member, const QString &text, const NamedObjec
     if (member == "permissions"_L1)
         return withDoubledBraces(model::abilityOf(text));
     const auto id = core::uuidFromText(text);
-    if (!id || !holdsOurId(member))
+    if (!id || !containsOwnId(member))
         return withDoubledBraces(text);
     // Show a short ID for unknown objects, and for those that belong to a request. The latter are
     // named after their secret, which many requests share.

@@ -107,7 +107,7 @@ std::optional<ValueExposure> supplierOfKey(const PastRequest &change, const QStr
 }
 
 /// Like `supplierOfKey`, but also handles a key that is part of a whole-secret value.
-std::optional<ValueExposure> supplierAround(const PastRequest &change, const QString &key)
+std::optional<ValueExposure> supplierOfKeyOrWhole(const PastRequest &change, const QString &key)
 {
     return supplierOfKey(change, change.isWhole ? api::valueKey.toString() : key);
 }
@@ -139,7 +139,7 @@ public:
             if (request)
                 takeRequest(*request);
             else if (moment.second == Kind::Report)
-                takeVersion(secret.version);
+                recordVersion(secret.version);
             else
                 m_stages.push_back({.doubt = doubts::outside});
         }
@@ -208,7 +208,7 @@ public:
 private:
     /// Records an observed version. A version that no request produced counts as an outside change,
     /// even if the secret isn't monitored.
-    void takeVersion(const QString &version)
+    void recordVersion(const QString &version)
     {
         if (version.isEmpty())
             return;
@@ -228,7 +228,7 @@ private:
         };
         if (!request.isChange && std::ranges::any_of(m_changes, overlaps))
             return;
-        takeVersion(request.versionFound);
+        recordVersion(request.versionFound);
         if (request.isChange) {
             // If the change is in doubt, keep the previous version, because we can't tell who wrote
             // a different one.
@@ -328,7 +328,7 @@ private:
                     .doubt = earlier.back().doubt};
         const bool isCompared =
             unchanged && !change.mayHaveFoundNothing && !foundValue(stage, earlier).isLost;
-        if (!isCompared && supplierAround(change, key))
+        if (!isCompared && supplierOfKeyOrWhole(change, key))
             return {.oldest = earlier.back().oldest, .stage = stage, .doubt = doubts::notCompared};
         return {.oldest = stage, .stage = stage};
     }
@@ -381,7 +381,7 @@ std::optional<QUuid> openChangeFor(const api::KnownValue &row, const SecretPast 
         if (!change.isChange || !change.isOpen || change.undoesId ||
             !(row.allKeys ? change.isWhole : touchesKey(change, row.key)))
             continue;
-        const auto supplier = supplierAround(change, row.key);
+        const auto supplier = supplierOfKeyOrWhole(change, row.key);
         if (!supplier || supplier->userId != row.userId)
             return change.id;
     }

@@ -41,7 +41,7 @@ constexpr qint64 maxPasswordLineLength = 4096;
 
 /// Returns whether the settings themselves caused the error, so that a restart cannot help. Other
 /// errors can be temporary, such as an unreachable database.
-bool isRefusedForGood(core::ErrorCode code)
+bool isPermanentFailure(core::ErrorCode code)
 {
     return code == core::ErrorCode::Forbidden || code == core::ErrorCode::InvalidValue ||
            code == core::ErrorCode::NotFound;
@@ -50,7 +50,7 @@ bool isRefusedForGood(core::ErrorCode code)
 /// Starts the application, and keeps retrying while Vault rejects the secret ID. If we exited
 /// instead, each restart would send the ID again and soon lock the role for all servers. Returns
 /// std::nullopt if a signal interrupts the wait.
-std::optional<core::Result<void>> startPatiently(Application &application,
+std::optional<core::Result<void>> startWithRetry(Application &application,
                                                  const process::ProcessSignals &signals_,
                                                  process::ServiceNotifier &notifier)
 {
@@ -203,7 +203,7 @@ int runServe(const CommandLine &line)
     process::blockReloadSignal();
     process::ReloadSignal reload;
     Application application(std::move(*config));
-    const auto started = startPatiently(application, signals_, notifier);
+    const auto started = startWithRetry(application, signals_, notifier);
     if (!started)
         return exit_codes::done;
     if (!*started) {
@@ -213,7 +213,7 @@ int runServe(const CommandLine &line)
         printError(error.internal.isEmpty()
                        ? error.message
                        : error.message.section(u'.', 0, 0) + u": "_s + error.internal);
-        return isRefusedForGood(error.code) ? exit_codes::refused : exit_codes::failed;
+        return isPermanentFailure(error.code) ? exit_codes::refused : exit_codes::failed;
     }
     QObject::connect(&signals_, &process::ProcessSignals::stopRequested, &application,
                      &Application::stop);

@@ -22,7 +22,7 @@ namespace {
 
 constexpr qint64 toleratedSkewSeconds = 5;
 constexpr std::chrono::seconds toleratedCommitWait(5);
-constexpr quint16 firstFreePort = 1024;
+constexpr quint16 firstUnprivilegedPort = 1024;
 
 bool checkSchema(CheckReport &report, const storage::Database &database, MissingMigrations missing)
 {
@@ -205,7 +205,7 @@ void reportListener(CheckReport &report, const process::ListenAddress &address,
         report.good(u"listener"_s, place + u" is free"_s);
         return;
     }
-    if (*refusal == QAbstractSocket::SocketAccessError && address.port < firstFreePort) {
+    if (*refusal == QAbstractSocket::SocketAccessError && address.port < firstUnprivilegedPort) {
         if (service && service->mayTakeLowPorts)
             report.good(u"listener"_s,
                         place + u" uses a port below 1024, which the service unit allows"_s);

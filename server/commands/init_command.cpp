@@ -43,7 +43,7 @@ const QString startOfTrial =
     u"To start an existing trial, run: systemctl enable --now sb-server sb-agent"_s;
 /// Advice for when a trial finds existing data. That data may be in production use, and ending a
 /// trial would delete it.
-const QString besideEarlierData =
+const QString existingDataAdvice =
     u"If that server is in use, run the trial on another machine. If it is an earlier "
     u"trial,\nfollow “Ending the trial” in docs/install.md to delete its data."_s;
 
@@ -77,7 +77,7 @@ Result<QByteArray> contentBefore(const CommandLine &line)
         return failure(ErrorCode::Conflict,
                        path + u" already contains settings. "_s +
                            (line.trialEmail.isEmpty() ? u"Move or rename it first."_s
-                                                      : besideEarlierData + u'\n' + startOfTrial));
+                                                      : existingDataAdvice + u'\n' + startOfTrial));
     if (!content.isEmpty() && !content.endsWith('\n'))
         content += '\n';
     return content;
@@ -205,7 +205,7 @@ Result<void> checkCluster(const QString &maintenanceUrl, const CommandLine &line
             return failure(ErrorCode::Conflict,
                            u"The database “%1” is left over from an interrupted trial and may "
                            u"still contain its accounts. Nothing was changed.\n%2"_s.arg(
-                               line.databaseName, besideEarlierData));
+                               line.databaseName, existingDataAdvice));
         print(u"Resuming an interrupted run."_s);
         return {};
     }
@@ -215,7 +215,7 @@ Result<void> checkCluster(const QString &maintenanceUrl, const CommandLine &line
         return failure(
             ErrorCode::Conflict,
             u"The database “%1” or the role “%2” already exists. Nothing was changed.\n%3"_s.arg(
-                line.databaseName, line.appRole, besideEarlierData));
+                line.databaseName, line.appRole, existingDataAdvice));
     if (line.takesOver || !storage::hasRole(maintenance, line.appRole))
         return {};
     return failure(ErrorCode::Conflict, uR"(The role “%1” already exists. Nothing was changed.

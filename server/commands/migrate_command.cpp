@@ -19,7 +19,7 @@ const QString applicationName = QStringLiteral("sb-server migrate");
 
 /// Grants privileges to `named` and to all roles that servers already use. Without this, only the
 /// owner has access to new tables.
-void giveRights(const Migrator &migrator, const QString &named)
+void grantPrivileges(const Migrator &migrator, const QString &named)
 {
     if (named.isEmpty() && !migrator.mayMigrate())
         return;
@@ -130,7 +130,7 @@ int migrateDatabase(const QString &url, const QString &appRole)
     for (const QString &note : applied > 0 ? agentsThatLostStores(database) : QStringList())
         print(note);
     finishRestore(database);
-    giveRights(migrator, appRole);
+    grantPrivileges(migrator, appRole);
     return exit_codes::done;
 }
 

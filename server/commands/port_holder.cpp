@@ -38,7 +38,7 @@ QSet<QByteArray> listenersOn(quint16 port)
     return sockets;
 }
 
-bool holdsOne(const QString &process, const QSet<QByteArray> &sockets)
+bool ownsAnySocket(const QString &process, const QSet<QByteArray> &sockets)
 {
     const QDir open(u"/proc/%1/fd"_s.arg(process));
     for (const QString &name : open.entryList(QDir::System | QDir::Files | QDir::NoDotAndDotDot)) {
@@ -61,7 +61,7 @@ std::optional<PortHolder> holderOf(quint16 port)
     for (const QString &process : QDir(u"/proc"_s).entryList(QDir::Dirs | QDir::NoDotAndDotDot)) {
         bool isProcess = false;
         const qint64 pid = process.toLongLong(&isProcess);
-        if (!isProcess || !holdsOne(process, sockets))
+        if (!isProcess || !ownsAnySocket(process, sockets))
             continue;
         QFile name(u"/proc/%1/comm"_s.arg(process));
         const bool isRead = name.open(QIODevice::ReadOnly);

@@ -10,7 +10,7 @@ namespace {
 
 /// Returns whether `url` uses plain HTTP to another machine. Plain HTTP is only allowed on the same
 /// machine.
-bool isPlainToOthers(const QUrl &url)
+bool isRemotePlainHttp(const QUrl &url)
 {
     return url.scheme() == "http"_L1 && url.host() != "localhost"_L1 &&
            !QHostAddress(url.host()).isLoopback();
@@ -48,13 +48,14 @@ QStringList refusalsOfProduction(const ServerConfig &config)
     if (config.allowUserIdParameter)
         refusals << u"SB_ALLOW_USER_ID_PARAM=true lets anyone read without logging in. Remove it "
                     u"in production."_s;
-    if (config.kms.backend == KmsBackend::VaultTransit && isPlainToOthers(config.kms.vault.address))
+    if (config.kms.backend == KmsBackend::VaultTransit &&
+        isRemotePlainHttp(config.kms.vault.address))
         refusals << u"SB_KMS_VAULT_ADDR must be an https URL, because the server sends keys to "
                     u"it."_s;
-    if (config.kms.backend == KmsBackend::AwsKms && isPlainToOthers(config.kms.aws.endpoint))
+    if (config.kms.backend == KmsBackend::AwsKms && isRemotePlainHttp(config.kms.aws.endpoint))
         refusals << u"SB_KMS_AWS_ENDPOINT must be an https URL, because the server sends keys to "
                     u"it."_s;
-    if (isPlainToOthers(QUrl(config.providerLogin.client.issuer)))
+    if (isRemotePlainHttp(QUrl(config.providerLogin.client.issuer)))
         refusals << u"SB_OIDC_ISSUER must be an https URL, because the server trusts whatever "
                     u"responds at that address."_s;
     const bool isPlain = !config.tls && !config.tlsTerminated;

@@ -65,7 +65,7 @@ void EventFeed::refresh()
     for (int page = 0; isBehind && page < maxPages; ++page)
         isBehind = readPage();
     if (isFirst || isBehind)
-        beginAnew();
+        resetCache();
     m_refreshed = began;
     m_seenChanges = changes;
 }
@@ -86,7 +86,7 @@ bool EventFeed::readPage()
 
 /// Clears the cache and restarts at the newest position. Clients with an older position are served
 /// by separate reads.
-void EventFeed::beginAnew()
+void EventFeed::resetCache()
 {
     // Read first, so that the cache stays intact if the read fails.
     const EventPosition now = m_unitOfWork.readOnce(storage::audit_stream::horizon);

@@ -59,7 +59,7 @@ private:
 
     void refresh();
     [[nodiscard]] bool readPage();
-    void beginAnew();
+    void resetCache();
 
     const UnitOfWork &m_unitOfWork;
     std::atomic<quint64> m_changes = 1;

@@ -75,7 +75,7 @@ private:
     services::Slot m_place;
     bool m_mustReset;
     bool m_isOpen = false;
-    std::chrono::steady_clock::time_point m_spoke;
+    std::chrono::steady_clock::time_point m_lastSentAt;
 };
 
 EventStream::EventStream(services::EventListener listener, services::Slot place, bool mustReset)
@@ -106,7 +106,7 @@ http::Piece EventStream::next()
     const auto now = std::chrono::steady_clock::now();
     if (!m_isOpen) {
         m_isOpen = true;
-        m_spoke = now;
+        m_lastSentAt = now;
         return {.bytes = opening()};
     }
     const auto events = m_listener.listNew();
@@ -118,11 +118,11 @@ http::Piece EventStream::next()
     for (const services::SharedEvent &event : *events)
         piece.bytes += framed(domain::toText(event->position), event->audit.action,
                               dataOf(*event, m_listener.visibleSecretId(*event)));
-    const auto silence = now - m_spoke;
+    const auto silence = now - m_lastSentAt;
     if (piece.bytes.isEmpty() && silence >= heartbeat)
         piece.bytes = ": heartbeat\n" + positionLine(m_listener.position());
     if (!piece.bytes.isEmpty())
-        m_spoke = now;
+        m_lastSentAt = now;
     else if (!m_listener.isBehind())
         piece.timeout = std::chrono::ceil<std::chrono::milliseconds>(heartbeat - silence);
     return piece;

@@ -86,7 +86,7 @@ storage::WriteRecord withExistence(const api::Job &job, storage::WriteRecord rec
 /// Returns the sanitized outcome that the server stores. A delete only counts as successful if the
 /// agent then saw that the secret was gone, and a restore only if it then saw the version that had
 /// been deleted.
-JobOutcome believedOutcome(const api::Job &job, JobOutcome outcome)
+JobOutcome verifiedOutcome(const api::Job &job, JobOutcome outcome)
 {
     for (QString *text :
          {&outcome.error, &outcome.note, &outcome.versionBefore, &outcome.versionAfter})
@@ -430,7 +430,7 @@ Result<void> JobQueue::complete(const domain::CallContext &call, const QUuid &jo
             if (job.status == JobStatus::Queued && isDatabaseUserRead(job))
                 return claimLost(job, u"job.complete"_s);
             const JobOutcome believed =
-                believedOutcome(job, withDatabaseUserChecked(tx, job, outcome));
+                verifiedOutcome(job, withDatabaseUserChecked(tx, job, outcome));
             const auto may = domain::checkMayComplete(job, call.actor.id, outcome.claimId,
                                                       believed.succeeded ? JobStatus::Succeeded
                                                                          : JobStatus::Failed);

@@ -74,11 +74,11 @@ struct GitopsPolling::Poll
     /// False if the time budget ran out before this observation was polled.
     bool isDone = false;
     /// Skipped because the server seemed unavailable.
-    bool isPassedOver = false;
+    bool isSkipped = false;
     std::optional<domain::RolloutState> state = {};
     QString error = {};
     /// The endpoint was deleted, so no later poll can succeed.
-    bool isHopeless = false;
+    bool isEndpointDeleted = false;
 };
 
 /// Observations of one endpoint.
@@ -119,7 +119,7 @@ int GitopsPolling::pollDue(const domain::CallContext &system) const
         // Observations that are stored first are polled first next time, so store the skipped ones
         // first. Otherwise, a few broken applications would block all the others on their server.
         std::stable_partition(group.polls.begin(), group.polls.end(),
-                              [](const Poll &each) { return each.isPassedOver; });
+                              [](const Poll &each) { return each.isSkipped; });
         for (const Poll &each : group.polls)
             keep([&] { storePoll(system, claimId, each); });
         claimed += static_cast<int>(group.polls.size());
@@ -181,7 +181,7 @@ void GitopsPolling::prepare(Group &group) const
     for (Poll &each : group.polls) {
         each.isDone = true;
         each.error = error;
-        each.isHopeless = isDeleted;
+        each.isEndpointDeleted = isDeleted;
     }
 }
 
@@ -200,7 +200,7 @@ void GitopsPolling::pollGroup(Group &group) const
     for (Poll &each : group.polls) {
         if (faultsInRow == maxFaultsInRow) {
             each.isDone = true;
-            each.isPassedOver = true;
+            each.isSkipped = true;
             each.error = lastFault;
             continue;
         }
@@ -242,8 +242,7 @@ void GitopsPolling::storePoll(const domain::CallContext &system, const QUuid &cl
 {
     const api::GitopsObservation &observation = poll.claimed.observation;
     const domain::RolloutProgress progress = progressOf(observation);
-    PollOutcome outcome{.progress =
-                            poll.isPassedOver ? progress : domain::afterFailedPoll(progress),
+    PollOutcome outcome{.progress = poll.isSkipped ? progress : domain::afterFailedPoll(progress),
                         .error = poll.error};
     if (poll.state) {
         const auto judgement = domain::judgeRollout(*poll.state, progress, observation.executedAt,
@@ -252,7 +251,7 @@ void GitopsPolling::storePoll(const domain::CallContext &system, const QUuid &cl
                    .observedState = gitops::observedStateJson(*poll.state),
                    .progress = judgement.progress,
                    .evidence = judgement.evidence};
-    } else if (poll.isHopeless) {
+    } else if (poll.isEndpointDeleted) {
         outcome.state = PollingState::AppliedUnverified;
     }
     const auto stored =

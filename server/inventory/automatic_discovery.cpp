@@ -26,7 +26,7 @@ constexpr auto oncePerSecret = 1min;
 constexpr int perCallerAndMinute = 60;
 /// The maximum number of inspections that one listing triggers. For any further secrets, the keys
 /// are fetched when a voter opens the request.
-constexpr std::size_t perListing = 60;
+constexpr std::size_t maxInspectionsPerListing = 60;
 /// How long an automatic discovery may stay queued. Its agent may be gone, and a new job can go to
 /// another agent.
 constexpr auto maxWait = 10min;
@@ -173,7 +173,7 @@ std::vector<AuditEvent> askForNewKeys(Transaction &tx, const QUuid &storeId,
             asked->actor = u"system"_s;
             events.push_back(std::move(*asked));
         }
-        if (events.size() == perListing)
+        if (events.size() == maxInspectionsPerListing)
             break;
     }
     return events;

@@ -34,7 +34,7 @@ bool canCover(const domain::Scope &scope)
 
 /// Secret rows only have their store's current name, so for each scope that uses an alias, this
 /// adds a copy with the current name.
-storage::SecretViewer withTodaysNames(Transaction &tx, storage::SecretViewer viewer)
+storage::SecretViewer withCurrentStoreNames(Transaction &tx, storage::SecretViewer viewer)
 {
     const QJsonArray scopes = viewer.scopes;
     QStringList names;
@@ -69,7 +69,7 @@ storage::SecretFilter withRenamedStores(Transaction &tx, storage::SecretFilter f
     return filter;
 }
 
-storage::SecretFilter withNamesRead(Transaction &tx, storage::SecretFilter filter)
+storage::SecretFilter withSecretNamesParsed(Transaction &tx, storage::SecretFilter filter)
 {
     if (filter.words.isEmpty())
         return filter;
@@ -110,7 +110,7 @@ bool isVisibleFolder(Transaction &tx, const domain::Caller &identity,
         return false;
     const auto first = storage::secrets::findFirstBelow(tx, *place.storeId, place.location);
     return first &&
-           storage::secrets::find(tx, withTodaysNames(tx, secretViewerOf(identity)), *first);
+           storage::secrets::find(tx, withCurrentStoreNames(tx, secretViewerOf(identity)), *first);
 }
 
 Result<storage::SecretPage> SecretInventory::list(const domain::CallContext &call,
@@ -123,9 +123,10 @@ Result<storage::SecretPage> SecretInventory::list(const domain::CallContext &cal
         if (page.after && !storage::secrets::exists(tx, *page.after))
             return failure(ErrorCode::InvalidQuery,
                            u"must come from the Link header of an earlier response"_s, u"cursor"_s);
-        const storage::SecretFilter wanted = withNamesRead(tx, withRenamedStores(tx, filter));
+        const storage::SecretFilter wanted =
+            withSecretNamesParsed(tx, withRenamedStores(tx, filter));
         storage::SecretPage secrets =
-            storage::secrets::list(tx, withTodaysNames(tx, viewer), wanted, page);
+            storage::secrets::list(tx, withCurrentStoreNames(tx, viewer), wanted, page);
         describe(tx, secrets.items);
         if (filter.withKeys)
             storage::secrets::addMatchingKeys(tx, secrets.items, wanted.words + wanted.typedWords);
@@ -138,7 +139,7 @@ Result<api::DiscoveredSecret> SecretInventory::get(const domain::CallContext &ca
 {
     const storage::SecretViewer viewer = secretViewerOf(call.actor);
     return m_unitOfWork.read([&](Transaction &tx) -> Result<api::DiscoveredSecret> {
-        auto secret = storage::secrets::find(tx, withTodaysNames(tx, viewer), id);
+        auto secret = storage::secrets::find(tx, withCurrentStoreNames(tx, viewer), id);
         if (!secret)
             return notVisible(u"secret");
         std::vector<storage::ListedSecret> found{std::move(*secret)};
@@ -151,8 +152,8 @@ api::SecretsSummary SecretInventory::summary(const domain::CallContext &call) co
 {
     const storage::SecretViewer viewer = secretViewerOf(call.actor);
     return m_unitOfWork.read([&](Transaction &tx) {
-        api::SecretsSummary counted =
-            storage::secrets::summarise(tx, withTodaysNames(tx, viewer), core::SystemClock().now());
+        api::SecretsSummary counted = storage::secrets::summarise(
+            tx, withCurrentStoreNames(tx, viewer), core::SystemClock().now());
         counted.text = domain::alarmsText(counted);
         counted.watchNote = domain::unwatchedText(
             storage::environments::findUnwatched(tx, domain::scopesOf(call.actor)));

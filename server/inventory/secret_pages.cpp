@@ -33,7 +33,7 @@ namespace {
 
 /// Stores allow some names that requests don't. Returns the rule that this name breaks, or an empty
 /// string.
-QString ruleAgainstName(const api::Location &where)
+QString violatedNameRule(const api::Location &where)
 {
     // Third-party agents may list store types that requests don't support at all.
     if (!api::findProviderType(where.providerType))
@@ -164,7 +164,7 @@ Result<SecretDetails> detailsOf(Transaction &tx, const domain::Caller &caller, c
             api::validateNameToChange(place.location.providerType, place.location.effectiveRef);
         !fault.isEmpty())
         details.changeApprovalText = u"Not applicable. "_s + fault;
-    if (const QString rule = ruleAgainstName(place.location); !rule.isEmpty()) {
+    if (const QString rule = violatedNameRule(place.location); !rule.isEmpty()) {
         details.changeApprovalText = details.readApprovalText =
             u"Not applicable. This secret's name cannot be used in a request. "_s + rule;
         details.mayRequest = false;

@@ -49,12 +49,12 @@ const QString placesOfViewer = uR"(
               AND (g.kv_mount IS NULL OR t.kv_mount IS NULL OR g.kv_mount = t.kv_mount)
               AND (g.secret_ref_prefix IS NULL OR starts_with(g.secret_ref_prefix, t.secret_ref_prefix)
                                                OR starts_with(t.secret_ref_prefix, g.secret_ref_prefix))))"_s;
-const QString liesThere = uR"((
+const QString isInViewerPlace = uR"((
               (p.provider_type IS NULL OR p.provider_type = s.provider_type)
               AND (p.cluster_name IS NULL OR p.cluster_name = s.cluster_name)
               AND (p.kv_mount IS NOT DISTINCT FROM s.kv_mount
                    OR (p.kv_mount IS NULL AND (p.owner IS NOT NULL OR )"_s +
-                          isInDefaultMount + uR"()))
+                                isInDefaultMount + uR"()))
               AND starts_with(s.secret_ref, p.prefix)))"_s;
 
 /// SQL for the column `is_deleted`. As in secret_pages::findDeletion, a delete doesn't count if the
@@ -220,7 +220,7 @@ SecretLists secretsInPlacesOf(const SecretViewer &viewer, const SecretFilter &fi
 
     const Conditions matches = conditionsOfSecrets(filter);
     SecretLists lists{.sql = placesOfViewer, .values = {jsonText(viewer.scopes)}};
-    lists.append(listFound.arg(matches.sql, liesThere), matches.values);
+    lists.append(listFound.arg(matches.sql, isInViewerPlace), matches.values);
     return lists;
 }
 
@@ -463,7 +463,7 @@ std::optional<ListedSecret> secrets::find(Transaction &tx, const SecretViewer &v
     static const QString findSecret = placesOfViewer + u"SELECT"_s + secretColumns + uR"(
         FROM secrets s WHERE s.id = sb_secret_id(?) AND s.status <> 'unknown'
                          AND (?::boolean OR EXISTS (SELECT FROM place p WHERE )"_s +
-                                      liesThere + uR"(
+                                      isInViewerPlace + uR"(
                               AND (p.owner IS NULL OR p.owner = (SELECT environment_id FROM sb_placed_secrets(ARRAY[s.id]))))))"_s;
 
     const auto row = tx.queryRow(findSecret, {jsonText(viewer.scopes), id, viewer.all});

@@ -44,7 +44,7 @@ bool isPresentIn(const KnownState &known)
     return known.status == api::SecretState::Present;
 }
 
-bool isStillAs(const KnownState &known, const SecretState &seen)
+bool hasSameVersion(const KnownState &known, const SecretState &seen)
 {
     return isPresentIn(known) && seen.exists && likenessOf(known, seen) == Likeness::Same;
 }
@@ -53,7 +53,7 @@ bool mayBeOutdated(const KnownState &known, const SecretReport &report)
 {
     using Kind = SecretReport::Kind;
     const SecretState &seen = report.seen;
-    if (report.kind == Kind::Write || report.kind == Kind::Loss || isStillAs(known, seen))
+    if (report.kind == Kind::Write || report.kind == Kind::Loss || hasSameVersion(known, seen))
         return false;
     // A listing without a version to compare can't contradict what we know.
     if (report.kind == Kind::Listing && isPresentIn(known) && seen.exists &&
@@ -176,7 +176,7 @@ void takeWrittenKeys(KnownState &state, const SecretState &after, const DonePatc
                      core::Timestamp now)
 {
     // The agent writes nothing if the secret already has these values.
-    const bool hasWritten = !patch.before || !isStillAs(state, after);
+    const bool hasWritten = !patch.before || !hasSameVersion(state, after);
     const bool isNewValue = hasWritten && patch.kind == DonePatch::Kind::Change;
     if (hasWritten) {
         state.version = {.name = after.version,
@@ -281,7 +281,7 @@ std::optional<ReportEffect> afterReport(KnownState known, const SecretReport &re
         known.firstSeenAt = now;
     }
     const bool keepsKeys = report.kind == Kind::Confirmation ||
-                           (report.kind == Kind::Listing && isStillAs(known, seen));
+                           (report.kind == Kind::Listing && hasSameVersion(known, seen));
     ReportEffect effect{.state = known};
     if (report.kind == Kind::Write)
         effect = afterWrite(known, seen, report.patch, now);

@@ -10,7 +10,7 @@ namespace {
 
 /// Removes everything from the store `idle` that would conflict with the store `served` after the
 /// merge.
-void giveWay(Transaction &tx, const QUuid &idle, const QUuid &served)
+void removeConflicts(Transaction &tx, const QUuid &idle, const QUuid &served)
 {
     static const QString dropTwins = uR"(
         WITH links AS (DELETE FROM store_agents WHERE store_id = :idle AND agent_id IN (SELECT agent_id FROM store_agents WHERE store_id = :served))
@@ -89,7 +89,7 @@ void store_merges::merge(Transaction &tx, const QUuid &from, const QUuid &into, 
     tx.execute(unplaceRequests, {from, into});
     (void)tx.query(lockDiscoveries, {from, into});
     (void)tx.query(lockStores, {from, into});
-    giveWay(tx, served == from ? into : from, served);
+    removeConflicts(tx, served == from ? into : from, served);
     if (served == from)
         takeOverService(tx, from, into);
     tx.execute(moveRest, {{"from", from}, {"into", into}});

@@ -47,10 +47,10 @@ BoundedCalls::~BoundedCalls()
     if (m_state->hanging == 0)
         return;
     m_state->kept = m_state;
-    ::on_exit(endWithout, m_state.get());
+    ::on_exit(exitIfCallsHang, m_state.get());
 }
 
-void BoundedCalls::endWithout(int exitCode, void *state)
+void BoundedCalls::exitIfCallsHang(int exitCode, void *state)
 {
     const std::shared_ptr<State> kept = std::move(static_cast<State *>(state)->kept);
     const std::lock_guard lock(kept->mutex);

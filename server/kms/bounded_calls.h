@@ -72,7 +72,7 @@ private:
     [[nodiscard]] core::Result<void> perform(std::function<void()> work, const CallTerms &terms);
     /// Exit handler. Ends the process before the library's own cleanup, which could wait for
     /// hanging calls.
-    static void endWithout(int exitCode, void *state);
+    static void exitIfCallsHang(int exitCode, void *state);
 
     CallTimes m_times;
     /// Shared with the threads, which may outlive this object.

@@ -200,7 +200,7 @@ bool ArchiveRepository::mayDelete(Transaction &tx)
     return row && row->flag("may"_L1);
 }
 
-void ArchiveRepository::nameDate(Transaction &tx) const
+void ArchiveRepository::setArchiveDate(Transaction &tx) const
 {
     // Also fix the time zone, because it determines how times are formatted in JSON, and
     // DATABASE_URL may set a different one.
@@ -221,7 +221,7 @@ std::vector<OldRecord> ArchiveRepository::list(Transaction &tx, ArchiveKind kind
               ORDER BY x.%2, x.id LIMIT ?) x
         ORDER BY x.%2, x.id)"_s;
 
-    nameDate(tx);
+    setArchiveDate(tx);
     const ArchiveSql sql = archiveSqlOf(kind);
     const QString listPage =
         listOld.arg(sql.table, sql.time, sql.isOld, sql.record, sql.names, sql.setId);
@@ -271,7 +271,7 @@ int ArchiveRepository::remove(Transaction &tx, ArchiveKind kind, const QByteArra
             SELECT (SELECT x.id FROM %1 x WHERE x.id = (line #>> '{record,id}')::uuid AND (%2 AND %3 AND (%4) = line -> 'record') IS TRUE)
             FROM lines)))"_s;
 
-    nameDate(tx);
+    setArchiveDate(tx);
     const QString json = arrayOfLines(lines);
     if (kind == ArchiveKind::Request)
         (void)tx.query(lockRequests, {json});
@@ -303,7 +303,7 @@ domain::EventPosition ArchiveRepository::lastPosition(Transaction &tx) const
         SELECT e.xid::text AS xid, e.seq FROM audit_events e WHERE e.occurred_at < %1 ORDER BY e.xid DESC, e.seq DESC LIMIT 1)"_s
                                         .arg(archiveDate);
 
-    nameDate(tx);
+    setArchiveDate(tx);
     const auto row = tx.queryRow(findLast);
     return row ? domain::EventPosition{.xid = row->text("xid"_L1).toULongLong(),
                                        .seq = row->integer("seq"_L1)}

@@ -54,7 +54,7 @@ public:
     [[nodiscard]] domain::EventPosition lastPosition(Transaction &tx) const;
 
 private:
-    void nameDate(Transaction &tx) const;
+    void setArchiveDate(Transaction &tx) const;
 
     QDate m_before;
 };

@@ -50,7 +50,7 @@ Result<storage::CurrentKey> KmsRewrap::currentKey() const
                    u"lost, follow “A lost key” in docs/backup.md."_s);
 }
 
-api::KmsStatus KmsRewrap::lookedUp(Transaction &tx, const storage::CurrentKey &key) const
+api::KmsStatus KmsRewrap::readStatus(Transaction &tx, const storage::CurrentKey &key) const
 {
     api::KmsStatus status{.keyId = key.keyId,
                           .wraps = storage::stored_keys::countWraps(tx, key),
@@ -71,7 +71,7 @@ Result<api::KmsStatus> KmsRewrap::status() const
     if (!key)
         return failure(key);
     return m_unitOfWork.read(
-        [&](Transaction &tx) -> Result<api::KmsStatus> { return lookedUp(tx, *key); });
+        [&](Transaction &tx) -> Result<api::KmsStatus> { return readStatus(tx, *key); });
 }
 
 Result<api::Rewrapped> KmsRewrap::rewrap(const domain::CallContext &call, const QUuid &after,
@@ -106,7 +106,7 @@ Result<api::Rewrapped> KmsRewrap::rewrap(const domain::CallContext &call, const 
                                                outdated->fingerprintKey->wrapped))
             outcome.fingerprintKeys = 1;
         if (!outcome.next) {
-            const api::KmsStatus now = lookedUp(tx, *key);
+            const api::KmsStatus now = readStatus(tx, *key);
             outcome.remaining = now.wraps.outdated + now.endpointTokens.outdated +
                                 now.secondFactors.outdated + now.fingerprintKeys.outdated +
                                 now.issuedKeys.outdated;
@@ -255,7 +255,7 @@ Result<void> KmsRewrap::sealFingerprintKey(const Outdated &outdated, SealedAnew 
         FingerprintKey::wrapAnew(m_kms, *outdated.fingerprintKey, outdated.fingerprintProof);
     if (moved)
         all.fingerprintKey = std::move(*moved);
-    else if (isAway(moved.error()))
+    else if (isKmsDown(moved.error()))
         return failure(moved);
     else
         ++all.failed;
@@ -270,7 +270,7 @@ Result<std::optional<StoredEnvelope>> KmsRewrap::sealAnew(const Binding &binding
 {
     const auto value = crypto::openFromStorage(m_kms, binding, before);
     if (!value) {
-        if (isAway(value.error()))
+        if (isKmsDown(value.error()))
             return failure(value);
         return std::optional<StoredEnvelope>();
     }
@@ -280,7 +280,7 @@ Result<std::optional<StoredEnvelope>> KmsRewrap::sealAnew(const Binding &binding
     return std::optional(*sealed);
 }
 
-bool KmsRewrap::isAway(const core::Error &error) const
+bool KmsRewrap::isKmsDown(const core::Error &error) const
 {
     return error.code == core::ErrorCode::Unavailable && !m_kms.generateDataKey();
 }

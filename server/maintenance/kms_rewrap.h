@@ -89,9 +89,9 @@ private:
                                                         SealedAnew &all) const;
     /// Returns whether the key service itself is unavailable, rather than just unable to decrypt
     /// one row.
-    [[nodiscard]] bool isAway(const core::Error &error) const;
-    [[nodiscard]] api::KmsStatus lookedUp(storage::Transaction &tx,
-                                          const storage::CurrentKey &key) const;
+    [[nodiscard]] bool isKmsDown(const core::Error &error) const;
+    [[nodiscard]] api::KmsStatus readStatus(storage::Transaction &tx,
+                                            const storage::CurrentKey &key) const;
     /// Returns nullopt when the row cannot be decrypted.
     template <typename Binding>
     [[nodiscard]] core::Result<std::optional<crypto::StoredEnvelope>>

@@ -121,7 +121,7 @@ bool Readiness::canAppendAudit() const
 
 /// Returns whether the KMS can decrypt the stored fingerprint key. A KMS with the wrong key can
 /// still wrap and unwrap new keys, so that test isn't enough.
-bool Readiness::opensWhatIsStored()
+bool Readiness::canDecryptStoredKey()
 {
     try {
         const auto stored = [&] {
@@ -143,7 +143,7 @@ bool Readiness::kmsWorks()
     m_kmsWorks = false;
     if (const auto key = m_kms.generateDataKey()) {
         const auto opened = m_kms.decryptDataKey(key->wrapped, key->keyId);
-        m_kmsWorks = opened && opened->equals(key->plaintext) && opensWhatIsStored();
+        m_kmsWorks = opened && opened->equals(key->plaintext) && canDecryptStoredKey();
     }
     m_kmsAskedAt = now;
     return m_kmsWorks;

@@ -53,7 +53,7 @@ private:
     void setCurrentCheck(Probe &probe, const QString &check);
     [[nodiscard]] bool canAppendAudit() const;
     [[nodiscard]] bool kmsWorks();
-    [[nodiscard]] bool opensWhatIsStored();
+    [[nodiscard]] bool canDecryptStoredKey();
 
     const storage::Database &m_database;
     const storage::Migrator &m_migrator;

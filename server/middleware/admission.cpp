@@ -197,12 +197,12 @@ Result<domain::Caller> Admission::identifyAgent(const http::Request &request) co
     if (!request.clientCertificate && m_rules.agentCertificates == AgentCertificates::Required)
         return failure(ErrorCode::Unauthenticated,
                        u"This server requires a client certificate from agents."_s);
-    if (!hasFittingCertificate(request, *agentId))
+    if (!hasAcceptableCertificate(request, *agentId))
         return m_authentication.refuseAgent(request.call, *agentId);
     return m_authentication.agent(request.call, *agentId, *secret);
 }
 
-bool Admission::hasFittingCertificate(const http::Request &request, const QUuid &agentId) const
+bool Admission::hasAcceptableCertificate(const http::Request &request, const QUuid &agentId) const
 {
     const auto &shown = request.clientCertificate;
     if (m_rules.agentCertificates == AgentCertificates::Ignored)

@@ -53,8 +53,8 @@ public:
 private:
     void warnOfUnknownProxy(const http::Request &request) const;
     [[nodiscard]] core::Result<void> checkFreshLogin(const http::Request &request) const;
-    [[nodiscard]] bool hasFittingCertificate(const http::Request &request,
-                                             const QUuid &agentId) const;
+    [[nodiscard]] bool hasAcceptableCertificate(const http::Request &request,
+                                                const QUuid &agentId) const;
     [[nodiscard]] core::Result<domain::Caller> identify(const http::Request &request) const;
     [[nodiscard]] core::Result<domain::Caller> identifyAgent(const http::Request &request) const;
     [[nodiscard]] core::Result<domain::Caller> identifyUser(const http::Request &request) const;

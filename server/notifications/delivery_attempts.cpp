@@ -6,14 +6,14 @@ namespace sb::sweepers {
 
 void DeliveryAttempts::start(const QUuid &claimId, const domain::Notification &notification)
 {
-    const ScopeTarget place = m_running.insert(
+    const AttemptIterator place = m_running.insert(
         m_running.end(), DeliveryAttempt{.claimId = claimId, .notification = notification});
     auto forget = qScopeGuard([&] { m_running.erase(place); });
     place->outcome = std::async(std::launch::async, [this, place] {
         const auto markEnded = qScopeGuard([&] {
             const std::lock_guard lock(m_mutex);
             m_ended.push_back(place);
-            m_come.notify_one();
+            m_attemptEnded.notify_one();
         });
         return m_deliver(place->notification);
     });
@@ -22,14 +22,14 @@ void DeliveryAttempts::start(const QUuid &claimId, const domain::Notification &n
 
 std::vector<DeliveryAttempt> DeliveryAttempts::takeEnded(std::chrono::milliseconds timeout)
 {
-    std::vector<ScopeTarget> ended;
+    std::vector<AttemptIterator> ended;
     {
         std::unique_lock lock(m_mutex);
-        m_come.wait_for(lock, timeout, [this] { return !m_ended.empty(); });
+        m_attemptEnded.wait_for(lock, timeout, [this] { return !m_ended.empty(); });
         ended.swap(m_ended);
     }
     std::vector<DeliveryAttempt> attempts;
-    for (const ScopeTarget place : ended) {
+    for (const AttemptIterator place : ended) {
         attempts.push_back(std::move(*place));
         m_running.erase(place);
     }

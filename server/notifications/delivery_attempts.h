@@ -44,12 +44,12 @@ public:
     [[nodiscard]] QStringList channels() const;
 
 private:
-    using ScopeTarget = std::list<DeliveryAttempt>::iterator;
+    using AttemptIterator = std::list<DeliveryAttempt>::iterator;
 
     Deliver m_deliver;
     std::mutex m_mutex;
-    std::condition_variable m_come;
-    std::vector<ScopeTarget> m_ended;
+    std::condition_variable m_attemptEnded;
+    std::vector<AttemptIterator> m_ended;
     /// Declared last, so that it is destroyed first: its threads use the members above.
     std::list<DeliveryAttempt> m_running;
 };

@@ -37,11 +37,11 @@ struct Upload
     QByteArray verdict = {};
     Clock::time_point judgedAt = {};
     /// How long to wait for the server to close the session after `verdict` has arrived.
-    std::chrono::milliseconds farewell{0};
+    std::chrono::milliseconds quitTimeout{0};
     std::stop_token stop = {};
 };
 
-std::size_t giveBytes(char *target, std::size_t, std::size_t room, void *context)
+std::size_t readUploadBytes(char *target, std::size_t, std::size_t room, void *context)
 {
     auto &upload = *static_cast<Upload *>(context);
     const qsizetype size =
@@ -72,7 +72,7 @@ int mustStopUpload(void *context, curl_off_t, curl_off_t, curl_off_t, curl_off_t
 {
     const auto &upload = *static_cast<Upload *>(context);
     const bool isOver =
-        !upload.verdict.isEmpty() && Clock::now() - upload.judgedAt >= upload.farewell;
+        !upload.verdict.isEmpty() && Clock::now() - upload.judgedAt >= upload.quitTimeout;
     return isOver || upload.stop.stop_requested() ? 1 : 0;
 }
 
@@ -170,8 +170,8 @@ core::Failure errorTextOf(CURLcode code, const char *detail, const QByteArray &v
     return failure(isForGood ? ErrorCode::InvalidValue : ErrorCode::Unavailable, reason);
 }
 
-void boundTimes(CURL *curl, std::chrono::milliseconds connectTimeout,
-                std::chrono::milliseconds timeout)
+void setTimeouts(CURL *curl, std::chrono::milliseconds connectTimeout,
+                 std::chrono::milliseconds timeout)
 {
     curl_easy_setopt(curl, CURLOPT_CONNECTTIMEOUT_MS, static_cast<long>(connectTimeout.count()));
     curl_easy_setopt(curl, CURLOPT_TIMEOUT_MS, static_cast<long>(timeout.count()));
@@ -216,37 +216,37 @@ Result<void> MailClient::send(const Mail &mail, const std::stop_token &stop) con
 {
     if (!isAddress(mail.to))
         return failure(ErrorCode::InvalidValue, u"not a valid email address"_s);
-    return talk(&mail, stop);
+    return runSession(&mail, stop);
 }
 
 Result<void> MailClient::check() const
 {
-    return talk(nullptr, {});
+    return runSession(nullptr, {});
 }
 
-Result<void> MailClient::talk(const Mail *mail, const std::stop_token &stop) const
+Result<void> MailClient::runSession(const Mail *mail, const std::stop_token &stop) const
 {
     // libcurl only tries the login method that it ranks highest. Left to itself, it would pick
     // Kerberos, which uses no password, or NTLM, which many domains refuse. So we restrict the
     // methods, and try the plaintext ones first if TLS is required.
     auto sent =
-        m_settings.requireTls ? talkWith("AUTH=PLAIN;AUTH=LOGIN", mail, stop) : std::nullopt;
+        m_settings.requireTls ? runSessionWith("AUTH=PLAIN;AUTH=LOGIN", mail, stop) : std::nullopt;
     if (!sent)
-        sent =
-            talkWith("AUTH=PLAIN;AUTH=LOGIN;AUTH=CRAM-MD5;AUTH=DIGEST-MD5;AUTH=NTLM", mail, stop);
+        sent = runSessionWith("AUTH=PLAIN;AUTH=LOGIN;AUTH=CRAM-MD5;AUTH=DIGEST-MD5;AUTH=NTLM", mail,
+                              stop);
     return sent.value_or(failure(ErrorCode::Unavailable,
                                  u"the mail server does not support password authentication"_s));
 }
 
-std::optional<Result<void>> MailClient::talkWith(const char *methods, const Mail *mail,
-                                                 const std::stop_token &stop) const
+std::optional<Result<void>> MailClient::runSessionWith(const char *methods, const Mail *mail,
+                                                       const std::stop_token &stop) const
 {
     const QByteArray date =
         QLocale::c()
             .toString(QDateTime::currentDateTimeUtc(), u"ddd, dd MMM yyyy hh:mm:ss '+0000'"_s)
             .toLatin1();
     Upload upload{.bytes = mail ? mailBytes(*mail, m_settings.from, date) : QByteArray(),
-                  .farewell = m_settings.connectTimeout,
+                  .quitTimeout = m_settings.connectTimeout,
                   .stop = stop};
     const CurlHandle handle = outbound::makeCurlHandle(m_settings.caPem);
     CURL *curl = handle.get();
@@ -257,8 +257,8 @@ std::optional<Result<void>> MailClient::talkWith(const char *methods, const Mail
     curl_easy_setopt(curl, CURLOPT_PROTOCOLS_STR, "smtp,smtps");
     curl_easy_setopt(curl, CURLOPT_USE_SSL,
                      static_cast<long>(m_settings.requireTls ? CURLUSESSL_ALL : CURLUSESSL_TRY));
-    boundTimes(curl, m_settings.connectTimeout,
-               mail ? m_settings.timeout : m_settings.connectTimeout);
+    setTimeouts(curl, m_settings.connectTimeout,
+                mail ? m_settings.timeout : m_settings.connectTimeout);
     const QByteArray username = m_settings.username.toUtf8();
     // libcurl keeps its own copy of the password until the handle is destroyed.
     core::SecretBytes password(m_settings.password.size() + 1);
@@ -275,7 +275,7 @@ std::optional<Result<void>> MailClient::talkWith(const char *methods, const Mail
         curl_easy_setopt(curl, CURLOPT_MAIL_FROM, from.constData());
         append(recipients, "<" + mail->to.toLatin1() + ">");
         curl_easy_setopt(curl, CURLOPT_MAIL_RCPT, recipients.get());
-        curl_easy_setopt(curl, CURLOPT_READFUNCTION, giveBytes);
+        curl_easy_setopt(curl, CURLOPT_READFUNCTION, readUploadBytes);
         curl_easy_setopt(curl, CURLOPT_READDATA, &upload);
         curl_easy_setopt(curl, CURLOPT_UPLOAD, 1L);
     } else {

@@ -69,11 +69,12 @@ public:
 private:
     /// Runs one SMTP session. If `mail` is null, the session ends after submitting the sender
     /// address.
-    [[nodiscard]] core::Result<void> talk(const Mail *mail, const std::stop_token &stop) const;
+    [[nodiscard]] core::Result<void> runSession(const Mail *mail,
+                                                const std::stop_token &stop) const;
     /// Runs the session with the given login `methods`. Returns nullopt if the server offers none
     /// of them.
-    [[nodiscard]] std::optional<core::Result<void>> talkWith(const char *methods, const Mail *mail,
-                                                             const std::stop_token &stop) const;
+    [[nodiscard]] std::optional<core::Result<void>>
+    runSessionWith(const char *methods, const Mail *mail, const std::stop_token &stop) const;
 
     MailSettings m_settings;
 };

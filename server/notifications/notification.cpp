@@ -11,7 +11,7 @@ constexpr double firstPause = 5;
 constexpr double maxPause = 3600;
 constexpr int maxDoublings = 10;
 /// Number of attempts for which a receiver's Retry-After replaces the computed delay.
-constexpr int maxBelieved = 10;
+constexpr int maxAttemptsWithRetryAfter = 10;
 
 } // namespace
 
@@ -71,7 +71,7 @@ std::optional<std::chrono::seconds> retryPause(int attempts, double draw, std::c
     const double pause = std::min(firstPause * (1 << doublings), maxPause);
     auto drawn = std::chrono::seconds(std::llround(pause * (0.8 + 0.4 * draw)));
     if (asked.count() > 0)
-        drawn = attempts <= maxBelieved ? asked : std::max(asked, drawn);
+        drawn = attempts <= maxAttemptsWithRetryAfter ? asked : std::max(asked, drawn);
     if (age + drawn >= maxAge)
         return std::nullopt;
     return drawn;

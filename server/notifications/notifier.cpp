@@ -56,7 +56,7 @@ QString slacksReasonIn(const QByteArray &body)
     return word.match(QString::fromLatin1(body.trimmed())).captured();
 }
 
-Result<void> judged(const Result<outbound::HttpsResponse> &response)
+Result<void> deliveryResultOf(const Result<outbound::HttpsResponse> &response)
 {
     if (!response) {
         // Retry even when the address was refused: an administrator can still allow its network.
@@ -160,31 +160,31 @@ Result<void> Notifier::callWebhook(const Notification &notification, const QStri
     if (!m_previousWebhookSecret.isEmpty())
         signatures +=
             ' ' + webhookSignature(receiverSecret(m_previousWebhookSecret, url), id, now, body);
-    return judged(m_https.post({.url = QUrl(url, QUrl::StrictMode),
-                                .headers = {{"Content-Type", "application/json"},
-                                            {"webhook-id", id},
-                                            {"webhook-timestamp", now},
-                                            {"webhook-signature", signatures}},
-                                .caPem = m_caPem,
-                                .caSetting = u"SB_OUTBOUND_CA_FILE"_s,
-                                .timeout = timeout,
-                                .wantsBody = false,
-                                .stop = stop},
-                               body));
+    return deliveryResultOf(m_https.post({.url = QUrl(url, QUrl::StrictMode),
+                                          .headers = {{"Content-Type", "application/json"},
+                                                      {"webhook-id", id},
+                                                      {"webhook-timestamp", now},
+                                                      {"webhook-signature", signatures}},
+                                          .caPem = m_caPem,
+                                          .caSetting = u"SB_OUTBOUND_CA_FILE"_s,
+                                          .timeout = timeout,
+                                          .wantsBody = false,
+                                          .stop = stop},
+                                         body));
 }
 
 Result<void> Notifier::callChat(const QByteArray &message,
                                 const domain::NotificationChannel &channel,
                                 const std::stop_token &stop) const
 {
-    return judged(m_https.post({.url = QUrl(channel.address, QUrl::StrictMode),
-                                .headers = {{"Content-Type", "application/json"}},
-                                .caPem = m_caPem,
-                                .caSetting = u"SB_OUTBOUND_CA_FILE"_s,
-                                .timeout = timeout,
-                                .wantsBody = channel.kind == ChannelKind::Slack,
-                                .stop = stop},
-                               message));
+    return deliveryResultOf(m_https.post({.url = QUrl(channel.address, QUrl::StrictMode),
+                                          .headers = {{"Content-Type", "application/json"}},
+                                          .caPem = m_caPem,
+                                          .caSetting = u"SB_OUTBOUND_CA_FILE"_s,
+                                          .timeout = timeout,
+                                          .wantsBody = channel.kind == ChannelKind::Slack,
+                                          .stop = stop},
+                                         message));
 }
 
 Result<void> Notifier::sendMail(const Notification &notification, const QString &address,

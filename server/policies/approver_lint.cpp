@@ -21,8 +21,8 @@ QString quorumText(int wanted, int possible)
 }
 
 /// Returns a warning for each group in which only one person can approve.
-QStringList lonelyApprovers(const api::ApproverGroups &groups,
-                            const std::vector<GroupMember> &people)
+QStringList singleApproverWarnings(const api::ApproverGroups &groups,
+                                   const std::vector<GroupMember> &people)
 {
     QStringList texts;
     for (std::size_t at = 0; at < groups.size(); ++at) {
@@ -92,7 +92,7 @@ QStringList lintApprovers(const PolicyVoters &voters)
                          ? shortageOf(groups, *few)
                          : quorumText(workflow.minApprovers, static_cast<int>(few->size())));
     else if (isNew)
-        texts = lonelyApprovers(groups, voters.membersIn(voters.areas()));
+        texts = singleApproverWarnings(groups, voters.membersIn(voters.areas()));
     if (voters.lacksEmergencyRoleIn(voters.areas()))
         texts.append(noEmergencyRoleText(workflow));
     return texts;

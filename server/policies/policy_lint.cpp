@@ -47,7 +47,7 @@ Selector withoutOwner(Selector selector)
 }
 
 /// Returns how many seconds after logging in people may still vote.
-std::int64_t oldestLogin(const Workflow &workflow)
+std::int64_t maxLoginAge(const Workflow &workflow)
 {
     return workflow.freshLoginSeconds == 0 ? std::numeric_limits<std::int64_t>::max()
                                            : workflow.freshLoginSeconds;
@@ -346,7 +346,7 @@ private:
         if (rule.workflow->justificationPattern.isEmpty() &&
             !usual.workflow->justificationPattern.isEmpty())
             lacking.append(u"a ticket"_s);
-        if (oldestLogin(*rule.workflow) > oldestLogin(*usual.workflow))
+        if (maxLoginAge(*rule.workflow) > maxLoginAge(*usual.workflow))
             lacking.append(rule.workflow->freshLoginSeconds == 0 ? u"a recent login"_s
                                                                  : u"a more recent login"_s);
         const QString listed =
@@ -402,8 +402,8 @@ private:
     /// failing that, the default workflow if it's weaker and gets the request. `leaveOut` performs
     /// the omission, and returns nullopt if the server wouldn't allow it.
     [[nodiscard]] std::optional<PolicyChoice>
-    softerWithout(std::size_t at, const std::vector<Area> &areas,
-                  const std::function<std::optional<ScopeTarget>(ScopeTarget)> &leaveOut) const
+    weakerRuleWithout(std::size_t at, const std::vector<Area> &areas,
+                      const std::function<std::optional<ScopeTarget>(ScopeTarget)> &leaveOut) const
     {
         const LiveRule &rule = m_rules[at];
         const auto isSofter = [&](const PolicyChoice &other, const Bounds &bounds) {
@@ -445,7 +445,7 @@ private:
                 return std::nullopt;
             return place;
         };
-        if (const auto softer = softerWithout(at, rule.areas, withoutMount))
+        if (const auto softer = weakerRuleWithout(at, rule.areas, withoutMount))
             report(
                 LintCode::LaxWhenLeftOut, rule,
                 u"Requests that omit kv_mount fall under %1, which is less strict. Add these "
@@ -481,7 +481,7 @@ private:
         const LiveRule &rule = m_rules[at];
         if (!rule.policy->selector.contains(environmentTypeKey))
             return;
-        const auto softer = softerWithout(at, {{.bounds = rule.bounds}}, [](ScopeTarget place) {
+        const auto softer = weakerRuleWithout(at, {{.bounds = rule.bounds}}, [](ScopeTarget place) {
             place.projectId.reset();
             place.environment.reset();
             place.environmentType.reset();
@@ -570,7 +570,7 @@ private:
         return api::approvalsNeeded(one) < api::approvalsNeeded(other) || lacksGroup(one, other) ||
                (one.allowSelfApproval && !other.allowSelfApproval) ||
                (!one.approverRoleId && one.furtherGroups.empty() && other.approverRoleId) ||
-               oldestLogin(one) > oldestLogin(other) ||
+               maxLoginAge(one) > maxLoginAge(other) ||
                // These two settings make no difference if no approval is needed.
                (other.minApprovers > 0 &&
                 (one.maxAccessSeconds > other.maxAccessSeconds ||

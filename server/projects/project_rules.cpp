@@ -19,7 +19,7 @@ namespace {
 
 constexpr std::size_t maxTargets = 1000;
 
-bool leavesRoom(const Scope &scope, const QString &key, const QString &value)
+bool allowsValue(const Scope &scope, const QString &key, const QString &value)
 {
     const auto rule = scope.find(key);
     return rule == scope.end() || rule->second == value;
@@ -61,8 +61,8 @@ bool isWithin(const Scope &scope, const QStringList &keys)
 bool editsEnvironment(const Scope &scope, const QUuid &projectId, const QString &name)
 {
     return isWithin(scope, {projectKey, environmentKey}) &&
-           leavesRoom(scope, projectKey, idText(projectId)) &&
-           leavesRoom(scope, environmentKey, name);
+           allowsValue(scope, projectKey, idText(projectId)) &&
+           allowsValue(scope, environmentKey, name);
 }
 
 /// Returns the target's place, in which the prefix represents all refs that start with it. The
@@ -134,7 +134,7 @@ std::vector<Scope> scopesOf(const Caller &identity)
 bool maySeeProject(const std::vector<Scope> &scopes, const QUuid &projectId)
 {
     return std::any_of(scopes.begin(), scopes.end(), [&](const Scope &scope) {
-        return leavesRoom(scope, projectKey, idText(projectId));
+        return allowsValue(scope, projectKey, idText(projectId));
     });
 }
 
@@ -142,15 +142,15 @@ bool maySeeEnvironment(const std::vector<Scope> &scopes, const QUuid &projectId,
                        const QString &name)
 {
     return std::any_of(scopes.begin(), scopes.end(), [&](const Scope &scope) {
-        return leavesRoom(scope, projectKey, idText(projectId)) &&
-               leavesRoom(scope, environmentKey, name);
+        return allowsValue(scope, projectKey, idText(projectId)) &&
+               allowsValue(scope, environmentKey, name);
     });
 }
 
 core::Result<void> checkMayEditProject(const Caller &identity, const QUuid &projectId)
 {
     for (const Scope &scope : editScopes(identity)) {
-        if (isWithin(scope, {projectKey}) && leavesRoom(scope, projectKey, idText(projectId)))
+        if (isWithin(scope, {projectKey}) && allowsValue(scope, projectKey, idText(projectId)))
             return {};
     }
     return notCovered(u"project"_s);

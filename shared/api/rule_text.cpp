@@ -12,7 +12,7 @@ namespace {
 
 /// Removes `key` from the selector and returns its value. That way, only unknown keys from later
 /// versions are left at the end.
-QString takeBound(Selector &selector, const QString &key)
+QString takeSelectorValue(Selector &selector, const QString &key)
 {
     const auto bound = selector.extract(key);
     return bound ? bound.mapped() : QString();
@@ -28,10 +28,10 @@ bool isOnlyStoreOfType(const SecretNames &names, const QString &providerType)
 /// people use.
 QStringList locationWords(Selector &selector, const SecretNames *names)
 {
-    const QString path = takeBound(selector, u"secret_ref_prefix"_s);
-    const QString mount = takeBound(selector, u"kv_mount"_s);
-    const QString store = takeBound(selector, u"cluster_name"_s);
-    const QString provider = takeBound(selector, u"provider_type"_s);
+    const QString path = takeSelectorValue(selector, u"secret_ref_prefix"_s);
+    const QString mount = takeSelectorValue(selector, u"kv_mount"_s);
+    const QString store = takeSelectorValue(selector, u"cluster_name"_s);
+    const QString provider = takeSelectorValue(selector, u"provider_type"_s);
     const bool isFolder = path.endsWith(u'/');
     if (isFolder && names && !provider.isEmpty() &&
         (!store.isEmpty() || isOnlyStoreOfType(*names, provider)))
@@ -65,10 +65,10 @@ QString environmentKindText(const QString &type)
 /// Describes the selector's project and environment. Empty if it names neither.
 QString ownerWords(Selector &selector, const QString &projectName)
 {
-    const bool hasProject = !takeBound(selector, u"project_id"_s).isEmpty();
+    const bool hasProject = !takeSelectorValue(selector, u"project_id"_s).isEmpty();
     const QString project = projectName.isEmpty() ? u"(hidden)"_s : projectName;
-    const QString name = takeBound(selector, u"environment"_s);
-    const QString type = takeBound(selector, u"environment_type"_s);
+    const QString name = takeSelectorValue(selector, u"environment"_s);
+    const QString type = takeSelectorValue(selector, u"environment_type"_s);
     if (!name.isEmpty())
         return u"%1 %2%3"_s.arg(environmentKindText(type),
                                 hasProject ? QString(project + u'/') : QString(), name);
@@ -83,7 +83,7 @@ QString ownerWords(Selector &selector, const QString &projectName)
 QString whereText(const Selector &selector, const QString &projectName, const SecretNames *names)
 {
     Selector left = selector;
-    const QString type = takeBound(left, u"type"_s);
+    const QString type = takeSelectorValue(left, u"type"_s);
     QStringList words = locationWords(left, names);
     words.append(ownerWords(left, projectName));
     for (const auto &[key, value] : left)

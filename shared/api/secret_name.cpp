@@ -59,7 +59,7 @@ QString decodedPart(const QString &part)
     return text + part.sliced(done);
 }
 
-bool isUnfitForNames(QChar letter)
+bool isForbiddenInNames(QChar letter)
 {
     return letter.category() == QChar::Other_Control || letter == QChar::ReplacementCharacter;
 }
@@ -114,7 +114,7 @@ core::Result<NameParts> readSecretName(const QString &text)
     if (text.size() > maxSecretNameLength)
         return nameTooLong();
     QString rest = text.trimmed();
-    if (std::ranges::any_of(decodedPart(rest), isUnfitForNames))
+    if (std::ranges::any_of(decodedPart(rest), isForbiddenInNames))
         return failure(ErrorCode::InvalidTarget,
                        u"A secret name must be UTF-8 text without control characters."_s);
     NameParts parts;

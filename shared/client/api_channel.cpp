@@ -25,7 +25,7 @@ bool isChangingCall(const ApiCall &call)
 
 /// Adds the URL to a “no such path” error, because people often enter the URL of the API or of a
 /// page as the server's address.
-void nameUnknownPath(ApiError &error, const QUrl &url)
+void addUrlToUnknownPathError(ApiError &error, const QUrl &url)
 {
     if (error.status == 404 && error.error.message.startsWith("There is no such path."_L1))
         error.error.message += u" The call was sent to %1."_s.arg(
@@ -70,7 +70,7 @@ void ApiChannel::call(const ApiCall &call, QObject *context, HttpCallback callba
                           error->correlationId = requestId;
                       error->isInDoubt =
                           isChange && error->refusedCertificate.isEmpty() && mayHaveWorked(*error);
-                      nameUnknownPath(*error, url);
+                      addUrlToUnknownPathError(*error, url);
                       callback(apiFailure(std::move(*error)));
                   });
 }

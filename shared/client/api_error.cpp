@@ -73,7 +73,7 @@ bool isRefusalOfServer(const HttpResponse &response)
 
 /// True for JSON such as {"message":"Back soon"}, which can't be from the server, because all its
 /// results have other members. We can't go by headers, because proxies add and remove them.
-bool isMereNotice(const HttpResponse &response)
+bool isGatewayNotice(const HttpResponse &response)
 {
     constexpr qsizetype longestNotice = 4096;
     if (std::cmp_greater(response.body.size(), longestNotice))
@@ -248,7 +248,7 @@ std::optional<ApiError> errorIn(const HttpResponse &response, QByteArrayView acc
     // A 204 counts as success only for JSON calls, because a stream never responds with it.
     if (status == 204
             ? accepted == "application/json"_ba
-            : status / 100 == 2 && hasMediaType(response, accepted) && !isMereNotice(response))
+            : status / 100 == 2 && hasMediaType(response, accepted) && !isGatewayNotice(response))
         return std::nullopt;
     if (status >= 400 && isRefusalOfServer(response))
         return refusalOf(response);

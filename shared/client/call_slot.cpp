@@ -4,14 +4,14 @@ namespace sb::client {
 
 namespace {
 
-constexpr std::chrono::milliseconds noticeable(300);
+constexpr std::chrono::milliseconds slowCallThreshold(300);
 
 } // namespace
 
 CallSlot::CallSlot(QObject *parent) : QObject(parent)
 {
     m_timeout.setSingleShot(true);
-    m_timeout.setInterval(noticeable);
+    m_timeout.setInterval(slowCallThreshold);
     connect(&m_timeout, &QTimer::timeout, this, [this] {
         m_isSlow = true;
         Q_EMIT slowChanged(true);

@@ -63,7 +63,7 @@ QNetworkRequest qtRequestOf(const HttpRequest &request)
 
 /// Points the proxy's tunnel at `target`. Qt asks the proxy for the URL's host, so we replace that,
 /// but keep the original name for TLS and the Host header.
-void aimAt(QNetworkRequest &request, const QString &target)
+void setTunnelTarget(QNetworkRequest &request, const QString &target)
 {
     QUrl url = request.url();
     request.setRawHeader("Host"_ba, url.authority(QUrl::FullyEncoded).toLatin1());
@@ -231,7 +231,7 @@ void HttpClient::send(const HttpRequest &request, QObject *context, HttpCallback
     if (route)
         m_network->setProxy(route->proxy);
     if (isTunnel)
-        aimAt(made, route->target);
+        setTunnelTarget(made, route->target);
     QNetworkReply *reply = nullptr;
     if (request.method == "GET" && !request.hasSideEffects) {
         reply = m_network->get(made);

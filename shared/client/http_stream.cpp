@@ -24,7 +24,7 @@ HttpStream::HttpStream(QNetworkReply *reply, std::chrono::milliseconds silence) 
     connect(m_reply, &QNetworkReply::finished, this, &HttpStream::finish);
     m_silence.setSingleShot(true);
     m_silence.setInterval(silence);
-    connect(&m_silence, &QTimer::timeout, this, &HttpStream::fallSilent);
+    connect(&m_silence, &QTimer::timeout, this, &HttpStream::failOnSilence);
     m_silence.start();
 }
 
@@ -86,7 +86,7 @@ void HttpStream::finish()
     }
 }
 
-void HttpStream::fallSilent()
+void HttpStream::failOnSilence()
 {
     fail(ApiError::unreachable(u"The server stopped sending data."_s));
 }

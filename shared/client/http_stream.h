@@ -42,7 +42,7 @@ Q_SIGNALS:
 private:
     void read();
     void finish();
-    void fallSilent();
+    void failOnSilence();
     void fail(const ApiError &error);
     [[nodiscard]] int status() const;
     [[nodiscard]] std::optional<ApiError> takeError();

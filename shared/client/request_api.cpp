@@ -343,11 +343,12 @@ RequestApi::RequestApi(const BrokerClient &broker)
 void RequestApi::timeline(const QUuid &id, QObject *context,
                           ResponseCallback<Page<api::TimelineEvent>> callback) const
 {
-    goOnWithTimeline(id, {}, context, std::move(callback));
+    fetchRestOfTimeline(id, {}, context, std::move(callback));
 }
 
-void RequestApi::goOnWithTimeline(const QUuid &id, Page<api::TimelineEvent> soFar, QObject *context,
-                                  ResponseCallback<Page<api::TimelineEvent>> callback) const
+void RequestApi::fetchRestOfTimeline(const QUuid &id, Page<api::TimelineEvent> soFar,
+                                     QObject *context,
+                                     ResponseCallback<Page<api::TimelineEvent>> callback) const
 {
     const ApiCall call = pageOf(contract::pathOf(routes::requestTimeline, id),
                                 {.limit = 1000, .cursor = soFar.nextCursor});
@@ -360,7 +361,7 @@ void RequestApi::goOnWithTimeline(const QUuid &id, Page<api::TimelineEvent> soFa
         soFar.nextCursor = page->nextCursor;
         if (soFar.nextCursor.isEmpty())
             return callback(std::move(soFar));
-        goOnWithTimeline(id, std::move(soFar), context, std::move(callback));
+        fetchRestOfTimeline(id, std::move(soFar), context, std::move(callback));
     };
     m_broker.exchange(call, context, converted<Page<api::TimelineEvent>>(std::move(take)));
 }

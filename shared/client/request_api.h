@@ -199,8 +199,8 @@ public:
     const Method<NewLink, QUuid, QString> createLink;
 
 private:
-    void goOnWithTimeline(const QUuid &id, Page<api::TimelineEvent> soFar, QObject *context,
-                          ResponseCallback<Page<api::TimelineEvent>> callback) const;
+    void fetchRestOfTimeline(const QUuid &id, Page<api::TimelineEvent> soFar, QObject *context,
+                             ResponseCallback<Page<api::TimelineEvent>> callback) const;
 
     const BrokerClient &m_broker;
 };

@@ -19,7 +19,7 @@ namespace {
 /// Adapts a workflow's body to the server's version. Older servers reject unknown members, so we
 /// drop newer time settings that the server didn't send us. A newer server would keep the old value
 /// of an omitted member, but that can't happen, because it did send them.
-QByteArray forAnyServer(const api::Workflow &workflow, const QByteArray &body)
+QByteArray adaptedToServerVersion(const api::Workflow &workflow, const QByteArray &body)
 {
     const auto hasSent = [&](const QString &member) { return workflow.source.contains(member); };
     QStringList unknown;
@@ -122,9 +122,10 @@ api::DryRunCall dry_run::saving(const api::Policy &policy)
 api::DryRunCall dry_run::saving(const api::Workflow &workflow)
 {
     return workflow.id.isNull()
-               ? dryRunPost(routes::workflows, forAnyServer(workflow, api::creationBody(workflow)))
+               ? dryRunPost(routes::workflows,
+                            adaptedToServerVersion(workflow, api::creationBody(workflow)))
                : dryRunPut(routes::workflow, workflow.id,
-                           forAnyServer(workflow, api::changeBody(workflow)));
+                           adaptedToServerVersion(workflow, api::changeBody(workflow)));
 }
 
 api::DryRunCall dry_run::creating(const api::UserRole &grant)
@@ -185,13 +186,15 @@ RuleApi::RuleApi(const BrokerClient &broker)
     : workflows(broker, PagesAt{routes::workflows}), workflow(broker, callAt(routes::workflow)),
       createWorkflow(broker,
                      [](const api::Workflow &created, const KeyText &key) {
-                         return creation(contract::pathOf(routes::workflows), key,
-                                         forAnyServer(created, api::creationBody(created)));
+                         return creation(
+                             contract::pathOf(routes::workflows), key,
+                             adaptedToServerVersion(created, api::creationBody(created)));
                      }),
       replaceWorkflow(broker,
                       [](const api::Workflow &changed, const EntityTag &tag) {
                           return change(contract::pathOf(routes::workflow, changed.id),
-                                        forAnyServer(changed, api::changeBody(changed)), tag);
+                                        adaptedToServerVersion(changed, api::changeBody(changed)),
+                                        tag);
                       }),
       removeWorkflow(broker, deletionAt(routes::workflow)),
       policies(broker, PagesAt{routes::policies}), policy(broker, callAt(routes::policy)),

@@ -13,7 +13,7 @@ bool beginsFormula(QChar letter)
            letter == u'＝' || letter == u'＋' || letter == u'－' || letter == u'＠';
 }
 
-bool isLayoutOfRows(QChar letter)
+bool isTabOrLineBreak(QChar letter)
 {
     return letter == u'\t' || letter == u'\r' || letter == u'\n';
 }
@@ -21,7 +21,7 @@ bool isLayoutOfRows(QChar letter)
 void appendCsvCell(QString &row, const QString &text)
 {
     const qsizetype begin = row.size();
-    if (!text.isEmpty() && isLayoutOfRows(text.front()))
+    if (!text.isEmpty() && isTabOrLineBreak(text.front()))
         row += u'\'';
     // In locales that separate lists with semicolons, such as German, a spreadsheet ignores a
     // cell's quotes and starts new cells inside it. Some also trim spaces. So we check for a
@@ -35,7 +35,7 @@ void appendCsvCell(QString &row, const QString &text)
         const bool isQuote = letter == u'"';
         if (isQuote)
             row += letter;
-        const bool separates = letter == u';' || isLayoutOfRows(letter);
+        const bool separates = letter == u';' || isTabOrLineBreak(letter);
         needsQuotes = needsQuotes || separates || isQuote || letter == u',';
         mayBeginCell = separates || (mayBeginCell && (isQuote || letter == u' '));
     }

@@ -17,7 +17,7 @@ constexpr std::array<Unit, 5> units{
     {{u"h", 3'600'000}, {u"ms", 1}, {u"m", 60'000}, {u"s", 1'000}, {u"d", 86'400'000}}};
 constexpr double longest = 100.0 * 366 * 24 * 3'600'000;
 
-bool isOfNumber(QChar c)
+bool isNumberCharacter(QChar c)
 {
     return (c >= u'0' && c <= u'9') || c == u'.';
 }
@@ -33,7 +33,7 @@ std::optional<std::chrono::milliseconds> durationFromText(QStringView text)
     double total = 0;
     while (!text.isEmpty()) {
         qsizetype digits = 0;
-        while (digits < text.size() && isOfNumber(text[digits]))
+        while (digits < text.size() && isNumberCharacter(text[digits]))
             ++digits;
         bool isNumber = false;
         const double number = text.first(digits).toDouble(&isNumber);

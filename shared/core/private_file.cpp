@@ -23,7 +23,7 @@ namespace {
 /// Group read access is allowed. Kubernetes (fsGroup), systemd credentials and Vault Agent use it
 /// to hand secrets to a service that does not own the file. On macOS it is refused, because all
 /// users share the group "staff".
-constexpr mode_t mustBeOff = S_IRWXO | S_IWGRP | S_IXGRP | (isMacOs ? S_IRGRP : 0);
+constexpr mode_t forbiddenModeBits = S_IRWXO | S_IWGRP | S_IXGRP | (isMacOs ? S_IRGRP : 0);
 
 Failure systemFailure(const QString &what, const QString &path)
 {
@@ -101,7 +101,7 @@ Result<void> checkReplaceable(const QString &path)
     return {};
 }
 
-QByteArray nameBeside(const QString &path)
+QByteArray temporaryNameFor(const QString &path)
 {
     return QFile::encodeName(path) + ".new." + QByteArray::number(::getpid());
 }
@@ -143,7 +143,7 @@ Result<void> probePrivateFile(const QString &path, qint64 bytes)
 {
     if (auto replaceable = checkReplaceable(path); !replaceable)
         return replaceable;
-    const QByteArray beside = nameBeside(path);
+    const QByteArray beside = temporaryNameFor(path);
     const Descriptor file(makeFile(beside));
     if (file.number() < 0)
         return systemFailure(u"created"_s, path);
@@ -158,7 +158,7 @@ Result<void> writePrivateFile(const QString &path, QByteArrayView content)
     if (auto replaceable = checkReplaceable(path); !replaceable)
         return replaceable;
     const QByteArray target = QFile::encodeName(path);
-    const QByteArray beside = nameBeside(path);
+    const QByteArray beside = temporaryNameFor(path);
     {
         const Descriptor file(makeFile(beside));
         if (file.number() < 0)
@@ -196,7 +196,7 @@ Result<SecretBytes> readPrivateFile(const QString &path)
         return failure(ErrorCode::Unavailable, u"%1 is not a file."_s.arg(path));
     // macOS reports mode 0660 for an anonymous pipe, although no other user can open it.
     const bool isAnonymousPipe = isMacOs && S_ISFIFO(facts.st_mode) && facts.st_nlink == 0;
-    if (!isAnonymousPipe && (facts.st_mode & mustBeOff) != 0)
+    if (!isAnonymousPipe && (facts.st_mode & forbiddenModeBits) != 0)
         return tooOpen(path);
     if (S_ISFIFO(facts.st_mode))
         return readPipe(file.number(), path);

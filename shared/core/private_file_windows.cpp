@@ -105,20 +105,20 @@ Result<void> checkRights(HANDLE file, const QString &path)
 }
 
 /// A temporary file next to `path`. It's deleted on destruction unless it has replaced `path`.
-class FileBeside
+class ReplacementFile
 {
 public:
-    explicit FileBeside(const QString &path)
+    explicit ReplacementFile(const QString &path)
         : m_path(path), m_name(nameOf(path + u".new.%1"_s.arg(::GetCurrentProcessId())))
     {}
 
-    ~FileBeside()
+    ~ReplacementFile()
     {
         m_file.reset();
         ::DeleteFileW(m_name.c_str());
     }
 
-    Q_DISABLE_COPY_MOVE(FileBeside)
+    Q_DISABLE_COPY_MOVE(ReplacementFile)
 
     Result<void> write(QByteArrayView content)
     {
@@ -177,7 +177,7 @@ private:
 
 Result<void> probePrivateFile(const QString &path, qint64 bytes)
 {
-    FileBeside file(path);
+    ReplacementFile file(path);
     if (auto written = file.write(""); !written)
         return written;
     return file.reserve(bytes);
@@ -185,7 +185,7 @@ Result<void> probePrivateFile(const QString &path, qint64 bytes)
 
 Result<void> writePrivateFile(const QString &path, QByteArrayView content)
 {
-    FileBeside file(path);
+    ReplacementFile file(path);
     if (auto written = file.write(content); !written)
         return written;
     return file.replace();

@@ -69,7 +69,7 @@ public:
         int number = 0;
         for (qsizetype read = 0; read < count; ++read) {
             if (!nextIsDigit()) {
-                m_isSound = false;
+                m_isWellFormed = false;
                 return 0;
             }
             number = number * 10 + (m_text[m_at++].unicode() - u'0');
@@ -77,7 +77,7 @@ public:
         return number;
     }
 
-    void expect(char16_t wanted) { m_isSound = accept(wanted) && m_isSound; }
+    void expect(char16_t wanted) { m_isWellFormed = accept(wanted) && m_isWellFormed; }
 
     bool accept(char16_t wanted)
     {
@@ -92,14 +92,14 @@ public:
         return m_at < m_text.size() && m_text[m_at] >= u'0' && m_text[m_at] <= u'9';
     }
 
-    [[nodiscard]] bool isSound() const { return m_isSound; }
+    [[nodiscard]] bool isWellFormed() const { return m_isWellFormed; }
 
     [[nodiscard]] bool isAtEnd() const { return m_at == m_text.size(); }
 
 private:
     QStringView m_text;
     qsizetype m_at = 0;
-    bool m_isSound = true;
+    bool m_isWellFormed = true;
 };
 
 /// Reads a fraction of one to nine digits as microseconds. Returns a negative value for any other
@@ -176,7 +176,7 @@ std::optional<Timestamp> timestampFromText(QStringView text)
     const int second = scanner.digits(2);
     const int micros = scanner.accept(u'.') ? fractionOf(scanner) : 0;
     const auto offset = offsetOf(scanner);
-    if (!offset || micros < 0 || !scanner.isSound() || !scanner.isAtEnd())
+    if (!offset || micros < 0 || !scanner.isWellFormed() || !scanner.isAtEnd())
         return std::nullopt;
 
     const std::chrono::year_month_day date{std::chrono::year{year},

@@ -28,7 +28,7 @@ QString foldedPlace(const Place &place)
         .toCaseFolded();
 }
 
-bool beginAlike(const QString &left, const QString &right)
+bool isEitherPrefixOfOther(const QString &left, const QString &right)
 {
     return left.startsWith(right) || right.startsWith(left);
 }
@@ -210,7 +210,7 @@ private:
             fault(at + unsignedName, u"must contain patch, read or both"_s);
         const QString folded = foldedPlace(place);
         for (qsizetype other = 0; other < m_folded.size(); ++other) {
-            if (beginAlike(folded, m_folded.at(other)))
+            if (isEitherPrefixOfOther(folded, m_folded.at(other)))
                 fault(at + u"secret_ref_prefix"_s,
                       u"overlaps with the prefix in places[%1]"_s.arg(other));
         }
@@ -257,7 +257,7 @@ core::Result<LockFile> lockFileFrom(const QJsonObject &source)
 
 bool overlaps(const Place &left, const Place &right)
 {
-    return beginAlike(foldedPlace(left), foldedPlace(right));
+    return isEitherPrefixOfOther(foldedPlace(left), foldedPlace(right));
 }
 
 QString placeText(const api::Location &where)

@@ -23,7 +23,7 @@ core::Failure notPossible(const QString &what)
     return failure(ErrorCode::InvalidValue, notPossibleText.arg(what));
 }
 
-QStringList whyOf(QString justification)
+QStringList justificationLinesOf(QString justification)
 {
     QStringList lines;
     for (const QString &line : justification.replace(u'\r', u'\n').split(u'\n'))
@@ -142,7 +142,7 @@ Result<NewOrder> makeOrder(const LockedSecret &locked, const SshKey &ownKey,
     const auto from = core::Timestamp::fromSeconds(draft.notBefore.value_or(now).seconds());
     Order order{.agent = locked.file.agent,
                 .once = once.publicKey,
-                .why = whyOf(draft.justification),
+                .why = justificationLinesOf(draft.justification),
                 .by = *name,
                 .made = made,
                 .from = from,

@@ -14,7 +14,7 @@ namespace sb::outbound {
 namespace {
 
 constexpr std::chrono::seconds maxLookup{2};
-constexpr std::chrono::seconds lookupLasts{30};
+constexpr std::chrono::seconds lookupCacheTime{30};
 
 struct Lookup
 {
@@ -46,7 +46,8 @@ Lookup lookupOf(const QString &name)
     static std::map<QString, Lookup> recent;
     const std::lock_guard lock(mutex);
     const auto now = std::chrono::steady_clock::now();
-    std::erase_if(recent, [&](const auto &each) { return now - each.second.since > lookupLasts; });
+    std::erase_if(recent,
+                  [&](const auto &each) { return now - each.second.since > lookupCacheTime; });
     if (const auto known = recent.find(name); known != recent.end())
         return known->second;
     std::packaged_task<QList<QHostAddress>()> task(

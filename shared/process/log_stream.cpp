@@ -17,9 +17,9 @@ namespace sb::process {
 
 namespace {
 
-constexpr std::chrono::seconds farewell{1};
+constexpr std::chrono::seconds finalFlushTimeout{1};
 /// How long the writer thread waits after waking, so that a burst of lines wakes it only once.
-constexpr std::chrono::milliseconds gathering{1};
+constexpr std::chrono::milliseconds batchingDelay{1};
 
 /// Returns the number of bytes written, which is less than the text's size if the descriptor
 /// failed.
@@ -107,7 +107,7 @@ LogStream::LogStream(int descriptor, std::size_t maxWaiting, GapLine gapLine)
 
 LogStream::~LogStream()
 {
-    flush(farewell);
+    flush(finalFlushTimeout);
     const std::lock_guard lock(m_state->mutex);
     m_state->isEnding = true;
     m_state->come.notify_one();
@@ -122,7 +122,7 @@ void LogStream::run(State &state)
             state.come.wait(lock, [&] { return state.isEnding || !state.lines.empty(); });
             state.isAwake = true;
             lock.unlock();
-            std::this_thread::sleep_for(gathering);
+            std::this_thread::sleep_for(batchingDelay);
             lock.lock();
         }
         if (state.isEnding)

@@ -91,7 +91,7 @@ DecideBatchDialog::DecideBatchDialog(Session &session, const std::vector<AccessR
     column().insertWidget(2, m_unlistedComments);
     column().insertWidget(3, m_list);
     connect(&m_list->sharedWarnings(), &WarningNotes::actionTriggered, this, [this] {
-        for (Row *row : heldBySharedWarnings())
+        for (Row *row : unselectedForSharedWarnings())
             row->line->tick().setChecked(true);
         showEffect();
     });
@@ -174,7 +174,7 @@ std::vector<AccessRequest> DecideBatchDialog::requestsIf(bool (*isWanted)(const 
     return requests;
 }
 
-std::vector<DecideBatchDialog::Row *> DecideBatchDialog::heldBySharedWarnings()
+std::vector<DecideBatchDialog::Row *> DecideBatchDialog::unselectedForSharedWarnings()
 {
     std::vector<Row *> held;
     for (std::size_t at = 0; at < m_rows.size(); ++at) {
@@ -219,7 +219,7 @@ void DecideBatchDialog::showEffect()
                           effect);
     m_effect->setVisible(!ticked.empty() || (m_set && isApproval()));
     sendButton().setAccessibleDescription(m_effect->text());
-    const std::size_t held = heldBySharedWarnings().size();
+    const std::size_t held = unselectedForSharedWarnings().size();
     m_list->setAction(held > 0 ? tr("Select %1 anyway").arg(held) : QString());
     offerButton();
 }

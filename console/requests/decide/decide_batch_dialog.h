@@ -63,7 +63,7 @@ private:
     void followChanges();
     [[nodiscard]] std::vector<api::AccessRequest> requestsIf(bool (*isWanted)(const Row &)) const;
     /// Returns the rows that are unselected only because of a shared warning above the list.
-    [[nodiscard]] std::vector<Row *> heldBySharedWarnings();
+    [[nodiscard]] std::vector<Row *> unselectedForSharedWarnings();
     void showCommon();
     void showEffect();
     /// Briefly disables the button, to give the user time to read the dialog.

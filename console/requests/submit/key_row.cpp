@@ -26,7 +26,7 @@ namespace {
 
 /// Returns the full clipboard text after the field has truncated a paste to `beginning`. Returns an
 /// empty array if the clipboard doesn't start with `beginning`.
-QByteArray wholeOf(const QString &beginning)
+QByteArray fullClipboardText(const QString &beginning)
 {
     QString text = QGuiApplication::clipboard()->text();
     QByteArray utf8 =
@@ -282,7 +282,7 @@ void KeyRow::hold(core::SecretBytes value, const QString &origin)
 
 void KeyRow::takeLongText()
 {
-    QByteArray whole = wholeOf(m_typed->text());
+    QByteArray whole = fullClipboardText(m_typed->text());
     m_typed->forget();
     if (!whole.isEmpty() && whole.size() <= largestValue)
         return hold(core::SecretBytes::takeFrom(whole), tr("pasted"));

@@ -159,15 +159,16 @@ void RequestForm::confirmChanges(std::vector<PlannedChange> changes, const QStri
             return showRefusal(response.error());
         if (refusesEditedForm())
             return;
-        if (QStringList all = doubts; judge(change, response ? &*response : nullptr, all))
+        if (QStringList all = doubts;
+            checkPlannedChange(change, response ? &*response : nullptr, all))
             confirmChanges(changes, all, agreed);
     };
     QObject *context = call().start();
     m_sender.preview(asked, context, call().ending<api::RequestPreview>(take));
 }
 
-bool RequestForm::judge(const PlannedChange &change, const api::RequestPreview *preview,
-                        QStringList &doubts)
+bool RequestForm::checkPlannedChange(const PlannedChange &change,
+                                     const api::RequestPreview *preview, QStringList &doubts)
 {
     const api::PlacedDraft &draft = change.draft;
     const QString name = oneLine(draft.targetSecretRef);

@@ -88,8 +88,8 @@ private:
     [[nodiscard]] bool refusesEditedForm();
     /// Checks one change, and adds any warning to `doubts`. Returns false if it must not be
     /// submitted. `preview` is null if there is none.
-    [[nodiscard]] bool judge(const PlannedChange &change, const api::RequestPreview *preview,
-                             QStringList &doubts);
+    [[nodiscard]] bool checkPlannedChange(const PlannedChange &change,
+                                          const api::RequestPreview *preview, QStringList &doubts);
 
     RequestSender m_sender;
     SetSubmission m_set;

@@ -27,7 +27,7 @@ namespace {
 
 /// The server reports key errors under three different members. This maps them all to the form's
 /// single field for keys.
-client::ApiError withOneMemberForKeys(client::ApiError error)
+client::ApiError withUnifiedKeyPointers(client::ApiError error)
 {
     for (core::ErrorDetail &detail : error.error.details) {
         for (const QLatin1StringView member : {"/key_values_b64"_L1, "/target_keys"_L1}) {
@@ -657,7 +657,7 @@ void SubmitRequestDialog::takeResponse(const ApiResult<api::AccessRequest> &resp
         openChoice();
         showPreview();
     }
-    fail(withOneMemberForKeys(response.error()));
+    fail(withUnifiedKeyPointers(response.error()));
 }
 
 void SubmitRequestDialog::endSeveral(const std::vector<api::AccessRequest> &created)

@@ -64,7 +64,7 @@ FoundAccount ExternalAccounts::find(Transaction &tx, const ExternalPerson &perso
     if (const auto userId = storage::user_identities::findUser(tx, person.issuer, person.subject)) {
         FoundAccount found = known(tx, *userId, person);
         if (!found.fault && provisioned && provisioned->userId != *userId && lastAdmin)
-            unite(tx, *provisioned, found, *lastAdmin);
+            mergeAccounts(tx, *provisioned, found, *lastAdmin);
         return found;
     }
     if (provisioned)
@@ -182,8 +182,8 @@ FoundAccount ExternalAccounts::firstLogin(Transaction &tx, const QUuid &userId,
 /// Merges a person's two accounts, for when SCIM created one before a login revealed that they
 /// already had another. SCIM manages the older account from now on, and the one that it created is
 /// closed.
-void ExternalAccounts::unite(Transaction &tx, storage::ProvisionedUser provisioned,
-                             FoundAccount &found, const LastAdmin &lastAdmin) const
+void ExternalAccounts::mergeAccounts(Transaction &tx, storage::ProvisionedUser provisioned,
+                                     FoundAccount &found, const LastAdmin &lastAdmin) const
 {
     const QUuid unused = std::exchange(provisioned.userId, found.userId);
     if (isForEmergencies(storage::users::find(tx, found.userId).value().user) ||

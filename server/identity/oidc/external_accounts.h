@@ -105,8 +105,8 @@ private:
                                            const domain::ExternalPerson &person) const;
     [[nodiscard]] FoundAccount firstLogin(storage::Transaction &tx, const QUuid &userId,
                                           const domain::ExternalPerson &person) const;
-    void unite(storage::Transaction &tx, storage::ProvisionedUser provisioned, FoundAccount &found,
-               const LastAdmin &lastAdmin) const;
+    void mergeAccounts(storage::Transaction &tx, storage::ProvisionedUser provisioned,
+                       FoundAccount &found, const LastAdmin &lastAdmin) const;
     [[nodiscard]] bool isLeaverWithAddress(storage::Transaction &tx, const api::User &holder,
                                            const domain::ExternalPerson &person) const;
     [[nodiscard]] bool isSomebodyElse(storage::Transaction &tx, const QUuid &userId,

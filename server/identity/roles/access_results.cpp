@@ -54,7 +54,7 @@ QUuid projectOf(const api::Scope &scope)
 }
 
 /// Returns the scope with its store's current name, since it may use an alias.
-api::Scope withTodaysStore(Transaction &tx, api::Scope scope)
+api::Scope withCurrentStoreName(Transaction &tx, api::Scope scope)
 {
     const auto type = scope.find(domain::providerKey);
     const auto store = scope.find(domain::clusterKey);
@@ -146,8 +146,8 @@ api::AccessResult AccessResults::review(GivenRole given,
     storage::workflowAbilitiesOf(m_tx, {role.id}).value(role.id).copyTo(result);
     const api::Scope folder = storage::holdings::folderOf(m_tx, role.id);
     result.isBeyondFolder =
-        !folder.empty() &&
-        !domain::staysInFolder(withTodaysStore(m_tx, given.scope), withTodaysStore(m_tx, folder));
+        !folder.empty() && !domain::staysInFolder(withCurrentStoreName(m_tx, given.scope),
+                                                  withCurrentStoreName(m_tx, folder));
     if (result.isBeyondFolder)
         result.warnings.append(
             u"The role %1 is meant for approvals %2, but this grant applies %3."_s.arg(

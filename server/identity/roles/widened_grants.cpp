@@ -7,7 +7,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// The main query. It must follow a CTE named `held` that lists grants as (holder, role_id, scope).
-const QString whatGains = uR"(
+const QString selectWidenedGrants = uR"(
     SELECT held.holder, r.name AS role, p.name AS project, held.scope ->> 'environment' AS environment
     FROM held
     JOIN roles r ON r.id = held.role_id
@@ -51,10 +51,10 @@ std::vector<WidenedGrants> listReachGains(Transaction &tx)
             SELECT u.email AS holder, g.role_id, g.scope
             FROM user_roles g JOIN users u ON u.id = g.user_id
             WHERE NOT coalesce((to_jsonb(g) ->> 'from_group')::boolean, false)))"_s +
-                                       whatGains;
+                                       selectWidenedGrants;
     static const QString listOfGroups =
         u"WITH held AS (SELECT group_name AS holder, role_id, scope FROM group_roles)"_s +
-        whatGains;
+        selectWidenedGrants;
 
     std::vector<WidenedGrants> gains;
     const Row schema = tx.queryRow(inspectSchema).value();

@@ -18,7 +18,7 @@ const QString selectScimUser = uR"(
 
 /// Finds users whose attribute matches the filter except for the case of letters that PostgreSQL's
 /// lower() doesn't handle. This query can't use an index.
-std::vector<Row> usersInOtherCase(Transaction &tx, const domain::ScimFilter &filter)
+std::vector<Row> findUsersIgnoringCase(Transaction &tx, const domain::ScimFilter &filter)
 {
     static const QString listAlike = selectScimUser + uR"(
         WHERE NOT is_deleted
@@ -151,7 +151,7 @@ std::optional<ScimList<ScimUser>> scim_users::list(Transaction &tx,
         return std::nullopt;
     std::vector<Row> rows = tx.query(*search, {filter->value});
     if (rows.empty())
-        rows = usersInOtherCase(tx, *filter);
+        rows = findUsersIgnoringCase(tx, *filter);
     for (const Row &row : rows) {
         if (found.total >= slice.offset && found.total < slice.offset + slice.limit)
             found.items.push_back(provisionedFrom(row).scim);

@@ -178,15 +178,15 @@ Result<ScimUsers::Events> ScimUsers::settle(Transaction &tx, const ProvisionedUs
         if (const auto fit = checkAddress(tx, user.id, after); !fit)
             return failure(fit);
     }
-    const bool isToEnable = after.active && !user.enabled && before.hasDisabled;
-    const bool isToDisable = !after.active && user.enabled;
-    if (isToEnable || isToDisable) {
-        const auto switched = m_switch.turn(tx, user, isToEnable, lastAdmin, SwitchedBy::Scim);
+    const bool shouldEnable = after.active && !user.enabled && before.hasDisabled;
+    const bool shouldDisable = !after.active && user.enabled;
+    if (shouldEnable || shouldDisable) {
+        const auto switched = m_switch.turn(tx, user, shouldEnable, lastAdmin, SwitchedBy::Scim);
         if (!switched)
             return failure(switched);
         events.insert(events.end(), switched->begin(), switched->end());
     }
-    if (before.isDeleted || (after.active == before.scim.active && !isToDisable))
+    if (before.isDeleted || (after.active == before.scim.active && !shouldDisable))
         return events;
     // Okta doesn't report which groups an inactive user leaves, so suspend all of their
     // memberships.

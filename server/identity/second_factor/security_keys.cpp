@@ -33,7 +33,7 @@ constexpr std::int64_t challengeSeconds = 600;
 constexpr std::int64_t clockTolerance = 60;
 constexpr int keyCodeSeconds = 300;
 
-core::Failure spentAddress()
+core::Failure expiredLink()
 {
     return failure(
         ErrorCode::WrongState,
@@ -139,7 +139,7 @@ Result<void> SecurityKeys::add(const domain::CallContext &call, const QByteArray
         domain::challengeIn(clientData, domain::KeyUse::Create, m_origin).value_or(QByteArray());
     const auto secretId = secretIn(challenge);
     if (!secretId || secretId->isNull())
-        return spentAddress();
+        return expiredLink();
     if (const auto admitted = m_parts.throttle.admit(call); !admitted)
         return failure(admitted);
     const auto key = crypto::newSecurityKeyFrom(authenticatorData, m_host);
@@ -152,7 +152,7 @@ Result<void> SecurityKeys::add(const domain::CallContext &call, const QByteArray
             const auto userId =
                 storage::security_keys::insert(tx, *secretId, key->id, key->publicKey, challenge);
             if (!userId)
-                return spentAddress();
+                return expiredLink();
             const QString user = userResource(*userId);
             return Audited<bool>(
                 true,

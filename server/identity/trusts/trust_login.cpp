@@ -63,7 +63,7 @@ struct TrustLogin::Verdict
     QJsonObject claims = {};
     std::optional<domain::TrustRefusal> refusal = {};
     /// The issuer couldn't be reached, so a trust may still accept the token once it responds.
-    bool isIssuerAway = false;
+    bool isIssuerUnreachable = false;
 
     static Verdict refused(const QString &reason, const QString &claim = {})
     {
@@ -141,7 +141,7 @@ TrustLogin::Verdict TrustLogin::judge(const std::vector<api::Trust> &trusts,
             nearest = {.trust = trust, .refusal = refusal};
     }
     nearest.nameMisspelled(trusts, issuer);
-    nearest.isIssuerAway =
+    nearest.isIssuerUnreachable =
         byIssuer && !*byIssuer && byIssuer->error().code == ErrorCode::Unavailable;
     return nearest;
 }
@@ -198,7 +198,7 @@ core::Failure TrustLogin::refuse(const domain::CallContext &call,
     m_parts.failedAttempts.record(
         call, u"trust:%1:%2:%3"_s.arg(resource, verdict.trust.name, why.claim),
         {.action = u"auth.trust_login"_s, .resource = resource, .metadata = metadata});
-    if (!verdict.isIssuerAway)
+    if (!verdict.isIssuerUnreachable)
         return trustLoginFailed();
     return failure(core::Error{.code = ErrorCode::Unavailable,
                                .message = u"The token cannot be verified right now. Try again."_s,

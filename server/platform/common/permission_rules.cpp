@@ -18,7 +18,7 @@ QString unknownPermission(const QString &permission)
     return core::unknownWord(u"permission", permission, model::allPermissions());
 }
 
-QStringList lackedBy(const Caller &user, const QStringList &permissions)
+QStringList missingPermissions(const Caller &user, const QStringList &permissions)
 {
     QStringList missing;
     for (const QString &permission : permissions) {
@@ -33,7 +33,7 @@ core::Result<void> checkMayTakeOverNow(const Caller &taker, const AccountPower &
 {
     const QStringList permissions =
         account.followsGroups ? model::allPermissions() : account.permissions;
-    if (const QStringList missing = lackedBy(taker, permissions); !missing.isEmpty())
+    if (const QStringList missing = missingPermissions(taker, permissions); !missing.isEmpty())
         return core::failure(
             core::ErrorCode::Escalation,
             (account.followsGroups
@@ -102,7 +102,7 @@ core::Result<void> checkPermissionList(const QStringList &permissions, const QSt
 
 core::Result<void> checkNoEscalation(const Caller &granter, const QStringList &permissions)
 {
-    const QStringList missing = lackedBy(granter, permissions);
+    const QStringList missing = missingPermissions(granter, permissions);
     if (!missing.isEmpty())
         return core::failure(core::ErrorCode::Escalation,
                              u"To grant a permission, you must have it yourself, without a scope. "
@@ -117,7 +117,7 @@ core::Result<void> checkLasts(const Caller &user, const QStringList &permissions
     std::erase_if(later.grants, [&](const Grant &grant) {
         return grant.endsAt && (!until || *grant.endsAt < *until);
     });
-    QStringList ending = lackedBy(later, permissions);
+    QStringList ending = missingPermissions(later, permissions);
     ending.removeIf([&](const QString &permission) { return !user.holdsGlobally(permission); });
     if (ending.isEmpty())
         return {};
@@ -155,7 +155,7 @@ core::Result<void> checkMayWeaken(const Caller &taker, const QStringList &permis
 {
     if (checkMayTakeOverNow(taker, {.permissions = permissions}))
         return checkMayTakeOver(taker, {.permissions = permissions});
-    const QStringList missing = lackedBy(taker, permissions);
+    const QStringList missing = missingPermissions(taker, permissions);
     return core::failure(
         core::ErrorCode::Escalation,
         missing.isEmpty()

@@ -19,8 +19,8 @@ constexpr std::size_t memoryBytes = 64ULL * 1024 * 1024;
 /// The dummy hash for unknown accounts. Its salt and digest are random bytes, so no password is
 /// known to match. It's a constant, because creating it at run time would make the first unknown
 /// account slower than others.
-const QByteArray nobodysHash = "$argon2id$v=19$m=65536,t=3,p=1$cWGOnbrWkTkGv3z2gl6Uug"
-                               "$uyF130W3YruguT4tOqURWzFg+wOfII1z7KNOXC3tZsY"_ba;
+const QByteArray dummyHash = "$argon2id$v=19$m=65536,t=3,p=1$cWGOnbrWkTkGv3z2gl6Uug"
+                             "$uyF130W3YruguT4tOqURWzFg+wOfII1z7KNOXC3tZsY"_ba;
 
 /// Without this call libsodium uses its slow implementation, which only helps an attacker.
 void prepareSodium()
@@ -56,7 +56,7 @@ QString hashPassword(const core::SecretBytes &typed)
 bool verifyPassword(const QString &hash, const core::SecretBytes &typed)
 {
     prepareSodium();
-    const QByteArray text = hash.isEmpty() ? nobodysHash : hash.toLatin1();
+    const QByteArray text = hash.isEmpty() ? dummyHash : hash.toLatin1();
     const core::SecretBytes password = inForm(UnicodeForm::Composed, typed);
     bool isRight = matches(text, password);
     // Also try the other Unicode form, because version 0.2.0 hashed passwords without normalizing

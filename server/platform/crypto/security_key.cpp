@@ -58,7 +58,7 @@ QByteArray copied(const unsigned char *start, std::size_t size)
 
 /// Checks the host and the user-present flag. libfido2 only checks them together with the
 /// manufacturer's attestation certificate, which we don't request.
-bool isTouchedFor(const QByteArray &host, const QByteArray &authenticatorData)
+bool isUserPresentFor(const QByteArray &host, const QByteArray &authenticatorData)
 {
     constexpr unsigned userPresent = 1;
     const QByteArray hostHash = sha256(host);
@@ -130,7 +130,7 @@ bool isSignedWith(const QByteArray &publicKey, const fido_assert_t *assertion)
 std::optional<SecurityKey> newSecurityKeyFrom(const QByteArray &authenticatorData,
                                               const QByteArray &host)
 {
-    if (!isTouchedFor(host, authenticatorData) || !hasWholeKeyAndExtensions(authenticatorData))
+    if (!isUserPresentFor(host, authenticatorData) || !hasWholeKeyAndExtensions(authenticatorData))
         return std::nullopt;
     auto key = keyIn(authenticatorData, COSE_ES256);
     return key ? key : keyIn(authenticatorData, COSE_RS256);

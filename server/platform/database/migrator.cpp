@@ -121,7 +121,7 @@ void beginMigrating(Connection &connection)
 
 /// Returns whether the migration was rolled back because of a lock conflict with a call, and can be
 /// retried.
-bool hasGivenWay(const StorageError &error)
+bool isLockConflict(const StorageError &error)
 {
     return error.isRetryable() || error.sqlState() == "55P03"_L1;
 }
@@ -224,7 +224,7 @@ int Migrator::apply(const std::function<void()> &onMoved) const
                 onMoved();
             since = Clock::now();
         } catch (const StorageError &error) {
-            if (!hasGivenWay(error) || Clock::now() - since > timeout)
+            if (!isLockConflict(error) || Clock::now() - since > timeout)
                 throw;
             std::this_thread::sleep_for(pause);
         }

@@ -44,7 +44,7 @@ const QString createDatabase =
 /// Runs `statement` with the quoted name, unless the object exists. The name is inserted as text
 /// outside a transaction, because CREATE DATABASE can't run in one, and neither it nor CREATE ROLE
 /// accepts bound values.
-void makeUnlessThere(Connection &connection, const QString &findStatement, const QString &name,
+void createIfMissing(Connection &connection, const QString &findStatement, const QString &name,
                      const QString &statement)
 {
     const Found found = find(connection, findStatement, name);
@@ -57,8 +57,8 @@ void makeUnlessThere(Connection &connection, const QString &findStatement, const
 void provision(const Database &maintenance, const QString &databaseName, const QString &roleName)
 {
     Connection &connection = maintenance.connection();
-    makeUnlessThere(connection, findDatabaseRole, roleName, u"CREATE ROLE %1 LOGIN"_s);
-    makeUnlessThere(connection, findDatabase, databaseName, createDatabase);
+    createIfMissing(connection, findDatabaseRole, roleName, u"CREATE ROLE %1 LOGIN"_s);
+    createIfMissing(connection, findDatabase, databaseName, createDatabase);
 }
 
 QString validateVersion(std::int64_t number)
@@ -97,9 +97,9 @@ void provision(const Database &maintenance, const ProvisionNames &names,
                const core::SecretBytes &appPassword)
 {
     Connection &connection = maintenance.connection();
-    makeUnlessThere(connection, findDatabaseRole, names.owner, u"CREATE ROLE %1 NOLOGIN"_s);
-    makeUnlessThere(connection, findDatabaseRole, names.app, u"CREATE ROLE %1 LOGIN"_s);
-    makeUnlessThere(connection, findDatabase, names.database, createDatabase);
+    createIfMissing(connection, findDatabaseRole, names.owner, u"CREATE ROLE %1 NOLOGIN"_s);
+    createIfMissing(connection, findDatabaseRole, names.app, u"CREATE ROLE %1 LOGIN"_s);
+    createIfMissing(connection, findDatabase, names.database, createDatabase);
     const QString owner = find(connection, findDatabaseRole, names.owner).quoted;
     const QString app = find(connection, findDatabaseRole, names.app).quoted;
     const QString database = find(connection, findDatabase, names.database).quoted;

@@ -176,7 +176,7 @@ void ClientConnection::inspectInput()
         // connection, and the client retries such requests on a new one (RFC 9112, section 9.3.2).
         m_keepAlive = false;
         m_isUnread = true;
-        keepQtOut();
+        stopQtReading();
     }
 }
 

@@ -117,7 +117,7 @@ private:
     [[nodiscard]] qint64 unsent() const;
     void written();
     void nextRequest();
-    void keepQtOut();
+    void stopQtReading();
     [[nodiscard]] bool isStillSending(Clock::time_point now) const;
     void leave();
     void end();

@@ -89,7 +89,7 @@ void setResetOnClose(const QTcpSocket &socket, bool resets)
 /// Responds to a request that Qt's server hasn't read completely, and stops reading it.
 void ClientConnection::refuse(const Response &response)
 {
-    keepQtOut();
+    stopQtReading();
     m_keepAlive = false;
     m_isUnread = true;
     const QByteArray bytes =
@@ -253,7 +253,7 @@ void ClientConnection::nextRequest()
 
 /// Stops Qt's server from reading this connection. Any further input is read and discarded, because
 /// unread bytes would cause a TCP reset, and the client would lose its response.
-void ClientConnection::keepQtOut()
+void ClientConnection::stopQtReading()
 {
     disconnect(&m_socket, &QIODevice::readyRead, nullptr, nullptr);
     connect(&m_socket, &QIODevice::readyRead, this, [this] {
@@ -272,7 +272,7 @@ void ClientConnection::leave()
 {
     // The kernel has the whole response, so there's no more need to reset the connection.
     setResetOnClose(m_socket, false);
-    keepQtOut();
+    stopQtReading();
     enter(State::Lingering);
     auto *tls = qobject_cast<QSslSocket *>(&m_socket);
     if (!tls)

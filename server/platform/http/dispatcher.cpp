@@ -177,7 +177,7 @@ void Dispatcher::enqueue(const std::shared_ptr<Call> &call)
     if (takesTurns(workerPool)) {
         insertInTurn(queue, call);
         if (std::ssize(queue) > (isPassword ? m_settings.passwordQueue : m_settings.normalQueue)) {
-            turnAway(queue.back());
+            rejectCall(queue.back());
             queue.pop_back();
         }
     } else {
@@ -190,7 +190,7 @@ void Dispatcher::enqueue(const std::shared_ptr<Call> &call)
 
 /// Rejects the call. The response is sent later from the event loop, because another connection may
 /// be in the middle of reading.
-void Dispatcher::turnAway(const std::shared_ptr<Call> &call)
+void Dispatcher::rejectCall(const std::shared_ptr<Call> &call)
 {
     shed(*call);
     const bool isPassword = call->task.workerPool == WorkerPool::Password;
@@ -396,12 +396,12 @@ void Dispatcher::runParked(Parked &parked, bool isWakeUp)
         }
     }
     if (isTestDue)
-        runThoseWithResult(parked);
+        runReadyCalls(parked);
 }
 
 /// Runs the `mayHaveResult` checks of all parked calls in a single task, and queues the calls that
 /// pass. Only one such task is pending at a time, because more would fill a busy server's queue.
-void Dispatcher::runThoseWithResult(Parked &parked)
+void Dispatcher::runReadyCalls(Parked &parked)
 {
     if (std::exchange(parked.isAsking, true)) {
         parked.asksAgain = true;
@@ -433,7 +433,7 @@ void Dispatcher::runThoseWithResult(Parked &parked)
                  }
                  parked.isAsking = false;
                  if (std::exchange(parked.asksAgain, false) && !parked.calls.empty())
-                     runThoseWithResult(parked);
+                     runReadyCalls(parked);
              },
          .isGone = [] { return false; }});
 }

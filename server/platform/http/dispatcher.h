@@ -136,7 +136,7 @@ private:
     {
         Calls calls;
         quint64 wakeUps = 0;
-        /// The task started by `runThoseWithResult` is queued or running.
+        /// The task started by `runReadyCalls` is queued or running.
         bool isAsking = false;
         bool asksAgain = false;
     };
@@ -178,14 +178,14 @@ private:
     [[nodiscard]] Pool &poolOf(WorkerPool workerPool) const;
     void enqueue(const std::shared_ptr<Call> &call);
     static void insertInTurn(Calls &queue, const std::shared_ptr<Call> &call);
-    void turnAway(const std::shared_ptr<Call> &call);
+    void rejectCall(const std::shared_ptr<Call> &call);
     void notifyFinished();
     void takeFinished();
     void gatherWakes();
     void finish(const std::shared_ptr<Call> &call);
     [[nodiscard]] Parked &parkedOf(const Call &call);
     void runParked(Parked &parked, bool isWakeUp);
-    void runThoseWithResult(Parked &parked);
+    void runReadyCalls(Parked &parked);
 
     WorkerSettings m_settings;
     ExceptionTranslator m_translate;

@@ -25,7 +25,7 @@ struct KnownStatus
 };
 
 /// Returns the first status for which `isWanted` returns true, or 500 if there is none.
-KnownStatus statusThat(const std::function<bool(const KnownStatus &)> &isWanted)
+KnownStatus findStatus(const std::function<bool(const KnownStatus &)> &isWanted)
 {
     using enum ErrorCode;
     static const std::vector<KnownStatus> known{
@@ -74,7 +74,7 @@ KnownStatus statusThat(const std::function<bool(const KnownStatus &)> &isWanted)
 
 int statusOf(ErrorCode code)
 {
-    return statusThat([&](const KnownStatus &status) {
+    return findStatus([&](const KnownStatus &status) {
                return std::find(status.codes.begin(), status.codes.end(), code) !=
                       status.codes.end();
            })
@@ -83,7 +83,7 @@ int statusOf(ErrorCode code)
 
 QByteArray reasonPhrase(int number)
 {
-    return statusThat([&](const KnownStatus &status) { return status.number == number; }).phrase;
+    return findStatus([&](const KnownStatus &status) { return status.number == number; }).phrase;
 }
 
 namespace {
@@ -102,7 +102,7 @@ QString publicMessage(const core::Error &error, int status)
 
 /// Returns the WWW-Authenticate parameters that ask the client to reauthenticate the user (RFC
 /// 9470, section 3).
-QByteArray missingProof(const core::Error &error)
+QByteArray reauthenticationChallenge(const core::Error &error)
 {
     if (error.code != ErrorCode::FreshLoginRequired)
         return {};
@@ -150,8 +150,8 @@ Response written(const core::Error &error, int status, const QString &requestId,
     auto formatted = route && route->errorFormat ? route->errorFormat(shown) : std::nullopt;
     Response response = formatted ? std::move(*formatted) : problemDocument(error, shown);
     if (status == 401)
-        response.headers.emplace_back("WWW-Authenticate",
-                                      "Bearer realm=\"secret-broker\"" + missingProof(error));
+        response.headers.emplace_back("WWW-Authenticate", "Bearer realm=\"secret-broker\"" +
+                                                              reauthenticationChallenge(error));
     if (status == 429 || status == 503)
         response.headers.emplace_back("Retry-After",
                                       QByteArray::number(std::max(1, error.retryAfterSeconds)));

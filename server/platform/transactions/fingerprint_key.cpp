@@ -23,7 +23,7 @@ QByteArray proofOf(const SecretBytes &key)
     return crypto::fingerprint(key, crypto::FingerprintUse::KeyItself, {});
 }
 
-core::Failure exchanged()
+core::Failure wrongKeyError()
 {
     return failure(core::ErrorCode::InvalidValue,
                    u"The fingerprint key belongs to another database."_s);
@@ -76,7 +76,7 @@ Result<FingerprintKey> FingerprintKey::open(const UnitOfWork &unitOfWork, crypto
                 return MaybeAudited<WrappedKey>{.value =
                                                     storage::fingerprint_keys::find(tx).value()};
             if (!storage::fingerprint_keys::insertProof(tx, proofOf(made->plaintext)))
-                return exchanged();
+                return wrongKeyError();
             return MaybeAudited<WrappedKey>{
                 .value = mine,
                 .events = {{.action = u"fingerprint_key.make"_s,
@@ -93,7 +93,7 @@ Result<FingerprintKey> FingerprintKey::open(const UnitOfWork &unitOfWork, crypto
     if (!kept)
         return failure(kept);
     if (*kept != proof)
-        return exchanged();
+        return wrongKeyError();
     return FingerprintKey(std::move(*key));
 }
 
@@ -166,7 +166,7 @@ Result<WrappedKey> FingerprintKey::wrapAnew(crypto::Kms &kms, const WrappedKey &
     if (!key)
         return failure(key);
     if (proofOf(*key) != proof)
-        return exchanged();
+        return wrongKeyError();
     const auto sealed = crypto::sealForStorage(kms, crypto::FingerprintKeyBinding{}, key->span());
     if (!sealed)
         return failure(sealed);

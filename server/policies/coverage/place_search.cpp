@@ -152,8 +152,9 @@ PlaceSearch::PlaceSearch(const RuleSet &rules) : m_rules(rules), m_index(rules, 
 {
     for (const RuleStore &store : rules.stores) {
         for (const QString &name : store.names)
-            m_todaysNames.insert(
-                name, m_todaysNames.value(name, store.name) == store.name ? store.name : QString());
+            m_currentStoreNames.insert(
+                name,
+                m_currentStoreNames.value(name, store.name) == store.name ? store.name : QString());
     }
     for (const EnvironmentClaim &claim : rules.claims) {
         const api::EnvironmentTarget &target = claim.target;
@@ -183,7 +184,7 @@ Bounds PlaceSearch::boundsOf(const Scope &scope) const
             .environment = scopeValue(scope, environmentKey),
             .environmentType = scopeValue(scope, environmentTypeKey),
             .providerType = scope.contains(mountKey) ? u"vault"_s : scopeValue(scope, providerKey),
-            .store = m_todaysNames.value(store, store),
+            .store = m_currentStoreNames.value(store, store),
             .mount = scopeValue(scope, mountKey),
             .prefix = prefix,
             .lowerPrefix = prefix.toLower()};

@@ -122,7 +122,7 @@ private:
     RuleIndex m_index;
     /// Maps each store name and alias to the store's current name. The value is empty if the key
     /// refers to stores with different names.
-    QHash<QString, QString> m_todaysNames;
+    QHash<QString, QString> m_currentStoreNames;
     BoundsIndex m_targets;
     std::vector<Bounds> m_openEnvironments;
     QStringList m_claimedTypes;

@@ -28,7 +28,7 @@ using core::Result;
 
 namespace {
 
-core::Failure unfitFolder(const QString &why, ErrorCode code = ErrorCode::InvalidTarget)
+core::Failure invalidFolder(const QString &why, ErrorCode code = ErrorCode::InvalidTarget)
 {
     return failure(code, why, u"/folder"_s);
 }
@@ -81,8 +81,8 @@ bool folderHasSecrets(const ProtectedFolder &folder, const std::vector<SecretAre
 
 /// Treats the start of the path as a mount if that yields a known folder, just as in a secret's
 /// name.
-api::NameParts withMountRead(const api::NameParts &typed, const RuleSet &rules,
-                             const std::vector<SecretArea> &secrets)
+api::NameParts withLeadingMountParsed(const api::NameParts &typed, const RuleSet &rules,
+                                      const std::vector<SecretArea> &secrets)
 {
     const auto stores = rules.names.storesOf(typed);
     if (!stores)
@@ -120,7 +120,7 @@ Result<ProtectedFolder> theOnlyFolder(const api::NameParts &parts, const RuleSet
 {
     const auto stores = rules.names.storesOf(parts);
     if (!stores)
-        return unfitFolder(stores.error().message, stores.error().code);
+        return invalidFolder(stores.error().message, stores.error().code);
     std::vector<ProtectedFolder> folders;
     for (const RuleStore &store : rules.stores) {
         const auto named = std::ranges::find(*stores, store.id, &api::NamedStore::id);
@@ -129,8 +129,8 @@ Result<ProtectedFolder> theOnlyFolder(const api::NameParts &parts, const RuleSet
         folders.push_back(folderInStore(store, *named, parts));
     }
     if (folders.empty())
-        return unfitFolder(stores->empty() ? u"There are no stores yet. Connect a store first."_s
-                                           : u"Only Vault has mounts. Remove the “//”."_s);
+        return invalidFolder(stores->empty() ? u"There are no stores yet. Connect a store first."_s
+                                             : u"Only Vault has mounts. Remove the “//”."_s);
     const auto isCandidate = [&](const ProtectedFolder &folder) {
         return !seesAll || !folder.store.isListed || folderHasSecrets(folder, listed);
     };
@@ -144,8 +144,8 @@ Result<ProtectedFolder> theOnlyFolder(const api::NameParts &parts, const RuleSet
     QStringList names;
     for (const ProtectedFolder &folder : folders)
         names.append(core::quoted(nameOfFolder(folder, rules)));
-    return unfitFolder(u"The store is ambiguous. Use %1."_s.arg(core::alternatives(names)),
-                       ErrorCode::ClusterAmbiguous);
+    return invalidFolder(u"The store is ambiguous. Use %1."_s.arg(core::alternatives(names)),
+                         ErrorCode::ClusterAmbiguous);
 }
 
 /// Returns why rules can't be limited to the folder, or an empty string if they can.
@@ -372,17 +372,17 @@ Result<ProtectedFolder> findFolder(const QString &text, const RuleSet &rules,
 {
     const auto parts = api::readSecretName(text);
     if (!parts)
-        return unfitFolder(parts.error().message);
+        return invalidFolder(parts.error().message);
     if (*parts == api::NameParts())
-        return unfitFolder(u"Specify a folder, such as shop/prod/."_s);
+        return invalidFolder(u"Specify a folder, such as shop/prod/."_s);
     const auto listed = secretsListedBy(caller, rules, std::move(secrets));
     const bool seesAll = listsAllSecrets(caller);
-    auto folder = theOnlyFolder(seesAll ? withMountRead(*parts, rules, listed) : *parts, rules,
-                                listed, seesAll);
+    auto folder = theOnlyFolder(seesAll ? withLeadingMountParsed(*parts, rules, listed) : *parts,
+                                rules, listed, seesAll);
     if (!folder)
         return folder;
     if (const QString fault = validateFolderLimits(*folder, rules); !fault.isEmpty())
-        return unfitFolder(fault);
+        return invalidFolder(fault);
     folder->name = nameOfFolder(*folder, rules);
     folder->label =
         folder->target.secretRefPrefix.endsWith(u'/') ? folder->name.chopped(1) : folder->name;
@@ -391,7 +391,7 @@ Result<ProtectedFolder> findFolder(const QString &text, const RuleSet &rules,
                         .names = rules.names};
     folder->check = pathsWritten(RuleSet(), alone, listed, !listsAllSecrets(caller)).at(0);
     if (const QString fault = validateFolderPath(*folder); !fault.isEmpty())
-        return unfitFolder(fault);
+        return invalidFolder(fault);
     explainSingleSecret(*folder, listed);
     return folder;
 }

@@ -25,7 +25,7 @@ using api::KeyState;
 namespace {
 
 /// Normalizes a key name, so that easily confused names compare equal.
-QString plainName(const QString &key)
+QString normalizedKeyName(const QString &key)
 {
     // Normalization takes quadratic time on combining marks, and a store's keys can be any length.
     constexpr qsizetype maxLength = 256;
@@ -37,7 +37,7 @@ QString plainName(const QString &key)
 /// Returns whether the names differ by one letter that was added, omitted, replaced or swapped with
 /// the next. Added or changed digits don't count, because people number keys on purpose. Neither do
 /// very short names, which all resemble each other.
-bool isOneSlipApart(QStringView one, QStringView other)
+bool isOneTypoApart(QStringView one, QStringView other)
 {
     constexpr qsizetype minLength = 3;
     if (one.size() < other.size())
@@ -65,7 +65,7 @@ KeyChanges compare(const QStringList &targetKeys, const QStringList &existing, S
     const QSet<QString> named(targetKeys.begin(), targetKeys.end());
     for (const QString &key : existing) {
         if (!named.contains(key))
-            others.emplace_back(plainName(key), key);
+            others.emplace_back(normalizedKeyName(key), key);
     }
     KeyChanges changes{.otherKeyCount = static_cast<int>(others.size())};
     for (const QString &key : targetKeys) {
@@ -75,11 +75,11 @@ KeyChanges compare(const QStringList &targetKeys, const QStringList &existing, S
         change.state = stateOf(key, exists);
         if (exists)
             continue;
-        const QString plain = plainName(key);
+        const QString plain = normalizedKeyName(key);
         auto similar = std::ranges::find(others, plain, &std::pair<QString, QString>::first);
         if (similar == others.end())
             similar = std::ranges::find_if(
-                others, [&](const auto &other) { return isOneSlipApart(plain, other.first); });
+                others, [&](const auto &other) { return isOneTypoApart(plain, other.first); });
         if (similar != others.end())
             change.similarKey = similar->second;
         change.isSuspicious = similar != others.end() || change.state == KeyState::Absent;
@@ -112,7 +112,7 @@ void describeSimilar(KeyChange &change, KeyVisibility visibility)
     const QString name =
         visibility == KeyVisibility::AllKeys ? core::quoted(similar) : u"another key"_s;
     // sbctl appends the note to a sentence, so it can't be phrased as a question.
-    change.note = plainName(similar) == plainName(change.keyName)
+    change.note = normalizedKeyName(similar) == normalizedKeyName(change.keyName)
                       ? u"the same as %1, apart from case or “-” vs. “_”"_s.arg(name)
                       : u"one letter away from %1"_s.arg(name);
 }
@@ -160,7 +160,7 @@ QString oneValueText(const api::AccessRequest &request)
 const QString meaningOfValueKey = u"The key “value” represents the whole secret. "_s;
 
 /// Appends “As of …” unless the information is fresh. `sentence` must end with a space.
-QString withTimeOfKnowledge(const QString &sentence, core::Timestamp knownAt, core::Timestamp now)
+QString withAsOfTime(const QString &sentence, core::Timestamp knownAt, core::Timestamp now)
 {
     return isFresh(knownAt, now) ? sentence.trimmed()
                                  : QString(sentence + u"As of %1."_s.arg(timePlaceholder(knownAt)));
@@ -188,9 +188,9 @@ KeyChanges changeOfWholeSecret(const api::AccessRequest &request, const SecretFa
     return {.keys = {change},
             .knownAt = facts.knownAt,
             .isRefreshing = facts.isRefreshing,
-            .summaryText = withTimeOfKnowledge(facts.isAbsent ? absenceText(request, facts)
-                                                              : meaningOfValueKey,
-                                               *facts.knownAt, now)};
+            .summaryText =
+                withAsOfTime(facts.isAbsent ? absenceText(request, facts) : meaningOfValueKey,
+                             *facts.knownAt, now)};
 }
 
 KeyState expectedStateOf(const api::AccessRequest &request, const SecretFacts &facts,
@@ -219,7 +219,7 @@ KeyChanges changesToMalformedJson(const api::AccessRequest &request, const Secre
                    u"document. "_s;
     KeyChanges changes{.knownAt = facts.knownAt,
                        .isRefreshing = facts.isRefreshing,
-                       .summaryText = withTimeOfKnowledge(summary, *facts.knownAt, now)};
+                       .summaryText = withAsOfTime(summary, *facts.knownAt, now)};
     for (const QString &key : request.targetKeys) {
         const bool isValue = key == api::keyOfPlainSecret;
         changes.keys.push_back({.keyName = key,
@@ -304,11 +304,11 @@ std::optional<KeyChanges> expectedChanges(const api::AccessRequest &request,
     }
     changes.knownAt = facts.knownAt;
     changes.isRefreshing = facts.isRefreshing;
-    changes.summaryText = withTimeOfKnowledge(
-        facts.isAbsent     ? absenceText(request, facts)
-        : facts.isOneValue ? oneValueText(request)
-                           : otherKeysText(request, changes.otherKeyCount, false),
-        *facts.knownAt, now);
+    changes.summaryText =
+        withAsOfTime(facts.isAbsent     ? absenceText(request, facts)
+                     : facts.isOneValue ? oneValueText(request)
+                                        : otherKeysText(request, changes.otherKeyCount, false),
+                     *facts.knownAt, now);
     return changes;
 }
 

@@ -147,7 +147,7 @@ bool askAgentForVoter(const UnitOfWork &unitOfWork, const domain::CallContext &c
     return asked.value_or(false);
 }
 
-storage::RequestFilter withSecretNamesRead(Transaction &tx, storage::RequestFilter filter)
+storage::RequestFilter withSecretNamesParsed(Transaction &tx, storage::RequestFilter filter)
 {
     if (filter.words.isEmpty())
         return filter;
@@ -260,7 +260,7 @@ Result<domain::Page<api::AccessRequest>> RequestQuery::list(const domain::CallCo
 {
     return m_unitOfWork.read([&](Transaction &tx) -> Result<domain::Page<api::AccessRequest>> {
         auto found = storage::requests::list(tx, viewerOf(call.actor),
-                                             withSecretNamesRead(tx, filter), page, withSummary);
+                                             withSecretNamesParsed(tx, filter), page, withSummary);
         std::vector<api::AccessRequest *> items;
         items.reserve(found.items.size());
         for (api::AccessRequest &request : found.items)

@@ -85,7 +85,7 @@ const QString agentsWanted = uR"(r.store_id, r.target_provider_type, r.cluster_n
 /// SQL columns that only call their function for the requests that need it. For example, no value
 /// of a pending request can have been used yet. %1 is the expression for the agents, and %2 for the
 /// secret's facts.
-const QString called = uR"(
+const QString conditionalCallColumns = uR"(
     CASE WHEN r.status IN ('pending', 'approved') THEN %1 END AS agents,
     CASE WHEN r.status IN ('pending', 'approved') THEN %2 END AS secret_facts,
     CASE WHEN r.status IN ('approved', 'executed') THEN sb_value_traces(r.id) END AS traces,
@@ -209,7 +209,7 @@ QString request_warnings::columns(RequestExtras extras)
                                 u"same_ids, '[]') ELSE sb_secret_facts(s.id, '[]') END "
                                 "FROM secrets s WHERE s.id = r.secret_id)"_s
                               : u"sb_secret_facts(r.secret_id, r.target_keys, same_ids)"_s;
-    QStringList list{rival, called.arg(agents.arg(agentsWanted), facts)};
+    QStringList list{rival, conditionalCallColumns.arg(agents.arg(agentsWanted), facts)};
     if (extras == RequestExtras::ForRequester)
         list += {askedTwice, quorumReachable};
     else

@@ -18,7 +18,7 @@ std::vector<QUuid> memberIdsFrom(const std::vector<Row> &rows)
 }
 
 /// SQL call that locks the set with the ID %1. Row locks alone wouldn't cover a new member.
-const QString takeTurnOnSet =
+const QString setAdvisoryLock =
     u"pg_advisory_xact_lock(hashtextextended('secret-broker: set ' || %1, 0))"_s;
 
 void lockOpenChanges(Transaction &tx, const QUuid &setId)
@@ -36,7 +36,7 @@ void lockOpenChanges(Transaction &tx, const QUuid &setId)
 
 void sets::lock(Transaction &tx, const QUuid &setId)
 {
-    static const QString lockSet = u"SELECT 1 FROM "_s + takeTurnOnSet.arg(u"?::uuid"_s);
+    static const QString lockSet = u"SELECT 1 FROM "_s + setAdvisoryLock.arg(u"?::uuid"_s);
 
     (void)tx.query(lockSet, {setId});
     lockOpenChanges(tx, setId);
@@ -46,7 +46,7 @@ bool sets::lockSetOf(Transaction &tx, const QUuid &memberId)
 {
     static const QString lockSet =
         u"SELECT set_id, %1::text FROM access_requests WHERE id = ? AND set_id IS NOT NULL"_s.arg(
-            takeTurnOnSet.arg(u"set_id"_s));
+            setAdvisoryLock.arg(u"set_id"_s));
 
     const auto row = tx.queryRow(lockSet, {memberId});
     if (row)

@@ -15,7 +15,7 @@ using core::failure;
 namespace {
 
 /// Returns an InvalidValue error that points at the body field that put the request into a set.
-core::Failure unfitForSet(const api::AccessRequest &request, const QString &why)
+core::Failure setMembershipError(const api::AccessRequest &request, const QString &why)
 {
     const QString pointer = request.correctsId                                 ? u"/corrects_id"_s
                             : request.setId.value_or(request.id) == request.id ? u"/set_size"_s
@@ -46,17 +46,21 @@ core::Result<void> checkSetFields(const api::AccessRequest &request)
 core::Result<void> checkCanBeInSet(const api::AccessRequest &request)
 {
     if (request.isSigned())
-        return unfitForSet(request, u"Requests for locked secrets cannot be part of a set."_s);
+        return setMembershipError(request,
+                                  u"Requests for locked secrets cannot be part of a set."_s);
     if (request.deletesOrRestores())
-        return unfitForSet(request, u"Delete and restore requests cannot be part of a set."_s);
+        return setMembershipError(request,
+                                  u"Delete and restore requests cannot be part of a set."_s);
     if (createsDatabaseUser(request))
-        return unfitForSet(request, u"Requests for database users cannot be part of a set."_s);
+        return setMembershipError(request,
+                                  u"Requests for database users cannot be part of a set."_s);
     if (!request.askedValues.empty())
-        return unfitForSet(request,
-                           u"A request in a set cannot ask someone else to enter a value."_s);
+        return setMembershipError(
+            request, u"A request in a set cannot ask someone else to enter a value."_s);
     if (!request.storeId)
-        return unfitForSet(request, u"A set needs a known store, but no agent has reported this "
-                                    u"one. Check the store's name, or start its agent."_s);
+        return setMembershipError(request,
+                                  u"A set needs a known store, but no agent has reported this "
+                                  u"one. Check the store's name, or start its agent."_s);
     return {};
 }
 
@@ -64,17 +68,19 @@ core::Result<void> checkMatchesMember(const api::AccessRequest &request,
                                       const api::AccessRequest &member, core::Timestamp now)
 {
     if (request.type != member.type)
-        return unfitForSet(request, u"A set cannot contain both changes and reads."_s);
+        return setMembershipError(request, u"A set cannot contain both changes and reads."_s);
     if (request.storeId != member.storeId)
-        return unfitForSet(request, u"All secrets in a set must be in the same store."_s);
+        return setMembershipError(request, u"All secrets in a set must be in the same store."_s);
     if (request.projectId != member.projectId || request.environment != member.environment ||
         request.environmentType != member.environmentType)
-        return unfitForSet(request, u"All secrets in a set must be in the same environment."_s);
+        return setMembershipError(request,
+                                  u"All secrets in a set must be in the same environment."_s);
     // The time may be omitted once the set's scheduled time has passed, because a past time can't
     // be submitted again.
     if (request.notBefore != member.notBefore &&
         (request.notBefore || api::waitsUntil(member, now)))
-        return unfitForSet(request, u"All changes in a set must be scheduled for the same time."_s);
+        return setMembershipError(request,
+                                  u"All changes in a set must be scheduled for the same time."_s);
     return {};
 }
 

@@ -71,8 +71,8 @@ bool hasSameWorkflow(Transaction &tx, const AccessRequest &request, const ScopeT
 }
 
 /// Whether a new request at the place would be accepted, with the same owner and workflow.
-bool fitsTodaysRules(Transaction &tx, const AccessRequest &request, const ScopeTarget &place,
-                     const storage::SecretContext &context)
+bool passesCurrentRules(Transaction &tx, const AccessRequest &request, const ScopeTarget &place,
+                        const storage::SecretContext &context)
 {
     const auto *claim = domain::winningClaim(context.claims, place.location);
     if ((claim || request.isOwned) && !isOwnerOfRequest(claim, request))
@@ -124,7 +124,7 @@ Result<ScopeTarget> latePlaceOf(Transaction &tx, const AccessRequest &request,
     // and determined the request's environment, workflow or grant, so check the current rules.
     if (!isStoreOfSecret && request.clusterName &&
         !place.storeNames.contains(*request.clusterName) &&
-        !fitsTodaysRules(tx, request, place, context))
+        !passesCurrentRules(tx, request, place, context))
         return unplaceable(request,
                            u"The name %1 now refers to a store with different rules."_s.arg(
                                core::quoted(*request.clusterName)));

@@ -95,7 +95,7 @@ public:
         const bool isThere = std::ranges::any_of(literal, [&](const PlaceInStore &one) {
             return one.candidate.holding == domain::Holding::Has && mayList(one.place);
         });
-        return isThere ? chosenAmong(literal) : withVaultReadings(parts, *stores, literal);
+        return isThere ? chosenAmong(literal) : resolveWithMountPrefix(parts, *stores, literal);
     }
 
 private:
@@ -118,7 +118,7 @@ private:
                 .arg(core::quoted(m_text)));
     }
 
-    core::Failure severalReadings(const std::vector<domain::Location> &readings) const
+    core::Failure ambiguousNameError(const std::vector<domain::Location> &readings) const
     {
         constexpr qsizetype maxNamed = 20;
         QStringList names;
@@ -174,14 +174,14 @@ private:
         }
         for (const PlacedSecret &secret : secrets)
             others.push_back(secret.place.location);
-        return severalReadings(others);
+        return ambiguousNameError(others);
     }
 
     /// Tries to interpret the start of the path as a mount, the way Vault writes names. Used when
     /// the literal path matches no present secret that the caller may list.
-    Result<api::ResolvedSecret> withVaultReadings(const api::NameParts &parts,
-                                                  const std::vector<api::NamedStore> &stores,
-                                                  const std::vector<PlaceInStore> &literal) const
+    Result<api::ResolvedSecret>
+    resolveWithMountPrefix(const api::NameParts &parts, const std::vector<api::NamedStore> &stores,
+                           const std::vector<PlaceInStore> &literal) const
     {
         std::vector<domain::Location> readings;
         std::vector<std::vector<PlaceInStore>> fitting;
@@ -215,7 +215,7 @@ private:
             }
         }
         if (!isCertain || fitting.size() > 1)
-            return severalReadings(readings);
+            return ambiguousNameError(readings);
         return chosenAmong(fitting.front());
     }
 
@@ -246,7 +246,7 @@ private:
             return unknownSecret();
         if (const auto chosen = domain::chooseStoreOfAnyType(candidates))
             return resolvedIn(*usable[*chosen]);
-        return severalReadings(readings);
+        return ambiguousNameError(readings);
     }
 
     api::ResolvedSecret resolvedAt(const domain::ScopeTarget &place) const

@@ -37,7 +37,7 @@ Result<api::AskedValue> RequestAsks::askedOf(Transaction &tx, const domain::Acce
     api::AskedValue asked{
         .keyName = value.keyName, .note = ask.note, .email = domain::normalisedEmail(ask.email)};
     if (ask.email.isEmpty()) {
-        if (const auto possible = checkHasLinks(m_means, value.pointer); !possible)
+        if (const auto possible = checkHasLinks(m_capabilities, value.pointer); !possible)
             return failure(possible);
         return asked;
     }
@@ -115,7 +115,7 @@ std::vector<AuditEvent> RequestAsks::open(Transaction &tx,
                           .resource = userResource(value.userId),
                           .metadata = {{u"access_request_id"_s, core::toText(request.id)}}});
     }
-    if (m_means.hasMailServer)
+    if (m_capabilities.hasMailServer)
         storage::outbox::add(tx, request.id, domain::NotificationEvent::ValueAsked, channels);
     return events;
 }

@@ -24,7 +24,7 @@ struct AskCapabilities
 class RequestAsks
 {
 public:
-    explicit RequestAsks(AskCapabilities means) : m_means(std::move(means)) {}
+    explicit RequestAsks(AskCapabilities means) : m_capabilities(std::move(means)) {}
 
     /// Returns who is being asked, and who entered the values that a correction keeps. Call this
     /// only for a caller who may make the request, because its error reveals whether a user exists.
@@ -40,7 +40,7 @@ private:
                                                         const domain::AccessRequest &request,
                                                         const SubmittedValue &value) const;
 
-    AskCapabilities m_means;
+    AskCapabilities m_capabilities;
 };
 
 } // namespace sb::services

@@ -77,7 +77,8 @@ Result<CreatedLink> ValueSupply::createLink(const domain::CallContext &call, con
     constexpr std::size_t secretBytes = 32;
     QByteArray token = core::toBase64Url(m_random.bytes(secretBytes).view());
     const QByteArray hash = crypto::sha256(token);
-    QByteArray address = m_means.pagesUrl.toUtf8() + contract::routes::enterPage + '#' + token;
+    QByteArray address =
+        m_capabilities.pagesUrl.toUtf8() + contract::routes::enterPage + '#' + token;
     core::wipe(token);
     auto url = core::SecretBytes::takeFrom(address);
 
@@ -94,7 +95,7 @@ Result<CreatedLink> ValueSupply::createLink(const domain::CallContext &call, con
                                   action, requestResource(requestId), requestId);
         if (const auto may = domain::checkMayRequest(call.actor, domain::placeOf(*request)); !may)
             return failure(may);
-        if (const auto possible = checkHasLinks(m_means, u"/key_name"_s); !possible)
+        if (const auto possible = checkHasLinks(m_capabilities, u"/key_name"_s); !possible)
             return failure(possible);
         const auto end =
             storage::open_asks::setLink(tx, requestId, keyName, hash, domain::linkSeconds);

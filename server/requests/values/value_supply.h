@@ -34,7 +34,7 @@ public:
 
     ValueSupply(const UnitOfWork &unitOfWork, crypto::Kms &kms, crypto::RandomSource &random,
                 AskCapabilities means, ValueChecker checker = {})
-        : m_unitOfWork(unitOfWork), m_kms(kms), m_random(random), m_means(std::move(means)),
+        : m_unitOfWork(unitOfWork), m_kms(kms), m_random(random), m_capabilities(std::move(means)),
           m_checker(checker)
     {}
 
@@ -88,7 +88,7 @@ private:
     const UnitOfWork &m_unitOfWork;
     crypto::Kms &m_kms;
     crypto::RandomSource &m_random;
-    AskCapabilities m_means;
+    AskCapabilities m_capabilities;
     ValueChecker m_checker;
     mutable TokenBuckets m_linkCalls{linkCallsPerMinute};
     RequestDispatch m_dispatch;

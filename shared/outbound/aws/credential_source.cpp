@@ -303,14 +303,14 @@ Result<Credentials> CredentialSource::find(Clock::time_point until, QString &ori
     if (ofFile || ofFile.error().code != ErrorCode::NotFound || from.isProfileNamed)
         return ofFile;
     origin = from.containerUrl.isEmpty() ? u"the machine's role"_s : u"the container's role"_s;
-    auto others = ofSurroundings(until);
+    auto others = ofContainerOrMachine(until);
     if (others || !QFile::exists(from.sharedFile))
         return others;
     return failure(ErrorCode::Unavailable,
                    ofFile.error().message + u"; "_s + others.error().message);
 }
 
-Result<Credentials> CredentialSource::ofSurroundings(Clock::time_point until) const
+Result<Credentials> CredentialSource::ofContainerOrMachine(Clock::time_point until) const
 {
     const CredentialSettings &from = m_settings.credentials;
     if (!from.containerUrl.isEmpty())

@@ -44,7 +44,7 @@ private:
     /// from.
     [[nodiscard]] core::Result<Credentials> find(Clock::time_point until, QString &origin) const;
     /// Returns the credentials of the container or of the instance metadata service.
-    [[nodiscard]] core::Result<Credentials> ofSurroundings(Clock::time_point until) const;
+    [[nodiscard]] core::Result<Credentials> ofContainerOrMachine(Clock::time_point until) const;
 
     /// What ofWebIdentity() needs to exchange a web identity token for a role's credentials.
     struct WebIdentity

@@ -8,7 +8,7 @@ namespace {
 
 /// True if the status is likely to be temporary. A standby node responds with 307 if it can't reach
 /// the leader, and with 412 if it's lagging behind.
-bool mayPass(int status)
+bool isTransientStatus(int status)
 {
     return status == 307 || status == 412 || status == 429 || status >= 500;
 }
@@ -28,7 +28,7 @@ Refusal refusalOf(int status, QByteArrayView body)
         return Refusal::Sealed;
     if (status == 403)
         return Refusal::Denied;
-    return mayPass(status) ? Refusal::Away : Refusal::Final;
+    return isTransientStatus(status) ? Refusal::Away : Refusal::Final;
 }
 
 QString wordsFor(Refusal refusal, int status)

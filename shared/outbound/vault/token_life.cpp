@@ -14,7 +14,7 @@ using std::chrono::seconds;
 namespace {
 
 /// Vault's default max_lease_ttl. A token without a period cannot live longer.
-constexpr seconds usualLongest = 768h;
+constexpr seconds defaultMaxLeaseTtl = 768h;
 constexpr std::int64_t secondsOfDay = 86'400;
 constexpr int lastDays = 7;
 
@@ -34,7 +34,7 @@ std::optional<Timestamp> lastDayOf(codec::ObjectReader &data, const TokenLife &l
         return std::nullopt;
     // If the token already outlives the default limit, it must have a different one, which only a
     // renewal reveals.
-    const Timestamp usual = Timestamp::fromSeconds(*made + usualLongest.count());
+    const Timestamp usual = Timestamp::fromSeconds(*made + defaultMaxLeaseTtl.count());
     return usual < end ? std::nullopt : std::optional(usual);
 }
 
