@@ -262,9 +262,9 @@ void Agent::beat()
                         else
                             tryOtherSecret(response.error());
                         m_metrics.countHeartbeat(response ? u"ok"_s : u"error"_s);
-                        // A rejected agent secret can become valid again after a database restore,
-                        // so the agent keeps running. Readiness stays unchanged if there is no
-                        // response.
+                        // A 401 only marks the agent as not ready. The agent keeps running, because
+                        // its secret can become valid again after a database restore. Other errors
+                        // leave readiness unchanged.
                         if (response || response.error().status == 401)
                             m_isReady = response.has_value();
                         if (!response)
@@ -300,8 +300,8 @@ QByteArray Agent::metricsText() const
 void Agent::noteStore(const QString &name, bool isWell)
 {
     m_metrics.setStore(name, isWell);
-    // Stop assuming an old server once every store gets jobs again, because it may have been
-    // upgraded by the next fault.
+    // Once every store gets jobs again, stop assuming that the server is too old for exclusions. It
+    // may be upgraded before the next fault occurs.
     m_isWaitingForAllStores = m_isWaitingForAllStores && m_watch.isAnyPaused();
     m_omitsExclusions = false;
     // The heartbeat timer only runs once the server has accepted this agent's key.
@@ -345,7 +345,8 @@ void Agent::handleClaim(const ApiResult<std::optional<ClaimedJob>> &response,
     if (!response) {
         m_metrics.countClaim(u"error"_s);
         m_isReady = m_isReady && response.error().status != 401;
-        // A server that rejects the exclusions can't limit a claim to the working stores.
+        // A 400 means that the server rejects the exclusions, so it can't limit a claim to the
+        // working stores. Omit them, and wait until all stores accept jobs.
         if (!m_omitsExclusions && response.error().status == 400) {
             m_omitsExclusions = true;
             noteOldServer();

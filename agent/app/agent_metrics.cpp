@@ -110,7 +110,7 @@ QByteArray AgentMetrics::text(std::optional<core::Timestamp> vaultTokenEnd) cons
 {
     m_series->vaultTokenEnd.Set(vaultTokenEnd ? static_cast<double>(vaultTokenEnd->seconds())
                                               : std::numeric_limits<double>::infinity());
-    // Adds the lines that were dropped since the last scrape. The lock prevents two concurrent
+    // Add the lines that were dropped since the last scrape. The mutex prevents two concurrent
     // scrapes from adding them twice.
     static std::mutex scrapeMutex;
     const std::lock_guard lock(scrapeMutex);

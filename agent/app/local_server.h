@@ -35,7 +35,7 @@ private:
 
     const Agent &m_agent;
     Paths m_paths;
-    /// Oldest first. Declared before m_server, whose destructor closes them.
+    /// The open connections, oldest first. Declared before m_server, whose destructor closes them.
     QList<QTcpSocket *> m_sockets;
     QTcpServer m_server;
 };

@@ -162,7 +162,7 @@ JobOutcome RunningJob::carryOut(const std::stop_token &stop, core::Error &error)
     if (!result && error.code == core::ErrorCode::NotInLock)
         QMetaObject::invokeMethod(
             this, [this, error] { Q_EMIT refused(error.message); }, Qt::QueuedConnection);
-    // Another agent now decides how the job ends.
+    // The claim is lost, so report nothing. Another agent now decides how the job ends.
     if (!result && error.code == core::ErrorCode::ClaimLost)
         return JobOutcome::Lost;
     const bool isOfStore = !result && isTrouble(error);
@@ -207,8 +207,8 @@ JobOutcome RunningJob::report(const client::AgentApi &api, const core::Result<Jo
             return jobReport.succeeded ? JobOutcome::Succeeded : JobOutcome::Failed;
         const client::ApiError &error = response.error();
         const bool isTooLate = BootClock::now() > m_leaseEndsAt.load() + completionGrace;
-        // The outage behind a gateway error may also have caused the job to fail. Don't retry the
-        // report in that case, so that the job runs again.
+        // If the job failed and we get a gateway error, the same outage may have caused both. Don't
+        // retry the report in that case, so that the job runs again.
         const bool isInOutage = !jobReport.succeeded && error.isFromGateway();
         // During a shutdown there is only time for one attempt.
         if (!isTooLate && !isInOutage && retry.allowsRetryAfter(error, stop))

@@ -30,7 +30,7 @@ enum class JobOutcome {
 struct JobContext
 {
     const AgentConfig &config;
-    /// Like `transport`, this may only be accessed from the agent's thread.
+    /// Belongs to the agent's thread. Each job copies it when it starts.
     const core::SecretBytes &agentSecret;
     /// Belongs to the agent's thread. Each job copies it when it starts.
     const client::TransportSettings &transport;

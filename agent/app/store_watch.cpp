@@ -105,8 +105,8 @@ std::vector<client::ServedStore> StoreWatch::served() const
 client::LeftOut StoreWatch::leftOut() const
 {
     client::LeftOut leftOut{.stores = served()};
-    // An older server can only exclude a whole store type, so also list the types for which none of
-    // the stores works.
+    // An older server can only exclude a whole store type, so also list each type whose stores are
+    // all paused.
     std::map<QString, client::Paused> byType;
     auto entry = leftOut.stores.begin();
     for (const auto &[name, store] : m_stores) {

@@ -111,8 +111,8 @@ Result<void> checkAwsConfig(const QJsonObject &config)
 Result<void> checkAwsTarget(const Target &target)
 {
     QJsonObject place = target.config;
-    // Only patches may use the whole-value option. A read would reveal all JSON members under a
-    // single key.
+    // Only patches may use the whole-value option. In a read, it would reveal all JSON members
+    // under a single key.
     if (!target.patchedKeys.isEmpty())
         place.remove(api::wholeValueOption);
     if (const auto fit = checkAwsConfig(place); !fit)
@@ -365,8 +365,9 @@ WriteStep<QString> AwsProvider::checkFacts(const Target &target, const Facts &fa
         if (version.startsWith(mark))
             return version;
     }
-    // If our draft was meant to replace one of the latest two versions, it was never current. An
-    // older draft may have been current before the last two changes, and AWS doesn't record that.
+    // Our draft is neither the current nor the previous version. If it was meant to replace one of
+    // those two, it never became current. Otherwise it may have been current before the last two
+    // changes, which AWS doesn't record.
     if (facts.own.startsWith(mark) && facts.own != draftId(target.jobId, facts.current) &&
         facts.own != draftId(target.jobId, facts.previous))
         return maybeWritten(failure(ErrorCode::InvalidValue,
@@ -395,7 +396,8 @@ Result<Settled> AwsProvider::settle(const Target &target, const QString &version
     if (!version.isEmpty() && (facts->current == version || facts->previous == version))
         return Settled{.outcome = WriteOutcome::NotWritten};
     // A write starts by adding a draft, which is newer than the recorded version. AWS deletes the
-    // oldest versions first, so if only the draft is missing, it was never created.
+    // oldest versions first, so if the recorded version still exists but the draft doesn't, the
+    // draft was never created.
     const auto isKept = [&](const QString &id) -> Result<bool> {
         const auto found = call("GetSecretValue", bodyFor(target.secretRef, id), stop);
         if (!found && found.error().code != ErrorCode::NotFound)
@@ -431,8 +433,8 @@ WriteResult AwsProvider::write(const Target &target, const StoredSecret &before,
         if (!isWritten->isEmpty())
             return Written{.version = *isWritten};
     }
-    // This must come after the checks above, because it can fail for a secret that this job has
-    // already written.
+    // Convert the content only after the checks above, because the conversion can fail for a secret
+    // that this job has already written.
     auto value = awsValueOf(target, before, content);
     if (!value)
         return notWritten(failure(value));
@@ -534,7 +536,8 @@ Result<void> AwsProvider::promote(const QString &name, const QString &draft, con
     const auto facts = describe(name, stop);
     if (!facts)
         return failure(facts);
-    // AWS makes the first version of a secret current at once.
+    // The draft may have become current anyway, because AWS does that automatically for a secret's
+    // first version.
     if (facts->current == draft || facts->previous == draft)
         return {};
     // AWS is eventually consistent, so `before` may only appear to be current. Report a conflict,

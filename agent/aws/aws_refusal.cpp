@@ -23,7 +23,8 @@ namespace {
 constexpr int tooLarge = 413;
 constexpr int awsTooManyCalls = 429;
 constexpr int awsFirstServerFault = 500;
-/// AWS accepts signatures within five minutes of its own time.
+/// The clock skew above which we blame the clock for a rejected signature. AWS accepts signatures
+/// within five minutes of its own time.
 constexpr qint64 maxSkewSeconds = 270;
 
 struct AwsServiceNames

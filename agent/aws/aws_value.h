@@ -47,8 +47,9 @@ struct AwsValue
 [[nodiscard]] QString noteOnAwsForm(const StoredSecret &secret, const core::SecretBytes &value);
 
 /// Converts the new content back to the secret's original format. A new secret is a JSON object,
-/// unless the target is the whole value or the value is binary. Returns InvalidValue if the content
-/// has other keys although the format only allows `value`, or if it is too large for AWS.
+/// unless the target is the whole value or the value is binary. Returns InvalidValue if the result
+/// is too large for AWS, or if the format only allows the key `value` and the content has other
+/// keys.
 [[nodiscard]] core::Result<AwsValue> awsValueOf(const Target &target, const StoredSecret &before,
                                                 const core::SecretBytes &content);
 

@@ -214,7 +214,8 @@ Result<StoredSecret> ParameterProvider::fetch(const Target &target, const QStrin
     secret.times.createdAt = awsTimeIn(*parameter, u"LastModifiedDate");
     if (const QString type = textIn(parameter, u"Type"); type != "SecureString"_L1)
         secret.remark = u"This is a %1 parameter, so AWS stores its value unencrypted."_s.arg(type);
-    // AWS validates other data types asynchronously, and may discard a write that it has confirmed.
+    // Only parameters of type `text` can be changed. AWS validates other data types asynchronously,
+    // and may discard a write that it has already confirmed.
     if (const QString dataType = textIn(parameter, u"DataType");
         !dataType.isEmpty() && dataType != "text"_L1)
         secret.whyReadOnly =
@@ -269,7 +270,7 @@ Result<StoredSecret> ParameterProvider::readVersion(const Target &target,
                                                     const std::stop_token &stop)
 {
     for (const QString &text : {version.name, version.next}) {
-        // AWS would treat anything but a number as a label.
+        // Only accept version numbers, because AWS would treat anything else as a label.
         if (!text.isEmpty() &&
             (text.toLongLong() < 1 || QString::number(text.toLongLong()) != text))
             return failure(ErrorCode::InvalidValue,
@@ -328,7 +329,8 @@ ParameterProvider::latestInHistory(const QString &name, qint64 maxVersion,
         }
         next = textIn(page->root(), u"NextToken");
     } while (!next.isEmpty());
-    // Writing without the key would move the parameter to the account's default key.
+    // We must know the KMS key, because writing without it would switch the parameter to the
+    // account's default key.
     if (latest.isSecure && latest.kmsKey.isEmpty())
         return failure(ErrorCode::Unavailable,
                        u"Parameter Store didn't report which KMS key the parameter uses."_s);
@@ -366,8 +368,8 @@ ParameterProvider::attributesToKeep(const Target &target, const StoredSecret &be
     auto latest = latestInHistory(target.secretRef, std::numeric_limits<qint64>::max(), stop);
     if (!latest)
         return latest;
-    // This read comes last, to keep the window for a race short. A recreated parameter starts at
-    // version 1 again, so the number alone proves nothing.
+    // Reread the parameter last, to keep the window for a race short. Compare more than the version
+    // number, because a recreated parameter starts at version 1 again.
     const auto now = readNewest(target, stop);
     if (!now)
         return failure(now);
@@ -431,7 +433,8 @@ Result<Settled> ParameterProvider::settle(const Target &target, const QString &v
                                           const std::stop_token &stop)
 {
     const qint64 newest = now.shownVersion.toLongLong();
-    // A lower number means that the parameter was deleted, possibly along with the write.
+    // If the newest version is lower than the recorded one, the parameter was deleted, possibly
+    // along with our write.
     bool isCertain = newest >= version.toLongLong();
     for (qint64 number = version.toLongLong() + 1; number <= newest; ++number) {
         const auto later = fetch(target, QString::number(number), stop);

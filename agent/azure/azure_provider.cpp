@@ -69,8 +69,8 @@ const AzureVersion *onlyNewest(const std::vector<AzureVersion> &versions)
 }
 
 /// Works out whether `own` replaced another writer's version. `others` were created after the
-/// version that the agent read, and some may be newer than `own`. A `current` other than `own`
-/// doesn't prove that, because Azure doesn't guarantee up-to-date reads.
+/// version that the agent read, and some may be newer than `own`. If `current` differs from `own`,
+/// it isn't necessarily newer, because Azure doesn't guarantee up-to-date reads.
 WriteRace writeRaceOf(const AzureVersion &own, std::vector<AzureVersion> others,
                       const QString &current)
 {

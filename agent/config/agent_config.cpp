@@ -29,11 +29,12 @@ namespace {
 
 constexpr std::size_t keyBytes = 32;
 const QString defaultIdentityFile = u"/etc/secret-broker/identity.json"_s;
-/// This is in the service's state directory, because the agent writes it. Secret files may be
-/// stored there too, but their names end in `.json`, so no request can refer to this file.
+/// The identity file that the agent writes itself, so it lives in the service's state directory.
+/// Secret files may be stored there too, but their names end in `.json`, so no request can refer to
+/// this file.
 const QString ownIdentityFile = u"/var/lib/secret-broker-agent/agent.identity"_s;
 
-/// Reads the client certificate for servers that require one (their setting SB_AGENT_MTLS).
+/// Reads the client certificate. A server requires one if it runs with SB_AGENT_MTLS.
 void readClientCertificate(SettingSource &settings, AgentConfig &config)
 {
     const auto certificatePath = settings.text(u"SB_AGENT_TLS_CERT_FILE"_s);
@@ -53,8 +54,8 @@ void readClientCertificate(SettingSource &settings, AgentConfig &config)
         config.transport.clientKey = std::move(*key);
 }
 
-/// Returns the secret as it was minted: 43 characters of base64url. Accepts the encodings and white
-/// space that editors and shells add to files.
+/// Extracts the agent secret, which is 43 characters of base64url. Tolerates the encodings and
+/// whitespace that editors and shells add to files.
 std::optional<core::SecretBytes> agentSecretIn(const core::SecretBytes &given)
 {
     constexpr std::size_t characters = 43;

@@ -35,12 +35,13 @@ struct AgentConfig : StoreSettings
     QString identityFile = {};
     /// Used on the first start to enroll. Until then, the agent has no ID.
     core::SecretBytes enrollmentToken = {};
-    /// 32 bytes if it is set. Otherwise the key comes from `privateKeyFile`, which is created if it
-    /// is missing. Without either, each start generates a new key.
+    /// The 32-byte private key. If it is empty, the key comes from `privateKeyFile`, which is
+    /// created if it is missing. Without either, each start generates a new key.
     core::SecretBytes privateKey = {};
     QString privateKeyFile = {};
 
-    /// Only flags set these two, because an older agent would ignore a variable and run unlocked.
+    /// These two can only be set by command-line flags, because an older agent would ignore an
+    /// environment variable and run unlocked.
     QString lockFile = {};
     QString journalFile = {};
 
@@ -56,14 +57,14 @@ struct AgentConfig : StoreSettings
     /// any secret.
     bool reportsKeyNames = true;
 
-    /// The stores of SB_STORES_FILE, each with a name.
+    /// The additional stores from SB_STORES_FILE. Each has a name.
     std::vector<StoreSettings> more = {};
 };
 
 struct AgentReading
 {
     AgentConfig config = {};
-    /// For outbound::useProxy().
+    /// The outbound proxy, to be passed to outbound::useProxy().
     std::shared_ptr<const outbound::Proxy> proxy = {};
     /// One sentence per problem, naming the variable. The agent must not start if there are any.
     QStringList problems = {};

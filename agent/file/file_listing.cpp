@@ -102,7 +102,7 @@ std::optional<FileGap> gapOfBundle(const fs::directory_entry &entry, const QStri
         return FileGap{place, invalidName.toString()};
     std::error_code why;
     const fs::file_type type = entry.symlink_status(why).type();
-    // listedAt() handles a file that is gone or cannot be examined.
+    // A file that is gone or can't be examined isn't reported as a gap here. listedAt() handles it.
     if (why || type == fs::file_type::regular)
         return std::nullopt;
     return FileGap{ref,
@@ -157,8 +157,8 @@ Result<std::vector<ListedSecret>> FileProvider::list(const ListTarget &target,
     const fs::path root(QFile::encodeName(m_root).toStdString());
     std::vector<ListedSecret> listed;
     std::error_code why;
-    // The iterator follows no links to directories. It opens a directory when it moves to the next
-    // entry, so an error concerns `last`.
+    // The iterator doesn't follow links to directories. It only opens a directory when it advances,
+    // so any error is about the previous entry, which `last` remembers.
     fs::recursive_directory_iterator entry(root, why);
     fs::path last = root;
     for (; !why && entry != fs::end(entry); entry.increment(why)) {

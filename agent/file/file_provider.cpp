@@ -214,8 +214,9 @@ Result<StoredSecret> readAt(const Place &place)
                         .shownVersion = QString::number(changeTimeOf(facts))};
 }
 
-/// Serialises all writers of a root, in this and other processes. Gives up after `maxLockWait`
-/// or on `stop`, so that a held lock blocks neither the job nor the agent's shutdown.
+/// Serializes all writers of a root, in this and other processes. Gives up after `maxLockWait` or
+/// when `stop` is requested, so that a lock held by someone else blocks neither the job nor the
+/// agent's shutdown.
 Result<Descriptor> lockRoot(const QString &root, const std::stop_token &stop)
 {
     Descriptor lock(::open((QFile::encodeName(root) + '/' + lockName).constData(),
@@ -396,7 +397,8 @@ Result<void> tryRoot(const QString &root)
         ::openat(directory->number(), lockName, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600));
     if (!lock.isOpen())
         return writeTrouble(rootFault(root));
-    // Another agent with the same root may use this file at the same time.
+    // Don't use O_EXCL, because another agent with the same root may use this file at the same
+    // time.
     constexpr const char *name = ".trial";
     const Descriptor trial(
         ::openat(directory->number(), name, O_WRONLY | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600));

@@ -33,8 +33,8 @@ ssize_t copyAccessList(int from, int to)
     return set == 0 ? size : -1;
 }
 
-/// True if the user is a member of the group. Inside a container, outside users have no passwd
-/// entry, so an unknown user only counts as a member of the group with the same number.
+/// True if the user is a member of the group. A container may have no passwd entry for the user. In
+/// that case, the user only counts as a member if the user ID equals the group ID.
 bool isUserInGroup(uid_t user, gid_t group)
 {
     std::array<char, 16384> texts{};

@@ -80,8 +80,8 @@ Result<void> checkExternalAccount(const GoogleSettings &settings, const JsonNode
 
 Result<void> checkServiceAccount(const GoogleSettings &settings, const JsonNode &file)
 {
-    // Other universes don't exchange tokens. They expect a token that the account signed itself,
-    // which we don't support.
+    // Google clouds with another `universe_domain` don't exchange tokens. They expect a token that
+    // the account signed itself, which we don't support.
     if (const QString universe = textIn(file, u"universe_domain");
         !universe.isEmpty() && universe != "googleapis.com"_L1)
         return badGoogleFile(
@@ -114,8 +114,8 @@ Result<JsonDocument> googleCredentials(const GoogleSettings &settings)
 }
 
 /// Extracts the reason for a failed login. OAuth and Google's APIs put it in different JSON
-/// members. A plain text body is only used for the metadata service, because one from a proxy could
-/// quote the token that we sent.
+/// members. We only quote a plain text body from the metadata service. For other logins, it may
+/// come from a proxy and echo the token that we sent.
 QString causeOfLoginRefusal(const outbound::HttpsResponse &response, bool isOfMachine)
 {
     constexpr qsizetype longest = 300;
@@ -195,8 +195,8 @@ Result<AccessToken> grantByForm(const GoogleLogin &login, const QString &url,
 
 Result<AccessToken> tokenOfServiceAccount(const GoogleLogin &login, const JsonNode &file)
 {
-    // Google accepts up to an hour. A lifetime much shorter than ours would leave little room for a
-    // slow clock.
+    // Google accepts a lifetime of up to an hour. Going much below this half hour would leave
+    // little room for a slow clock.
     constexpr qint64 validSeconds = 1800;
     const auto encoded = [](const QJsonObject &object) {
         return core::toBase64Url(QJsonDocument(object).toJson(QJsonDocument::Compact));

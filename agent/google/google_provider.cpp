@@ -243,7 +243,7 @@ Result<StoredSecret> GoogleProvider::readVersion(const Target &target,
                                                  const std::stop_token &stop)
 {
     for (const QString &number : {version.name, version.next}) {
-        // Google would treat anything but a number as an alias.
+        // Only accept version numbers, because Google would treat anything else as an alias.
         if (!number.isEmpty() && (number.toLongLong() < 1 || !number.front().isDigit()))
             return failure(ErrorCode::InvalidValue,
                            u"The recorded version is not a valid Google Secret Manager version."_s);
@@ -389,7 +389,8 @@ Result<Settled> GoogleProvider::settle(const Target &target, const QString &vers
                                        const std::stop_token &stop)
 {
     const qint64 newest = now.shownVersion.toLongLong();
-    // A lower number means that the secret was deleted, possibly along with the write.
+    // If the newest version is lower than the recorded one, the secret was deleted, possibly along
+    // with our write.
     bool isClear = newest >= version.toLongLong();
     for (qint64 number = version.toLongLong() + 1; number <= newest; ++number) {
         const auto later = access(target.secretRef, QString::number(number), stop);

@@ -88,8 +88,8 @@ Result<JobResult> createDatabaseUser(const JobTools &tools, const ParsedJob &job
     auto user =
         (*source)->createUser(work->target, requested->name,
                               job.claimedAt + std::chrono::seconds(requested->seconds), stop);
-    // Don't retry within this claim. Report a trouble instead, so that the job is released and a
-    // new claim tries again.
+    // Don't retry within this claim. Return placeTrouble() instead, so that the job is released and
+    // a new claim tries again.
     if (!user && user.error().code == ErrorCode::Unavailable && !stop.stop_requested())
         return placeTrouble(user.error().message);
     if (!user)

@@ -46,8 +46,8 @@ private:
     [[nodiscard]] bool mayBeUnderWay() const;
     [[nodiscard]] Result<Next> nextOfDelete(const StoredSecret &now) const;
     [[nodiscard]] Result<Next> nextOfRestore(const StoredSecret &now) const;
-    /// Sends the delete or restore. Success means that the job should read the secret again, which
-    /// it also does if the store refused the call.
+    /// Sends the delete or restore. Succeeds if the job should read the secret again, which
+    /// includes most cases where the store refused the call.
     [[nodiscard]] Result<void> send(const StoredSecret &now, const std::stop_token &stop);
     /// Called while the secret isn't in the desired state yet. Fails if the job should give up.
     [[nodiscard]] Result<void> checkShouldContinue() const;

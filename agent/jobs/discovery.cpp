@@ -130,7 +130,7 @@ Result<void> report(const JobTools &tools, const client::JobClaim &claim,
         });
     if (posted)
         return {};
-    // Older servers reject an empty name.
+    // Older servers reject an empty cluster name.
     if (seen.clusterName.isEmpty() && posted.error().status == 400)
         return failure(ErrorCode::InvalidValue, u"This server requires SB_CLUSTER_NAME to be set "
                                                 u"on the agent before it can list secrets. "_s +
@@ -187,7 +187,8 @@ bool isInspection(const ParsedJob &job)
 Result<JobResult> inspect(const JobTools &tools, const ParsedJob &job, JobState &state,
                           const std::stop_token &stop)
 {
-    // The server checks our abilities too, but the agent doesn't rely on that.
+    // The server shouldn't send inspections to an agent that doesn't report key names, but we don't
+    // rely on that.
     if (!tools.reportsKeyNames)
         return failure(
             ErrorCode::InvalidValue,

@@ -39,10 +39,11 @@ QString validateName(const client::ApiError &error)
     return {};
 }
 
-/// Posts one value. Each attempt uses a fresh data key, because a key only works once and a call
-/// whose response was lost may have used it up. A response that the key was already used doesn't
-/// prove that the value arrived. Returns why the value was skipped, or an empty string. `what` is
-/// the prefix for server errors.
+/// Posts one value. Returns why the value was skipped, or an empty string. `what` is the prefix for
+/// server errors.
+/// Each attempt uses a fresh data key, because a data key only works once and a call whose response
+/// was lost may have used it up. If the server reports it as already used, that doesn't prove that
+/// the value arrived.
 Result<QString> postValue(const JobTools &tools, const ParsedJob &job, const Work &work,
                           const Bundle::Value &value, const QString &what,
                           const std::stop_token &stop)

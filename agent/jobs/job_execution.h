@@ -45,7 +45,7 @@ public:
     openNewValue(const QString &key, const core::SecretBytes &sealed) = 0;
     [[nodiscard]] virtual core::Result<core::SecretBytes>
     sealReadValue(const QString &key, const core::SecretBytes &value) = 0;
-    /// Nothing is written unless this succeeds.
+    /// Called before each write. Nothing is written unless this succeeds.
     [[nodiscard]] virtual core::Result<void> beforeWrite(const client::EarlierWrite &write) = 0;
 };
 

@@ -52,8 +52,8 @@ struct Work
                                              const client::WriteRecord &write,
                                              const std::stop_token &stop);
 
-/// Posts the values that were read. If the request names no keys, those whose names the server
-/// rejects are skipped, so that the requester still gets the other values. Returns a note about the
+/// Posts the values that were read. If the request asks for all keys, skips any key whose name the
+/// server rejects, so that the requester still gets the other values. Returns a note about the
 /// skipped keys.
 [[nodiscard]] core::Result<QString> postAll(const JobTools &tools, const ParsedJob &job,
                                             const Work &work,

@@ -5,8 +5,8 @@
 
 namespace sb::agent {
 
-/// Adds the store's findings about a race to the write's result. The write is never repeated to
-/// repair a lost race, because the repeat could lose a race too.
+/// Adds the store's findings about a race to the write's result. We never repeat a write to repair
+/// a lost race, because the second write could lose a race too.
 [[nodiscard]] JobResult withWriteRace(const JobTools &tools, const Work &work, JobResult result,
                                       const WriteRace &race, const std::stop_token &stop);
 

@@ -116,9 +116,9 @@ Result<std::vector<NewValue>> earlierValuesFor(const JobTools &tools, const api:
     return values;
 }
 
-/// From this length on, a generated value has a character of every class, which applications often
-/// require of passwords. By chance, one in eight strings of 12 letters and digits would lack one.
-/// Shorter strings would need too many redraws.
+/// From this length on, a generated value contains every character class, which applications often
+/// require of passwords. Left to chance, one in eight strings of 12 letters and digits would miss a
+/// class. Shorter strings would need too many redraws.
 constexpr int minOfAllKinds = 8;
 
 /// Returns one bit for each character class in the string: uppercase, lowercase, digit and other.

@@ -50,7 +50,8 @@ struct NewValue
                                   const std::vector<NewValue> &values);
 
 /// Returns whether the secret has all these values. If the previous claim may also have written,
-/// `earlier` is its record, and the values that it generated count as a match too.
+/// pass its record as `earlier`. Values that the previous claim generated then count as a match
+/// too.
 [[nodiscard]] Holds holdsValues(const JobTools &tools, const QUuid &jobId,
                                 const StoredSecret &secret, const std::vector<NewValue> &values,
                                 const client::EarlierWrite *earlier);

@@ -147,8 +147,8 @@ Result<std::optional<JobResult>> settle(const PatchJob &run, const QString &vers
         state.isInDoubt = false;
         return std::optional<JobResult>();
     case WriteOutcome::Written:
-        // If there is a later version, this job didn't write it. Report only ours, so that the next
-        // discovery notices the other one.
+        // If there is a later version, this job didn't write it. Report only our own version, so
+        // that the next discovery notices the later one.
         return std::optional(withWriteRace(
             tools, run.work,
             {.note = notesOfStore(run, now).join(u' '),
@@ -282,7 +282,8 @@ Result<std::optional<JobResult>> patchOnce(const PatchJob &run, const StoredSecr
                      .secretBefore = state.lastRead,
                      .secret = state.lastRead,
                      .unchangedKeys = unchangedKeysOf(tools, run.work, run.values, before)};
-    // A previous attempt already wrote the values, so nothing is written again (invariant S2).
+    // The secret already has the values, for example from a previous attempt, so write nothing
+    // (invariant S2).
     if (!merged->isChanged)
         return std::optional(std::move(result));
     if (const auto kept = checkNoneIsNewer(tools, run.job, run.work, run.values, before, run.stop);
@@ -375,8 +376,8 @@ Result<JobResult> patch(const JobTools &tools, const ParsedJob &job, JobState &s
     const bool wasThere = before->exists;
     for (int attempt = 1; attempt <= writeAttempts; ++attempt) {
         // If someone deleted the secret after the job began, wait instead of recreating it. Tools
-        // that replace a secret create it again right away, and would find one with only the
-        // patched keys.
+        // that replace a secret create it again right away, and would otherwise find a secret with
+        // only the patched keys in its place.
         const bool isDeleted = wasThere && !before->exists;
         auto written =
             isDeleted ? Result<std::optional<JobResult>>() : patchOnce(run, *before, state);

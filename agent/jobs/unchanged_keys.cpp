@@ -29,7 +29,8 @@ std::optional<QStringList> unchangedKeysOf(const JobTools &tools, const Work &wo
                                            const std::vector<NewValue> &values,
                                            const StoredSecret &before)
 {
-    // The server must learn nothing about a locked value.
+    // Report nothing for a signed order, because the server must learn nothing about a locked
+    // value.
     if (tools.order || !tools.reportsKeyNames || before.isDisabled)
         return std::nullopt;
     if (!before.exists)

@@ -41,7 +41,7 @@ struct CredentialPlugin
 {
     QString program = {};
     QStringList arguments = {};
-    /// Additional variables.
+    /// Additional environment variables for the program.
     QProcessEnvironment environment = {};
     /// The value of KUBERNETES_EXEC_INFO, which describes the cluster to the program.
     QJsonObject info = {};

@@ -150,9 +150,9 @@ QString jobIn(const QString &write)
     return write.section(u':', 1);
 }
 
-/// Returns the version that this job's write produced. Returns an empty string if the job has
-/// written but only another client could know the version, and nullopt if the annotations don't
-/// mention the job.
+/// Returns the version that this job's write produced, or nullopt if the annotations don't mention
+/// the job. Returns an empty string if the job has written, but the version is unknown because
+/// another client may have written since.
 std::optional<QString> versionMadeBy(const QUuid &jobId, const StoredSecret &secret)
 {
     const QString job = core::toText(jobId);

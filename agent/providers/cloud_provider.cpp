@@ -22,7 +22,7 @@ using core::SecretBytes;
 
 namespace {
 
-/// How long after being sent a write without a response may still take effect.
+/// If a write gets no response, it may still take effect for this long after it was sent.
 constexpr auto lateCloudWrite = 60s;
 
 bool isOneValue(const StoredSecret &secret)

@@ -31,8 +31,8 @@ disabledInCloud(const Target &target, const QString &version, const QString &clo
                                                        core::Timestamp created,
                                                        const QString &cloud, const QString &tenant);
 
-/// Subclasses must also implement `settle`. It can't rely on `now` alone, because other versions
-/// may have been written before and after the job's.
+/// Subclasses must also implement `settle`. Checking the current secret (`now`) isn't enough there,
+/// because other versions may have been written before and after the job's.
 class CloudProvider : public Provider
 {
 public:

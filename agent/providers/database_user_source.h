@@ -29,8 +29,8 @@ public:
 
     /// Creates a user with the target's role. The user expires by `end`, even if this agent is gone
     /// by then, and has `name` in its username. Every call can create another user, so never retry
-    /// within a claim. On an error, it has already tried to revoke whatever it created. Unavailable
-    /// means that nothing was created.
+    /// within a claim. Before returning an error, this function tries to revoke whatever it
+    /// created. Unavailable means that nothing was created.
     [[nodiscard]] virtual core::Result<CreatedDatabaseUser>
     createUser(const Target &target, const QString &name, BootClock::time_point end,
                const std::stop_token &stop) = 0;

@@ -43,8 +43,9 @@ Result<SecretBytes> outputOfLoginProgram(const QString &program, const QStringLi
                                          const std::stop_token &stop)
 {
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
-    // gcloud copies its output, tokens included, to world-readable log files. Other login programs,
-    // such as GKE's kubectl plugin, run it indirectly.
+    // Turn off gcloud's file logging, which copies its output, tokens included, to world-readable
+    // files. We do this for every login program, because some run gcloud indirectly, such as GKE's
+    // kubectl plugin.
     environment.insert(u"CLOUDSDK_CORE_DISABLE_FILE_LOGGING"_s, u"true"_s);
     environment.insert(variables);
     QProcess process;

@@ -9,9 +9,9 @@
 namespace sb::agent {
 
 /// Returns a JSON merge patch (RFC 7396) from `before` to `after`, both JSON objects. Returns
-/// nullopt if the change requires writing the whole content. That happens when a new value is an
-/// object or null, which a merge patch would merge or delete, or a list that contains a null, which
-/// Vault would drop from the objects in the list.
+/// nullopt if the whole content must be written instead, which is the case if a new value is:
+/// - an object or null, because a merge patch would merge the object or delete the key
+/// - a list that contains a null, because Vault would drop nulls from the objects in the list
 [[nodiscard]] std::optional<core::SecretBytes> mergePatchFrom(const core::SecretBytes &before,
                                                               const core::SecretBytes &after);
 

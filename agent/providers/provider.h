@@ -1,4 +1,4 @@
-// Interface of a secret store. One provider serves all jobs of its type, from several threads.
+// Interface of a secret store. One provider serves all jobs for its store, from several threads.
 #pragma once
 
 #include "shared/core/result.h"
@@ -68,9 +68,9 @@ struct Target
 };
 
 /// Returns whether the agent still holds the claim. `write` calls this right before it sends a
-/// change, because a login or a frozen process may have outlasted the claim, and must return
-/// claimEnded() if it is false. If the process freezes after this check, only the version check of
-/// a conditional write protects the secret, in stores that have one.
+/// change, because a slow login or a frozen process may have outlasted the claim. If the result is
+/// false, `write` must return claimEnded(). If the process freezes after this check, only a
+/// conditional write protects the secret, in stores that support one.
 [[nodiscard]] inline bool maySend(const Target &target)
 {
     return !target.holdsClaim || target.holdsClaim();
@@ -140,9 +140,9 @@ struct StoredSecret
 /// A secret without its values.
 struct Outline
 {
-    /// `keys`, or for a single value `text` or `binary`.
+    /// `keys` for a JSON object, and `text` or `binary` for a single value.
     QString form = {};
-    /// The names that a read returns.
+    /// The key names that a read returns.
     QStringList keys = {};
     /// Why a single value that looks like a JSON object cannot be parsed. Reveals neither the
     /// content nor the length of a value.
@@ -223,8 +223,8 @@ struct ListedSecret
 [[nodiscard]] core::Result<void> checkOptionNames(const QString &providerType,
                                                   const QJsonObject &config);
 
-/// The maximum number of secrets in a listing. A longer one fails, because a partial report would
-/// mark the unreported secrets as missing.
+/// The maximum number of secrets in a listing. A listing with more secrets fails, because a partial
+/// report would mark the unreported ones as missing.
 inline constexpr std::size_t maxListed = 200'000;
 inline constexpr int deepestListed = 32;
 /// The end of the year 9999, in seconds since 1970. RFC 3339 has no later time.

@@ -14,7 +14,7 @@ std::optional<client::ProxyRoute> proxyRouteToStore(const QString &host)
     if (route.kind == outbound::ProxyRoute::Kind::Direct)
         return client::ProxyRoute{};
     QNetworkProxy through(QNetworkProxy::HttpProxy, proxy->host, proxy->port);
-    // Otherwise, Qt would not use a tunnel for plain HTTP.
+    // Restrict the proxy to tunneling. Otherwise, Qt would not use a tunnel for plain HTTP.
     through.setCapabilities(QNetworkProxy::TunnelingCapability |
                             QNetworkProxy::HostNameLookupCapability);
     if (!proxy->authorization.isEmpty())

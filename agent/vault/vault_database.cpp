@@ -29,8 +29,9 @@ QByteArray vaultBody(const QJsonObject &members)
 
 const QString seeAgentLog = u" See the agent's log for Vault's error."_s;
 
-/// Logs the error in a response, because Vault's own log doesn't have it. Returns the logged text.
-/// Only the log gets it, since requesters shouldn't learn about the database's setup.
+/// Logs the error in a response, because Vault's own log doesn't have it, and returns the logged
+/// text. Don't put that text into a job's error, since requesters shouldn't learn about the
+/// database's setup.
 QString logVaultError(const HttpResponse &response, const QString &path)
 {
     const auto body = codec::JsonDocument::parseObject(response.text());
@@ -69,7 +70,8 @@ core::Failure refusalOfCall(const HttpResponse &response, const QString &capabil
 core::Failure refusalOfStatements(const HttpResponse &response, const QString &capability,
                                   const QString &path, const QString &failed)
 {
-    // A rate limit, or a standby that can't serve the call.
+    // These statuses mean a rate limit, or a standby node that can't serve the call, so no
+    // statement ran.
     if (response.status == 429 || response.status == 307 || response.status == 412)
         return placeTrouble(refusalOfCall(response, capability, path).value().message);
     if (response.status != 400 && response.status != 500)
@@ -359,8 +361,8 @@ Result<CreatedDatabaseUser> VaultDatabase::createUser(const Target &target, cons
     if (!own)
         return failure(own);
     auto user = fetchCredentials(channel, target, *own, stop);
-    // The token role may have shortened the token's lifetime, which doesn't affect the expiry in
-    // the database, so cap the lease at the token's end.
+    // Cap the lease at the token's end. The token role may have shortened the token's lifetime, and
+    // that alone wouldn't shorten the user's expiry in the database.
     const auto earlierEnd = std::min(end, own->endsAt - std::chrono::seconds(1));
     const auto leaseEnd =
         user ? renewLeaseUntil(channel, user->leaseId, own->token, earlierEnd, stop)

@@ -9,8 +9,9 @@ using namespace Qt::StringLiterals;
 QString withoutQuotedSql(const QString &error)
 {
     constexpr qsizetype maxLength = 1000;
-    // The `kept` group matches quotations that are known to be names, unlike Vault's passwords,
-    // which have uppercase letters. Any other match may be the start of a statement.
+    // The `kept` group matches quoted text that is known to be a name. Such a name can't be one of
+    // Vault's passwords, which contain uppercase letters. Any other match may be the start of a
+    // statement.
     static const QRegularExpression quotation(
         uR"re((?<kept>(?i:\b(?:role|relation|schema|database|table|user|procedure|parameter) )["'][a-z0-9_.-]+["'](?:@'[\w.%:-]+')?)re"
         uR"re(|["'][\w.-]+["'] is (?:not an allowed role|too long for user name))re"

@@ -35,8 +35,8 @@ QJsonObject labelsOf(const JsonNode &data)
     return labels;
 }
 
-/// True if the current version is destroyed or deleted. With `delete_version_after`, every version
-/// has a deletion time in the future from the start.
+/// True if the current version is destroyed or deleted. A deletion time in the future doesn't
+/// count, because with `delete_version_after`, every version has one from the start.
 bool isDeleted(const JsonNode &data, const QString &version)
 {
     const auto current = objectIn(objectIn(data, u"versions"), version);
@@ -220,8 +220,8 @@ Result<std::vector<ListedSecret>> VaultListing::run(const std::stop_token &stop)
     while (!m_directories.isEmpty() || !m_secrets.isEmpty()) {
         if (stop.stop_requested())
             return failure(ErrorCode::Unavailable, u"stopped"_s);
-        // Read secrets before opening more folders. This keeps few names in memory, but enough for
-        // a full parallel batch.
+        // Read the pending secrets as soon as there are enough for a full parallel batch, before
+        // opening more folders. This limits the number of names in memory.
         const bool isEnough = m_secrets.size() >= VaultChannel::atOnce || m_directories.isEmpty();
         const auto step = isEnough ? describeSecrets() : openDirectories();
         if (!step)

@@ -546,8 +546,8 @@ Result<std::vector<ListedSecret>> VaultProvider::list(const ListTarget &target,
     // Vault or a proxy would resolve `..`, and list a folder outside the agent's prefix or mount.
     if (target.scope && (target.scope->startsWith("../"_L1) || target.scope->contains("/../"_L1)))
         return failure(ErrorCode::InvalidValue, u"The scope must not contain a “..” segment."_s);
-    // Refs do not include the agent's own prefix. They include the payload's prefix, which a scope
-    // replaces.
+    // Listed refs don't include the agent's own prefix, but they do include the payload's prefix.
+    // If the job has a scope, the scope replaces the payload's prefix.
     VaultListing::Place where{.mount = place->mount, .namespaceHint = m_session.namespaceHint()};
     if (!m_settings.kvPrefix.isEmpty())
         where.base = m_settings.kvPrefix + u'/';
@@ -567,7 +567,7 @@ Result<std::vector<ListedSecret>> VaultProvider::list(const ListTarget &target,
     VaultListing listing(where, ask, target.leaveOut);
     auto secrets = listing.run(stop);
     // A proxy may be blocking only this mount, so don't pause the whole store. The next probe shows
-    // whether it is affected.
+    // whether the rest of the store is affected.
     if (!secrets && isStoreTrouble(secrets.error()) && place->mount != m_settings.kvMount)
         return placeTrouble(secrets.error().message);
     return secrets;

@@ -12,7 +12,8 @@ namespace sb::console {
 struct ComparedSecret
 {
     api::SecretDetails details = {};
-    /// Opens the secret. Only set for siblings.
+    /// Opens the secret. Only set for siblings, which are the secrets with the same name in other
+    /// environments.
     Callback open = {};
 };
 

@@ -136,8 +136,8 @@ protected:
             [this, page, take = receiving(m_model), hasLabels = !wanted.labels.isEmpty()](
                 client::ApiResult<client::Page<DiscoveredSecret>> response) {
                 if (response && page.cursor.isEmpty()) {
-                    // No secret has these labels, so retry with them as words. A word with a colon
-                    // can also be a secret's name with its store.
+                    // No secret has these labels, so search again and treat them as ordinary words.
+                    // A word with a colon can also mean STORE:NAME.
                     if (hasLabels && response->items.empty() && std::exchange(m_readsLabels, false))
                         return fetch(page);
                     m_searchLimitNote = oneLine(response->note);
@@ -152,7 +152,8 @@ protected:
         m_detail.refresh();
         session().apis().inventory.summary(m_summaryCall, [this](const auto &response) {
             m_summary = response.value_or(api::SecretsSummary());
-            // The main window reports an expired session or an unreachable server.
+            // Don't show an expired session or an unreachable server here, because the main window
+            // reports those.
             const bool isHandled = response || !client::isRefusal(response.error()) ||
                                    response.error().status == 401 ||
                                    client::isMissingFeature(response.error());
@@ -471,8 +472,8 @@ private:
     Banner *m_note = new Banner(this);
     QString m_view = allSecrets;
     bool m_wantsDates = false;
-    /// False from a change of view or search until its rows arrive, so that the first row is then
-    /// selected.
+    /// Whether the detail pane keeps its secret when rows arrive. It is false after the view or
+    /// search changes, so that the first of the new rows gets selected.
     bool m_keepsDetail = true;
     /// Whether search words with a colon are treated as labels. False after no secret matched those
     /// labels.

@@ -345,7 +345,8 @@ RecordAction<StoreRow> agentAdding(Session &session)
                                                   .vaultMount = store.defaultMount,
                                                   .clusters = {store.name}});
                 },
-            // Not offered for an unnamed store, because the new agent's store would get a name.
+            // Not offered for an unnamed store, because the new agent would be set up with a named
+            // store instead.
             .isShown = [](const Store &store) { return !store.name.isEmpty(); },
             .placement = ActionPlacement::Main};
 }

@@ -39,7 +39,7 @@ private:
     };
 
     QHBoxLayout *addRow(const QString &start);
-    /// Creates a list of roles. `none` is the text of the entry for no role. `detail` has a
+    /// Creates a combo box of roles. `none` is the text of the entry for no role. `detail` has a
     /// placeholder for the number of holders.
     QComboBox *makeRoles(const QString &none, const QString &detail);
     void addLine();

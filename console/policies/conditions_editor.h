@@ -47,7 +47,8 @@ private:
     void removeLine(const Line &line);
     void showKey(const Line &line, const QString &value);
     void offerValues(const Line &line, const QString &value);
-    /// Returns the keys that no line uses yet, plus `own`.
+    /// Returns the condition keys that no line uses yet, plus `own`, the key of the line that is
+    /// asking.
     [[nodiscard]] QStringList freeKeys(const QString &own = {}) const;
     void followLines();
 

@@ -59,8 +59,8 @@ ChipChoice approvingPerson(const QString &address, const QString &name = {})
         .kind = tr("Person"), .value = address, .text = address, .name = name, .icon = u"user"_s};
 }
 
-/// Returns the choice for a group. It's never preselected, because group names can't be verified,
-/// and a mistyped person must not turn into a group.
+/// Returns the choice for a group. It's never preselected: group names can't be verified, so a typo
+/// in a person's name could otherwise be accepted as a group.
 ChipChoice approvingGroup(const QString &name)
 {
     return {.kind = tr("Group"),
@@ -116,7 +116,8 @@ public:
         m_preview->offerCorrection([this](const api::PathCheck &mistake) {
             m_folder->setEditText(correctedFolder(typed().folder, mistake));
         });
-        // Reserve space for a second line of chips, so that it doesn't take any from the note.
+        // Reserve space for a second line of chips, so that the note doesn't shrink when the chips
+        // wrap.
         m_approvers->parentWidget()->layout()->addItem(
             new QSpacerItem(0, scaled(60), QSizePolicy::Fixed, QSizePolicy::Minimum));
         reserveRoom(160);
@@ -141,8 +142,8 @@ protected:
                                  .arg(oneLine(rest)));
         if (m_approvers->chips().isEmpty() && !input.production)
             return showFault(u"/approvers"_s, tr("Add at least one person or group."));
-        // Accept only the objections that the user saw. If the server has others by now, it
-        // refuses.
+        // Accept only the objections that the user saw. If the server has new objections by now, it
+        // refuses the call.
         input.weaken = m_accepted.contains("weaken"_L1);
         input.anyway = m_accepted.contains("anyway"_L1);
         QObject *context = call().start();
@@ -188,7 +189,8 @@ private:
         m_folder->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
         m_folder->completer()->setCompletionMode(QCompleter::PopupCompletion);
         m_folder->completer()->setFilterMode(Qt::MatchContains);
-        // Otherwise the list would replace a typed folder with one that differs only in case.
+        // Match case-sensitively. Otherwise the completer would replace a typed folder with one
+        // that differs only in case.
         m_folder->completer()->setCaseSensitivity(Qt::CaseSensitive);
         m_folder->lineEdit()->setPlaceholderText(
             tr("Choose a folder, or type one like shop/prod/"));

@@ -383,7 +383,8 @@ DetailContent RuleDescriber::contentOf(const Rule &rule) const
                                                    : tr("Unused workflow");
     Sentence title = isInUse ? ruleSentence(rule.selector, whereOf(rule, nameOf()), needs)
                              : workflowSentence(needs);
-    // Start the approvers, which are the marked range after the place, on a new line.
+    // Break the line before the approvers. They are the title's second marked range, after the
+    // place.
     if (isInUse)
         title.text[title.marks.at(1).from - 1] = u'\n';
     std::vector<Note> notes = notesOf(rule);

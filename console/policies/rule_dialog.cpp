@@ -150,8 +150,8 @@ void RuleDialog::offerChannels()
     askForChannels();
 }
 
-/// Asking for the channels is itself a dry run, which the server would refuse while the preview's
-/// is running, so it's done first.
+/// Fetches the default channels. This is itself a dry run, and the server refuses a second one
+/// while the preview's is running, so call this before the preview starts.
 void RuleDialog::askForChannels()
 {
     constexpr int attempts = 6;

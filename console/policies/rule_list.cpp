@@ -25,7 +25,7 @@ Rule ruleOfWorkflow(const api::Workflow &workflow, int position)
 /// Combines policies and workflows into rules. The server returns `policies` in evaluation order.
 Rules rulesOf(const std::vector<api::Policy> &policies, std::vector<api::Workflow> workflows)
 {
-    // Reduce the channels in the source to their hosts, because “Details” shows the source.
+    // “Details” shows each workflow's source JSON, so reduce the channel URLs in it to their hosts.
     for (api::Workflow &workflow : workflows)
         workflow.source.insert(u"notification_channels"_s, QJsonArray::fromStringList(withHostsOnly(
                                                                workflow.notificationChannels)));

@@ -19,8 +19,8 @@ public:
     /// Shows the folders that a dry run affects. Returns its warnings, for the caller to show in a
     /// note.
     [[nodiscard]] Sentence showPreviewResult(const PreviewResult &result);
-    /// Shows whether the rule would apply. Until a dry run confirms that, the caption says that its
-    /// sentence is conditional.
+    /// Shows whether the rule would apply. Until a dry run confirms that it would, the caption
+    /// reads “Only where this rule applies”.
     void showDecision(const std::optional<api::RuleDecision> &decision);
 
 private:

@@ -196,10 +196,10 @@ void RuleDialog::doubt(const RuleDraft &draft, QObject *context,
                                     return done(client::apiFailure(dryRun));
                                 if (!dryRun || dryRun->responses.size() < tried.size())
                                     return done(Found());
-                                // Report the refusal here only for a series, whose own error
-                                // wouldn't name a field. Otherwise go on to save: a single call
-                                // reports why it fails, and a call whose response was lost must be
-                                // repeated.
+                                // For a series of calls, report the refusal now, because the error
+                                // from saving wouldn't name a field. Go on to save if there is just
+                                // one call, which reports its own error, or if an earlier response
+                                // was lost, because that attempt must be repeated.
                                 if (const auto refusal = refusedInputOf(*dryRun)) {
                                     if (tried.size() == 1 || !m_sentName.isEmpty())
                                         return done(Found());

@@ -53,7 +53,7 @@ export function accountPage() {
   const run = runner(fault, page);
 
   /**
-   * Wraps an action in a click handler that reloads the page and shows the result.
+   * Wraps an action in a click handler that refreshes the page's data and shows the result.
    * @param {() => Promise<string | false>} action Returns the status message to show.
    */
   const act = (action) => () => run(async () => {

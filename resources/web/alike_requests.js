@@ -63,7 +63,8 @@ const hasSeriousWarning = (request) => request.warnings.some((code) => warningLe
 export const needsAttention = (request) => request.set ? hasCommentOrProblem(request) || hasSeriousWarning(request) : !request.summary.is_routine;
 
 /**
- * True if the request starts out unselected in a confirmation. In a set, a warning only causes this in production or if there is no environment.
+ * True if the request starts out unselected in a confirmation. For a set member, a warning only counts if the request is in production or has no
+ * environment.
  * @param {AccessRequest} request
  */
 export function startsUnselected(request) {

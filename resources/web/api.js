@@ -198,7 +198,7 @@ export async function get(path, query, seeHeaders) {
     seeHeaders?.(headers);
     return body;
   }
-  // Each part must bring us closer to the end, so that a faulty server can't cause a loop.
+  // The remaining limit must shrink with each page, so that a faulty server can't cause an endless loop.
   if (!(Number(limit) < Number(query?.limit ?? Infinity))) throw apiFailure();
   const rest = await get(path, {...query, limit, cursor: cursorIn(headers)}, seeHeaders);
   return Array.isArray(body) ? [...body, ...rest] : {...body, items: [...body.items, ...rest.items]};

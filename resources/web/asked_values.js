@@ -34,7 +34,7 @@ function entry(wanted, post, maxKiB) {
         'The requester has been granted timed access to this secret and can see the new values without another approval.'),
       h('div', {}, value.element, value.tools),
       h('p', {class: 'hint'}, 'The value is not shown here to the requester or the approvers. ',
-        // Only colleagues receive `effective_ref`, and only they could otherwise vote.
+        // Mention voting only to colleagues, because someone who opened a link can't vote anyway. Only colleagues receive `effective_ref`.
         `After you send it, you cannot change it${wanted.effective_ref ? ' or vote on the request' : ''}.`)],
     /**
      * @param {string} path

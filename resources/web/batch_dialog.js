@@ -102,7 +102,8 @@ async function confirmVotes(requests, verb, leftOut) {
   const release = h('p', {class: 'note accent effect', role: 'status'});
   const attention = h('p', {class: 'note warning total', role: 'status'});
   const shared = h('div', {class: 'alike remarks'});
-  // Someone who has read a warning that 50 members share shouldn't need 50 clicks.
+  // The unselected members whose only concern is a shared warning. One button selects them all, because someone who has read a warning that 50
+  // members share shouldn't need 50 clicks.
   const onlySharedWarnings = () => entries.filter((entry) => entry.request.set && entry.isOpen && entry.needsAttention && !entry.isTicked &&
     !hasCommentOrProblem(entry.request) && !entry.facts.querySelector('.remark'));
   const selectShared = button('', () => {

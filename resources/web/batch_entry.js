@@ -48,7 +48,7 @@ export class Entry {
     this.facts = h('div');
     this.result = h('p');
     const line = h('span', {}, h('strong', {}, secretText(request)), this.keys);
-    // An emergency approval covers all members or none.
+    // An emergency approval covers all members or none, so it has no checkboxes.
     const choice = verb === 'emergency' ? h('p', {class: 'choice'}, line) : h('label', {class: 'choice'}, this.tick, line);
     this.element = h('li', {}, choice, this.facts, this.result);
     this.show(request);
@@ -250,7 +250,7 @@ function appliesText(some, all) {
 }
 
 /**
- * Shows each note that all open entries share just once. In a set, this also applies to notes that only some of them share.
+ * If all open entries have the same note, shows it only once, above the list. In a set, this also applies to notes that only some of them share.
  * @param {Entry[]} entries
  * @param {HTMLElement} place The container for the shared notes.
  */

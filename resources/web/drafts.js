@@ -10,7 +10,7 @@ let handedOver;
 let handedOverSet;
 
 /**
- * Builds a draft from an earlier request. If that can still be corrected, the draft is a correction, which can keep its values.
+ * Builds a draft from an earlier request. If that request can still be corrected, the draft is a correction, which can keep the request's values.
  * @param {AccessRequest} request
  * @returns {Draft}
  */

@@ -67,7 +67,7 @@ export function readEnv(text) {
   for (let number = 1; rest;) {
     let length = rest.split('\n', 1)[0].length;
     const start = entry.exec(rest);
-    // openssl wraps base64 at 64 characters, and base64(1) at 76.
+    // The previous line may be the start of a wrapped base64 value. openssl wraps at 64 characters, and base64(1) at 76.
     const followsBase64 = /^[A-Za-z\d+/]{64}$/.test(previous.trimEnd().slice(-64));
     if (start && followsBase64 && plainValue(rest.slice(start[0].length, length), '').value === '=') {
       unread.push(number);
@@ -91,7 +91,7 @@ export function readEnv(text) {
 /**
  * @param {string} key
  * @param {string} value
- * @returns {string | undefined} The line, or undefined unless shells, dotenv for Node and python-dotenv would all read this value from it.
+ * @returns {string | undefined} The line, or undefined if shells, dotenv for Node or python-dotenv would read a different value from it.
  */
 export function envLine(key, value) {
   // Parsers turn \r into \n. A value with a single quote needs double quotes, in which shells interpret dollar signs, backticks and backslashes.

@@ -2,7 +2,7 @@
 import {secondsUntil} from './time.js';
 
 /**
- * True for a step of a job, a value or a rollout. These only show up on their request's own page and notice.
+ * True for an intermediate step of a job, value or rollout. Such events only affect their request's own page and notice.
  * @param {RequestEvent} event
  */
 export function isStep({type, actor, data}) {
@@ -25,8 +25,8 @@ export const isAgentProgress = ({type}) => ['dek.issue', 'secret.inspect', 'job.
 export const isInspectionResult = (event) => !event.request_id && Boolean(event.secret_id) && !isAgentProgress(event);
 
 /**
- * True for the user's own submission or vote that made us follow the request. These need no reload, because following a request already loads it
- * once. Self-approvals are excluded, because the requester may give them in another program.
+ * True if the event is the user's own submission or vote, which made us follow the request. It needs no reload, because following a request already
+ * loads it once. Self-approvals are excluded, because the requester may give them in another program.
  * @param {RequestEvent} event
  * @param {string} userId
  */

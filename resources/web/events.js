@@ -5,7 +5,7 @@ import {isAgentProgress, isInspectionResult} from './event_effects.js';
 import {recover} from './session.js';
 import {onReturn} from './tabs.js';
 
-/** The server sends something at least every 15 seconds. */
+/** How long the stream may be silent before we drop it. The server sends something at least every 15 seconds. */
 const maxSilenceMs = 35000;
 
 /** The stream's latest position, or an empty string while it isn't open. */
@@ -25,7 +25,7 @@ export function checkStream() {
 }
 
 /**
- * Reads the stream until it ends or the tab is hidden. Browsers allow only six connections to a server.
+ * Reads the stream until it ends or the tab is hidden. Hidden tabs give up their stream, because browsers allow only six connections to a server.
  * @param {(event?: RequestEvent) => void} changed
  */
 async function listen(changed) {

@@ -60,7 +60,7 @@ function keyRow(first, known, impliedKey, drop) {
       throw new Slip(length, 'A random value must be 8 to 1,024 characters long.');
     }
     if (kind.value === 'random') return {key: name, random: length.valueAsNumber, alphabet: first.alphabet};
-    // Send an unchanged ask as “keep”, so that the server keeps any value that arrived while the form was open.
+    // If the request for this value is unchanged, send “keep”, so that the server keeps any value that arrived while the form was open.
     const isSameAsk = first.isKept && first.ask && [key, email, note].every((input) => input.value === input.defaultValue);
     if (kind.value === 'ask') return isSameAsk ? {key: first.key, isKept: true} : {key: name, ask: {email: email.value.trim(), note: note.value.trim()}};
     if (!value.isEmpty()) return {key: name, ...value.read()};

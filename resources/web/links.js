@@ -2,7 +2,7 @@
 import {h} from './dom.js';
 
 const candidates = /(?<![\p{L}\p{N}_:/])https?:\/\/[^\p{White_Space}<>"“”]+/giu;
-/** Allow no user name and only ASCII in the host, so that a link leads where it appears to. */
+/** Only link URLs that have an ASCII host and no user name, so that a link leads where it appears to. */
 const plain = /^[A-Za-z]+:\/\/[A-Za-z0-9.-]+(:[0-9]+)?([/?#][^\\\ufffd\p{Cc}\p{Cf}\p{Default_Ignorable_Code_Point}]*)?$/u;
 
 /**

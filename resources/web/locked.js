@@ -3,7 +3,7 @@ import {h, setText, tag} from './dom.js';
 
 const programs = 'sbctl or the console';
 
-/** From shared/lock/order_text.h. */
+/** The same text as in shared/lock/order_text.h. */
 export const uncheckedText = 'The server reports this as executed. Only the requester\'s machine can verify that.';
 export const lockedSecretText =
   `This secret is locked. Use ${programs} to read or change it, or to undo a change. Don't enter values here.`;
@@ -15,7 +15,7 @@ export const lockedTag = (isLocked) => Boolean(isLocked) && tag('Locked', 'accen
 export const isUnchecked = (request) => Boolean(request.order) && request.type === 'patch' && request.status === 'executed';
 
 /**
- * Returns the request without the steps that need a signature.
+ * Returns a copy of a signed request with the actions that need a signature turned off. Other requests are returned unchanged.
  * @param {AccessRequest} request
  */
 export function forBrowsers(request) {

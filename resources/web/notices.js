@@ -18,7 +18,7 @@ const quiet = new Set();
 const stale = new Set();
 /** More notices would take up too much of a phone's screen. The others are still followed, and reappear if they fail. */
 const maxShown = 2;
-/** Each followed request costs a call whenever anything may have changed. The limit matches the most that one confirmation can decide. */
+/** We limit the followed requests, because each costs a call whenever anything may have changed. One confirmation can decide at most this many. */
 const maxFollowed = 50;
 
 /**

@@ -54,7 +54,7 @@ export function reloader(refresh) {
 
   async function loadIfDue() {
     clearTimeout(timer);
-    // A hidden tab can skip the load, because the event stream reports a change when it is shown again.
+    // A hidden tab can skip the load, because the event stream triggers a reload once the tab is visible again.
     if (!isStale || isLoading || document.hidden) return;
     const start = performance.now();
     const wait = (hasActed ? pauseEnd : restEnd) - start;

@@ -147,7 +147,7 @@ export function requestPage(id) {
       request.may_decide && button('Approve…', () => decide(approve), {'class': 'primary', 'aria-keyshortcuts': 'A'})];
   }
 
-  /** In a set, these apply only to this member. */
+  /** Returns the buttons for what can follow a decision, such as an undo or a review. In a set, they apply only to this member. */
   function followUpButtons() {
     const revealsAgain = request.may_reveal_again && !isOpen(request) && Boolean(accessLeft(request));
     const only = request.set ? ` only ${secretText(request)}` : '';

@@ -106,7 +106,7 @@ export function revealedValues(requestId, wiped) {
 
   /**
    * @param {string} text
-   * @param {string[]} ids The IDs of the values in the text. They are only safe to wipe while it is on the clipboard.
+   * @param {string[]} ids The IDs of the values in the text. They are only safe to wipe while the text is on the clipboard.
    */
   async function copyValues(text, ids) {
     const mark = (/** @type {boolean} */ isCopied) => {
@@ -201,8 +201,8 @@ export function revealedValues(requestId, wiped) {
         `You will need a new request to see ${count === 1 ? 'it' : 'them'} again.`;
     },
     /**
-     * Wipes the values that are on the clipboard, and hides the rest. Those stay in memory, because we can't ask the user right now. That includes
-     * saved values, because the download may have been cancelled.
+     * Wipes the values that are on the clipboard, and hides the others. The hidden ones stay in memory, because we can't ask the user right now. That
+     * includes saved values, because the download may have been cancelled.
      */
     conceal() {
       const before = held.size;

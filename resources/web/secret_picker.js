@@ -9,7 +9,7 @@ import {visible} from './words.js';
 const maxOffered = 6;
 
 /**
- * True if the text has no store, mount or percent-encoding, so it means the same as a name and as a path.
+ * True if the text has no store, mount or percent-encoding, so it makes no difference whether we read it as a name or as a path.
  * @param {string} text
  */
 const isPlainPath = (text) => !/:|\/\/|%[0-9a-f]{2}/i.test(text);

@@ -55,8 +55,8 @@ const taskOf = (secret, withEnvironment) => ({id: secret.id, name: visible(secre
   changeWaits: Boolean(secret.change_waits), link: rowLink(secret, withEnvironment)});
 
 /**
- * True if the user should start on the secrets page, as developers and auditors do. Not if they were asked for a value, because that email links to
- * the start page.
+ * True if the user should start on the secrets page, as developers and auditors do. Users who were asked for a value stay on the start page, because
+ * the email about it links there.
  */
 export async function startsAtSecrets() {
   if (!holds('secret.request') && !holds('request.read_all') || !holds('secret.list') || holds('secret.approve')) return false;

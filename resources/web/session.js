@@ -176,7 +176,7 @@ export async function startSession(password) {
   recoverWith(recover);
   document.addEventListener('input', () => lastInput = Date.now());
   onSessionChange('signed-out', () => startOver());
-  // Someone else may have signed in from another tab. If the server is not responding, the next call reports that.
+  // Start over if someone else has signed in from another tab. Ignore errors: if the server is not responding, the next call reports that.
   const compare = () => findSession().then((found) => found && found.id !== me().id && startOver(), () => {});
   onSessionChange('signed-in', compare);
   onReturn(compare);

@@ -77,8 +77,8 @@ export function setPanel() {
         emergencyMembers(members).length === 0 && members.some((each) => each.may_use_emergency && !each.waits_for_set) &&
           'Emergency approval must cover the whole set, and you can only give it for some of its secrets.'].filter(Boolean).join(' '));
       others.hidden = !others.textContent;
-      // Scroll to the current member, unless it is the first one. Emails link to that member, and the failures and concerns at the top matter more
-      // than its position.
+      // Scroll to the current member, unless it is the set's first member. Emails always link to the first member, and their readers should see the
+      // failures and concerns at the top.
       const current = /** @type {HTMLElement | null} */ (list.querySelector('[aria-current]'));
       if (isFirstDraw && current && request.id !== set.id) list.scrollTop = current.offsetTop + current.offsetHeight - list.clientHeight;
     },

@@ -63,8 +63,8 @@ export function severalPage() {
   const createdText = () => `You created ${counted(inState('sent').length, 'request')}.`;
 
   /**
-   * True if the secrets can be submitted as a set. Once selected, the option stays visible even if someone else is asked for a value, and the server
-   * explains why a set doesn't allow that.
+   * True if the form offers to submit the secrets as a set. Asking someone else for a value normally hides the option. If it is already selected, it
+   * stays visible, and the server explains why a set doesn't allow that.
    */
   function offersSet() {
     const open = inState('open');

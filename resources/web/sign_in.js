@@ -52,7 +52,7 @@ export async function signIn({before, note, findSession}) {
   const methods = await call('auth/methods');
   const listening = new AbortController();
   return new Promise((resolve) => {
-    // If the server is not responding, the form stays open and reports that on submit.
+    // Finish if another tab has signed in. Ignore errors: the form stays open, and submitting it reports a server that is not responding.
     const checkSession = async () => await findSession().catch(() => false) && resolve('');
     onSessionChange('signed-in', checkSession, listening.signal);
     onReturn(checkSession, listening.signal);

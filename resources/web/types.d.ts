@@ -12,7 +12,7 @@ type AbortSignalWithTimeout = typeof AbortSignal & {timeout(milliseconds: number
 interface RequestEvent {
   type: string;
   actor: string;
-  /** The result of an inspection has only `secret_id`. */
+  /** Absent for the result of an inspection, which only has `secret_id`. */
   request_id?: string;
   requester_id?: string;
   effective_ref?: string;
@@ -118,7 +118,7 @@ type SetMember = AccessRequest & {set: RequestSet};
 interface AskedValue {
   key_name: string;
   note?: string;
-  /** Absent for a link. */
+  /** Absent if the value was requested through a link. */
   email?: string;
   name?: string;
   entered_at?: string;
@@ -129,7 +129,7 @@ interface WantedValue {
   note?: string;
   requester_name: string;
   requester_email: string;
-  /** These are absent for a link. */
+  /** The following fields are absent if the value was requested through a link. */
   requester_has_access?: boolean;
   request_id?: string;
   provider_type?: string;

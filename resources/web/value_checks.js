@@ -72,7 +72,8 @@ export async function confirmProblems(problems) {
  * @param {(path: string, body: object) => Promise<any>} post
  */
 export function checkingPoster(post) {
-  // The body that the user has confirmed. If its response is lost, checking it again would change its Idempotency-Key and create a duplicate.
+  // The body that the user has confirmed. If the response is lost, the retry must skip the check, which would change the Idempotency-Key and create a
+  // duplicate.
   let confirmed = '';
   return async (/** @type {string} */ path, /** @type {object} */ body, /** @type {DraftKey[]} */ keys) => {
     const text = JSON.stringify([path, body]);

@@ -3,7 +3,7 @@
 import {getFirst} from './api.js';
 import {isInspectionResult, isStep, mayChangeQueue} from './event_effects.js';
 
-/** A call costs the server about as much as this many rows. */
+/** One extra call costs the server about as much as loading this many rows. */
 const rowsPerCallCost = 5;
 const maxSecretsPerUpdate = 20;
 
