@@ -384,7 +384,8 @@ QJsonObject agentForPeople(QJsonObject agent)
     const QString types = plainText(memberOf(scope, u"providers|provider|provider_type"_s));
     const QString places = plainText(memberOf(scope, u"clusters|cluster|cluster_name"_s));
     const QString ofType = types.isEmpty() ? u"any type"_s : types;
-    // Scopes from early versions can have other keys or empty lists. Show those unchanged.
+    // Scopes created by early versions can have other JSON members or empty lists. Show such scopes
+    // unchanged.
     if (scope.toObject().size() == (types.isEmpty() ? 0 : 1) + (places.isEmpty() ? 0 : 1))
         agent[u"scope"] =
             places.isEmpty() ? u"%1, any name"_s.arg(ofType) : storeTitle(ofType, places);

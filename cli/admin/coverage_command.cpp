@@ -40,7 +40,7 @@ QString coverageParagraph(const api::CoverageRow &row, int width)
 }
 
 /// Formats the rows as a table, or as paragraphs if the table is too wide. Nothing is truncated,
-/// because every word helps describe how the folder is protected.
+/// because that could hide part of a folder's protection.
 QString coverageText(const std::vector<api::CoverageRow> &rows)
 {
     std::vector<QStringList> lines;

@@ -102,8 +102,8 @@ private:
     bool m_isServerAway = false;
 };
 
-/// Fetches `route`. Also returns the server's error responses instead of failing, because a probe's
-/// 503 lists what is wrong.
+/// Fetches `route`. An error status from the server is returned as a normal response, because the
+/// body of a probe's 503 lists what is wrong.
 ApiResult<HttpResponse> ask(Session &session, const char *route,
                             QByteArrayView type = "application/json")
 {
@@ -439,7 +439,8 @@ void checkApprovers(Report &report, Session &session, const QJsonValue &me)
         return;
     }
     bool areEnough = true;
-    // Also fetch the notes, which cover rules that lack approvers only in some environments.
+    // Fetch the lint's findings, and then its notes. A rule that lacks approvers in only some
+    // environments is reported as a note.
     for (const bool areNotes : {false, true}) {
         const QString path = contract::pathOf(routes::policiesLint);
         const auto response =
@@ -462,8 +463,8 @@ void checkApprovers(Report &report, Session &session, const QJsonValue &me)
         report.good(what, u"Every rule has enough approvers"_s);
 }
 
-/// Warns about used API tokens that expire soon. Covers only the caller and service accounts,
-/// because nobody may list another person's tokens.
+/// Warns about API tokens that have been used and will expire soon. Covers only the caller and
+/// service accounts, because nobody may list another person's tokens.
 void checkTokens(Report &report, Session &session, const QJsonValue &me)
 {
     const QString what = u"tokens"_s;

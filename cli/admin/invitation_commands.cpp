@@ -134,8 +134,8 @@ InviteesRole confirmInviteesRole(Session &session, const Invocation &given)
     if (!given.has(inviteesRoleOption))
         return {};
     const QString id = lookUpId(session, roleRoutes, given.value(inviteesRoleOption));
-    // The accounts don't exist yet, so the dry run uses a random group without roles in their
-    // place.
+    // The accounts don't exist yet, so the dry run grants the role to a made-up group that has no
+    // other roles.
     QJsonObject grant{{u"group_name"_s, core::toText(QUuid::createUuid())}, {u"role_id"_s, id}};
     const QStringList shown =
         confirmGrant(session, given, contract::pathOf(contract::routes::groupRoles), grant);

@@ -128,7 +128,7 @@ void noteSingleApprovers(Session &session, const QJsonArray &findings)
 }
 
 /// Prints notes about rules that cover more secrets than before or none at all, and about workflows
-/// that notify nobody. These aren't necessarily mistakes either.
+/// that notify nobody. These aren't necessarily mistakes, so they don't affect the exit code.
 void printLintNotes(Session &session)
 {
     auto response =

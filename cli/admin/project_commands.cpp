@@ -79,8 +79,8 @@ int activateProject(Session &session, const Invocation &given)
     return reportChange(session, u"Restored project “%1”."_s.arg(name), id, u"active"_s);
 }
 
-/// Wraps `command` so that, after it succeeds, it warns about anyone who lost access, like a plan
-/// does. `method`, `route` and `body` describe the API call that the command makes.
+/// Wraps `command` so that it warns about anyone who lost access once it has succeeded. Plans show
+/// the same warnings. `method`, `route` and `body` describe the API call that the command makes.
 Command withLosses(Command command, const Subject &subject, const QByteArray &method,
                    const char *route, const QJsonObject &body = {})
 {

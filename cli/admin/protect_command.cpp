@@ -71,8 +71,8 @@ bool printObjections(const api::Protection &plan)
     return areAccepted;
 }
 
-/// Warns about stores whose default mount may be wrong. That makes a folder look empty, and
-/// --anyway would then protect nothing.
+/// Warns about stores whose default mount may be wrong. A wrong mount makes a folder look empty,
+/// and --anyway would then protect nothing.
 void printMountNotes(Session &session)
 {
     const auto me = [&] { return session.get(contract::pathOf(contract::routes::me)).value; };
@@ -132,8 +132,8 @@ int protectFolder(Session &session, const Invocation &given)
     const api::Protection saved = session.orStop(session.tryCall(rules.protect, input));
     if (isJson)
         return session.showObject(saved.source, {});
-    // New requests may have arrived while the user was reading the plan, so print this note again
-    // if it changed.
+    // New requests may have arrived while the user was reading the plan, so print the note about
+    // existing requests again if it changed.
     if (const QString &kept = saved.effect.keptRules;
         !kept.isEmpty() && kept != plan.effect.keptRules)
         print(terminalSafe(kept));

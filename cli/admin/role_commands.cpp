@@ -87,8 +87,8 @@ std::vector<Column> roleListColumns()
     return columns;
 }
 
-/// Shows a role. At a terminal, adds a line for each permission subject that describes what the
-/// role allows.
+/// Shows a role. At a terminal, also describes in words what the role allows, with one line per
+/// category of permissions.
 int showRole(Session &session, const Invocation &given)
 {
     session.requireLogin();
@@ -129,7 +129,8 @@ void writeGrantEnd(JsonWriter &json, const Session &session, const QString &unti
     if (until != "never"_L1)
         json.field(u"ends_at", orStop(api::grantEndFromText(until, QDateTime::currentDateTime())),
                    codec::TimeFormat::Tn);
-    // Servers without this member don't support expiring grants, so there is nothing to send.
+    // For `never`, send `never_ends` only if the server supports it. On other servers, grants never
+    // expire anyway.
     else if (session.hasFeature(u"/never_ends"_s))
         json.field(u"never_ends", true);
 }

@@ -124,7 +124,7 @@ int disableUser(Session &session, const Invocation &given)
     session.requireLogin();
     const QString name = given.argument(userName);
     const QString id = lookUpUser(session, name);
-    // Fetch this first, because callers who disable themselves are logged out.
+    // Fetch the caller's permissions first, because callers who disable themselves are logged out.
     const QJsonValue me = session.get(contract::pathOf(routes::me)).value;
     const QString message = sendChange(session,
                                        {.method = "PUT",

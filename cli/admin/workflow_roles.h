@@ -20,7 +20,7 @@ using RoleTranslation = std::function<QString(const QString &)>;
 
 /// Returns the role references of a workflow in file format.
 [[nodiscard]] std::vector<RoleReference> rolesOf(const QJsonObject &workflow);
-/// Passes each role name of a workflow in file format through `renamed`, and returns the result.
+/// Returns `workflow`, which is in file format, with each role name passed through `renamed`.
 [[nodiscard]] QJsonObject withRolesRenamed(QJsonObject workflow, const RoleTranslation &renamed);
 /// Turns `approver_role_id` into `approver_role`, and so on.
 [[nodiscard]] QJsonObject withRoleNames(QJsonObject workflow, const RoleTranslation &nameOf);

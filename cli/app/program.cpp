@@ -108,9 +108,9 @@ Result<SessionSettings> settingsFrom(const Invocation &given,
     return settings;
 }
 
-/// Adds the remembered server to the options and returns it. Returns an empty string instead if the
-/// server is already specified, a token variable is set, or a script is logging in. For all sbctl
-/// knows, that token or the script's password belongs to another server.
+/// Adds the remembered server to the options and returns it. Does nothing and returns an empty
+/// string if the server is already specified, a token variable is set, or a script is logging in.
+/// In the last two cases, the token or password might belong to a different server.
 QString addRememberedServer(Invocation &given, const QProcessEnvironment &environment,
                             bool isScriptLogin = false)
 {

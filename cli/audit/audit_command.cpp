@@ -38,8 +38,8 @@ int audit(Session &session, const Invocation &given)
 {
     session.requireLogin();
     client::Query filters = auditFiltersFrom(session, given);
-    // Someone who uses one of these filters may be looking for routine agent steps, so don't hide
-    // them.
+    // Hide routine agent steps, unless one of these filters is used: the user may then be looking
+    // for exactly those steps.
     const bool isNarrow = given.has(u"--action"_s) || given.has(u"--actor"_s) ||
                           given.has(u"--resource"_s) || given.has(u"--correlation-id"_s);
     if (!isNarrow && !isForPrograms(session) &&

@@ -44,9 +44,9 @@ client::ApiError noAuditEvent()
                                        200);
 }
 
-/// Returns the newest event that a complete export must contain, if there is one. This detects
-/// exports that end early without an error: unlike the list, an export stops at the oldest open
-/// transaction.
+/// Returns the newest event that a complete export must contain, if there is one. The caller uses
+/// it to detect an export that ended early without an error. That can happen because an export
+/// stops at the oldest open transaction, while the event list doesn't.
 std::optional<EventPrint> newestSettledEvent(Session &session, core::Timestamp since,
                                              core::Timestamp start)
 {
@@ -93,7 +93,7 @@ client::ApiResult<void> copyExport(Session &session, MirrorFile &file, core::Tim
     const auto take = [&](const QByteArray &lines) {
         for (const QByteArray &line : lines.chopped(1).split('\n')) {
             const QJsonObject event = exportedEventOf(line);
-            // Continue after an invalid line, because the rest is still worth keeping.
+            // Continue after an invalid line, because the remaining lines are still worth keeping.
             if (const auto facts = printOfEvent(event))
                 written = copyEvent(file, event, *facts);
             else
@@ -103,7 +103,8 @@ client::ApiResult<void> copyExport(Session &session, MirrorFile &file, core::Tim
         }
         return true;
     };
-    // Pass a cursor, so that the export stops before events that are held back instead of failing.
+    // With a cursor, the export simply ends when it reaches events that the server is still holding
+    // back. Without one, it would fail.
     auto exported = readAuditExport(
         session, {{names::since, wholeSecondsOf(since)}, {names::cursor, u"0-0"_s}}, take);
     orStop(written, exit_codes::refused);
@@ -173,8 +174,8 @@ QString printDifferences(const Session &session, MirrorFile &file, bool isAccept
     return parts.join(u", "_s);
 }
 
-/// Accepts the outstanding differences. This runs before the export, so that nobody accepts a
-/// difference that no run has shown yet.
+/// Accepts the outstanding differences. This runs before the export, so that it only accepts
+/// differences that an earlier run has shown.
 void acceptDifferences(const Session &session, MirrorFile &file, const QString &reason)
 {
     if (file.state().differences().empty()) {

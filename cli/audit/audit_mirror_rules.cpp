@@ -95,8 +95,8 @@ bool MirrorState::applyCheck(const QJsonObject &line, core::Timestamp now)
     if (!since || !at)
         return false;
     const Period closed{.since = *since, .until = at->plusSeconds(-mirrorLeewaySeconds)};
-    // If the period ends in the future, this machine's clock was ahead during that run. Ignore it,
-    // or every new event would count as backdated.
+    // If the period ends in the future, this machine's clock was ahead during that run. Ignore the
+    // period, or every new event would count as backdated.
     if (closed.until > now)
         return true;
     if (m_closed.empty() || closed.since > m_closed.back().until ||

@@ -27,7 +27,7 @@ enum class MirrorLine {
     Twice,
     /// A difference: the server no longer has the event with this `id`.
     Missing,
-    /// The server has a missing event again, for example after a restore.
+    /// An event that was missing is back on the server, for example after a restore.
     Back,
     /// A run that started at `at` compared all events from `since` onward.
     Checked,
@@ -84,8 +84,8 @@ public:
     /// there is nothing new to record.
     [[nodiscard]] std::optional<MirrorLine> compare(const EventPrint &event,
                                                     core::Timestamp now) const;
-    /// Records that the current export contained this event. If the event needs a line, apply that
-    /// first.
+    /// Records that the current export contained this event. If compare() returned a line type for
+    /// the event, apply that line first.
     void markExported(const QUuid &id);
     [[nodiscard]] bool isExported(const QUuid &id) const;
     /// Returns the events that the current export lacks and that aren't marked as missing yet, in

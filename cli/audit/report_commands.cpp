@@ -117,7 +117,8 @@ QByteArray reportTable(std::vector<TableColumn> columns, const std::vector<QStri
         .toUtf8();
 }
 
-/// Scripts rely on the cells in a pipe, so only a terminal gets the clearer wording.
+/// Rewords some cells to be clearer. Only used at a terminal, because scripts rely on the piped
+/// wording.
 template <typename Row>
 void rewordForTerminal(const Row &row, const QStringList &members, QStringList &cells)
 {
@@ -167,7 +168,7 @@ QByteArray knownValuesTable(const std::vector<api::KnownValue> &rows, bool withU
                                      {.title = u"known_by"_s, .cut = Cut::Never},
                                      {.title = u"state"_s, .cut = Cut::Never},
                                      {.title = u"open_change"_s, .cut = Cut::Never}};
-    // A terminal has no room for this column, so the notes follow the table there.
+    // A terminal has no room for a note column, so the notes are printed below the table instead.
     const bool hasNoteColumn = !terminalWidth();
     if (hasNoteColumn)
         columns.push_back({.title = u"note"_s});

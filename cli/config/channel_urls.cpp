@@ -77,8 +77,8 @@ QStringList restoreUrls(QJsonObject &wanted, const QJsonObject &stored)
     QStringList channels;
     QMap<QString, qsizetype> listed;
     for (QString channel : channelsOf(wanted)) {
-        // Also accept three dots, since “…” is hard to type. They would otherwise overwrite the
-        // real URL.
+        // Treat three dots like “…”, which is hard to type. Otherwise, a URL ending in three dots
+        // would overwrite the real one.
         if (channel.endsWith("/..."_L1))
             channel = channel.chopped(3) + u'…';
         if (isShortened(channel))

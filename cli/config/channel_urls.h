@@ -16,9 +16,9 @@ namespace sb::cli {
 [[nodiscard]] bool hasShortenedUrl(const QJsonObject &object);
 
 /// Replaces the shortened URLs in `wanted` (a workflow or watch) with the stored URLs that they
-/// stand for. These are the URLs of the same kind and host that `wanted` doesn't list in full.
-/// Returns an error for each kind and host where the two counts differ, because it's then unclear
-/// which channels are meant.
+/// stand for. These are the stored URLs of the same kind and host that `wanted` doesn't list in
+/// full. Returns an error for each kind and host with a different number of shortened and stored
+/// URLs, because it's then unclear which channels are meant.
 [[nodiscard]] QStringList restoreUrls(QJsonObject &wanted, const QJsonObject &stored);
 
 } // namespace sb::cli

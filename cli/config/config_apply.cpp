@@ -95,9 +95,9 @@ private:
     {
         if (m_rules.showsWarnings)
             return warnOfChange(response);
-        // The review covered all steps together, against the rules at that time. A later step can
-        // still fail, or someone else may have changed a rule since, so warn about any weakening
-        // that the review didn't show.
+        // The review showed the combined effect of all steps on the rules as they were then. A
+        // later step can still fail, or someone else may have changed a rule since, so warn about
+        // any weakening that the review didn't show.
         const QJsonValue effectJson = response.value("effect"_L1);
         if (!effectJson["is_weaker"_L1].toBool())
             return;
@@ -187,7 +187,7 @@ int applyTogether(Session &session, const ConfigState &state, const std::vector<
             rules.finished(at);
     }
     // Someone else may have changed a rule or made a request since the review, so warn about any
-    // effect that it didn't show.
+    // effect that the review didn't show.
     auto effect = parsed<api::Effect>(response->value["effect"_L1].toObject());
     effect.paths.clear();
     effect.decisions.clear();

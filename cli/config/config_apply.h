@@ -18,9 +18,9 @@ struct ApplyRules
     /// Whether to print the warnings in the server's responses. Not needed if the plan's review
     /// already showed them.
     bool showsWarnings = false;
-    /// The lines describing the effect that the review already showed.
+    /// The lines of the plan's effect that the user already saw in the review.
     QStringList shownEffect = {};
-    /// Only for applyTogether.
+    /// Whether to save nothing if the steps would weaken a rule. Only used by applyTogether.
     bool failIfWeaker = false;
 };
 

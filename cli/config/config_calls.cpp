@@ -97,8 +97,8 @@ StepCall changeOf(const ConfigState &state, const ConfigStep &step)
     QJsonObject after = state.toServer(step.object, step.after);
     if (step.object == StepObject::Grant)
         return creationOf(state, step);
-    // Use the permissions route if the description is unchanged, because servers before 0.6.0 have
-    // no other.
+    // If the description is unchanged, use the permissions route, which is the only way to edit a
+    // role on servers before 0.6.0.
     if (step.object == StepObject::Role &&
         step.before.value("description"_L1) == step.after.value("description"_L1))
         return replacing(routes::rolePermissions, id, u"permissions"_s, after);

@@ -38,8 +38,8 @@ void printLine(const QString &text)
     printError(terminalSafe(text));
 }
 
-/// Reads the files given with -f. Errors in them exit with the usage code, because 1 means that
-/// there are differences.
+/// Reads the files given with -f. If they contain errors, exits with the usage code, because exit
+/// code 1 means that there are differences.
 ConfigSource readFiles(const Invocation &given)
 {
     const QStringList paths = given.options.value(fileOption);
@@ -152,7 +152,7 @@ void showPlannedEffect(const Proposal &proposal)
     const std::optional<api::Effect> &effect = proposal.review.effect;
     if (!effect)
         return;
-    // Don't print mistakes here, because they already appear among the warnings.
+    // Don't print path mistakes here, because they already appear among the warnings.
     QStringList mistakes;
     for (const api::PathCheck &path : effect->paths) {
         if (path.isMistake())
@@ -183,7 +183,7 @@ void showLosses(const Proposal &proposal)
     }
 }
 
-/// Returns whether the plan weakens a rule. Also returns true if the server can't determine that.
+/// Returns true if the plan weakens a rule, or if the server can't determine whether it does.
 bool mayWeaken(const Proposal &proposal)
 {
     const Review &review = proposal.review;
@@ -308,8 +308,9 @@ std::set<QString> storeReferencesIn(const QJsonObject &file)
     return references;
 }
 
-/// Warns if the export refers to a store by an alias. `apply` can't catch that later, because it
-/// only warns about unknown store names once the new server has stores.
+/// Warns if the export refers to a store by an alias. Aliases aren't exported, and `apply` can't
+/// catch this later, because it only warns about unknown store names once the target server has
+/// stores.
 void warnAboutAliases(Session &session, ConfigState &state, const QJsonObject &file)
 {
     const std::set<QString> references = storeReferencesIn(file);
@@ -343,7 +344,7 @@ int exportConfig(Session &session, const Invocation &given)
     auto state = ConfigState::fetch(session, wantsGrants ? Grants::Read : Grants::Skip);
     if (wantsGrants && !state.document().grants)
         stop(u"Exporting grants requires the user.edit permission."_s, exit_codes::forbidden);
-    // Stores are opt-in too, because another server may not know them either.
+    // Stores are opt-in too, because another server may not know them.
     if (given.has(storesOption))
         state.fetchStores(session);
     const QJsonObject whole = fileFrom(state.document());
@@ -413,8 +414,9 @@ QString whyStepByStep(const Session &session, const Proposal &proposal)
 int carryOut(Session &session, Proposal &proposal, bool isTogether, bool failIfWeaker)
 {
     const bool isJson = session.form() == OutputForm::Json;
-    // List the saved steps in piped output, where scripts read them. A person has just read the
-    // plan, and only needs them as progress when they're applied one at a time.
+    // List each step as it's saved if the output is piped, because scripts read that list. At a
+    // terminal, the user has just read the plan, so only list the steps to show progress when
+    // they're applied one at a time.
     const bool listsSteps = !isJson && !(isTogether && terminalWidth());
     if (listsSteps)
         print({});

@@ -25,9 +25,9 @@ using core::Result;
 
 namespace {
 
-/// The type of a member's value. Prose is for names and descriptions, which the server trims, for
-/// example to remove the line break that ends a YAML block. We trim them too, or every diff would
-/// show a change.
+/// The type of a member's value. `Prose` is for names and descriptions, which the server trims
+/// (removing, for example, the line break that ends a YAML block). We trim them too, or every diff
+/// would show a change.
 enum class ValueForm {
     Prose,
     Text,

@@ -25,13 +25,14 @@ struct ConfigDocument
     std::optional<QJsonArray> workflows = {};
     std::optional<QJsonArray> policies = {};
     std::optional<QJsonArray> projects = {};
-    /// Identified by their content, because they have no name and no route can change them.
+    /// Mappings are identified by their content, because they have no name and can't be edited
+    /// through the API.
     std::optional<QJsonArray> mappings = {};
     /// Each element lists the users who hold a role in one scope.
     std::optional<QJsonArray> grants = {};
     /// Like `grants`, but for identity provider groups.
     std::optional<QJsonArray> groupRoles = {};
-    /// Agents report stores, so a file neither creates nor deletes one.
+    /// A file can't create or delete stores, because they're reported by agents.
     std::optional<QJsonArray> stores = {};
 
     bool operator==(const ConfigDocument &) const = default;
@@ -54,8 +55,8 @@ struct ConfigSection
 [[nodiscard]] QJsonObject withoutDefaults(StepObject kind, const QJsonObject &object);
 /// Returns the keys that the object can have in a file.
 [[nodiscard]] QStringList memberNames(StepObject kind);
-/// Returns the members that are missing from `response` because the server predates them, with
-/// their defaults. Such a server rejects them.
+/// Returns the members that are missing from `response` because the server is too old to know them,
+/// with their default values. That server would reject them in a request.
 [[nodiscard]] QJsonObject laterMembers(StepObject kind, const QJsonObject &response);
 /// Fills in the missing members of an environment's watch, and sorts its channels. An empty object
 /// results in a watch that is turned off.

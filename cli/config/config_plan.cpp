@@ -223,15 +223,16 @@ private:
     }
 
     /// Returns `wanted` with its channel URLs in the same form as those of `current`, so that they
-    /// can be compared. Both are a workflow or a watch, located at `pointer` in the named object.
+    /// can be compared. `wanted` and `current` are either workflows or watches, located at
+    /// `pointer` in the named object.
     QJsonObject withComparableUrls(StepObject object, const QString &name, const QString &pointer,
                                    const QJsonObject &current, QJsonObject wanted)
     {
         // The server doesn't show this caller the full URLs.
         if (hasShortenedUrl(current))
             return withShortenedUrls(wanted);
-        // If `current` has no URLs, only the permissions show whether the caller would see them.
-        // The whole object may be hidden from the caller.
+        // If `current` has no URLs, we can only tell from the caller's permissions whether the
+        // server is hiding any. It may be hiding the whole object.
         const bool seesAllUrls =
             object == StepObject::Workflow ? m_rules.seesWorkflowUrls : m_rules.seesWatchUrls;
         if (!seesAllUrls && withShortenedUrls(current) == current)
@@ -415,12 +416,14 @@ private:
         }
     }
 
-    /// Plans separate steps for the type, targets and watch, since each has its own route. They're
-    /// ordered so that targets that are added to or removed from production never have the
+    /// Plans separate steps for the type, targets and watch, since each has its own route. The type
+    /// changes first when the environment becomes production, and after the targets otherwise. That
+    /// way, a target that is being added to or removed from production is never under the
     /// non-production type.
     void planEnvironment(const QString &name, const QJsonObject &before, const QJsonObject &after)
     {
-        // Reject this change, because `other` is the default and the file may simply lack a type.
+        // Refuse to change `prod` to `other`, because `other` is the default and the file may
+        // simply lack a type.
         if (before.value("type"_L1) == "prod"_L1 && after.value("type"_L1) == "other"_L1) {
             fault(StepObject::Environment, name, u"/type"_s,
                   u"This is a production environment on the server. Add “type: prod”, or change "
@@ -652,8 +655,8 @@ private:
         ByName others;
         ByName own;
         ByName held = withRoleIn(roles, *m_current.grants);
-        // Skip the leftover grants if any group role changes, because the server then cleans them
-        // up itself.
+        // Leftover grants are only considered for deletion if no group role changes. If one does,
+        // the server cleans them up itself.
         if (std::ranges::count(m_steps, StepObject::GroupRole, &ConfigStep::object) == 0)
             held.merge(withRoleIn(roles, m_rules.leftoverGrants));
         for (const auto &[name, grant] : held)

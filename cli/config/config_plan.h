@@ -16,14 +16,16 @@ struct PlanRules
     /// Whether to delete objects that the desired document lacks. Only applies to sections that the
     /// document has.
     bool prunes = false;
-    /// System rows that are never deleted, written as `role:<name>`.
+    /// Built-in objects that are never deleted, written as `role:<name>`.
     QStringList kept = {};
     /// The caller's email address. The caller's own grants are removed last, because the other
     /// steps may need them.
     QString caller = {};
-    /// Grants that a last administrator kept after leaving a group, in the same format as `grants`.
+    /// Grants that someone kept after leaving a group because they're the last administrator. Uses
+    /// the same format as `grants`.
     QJsonArray leftoverGrants = {};
-    /// Whether the caller can see all full channel URLs of workflows and of watches, respectively.
+    /// Whether the caller can see full channel URLs, for all workflows and for all watches
+    /// respectively.
     bool seesWorkflowUrls = true;
     bool seesWatchUrls = true;
 };

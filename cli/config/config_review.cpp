@@ -158,8 +158,8 @@ private:
             if (!warning.toObject().contains("policy_name"_L1))
                 texts.append(warning["detail"_L1].toString());
         }
-        // Access warnings also mention the holder's other grants. If the plan removes one of those,
-        // skip the warnings, because the losses describe the final result.
+        // Access warnings also mention the holder's other grants, so they may be out of date if the
+        // plan removes one. In that case, skip them and let the losses describe the final result.
         const auto removesAnother = [&](const ConfigStep &other) {
             const auto isSame = [&](QLatin1StringView key) {
                 return other.before.value(key) == step.after.value(key);
@@ -181,9 +181,9 @@ private:
         return texts;
     }
 
-    /// Warns about each grant of an emergency role. The dry run reflects what the plan does to the
-    /// role, but a pipeline usually isn't allowed to try a grant, so we fall back to the role's
-    /// current state.
+    /// Warns about each grant of an emergency role. Prefers the dry run's response, which reflects
+    /// the plan's changes to the role. Pipelines usually aren't allowed to try a grant, so we fall
+    /// back to the role's current state.
     void addEmergencyWarnings(const DryRunResult &dryRun)
     {
         std::map<std::size_t, QJsonValue> tried;
@@ -240,8 +240,8 @@ private:
             addError(step.object, step.name, {}, message);
     }
 
-    /// Returns whether this is a follow-on error: the member refers to an object that wasn't
-    /// created because of its own error.
+    /// Returns whether this is a follow-on error, meaning that the member refers to another object
+    /// that has an error and so wasn't created.
     [[nodiscard]] bool isFollowOnError(const ConfigStep &step, const QString &pointer) const
     {
         if (step.object == StepObject::Workflow)
@@ -266,8 +266,8 @@ private:
         return m_faulty.contains({reference->second, name});
     }
 
-    /// Warns about paths that look like mistakes. Other dead paths already appear in the warnings
-    /// of their calls or of the lint.
+    /// Warns about paths that look like mistakes. Any other path with PathState::Dead is already
+    /// reported in its call's warnings or by the lint.
     void addPathMistakes(const std::vector<api::PathCheck> &paths)
     {
         for (const api::PathCheck &path : paths) {

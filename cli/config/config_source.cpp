@@ -151,8 +151,8 @@ void ConfigSource::add(std::size_t file, const ConfigDocument &document)
 void ConfigSource::rename(const ConfigDocument &renamed)
 {
     m_document = renamed;
-    // Ignore duplicates. The only new ones can be a project given by both name and ID, or a store
-    // given by both name and alias.
+    // Ignore the duplicates that this finds. Renaming can only introduce one if a project was given
+    // by both name and ID, or a store by both name and alias.
     (void)findObjects();
 }
 

@@ -387,7 +387,8 @@ void ConfigState::fetchCaller(Session &session)
     m_mayListStores = mayList(routes::stores, me);
 }
 
-/// Does nothing unless the caller may list users, which also allows listing all users' grants.
+/// Fetches the grants of all users. Does nothing unless the caller may list users, which is also
+/// the permission needed to list their grants.
 void ConfigState::fetchGrants(Session &session)
 {
     if (!m_mayListUsers)

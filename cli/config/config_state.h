@@ -31,8 +31,8 @@ public:
 
     [[nodiscard]] bool mayListStores() const { return m_mayListStores; }
 
-    /// Returns a warning if the server may have left objects out of its lists, because the caller's
-    /// grants don't cover them. Otherwise returns an empty string.
+    /// Returns a warning if the server's lists may be incomplete because the caller's grants don't
+    /// cover every object. Otherwise returns an empty string.
     [[nodiscard]] QString visibilityWarning() const;
 
     /// For an emergency role, returns a description of what workflows allow it to do. Otherwise
@@ -42,7 +42,7 @@ public:
         return m_emergencyTexts.value(role);
     }
 
-    /// System rows, in the form that `planOf` expects.
+    /// Returns the built-in objects that must never be deleted, for PlanRules::kept.
     [[nodiscard]] const QStringList &kept() const { return m_kept; }
 
     /// See PlanRules::leftoverGrants. They're kept out of the document, because an exported file
@@ -63,8 +63,8 @@ public:
     /// aliases become names, and accents use the server's Unicode form.
     [[nodiscard]] ConfigDocument named(ConfigDocument wanted) const;
 
-    /// Ends the command if the server is too old for any part of the file, so that the rest isn't
-    /// applied without that part.
+    /// Ends the command if the server is too old for any part of the file, so that the file isn't
+    /// only partly applied.
     void requireFeatures(const Session &session, const ConfigDocument &wanted) const;
 
     /// Returns the object's ID, or an empty string if it's unknown.

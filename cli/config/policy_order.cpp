@@ -42,7 +42,8 @@ std::set<int> prioritiesOutOfOrder(const ConfigDocument &current, const ConfigDo
             continue;
         const int priority = policy["priority"_L1].toInt();
         const qsizetype rank = ranks.value(policy["name"_L1].toString(), rankOfNew);
-        // A policy keeps its age when its priority changes, so it can land anywhere in the tier.
+        // Ties are decided by age, which a priority change doesn't reset, so a moved policy can
+        // land anywhere in its new tier.
         const bool isMoved = rank != rankOfNew && existing[rank]["priority"_L1].toInt() != priority;
         Tier &tier = tiers[priority];
         tier.isInOrder = tier.isInOrder && !isMoved && rank >= tier.lastRank;

@@ -57,8 +57,8 @@ private:
     std::map<QString, QStringList> m_names;
 };
 
-/// The members of an object that contain a name, each paired with the names that exist on the
-/// server.
+/// The members of an object that contain a name, each paired with the names of that kind that exist
+/// on the server.
 using Names = std::vector<std::pair<QLatin1StringView, const Spelling *>>;
 
 QJsonObject respelled(QJsonObject object, const Names &names)
@@ -70,8 +70,8 @@ QJsonObject respelled(QJsonObject object, const Names &names)
     return object;
 }
 
-/// Respells the names in each object of `list`. `inner` is a nested object or list of objects,
-/// whose names are given by `innerNames`.
+/// Respells the names in each object of `list`. `inner` is the member that holds a nested object or
+/// list of objects, and `innerNames` describes the names in those.
 void respell(std::optional<QJsonArray> &list, const Names &names, QLatin1StringView inner = {},
              const Names &innerNames = {})
 {

@@ -100,8 +100,8 @@ bool Examination::start()
         environment.insert(name, value);
     m_agent.setProcessEnvironment(environment);
     m_agent.setProcessChannelMode(QProcess::MergedChannels);
-    // `exec` replaces the shell with the agent, so that signals reach it. `env` allows variables
-    // before the program's name.
+    // `exec` replaces the shell with the agent, so that signals reach the agent. `env` lets the
+    // command start with variable assignments.
     m_agent.start(u"/bin/sh"_s, {u"-c"_s, u"exec env "_s + m_settings.command});
     if (!m_agent.waitForStarted()) {
         check(u"the agent starts"_s, false, m_agent.errorString());
@@ -137,8 +137,8 @@ void Examination::examineValues()
                  {{u"B"_s, second}});
 }
 
-/// Reporting unchanged keys is optional. If the agent does report them, the list must be exact, or
-/// it would hide a value that is still in use.
+/// Reporting unchanged keys is optional. If the agent does report them, the list must be exact,
+/// because a wrong list could hide a value that is still in use.
 void Examination::examineUnchanged()
 {
     const QString &provider = m_settings.provider;
@@ -211,8 +211,8 @@ void Examination::examineVersions()
     m_plane.waiting(refused).refusesWrite = true;
     m_jobs.push_back(refused);
     (void)waitFor([&] { return m_plane.job(refused).isLost; });
-    // Test this only with `file`, the one store that keeps no earlier versions, so the agent can't
-    // determine who changed the secret.
+    // Only test this with `file`. It's the one store that keeps no earlier versions, which leaves
+    // the agent unable to determine who changed the secret.
     if (provider == "file"_L1) {
         const QUuid later = m_plane.addPatch(provider, ref, {{u"V"_s, neverWritten}});
         m_plane.waiting(later).earlierVersion = u"1"_s;
@@ -356,7 +356,7 @@ void Examination::examineStore()
     }
     const QUuid id = m_plane.addPatch(m_settings.provider, m_settings.secretRef, {{u"C"_s, first}});
     // Restore the store only after the agent's attempt has ended. Otherwise the attempt could fail
-    // while the store is gone, and the agent could then check the store after it's back.
+    // during the outage, but the agent's follow-up check would find the store available.
     const QDeadlineTimer shortest(awayMillis);
     const QDeadlineTimer longest(maxAwayMillis);
     (void)waitFor([&] {

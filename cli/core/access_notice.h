@@ -9,13 +9,14 @@
 namespace sb::cli {
 
 /// Prints the warnings in the response's `access`, except those in `shown`. Returns the description
-/// of the access, or an empty string. If there are warnings or it's an emergency role, and standard
-/// output won't include the description, it's also printed after the warnings.
+/// of the access, or an empty string. Piped or JSON output won't include that description, so in
+/// that case it's also printed to standard error if there are warnings or the role is an emergency
+/// role.
 QString printAccessResult(const Session &session, const QJsonObject &response,
                           const QStringList &shown = {});
 
-/// Sends a change and asks for its result. Returns `message`, followed by the description from
-/// printAccessResult if the change affects access.
+/// Sends a change, asking the server to return the result. Returns `message`, followed by the
+/// description from printAccessResult if the change affects access.
 [[nodiscard]] QString sendChange(Session &session, client::ApiCall call, const QString &message);
 
 /// Like confirmEffect, for POSTing `grant`, but also asks for confirmation after an access warning.

@@ -18,7 +18,8 @@ using core::Result;
 namespace {
 
 /// Returns whether the option `name` takes a value. `plain` has the words before it. If they name a
-/// command that has this option, that command decides. Otherwise any command does.
+/// command that has this option, uses that command's definition. Otherwise returns whether it takes
+/// a value in any command.
 bool takesValue(const QString &name, const QStringList &plain)
 {
     if (const Option *own = findOption(findCommand(plain), name))
@@ -133,8 +134,8 @@ QString unknownOption(const Command *command, const QString &name)
     for (const Option &option : command ? command->options : std::vector<Option>())
         known.append(option.name);
     const QString place = command ? u"sbctl "_s + command->words.join(u' ') : u"sbctl"_s;
-    // Any two single letters are one typo apart, so a letter only suggests an option that starts
-    // with it.
+    // Any two single letters are one typo apart, so for a one-letter option, only suggest options
+    // that start with that letter.
     if (name.size() == 2)
         known.removeIf([&](const QString &each) {
             return !each.section(u'-', 0, 0, QString::SectionSkipEmpty)
@@ -142,8 +143,8 @@ QString unknownOption(const Command *command, const QString &name)
         });
     const QString suggestion =
         didYouMean(name.size() == 2 && known.size() == 1 ? known.first() : name, known);
-    // Don't echo the word if the command takes keys, because it may be a secret value that starts
-    // with a dash.
+    // Don't echo the word if the command takes secret keys as arguments, because it may be a secret
+    // value that starts with a dash.
     const bool mayBeValue = command && command->optionalPositionals.contains(u"key"_s);
     return u"“%1” has no %2.%3"_s.arg(
         place, mayBeValue ? u"such option"_s : u"option “%1”"_s.arg(terminalSafe(name)),
@@ -202,8 +203,9 @@ Result<void> addPositionals(Invocation &invocation, const Command &command,
             return wrong(unknownCommand({command.words.first(), words.first()}));
         return wrong(u"Too many arguments."_s + usage);
     }
-    // Reject an empty request ID, such as from an unset variable, because it would select the
-    // caller's most recent request. Where the argument is optional, scripts may rely on that.
+    // Reject an empty required request ID, such as from an unset variable, because it would select
+    // the caller's most recent request. An optional ID may still be empty, since scripts may rely
+    // on that behavior.
     if (const qsizetype at = command.positionals.indexOf(u"request"_s);
         at >= 0 && words[at].isEmpty())
         return wrong(u"The <request> argument is empty. Specify a request ID."_s);
@@ -225,8 +227,8 @@ Result<QStringList> takeProgram(const Command *command, SplitWords &parts)
         parts.plain.resize(own);
         return program;
     }
-    // Only accept a help option on its own. Otherwise a `-h` meant for the program would show our
-    // help and exit successfully.
+    // Without `--`, only accept a help option on its own. Otherwise a `-h` meant for the program
+    // would show our help and exit successfully.
     const bool isQuestion = parts.plain == command->words && parts.options.size() == 1 &&
                             QStringList{u"--help"_s, u"-h"_s}.contains(parts.options.first().first);
     if (isQuestion)
@@ -275,13 +277,14 @@ Command formFor(const Command &command, const QStringList &arguments)
 {
     const QStringList &types = api::providerTypeNames();
     const QString first = arguments.value(0);
-    // Treat a misspelled type before a path as a type, so that the error is about the type and not
-    // about a missing secret.
+    // Treat a misspelled store type before a path as a type, so that the error is about the type
+    // and not about a missing secret.
     const bool isType =
         types.contains(first) || (arguments.value(1).contains(u'/') && resemblesStoreType(first));
     if (!command.acceptsName || isType)
         return command;
-    // If the command takes no keys, a plain word before a second argument can only be a type.
+    // If no keys can follow the name, there shouldn't be a second argument. If there is one, a
+    // first argument without a slash can only be meant as a store type.
     Command named = namedForm(command);
     const bool isUnknownType = !named.repeatsLast && arguments.size() > 1 && !first.contains(u'/');
     return isUnknownType ? command : named;

@@ -19,8 +19,8 @@ struct Option
     /// Includes the dashes.
     QString name = {};
     /// Name of the value in the help text. Empty for a switch. A name that contains `|` lists the
-    /// allowed values. Completion offers the objects that the name refers to, such as projects for
-    /// `PROJECT` (server_names.cpp).
+    /// allowed values. The name also selects what completion offers, such as projects for `PROJECT`
+    /// (server_names.cpp).
     QString valueName = {};
     /// A label or a sentence. The help text appends `words` to it.
     QString help = {};
@@ -108,7 +108,8 @@ struct CommandGroup
     QString word = {};
     /// Empty if the group is a single command with a help text of its own.
     QString help = {};
-    /// Describes what the word does without a subcommand. Empty if it just shows the help.
+    /// Describes what `word` does when it's run without a subcommand. Empty if that just shows the
+    /// help.
     QString alone = {};
 };
 

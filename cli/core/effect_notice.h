@@ -30,8 +30,8 @@ QStringList confirmDryRun(const api::DryRun &dryRun, bool hasWarned);
                                          const QString &path, const QJsonObject &body);
 
 /// Prints to standard error what gets weaker or leaves production, which grants gain secrets, and
-/// which paths cover nothing. Skips the lines in `shown`. Dead paths aren't printed, because the
-/// server's warnings include them.
+/// which paths cover nothing. Skips the lines in `shown`. Paths with PathState::Dead aren't
+/// printed, because the server's warnings include them.
 void warnOfEffect(const api::Effect &effect, const QStringList &shown = {});
 /// Prints the response's `warnings`, then calls warnOfEffect for its `effect`.
 void warnOfChange(const QJsonObject &response, const QStringList &shown = {});

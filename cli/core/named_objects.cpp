@@ -150,9 +150,9 @@ QString suggestionFor(Session &session, const QString &path, const ObjectRoutes 
     return didYouMean(text, names);
 }
 
-/// Returns the ID of the secret named `text`. Returns an empty string if the caller should choose
-/// from `withPath` instead, which has the secrets whose path is `text`. Ends the command if `text`
-/// could mean either.
+/// Returns the ID of the secret named `text`. `withPath` has the secrets whose path is `text`.
+/// Returns an empty string if the caller should choose from those instead. Ends the command if
+/// `text` could be either a name or another secret's path.
 QString idOfSecretName(Session &session, const QString &text, Objects withPath)
 {
     const auto response = session.tryGet(contract::pathOf(contract::routes::secretNames),
@@ -171,8 +171,8 @@ QString idOfSecretName(Session &session, const QString &text, Objects withPath)
         return id;
     if (std::ranges::any_of(withPath, [&](const QJsonValue &one) { return idOf(one) == id; }))
         return secret[u"secret_name"].toString() == text ? id : QString();
-    // The name may come from a request with an unknown mount, which could refer to any of the
-    // secrets in `withPath`.
+    // If the name's mount is unknown, it may come from a request that meant any of the secrets in
+    // `withPath`.
     if (isPlain && secret[u"location"][u"kv_mount"].isUndefined())
         return {};
     withPath.emplace_back(QJsonObject{{u"id"_s, id}, {u"secret_name"_s, secret[u"secret_name"]}});

@@ -133,12 +133,12 @@ inline const ObjectRoutes jobRoutes{
 [[nodiscard]] QString lookUpEnvironment(Session &session, const QString &text);
 /// Like lookUpId for requests. If `text` is empty, returns the caller's most recent request.
 [[nodiscard]] QString lookUpRequest(Session &session, const QString &text);
-/// Like lookUpId for requests, but also finds one that asks the caller for a value, even if they
-/// aren't allowed to see it.
+/// Like lookUpId for requests, but also finds a request that asks the caller to provide a value,
+/// even if the caller isn't allowed to see that request.
 [[nodiscard]] QString lookUpAskingRequest(Session &session, const QString &text);
 
-/// Returns a selector or scope with the project's ID in `project_id`. Users may also put the
-/// project's name there, or use the key `project`.
+/// Returns the selector or scope with its project resolved to an ID in `project_id`. In the input,
+/// the project can be a name or an ID, in either `project_id` or `project`.
 [[nodiscard]] QJsonObject withProjectId(Session &session, QJsonObject rules);
 
 /// Fetches the object that `text` refers to. See lookUpId.

@@ -25,8 +25,9 @@ QJsonArray secretsForAdvice(Session &session, const client::Query &query)
     return page ? page->value[u"items"].toArray() : QJsonArray();
 }
 
-/// Returns all present secrets, or those in the folder of `path` if there are too many. A partial
-/// list could lack the intended secret and suggest one from another environment instead.
+/// Returns all present secrets, or only those in the folder of `path` if there are too many. Never
+/// returns a truncated list, which could lack the intended secret and lead us to suggest one from
+/// another environment.
 QJsonArray spellingCandidates(Session &session, const QString &path)
 {
     namespace query = contract::query_names;

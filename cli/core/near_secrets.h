@@ -5,8 +5,8 @@
 
 namespace sb::cli {
 
-/// Returns ` Did you mean …?` with the secrets that a search for the name finds or, failing that,
-/// one with a similar spelling. Returns an empty string if there are none.
+/// Returns ` Did you mean …?` with the results of a search for `name` or, if there are none, with a
+/// similarly spelled secret. Returns an empty string if there is nothing to suggest.
 [[nodiscard]] QString nearSecretsText(Session &session, const QString &name);
 
 /// Returns ` Did you mean …?` with a folder that is spelled like `path`, or an empty string if

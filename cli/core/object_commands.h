@@ -92,8 +92,8 @@ struct Change
     /// body.
     QString member = {};
     QString sample = {};
-    /// Options that set members of the body, and the error to show if one is required but none is
-    /// given.
+    /// Options that set members of the body. If `withoutOptions` is set, at least one of them is
+    /// required, and it's the error to show when none is given.
     std::vector<MemberOption> options = {};
     QString withoutOptions = {};
     /// For each example, the text after `sbctl WORD WORD`. Defaults to the sample values.
@@ -106,7 +106,7 @@ struct Change
 struct Form
 {
     std::vector<Option> options = {};
-    /// Sets the members of the object whose options were given.
+    /// Sets those members of the object whose options were given.
     std::function<QJsonObject(Session &, QJsonObject, const Invocation &)> fill = {};
 };
 

@@ -61,9 +61,9 @@ QString githubRefusal(const client::HttpResponse &response)
            (reason.isEmpty() ? QString() : u" GitHub's response: “%1”"_s.arg(reason));
 }
 
-/// Calls GitHub, retrying after a 403, because GitHub refuses a job for a second or two after it
-/// leaves a queue. A job that really lacks the permission never gets here, because it doesn't have
-/// the variables.
+/// Calls GitHub, retrying after a 403, because GitHub refuses calls from a job for a second or two
+/// after the job leaves a queue. A job that really lacks the permission never gets here, because it
+/// doesn't have the ACTIONS_ID_TOKEN_* variables.
 ApiResult<client::HttpResponse> callGithub(const client::HttpRequest &request)
 {
     // Use a separate client, because SB_CA_FILE only applies to the server.
@@ -106,8 +106,8 @@ ApiResult<SecretBytes> askGithub(const QProcessEnvironment &environment, const Q
 
 ApiResult<SecretBytes> idTokenOf(const PipelineSettings &settings, const QUrl &server)
 {
-    // Read the file each time, because Kubernetes replaces it before its token expires. Its
-    // permissions aren't checked, because Kubernetes lets all of the pod's users read it.
+    // Read the file each time, because Kubernetes replaces it before the token expires. Don't check
+    // the file's permissions, because Kubernetes lets all of the pod's users read it.
     if (!settings.idTokenFile.isEmpty())
         return tokenOfSetting(u"SB_ID_TOKEN_FILE"_s, readSecretFromFile(settings.idTokenFile));
     if (settings.environment.contains(idTokenVariable))

@@ -26,7 +26,8 @@ core::Result<QString> readRememberedServer()
 {
     if (!QFile::exists(rememberedPath()))
         return QString();
-    // The file must be private, because anyone who can write to it could capture the next password.
+    // The file must be private, because anyone who can write to it could send the next login, and
+    // its password, to their own server.
     const auto content = core::readPrivateFile(rememberedPath());
     if (!content)
         return core::failure(content);

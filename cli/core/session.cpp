@@ -51,8 +51,7 @@ RetryPolicy::RetryPolicy() : m_backoff(m_random, {.first = 500ms, .max = 4s})
 
 bool RetryPolicy::allowsRetryAfter(const client::ApiError &error)
 {
-    // InProgress means that the first attempt's response was lost, and that it may still be
-    // running.
+    // InProgress means that an earlier attempt, whose response was lost, may still be running.
     const bool isPassing = error.isTransient() || error.error.code == core::ErrorCode::InProgress;
     const int retryAfter = error.error.retryAfterSeconds;
     if (!isPassing || !error.refusedCertificate.isEmpty() || retryAfter > maxRetryAfterSeconds ||

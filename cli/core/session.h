@@ -98,8 +98,8 @@ public:
     /// Returns whether sbctl logs in automatically for each command, without storing the login.
     [[nodiscard]] bool isPipeline() const { return !m_settings.pipeline.account.isEmpty(); }
 
-    /// Returns the pipeline's token, the token in SB_TOKEN_FILE, or that of the stored login. The
-    /// token is empty if the user isn't logged in.
+    /// Returns the pipeline's token, the token in SB_TOKEN_FILE, or the stored login's token. The
+    /// result is empty if the user isn't logged in.
     [[nodiscard]] core::Result<core::SecretBytes> token();
     /// Sets the token for all later calls. If there is none, prints an error and returns false.
     [[nodiscard]] bool hasLogin();
@@ -143,8 +143,8 @@ public:
             if (response)
                 return response;
             client::ApiError &error = response.error();
-            // If an earlier attempt may have succeeded, that stays in doubt until the server itself
-            // gives a definite response.
+            // If an earlier attempt may have succeeded, keep the result marked as in doubt until
+            // the server itself gives a definite response.
             if (wasInDoubt && (error.isForeign() || error.isTransient()))
                 error.isInDoubt = true;
             wasInDoubt = error.isInDoubt;
@@ -198,7 +198,7 @@ public:
         return orStop(tryPost(path, body, idempotencyKey));
     }
 
-    /// Use these instead for responses that may contain a secret.
+    /// Use these instead of get() and post() if the response may contain a secret.
     client::DocumentResponse send(const QByteArray &method, const QString &path,
                                   const QByteArray &body = {}, const QString &idempotencyKey = {});
     client::DocumentResponse exchange(client::ApiCall call);

@@ -16,7 +16,8 @@ using core::Result;
 
 namespace {
 
-/// The hash gives each server its own file and needs no escaping.
+/// Names the file after a hash of the server's URL, which gives each server its own file and needs
+/// no escaping.
 QString fileNameFor(const QUrl &server)
 {
     QUrl place = server;

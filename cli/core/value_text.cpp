@@ -15,8 +15,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Returns whether the member contains a time. We go by the name, because a reason could look like
-/// a time too.
+/// Returns whether the member contains a time. We go by the member's name, because free text such
+/// as a request's reason could look like a time too.
 bool isTime(const QString &name)
 {
     return name == "at"_L1 || name.endsWith("_at"_L1) || name.endsWith("_until"_L1) ||
@@ -116,8 +116,8 @@ QString ReadableText::of(const QString &member, const QJsonValue &value)
     // Use the syntax of --further-group.
     if (name == "further_groups"_L1)
         return object["role_name"_L1].toString() + u'=' + plainText(object["min_approvers"_L1]);
-    // Use a compact form in tables. As key=value pairs, targets would be truncated before the
-    // folder.
+    // Use a compact form for targets in tables. Written as key=value pairs, they would be truncated
+    // before the folder is reached.
     if (name == "targets"_L1 && m_layout == Layout::Table && object.contains("provider_type"_L1))
         return placeOfTarget(object);
     for (auto part = object.begin(); part != object.end(); ++part) {
@@ -163,7 +163,8 @@ QString ReadableText::ofId(const QString &name, const QString &id)
 QString ReadableText::ofTime(const QString &name, core::Timestamp time) const
 {
     const QString exact = localTime(time);
-    // For a grant that ends at midnight, show the previous day, which is its last.
+    // For a grant that ends at midnight, show the previous day, which is the last day on which it's
+    // valid.
     const QString relative =
         relativeTime(name == "ends_at"_L1 ? time.plusSeconds(-1) : time, m_now);
     if (m_layout == Layout::Table)

@@ -321,8 +321,8 @@ int showDiscoveryResult(Session &session, const QJsonValue &job)
             job[u"status"] == "expired"_L1 ? u"Discovery expired. "_s : u"Discovery failed. "_s;
         stop((end + (error.isEmpty() ? note : error)).trimmed(), exit_codes::refused);
     }
-    // Older servers don't send a result, so fall back to the agent's note. Otherwise the note
-    // repeats the result, and is only worth showing to explain why a location was skipped.
+    // Older servers don't send a result, so fall back to the agent's note. If there is a result,
+    // the note mostly repeats it, so only add the note to explain why a location was skipped.
     QString result = terminalSafe(job[u"result"][u"text"].toString());
     if (result.isEmpty())
         result = note.isEmpty() ? u"Discovery finished."_s : note;
@@ -335,9 +335,9 @@ int showDiscoveryResult(Session &session, const QJsonValue &job)
     return exit_codes::done;
 }
 
-/// Returns the ID of an online agent of the unnamed store, if there are other stores of the same
-/// type. A job without a store name could otherwise go to an agent of any of them. Returns an empty
-/// string in all other cases.
+/// Returns the ID of an online agent of the unnamed store, if other stores of the same type exist.
+/// Without an agent ID, a job that names no store could run in any of them. Returns an empty string
+/// in all other cases.
 QString agentOfUnnamedStore(Session &session, const QString &type)
 {
     if (!session.hasFeature(contract::pathOf(routes::stores)))

@@ -29,8 +29,8 @@ namespace names = contract::query_names;
 
 namespace {
 
-/// Returns the secret's discovery fields, which earlier versions of this command showed. Returns an
-/// empty object if the secret is only known from a request.
+/// Returns the secret's discovery fields, which this command has to keep showing for compatibility.
+/// Returns an empty object if the secret is only known from a request.
 QJsonObject discoveredMembers(Session &session, const QString &id)
 {
     auto found = session.tryGet(contract::pathOf(routes::secret, {id}));

@@ -114,8 +114,8 @@ int listStores(Session &session, const Invocation &)
     // Print the notes below the table, because a column would truncate them.
     if (isForPeople && !notes.isEmpty())
         print(u'\n' + notes.join(u'\n'));
-    // Scripts read HOURLY as an on/off flag, so its heading and values can't change. Add a note
-    // instead.
+    // Scripts read HOURLY as an on/off flag, so its heading and values can't change. If a store's
+    // interval isn't hourly, say so in a note instead.
     if (session.form() == OutputForm::Table && !isForPeople && hasOtherInterval)
         printNote(u"The HOURLY column shows only whether automatic discovery is on. Some stores "
                   u"use a different interval. Run “sbctl store show” to see a store's interval."_s);
@@ -217,8 +217,8 @@ int confirmStoreMount(Session &session, const Invocation &given)
         core::toText(store.id), u"confirmed"_s);
 }
 
-/// Returns whether to merge with another store that already has `name`. If there is one, shows both
-/// stores, and may ask whether they're the same.
+/// Returns whether to merge `store` with another store that is already called `name`. If such a
+/// store exists, shows both, and may ask the user whether they're the same.
 bool confirmMerge(const std::vector<api::Store> &stores, const Invocation &given,
                   const api::Store &store, const QString &name)
 {

@@ -28,8 +28,8 @@ QString mountAdvice(const api::Store &store)
 {
     if (store.reportedMount.isEmpty())
         return store.mountNote;
-    // Agents choose store and mount names, so keep both out of a command that people will copy and
-    // run.
+    // Agents choose store and mount names, so neither can be trusted in a command that people will
+    // copy and run.
     return store.mountNote + u" To confirm it: sbctl store confirm-mount %1 --mount MOUNT"_s.arg(
                                  shortenedId(core::toText(store.id)));
 }

@@ -40,8 +40,8 @@ QStringList linesAboutOrder(const AccessRequest &unverified)
 
 QStringList orderLines(const QString &heading, const lock::Order &order)
 {
-    // Put the line that lists all keys last, so that the requester's other text can't push it off
-    // the screen.
+    // Put the line that lists all of the secret's keys last, so that the requester's free text
+    // can't push it off the screen.
     const QStringList words = lock::linesOf(order);
     const QStringList own = words.first(words.size() - order.why.size());
     QStringList lines{heading};

@@ -24,8 +24,8 @@ template <typename T> T orRefuse(core::Result<T> result)
 
 [[nodiscard]] std::optional<lock::KeptOrder> keptOrderOf(const QUuid &requestId);
 
-/// Like lookUpRequest(), but checks the kept orders first, so that the server can't resolve their
-/// short IDs to a different request.
+/// Like lookUpRequest(), but checks the locally kept orders first, so that the server can't resolve
+/// the short ID of one of them to a different request.
 [[nodiscard]] QUuid findRequest(Session &session, const QString &text);
 /// Fetches a request. The result always has the given `id`, regardless of which ID the server
 /// returns.

@@ -115,8 +115,8 @@ std::optional<lock::Order> confirmUndone(Session &session, const Invocation &giv
     auto order = orRefuse(lock::orderToUndo(ownLocks(), kept, unverified));
     if (!order)
         return std::nullopt;
-    // Refuse to correct an unsigned request, because we'd have to trust the server that it's an
-    // undo, and of which change.
+    // Refuse to correct an unsigned request, because only the server's word says that it's an undo,
+    // and which change it undoes.
     if (draft.correctsId)
         stop(noOrderToCorrectText.toString(), exit_codes::refused);
     if (!kept || given.has(orderOption().name))

@@ -20,9 +20,9 @@ inline constexpr QStringView noOrderToCorrectText =
 /// and may be empty.
 void announceLocks(client::RequestDraft draft, const QStringList &secrets,
                    const std::vector<client::PatchValue> &outline);
-/// Ends the command if the server reports a lock that we have no lock file for, or if it reports
-/// that the agent's lock file doesn't allow the request. Otherwise the server would receive the
-/// value in plaintext before refusing it.
+/// Ends the command if we have no lock file for the secret, but the server reports that it's locked
+/// or that the agent's lock file doesn't allow the request. Without this check, the server would
+/// receive the value in plaintext before refusing it.
 void checkHasLock(const api::RequestPreview &preview, const client::RequestDraft &draft);
 
 /// Sends a patch or a read. For a locked secret, signs an order and keeps it. Unencrypted values

@@ -29,7 +29,8 @@ int exitCodeOfReveal(core::ErrorCode code)
 ValueOpener::ValueOpener(const Session &session, const QUuid &requestId)
     : m_session(session), m_requestId(requestId), m_kept(keptOrderOf(requestId))
 {
-    // Without a lock file, rely on the server, which refuses to reveal an order's values this way.
+    // Without a lock file there is nothing to check, so we trust the server. It refuses to reveal
+    // an order's values as plaintext.
     if (!m_kept && ownLocks().empty())
         return;
     const api::AccessRequest unverified =
@@ -50,7 +51,8 @@ client::ApiResult<RevealedValue> ValueOpener::open(const api::WrapInfo &wrap,
 {
     if (!response || !m_kept)
         return response;
-    // The seal covers the key's name, so another key's value fails to decrypt.
+    // The seal covers the name of the secret's key, so decryption fails if the server sends the
+    // value of a different key.
     auto value = lock::openRevealed(*m_kept, wrap.keyName, response->value);
     if (!value)
         return refusedHere(value.error());
@@ -75,7 +77,8 @@ void ValueOpener::finish() const
         if (!wraps || !std::ranges::all_of(wraps->items, &api::WrapInfo::consumed))
             return;
     }
-    // Only warn on failure. The values can't be revealed again, so the command must continue.
+    // Only warn on failure, because ending the command would lose values that can't be revealed
+    // again.
     if (const auto dropped = lock::keepOrder(m_requestId, m_kept->order, {}); !dropped)
         printError(u"The decryption key for this read is still on disk. "_s +
                    terminalSafe(dropped.error().message));

@@ -16,12 +16,12 @@ public:
 
     [[nodiscard]] bool isSealed() const { return m_kept.has_value(); }
 
-    /// Extracts the value of the wrap's key from the server's response, decrypting it if it's
+    /// Extracts the value for the wrap's key name from the server's response, decrypting it if it's
     /// sealed.
     [[nodiscard]] client::ApiResult<client::RevealedValue>
     open(const api::WrapInfo &wrap, client::ApiResult<client::RevealedValue> response);
 
-    /// Marks a key as opened, because an earlier command already opened and saved its value.
+    /// Marks a secret key as opened, because an earlier command already opened and saved its value.
     void noteOpened(const QString &key) { m_unopened.removeAll(key); }
 
     /// Prints an error for each of the order's keys that wasn't opened.

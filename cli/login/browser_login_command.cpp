@@ -68,8 +68,8 @@ QString codeOf(BrowserLogin &login, bool isTyped)
     printError((isOpen ? u"Continue in your browser. If it did not open, go to:\n\n  %1\n"_s
                        : u"Open this URL in a browser on this machine:\n\n  %1\n"_s)
                    .arg(address));
-    // The provider only shows configuration errors in the browser, so we would otherwise keep
-    // waiting for nothing.
+    // The provider only shows configuration errors in the browser, so without this hint the user
+    // would leave sbctl waiting for nothing.
     printError(u"If the browser shows an error from the identity provider, press Ctrl+C and "
                u"contact an administrator."_s);
     return codeFromBrowser(login);
@@ -124,7 +124,7 @@ LoginSession logInWithBrowser(Session &session, const Invocation &given)
 {
     auto methods = session.tryGet(contract::pathOf(contract::routes::authMethods));
     // Older servers don't have this route. A wrong server URL also returns a 404, but then the
-    // version is unknown too, and we report the error.
+    // server's version is unknown, so `isOld` is false and the error is reported.
     const bool isOld = !methods && methods.error().status == 404 &&
                        !session.hasFeature(QLatin1StringView(contract::routes::userIdentity));
     const QJsonValue known = isOld ? QJsonValue() : session.orStop(std::move(methods)).value;

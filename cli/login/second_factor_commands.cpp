@@ -69,8 +69,8 @@ void showKey(const NewSecondFactor &made)
         terminalSafe(groupedKey(made.secret))));
 }
 
-/// Lists the user's API tokens, because someone who only knew the password may have created one of
-/// them.
+/// Lists the user's API tokens, because someone who knew only the password may have created one
+/// before the second factor was enabled.
 void warnAboutTokens(const std::vector<api::ApiToken> &tokens)
 {
     if (tokens.empty())

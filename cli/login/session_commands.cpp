@@ -49,7 +49,8 @@ int keepLogin(Session &session, const Invocation &given, const LoginSession &ope
 {
     auto earlier = session.tokens().load();
     orStop(session.tokens().save(opened.token), exit_codes::refused);
-    // Scripts that run at the same time must not log each other out.
+    // End the previous session, except for a script's login, because scripts that run at the same
+    // time must not log each other out.
     if (earlier && !earlier->isEmpty() && !given.has(passwordFromStdin))
         endEarlierLogin(session, std::move(*earlier));
     if (hasPersonAtTerminal())

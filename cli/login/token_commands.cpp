@@ -35,7 +35,7 @@ std::chrono::seconds lifetimeFrom(const Invocation &given)
     stop(validOption + u" must be a duration of up to 365 days, such as 12h or 30d."_s);
 }
 
-/// Prints the token's permissions, because they won't grow with its owner's.
+/// Prints the token's permissions, because it won't gain any that its owner is granted later.
 void printPermissions(const codec::JsonNode &made)
 {
     const auto permissions = made.member(u"permissions");

@@ -43,8 +43,8 @@ void printHowToApprove(const api::AccessRequest &request)
                                      : terminalSafe(request.url));
 }
 
-/// Prints the submitted set. A rerun under timed access needs no approval, so its secrets aren't
-/// listed again.
+/// Prints the submitted set. If the command is being rerun under timed access, no approval is
+/// needed, so the secrets aren't listed again.
 void printSubmittedReads(const VisibleSet &set)
 {
     const core::Timestamp now = core::SystemClock().now();
@@ -103,8 +103,8 @@ void waitForAllReads(AwaitedReads &reads, const QDeadlineTimer &end, const QStri
 {
     std::map<QUuid, QString> printedSets;
     std::chrono::milliseconds outage = 0ms;
-    // Poll quickly at first and then back off, because an agent usually takes a moment, but a
-    // person takes minutes.
+    // Poll quickly at first and then back off, because an agent usually responds within moments,
+    // but an approver takes minutes.
     for (auto interval = 100ms;; interval = std::min(interval * 2, 1000ms)) {
         for (AwaitedRead &read : reads)
             read.printState(reads.size() > 1);
@@ -174,7 +174,7 @@ void AwaitedRead::takeExisting(const QString &name)
 
 void AwaitedRead::printIfChanged(const QString &state)
 {
-    // Members print nothing, because their set gets one line for all of them.
+    // Members of a set print nothing, because the set prints one line for all of them.
     if (std::exchange(m_printedState, state) != state && !m_isMember)
         printError(state);
 }

@@ -56,8 +56,8 @@ int listComments(Session &session, const Invocation &given)
                                commentColumns());
     else if (!printComments(session, id))
         print(u"This request has no comments."_s);
-    // Ignore errors: someone who was only asked for a value can't fetch the request, and that kind
-    // of request is never in a set.
+    // Ignore errors. Someone who was only asked for a value can't fetch the request, but a request
+    // that asks for values is never in a set anyway.
     if (const auto request = fetchRequest(session, QUuid(id)))
         noteOtherMembers(session, *request, u"These other requests in the set have comments:"_s,
                          [](const api::AccessRequest &member) { return member.commentCount > 0; });

@@ -33,8 +33,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Returns a warning if a single value may become a key, or vice versa. Ends the command if the
-/// change would fail, or if the user could preserve the form with an option.
+/// Returns a warning if the copy may turn a single-value secret into a key, or vice versa. Ends the
+/// command if the change would fail, or if the user could avoid the conversion with an option.
 QString checkedForm(const Copy &copy)
 {
     const CopySide &destination = copy.destination;
@@ -48,7 +48,7 @@ QString checkedForm(const Copy &copy)
     if (destination.isOneValue() && copy.newKeys() != onlyValueKey)
         stop(terminalSafe(u"%1 holds a single value and cannot have keys. To replace that value, "
                           u"specify one key and add --as value."_s.arg(to)));
-    // With --as or --whole-value, the user has chosen the form explicitly.
+    // With --as or --whole-value, the user has explicitly chosen between a single value and a key.
     if (!copy.newName.isEmpty() || api::isWholeValue(destination.target.draft.targetProviderConfig))
         return {};
     const CopyForm before = copy.sourceForm();
@@ -103,7 +103,7 @@ void confirmForm(Session &session, const Invocation &given, Copy &copy)
 /// Ends the command if the server would refuse the change, whatever its values are.
 void checkCopiedChange(Session &session, const Invocation &given, Copy &copy)
 {
-    // If the keys aren't known yet, use one that every store accepts.
+    // If the secret's keys aren't known yet, check with a key name that every store accepts.
     const QStringList keys = copy.foundKeys.isEmpty() ? onlyValueKey : copy.newKeys();
     RequestTarget &target = copy.destination.target;
     for (;;) {
@@ -159,8 +159,9 @@ Copy checkedCopy(Session &session, const Invocation &given)
     return copy;
 }
 
-/// Like checkedCopy, but adds a hint if the destination looks like a folder, which `cp` would
-/// accept. Some stores allow names that end in a slash, so the hint only appears after a failure.
+/// Like checkedCopy, but adds a hint if the destination looks like a folder, as users of `cp` may
+/// expect that to work. Some stores allow names that end in a slash, so the hint only appears after
+/// a failure.
 Copy checkedCopyWithAdvice(Session &session, const Invocation &given)
 {
     try {
@@ -310,8 +311,8 @@ bool hasFoundNoSource(Session &session, const Copy &copy, const api::AccessReque
 
 int copyValues(Session &session, const Invocation &given)
 {
-    // Reject an empty ID, so that an unset variable can't consume the values of the most recent
-    // request.
+    // Reject an empty ID, which would select the most recent request. An unset variable could
+    // otherwise consume that request's values.
     if (given.has(copyRequest) && given.value(copyRequest).isEmpty())
         stop(copyRequest + u" is empty. Specify a request ID."_s);
     const auto timeout = timeoutOf(given);

@@ -38,7 +38,7 @@ void announceSearch(Session &session, const QString &word)
 }
 
 /// Ends the command if the words look like another tool's syntax, such as `secrets set NAME
-/// KEY=value`. --search accepts any text.
+/// KEY=value`. Users who really want to search for such words can use --search.
 void checkSearchWords(Session &session, const QStringList &words)
 {
     if (QStringList{u"set"_s, u"get"_s, u"show"_s, u"delete"_s, u"list"_s}.contains(

@@ -172,8 +172,9 @@ void sendVotes(Session &session, const Invocation &given, const RequestBatch &re
 {
     bool hasEndedSet = false;
     const auto reject = [&](const AccessRequest &request) {
-        // Rejecting one change ends its whole set, and a batch with a set member contains only that
-        // set. So just fetch the remaining members.
+        // Rejecting one change ends its whole set, and a batch that contains a set member has no
+        // requests from outside that set. So after the first rejection, just fetch the remaining
+        // members.
         if (hasEndedSet)
             return client::ApiResult<AccessRequest>(readWhole(session, request.id));
         auto response = session.tryCall(session.requests().reject, request.id, decision.text,

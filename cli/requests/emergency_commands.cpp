@@ -25,8 +25,8 @@ QString requestToReview(Session &session, const QString &text)
 int showEmergencyCall(Session &session, const QJsonValue &response, const QString &message)
 {
     const int shown = showDecided(session, response, message);
-    // Only reads need this note, because anyone who can approve a set of changes in an emergency
-    // can approve all of its members.
+    // Only reads need the note that the call covered a single member. For a set of changes, anyone
+    // who can approve one member in an emergency can approve them all.
     if (const auto request = parsed<api::AccessRequest>(response.toObject()); !request.isPatch())
         noteSingleMember(request);
     return shown;

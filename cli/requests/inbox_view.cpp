@@ -64,8 +64,9 @@ std::vector<api::AccessRequest> requestsOfPage(const QJsonArray &page)
     return requests;
 }
 
-/// Returns whether the row has only some of a set's members, all with running timed access. In that
-/// case, the row must not count the other members, because their access may have ended.
+/// Returns whether the row has only some of a set's members, and all of those have running timed
+/// access. In that case, the row must not count the other members, because their access may have
+/// ended.
 bool isPartOfAccess(const RequestRow &row)
 {
     const core::Timestamp now = core::SystemClock().now();
@@ -194,7 +195,8 @@ void printRequestRows(const RequestRow &row, const QStringList &tagList)
     if (row.size() > 1) {
         const api::RequestSet &set = request.set.value();
         details += markedRows(secretsOfRow(row, set), room);
-        // One word can't describe a set that is incomplete or was only partly executed.
+        // Spell out the set's state if it's incomplete or was only partly executed, because a
+        // one-word status can't describe that.
         if (!set.isFull() || (set.counts.executed > 0 && !set.hasSucceeded()))
             details += markedRows(setStateText(set), room);
     } else if (const QString open = openGroupsText(request); !open.isEmpty()) {

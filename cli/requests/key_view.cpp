@@ -80,7 +80,8 @@ void printIndented(const QStringList &lines)
 
 QString keyStateText(const api::AccessRequest &request, const api::KeyChange &key)
 {
-    // The agent reports an undo like any other change, so we relabel its keys here.
+    // The agent reports an undo like any other change, so relabel the replaced and new keys as
+    // restored.
     if (request.undoesId &&
         (key.state == api::KeyState::Replaced || key.state == api::KeyState::New))
         return u"restored"_s;
@@ -133,8 +134,8 @@ QStringList keyDoubts(const api::KeyChanges &changes)
 {
     QStringList doubts;
     for (const api::KeyChange &key : changes.keys) {
-        // Skip replaced keys, since they do exist. If such a key is the whole secret, the request
-        // has a separate warning.
+        // Skip replaced keys, since they do exist. If such a key represents the whole secret, the
+        // request has a separate warning for that.
         if (key.isSuspicious && key.state != api::KeyState::Replaced)
             doubts.append(terminalSafe(u"Warning: The secret has no key “%1”.%2"_s.arg(
                 key.keyName,

@@ -37,8 +37,8 @@ inline constexpr std::chrono::seconds maxWaitForKeys{3};
 /// line of output.
 void printIndented(const QStringList &lines);
 
-/// Returns the key's state, such as `replaced`. Returns an empty string for a key that a read found
-/// as expected.
+/// Returns the key's state, such as `replaced`. Returns an empty string for a key that a read
+/// found, since that is the normal case.
 [[nodiscard]] QString keyStateText(const api::AccessRequest &request, const api::KeyChange &key);
 /// Returns what the value checks found for a key. The texts aren't terminal-safe.
 [[nodiscard]] QStringList findingsOfKey(const api::AccessRequest &request, const QString &key);
@@ -59,9 +59,9 @@ void printIndented(const QStringList &lines);
                                                api::RequestType type, const QStringList &keys,
                                                const QStringList &removed = {});
 
-/// Fetches a preview of the request. Returns an empty preview if the caller may not list the secret
-/// or the server can't provide one, since previews are optional. Waits for an agent until `end` if
-/// its response could raise or resolve a doubt.
+/// Fetches a preview of the request. Previews are optional, so this returns an empty one if the
+/// caller may not list the secret or the server can't provide it. Waits until `end` for an agent to
+/// report the secret's keys, if that could add or remove a warning.
 [[nodiscard]] api::RequestPreview fetchPreview(Session &session, const api::RequestDraft &draft,
                                                const QDeadlineTimer &end);
 /// Like fetchPreview, for a patch without keys, to find out whether its secret is locked. Warns if

@@ -50,8 +50,8 @@ QStringList askedKeys(Session &session, const RequestTarget &target)
     }
 }
 
-/// Returns whether the secret is known to hold a single value, in a store that needs no key for
-/// that.
+/// Returns whether the secret is known to hold a single value, in a store where such a value can be
+/// addressed without a key.
 bool needsNoKey(Session &session, const RequestTarget &target)
 {
     if (!api::factsOf(target.draft.targetProviderType).impliesValueKey)
@@ -72,8 +72,8 @@ RequestTargets distinctTargets(Session &session, const Invocation &typed)
     return targets;
 }
 
-/// Returns whether a read of all keys returned a single value, in a store that needs no key for
-/// that.
+/// Returns whether a read of all keys returned a single value, in a store where such a value can be
+/// addressed without a key.
 bool returnedSingleValue(Session &session, const RequestTarget &target, const AwaitedRead &read)
 {
     if (!api::factsOf(target.draft.targetProviderType).impliesValueKey ||
@@ -97,8 +97,8 @@ int readByName(Session &session, const Invocation &typed)
     Invocation given = withKeyArguments(session, typed, targets.front());
     QStringList keys = given.options.take(namedKeyOption);
     keys.removeDuplicates();
-    // Name the value's key explicitly, or approvers would be warned that the request reads all
-    // keys.
+    // For a single-value secret, request the key `value` explicitly. Otherwise approvers would be
+    // warned that the request reads all keys.
     if (keys.isEmpty() && needsNoKey(session, targets.front()))
         keys.append(api::valueKey.toString());
     confirmTargets(session, given, targets, api::RequestType::Read, keys);
@@ -106,7 +106,7 @@ int readByName(Session &session, const Invocation &typed)
     awaitReads(reads, timeout, u"Nothing was revealed."_s,
                [&] { reads.emplace_back(session, keys).request(targets.front().draft); });
     given.positionals.insert(u"request"_s, core::toText(reads.front().requestId()));
-    // If there is only one key, a file or pipe gets its exact value.
+    // If only one key is read into a file or pipe, write just its exact value.
     if (session.form() == OutputForm::Table && (isToFile || !terminalWidth())) {
         if (keys.isEmpty() && returnedSingleValue(session, targets.front(), reads.front()))
             keys.append(api::valueKey.toString());

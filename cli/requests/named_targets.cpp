@@ -16,8 +16,8 @@ namespace {
 
 const QStringList optionsInNames{u"--store"_s, u"--kv-mount"_s, u"--kv-prefix"_s};
 
-/// Removes the server's hint about a colon in the path. The server doesn't know that sbctl added
-/// the colon when it prefixed the name with --store.
+/// Removes the server's hint about a colon in the path. It would be misleading, because sbctl added
+/// that colon when it prefixed the name with the value of --store.
 void dropAdviceAboutColon(core::Error &error)
 {
     error.message = error.message.section(u" If the colon is part of the path"_s, 0, 0);

@@ -18,9 +18,10 @@ QString requestRepeatReveal(Session &session, const QString &requestId, const QS
     const auto fetch = [&](const QUuid &id) {
         return session.orStop(session.tryCall(session.requests().get, id));
     };
-    // If the caller has lost permission, the server's error explains that.
+    // There is no need to check permissions here. If the caller has lost them, the server's error
+    // explains that.
     const api::AccessRequest named = fetch(QUuid(requestId));
-    // An access to all keys doesn't list them, so there is nothing to check against.
+    // Timed access to all keys doesn't list them, so there is nothing to check `key` against.
     if (!named.targetKeys.isEmpty())
         refuseValuesInKeys({key}, named.targetKeys);
     if (!named.accessIsRunning.value_or(false) || named.status == api::RequestStatus::Approved)

@@ -153,8 +153,8 @@ int showOneRequest(Session &session, const Invocation &given)
 {
     api::AccessRequest request =
         session.orStop(fetchRequest(session, namedRequestId(session, given)));
-    // At a terminal, follow a set member's correction. Scripts get the request that they asked for,
-    // which includes the correction's ID.
+    // At a terminal, if a set member was corrected, show the correction instead. Scripts get the
+    // request that they asked for, which includes the correction's ID.
     if (request.set && request.correctedById && !isForPrograms(session))
         request = session.orStop(fetchRequest(session, currentMemberId(session, request.id)));
     const QUuid id = request.id;
@@ -301,8 +301,8 @@ int confirmRemoval(Session &session, const Invocation &given)
     if (usernames.isEmpty() && !confirmsAll) {
         const api::AccessRequest request = session.orStop(fetchRequest(session, id));
         usernames = api::usersToConfirm(request);
-        // Don't send an empty list if there are several users, because it means all of them,
-        // including any that qualify a moment later.
+        // Don't send an empty list if there are several users. The server would take it to mean all
+        // of them, including any that become eligible a moment later.
         if (usernames.isEmpty() &&
             std::ranges::count_if(request.databaseUsers, [](const api::DatabaseUser &user) {
                 return !user.removedAt;

@@ -216,7 +216,7 @@ private:
     {
         for (;;) {
             Result<SecretBytes> value = promptTwice(prompt, u"a file"_s);
-            // A terminal can't pass on a value this long, so offer to read it from a file.
+            // A value this long can't be entered at a terminal, so offer to read it from a file.
             if (!value && value.error().code == ErrorCode::PayloadTooLarge) {
                 printError(value.error().message);
                 const auto path =

@@ -28,8 +28,8 @@ public:
 
     [[nodiscard]] bool hasFailedCall() const { return m_hasFailedCall; }
 
-    /// Makes the call, unless an earlier failure showed that it can't succeed. `id` is empty for a
-    /// new request.
+    /// Runs `call`, unless an earlier failure showed that it can't succeed. `id` is empty for a new
+    /// request.
     void send(const QString &id, const QString &secret, const Call &call);
     /// Records a request that is skipped because it's in the wrong state.
     void leaveOut(const QString &id, const QString &secret, const QString &why);

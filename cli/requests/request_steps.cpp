@@ -21,7 +21,8 @@ namespace {
 client::ApprovalVote confirmApproval(Session &session, const Invocation &given,
                                      const api::AccessRequest &request, lock::Role role)
 {
-    // The server only accepts an approval of a delete from a client that showed it as a delete.
+    // The server only accepts the approval of a delete if the client confirms that it showed the
+    // request as a delete.
     const bool deletesSecret = request.deletesSecret && role == lock::Role::Approve;
     if (deletesSecret)
         confirmDelete(given, request);
@@ -35,8 +36,8 @@ client::ApprovalVote confirmApproval(Session &session, const Invocation &given,
     return {.signature = signVote(session, given, request, role), .deletesSecret = deletesSecret};
 }
 
-/// Approves a single request. `request` is unset if the caller can't see it, which an emergency
-/// approval doesn't require.
+/// Approves a single request. `request` is unset if the caller can't see it. An emergency approval
+/// is possible even then.
 api::AccessRequest approveOne(Session &session, const Invocation &given, const QUuid &id,
                               const std::optional<api::AccessRequest> &request, lock::Role role,
                               const QString &text)

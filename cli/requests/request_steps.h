@@ -16,8 +16,8 @@ struct RequestStep
     /// The example's text after `sbctl request WORD`.
     QString example = {};
     const char *route = nullptr;
-    /// An option that sets the body member of the same name. If it's required, `withoutText` is the
-    /// error to show when it's missing.
+    /// A text option, whose value is sent as the body member of the same name. If the option is
+    /// required, `withoutText` is the error to show when it's missing.
     std::optional<Option> text = {};
     QString withoutText = {};
     /// Human-readable result.

@@ -158,7 +158,8 @@ void confirmTargets(Session &session, const Invocation &given, RequestTargets &t
     // Scripts don't wait for an agent. They learn about misspelled keys from the submitted request.
     const QDeadlineTimer end =
         asks && !keys.isEmpty() ? QDeadlineTimer(maxWaitForKeys) : QDeadlineTimer();
-    // In a script with --also, don't stop here, so that the other secrets are still requested.
+    // In a script with --also, don't stop at an invalid name here, so that the other secrets are
+    // still requested.
     if (isForPerson || targets.size() == 1)
         std::ranges::for_each(
             targets, [&](const RequestTarget &each) { stopAtInvalidName(session, each.draft); });

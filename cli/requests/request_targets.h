@@ -33,14 +33,14 @@ using RequestTargets = std::vector<RequestTarget>;
 [[nodiscard]] QStringList secretWarnings(const api::RequestPreview &preview);
 
 /// Returns whether a change without a key refers to the plain value. That's the case for a
-/// parameter, unless it's known to contain JSON. Malformed JSON counts as JSON, because its other
-/// keys would be lost too.
+/// parameter, unless it's known to contain JSON. Malformed JSON counts as JSON, because replacing
+/// it would lose its keys too.
 [[nodiscard]] bool meansPlainValue(const client::RequestDraft &draft,
                                    const api::RequestPreview &preview);
 
 /// Returns a terminal-safe warning if changing `keys` may create a parameter as a JSON object. The
-/// server only warns if it's sure of that and the caller may list the secret, so this covers the
-/// other cases too.
+/// server only warns about this when it's certain and the caller may list the secret, so this
+/// function covers the remaining cases.
 [[nodiscard]] QString newJsonWarning(const RequestTarget &target,
                                      const api::RequestPreview &preview, const QStringList &keys);
 
@@ -63,9 +63,9 @@ void confirmTargets(Session &session, const Invocation &given, RequestTargets &t
 /// can't say that yet, because an agent is still looking up the secret.
 void labelIfNew(const RequestTarget &target, api::AccessRequest &request);
 
-/// Returns a message saying that the secret is gone and how to undo its deletion. Returns an empty
-/// string unless the server knows that it's gone, because a secret that was only missing from the
-/// last discovery may exist by now.
+/// Returns a message saying that the secret is gone and how to undo its deletion. Only does so if
+/// the server knows that it's gone, and otherwise returns an empty string. A secret that was merely
+/// missing from the last discovery may exist by now.
 [[nodiscard]] QString goneSecretText(Session &session, const RequestTarget &target,
                                      const api::RequestPreview &preview);
 

@@ -187,7 +187,8 @@ std::vector<Column> requestFieldsForPrograms()
             {u"set"_s, u"set_id"_s}};
 }
 
-/// These omit the action and the secret's name, because the summary sentence above them has both.
+/// Returns the fields to show at a terminal. They omit the action and the secret's name, because
+/// the summary sentence above them has both.
 std::vector<Column> requestFieldsForPeople()
 {
     return {{u"id"_s, u"id"_s},
@@ -247,9 +248,9 @@ QString actionsText(const AccessRequest &request)
     return actions.join(u", "_s);
 }
 
-/// Returns the eligible approvers for display. The server names any role that lets a person
-/// approve. If the workflow requires a single role, we show that one, because it's the role through
-/// which their vote counts.
+/// Returns the eligible approvers for display. For each person, the server names any one of the
+/// roles that let them approve. If the workflow requires a single role, we show that role instead,
+/// because their vote counts through it.
 QJsonArray approversForPeople(const QJsonValue &explanation)
 {
     const QJsonValue workflow = explanation[u"workflow"];
@@ -441,7 +442,8 @@ QString stateText(const AccessRequest &request)
     start = request.progressText.isEmpty()
                 ? start + u' ' + request.rejectReason + request.failureReason
                 : QString();
-    // The server's progress text must not look like the agent's receipt.
+    // Attribute the progress text to the server, so that it can't be mistaken for the agent's
+    // receipt.
     if (keptOrderOf(request.id))
         start.prepend(u"The server reports: "_s);
     return withProgress(start.trimmed(), request);
@@ -547,8 +549,8 @@ int showSubmitted(Session &session, const AccessRequest &request, bool suggestsW
     if (request.dueAt)
         print(u"After this change, the secret will be due for rotation on %1."_s.arg(
             api::laterText(*request.dueAt)));
-    // In a set, don't say that the earlier request was withdrawn, because its ID may also be the
-    // set's.
+    // In a set, don't say that the earlier request was withdrawn. Its ID may also be the set's ID,
+    // so that would read as if the whole set was.
     if (request.correctsId && request.set)
         print(u"It replaces the earlier request for this secret. The rest of the set is "
               u"unchanged."_s);

@@ -254,8 +254,8 @@ template <typename Keyed> QStringList keyNamesOf(const std::vector<Keyed> &all)
     return keys;
 }
 
-/// Returns whether a failed reveal saves partial results. With --key there is no need, because the
-/// file is either complete or untouched.
+/// Returns whether a failed reveal saves partial results, which it does for --out. With --key there
+/// is no need, because the file is either complete or untouched.
 bool usesParts(const Invocation &given)
 {
     return given.has(u"--out"_s) && !given.has(u"--key"_s);
@@ -395,8 +395,8 @@ int revealRest(Session &session, const Invocation &given, ValueOpener &opener,
         opener.finish();
         return handed;
     }
-    // The server has already deleted the values that arrived, so save or print them despite the
-    // failure.
+    // The server has already deleted its copy of the values that we received, so save or print them
+    // despite the failure.
     if (!progress.values.empty())
         printError(terminalSafe(
             u"These keys were not received: %1."_s.arg(progress.missing.join(u", "_s))));

@@ -17,7 +17,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// Returns whether loaders, shells or interpreters use this variable to decide which code runs. The
-/// match is case-insensitive, as names are on Windows.
+/// match ignores case, because Windows does.
 bool controlsCodeExecution(const QString &name)
 {
     static const QRegularExpression names(

@@ -38,7 +38,8 @@ QStringList pathsMatching(const QDir &folder, const QString &pattern)
 QStringList notesOfParts(const OutputTarget &output, const QString &pattern)
 {
     const QStringList notes = pathsMatching(output.login.directory(), pattern + partNoteSuffix);
-    // Ignore notes in a directory that others can change, because sbctl never writes them there.
+    // Ignore the notes if other users can change their directory. sbctl never writes notes to such
+    // a directory, so they can't be trusted.
     return !notes.isEmpty() && output.login.prepareDirectory() ? notes : QStringList();
 }
 
@@ -108,7 +109,8 @@ core::Result<void> addPart(SavedParts &parts, const QString &path)
 
 core::Result<SavedParts> readParts(const OutputTarget &output)
 {
-    // Match only the last ID in the name, so that values from two reads are never mixed.
+    // A part's name can contain two IDs. Match only the last, which is the read's, so that values
+    // from two reads are never mixed.
     const auto paths = pathsOfParts(output, u"*.%1.????????.part"_s.arg(output.readId));
     if (!paths)
         return core::failure(paths);

@@ -1,6 +1,6 @@
-// Saves the values that arrived before a reveal failed. The server has already deleted them, so
-// they're kept in private files (parts) next to the --out file until a later reveal of the request
-// completes them.
+// Saves the values that were received before a reveal failed. The server has already deleted its
+// copy, so they're kept in private files (parts) next to the --out file, until a later reveal of
+// the same request gets the remaining values.
 #pragma once
 
 #include "cli/core/token_store.h"
@@ -19,9 +19,10 @@ struct OutputTarget
     QString file;
     /// The ID of the request that the user specified.
     QString namedId;
-    /// The ID of the request that has the values. During timed access, this can be a repeat read.
+    /// The ID of the request that has the values. During timed access, this can be a repeat reveal.
     QString readId;
-    /// Each part's path is noted in the login's directory, so that it can be found from any folder.
+    /// Each part's path is recorded in a note file in the login's directory, so that the part can
+    /// be found from any folder.
     TokenStore login;
 };
 
@@ -42,7 +43,7 @@ struct SavedParts
                                              const std::vector<client::RevealedValue> &values,
                                              const QStringList &missing);
 
-/// Deletes the parts of `namedId` and its repeat reads. Warns about any that can't be deleted.
+/// Deletes the parts of `namedId` and of its repeat reveals. Warns about any that can't be deleted.
 void removeParts(const OutputTarget &output);
 
 } // namespace sb::cli

@@ -11,8 +11,8 @@ namespace sb::cli {
 void setStoreName(const Session &session, client::RequestDraft &draft, const QString &name);
 
 /// Sets the draft's location to the one that the server resolved `name` to. Returns the secrets
-/// that count as typed by the user. Ends the command if a lock file doesn't allow the server to
-/// choose the location.
+/// that the user is considered to have typed, for confirmPlain(). Ends the command if a lock file
+/// doesn't allow the server to choose the location.
 [[nodiscard]] lock::Secrets fillFromResolved(const Session &session, const QString &name,
                                              const api::ResolvedSecret &secret,
                                              client::RequestDraft &draft);

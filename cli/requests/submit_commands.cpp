@@ -41,8 +41,8 @@ const QString wholeValueFlag = u"--whole-value"_s;
 const QString anywayOption = u"--anyway"_s;
 const QString wholeSetOption = u"--set"_s;
 const QString projectOption = u"--project"_s;
-/// Further secrets need an option, because an extra argument could be a key, or a value that was
-/// typed by mistake.
+/// Additional secrets are given with an option, because an extra argument could be a key, or a
+/// value that was typed by mistake.
 const QString alsoOption = u"--also"_s;
 const QString notBeforeOption = u"--not-before"_s;
 const QString atOnceOption = u"--at-once"_s;
@@ -99,8 +99,8 @@ void noteSharedValues(const Invocation &given, const RequestTargets &targets)
         targets.size() == 2 ? u"both"_s : u"all %1"_s.arg(targets.size())));
 }
 
-/// Suggests a folder if the user seems to have omitted its trailing slash, since that name would
-/// create a JSON parameter.
+/// Suggests a folder if the user seems to have omitted its trailing slash. Without the slash, the
+/// change would create a single JSON parameter.
 void suggestFolder(Session &session, const RequestTarget &target)
 {
     if (const QString folder = intendedFolder(session, target); !folder.isEmpty())
@@ -142,7 +142,8 @@ RequestDraft correctionOf(Session &session, const Invocation &given, const Acces
 {
     RequestDraft draft{earlier, earlier.projectId ? core::toText(*earlier.projectId) : QString()};
     draft.correctsId = earlier.id;
-    // A correction inherits its set. It doesn't join it as another member.
+    // A correction replaces a member of its set, so it must not ask to join the set as an
+    // additional one.
     draft.setId.reset();
     draft.setSize.reset();
     if (given.has(atOnceOption) && given.has(notBeforeOption))
@@ -156,8 +157,8 @@ RequestDraft correctionOf(Session &session, const Invocation &given, const Acces
     if (given.has(secretOption)) {
         draft.targetSecretRef = given.value(secretOption);
         applyPlaceOptions(given, draft);
-        // With a lock file, a script repeats the same secret just to confirm where its value goes.
-        // That isn't a change of secret.
+        // With a lock file, a script may pass --secret with the same secret, just to confirm where
+        // the value goes. That doesn't count as switching secrets.
         if (ownLocks().empty() || lock::typedLocationOf(draft) != lock::typedLocationOf(earlier)) {
             // Clear these, because they were resolved for the previous secret.
             draft.clusterName.reset();

@@ -95,8 +95,8 @@ void checkKeyArguments(Session &session, const RequestTarget &target, const QStr
 api::RequestPreview previewWithKeys(Session &session, const RequestTarget &target,
                                     const QStringList &wanted)
 {
-    // Wait longer if keys are wanted, because the command fails without them instead of just
-    // missing a warning.
+    // Wait longer if specific keys are wanted. If they aren't found, the command fails, which is
+    // worse than missing a warning.
     const QDeadlineTimer end(wanted.isEmpty() ? maxWaitForKeys : maxWaitForKeys * 3);
     const auto draft = previewDraftOf(target.draft, api::RequestType::Read, {});
     for (;;) {
@@ -144,8 +144,8 @@ void checkTypedKeys(Session &session, const Invocation &given, const RequestTarg
 Invocation withKeyArguments(Session &session, Invocation given, const RequestTarget &target)
 {
     QStringList keys = given.options.value(u"--key"_s);
-    // Unlike checkTypedKeys(), which would only warn, this also refuses a caller who can't see the
-    // keys.
+    // Refuse an unknown key that contains `=`, even if the caller can't see the secret's keys.
+    // checkTypedKeys() would only warn in that case.
     if (const QStringList pairs = keys.filter(u"="_s); !pairs.isEmpty())
         refuseValuesInKeys(pairs, previewWithKeys(session, target, pairs).secretKeys);
     if (given.positionals.contains(u"key"_s)) {

@@ -10,8 +10,8 @@ inline const QString typedValueAdvice = QStringLiteral(
     "The argument was not sent anywhere, and nothing was requested. Values cannot be passed as "
     "arguments. If you typed a value, remove it from your shell history.");
 
-/// Returns the secret's preview. Waits for an agent as long as any key in `wanted` is missing from
-/// it.
+/// Returns the secret's preview. Waits briefly for an agent to report the keys while any key in
+/// `wanted` is missing from the preview.
 [[nodiscard]] api::RequestPreview previewWithKeys(Session &session, const RequestTarget &target,
                                                   const QStringList &wanted);
 

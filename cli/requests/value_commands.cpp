@@ -156,7 +156,7 @@ int createLink(Session &session, const Invocation &given)
         stop(u"This request is not waiting for a value from a link."_s, exit_codes::refused);
     if (keys.size() > 1 && !given.has(askedKeyOption))
         stop(terminalSafe(u"Specify the key with --key: %1."_s.arg(core::alternatives(keys))));
-    // The value is sent from another machine, so a script only gets a warning.
+    // A script only gets a warning, because the value won't be sent from this machine.
     if (canAsk())
         confirmPlain({secret}, {});
     else

@@ -19,8 +19,8 @@ inline constexpr int conflict = 6;
 inline constexpr int unavailable = 7;
 /// With --fail-if-weaker: the changes weaken a rule, or the server can't determine whether they do.
 inline constexpr int weaker = 8;
-/// Any failure of `sbctl run` itself, following `env` and `timeout`. All other codes come from the
-/// command that it runs.
+/// Any failure of `sbctl run` itself. `env` and `timeout` use the same code. All other codes come
+/// from the command that it runs.
 inline constexpr int notStarted = 125;
 
 [[nodiscard]] int of(const client::ApiError &error);

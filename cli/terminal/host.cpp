@@ -27,7 +27,7 @@ void prepareProcess()
     core::chooseUtf8();
     // Use Qt's own event loop, because GLib's doesn't report that the other side closed a socket.
     qputenv("QT_NO_GLIB", "1");
-    // Otherwise a closed pipe would end the program in the middle of its work.
+    // Ignore SIGPIPE, or a closed pipe would end the program in the middle of its work.
     std::signal(SIGPIPE, SIG_IGN);
 }
 
@@ -70,8 +70,8 @@ bool isReaderGone()
 
 std::unique_ptr<QObject> watchReader(const std::function<void()> &onReaderGone)
 {
-    // Don't watch on macOS, which can also signal this event for a file or a terminal and would end
-    // the output early.
+    // Don't watch on macOS. It can also signal this event for a file or a terminal, which would
+    // make us stop the output early.
     if (core::isMacOs)
         return nullptr;
     auto reader = std::make_unique<QSocketNotifier>(STDOUT_FILENO, QSocketNotifier::Exception);

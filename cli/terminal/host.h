@@ -19,7 +19,7 @@ void prepareProcess();
 /// Writes to standard output without leaving a copy in a buffer.
 [[nodiscard]] bool writeUnbuffered(QByteArrayView bytes);
 /// Returns whether the process reading standard output has closed it, as `head` does shortly after
-/// it has read enough. On macOS and Windows, this only shows on the next write.
+/// it has read enough. On macOS and Windows, a closed pipe is only detected by the next write.
 [[nodiscard]] bool isReaderGone();
 /// Calls `onReaderGone` as soon as isReaderGone() would return true. Watches for as long as the
 /// returned object exists.

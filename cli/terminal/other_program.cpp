@@ -71,8 +71,8 @@ bool isRunnable(const QString &path)
 
 /// Returns whether a script with this `#!` line works despite CR LF line endings. Linux treats the
 /// carriage return as part of the line's last word. Perl and Ruby ignore it after an option, and
-/// Python in the value of -W or -X. `env -S` drops it, but the interpreter must still accept it on
-/// all other lines, which shells don't.
+/// Python ignores it in the value of -W or -X. `env -S` strips it, but the interpreter must still
+/// accept CR LF on all other lines, which shells don't.
 bool takesWindowsLineEnds(const QString &line)
 {
     static const QRegularExpression known(

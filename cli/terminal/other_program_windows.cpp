@@ -17,8 +17,8 @@ BOOL WINAPI leaveToChild(DWORD event)
 
 } // namespace
 
-/// There's nothing to save on Windows, where sbctl doesn't change any of this and Qt's strings are
-/// lossless.
+/// There's nothing to save on Windows, where sbctl doesn't change its arguments, environment or
+/// signals, and Qt's strings are lossless.
 void rememberStart(int /*argc*/, char * /*argv*/[])
 {}
 

@@ -11,8 +11,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Waits for input, and returns false after an Interruption. This has to poll, because only on
-/// Windows does an interruption end a blocking read.
+/// Waits for input, and returns false after an Interruption. Except on Windows, an interruption
+/// doesn't end a blocking read, so this has to poll.
 bool waitForInput()
 {
     constexpr int pollMilliseconds = 200;

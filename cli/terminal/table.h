@@ -28,7 +28,7 @@ struct TableColumn
 {
     QString title = {};
     Cut cut = Cut::Name;
-    /// An optional column is omitted if it's empty, or before any other column is truncated.
+    /// An optional column is omitted if it's empty, or if keeping it would truncate another column.
     bool isOptional = false;
     /// Whether to wrap the text instead of truncating it.
     bool isWrapped = false;

@@ -66,8 +66,9 @@ QByteArray wordOf(QByteArrayView value)
     return word;
 }
 
-/// Encodes a key. A shell treats a key with symbols other than `_` as a command, and would run the
-/// file if it's a path, so slashes in paths are escaped.
+/// Encodes a key. If the key has symbols other than `_`, a shell treats the line as a command
+/// instead of an assignment. A key that is a path would then run that file, so its slashes are
+/// escaped.
 QByteArray wordOfKey(const QString &key)
 {
     const bool isPath = key.startsWith(u'/') || key.contains("./"_L1);

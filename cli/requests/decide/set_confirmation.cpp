@@ -128,7 +128,7 @@ QStringList setConfirmationLines(Session &session, const VisibleSet &set,
         return memberFactLines(member) + (withObjections ? objectionLines(member) : QStringList()) +
                voteWarningLines(member, true);
     });
-    // A vote can also release the set's other members, so show the objections to those too.
+    // A vote can also let the set's other members go ahead, so show the objections to those too.
     for (const AccessRequest &member : set.members) {
         const bool isListed =
             std::ranges::find(listed, member.id, &AccessRequest::id) != listed.end();

@@ -72,7 +72,8 @@ private:
 std::optional<int> SetDecider::run()
 {
     const bool endsChanges = m_named.isPatch() && !isApproval();
-    // A set's ID keeps working after its first request has been corrected.
+    // A set shares its ID with its first request, and that ID must keep referring to the set after
+    // the request has been corrected.
     const bool isReplacedFirst = m_named.correctedById && m_named.setId == m_named.id;
     if (!m_asks && !m_given.has(wholeSetOption().name) && !(endsChanges && isReplacedFirst)) {
         explainSingleVote();
@@ -172,8 +173,8 @@ void SetDecider::confirmEnding() const
 {
     if (!m_asks)
         return;
-    // For changes, show all members, because rejecting or withdrawing one also ends those that the
-    // caller can't decide.
+    // For a set of changes, show all members, because rejecting or withdrawing one ends the whole
+    // set, including the members that the caller can't decide.
     const Members shown = m_named.isPatch() ? api::inConfirmationOrder(m_set.members) : m_listed;
     QStringList lines = setConfirmationLines(m_session, m_set, shown, true);
     if (m_named.isPatch())
@@ -322,8 +323,8 @@ Option wholeSetOption()
 std::optional<int> decideSet(Session &session, const Invocation &given, const AccessRequest &named,
                              const SetDecision &decision)
 {
-    // Sets never contain deletes or locked secrets, so leave it to the caller to reject these
-    // options.
+    // --delete and --order never apply to a set, which can't contain deletes or locked secrets.
+    // Leave it to the calling code to reject them.
     if (!named.set || given.has(deleteOption().name) || given.has(orderOption().name))
         return std::nullopt;
     return SetDecider(session, given, named, decision).run();

@@ -24,8 +24,8 @@ struct SetDecision
 
 /// Applies the decision to the set that `named` belongs to, and returns the exit code. Returns
 /// std::nullopt without changing anything if the command should continue with just `named`. That
-/// happens if it isn't in a set, if a script named only this member, or if the caller isn't allowed
-/// to take the step and the server should explain why.
+/// happens if `named` isn't in a set, if a script named only this member, or if the user isn't
+/// allowed to take the step, which we leave to the server to explain.
 [[nodiscard]] std::optional<int> decideSet(Session &session, const Invocation &given,
                                            const api::AccessRequest &named,
                                            const SetDecision &decision);

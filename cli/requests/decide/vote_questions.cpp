@@ -67,7 +67,8 @@ bool confirmNewSetComments(const Session &session, const AccessRequest &request,
     return !comments.wereDeclined;
 }
 
-/// Sends a vote on a member of a set of changes. The vote must list the comments on all members.
+/// Sends a vote on a member of a set of changes. The vote must include the IDs of the comments on
+/// all members.
 client::ApiResult<AccessRequest> sendWithSetComments(const Session &session,
                                                      const AccessRequest &request,
                                                      SeenConcerns seen, const SendApproval &send,

@@ -1,4 +1,4 @@
-// What sbctl shows and asks before it approves a request: colleagues' comments, problem values and
+// What sbctl shows and asks before it approves a request: colleagues' comments, value problems and
 // warnings.
 #pragma once
 
@@ -52,7 +52,7 @@ struct SeenConcerns
 using SendApproval = std::function<client::ApiResult<api::AccessRequest>(const SeenConcerns &)>;
 
 /// The comments that the user was shown across all members of a set of changes. Every vote on a
-/// member must list them.
+/// member must include their IDs.
 struct SetComments
 {
     QStringList shownIds = {};

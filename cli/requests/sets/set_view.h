@@ -31,8 +31,9 @@ struct VisibleSet
 /// Returns a phrase such as `change 2 secrets in /shop/prod/`. The folder is only included if every
 /// member is visible and in that folder.
 [[nodiscard]] QString setAction(const VisibleSet &set);
-/// Returns a title such as `1f0c9a77: change 2 secrets in /shop/prod/`. It uses the set's ID, or a
-/// member's if the caller might not be able to see the set's first request.
+/// Returns a title such as `1f0c9a77: change 2 secrets in /shop/prod/`. The ID is normally the
+/// set's. If the caller might not be able to see the set's first request, a visible member's ID is
+/// used instead.
 [[nodiscard]] QString setTitle(const VisibleSet &set);
 /// Returns the server's sentence about the whole set.
 [[nodiscard]] QString setStateText(const api::RequestSet &set);

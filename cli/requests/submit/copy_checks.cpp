@@ -92,7 +92,8 @@ void checkBeforeReveal(Session &session, const Invocation &given, Copy &copy,
         stop(u"The agent found no keys in the secret."_s, exit_codes::notFound);
     copy.foundKeys = keys;
     copy.keysOfRead = request.targetKeys;
-    // The read has confirmed that the source exists and revealed its form, so refresh its preview.
+    // The read has confirmed that the source exists, and whether it's a single value or has keys,
+    // so refresh its preview.
     copy.source.target.state = api::SecretState::Present;
     previewSide(session, copy.source, api::RequestType::Read, {});
     checkWholeValue(copy);

@@ -39,7 +39,8 @@ struct CopySide
         return preview.secretForm.isEmpty() && target.state == api::SecretState::Missing;
     }
 
-    /// Returns the form of `keys` on this side, in a request that lists the keys `named`.
+    /// Returns whether `keys` refer to the whole secret or to keys within it, in a request that
+    /// lists the keys `named`.
     [[nodiscard]] CopyForm formOf(const QStringList &keys, const QStringList &named) const
     {
         if (keys != onlyValueKey || !(isInAws() || api::factsOf(type()).hasValueKey))
@@ -79,8 +80,8 @@ struct Copy
         return destination.formOf(newKeys(), newKeys());
     }
 
-    /// Returns whether a reason may be required. sbctl has to check this itself, because the server
-    /// would accept the secret name that sbctl appends as a reason.
+    /// Returns whether a reason may be required. sbctl has to check this itself: it appends a
+    /// secret's name to the reason, so the server never sees an empty one.
     [[nodiscard]] bool needsReason() const
     {
         return source.isHidden() || source.preview.requireJustification || destination.isHidden() ||
@@ -105,8 +106,8 @@ void previewSide(Session &session, CopySide &side, api::RequestType type, const 
 void checkDirection(const Invocation &given, const Copy &copy, bool isFromProduction);
 void checkWholeValue(const Copy &copy);
 
-/// Removes --reason, so that the user is prompted for another if the server rejects it after the
-/// read was approved. Does nothing with --yes.
+/// Removes --reason from the options, so that the user is prompted for a new reason if the server
+/// rejects the given one after the read was approved. Does nothing with --yes.
 [[nodiscard]] Invocation askingAgainForReason(Invocation given);
 
 void stopAtOutdatedRead(const api::AccessRequest &request);

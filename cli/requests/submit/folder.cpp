@@ -83,8 +83,8 @@ client::ApiResult<api::ResolvedSecret> resolveIn(Session &session, api::NamePart
 /// Resolves a secret in the folder, so that the server chooses the store by its usual rules.
 api::ResolvedSecret sampleOf(Session &session, const Folder &folder)
 {
-    // If the name specifies a store, it doesn't matter whether the sample's key came from another
-    // store.
+    // The sample key may come from a secret in another store. That doesn't matter if the folder's
+    // name specifies the store.
     auto sample =
         resolveIn(session, folder.typed,
                   folder.secrets.empty() ? standInKey : folder.keyOf(folder.secrets.front()));
@@ -238,8 +238,8 @@ QString intendedFolder(Session &session, const RequestTarget &target)
         path.chop(1);
     path = (path.startsWith(u'/') ? u"%1/"_s : u"/%1/"_s).arg(path);
     const QStringList types = folderTypesFor(u'/', path);
-    // Also consider paths that start with a slash, because with several stores, the server may have
-    // assigned an unknown name to a store of another type.
+    // Skip stores without `/` folders, unless the path starts with a slash. With several stores,
+    // the server may have assigned such an unknown name to a store of the wrong type.
     if (target.state != api::SecretState::Missing ||
         (!types.contains(target.draft.targetProviderType) &&
          !target.draft.targetSecretRef.startsWith(u'/')))
@@ -294,7 +294,8 @@ QStringList allKeysIn(const Folder &folder)
     QStringList keys;
     for (const DiscoveredSecret &secret : folder.secrets)
         keys.append(folder.keyOf(secret));
-    // Requests also update `lastSeenAt`, so the oldest value is the one set by a discovery.
+    // Requests also update `lastSeenAt`, so use the oldest value, which is the one set by a
+    // discovery.
     const core::Timestamp discovered =
         std::ranges::min_element(folder.secrets, {}, &DiscoveredSecret::lastSeenAt)->lastSeenAt;
     printError(terminalSafe(u"Secrets in %1: %2."_s.arg(folder.name, keys.join(u", "_s))));

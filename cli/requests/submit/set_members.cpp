@@ -198,8 +198,8 @@ void stopAtKeysOfFolder(Session &session, const client::RequestDraft &draft,
 
 void confirmUndoOfMember(Session &session, const Invocation &given, const QUuid &id)
 {
-    // Ignore a 404: someone who undoes a delete may not be allowed to see it, and deletes are never
-    // in a set.
+    // Ignore a 404: someone who undoes a delete may not be allowed to see the delete request, and
+    // deletes are never in a set.
     auto response = fetchRequest(session, id);
     if (keptOrderOf(id) || (!response && response.error().status == 404))
         return;

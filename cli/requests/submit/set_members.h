@@ -11,7 +11,7 @@ namespace sb::cli {
 [[nodiscard]] api::AccessRequest memberToCorrect(Session &session, api::AccessRequest request);
 
 /// Lets the user refer to a member's value by its secret's name within the folder, since that's how
-/// it was submitted. Returns the options with that name replaced by the key `value`.
+/// they submitted it. Returns the options with that name replaced by the key `value`.
 [[nodiscard]] Invocation withOwnNameAsValueKey(Session &session, Invocation given,
                                                const api::AccessRequest &member);
 
@@ -20,8 +20,8 @@ namespace sb::cli {
 void confirmReasonOfMember(Session &session, const Invocation &given,
                            const api::AccessRequest &member, const QString &reason);
 
-/// Ends the command if a correction adds keys to a member's whole value. Those keys probably refer
-/// to other secrets in the folder, so this lists each secret's request.
+/// Ends the command if a correction adds keys to a member that sets a whole value. The user
+/// probably meant other secrets in the folder, so this lists each secret's request.
 void stopAtKeysOfFolder(Session &session, const client::RequestDraft &draft,
                         const QStringList &keys);
 

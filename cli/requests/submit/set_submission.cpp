@@ -142,8 +142,8 @@ void showSetToProgram(Session &session, const VisibleSet &set, bool waits)
     // JSON output must be a single document, so with --wait it only contains the final result.
     if (waits && session.form() == OutputForm::Json)
         return;
-    // Fetch the request again, because the first response described an incomplete set. Fall back to
-    // that response if the server has just become unavailable.
+    // Fetch the request again, because the response to its submission described the set before it
+    // was complete. Fall back to that response if the server has just become unavailable.
     const AccessRequest &first = set.members.front();
     (void)showRequest(session, fetchRequest(session, first.id).value_or(first));
 }

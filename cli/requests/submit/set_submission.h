@@ -39,7 +39,7 @@ using SendMember =
 
 /// Prints the set's title and one line per secret.
 void printSubmittedSet(const VisibleSet &set, void (*printLine)(const QString &));
-/// Prints a member's warnings that only become known once it's submitted, to standard error.
+/// Prints to standard error the warnings about a member that only become known once it's submitted.
 void warnOfMember(const api::AccessRequest &member);
 
 /// Withdraws a request. On failure, warns that it may still be open and returns false.

@@ -21,8 +21,8 @@ inline const QString askNoteOption = QStringLiteral("--ask-note");
 
 [[nodiscard]] bool namesKeys(const Invocation &given);
 
-/// Returns the keys that are generated, removed or asked of others, plus the values from
-/// --env-file.
+/// Returns the keys that are to be generated, removed or entered by someone else, plus the values
+/// from --env-file.
 [[nodiscard]] PatchValues valuesFrom(const Invocation &given);
 
 /// Returns the keys in `values`, plus those whose values addEntered() will read.

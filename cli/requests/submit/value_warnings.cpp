@@ -48,8 +48,8 @@ void confirmValues(Session &session, const Invocation &given, const QString &pro
     for (const client::PatchValue &each : values.all()) {
         if (!each.value.isEmpty())
             lines += valueWarnings(nameOf(each.keyName), each.value);
-        // The server accepts an oversized value, because only the agent knows a parameter's tier.
-        // So we warn here.
+        // Warn here, because the server accepts a value that is too large for the standard tier.
+        // Only the agent knows a parameter's tier.
         if (providerType == "aws-params"_L1 && each.value.size() > standardParameterBytes)
             lines.append(terminalSafe(
                 u"Check the value of %1: it's over 4,096 bytes, so the write will fail unless the "

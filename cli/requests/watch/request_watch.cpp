@@ -116,7 +116,8 @@ int watchRequest(Session &session, const QUuid &id)
             (void)client::pauseFor(backoff.next(request.error().error.retryAfterSeconds), {});
             continue;
         }
-        // An order is never part of a set, and only its receipt shows that it was executed.
+        // Ignore the set if we kept an order for this request. An order is never part of a set, and
+        // only its receipt shows that it was executed.
         if (request->set && keptOrderOf(id))
             request->set.reset();
         if (!std::exchange(hasResponded, true) && !isForPrograms(session))
