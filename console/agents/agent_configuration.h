@@ -29,8 +29,8 @@ struct NewAgent
 inline constexpr QByteArrayView enrollmentSetting = "\nSB_ENROLLMENT_TOKEN=";
 
 /// Returns the clusters that the agent is limited to. The first one is used as the name of its
-/// stores. If none were entered, one is derived from the agent's name, because different agents may
-/// serve different stores.
+/// stores. If none were entered, a name is derived from the agent's name: a fixed default wouldn't
+/// work, because different agents may serve different stores.
 [[nodiscard]] QStringList clustersOf(const NewAgent &agent);
 /// Returns the setup for the agent's machine. `server` is the server's address. `hasOwnAuthority`
 /// means that the server's certificate wasn't issued by a public CA.

@@ -26,11 +26,11 @@ private:
     void addFurtherStores();
     void addLogin();
     [[nodiscard]] bool hasOwnAuthority();
-    /// Shows the steps for starting the agent. `secret` is its enrollment token if it has one, or
-    /// else its secret.
+    /// Shows the steps for starting the agent. `secret` is the enrollment token or, for an agent
+    /// without one, the secret that it signs in with.
     void showSteps(const NewAgent &agent, const QUuid &id, const core::SecretBytes &secret);
-    /// Polls until the new agent has connected. It then marks `secret` as used, since it's no
-    /// longer needed, and keeps showing the health of the agent's stores.
+    /// Polls until the new agent has connected, then marks `secret` as used, since the user no
+    /// longer needs it. From then on, the dialog shows the health of the agent's stores.
     void awaitAgent(const QUuid &id, const QString &name, SecretReveal &secret);
 };
 

@@ -85,7 +85,7 @@ QString jobSubjectText(const Job &job)
 }
 
 /// Returns how many times an agent has started the job. The server only counts attempts that used a
-/// value, so a job that has run counts as at least one.
+/// secret value, so this returns at least 1 for any job that has run.
 int attemptsOf(const Job &job)
 {
     const bool hasRun = job.claimedBy && job.status != JobStatus::Queued;
@@ -250,8 +250,8 @@ std::vector<Column<Job>> jobColumns(const NameOf &nameOf)
              .width = 176,
              .rank = 1,
              .exact = [](const Job &row) { return row.type.text(); }},
-            // A narrow table keeps the columns that say what happened and why. Who was involved is
-            // also in the details.
+            // In a narrow table, keep the columns that say what happened and why. The requester and
+            // the agent can be dropped, because the details show them too.
             text(u"requester"_s, tr("Requester"), 160, 3, &Job::requesterName),
             text(u"agent"_s, tr("Agent"), 160, 2,
                  [=](const Job &row) { return nameOf(row.claimedBy.value_or(QUuid())); }),

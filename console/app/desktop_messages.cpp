@@ -91,7 +91,7 @@ void DesktopMessages::invoked(uint id, const QString &action)
 {
     const auto clicked = std::find_if(m_open.begin(), m_open.end(),
                                       [id](const Message &open) { return open.id == id; });
-    // The service broadcasts each click to all of its clients.
+    // The service broadcasts each click to all of its clients, so ignore messages that aren't ours.
     if (clicked == m_open.end() || action != "default"_L1)
         return;
     const QUuid request = summaryOf(clicked->notices).requestId;

@@ -52,7 +52,8 @@ private:
     std::vector<DesktopNotice> m_due;
     std::vector<Message> m_open;
     QTimer m_gather;
-    /// Incremented by withdraw(), so that a late reply for an older message closes that message.
+    /// Incremented by withdraw(). If the service confirms a message after that, the changed value
+    /// tells us to close the message right away.
     int m_epoch = 0;
 };
 

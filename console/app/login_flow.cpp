@@ -57,7 +57,8 @@ void LoginFlow::follow(Session::State state)
             keepLogin();
         return m_cover.showPages();
     case Session::State::SignedOut:
-        // A failed attempt is reported by fail().
+        // While a stored session is being resumed, don't open the form here. If resuming fails,
+        // fail() reports it.
         if (!m_isResuming)
             ask(std::exchange(m_why, {}));
         return;
@@ -125,8 +126,8 @@ void LoginFlow::ask(const QString &why)
     if (m_form && m_form->isWindow() == isOverPages)
         return;
     delete m_form;
-    // Changing the password ends the session, and signing in again may fail. The password dialog
-    // then provides the explanation.
+    // Changing the password ends the session, and signing in again afterwards may fail. In that
+    // case, show the password dialog's explanation instead of `why`.
     const QString signInHint = m_newPassword ? m_newPassword->signInHint() : QString();
     m_form = new LoginDialog(m_session, m_store, m_credentials,
                              signInHint.isEmpty() ? why : signInHint, m_cover.window());

@@ -1,6 +1,6 @@
-// Guides the user through signing in: resuming a remembered login, the sign-in form, a password
-// change, a required second factor and certificate prompts. It also asks the user to reauthenticate
-// when a recent sign-in is needed.
+// Guides the user through signing in. This covers resuming a remembered login, the sign-in form, a
+// required password change or second factor, and certificate prompts. Also asks the user to
+// reauthenticate when an action needs a recent sign-in.
 #pragma once
 
 #include "console/app/cover.h"

@@ -629,7 +629,8 @@ void MainWindow::askForLogin(const QString &why)
 void MainWindow::applySettings()
 {
     SecretClipboard::ofProgram().setKeepFor(m_store.clipboardTime());
-    // An expired session leaves its data on the screen, so the idle lock covers it too.
+    // An expired session leaves its data on the screen, so keep the idle lock running in that state
+    // too.
     const Session::State state = m_session.state();
     const bool isNothingThere =
         state == Session::State::SignedOut || state == Session::State::Locked;

@@ -55,7 +55,7 @@ public:
     /// Returns nullptr while no sign-in form is open.
     [[nodiscard]] LoginDialog *loginDialog() const { return m_login.form(); }
 
-    /// The menu that opens from the user's button or with F10.
+    /// The menu that opens when the user clicks their name in the sidebar or presses F10.
     [[nodiscard]] QMenu &menu() const { return *m_menu; }
 
     [[nodiscard]] const IdleLock &idleLock() const { return m_idle; }
@@ -109,15 +109,15 @@ private:
     /// Shows the navigation entries available to the user, and the current entry's tabs.
     void updateNavigation();
     void showTabs(const QString &title, const QStringList &pageIds);
-    /// Moves the focus from the sidebar to the list, to the detail, and back.
+    /// Cycles the focus through the sidebar, the list and the detail pane.
     void focusNextPart(bool isForward);
     void makePage(PageSlot &slot);
     /// Moves the focus into the page that is selected in the navigation.
     void enterChosenPage();
     void showProfile();
     void refreshPages(const ReceivedEvents &events);
-    /// Offers “New request” on every page. It gets Ctrl+N unless the page has its own action for
-    /// that shortcut.
+    /// Offers “New request” on every page. The action gets the Ctrl+N shortcut, unless the current
+    /// page uses that shortcut itself.
     void offerNewRequest();
     void setCount(const QString &pageId, int count);
     void setTheme(ThemeChoice choice);

@@ -86,7 +86,8 @@ NavigationList::NavigationList(QWidget *parent) : QListWidget(parent)
     setAccessibleName(tr("Pages"));
     setAccessibleDescription(tr("The selected page is shown next to this list."));
     viewport()->setAttribute(Qt::WA_Hover);
-    // A click should move the focus to the page, so this list only takes it from the Tab key.
+    // A click should move the focus to the page, so this list only accepts the focus through the
+    // Tab key.
     setFocusPolicy(Qt::TabFocus);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     // Scrolling per item miscounts hidden entries, which leaves the selected entry cut off.

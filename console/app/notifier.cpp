@@ -57,8 +57,8 @@ bool mayLeadToNotice(const client::ChangeNotice &notice, const QString &user)
     return !ends.contains(notice.type) && !isApproved;
 }
 
-/// Returns the notice that all members of a set share. Reads only share the first notice, while
-/// they are pending.
+/// Returns the single notice that is shown for all members of a set. In a set of reads, this only
+/// applies to pending members.
 std::optional<DesktopNotice> noticeOfSet(const api::AccessRequest &member,
                                          const api::RequestSet &set, const QUuid &user)
 {
@@ -200,7 +200,8 @@ void Notifier::fetchNext()
 
 void Notifier::judge(const api::AccessRequest &request, bool hasChanged)
 {
-    // Only notify the other party in the conversation about a comment.
+    // A comment by the requester is announced to those who may reply, and anyone else's comment to
+    // the requester.
     const QJsonObject comment = m_commenters.take(request.id);
     const bool isOfRequester =
         comment.value("actor"_L1).toString() == u"user:"_s + core::toText(request.requesterId);

@@ -31,8 +31,8 @@ public:
     explicit Notifier(Session &session, QObject *parent = nullptr);
     ~Notifier() override;
 
-    /// Sets the number of requests waiting for the user. An increase is only announced while live
-    /// updates are unavailable.
+    /// Sets the number of requests waiting for the user. While live updates are unavailable, an
+    /// increase triggers a notification.
     void setWaiting(int count);
 
 Q_SIGNALS:
@@ -61,7 +61,7 @@ private:
 /// empty string if the user is signed in.
 [[nodiscard]] QString pauseLabelOf(Session::State state);
 
-/// Returns the notice for a request, or std::nullopt if the request doesn't concern `user`.
+/// Returns the notice for a request, or std::nullopt if there is nothing to notify `user` about.
 [[nodiscard]] std::optional<DesktopNotice> noticeOf(const api::AccessRequest &request,
                                                     const QUuid &user);
 

@@ -147,8 +147,8 @@ void ObjectSearch::fetchRequestsOfDatabaseUser(const QString &cursor, int pagesL
                 return offer();
             }
             m_requestsOfDatabaseUser = std::move(response->items);
-            // Drop all other matches, because the search of the newest requests already covers
-            // those.
+            // Keep only the requests that matched by their database user. Any other match is
+            // covered by the local search of the newest requests.
             std::erase_if(m_requestsOfDatabaseUser, [this](const api::AccessRequest &request) {
                 return !api::createsDatabaseUser(request) ||
                        hasAllWords(requestResultTitle(request), m_palette.words());
@@ -225,7 +225,7 @@ void ObjectSearch::offer()
             QString title =
                 resultTitle(tr("Secret"), {secret.shownName(), secret.matchingKeys.join(u", "_s)});
             // The server also matches a secret's other names, but the palette only shows titles
-            // that contain the search words, so append them.
+            // that contain the search words, so append those words to the title.
             if (m_secretWords == m_palette.words() && !hasAllWords(title, m_secretWords))
                 title += u" · "_s + m_secretWords;
             return title;

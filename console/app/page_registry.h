@@ -20,8 +20,8 @@ struct PageSection
     bool isManaging = false;
 };
 
-/// A page from an earlier version. Opening its ID, or searching for its title, leads to its
-/// successor, which receives the same argument.
+/// A page from an earlier version of the console. Opening its ID or searching for its title leads
+/// to the page that replaced it, which receives the same argument.
 struct FormerPage
 {
     QString id = {};

@@ -32,9 +32,9 @@ public:
     explicit SingleInstance(const QString &settingsPath, QObject *parent = nullptr);
     ~SingleInstance() override;
 
-    /// Determines this instance's role. If another instance is running, sends it `message`, which
-    /// is either a link or empty to just raise the window, and waits up to 10 s for it. Returns
-    /// First if no lock can be created, e.g. in a read-only home directory.
+    /// Determines this instance's role. If another instance is running, sends it `message` and
+    /// waits up to 10 s for a response. The message is either a link, or empty to just raise the
+    /// window. Returns First if no lock can be created, e.g. in a read-only home directory.
     [[nodiscard]] Role begin(const QString &message);
 
 Q_SIGNALS:

@@ -179,7 +179,7 @@ Theme::Theme(QObject *parent)
         font.setPointSizeF(QFontInfo(font).pointSizeF() * bodyPixels / pixels);
         QApplication::setFont(font);
     }
-    // Loads the resources, which include the style sheet.
+    // As a side effect, this loads the resources, which include the style sheet.
     QApplication::setWindowIcon(icon(u"app"_s, Tone::Info));
     watchDesktopTheme(this, [this] {
         if (m_choice == ThemeChoice::System && systemIsDark() != m_isDark)

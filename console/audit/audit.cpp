@@ -120,8 +120,8 @@ AuditPage::AuditPage(const PageInfo &info, const PageContext &context, QWidget *
         showNotice({.text = tr("Could not load some suggestions. %1").arg(problemText(error)),
                     .tone = Tone::Bad});
     });
-    // The panel's own filter field stays hidden and mirrors the search's free text. The panel can
-    // clear that field, and the search must then follow.
+    // The panel's own filter field stays hidden and mirrors the search's free text. If the panel
+    // clears that field, remove the text from the search too.
     panel().quickFilter().setFocusProxy(&m_filter->line());
     connect(&panel().quickFilter(), &QLineEdit::textChanged, this, [this](const QString &words) {
         if (words != m_filter->words())

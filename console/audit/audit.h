@@ -35,8 +35,8 @@ Q_SIGNALS:
 protected:
     void received() override;
 
-    /// Hides the event's own ID, because people would mistake it for the correlation ID that they
-    /// are looking for.
+    /// Hides the event's own ID. People usually look for the correlation ID, and would confuse the
+    /// two.
     [[nodiscard]] QString shownId(int) const override { return {}; }
 
 private:
@@ -52,10 +52,10 @@ private:
     [[nodiscard]] std::vector<Action> linksOfEvent(const api::AuditEvent &event, bool isInRun);
     /// Fills the Options menu with the “Hide job steps” toggle and the saved searches.
     void offerOptions(QMenu &menu);
-    /// Whether job steps may be hidden under the current filter. Someone who filters by an actor,
-    /// action, object, request or secret wants all of its events. The exception is a search for who
-    /// read a value, because an agent that fetches a value in order to write it doesn't count as a
-    /// reader.
+    /// Whether job steps may be hidden under the current filter. They may not if it names an actor,
+    /// action, object, request or secret, because the user then wants every matching event. The
+    /// exception is a search for who read a value: an agent that fetches a value in order to write
+    /// it doesn't count as a reader.
     [[nodiscard]] bool mayHideSteps() const;
     [[nodiscard]] client::AuditFilter listedFilter() const;
     /// Applies the filter bar's filter to the list, and reloads the list if the filter has changed.

@@ -87,8 +87,8 @@ QString dayHeading(core::Timestamp time)
     return QLocale::c().toString(dayOf(time), form) + u" · "_s + exactText(time).section(u' ', 2);
 }
 
-/// True for a trade-off or a change of approvers, both of which the server also records as a
-/// weakening.
+/// True if the event records a trade-off between rules or a change of approvers. The server audits
+/// both as a weakening, but they aren't shown as alarms.
 bool isMixedChange(const AuditEvent &event)
 {
     return event.action == "protection.weaken"_L1 && event.metadata.value("is_mixed"_L1).toBool();
@@ -201,8 +201,8 @@ ListRow auditListRow(const AuditRow &row)
     const AuditEvent &lead = row.lead();
     const core::Timestamp time = row.events.front().occurredAt;
     const auto count = static_cast<int>(row.events.size());
-    // Omit the event count if all other events are routine steps, because the secret's name needs
-    // the space more.
+    // Omit the event count if all events but one are routine steps. The space is better used for
+    // the secret's name.
     const bool isSingleAction =
         count == 1 || std::ranges::count_if(row.events, isRoutineStep) == count - 1;
     Sentence title;
@@ -237,7 +237,7 @@ DetailContent auditContent(const AuditRow &row, const AuditLink &link, bool hasA
                     {tr("Object"), lead.resource, true},
                     {accessRequestOf(lead).isEmpty() ? tr("Correlation ID") : tr("Request ID"),
                      core::toText(lead.correlationId), true}}};
-    // Move the actor's address out of the title, to the line below it.
+    // Show the actor's email address on the line below the title, not in the title itself.
     if (const qsizetype end = endOfActor(lead); end > 0 && lead.actor.startsWith("user:"_L1)) {
         content.title.add(lead.text.left(lead.names.front().length));
         addEventText(content.title, lead, end, lead.text.size() - 1, Emphasis::None, link);

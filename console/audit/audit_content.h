@@ -17,8 +17,8 @@ using AuditEventLinks =
     std::function<std::vector<Action>(const api::AuditEvent &event, bool isInRun)>;
 
 [[nodiscard]] ListRow auditListRow(const AuditRow &row);
-/// Returns the detail pane's content for a row. Folded events only show their changes unless
-/// `hasAllFacts` is set. `toggle` switches between the two views.
+/// Returns the detail pane's content for a row. Folded events show all their facts if `hasAllFacts`
+/// is set, and otherwise only what changed. `toggle` switches between the two views.
 [[nodiscard]] DetailContent auditContent(const AuditRow &row, const AuditLink &link,
                                          bool hasAllFacts, const Callback &toggle,
                                          const AuditEventLinks &linksOf = {});

@@ -21,7 +21,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Values of the period list: seconds before now, or one of these constants.
+/// Each item in the period combo box has a number of seconds before now as its value, or one of
+/// these constants.
 constexpr int anyTime = 0;
 constexpr int between = -1;
 constexpr std::chrono::milliseconds filterPause(150);
@@ -207,8 +208,8 @@ void AuditFilterBar::fetchActors()
                 for (const api::AuditActor &actor : response->items)
                     addActor(actor);
             } else if (response.error().status != 404) {
-                // Retry with the next search. A 404 isn't an error: older servers don't have this
-                // list.
+                // Report the error, and retry with the next search. A 404 is ignored, because older
+                // servers don't have this list.
                 m_areActorsKnown = false;
                 Q_EMIT failed(response.error());
             }

@@ -25,8 +25,9 @@ int rankAsLead(const AuditEvent &event)
     return purposes.contains(event.action) ? 0 : isRoutineStep(event) ? 2 : 1;
 }
 
-/// If the events only change one rule, returns the event that names it. Otherwise returns null.
-/// This is needed because the rule form saves its policy and workflow by applying a configuration.
+/// If the events only change one rule, returns the event that names the rule. Otherwise returns
+/// null. The rule form saves by applying a configuration, so without this, the row would describe
+/// that step instead of the rule.
 const AuditEvent *onlyRuleIn(const std::vector<AuditEvent> &events)
 {
     const AuditEvent *policy = nullptr;

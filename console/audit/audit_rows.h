@@ -7,30 +7,31 @@ namespace sb::console {
 
 struct AuditRow
 {
-    /// The ID of the oldest event, so that it doesn't change when a newer event joins the row.
+    /// The ID of the row's oldest event. Using the oldest keeps the ID stable when a newer event
+    /// joins the row.
     QUuid id = {};
     /// Newest first.
     std::vector<api::AuditEvent> events = {};
-    /// The JSON of the row's only event as the server sent it, or an object with all of them in
-    /// `events`.
+    /// The row's JSON. For a single event, it's the event as the server sent it. Several events are
+    /// listed in the member `events`.
     QJsonObject source = {};
 
     bool operator==(const AuditRow &) const = default;
 
-    /// Returns the event that best describes the purpose of the call.
+    /// Returns the event that best describes the purpose of the API call behind this row.
     [[nodiscard]] const api::AuditEvent &lead() const;
     /// True if all events are successful sign-ins.
     [[nodiscard]] bool hasOnlySignIns() const;
 };
 
-/// True for steps that the server takes while handling a call, as opposed to the purpose of that
-/// call.
+/// True for steps that the server takes while handling an API call, as opposed to the action that
+/// the caller asked for.
 [[nodiscard]] bool isRoutineStep(const api::AuditEvent &event);
 /// True for an event that must not be folded in with others: a refusal, a failure, an emergency or
 /// a weakened rule.
 [[nodiscard]] bool standsAlone(const api::AuditEvent &event);
 
-/// Folds events into rows. Adjacent events with the same call and actor share a row, as do
+/// Folds events into rows. Adjacent events from the same API call and actor share a row, as do
 /// consecutive sign-ins on the same day. `events` must be sorted newest first.
 [[nodiscard]] std::vector<AuditRow> foldEvents(const std::vector<api::AuditEvent> &events);
 

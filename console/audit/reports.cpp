@@ -53,8 +53,8 @@ QString grantOriginText(const AccessReportRow &row)
                : tr("%1 and group %2").arg(row.grantedBy, groups);
 }
 
-/// Returns the notes shown above a report. Only the first few groups are listed, to leave room for
-/// the table.
+/// Returns the notes shown above a report. Only the first few group roles are listed, to leave room
+/// for the table.
 template <typename Row> QString notesOfReport(const api::Report<Row> &report)
 {
     constexpr qsizetype most = 3;
@@ -119,7 +119,7 @@ QString reportedVotes(const RequestReportRow &row)
     return client::votesText(row.votes, exactText);
 }
 
-/// Returns the remarks that an auditor looks for first.
+/// Returns the things that an auditor looks for first, such as an emergency or a self-approval.
 QString reportedRemarks(const RequestReportRow &row)
 {
     QStringList remarks;

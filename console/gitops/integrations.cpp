@@ -345,8 +345,8 @@ private:
     }
 
     /// Returns the section that lists the endpoint's applications. The server has to ask ArgoCD for
-    /// them, so they are only fetched on demand. An endpoint that has never been checked is queried
-    /// immediately, because the first call shows whether its address and token are correct.
+    /// them, so they are only fetched on demand. The exception is an endpoint that has never been
+    /// checked: it's queried immediately, to find out whether its address and token are correct.
     Section applicationsOf(const ArgocdEndpoint &endpoint,
                            const std::vector<GitopsAppMapping> &mappings)
     {
@@ -513,7 +513,7 @@ QDialog *newMapping(Session &session, NameDirectory &names, const GitopsAppMappi
     form->line(u"application_name"_s, tr("&Application"), &GitopsAppMapping::applicationName,
                {.tip = tr("The application's name in Argo CD"),
                 .whenEmpty = tr("Enter the application name.")});
-    // The empty JSON pointer matches any error that no other field shows.
+    // The field's JSON pointer is empty, so it gets every error that no other field shows.
     // The setter does nothing, because `create` sends the rules straight from the editor.
     ScopeEditor *rules = form->bounds(
         {}, tr("Secrets &used"), {api::rulesOf, [](GitopsAppMapping &, const api::Scope &) {}},

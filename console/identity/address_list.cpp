@@ -13,8 +13,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Returns the pattern for one list entry. A name only counts if angle brackets or a tab follow it.
-/// Otherwise, a mistyped address could be taken for the name of the next one.
+/// Returns the pattern for one list entry. Text only counts as a name if angle brackets or a tab
+/// follow it. Otherwise, a mistyped address could be mistaken for the name that belongs to the next
+/// address.
 QRegularExpression addressEntryPattern()
 {
     const QString name = uR"re(("(?:[^"\\\v]|\\.)*"|'[^'<>\v]*'|[^<>@;\t\v]*))re"_s;

@@ -43,8 +43,8 @@ template <typename Form> QComboBox *addGrantEnd(Form &form, FieldText text)
         return api::grantEndFromText(typed(),
                                      QDateTime::fromSecsSinceEpoch(currentTime().seconds()));
     };
-    // A duration is resolved when it's typed, so that the saved end date is the one that the form
-    // showed.
+    // Convert a duration to an end date as soon as it's typed, so that the saved date is the one
+    // that the form showed.
     const auto end = std::make_shared<std::optional<core::Timestamp>>();
     QObject::connect(list, &QComboBox::editTextChanged, list, [=] {
         const auto time = typedEnd();
@@ -254,8 +254,8 @@ private:
     {
         RuleEffect effect = effectOf(grant);
         const auto scopes = m_holders.scopes();
-        // Skip this warning if the server already warns about the folder, because its warning is
-        // more precise.
+        // Don't warn about a broader scope if the server's preview already warns about the folder,
+        // because that warning is more precise.
         if (scopes.empty() || m_preview->isBeyondFolder() ||
             !std::ranges::all_of(scopes, std::bind_front(isWiderScope, grant.scope)))
             return effect;
@@ -391,8 +391,8 @@ public:
         : GrantForm(session, names, tr("Add a group to a role"), tr("&Add group"), parent)
     {
         setObjectName(u"grantGroupRoleDialog"_s);
-        // The server compares the name byte by byte, but trimming it is fine, because nobody types
-        // a trailing space on purpose.
+        // The server compares group names byte by byte. It's still safe for this field to trim its
+        // text, because nobody types a trailing space on purpose.
         line(u"group_name"_s, tr("&Group"), &GroupRole::group,
              {.hint = tr("Exactly as it appears in your identity provider (case-sensitive)."),
               .whenEmpty = tr("Enter a group name.")});

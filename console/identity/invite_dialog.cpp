@@ -138,8 +138,8 @@ private:
             }
             inviteNext();
         };
-        // A retry needs a new link, so each attempt uses a new idempotency key, which renews the
-        // invitation.
+        // Use a new idempotency key for each attempt. A retry then renews the invitation, and so
+        // gets the new link that it needs.
         session().apis().users.invite(person, core::toText(QUuid::createUuid()), call(), take);
     }
 

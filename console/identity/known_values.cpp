@@ -113,8 +113,8 @@ bool needsNewValue(const KnownValue &row)
     return row.mayBeInUse() && !row.openChangeId;
 }
 
-/// Returns the actions for the list in `dialog`, whose rows are in `rows`. The forms show their
-/// outcome in `result`.
+/// Returns the actions for the list in `dialog`. `rows` holds the list's rows. The forms that the
+/// actions open show their outcome in `result`.
 std::vector<RecordAction<KnownValue>>
 knownValueActions(Session &session, const QString &name,
                   const std::shared_ptr<std::vector<KnownValue>> &rows, QDialog *dialog,

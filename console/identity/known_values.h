@@ -1,5 +1,5 @@
-// The server's report of the secret values that a user knows. When the user leaves, any that are
-// still in use must be replaced.
+// The server's report of the secret values that a user knows. When that user leaves the
+// organization, any values that are still in use must be replaced.
 #pragma once
 
 #include "console/pages/page.h"

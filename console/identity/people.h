@@ -62,7 +62,7 @@ void fetchHolders(Session &session, NameDirectory &names, const QUuid &roleId,
 /// True if the workflow requires approvers with this role, or uses it as its emergency role.
 [[nodiscard]] bool namesRole(const api::Workflow &workflow, const QUuid &roleId);
 
-/// Returns the “Invite people” button for the header of both pages.
+/// Returns the “Invite people” button for the header of the Users and Roles pages.
 template <typename T> RecordAction<T> invitation(Session &session)
 {
     return {

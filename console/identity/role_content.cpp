@@ -24,7 +24,8 @@ bool seesHolders(const Session &session)
            holdsEverywhere(session, may::auditRead);
 }
 
-/// Puts short terms to the right of the name, and long ones below it.
+/// Shows a grant's terms, such as its scope and end date, to the right of the holder's name, or
+/// below the name if they are long.
 void setGrantTerms(CardLine &line, const QString &terms)
 {
     constexpr qsizetype longestAside = 24;
@@ -89,8 +90,8 @@ Section groupSection(Session &session, const Role &role, ObjectPage &page)
     }
     const auto grants = loadAll<api::GroupRole>(
         page, u"groups"_s, callOf(session, &BrokerApis::groupRoles, &client::GroupRoleApi::list));
-    // Show errors, but not “Loading…”. Most roles have no groups, so it would only make the
-    // sections below jump.
+    // Show errors, but not “Loading…”. Most roles have no groups, so that text would only flash up
+    // and make the sections below jump.
     if (grants.status != 0)
         section.text = grants.text;
     if (!grants)
@@ -174,7 +175,8 @@ CardLine ruleLine(const api::Policy &policy, const api::Workflow &workflow, cons
     // Older servers don't send a description of the rule.
     const QString where =
         oneLine(policy.whereText.isEmpty() ? scopeWords(policy.selector, names) : policy.whereText);
-    // With a request type, the text is plural, as in `Reads in …`.
+    // If the selector has a request type, `where` is plural, as in `Reads in …`, so it takes
+    // “need”.
     if (policy.selector.contains(u"type"_s))
         line.title.addLink(where, open).add(tr(" need "));
     else if (policy.selector.empty())

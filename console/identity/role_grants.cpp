@@ -100,8 +100,8 @@ std::vector<RecordAction<UserRole>> grantActions(Session &session, const NameDir
 {
     if (!session.may(model::permissions::userRoleEdit))
         return {};
-    // A role that comes from a group can't be revoked here, because the next sign-in would restore
-    // it.
+    // A role that comes from a group can't be revoked here, because the user's next sign-in would
+    // restore it.
     const auto isRevocable = [](const UserRole &grant) {
         return !grant.fromGroup || outlastsItsGroup(grant);
     };
@@ -326,7 +326,7 @@ QDialog *grantApproverRole(Session &session, NameDirectory &names, api::Scope se
                            const api::Workflow &workflow, QWidget *parent)
 {
     const QUuid role = roleWithTooFew(workflow, names);
-    // A grant applies to both request types, so its scope can't include one.
+    // A grant applies to both reads and changes, so its scope can't include a request type.
     selector.erase(u"type"_s);
     return grantRole(session, names, {}, {role, names.nameOf(role)}, parent, selector);
 }

@@ -146,8 +146,8 @@ public:
         session().broker().get(
             contract::pathOf(contract::routes::authMethods), {}, this,
             [this](const client::ApiResult<client::JsonResponse> &methods) {
-                // Offer the action if the call fails, because its form warns about groups without
-                // members anyway.
+                // If the call fails, offer “Add group” anyway. Its form warns about groups without
+                // members.
                 m_offersGroups = !methods || !methods->value[u"identity_provider"].isUndefined();
                 showCurrentRow();
             });

@@ -41,8 +41,8 @@ Section grantSection(Session &session, const User &user, ObjectPage &page)
     return section;
 }
 
-/// This section only links to the report. The server audits every view of it, so it isn't fetched
-/// just because a user is selected.
+/// Returns a section that only links to the known-values report. The server audits every view of
+/// the report, so it isn't fetched just because a user is selected.
 Section knownValueSection(const PageContext &context, const User &user, ObjectPage &page)
 {
     Section section{.name = u"known"_s,

@@ -222,8 +222,8 @@ private:
         const auto user = std::make_shared<User>();
         QDialog *dialog = newUser(
             session(), [user](const User &made) { *user = made; }, window());
-        // Offer a role only after the dialog has closed, because it shows the password first. The
-        // connection is queued because signing out also closes the dialog.
+        // Offer a role only after the dialog has closed, so that the dialog can show the password
+        // first. The connection is queued because signing out also closes the dialog.
         connect(
             dialog, &QDialog::finished, this, [this, user] { offerRole(*user); },
             Qt::QueuedConnection);

@@ -27,8 +27,8 @@ using storage::Transaction;
 
 namespace {
 
-/// Creates the invitee's account and returns its ID. If the account exists, locks it and checks
-/// that the actor may renew its invitation.
+/// Returns the ID of the invitee's account, which is created if necessary. An existing account is
+/// locked, and is only returned if the actor may renew its invitation.
 Result<QUuid> accountToInvite(Transaction &tx, const domain::Caller &actor, const QString &email,
                               const QString &name, std::vector<AuditEvent> &events)
 {

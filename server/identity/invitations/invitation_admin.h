@@ -1,5 +1,5 @@
 // Invites colleagues. With password login, an invitation creates an account and a link for setting
-// its password. With an identity provider, it only says where to sign in.
+// its password. With an identity provider, the invitation only tells the invitee where to sign in.
 #pragma once
 
 #include "server/identity/invitations/invitation_repository.h"
@@ -37,10 +37,11 @@ public:
           m_settings(std::move(settings))
     {}
 
-    /// Creates an invitation, or replaces an unused one. Returns InvalidValue for invalid input,
-    /// Conflict if the address belongs to an account that can't be invited, and WrongState if
-    /// nobody could use the invitation. Giving a role can fail in the same ways as a grant, and a
-    /// renewal can fail with Escalation (domain::checkMayTakeOver).
+    /// Creates an invitation, or renews an unused one by replacing it. Returns InvalidValue for
+    /// invalid input, Conflict if the address belongs to an account that can't be invited, and
+    /// WrongState if nobody could use the invitation. An invitation with a role can also fail with
+    /// the same errors as granting that role, and a renewal can fail with Escalation
+    /// (domain::checkMayTakeOver).
     [[nodiscard]] core::Result<CreatedInvitation> invite(const domain::CallContext &call,
                                                          const api::Invitee &invitee) const;
     /// Returns NotFound if the invitation is unknown or has been replaced.

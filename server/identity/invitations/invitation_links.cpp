@@ -47,7 +47,8 @@ Result<void> InvitationLinks::accept(const domain::CallContext &call,
                                      const core::SecretBytes &password,
                                      domain::PasswordStrength strength) const
 {
-    // Check the link first, so that nobody can make the server hash a password without one.
+    // Check the link first, so that nobody can make the server hash a password without a valid
+    // link.
     const auto opened = open(call, token);
     if (!opened)
         return failure(opened);
@@ -57,8 +58,8 @@ Result<void> InvitationLinks::accept(const domain::CallContext &call,
     const QString owner = userResource(opened->userId);
 
     const auto accepted = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {
-        // A renewal also locks the user first, so it either sees this password or replaces this
-        // link.
+        // Renewing the invitation also starts by locking the user. A concurrent renewal therefore
+        // either sees the new password, or replaces the link before it can be used here.
         if (!storage::users::findForUpdate(tx, opened->userId) ||
             !storage::invitations::accept(tx, crypto::sha256(token.span())))
             return deadInvitation();

@@ -13,8 +13,8 @@ struct InvitationRow
     QString email = {};
     QUuid inviterId = {};
     bool hasMail = false;
-    /// The next three members are empty with an identity provider. `sealedLink` is also empty if no
-    /// email is sent.
+    /// When users sign in with an identity provider, the next three members are empty. `sealedLink`
+    /// is also empty if no email is sent.
     std::optional<QUuid> userId = {};
     QByteArray linkHash = {};
     QByteArray sealedLink = {};
@@ -47,7 +47,7 @@ int endAllBy(Transaction &tx, const QUuid &inviterId);
 /// Returns nullopt if the email is outdated because its invitation was replaced or is no longer
 /// valid.
 [[nodiscard]] std::optional<domain::InvitationMail> findMail(Transaction &tx, const QUuid &mailId);
-/// Deletes the encrypted link of an email once there will be no more delivery attempts.
+/// Deletes an email's encrypted link. Call this once there will be no more delivery attempts.
 void forgetLink(Transaction &tx, const QUuid &mailId);
 
 } // namespace invitations

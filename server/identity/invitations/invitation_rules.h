@@ -41,7 +41,8 @@ struct InvitationFacts
 /// Returns the invitation with its status, status text and email error filled in.
 [[nodiscard]] api::Invitation withStatus(api::Invitation invitation, const InvitationFacts &facts);
 
-/// The contents of an invitation email. All members are empty with an identity provider.
+/// The contents of an invitation email. All members are empty if users sign in with an identity
+/// provider.
 struct InvitationMail
 {
     QByteArray sealedLink = {};

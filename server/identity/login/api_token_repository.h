@@ -16,7 +16,7 @@ namespace sb::storage {
 
 namespace api_tokens {
 
-/// `hash` is the SHA-256 of the token's text. The token expires `seconds` from now.
+/// Inserts a token that expires `seconds` from now. `hash` is the SHA-256 of the token's text.
 void insert(Transaction &tx, const api::ApiToken &token, const QByteArray &hash, qint64 seconds);
 /// Returns nullopt for an unknown or revoked token.
 [[nodiscard]] std::optional<api::ApiToken> find(Transaction &tx, const QUuid &id);

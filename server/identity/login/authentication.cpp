@@ -23,8 +23,8 @@ Result<domain::Caller> found(const std::optional<domain::Caller> &identity)
 }
 
 /// Returns whether `hash` matches the agent's current secret or its previous one, which stays valid
-/// for a while after a rotation. An empty stored hash must never match. To keep the timing the
-/// same, we compare against zeros instead, which no secret hashes to.
+/// for a while after a rotation. An empty stored hash must never match, but skipping the comparison
+/// would change the timing. It's therefore replaced with zeros, which no secret hashes to.
 bool isSecretOf(const QByteArray &hash, const QByteArray &current, const QByteArray &previous)
 {
     const QByteArray nobodys(hash.size(), '\0');
@@ -113,9 +113,9 @@ Result<domain::Caller> Authentication::agent(const domain::CallContext &call, co
                                              const QByteArray &secret) const
 {
     const QByteArray hash = crypto::hashAgentSecret(secret);
-    // Like users, agents are looked up twice before they are refused (storage::callers). That
-    // includes agents with a wrong secret, so that timing doesn't reveal which ones exist
-    // (invariant S10).
+    // As with users (see storage::callers), look the agent up twice before refusing it. Do so even
+    // if only the secret is wrong, so that the timing doesn't reveal which agents exist (invariant
+    // S10).
     for (int attempt = 0; attempt < 2; ++attempt) {
         const auto known = findAgent(agentId).value_or(storage::AgentCredential());
         if (isSecretOf(hash, known.secretHash, known.previousSecretHash))
@@ -134,8 +134,8 @@ std::optional<storage::AgentCredential> Authentication::findAgent(const QUuid &a
         .value();
 }
 
-/// All IDs that don't belong to a live agent count as a single subject. Otherwise, a client could
-/// create an audit row for every ID that it makes up.
+/// All IDs that don't belong to a live agent share one counter of failed attempts. Otherwise, a
+/// client could create an audit row for every ID that it makes up.
 core::Failure Authentication::refuseAgent(const domain::CallContext &call,
                                           const QUuid &agentId) const
 {

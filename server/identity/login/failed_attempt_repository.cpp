@@ -29,8 +29,8 @@ std::optional<int> failed_attempts::count(Transaction &tx, const FailedAttempt &
 
 FinishedAttempts failed_attempts::takeFinished(Transaction &tx, int limit)
 {
-    // Rows this old had no follow-up, because a later attempt would have deleted them and reported
-    // their counts.
+    // No further attempts followed rows this old, because a later attempt would have deleted them
+    // and reported their counts.
     static const QString takeOld = uR"(
         WITH old AS (
             DELETE FROM failed_attempts WHERE ctid IN (

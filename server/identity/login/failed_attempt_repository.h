@@ -23,7 +23,8 @@ struct FailedAttempt
     QString resource = {};
 };
 
-/// The result of deleting per-minute counters that weren't followed by further attempts.
+/// The result of `takeFinished`: how many per-minute counters it deleted, and which of their
+/// attempts still need to be audited.
 struct FinishedAttempts
 {
     int minutes = 0;

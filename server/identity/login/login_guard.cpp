@@ -29,8 +29,8 @@ GuardedLogin LoginGuard::count(storage::Transaction &tx, const QString &email,
     const LoginAttemptKey here{m_fingerprints.ofLoginSubject(email), addressBlock(address)};
     const LoginAttemptKey everywhere{here.subject, allAddresses};
     const bool isKnown = storage::login_counters::isKnown(tx, here);
-    // Check this lock first. Attempts that it rejects are not verified and must not count against
-    // the address.
+    // Check the lock on all new addresses first. An attempt that it rejects is never verified, so
+    // it must not count against the caller's own address.
     if (const auto seconds =
             isKnown ? std::nullopt : storage::login_counters::lockOf(tx, everywhere))
         return {.lockedSeconds = seconds};
@@ -73,11 +73,11 @@ void LoginGuard::succeeded(storage::Transaction &tx, const QString &email,
 {
     const LoginAttemptKey here{m_fingerprints.ofLoginSubject(email), addressBlock(address)};
     const bool wasKnown = storage::login_counters::isKnown(tx, here);
-    // Use the address row first, in the same order as count(), to prevent deadlocks.
+    // Update the row for this address first, in the same order as count(), to prevent deadlocks.
     storage::login_counters::rememberLogin(tx, here);
-    // An address with an earlier login does not use the shared counters. Only the first login from
-    // an address resets them. Otherwise regular logins would keep them from ever reaching the
-    // limit.
+    // The counters that all new addresses share are only reset by the first login from an address.
+    // Known addresses don't use them, and if routine logins reset them, they would never reach
+    // their limit.
     storage::login_counters::forget(tx, attemptKeyForCodes(here, wasKnown));
     if (!wasKnown)
         storage::login_counters::forget(tx, {here.subject, allAddresses});

@@ -1,5 +1,5 @@
-// Counts wrong passwords per email address. The limit is low for each client address but high for
-// all addresses combined, so that an attacker can't easily lock out the owner.
+// Counts wrong passwords per email address. The limit is low for each IP address but high for all
+// IP addresses combined, so that an attacker can't easily lock out the owner.
 #pragma once
 
 #include "server/identity/login/login_counter_repository.h"
@@ -11,9 +11,9 @@ namespace sb::services {
 /// The limit for one client address, and for password changes in one session.
 inline constexpr storage::LockRule lockRule{};
 
-/// The limit on wrong authenticator codes, either from one known address or from all new addresses
-/// combined. Trying a code requires the password, so a strict limit can't lock out an owner who has
-/// kept their password secret.
+/// The limit on wrong authenticator codes. It applies separately to each IP address that the
+/// account has logged in from, and to all other addresses combined. Trying a code requires the
+/// password, so this strict limit can't lock out an owner who has kept their password secret.
 inline constexpr storage::LockRule codeRule{.attempts = 20, .lockSeconds = 24 * 3600};
 
 struct GuardedLogin
@@ -39,7 +39,7 @@ public:
     [[nodiscard]] GuardedLogin count(storage::Transaction &tx, const QString &email,
                                      const QString &address) const;
     /// Counts an authenticator code after the password was accepted, but before the code is
-    /// verified. Each address with an earlier login has its own count.
+    /// verified. Each IP address that the account has logged in from has its own count.
     [[nodiscard]] storage::CountedLogin countCode(storage::Transaction &tx, const QString &email,
                                                   const QString &address) const;
     /// These undo `count` and `countCode` for an attempt that wasn't a failure, because the code
@@ -48,8 +48,9 @@ public:
     void takeBackCode(storage::Transaction &tx, const QString &email, const QString &address) const;
     /// Resets the counters after a successful login.
     void succeeded(storage::Transaction &tx, const QString &email, const QString &address) const;
-    /// Treats all other addresses as new again, because logins from them required less proof than
-    /// is needed from now on.
+    /// Forgets the account's earlier logins from all other IP addresses, so that those addresses
+    /// count as new again. Use this when logging in starts to require more proof than those logins
+    /// gave.
     void distrustOthers(storage::Transaction &tx, const QString &email,
                         const QString &address) const;
 

@@ -7,7 +7,7 @@
 
 namespace sb::domain {
 
-/// Clients ask for Strong when a person chooses their own password. Scripts get Any.
+/// Clients ask for `Strong` when a person chooses their own password. `Any` applies to scripts.
 enum class PasswordStrength { Any, Strong };
 
 /// Validates a new UTF-8 password. It must have at least 12 characters and at most 1,024 bytes, and

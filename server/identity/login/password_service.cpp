@@ -26,9 +26,10 @@ core::Error lockedOut(int seconds)
             .retryAfterSeconds = seconds};
 }
 
-/// Audits a lock after wrong passwords or codes. `locked` says what it blocks: one client address,
-/// all new addresses, codes of the app, or one session. Writes a separate row, even when the
-/// attempts of this minute are already audited. `resource` is the account, if it exists.
+/// Audits a lock that was triggered by wrong passwords or codes. `locked` says what is blocked: one
+/// client address, all new addresses, authenticator codes, or one session. `resource` is the
+/// account, if it exists. The lock always gets its own audit row, even if this minute's failed
+/// attempts already have one.
 void recordLock(const UnitOfWork &unitOfWork, const domain::CallContext &call,
                 const QString &resource, const QString &locked,
                 const storage::LockRule &rule = lockRule)
@@ -76,8 +77,8 @@ core::Failure disableFirst()
         u"(sbctl user reset-second-factor). Then try again."_s);
 }
 
-/// Returns whether the account's password, and whether it has a second factor, are unchanged since
-/// the password was verified.
+/// Returns whether the account still has the same password and second-factor status as when the
+/// password was verified.
 bool isSame(const storage::UserWithPassword &verified, const storage::UserWithPassword &now)
 {
     return now.passwordHash == verified.passwordHash &&
@@ -109,8 +110,8 @@ Result<ProvenUser> PasswordService::prove(const domain::CallContext &call, const
     // (invariant S10).
     const bool isRight =
         crypto::verifyPassword(stored ? stored->passwordHash : QString(), password);
-    // A restricted account gets the same error as a wrong password, so the response doesn't reveal
-    // which accounts may use one.
+    // An account that may not log in with a password gets the same error as a wrong password, so
+    // the response doesn't reveal which accounts may.
     const bool isAllowed =
         use == PasswordUse::Link || !m_parts.onlyFor || m_parts.onlyFor->contains(email);
     if (stored && isRight && stored->user.enabled && isAllowed)
@@ -132,9 +133,9 @@ Result<PasswordService::Account> PasswordService::countLogin(const domain::CallC
     return m_parts.unitOfWork.write(call, [&](Transaction &tx) -> Result<Unaudited<Account>> {
         Account account;
         account.counted = m_parts.guard.count(tx, email, call.peerAddress);
-        // No password is checked during a lock, so refund the attempt. Otherwise, one script with
-        // an old password would block everyone at its address. Unknown accounts get locked too, so
-        // this reveals nothing.
+        // No password is checked during a lock, so don't count the attempt against the IP address's
+        // rate limit. Otherwise, one script with an old password would block everyone at its
+        // address. Unknown accounts get locked too, so this reveals nothing.
         if (account.counted.lockedSeconds)
             m_parts.throttle.refund(tx, call.peerAddress);
         // Look up the account even during a lock, because the audit event refers to it.
@@ -343,8 +344,8 @@ Result<void> PasswordService::change(const domain::CallContext &call,
             const auto now = storage::users::findForUpdate(tx, call.actor.id);
             if (const auto actor = currentActor(tx, call); !actor)
                 return failure(actor);
-            // Comparing the hash catches a concurrent change, in which case we verified against an
-            // outdated password.
+            // Comparing the hashes detects a concurrent password change, which would mean that
+            // `current` was verified against an outdated password.
             if (!isRight || !now || now->passwordHash != known)
                 return refuseOwner(call, wrongPassword(u"/current_password"_s), u"auth.password"_s);
             storage::users::setPassword(tx, call.actor.id, hash, false);

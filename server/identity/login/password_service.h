@@ -79,7 +79,8 @@ private:
     struct Attempt
     {
         storage::UserWithPassword user = {};
-        /// This attempt locked the session, unless the password is correct.
+        /// This attempt reached the limit, so the session is locked unless the password turns out
+        /// to be correct.
         bool isLocking = false;
     };
 

@@ -85,7 +85,8 @@ Result<void> SessionService::renew(const domain::CallContext &call, const Proven
 Result<void> SessionService::end(const domain::CallContext &call) const
 {
     const auto ended = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<bool>> {
-        // The session may have ended since it was checked.
+        // Skip the usual recheck of the caller, because logging out must succeed even if the
+        // session has ended since it was authenticated.
         tx.noteCallerRead();
         if (!storage::sessions::revoke(tx, call.actor.sessionId.value()))
             return MaybeAudited<bool>{};

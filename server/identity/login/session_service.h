@@ -29,7 +29,7 @@ struct ProvenUser
     /// password.
     std::optional<core::Error> refusal = {};
     /// When the person authenticated at the identity provider. Empty if the provider doesn't report
-    /// it, and for a password, which was verified just now.
+    /// it. Also empty for a password login, where the proof was given just now.
     std::optional<core::Timestamp> provenAt = {};
     /// Refresh token of the identity provider, encrypted. Empty if there is none.
     QByteArray refreshToken = {};

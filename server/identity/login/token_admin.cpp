@@ -63,8 +63,8 @@ Result<QStringList> permissionsOfNewToken(Transaction &tx, const domain::Caller 
                                           const QUuid &ownerId,
                                           const std::optional<QStringList> &wanted)
 {
-    // No escalation check is needed here: a user's own token may include permissions that they hold
-    // only within a scope.
+    // Skip the escalation check when users create their own token with the default permissions. It
+    // may include permissions that they hold only within a scope.
     if (ownerId == maker.id && !wanted)
         return storage::user_roles::permissionsOf(tx, ownerId);
     QStringList permissions = wanted ? *wanted : storage::user_roles::permissionsOf(tx, ownerId);
@@ -99,7 +99,8 @@ Result<MadeToken> TokenAdmin::add(const domain::CallContext &call, const QUuid &
 
     const QUuid id = QUuid::createUuid();
     return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<MadeToken>> {
-        // The lock keeps the account from gaining permissions between this check and the new token.
+        // The lock prevents the account from gaining permissions between our checks and the
+        // creation of the token.
         storage::user_roles::lockChanges(tx);
         const auto actor = currentActor(tx, call);
         if (!actor)
@@ -161,7 +162,7 @@ Result<api::RevokedAccess> TokenAdmin::revokeAll(const domain::CallContext &call
 {
     using Outcome = MaybeAudited<api::RevokedAccess>;
     return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Outcome> {
-        // Waits for a token that is being created.
+        // The lock makes us wait for any token that is being created, so that it's revoked too.
         storage::user_roles::lockChanges(tx);
         const auto actor = currentActor(tx, call);
         if (!actor)

@@ -89,7 +89,8 @@ FoundAccount ExternalAccounts::known(Transaction &tx, const QUuid &userId,
                                      const ExternalPerson &person) const
 {
     const api::User before = storage::users::findForUpdate(tx, userId).value().user;
-    // The link may have been removed while this login was waiting for the lock.
+    // The identity may have been unlinked from the account while this login was waiting for the
+    // lock.
     if (storage::user_identities::findUser(tx, person.issuer, person.subject) != userId)
         return {.fault = LoginFault::Busy};
     if (isShutOut(tx, storage::scim_users::findByAccount(tx, userId)))
@@ -179,9 +180,9 @@ FoundAccount ExternalAccounts::firstLogin(Transaction &tx, const QUuid &userId,
     return found;
 }
 
-/// Merges a person's two accounts, for when SCIM created one before a login revealed that they
-/// already had another. SCIM manages the older account from now on, and the one that it created is
-/// closed.
+/// Merges a person's two accounts. This is needed when SCIM created an account before a login
+/// revealed that the person already had one. From now on SCIM manages the older account, and the
+/// newer one is closed.
 void ExternalAccounts::mergeAccounts(Transaction &tx, storage::ProvisionedUser provisioned,
                                      FoundAccount &found, const LastAdmin &lastAdmin) const
 {
@@ -335,8 +336,8 @@ std::optional<AuditEvent> ExternalAccounts::link(Transaction &tx, const QUuid &u
         if (storage::user_identities::removeInitialPassword(tx, userId))
             metadata.insert(u"sessions_ended"_s, storage::sessions::revokeOpenOf(tx, userId));
     } else {
-        // The account may now gain the roles of the person's groups, so nobody else must keep a way
-        // in.
+        // The account may now gain the roles of the person's groups, so nobody else may keep access
+        // to it.
         endAccess(tx, userId, metadata);
     }
     return AuditEvent{.action = u"user.link"_s,

@@ -19,7 +19,8 @@ struct AccountRules
 {
     /// The first login of a person creates the account.
     bool createsUsers = true;
-    /// An account with the same e-mail address is linked if the provider has verified the address.
+    /// Whether a login is linked to an existing account with the same email address, provided that
+    /// the provider has verified the address.
     bool linksVerifiedEmail = false;
     /// Normalized email addresses of the emergency accounts. The provider has no control over them.
     QStringList emergencyUsers = {};
@@ -43,8 +44,8 @@ struct FoundAccount
 /// Why an identity may be linked to an existing account.
 enum class LinkReason { OwnersPassword, VerifiedEmail, Scim, Administrator };
 
-/// Returns whether SCIM blocks the user from logging in. If there is no SCIM token, that is up to
-/// administrators alone.
+/// Returns whether SCIM blocks the user from logging in. Always false if no SCIM token exists,
+/// because then only administrators decide who may log in.
 [[nodiscard]] bool isShutOut(storage::Transaction &tx,
                              const std::optional<storage::ProvisionedUser> &user);
 
@@ -86,11 +87,12 @@ public:
     /// second factor, sessions and API tokens. Records what was revoked in `metadata`.
     void endAccess(storage::Transaction &tx, const QUuid &userId, QJsonObject &metadata) const;
 
-    /// Links an identity to an account. Unless the owner proved the password, this revokes all of
-    /// the account's other credentials, including the password's second factor, because someone
-    /// else may know them. If the owner did prove it, this only removes a password that they never
-    /// replaced, along with its sessions. Returns nullopt if the identity or the account is already
-    /// linked.
+    /// Links an identity to an account. Returns nullopt if either is already linked.
+    ///
+    /// If the owner has proven the account's password, this only removes an initial password that
+    /// they never replaced, along with its sessions. In all other cases, it revokes all of the
+    /// account's other credentials, including the password's second factor, because someone else
+    /// may know them.
     [[nodiscard]] std::optional<AuditEvent> link(storage::Transaction &tx, const QUuid &userId,
                                                  const QString &issuer, const QString &subject,
                                                  LinkReason reason) const;

@@ -118,8 +118,9 @@ void group_roles::bind(Transaction &tx, const domain::ScimGroup &group)
 
 void group_roles::rename(Transaction &tx, const domain::ScimGroup &group, const QString &before)
 {
-    // Roles that the new name already has aren't renamed, to avoid duplicates. We delete them
-    // instead, because another group may be given the old name.
+    // If a group role already exists under the new name, its counterpart under the old name isn't
+    // renamed, to avoid a duplicate. It's deleted instead, because another group may later be given
+    // the old name.
     static const QString removeOldName =
         u"DELETE FROM group_roles WHERE scim_group_id = ? AND group_name = ?"_s;
     static const QString renameGroupRoles = uR"(
@@ -157,9 +158,9 @@ void group_roles::setGroups(Transaction &tx, const QString &issuer, const QUuid 
 std::vector<NamedGrant> group_roles::removeLapsed(Transaction &tx,
                                                   const std::optional<QUuid> &userId)
 {
-    // A grant has lapsed if its GROUP BY bucket contains no row from `group_roles`. We avoid a
-    // join, which would read all memberships for each grant until the statistics include a new
-    // group (test_plans).
+    // This groups the grants together with the matching rows from `group_roles`. A grant has lapsed
+    // if it has no such row. We avoid a join, because until PostgreSQL's statistics include a new
+    // group, it would read all memberships for each grant (test_plans).
     static const QString removeLapsedGrants = uR"(
         DELETE FROM user_roles WHERE from_group AND id = ANY (ARRAY(
             SELECT unnest(array_agg(id)) FROM (

@@ -14,8 +14,9 @@ namespace sb::services {
 /// Where the groups came from: the person's login, or the identity provider through SCIM.
 enum class GroupSource { Login, Scim };
 
-/// Deletes a grant. If a group provides the same grant, a group-derived one immediately takes its
-/// place, and an event is added to `events`. Returns false if the grant didn't exist.
+/// Deletes a grant. If the user also gets the same role and scope from a group, a group-derived
+/// grant immediately takes its place, and an event is added to `events`. Returns false if the grant
+/// didn't exist.
 [[nodiscard]] bool removeDirectGrant(storage::Transaction &tx, const api::UserRole &grant,
                                      std::vector<AuditEvent> &events);
 

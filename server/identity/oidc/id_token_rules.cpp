@@ -15,7 +15,7 @@ using core::Result;
 
 namespace {
 
-/// The limit of OpenID Connect Core 1.0.
+/// The maximum that OpenID Connect Core 1.0 allows.
 constexpr qsizetype maxSubjectLength = 255;
 /// The longest logout token lifetime that OpenID Connect Back-Channel Logout 1.0 recommends.
 constexpr std::int64_t logoutSeconds = 120;

@@ -71,8 +71,8 @@ struct ExternalPerson
     std::optional<core::Timestamp> provenAt = {};
     /// The person's groups, or nullopt if they are unknown, which isn't the same as having none.
     std::optional<QStringList> groups = {};
-    /// If the claim is missing, either the person has no groups or the provider only reports them
-    /// through SCIM.
+    /// Whether the token had a groups claim at all. If not, either the person has no groups or the
+    /// provider only reports them through SCIM.
     bool hasGroupsClaim = false;
     /// The provider's ID of the person in SCIM. May be empty.
     QString externalId = {};
@@ -81,8 +81,9 @@ struct ExternalPerson
 };
 
 /// Returns when the person last logged in at the provider (the `auth_time` claim). Returns nullopt
-/// if the claim is missing or later than `now`, which happens with providers that use milliseconds.
-/// Only pass claims that the provider has signed, because the result serves as proof of identity.
+/// if the claim is missing or later than `now`. The latter happens with providers that count in
+/// milliseconds. Only pass claims that the provider has signed, because the result serves as proof
+/// of identity.
 [[nodiscard]] std::optional<core::Timestamp> loginTimeIn(const QJsonObject &claims,
                                                          std::int64_t now);
 

@@ -43,7 +43,8 @@ Result<api::AccessResponse> IdentityAdmin::link(const domain::CallContext &call,
     if (m_issuer.isEmpty())
         return failure(ErrorCode::WrongState,
                        u"No identity provider is configured on this server. Set SB_OIDC_ISSUER."_s);
-    // Otherwise, a stolen session could be turned into a permanent way to log in.
+    // Callers can't link their own account here, because a stolen session could then be turned into
+    // a permanent way to log in.
     if (userId == call.actor.id)
         return failure(ErrorCode::Forbidden,
                        u"To link your own account, log in with the identity provider and enter "
@@ -103,8 +104,9 @@ Result<api::AccessResponse> IdentityAdmin::unlink(const domain::CallContext &cal
             return failure(actor);
         if (!storage::users::findForUpdate(tx, userId))
             return notFound(u"user");
-        // Unlinking could enable a takeover: the account loses its group roles and can then be
-        // given a password, and the next login with the provider can bring those roles back.
+        // Unlinking could enable a takeover. The account loses its group roles, so a less
+        // privileged administrator could then set its password. The next login with the provider
+        // can bring those roles back.
         if (const auto may = checkMayTakeOver(tx, *actor, userId); !may)
             return failure(may);
         const auto identity = storage::user_identities::find(tx, m_issuer, userId);

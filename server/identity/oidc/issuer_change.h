@@ -1,5 +1,6 @@
-// Migrates links after the identity provider's URL, and therefore its issuer, has changed. Until
-// their accounts are linked to the new issuer, people would be treated as strangers.
+// Migrates account links after the identity provider's URL, and therefore its issuer, has changed.
+// Until their accounts are linked to the new issuer, people wouldn't be recognized when they log
+// in.
 #pragma once
 
 #include "server/platform/transactions/unit_of_work.h"

@@ -134,8 +134,9 @@ LoginStep OidcLogin::resume(const domain::CallContext &call, const ProviderRespo
     // and trick another person into finishing it.
     if (!crypto::equalInConstantTime((*asked)->browserHash, crypto::sha256(response.browser))) {
         // On a phone, the provider's app may return to a different browser. If one of our pages
-        // started the login, send the user back to it so that they can try again. A program's port
-        // must not receive a stranger's login, so drop the program in that case.
+        // started the login, send the user back to that page so that they can try again. If a local
+        // program started it, don't redirect to the program's port, which must not receive a
+        // stranger's login.
         return {.fault = LoginFault::OtherBrowser,
                 .program = program.returnTo.isEmpty() ? std::nullopt : std::optional(program)};
     }
@@ -377,8 +378,8 @@ std::vector<AuditEvent> OidcLogin::followGroups(Transaction &tx, const storage::
     if (login.groups)
         m_groupRoles.remember(tx, m_parts.provider.settings().issuer, login.userId, *login.groups);
     std::vector<AuditEvent> events;
-    // If there is no SCIM token, SCIM can no longer report that someone left a group, so the
-    // login's groups have to do that.
+    // If there is no SCIM token, SCIM can no longer report that someone left a group, so we rely on
+    // the groups reported at login instead.
     if (login.groups && login.hasGroupsClaim && lastAdmin) {
         const auto changed = storage::scim_groups::followLogin(tx, login.userId, *login.groups,
                                                                !storage::scim_tokens::hasAny(tx));

@@ -73,7 +73,7 @@ struct LoginStep
     QByteArray code = {};
     /// Secret for the browser's cookie. Only the browser that began a login can finish it.
     QByteArray browser = {};
-    /// The provider's ID token of the person who has logged in.
+    /// The ID token that the provider issued for the person who logged in.
     QByteArray idToken = {};
 };
 
@@ -132,8 +132,8 @@ public:
           const std::optional<core::SecretBytes> &password) const;
 
 private:
-    /// Adds missing claims from the provider's user info. Returns false if that request failed and
-    /// only the groups are still missing.
+    /// Adds missing claims from the provider's user info. If that request fails, returns false when
+    /// only the groups were missing, and an error otherwise.
     [[nodiscard]] core::Result<bool> addUserInfo(const domain::CallContext &call,
                                                  QJsonObject &claims,
                                                  const core::SecretBytes &accessToken) const;

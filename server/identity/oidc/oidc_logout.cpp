@@ -115,7 +115,7 @@ QUrl OidcLogout::pageOf(const oidc::Metadata &metadata, const QString &idToken) 
     QUrl page = metadata.endSession;
     if (page.isEmpty())
         return {};
-    // OpenID Connect RP-Initiated Logout 1.0, 2.
+    // These parameters are defined in OpenID Connect RP-Initiated Logout 1.0, 2.
     QUrlQuery query(page);
     query.addQueryItem(u"client_id"_s, QString::fromLatin1(QUrl::toPercentEncoding(
                                            m_provider.settings().clientId)));

@@ -23,8 +23,8 @@ public:
 
     /// Renews the refresh tokens of up to `most` sessions that are due, and returns how many it
     /// processed. Ends any session whose token the provider rejects. If the provider is unreachable
-    /// or rejects this server, throws and leaves the sessions open. Only one server may do this at
-    /// a time, because many providers accept each token only once.
+    /// or rejects this server, throws and leaves the sessions open. Only one server may call this
+    /// at a time, because many providers accept each token only once.
     [[nodiscard]] int renewDue(const domain::CallContext &system, int most) const;
 
 private:

@@ -23,14 +23,14 @@ using core::ErrorCode;
 
 namespace {
 
-/// Carries a login code to the page that displays it. It isn't put in the URL, which would stay in
-/// the browser's history.
+/// The cookie that carries a login code to the page that displays it. The code isn't put in the
+/// URL, which would stay in the browser's history.
 const QByteArray codeCookie = "sb_login_code";
 constexpr int codeCookieSeconds = 300;
 /// Binds a login to the browser that began it.
 const QByteArray browserCookie = "sb_login_browser";
 constexpr int browserCookieSeconds = 600;
-/// The provider's ID token, because some providers need it to log a browser out.
+/// The cookie that stores the provider's ID token, which some providers need to log a browser out.
 const QByteArray personCookie = "sb_login_person";
 constexpr int personCookieSeconds = 24 * 3600;
 /// Browsers ignore cookies of more than 4096 bytes.
@@ -343,7 +343,8 @@ Response backChannelLogout(const services::OidcLogout &logouts, const Request &r
         // The specification requires 200.
         return Response{.status = 200, .contentType = {}};
     };
-    // Providers rarely retry a logout, so it must not queue behind logins that hang.
+    // Try the cached keys first. Providers rarely retry a logout, so it must not queue behind
+    // logins that hang.
     if (const auto claims = logouts.verifyFromCache(logoutTokenOf(request)))
         return endSessions(*claims);
     return afterProviderCall(

@@ -22,8 +22,8 @@ namespace user_identities {
                                             const QString &subject);
 [[nodiscard]] std::optional<api::UserIdentity> find(Transaction &tx, const QString &issuer,
                                                     const QUuid &userId);
-/// Returns the user with this external ID, which is the provider's ID that SCIM also uses. It isn't
-/// the same as the subject.
+/// Returns the user with this external ID. That's the ID by which SCIM refers to the person, and it
+/// isn't the same as the subject.
 [[nodiscard]] std::optional<QUuid> findByExternalId(Transaction &tx, const QString &issuer,
                                                     const QString &externalId);
 /// Returns the user's external ID, or an empty string if no login has reported one that differs

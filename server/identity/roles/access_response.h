@@ -18,8 +18,9 @@ inline http::Response respondWithAccess(const http::Request &request,
     return response;
 }
 
-/// Like `respondWithAccess`, but runs `remove`, a change that can take access away. The advice is
-/// only computed if the caller wants the result, so other callers don't have to wait for it.
+/// Runs `remove`, a change that can take access away, and responds like `respondWithAccess`. The
+/// warnings from `advice` are only computed if the caller wants the result, so other callers don't
+/// have to wait for them.
 inline http::Response respondToRemoval(const http::Request &request,
                                        const services::RemovalAdvice &advice,
                                        const services::RemovalTarget &target,

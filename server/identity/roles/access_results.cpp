@@ -166,8 +166,8 @@ api::AccessResult AccessResults::review(GivenRole given,
         result.warnings.append(u"%1 also has the role %2 %3. Grants are additive, so this one does "
                                u"not narrow or replace that access."_s.arg(
                                    given.holder, core::quoted(role.name), placesOf(given.scopes)));
-        // A series moves a grant by adding the new one before it removes the old one, so the
-        // overlap isn't worth a finding there.
+        // A series of changes moves a grant by adding the new one before it removes the old one.
+        // The overlap is then temporary, so it isn't worth a finding.
         if (!m_call.isPartOfSeries)
             findings.push_back(findingAboutAccess(result.warnings.last()));
     }
@@ -231,8 +231,8 @@ api::GroupRoleResponse AccessResults::granted(const api::GroupRole &grant, const
     response.workflowText = result.workflowText;
     response.isEmergencyRole = result.isEmergencyRole.value_or(false);
     const auto sizes = storage::holdings::groupSizes(m_tx);
-    // This is a shortfall rather than a warning, because `sbctl user invite` tests its role on a
-    // made-up group.
+    // Report this under `shortfalls` rather than `warnings`, because `sbctl user invite` tests its
+    // role on a made-up group, which would always trigger the warning.
     if (!sizes.contains(grant.group))
         result.shortfalls.append(domain::emptyGroupWarning(
             grant.group, domain::maySeePeople(m_call.actor) ? sizes.keys() : QStringList()));

@@ -1,5 +1,5 @@
-// Describes to the caller what access results from their change. Responses are based on what users
-// hold afterwards, not on the row that was written.
+// Describes to the caller what access results from their change. Responses are based on the roles
+// that users hold afterwards, not on the row that was written.
 #pragma once
 
 #include "server/identity/roles/access_sentences.h"
@@ -63,8 +63,8 @@ private:
     const domain::CallContext &m_call;
 };
 
-/// Returns the result of `describe`, or an empty response if the call is part of a series, which is
-/// evaluated as a whole.
+/// Returns the result of `describe`. If the call is one of a series of changes, returns an empty
+/// response instead, because a series is evaluated as a whole.
 [[nodiscard]] api::AccessResponse
 responseToRemoval(storage::Transaction &tx, const domain::CallContext &call,
                   const std::function<api::AccessResult(const AccessResults &)> &describe);

@@ -32,8 +32,8 @@ QString endText(const api::UserRole &grant)
     return grant.endsAt ? QString::fromLatin1(core::toTextTn(*grant.endsAt)) : u"never"_s;
 }
 
-/// Audits any grant in `same` that the change removed. If there was both a permanent grant and an
-/// identical time-limited one, only `stored` may be left.
+/// Audits any grant in `same` that the change removed. This happens when the user had both a
+/// permanent and a time-limited grant, and the change left only `stored`.
 void addRevocations(Transaction &tx, const storage::user_roles::Same &same,
                     const api::UserRole &stored, const QString &roleName,
                     std::vector<AuditEvent> &events)
@@ -150,8 +150,8 @@ Result<api::GrantResponse> GrantAdmin::add(const domain::CallContext &call,
         if (!role)
             return failure(role);
         const AccessResults results(tx, call);
-        // The order matters. This way, a grant that expires between the two statements is seen by
-        // both. In the reverse order, neither would see it.
+        // Call `findSame` before `removeEndedGrants`. That way, a grant that expires between the
+        // two calls is seen by both. In the reverse order, neither would see it.
         const Same same = storage::user_roles::findSame(tx, grant);
         auto events = removeEndedGrants(tx);
         const auto id =

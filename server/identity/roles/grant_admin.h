@@ -14,12 +14,13 @@ class GrantAdmin
 public:
     explicit GrantAdmin(const UnitOfWork &unitOfWork) : m_unitOfWork(unitOfWork) {}
 
-    /// Assigns a role. If an assignment with the same user, role and scope exists, it is returned
-    /// instead. Returns InvalidValue for an unknown user, role or project, or an invalid scope.
-    /// Returns Escalation if the role has a permission that the caller doesn't hold globally for at
-    /// least as long as the grant lasts. A grant with an end time sets the end time of the existing
-    /// assignment. That may return LastAdmin, or WrongState if the user only has the role through a
-    /// group.
+    /// Grants a role. If a grant with the same user, role and scope exists, it is returned instead.
+    /// Returns InvalidValue for an unknown user, role or project, or an invalid scope. Returns
+    /// Escalation if the role has a permission that the caller doesn't hold globally for at least
+    /// as long as the grant lasts.
+    ///
+    /// If `grant` has an end time, it is applied to the existing grant. That can fail with
+    /// LastAdmin, or with WrongState if the user only has the role through a group.
     [[nodiscard]] core::Result<api::GrantResponse> add(const domain::CallContext &call,
                                                        const api::UserRole &grant) const;
     /// Lists assignments, oldest first, optionally of one user or one role. Without
@@ -38,8 +39,9 @@ public:
 private:
     using Same = storage::user_roles::Same;
 
-    /// These store a time-limited and a permanent grant, respectively. `grant` has a fresh ID. They
-    /// return the ID that it ends up with, or nullopt if `same` needs no change.
+    /// These store a time-limited and a permanent grant, respectively. `grant` has a fresh ID, and
+    /// `same` holds any existing grants of that role and scope. They return the stored grant's ID,
+    /// which may be an existing one, or nullopt if nothing needs to change.
     [[nodiscard]] core::Result<std::optional<QUuid>>
     putEnding(storage::Transaction &tx, api::UserRole grant, const Same &same,
               std::vector<AuditEvent> &events) const;

@@ -125,8 +125,9 @@ AccessHolders holdings::ofRunningAccesses(Transaction &tx, const std::optional<Q
 
 api::Scope holdings::folderOf(Transaction &tx, const QUuid &roleId)
 {
-    // We drop `type` from the selector, because a grant applies to both request types. A protection
-    // that was applied from a file is recognized by the names of its policy and role.
+    // We drop `type` from the selector, because a grant applies to both reads and changes. A
+    // protected folder that was set up from a configuration file is recognized by its role's name,
+    // which is the policy's name plus “ approvers”.
     static const QString findFolder = uR"(
         SELECT selector - 'type' AS scope FROM policy_rules
         WHERE id IN (SELECT policy_id FROM protections WHERE role_id = :role

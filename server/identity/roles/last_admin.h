@@ -12,15 +12,16 @@ namespace sb::services {
 class LastAdmin
 {
 public:
-    /// Waits for all other changes of access rights to finish. Create it before locking any row, to
-    /// prevent deadlocks.
+    /// Waits for all other changes of access rights to finish. To prevent deadlocks, construct this
+    /// object before locking any row.
     explicit LastAdmin(storage::Transaction &tx);
 
     /// Returns the LastAdmin error if there was an administrator of either kind before the change,
     /// but isn't anymore.
     [[nodiscard]] core::Result<void> check() const;
-    /// Like `check`, but only for the permission to grant roles. Used when editing a role, because
-    /// a company may decide that administrators shouldn't approve requests.
+    /// Like `check`, but only requires that someone can still grant roles. This is used when
+    /// editing a role: a company may decide that administrators shouldn't approve requests, and
+    /// then nobody holds all permissions.
     [[nodiscard]] core::Result<void> checkGranting() const;
 
 private:

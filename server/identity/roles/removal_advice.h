@@ -1,6 +1,6 @@
 // Warns about what removing access leaves behind: rules with too few approvers, and timed accesses
-// that are still active. It reads outside the change's transaction, because logins need that
-// transaction's lock. As a result, a warning may also be caused by someone else's concurrent
+// that are still active. It reads outside the change's transaction, because that transaction holds
+// a lock that logins also need. As a result, a warning may be caused by someone else's concurrent
 // change.
 #pragma once
 
@@ -30,8 +30,9 @@ public:
         : m_unitOfWork(unitOfWork), m_findShortages(findShortages)
     {}
 
-    /// Runs `remove` and adds the warnings to its response. A failed read also becomes a warning,
-    /// because it must neither block the removal nor make a saved removal appear to have failed.
+    /// Runs `remove` and adds the warnings to its response. If the data for the warnings can't be
+    /// read, that becomes a warning too: the failure must neither block the removal nor make a
+    /// saved removal appear to have failed.
     [[nodiscard]] api::AccessResponse
     around(const domain::Caller &caller, const RemovalTarget &target, const Removal &remove) const;
 

@@ -32,9 +32,9 @@ public:
     [[nodiscard]] core::Result<domain::Page<api::Role>> list(const domain::CallContext &call,
                                                              const domain::PageRequest &page) const;
     /// Edits a role. Returns Escalation if the caller doesn't globally hold the added permissions,
-    /// or may not take the removed ones from the role's users. Returns LastAdmin if afterwards
-    /// nobody could grant a removed permission again, or assign roles at all. Returns
-    /// PreconditionFailed if the role's revision doesn't match `match`.
+    /// or isn't allowed to take the removed ones away from the role's users. Returns LastAdmin if
+    /// afterwards nobody could grant a removed permission again, or nobody could assign roles at
+    /// all. Returns PreconditionFailed if the role's revision doesn't match `match`.
     [[nodiscard]] core::Result<api::WithAccess<api::Role>>
     change(const domain::CallContext &call, const QUuid &id, const RoleEdit &edit,
            const domain::RevisionMatch &match) const;

@@ -9,8 +9,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// In ORDER BY, a time column needs its table name. The bare name refers to the converted number in
-/// this list, which has no index.
+/// In ORDER BY, qualify a time column with its table name. The bare name would refer to the output
+/// column in this SELECT list, which is converted to a number and has no index.
 const QString selectGrant = u"SELECT "_s + columnsOf<api::UserRole>() + u" FROM held_roles "_s;
 
 } // namespace
@@ -166,8 +166,9 @@ void user_roles::lockChanges(Transaction &tx)
 user_roles::Holders user_roles::holdersOf(Transaction &tx, const QString &first,
                                           const QStringList &all)
 {
-    // Few people hold `first`, so we find them first and only read their roles. The lookup key is
-    // in the filter because it is indexed, unlike the scope (test_plans).
+    // Few people hold `first`, so we find them before anything else and only read their roles. The
+    // filter includes the scope's lookup key because that has an index, unlike the scope itself
+    // (test_plans).
     static const QString findHolders = uR"(
         SELECT count(*) > 0 AS of_first, coalesce(bool_or(held.permissions @> ?::jsonb), false) AS of_all
         FROM (SELECT jsonb_agg(each.permission) AS permissions

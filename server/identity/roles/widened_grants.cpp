@@ -45,7 +45,8 @@ std::vector<WidenedGrants> listReachGains(Transaction &tx)
                        WHERE c.oid = to_regclass('access_requests') AND pg_has_role(c.relowner, 'USAGE')
                          AND NOT EXISTS (SELECT FROM pg_attribute a
                                          WHERE a.attrelid = c.oid AND a.attname = 'is_owned')) AS is_before)"_s;
-    // The first version has no `from_group` column, so we read it through to_jsonb().
+    // The first release's schema has no `from_group` column, so we read it through to_jsonb(),
+    // which gives NULL if it's missing.
     static const QString listOfUsers = uR"(
         WITH held AS (
             SELECT u.email AS holder, g.role_id, g.scope

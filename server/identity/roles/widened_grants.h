@@ -16,15 +16,15 @@ struct WidenedGrants
     QString holder = {};
     bool isGroup = false;
     QString role = {};
-    /// Empty for an environment of any project.
+    /// Empty if the grant applies to the environment in any project.
     QString project = {};
-    /// Empty for all environments of the project.
+    /// Empty if the grant applies to all environments of the project.
     QString environment = {};
 };
 
-/// Lists the grants, ordered by holder. The list is empty if the migration has already been
-/// applied, or if the database role isn't allowed to migrate. The queries also work on the first
-/// version's schema.
+/// Lists the grants that the migration would widen, ordered by holder. The list is empty if the
+/// migration has already been applied, or if the database role isn't allowed to migrate. The
+/// queries also work on the first release's schema.
 [[nodiscard]] std::vector<WidenedGrants> listReachGains(Transaction &tx);
 
 } // namespace sb::storage

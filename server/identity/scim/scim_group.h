@@ -19,7 +19,7 @@ struct ScimGroup
     core::Timestamp updatedAt = {};
 };
 
-/// A change of a group's members. `Replace` removes all others.
+/// A change to a group's members. With `Replace`, every member who isn't in `ids` is removed.
 struct ScimMembers
 {
     ScimAction action = ScimAction::Add;

@@ -16,8 +16,8 @@ const QString selectScimGroup =
     u"SELECT id, display_name, external_id, created_at, updated_at FROM scim_groups "_s;
 
 /// The names that a login can use for the group. The display name is omitted if it is another
-/// group's external ID. Otherwise, the group's owners could pick such a name to remove people from
-/// that other group.
+/// group's external ID. Otherwise, a group's owners could name it after another group's ID, and so
+/// remove people from that other group.
 const QString scimGroupNames = uR"(
     SELECT g.external_id,
            CASE WHEN NOT EXISTS (SELECT FROM scim_groups o WHERE o.external_id = g.display_name) THEN g.display_name END AS name
@@ -27,9 +27,9 @@ const QString forgetLoginGroups = uR"(
     UPDATE user_identities i SET groups = NULL
     FROM scim_users u WHERE u.id = :user_id AND i.user_id = u.user_id AND i.groups IS NOT NULL)"_s;
 
-/// Returns a statement that removes the SCIM users who are `IN` or `NOT IN` a list from the group.
-/// It also drops the group from what their last login reported, because SCIM's information is
-/// newer.
+/// Returns a statement that removes SCIM users from a group. `comparison` is `IN` or `NOT IN`, and
+/// selects the users from a list of IDs. The statement also drops the group from what their last
+/// login reported, because SCIM's information is newer.
 QString removalOf(const QString &comparison)
 {
     return uR"(

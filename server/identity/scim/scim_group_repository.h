@@ -30,12 +30,14 @@ void remove(Transaction &tx, const QUuid &id);
 /// Adds the members and lifts any suspensions. Skips groups, because nested groups are ignored.
 /// Returns the number of members that were added or unsuspended.
 int addMembers(Transaction &tx, const QUuid &groupId, const QStringList &ids);
-/// These remove the listed members, or all the others. Users also lose the group if it was only
-/// reported by their last login. Both return the number of members removed.
+/// `removeMembers` removes the listed users from the group, and `removeOtherMembers` removes
+/// everyone else. This includes users who are only in the group because their last login reported
+/// it. Both return the number of members removed.
 int removeMembers(Transaction &tx, const QUuid &groupId, const QStringList &ids);
 int removeOtherMembers(Transaction &tx, const QUuid &groupId, const QStringList &ids);
-/// Removes the group's outgoing name and external ID from the groups that SCIM users' last logins
-/// reported. Otherwise, removing a member later would miss those entries. Call this before `save`.
+/// When a group's name or external ID changes, removes the old values from the groups that SCIM
+/// users' last logins reported. Otherwise, removing a member later would miss those entries. Call
+/// this before `save`.
 void forgetFormerNames(Transaction &tx, const domain::ScimGroup &group);
 /// Unsuspends the account's memberships in the groups that a login reported by name or external ID.
 /// With `suspendsOthers`, also suspends all its other memberships. Returns the name of each group

@@ -54,8 +54,8 @@ Result<std::vector<AuditEvent>> ScimGroups::settle(Transaction &tx, const ScimGr
         if (const auto unknown = storage::scim_groups::findUnknown(tx, members.ids))
             return failure(ErrorCode::InvalidField,
                            u"User %1 not found."_s.arg(core::quoted(*unknown)));
-        // Providers create a group empty and add its members later, so creating one must not remove
-        // anyone.
+        // Providers create a group with an empty member list and fill it later, so that first list
+        // must not remove anyone.
         if (members.action == ScimAction::Replace && !isNew)
             removed += storage::scim_groups::removeOtherMembers(tx, after.id, members.ids);
         added += storage::scim_groups::addMembers(tx, after.id, members.ids);

@@ -20,7 +20,7 @@ namespace sb::handlers {
 [[nodiscard]] http::Response scimResponse(const QJsonObject &object, int status = 200);
 /// Returns 201 with the new resource.
 [[nodiscard]] http::Response scimCreated(const QJsonObject &resource);
-/// `offset` is the number of results before the first one.
+/// Returns one page of a list. `offset` is the number of results before this page.
 [[nodiscard]] http::Response scimListResponse(const QJsonArray &resources, qint64 total,
                                               qint64 offset = 0);
 

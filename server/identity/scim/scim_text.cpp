@@ -15,8 +15,8 @@ using core::Result;
 
 namespace {
 
-/// Each operation on a group queries the database while all logins are blocked, so their number is
-/// limited.
+/// Each operation on a group queries the database while all logins are blocked, so we limit the
+/// number of operations.
 constexpr qsizetype maxOperations = 1000;
 
 /// Returns `text`, or an empty string if it is so long that the regular expressions would be slow.

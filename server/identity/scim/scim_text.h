@@ -49,7 +49,7 @@ struct ScimOperation
 /// each member of its value. Fails with InvalidField if the body is invalid or has more than 1,000
 /// operations.
 [[nodiscard]] core::Result<std::vector<ScimOperation>> scimOperationsFrom(const QJsonObject &body);
-/// Returns the operations that set the attributes of a resource. Members that are null count as
+/// Returns the operations that set the attributes of a resource. Attributes that are null count as
 /// absent.
 [[nodiscard]] std::vector<ScimOperation> scimOperationsOf(const QJsonObject &resource);
 /// Looks up a member, ignoring case. Returns an undefined value if there is none.

@@ -15,7 +15,7 @@ namespace sb::storage {
 struct UsedScimToken
 {
     api::ScimToken token = {};
-    /// The last recorded use is at least a minute old.
+    /// True if this use should be recorded, because the last recorded one is at least a minute old.
     bool useIsDue = false;
 };
 

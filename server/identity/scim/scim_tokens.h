@@ -26,9 +26,10 @@ public:
         : m_unitOfWork(unitOfWork), m_random(random), m_failedAttempts(failedAttempts)
     {}
 
-    /// Several tokens can be valid at the same time, so that one can be replaced without a gap.
-    /// Returns InvalidValue for an invalid name. Returns Escalation unless the caller has all
-    /// permissions: whoever has the token can put users into groups, and so give them roles.
+    /// Creates a token. Several tokens can be valid at the same time, so that one can be replaced
+    /// without a gap. Returns InvalidValue for an invalid name. Returns Escalation unless the
+    /// caller has all permissions, because whoever has the token can put users into groups, and so
+    /// give them roles.
     [[nodiscard]] core::Result<MadeScimToken> add(const domain::CallContext &call,
                                                   const QString &name) const;
     /// Oldest first.

@@ -16,8 +16,8 @@ const QString selectScimUser = uR"(
            has_disabled, is_deleted, created_at, updated_at
     FROM scim_users )"_s;
 
-/// Finds users whose attribute matches the filter except for the case of letters that PostgreSQL's
-/// lower() doesn't handle. This query can't use an index.
+/// Finds users whose attribute matches the filter case-insensitively, including for letters whose
+/// case PostgreSQL's lower() doesn't handle. This query can't use an index.
 std::vector<Row> findUsersIgnoringCase(Transaction &tx, const domain::ScimFilter &filter)
 {
     static const QString listAlike = selectScimUser + uR"(

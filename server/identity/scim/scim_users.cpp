@@ -125,8 +125,8 @@ Result<void> ScimUsers::checkChange(Transaction &tx, const ProvisionedUser &befo
         return failure(ErrorCode::Forbidden,
                        u"This user's account is linked to a different externalId. Delete the user "
                        u"and create a new one."_s);
-    // Otherwise, the next person to log in could get roles that an administrator granted to someone
-    // else.
+    // Don't give an account with direct grants a new externalId before its first login. The next
+    // person to log in could get roles that an administrator granted to someone else.
     if (!owner && storage::user_roles::hasGrantByHand(tx, before.userId))
         return failure(ErrorCode::Forbidden,
                        u"This user's externalId cannot be changed before their first login, "
@@ -134,8 +134,8 @@ Result<void> ScimUsers::checkChange(Transaction &tx, const ProvisionedUser &befo
     return {};
 }
 
-/// Returns Conflict if the account couldn't be given the user's email address, which makes the
-/// provider retry.
+/// Returns Conflict if the account couldn't be given the user's email address. The provider then
+/// retries later.
 Result<void> ScimUsers::checkAddress(Transaction &tx, const QUuid &accountId,
                                      const ScimUser &user) const
 {

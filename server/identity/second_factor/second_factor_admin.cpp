@@ -255,8 +255,9 @@ Result<void> SecondFactorAdmin::reset(const domain::CallContext &call, const QUu
             const auto user = storage::users::findForUpdate(tx, userId);
             if (!user)
                 return notFound(u"user");
-            // A linked user's password works too, and any login with the provider can add roles
-            // from groups, so their current roles aren't enough to go by.
+            // A linked user can still log in with a password, and any login with the provider can
+            // add roles from groups. For such a user, it isn't enough to check the roles that they
+            // have now.
             const auto may = storage::user_identities::isLinked(tx, userId)
                                  ? domain::checkMayTakeOver(*actor, {.followsGroups = true})
                                  : checkMayTakeOver(tx, *actor, userId);

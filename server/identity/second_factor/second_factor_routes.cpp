@@ -95,8 +95,8 @@ void addSecondFactorRoutes(Routes &routes, const services::SecondFactorAdmin &fa
                     return Response::noContent();
                 });
 
-    // This has the same requirements as setting a password, because it also helps someone log in as
-    // the user.
+    // Resetting a second factor helps someone log in as the user, so this has the same requirements
+    // as setting their password.
     routes.remove(paths::userSecondFactor,
                   {.auth = AuthClass::Session, .permission = permissions::userEdit},
                   [&](const Request &request) {

@@ -9,7 +9,7 @@ namespace sb::domain {
 
 namespace {
 
-/// Crockford's base32. It has no I, L, O and U, which look like other characters.
+/// Crockford's base32. It omits I, L, O and U, which look like other characters.
 constexpr std::string_view recoveryLetters = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
 constexpr qsizetype appCodeSize = 6;
 constexpr qsizetype recoveryCodeSize = 16;

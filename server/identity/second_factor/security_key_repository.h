@@ -26,9 +26,9 @@ namespace security_keys {
                                           const QByteArray &challenge);
 /// Returns nullopt if no enabled user has such a key.
 [[nodiscard]] std::optional<StoredSecurityKey> find(Transaction &tx, const QByteArray &id);
-/// Marks the challenge as used. Returns false if the key has signed it before or has been removed.
-/// Also returns false if the key's signature counter hasn't increased, which means that it has been
-/// cloned.
+/// Marks the challenge as used. Returns false if the key has signed this challenge before, or if
+/// the key has been removed. Also returns false if the key has a signature counter that hasn't
+/// increased, which means that the key has been cloned.
 [[nodiscard]] bool useChallenge(Transaction &tx, const QByteArray &id, const QByteArray &challenge,
                                 std::int64_t signatureCount);
 

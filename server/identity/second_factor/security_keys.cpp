@@ -89,7 +89,8 @@ std::optional<QUuid> SecurityKeys::secretIn(const QByteArray &challenge) const
         return std::nullopt;
     const auto expiresAt = qFromBigEndian<std::int64_t>(signedPart.constData() + secretIdSize);
     const std::int64_t left = expiresAt - m_parts.clock.now().seconds();
-    // More time than a challenge's lifetime can only be left if the clock jumped back.
+    // Also reject a challenge with more time left than its whole lifetime, which means that the
+    // clock has jumped back.
     if (left < 0 || left > challengeSeconds + clockTolerance)
         return std::nullopt;
     return QUuid::fromRfc4122(signedPart.first(secretIdSize));

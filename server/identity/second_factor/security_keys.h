@@ -1,6 +1,6 @@
-// Security keys (WebAuthn) for people who have a second factor. They use the key on one of this
-// server's pages, which then shows a code. That code works like a recovery code for a few minutes,
-// so any program that prompts for a code also supports security keys.
+// Security keys (WebAuthn) for people who have a second factor. A person uses their key on one of
+// this server's pages, which then shows a code. That code works like a recovery code for a few
+// minutes, so any program that prompts for a code also supports security keys.
 #pragma once
 
 #include "server/identity/login/password_service.h"
@@ -26,8 +26,8 @@ struct SecurityKeyParts
 class SecurityKeys
 {
 public:
-    /// `page` is the URL where people use their keys, and browsers bind keys to its host. Without
-    /// SB_PUBLIC_URL it has no host, and security keys are unavailable.
+    /// `page` is the URL where people use their keys. Browsers bind each key to that URL's host. If
+    /// SB_PUBLIC_URL isn't set, the URL has no host, and security keys are unavailable.
     SecurityKeys(const SecurityKeyParts &parts, const QString &page);
 
     [[nodiscard]] bool isOn() const { return !m_origin.isEmpty(); }

@@ -14,8 +14,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Returns the workflow without the repository and ref that its claim repeats. With them, it could
-/// be so long that quoting it cuts off the file name.
+/// Returns the workflow claim without the repository and ref that it repeats. With them, the name
+/// could be so long that `core::quoted` would cut off the file name.
 QString shortWorkflowOf(const QJsonObject &run)
 {
     QString workflow = run.value("workflow"_L1).toString();
@@ -32,9 +32,10 @@ QString shortWorkflowOf(const QJsonObject &run)
 
 QJsonObject pipelineRunOf(const api::Trust &trust, const QJsonObject &token)
 {
-    // For each member, GitHub's claim name comes first, followed by those of GitLab, CircleCI,
-    // Bitbucket, Buildkite and HCP Terraform. Buildkite's `pipeline_id` doesn't identify a run, so
-    // its `build_number` is listed before that name.
+    // Maps each member to the claims that can provide it. GitHub's claim comes first, followed by
+    // those of GitLab, CircleCI, Bitbucket, Buildkite and HCP Terraform. The exception is
+    // Buildkite's `build_number`, which must come before `pipeline_id`, because Buildkite also
+    // sends a `pipeline_id` that doesn't identify a run.
     static const std::vector<std::pair<QString, QStringList>> claimsOfMembers{
         {u"subject"_s, {u"sub"_s}},
         {u"repository"_s, {u"repository"_s, u"project_path"_s, u"oidc.circleci.com/vcs-origin"_s}},

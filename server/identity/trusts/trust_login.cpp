@@ -70,8 +70,8 @@ struct TrustLogin::Verdict
         return {.refusal = domain::TrustRefusal{.claim = claim, .reason = reason}};
     }
 
-    /// Issuers are compared exactly, so if a trust has the same issuer spelled differently, mention
-    /// it in the refusal.
+    /// Issuers are compared exactly. If a trust has the token's issuer spelled differently, this
+    /// mentions that trust in the refusal.
     void nameMisspelled(const std::vector<api::Trust> &trusts, const QString &issuer)
     {
         const auto similar = std::ranges::find_if(trusts, [&](const api::Trust &each) {
@@ -163,8 +163,8 @@ Result<OpenedSession> TrustLogin::open(const domain::CallContext &call, const ap
                                        .seconds = trustLoginSeconds};
     const auto expiresAt =
         m_parts.unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<core::Timestamp>> {
-            // This locks the account. Disabling an account takes the same lock before it deletes
-            // the trusts.
+            // This also locks the account. Disabling an account takes the same lock before it
+            // deletes the trusts, so the two can't overlap.
             storage::users::rememberLogin(tx, user.id);
             const auto end = storage::trusts::insertLogin(tx, login);
             if (!end)
@@ -193,8 +193,9 @@ core::Failure TrustLogin::refuse(const domain::CallContext &call,
         metadata.insert(u"claim"_s, why.claim);
     if (!verdict.trust.id.isNull())
         metadata.insert(u"trust"_s, verdict.trust.name);
-    // The subject includes the claim, so after fixing one claim, the next refusal shows up in the
-    // audit trail immediately. Callers can't make up new subjects of this form.
+    // Failed attempts are audited once a minute per subject. The subject includes the claim, so
+    // that once someone fixes one claim, a refusal for the next shows up immediately. Callers can't
+    // make up new subjects of this form.
     m_parts.failedAttempts.record(
         call, u"trust:%1:%2:%3"_s.arg(resource, verdict.trust.name, why.claim),
         {.action = u"auth.trust_login"_s, .resource = resource, .metadata = metadata});

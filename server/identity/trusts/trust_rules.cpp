@@ -40,8 +40,8 @@ Result<void> checkTrustIssuer(const api::Trust &trust)
         return failure(ErrorCode::InvalidValue,
                        u"must match the tokens' “iss” claim and be at most 500 characters"_s,
                        pointer);
-    // If the trust has its own keys, the server never calls the issuer, so it doesn't have to be a
-    // URL.
+    // If the trust has its own keys, the server never calls the issuer, so the issuer doesn't have
+    // to be a URL.
     if (!trust.keys.isEmpty())
         return {};
     const QUrl url(trust.issuer, QUrl::StrictMode);
@@ -111,7 +111,7 @@ Result<void> checkTrustKeys(const QJsonObject &set)
         const QJsonObject key = each.toObject();
         return types.contains(key.value("kty"_L1).toString()) && !key.contains("d"_L1);
     };
-    // PostgreSQL cannot store this character.
+    // PostgreSQL can't store NUL characters.
     const bool hasNul = QJsonDocument(set).toJson().contains("\\u0000");
     if (keys.isEmpty() || hasNul || !std::all_of(keys.begin(), keys.end(), isPublic))
         return failure(ErrorCode::InvalidValue,

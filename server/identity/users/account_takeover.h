@@ -1,5 +1,5 @@
-// Applies domain::checkMayTakeOver, the rule for changes that could give access to someone else's
-// account, to that account's current state.
+// Some changes could give access to someone else's account. This applies the rule for them
+// (domain::checkMayTakeOver) to that account's current state.
 #pragma once
 
 #include "server/platform/common/caller.h"

@@ -27,10 +27,11 @@ public:
           m_making(unitOfWork), m_switch(std::move(endRequests))
     {}
 
-    /// Adds a user without any roles. Only people have a `password`, not service accounts. If it is
-    /// missing, one is generated. The person must change it at their first login, because the
-    /// administrator has seen it. Returns InvalidValue for an invalid email address, name, kind or
-    /// password, and Conflict if the address is in use. Slow, because it hashes the password.
+    /// Adds a user without any roles. `password` is only for people, not service accounts. If a
+    /// person's password is missing, one is generated. Either way, the person must change it at
+    /// their first login, because the administrator has seen it. Returns InvalidValue for an
+    /// invalid email address, name, kind or password, and Conflict if the address is in use. Slow,
+    /// because it hashes the password.
     [[nodiscard]] core::Result<AddedUser>
     add(const domain::CallContext &call, const api::User &user,
         const std::optional<core::SecretBytes> &password) const;
@@ -46,10 +47,11 @@ public:
     /// WrongState while SCIM blocks the user.
     [[nodiscard]] core::Result<api::AccessResponse> setEnabled(const domain::CallContext &call,
                                                                const QUuid &id, bool enabled) const;
-    /// Sets a password that must be changed at the next login, and ends all sessions and tokens.
-    /// Returns NotFound, WrongState for a service account and for a user who logs in with the
-    /// identity provider, or Escalation (domain::checkMayTakeOver). Returns Forbidden for the
-    /// caller's own password, which needs the current one. Slow, because it hashes the password.
+    /// Sets a password that must be changed at the next login, and ends all of the user's sessions
+    /// and tokens. Returns NotFound for an unknown user, WrongState for a service account or a user
+    /// who logs in with the identity provider, and Escalation if domain::checkMayTakeOver fails.
+    /// Returns Forbidden for the caller's own account, because changing your own password requires
+    /// the current one. Slow, because it hashes the password.
     [[nodiscard]] core::Result<void> setPassword(const domain::CallContext &call, const QUuid &id,
                                                  const core::SecretBytes &password) const;
     /// Resets the user's wrong-password counters. Repeated calls have no effect. Returns NotFound

@@ -20,8 +20,9 @@ public:
     /// if the name or address is invalid or neither is given, and Conflict if another user has the
     /// address. Returns WrongState if the provider would undo the change, or if the server's
     /// settings refer to the old address.
+    ///
     /// Whoever has the new address at the identity provider may gain access to the account
-    /// (SB_OIDC_LINK_VERIFIED_EMAIL). Changing it can therefore fail with Escalation
+    /// (SB_OIDC_LINK_VERIFIED_EMAIL). Changing the address can therefore fail with Escalation
     /// (domain::checkMayTakeOver) or, for the caller's own account, with FreshLoginRequired.
     [[nodiscard]] core::Result<void> change(const domain::CallContext &call, const QUuid &id,
                                             const api::UserEdit &edit) const;

@@ -8,8 +8,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// In ORDER BY, a time column needs its table name. The bare name refers to the converted number in
-/// this list, which has no index.
+/// In ORDER BY, qualify a time column with its table name. The bare name would refer to the output
+/// column in this SELECT list, which is converted to a number and has no index.
 const QString selectUser = u"SELECT "_s + columnsOf<api::User>() + uR"(, password_hash
     FROM (SELECT *, needs_new_password AS must_change_password FROM users) AS users )"_s;
 

@@ -12,7 +12,7 @@
 
 namespace sb::storage {
 
-/// User with the hash of their password. The hash is empty for service accounts.
+/// A user and their password hash. The hash is empty for service accounts.
 struct UserWithPassword
 {
     api::User user = {};
@@ -21,7 +21,7 @@ struct UserWithPassword
 
 namespace users {
 
-/// Returns false if the e-mail address is taken. Stores an empty hash as NULL.
+/// Returns false if the email address is taken. Stores an empty hash as NULL.
 [[nodiscard]] bool insert(Transaction &tx, const api::User &user, const QString &passwordHash);
 [[nodiscard]] std::optional<UserWithPassword> findByEmail(Transaction &tx, const QString &email);
 [[nodiscard]] std::optional<UserWithPassword> find(Transaction &tx, const QUuid &id);
@@ -32,8 +32,8 @@ void holdUnchanged(Transaction &tx, const QUuid &id);
 /// Oldest first.
 [[nodiscard]] domain::Page<api::User> list(Transaction &tx, const domain::PageRequest &page);
 void setEnabled(Transaction &tx, const QUuid &id, bool enabled);
-/// Stores the e-mail address and the display name. Throws a unique violation if another user
-/// has the address.
+/// Stores the email address and the display name. Throws a unique violation if another user has the
+/// address.
 void setDetails(Transaction &tx, const api::User &user);
 void setPassword(Transaction &tx, const QUuid &id, const QString &passwordHash, bool mustChange);
 void rememberLogin(Transaction &tx, const QUuid &id);

@@ -46,7 +46,8 @@ public:
     [[nodiscard]] std::optional<KnownUser> findByPassword(const QString &email,
                                                           const core::SecretBytes &password) const;
     [[nodiscard]] bool isEmpty() const;
-    /// Grants `admin` to the user if no user has this role. Returns whether it did, or NotFound.
+    /// Grants `admin` to the user if nobody has that role yet, and returns whether it was granted.
+    /// Returns NotFound for an unknown user.
     [[nodiscard]] core::Result<bool> grantFirstAdmin(const domain::CallContext &call,
                                                      const QUuid &userId) const;
 
