@@ -148,7 +148,7 @@ JobOutcome withDatabaseUserChecked(Transaction &tx, const api::Job &job, const J
 std::vector<AuditEvent> endRemoval(Transaction &tx, const api::Job &job, const JobOutcome &outcome)
 {
     const QUuid id = userToRemoveIn(job);
-    // A requeued job has lost its claim time, so fall back to its creation time.
+    // Requeuing a job clears `claimedAt`, so fall back to the job's creation time.
     const auto user = storage::database_users::lockForRemoval(
         tx, id, job.claimId, job.claimedAt.value_or(job.createdAt));
     if (!user)

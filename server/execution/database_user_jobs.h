@@ -16,8 +16,8 @@ void addDatabaseUserToPayload(storage::Transaction &tx, api::Job &job);
 /// Returns whether this claim has already recorded this lease.
 [[nodiscard]] bool isLeaseRecorded(storage::Transaction &tx, const api::Job &job,
                                    const QUuid &claimId, const QString &leaseId);
-/// Records the user that a read has created, or the lease that a removal has found. The job's claim
-/// must be live. See JobQueue::recordDatabaseUser for the errors.
+/// Records the database user that a read job has created, or the lease that a removal job has
+/// found. The job's claim must be live. See JobQueue::recordDatabaseUser for the errors.
 [[nodiscard]] core::Result<MaybeAudited<bool>>
 recordLease(storage::Transaction &tx, const api::Job &job, const ReportedLease &lease);
 

@@ -18,8 +18,8 @@ public:
     /// An agent that polls again within this interval is delayed by at least this long.
     static constexpr std::chrono::milliseconds soon{1'000};
     /// Minimum time between two responses, across all agents. The per-agent delay isn't enough,
-    /// because once the queue of responses is long, no agent appears to poll again soon. The
-    /// spacing also keeps the agents from coming back all at once.
+    /// because when many responses are queued, every agent waits so long that none appears to poll
+    /// again within `soon`. The spacing also keeps the agents from coming back all at once.
     static constexpr std::chrono::milliseconds spacing{5};
     static constexpr std::chrono::milliseconds maxPause{5'000};
 

@@ -33,8 +33,8 @@ using storage::Transaction;
 
 namespace {
 
-/// How often one call tries to claim a job. A try fails if another agent claims a patch of the same
-/// secret at the same time.
+/// How many times one call tries to claim a job. A try fails if another agent claims a patch of the
+/// same secret at the same time.
 constexpr int claimTries = 3;
 constexpr int recoveryBatch = 100;
 
@@ -75,7 +75,7 @@ bool isOfVault(const api::JobPayload &payload)
 }
 
 /// Infers `exists` from the version for 0.2.0 agents, which don't report it. In Vault, deleted
-/// secrets have versions too, so a version there leaves `exists` unset.
+/// secrets have versions too, so `exists` stays unset if Vault returned a version.
 storage::WriteRecord withExistence(const api::Job &job, storage::WriteRecord record)
 {
     if (!record.exists && (record.version.isEmpty() || !isOfVault(payloadOf(job))))
@@ -136,8 +136,8 @@ std::optional<api::KeyChanges> keyResultsOf(const api::Job &job, const api::JobP
         payload.toRestore)
         return std::nullopt;
     const QStringList keys = payload.keys.value_or(QStringList());
-    // The secret is treated as a single value here, even if a read before or after the patch finds
-    // other keys.
+    // Record a single key if the request covers the whole secret, or patches a text or binary
+    // secret. That applies even if the agent saw other keys before or after writing.
     if (api::isOfWholeSecret(payload.providerType, payload.providerConfig, keys) ||
         (isPatch && (before->form == "text"_L1 || before->form == "binary"_L1))) {
         const QStringList only{api::keyOfPlainSecret.toString()};
@@ -158,9 +158,9 @@ void keepUnchangedKeys(Transaction &tx, const api::Job &job, const api::JobPaylo
         storage::known_values::addUnchangedKeys(tx, job.requestId.value(), *outcome.unchangedKeys);
 }
 
-/// Sets `keep_newer` on an undo if a newer write has happened or been detected since it was
-/// submitted. An undo may overwrite the newer values that it warned about from the start, but its
-/// approvers may not have seen later ones.
+/// Sets `keep_newer` on an undo job if the secret was written, or a new version was detected, after
+/// the undo was submitted. An undo may overwrite the newer values that it warned about from the
+/// start, but its approvers may not have seen later ones.
 void protectLaterChanges(Transaction &tx, api::Job &job)
 {
     if (job.requestId && job.payload.contains("undo"_L1) &&
@@ -168,8 +168,8 @@ void protectLaterChanges(Transaction &tx, api::Job &job)
         job.payload.insert("keep_newer"_L1, true);
 }
 
-/// Returns the audit action for a lost claim. Nobody is waiting for an automatic job, so those use
-/// a separate action that no alert counts.
+/// Returns the audit action for a lost claim. Nobody is waiting for an automatic job, so such jobs
+/// use a separate action that doesn't trigger alerts.
 QString lostClaimAction(const api::Job &job, const QString &action)
 {
     return job.isAutomatic ? u"discovery.lapse"_s : action;
@@ -218,9 +218,9 @@ AuditEvent transitionEventOf(const api::Job &job, RequestStatus to,
 
 } // namespace
 
-/// Records the stores that a claim reports, since the claim may arrive before the first heartbeat.
-/// Requests that were waiting for a store are assigned to it right away, so that no later change
-/// can overtake them.
+/// Records the stores that the agent reports with its claim, since the claim may arrive before the
+/// first heartbeat. Requests that were waiting for a store get one assigned right away, so that no
+/// later change can overtake them.
 Result<void> JobQueue::prepareClaim(const domain::CallContext &call,
                                     const ClaimFilter &filter) const
 {
@@ -329,8 +329,8 @@ Result<Lease> JobQueue::renew(const domain::CallContext &call, const QUuid &jobI
 Result<void> JobQueue::recordWrite(const domain::CallContext &call, const QUuid &jobId,
                                    const QUuid &claimId, const storage::WriteRecord &record) const
 {
-    // A refusal is returned as a value, so that the transaction commits along with what it revealed
-    // about the secret.
+    // A refusal is returned as a value instead of an error, so that the transaction still commits
+    // what the agent found out about the secret.
     const auto refusal = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<QString>> {
         const auto job = storage::jobs::find(tx, jobId);
         if (!job)
@@ -559,12 +559,12 @@ Result<std::vector<AuditEvent>> JobQueue::giveBack(Transaction &tx, const api::J
     return ended;
 }
 
-/// Fails a claimed job with the reason of the verdict.
+/// Fails a claimed job, using the verdict's failure reason.
 Result<std::vector<AuditEvent>> JobQueue::giveUp(Transaction &tx, const api::Job &job,
                                                  const domain::LapseVerdict &verdict) const
 {
-    // Clear the claimer first. Otherwise a late `complete` would count as a repeat of an accepted
-    // one.
+    // Clear the claimer first. Otherwise, a late `complete` call would be mistaken for a retry of a
+    // call that was already accepted.
     storage::jobs::requeue(tx, job.id, verdict.attempts, verdict.idleClaims,
                            storage::jobs::Claim::Forget);
     auto ended = end(tx, job, {.error = *verdict.failureReason});

@@ -70,8 +70,8 @@ struct JobOutcome
     /// The state of the secret before a patch was written, and at the end of the job.
     std::optional<domain::SecretState> secretBefore = {};
     std::optional<domain::SecretState> secret = {};
-    /// The keys that a patch set to the value they already had. Only the known values report may
-    /// use this.
+    /// The keys that a patch set to the value they already had. Only the known-values report may
+    /// use this list.
     std::optional<QStringList> unchangedKeys = {};
     /// The base64 receipt for a patch with a signed order. Only the requester can verify it.
     QString receipt = {};
@@ -120,10 +120,10 @@ public:
                                                  const QUuid &jobId, const QUuid &claimId,
                                                  const storage::WriteRecord &record) const;
 
-    /// Records the database user that a read has created, or the lease that a revoke has found.
-    /// Once a user is recorded, the server is responsible for removing it, so repeating the call
-    /// succeeds even after the claim has ended. Returns NotFound, ClaimLost, InvalidValue if the
-    /// user would outlive its access, and WrongState if the job can't have this user.
+    /// Records the database user that a read job has created, or the lease that a revoke job has
+    /// found. Once a user is recorded, the server is responsible for removing it, so repeating the
+    /// call succeeds even after the claim has ended. Returns NotFound, ClaimLost, InvalidValue if
+    /// the user would outlive its access, and WrongState if the job can't have this user.
     [[nodiscard]] core::Result<void> recordDatabaseUser(const domain::CallContext &call,
                                                         const QUuid &jobId, const QUuid &claimId,
                                                         const ReportedLease &lease) const;

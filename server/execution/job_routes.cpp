@@ -1,4 +1,4 @@
-// Jobs for users. claim_routes.cpp has the calls of agents.
+// Job routes for users. The routes that agents call are in claim_routes.cpp.
 #include "server/execution/job_admin.h"
 #include "server/execution/routes.h"
 #include "server/platform/rest/query_values.h"

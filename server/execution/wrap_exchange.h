@@ -59,10 +59,10 @@ public:
         : m_unitOfWork(unitOfWork), m_kms(kms), m_fingerprintKey(fingerprintKey)
     {}
 
-    /// Returns one value of a patch to the agent that holds its job under an active claim. The
+    /// Returns one value of a patch to the agent that holds an active claim on the patch's job. The
     /// value is decrypted and sealed before it is marked as fetched, in one transaction. Returns
-    /// NotFound when the agent never held the job. Returns ClaimLost, WrongState, WrapConsumed or
-    /// WrapExpired.
+    /// NotFound if the agent never held the job. Other errors are ClaimLost, WrongState,
+    /// WrapConsumed and WrapExpired.
     [[nodiscard]] core::Result<FetchedWrap> fetch(const domain::CallContext &call,
                                                   const QUuid &wrapId,
                                                   const std::optional<QUuid> &claimId) const;

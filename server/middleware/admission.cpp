@@ -103,15 +103,15 @@ http::Sender Admission::senderOf(const http::Request &request) const
                                 services::addressBlock(clientAddress(request, m_rules.proxies)),
                             .claimed = credential.isEmpty() ? 0 : qHash(credential)};
     };
-    // These calls get no sender, because a probe must not have to wait behind an export from the
-    // same address.
+    // Return no sender for these routes, because a health probe must not have to wait behind an
+    // export from the same address.
     if (request.route->workerPool == http::WorkerPool::Stream)
         return {};
     // Identify agents by secret rather than by address, since many can share an address. A call
     // without a valid secret never reaches a handler.
     if (request.route->auth == http::AuthClass::Agent)
         return {.claimed = qHash(request.header("x-agent-secret").value_or(QByteArray()))};
-    // The body of a login is its credential.
+    // For a login, the request body is the credential.
     if (request.route->auth == http::AuthClass::Public)
         return ofAddress(request.body);
     const auto bearer = http::bearerTokenOf(request);

@@ -41,8 +41,8 @@ public:
     /// Sets the caller's address and identity in `request.call`. Returns an error if the caller may
     /// not use the route. Does not need the body.
     [[nodiscard]] core::Result<void> admit(http::Request &request) const;
-    /// Like `admit`, but without requiring a fresh login. For calls that won't end up changing
-    /// anything.
+    /// Like `admit`, but without requiring a fresh login. Use it for calls whose changes won't be
+    /// saved.
     [[nodiscard]] core::Result<void> authenticate(http::Request &request) const;
     /// Checks whether the caller that is already set in `request.call` may use the route.
     [[nodiscard]] static core::Result<void> checkActor(const http::Request &request);

@@ -21,9 +21,8 @@ struct TrustedProxies
     ProxyHeader header = ProxyHeader::XForwardedFor;
 };
 
-/// Returns the peer's address unless the peer is a trusted proxy. Otherwise returns the last
-/// address in the proxies' header that is not a trusted proxy. An unreadable address ends the
-/// search.
+/// Returns the peer's address or, if the peer is a trusted proxy, the last address in the proxies'
+/// header that is not a trusted proxy. An unreadable address ends the search.
 [[nodiscard]] QString clientAddress(const http::Request &request, const TrustedProxies &trusted);
 
 } // namespace sb::middleware

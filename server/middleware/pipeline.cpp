@@ -49,7 +49,7 @@ Response responseOf(const services::CallResponse &stored, const http::Request &r
     return response;
 }
 
-/// RFC 9110, section 15.3.2: a 201 names the location of the new resource.
+/// Adds the new resource's Location header to a 201 response (RFC 9110, section 15.3.2).
 void addLocation(Response &response, const http::Request &request)
 {
     if (response.status == 201 && !response.resourceId.isEmpty() &&

@@ -38,8 +38,8 @@ public:
     /// Like `handleInner`, but for a call whose changes will be saved, so it may also require a
     /// fresh login.
     [[nodiscard]] core::Result<http::Response> performInner(http::Request &request) const;
-    /// Returns the error response that `handleInner` would give if the outer call's caller may not
-    /// use the route. Returns nullopt if they may.
+    /// If the caller of the outer call may not use the route, returns the error response that
+    /// `handleInner` would give. Otherwise, returns nullopt.
     [[nodiscard]] static std::optional<http::Response> refuseInner(const http::Request &request);
     /// Performs the checks that don't need the body. Returns the caller's name as it appears in the
     /// audit trail.

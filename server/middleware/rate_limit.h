@@ -18,9 +18,9 @@ public:
     RateLimit(const services::UnitOfWork &unitOfWork, int perMinute);
 
     /// Counts a call once, no matter how often it reruns while waiting. Returns nullopt if the call
-    /// may continue, and otherwise RateLimited with Retry-After, or a 204 on routes that hide the
-    /// limit from agents. Adds a user's remaining quota to `request.responseHeaders` (RateLimit and
-    /// RateLimit-Policy from draft-ietf-httpapi-ratelimit-headers). Callable from any thread.
+    /// may continue. Otherwise, returns RateLimited with Retry-After, or a 204 on routes that hide
+    /// the limit from agents. Adds a user's remaining quota to `request.responseHeaders` (RateLimit
+    /// and RateLimit-Policy from draft-ietf-httpapi-ratelimit-headers). Callable from any thread.
     [[nodiscard]] core::Result<std::optional<http::Response>> count(http::Request &request);
 
 private:

@@ -127,7 +127,8 @@ QByteArray encodedWords(const QByteArray &utf8, qsizetype begun)
 /// Returns a complete header field. `name` ends with a colon and a space.
 QByteArray headerField(const QByteArray &name, const QString &text)
 {
-    /// A plain word cannot be folded, and RFC 5322 limits a line to 998 characters.
+    /// Longer text is encoded, because a single unencoded word can't be folded and RFC 5322 limits
+    /// a line to 998 characters.
     constexpr qsizetype maxPlainLength = 900;
     const QString clean = text.simplified();
     const bool isPlain = clean.size() <= maxPlainLength && !clean.contains("=?"_L1) &&
@@ -137,8 +138,9 @@ QByteArray headerField(const QByteArray &name, const QString &text)
                            : encodedWords(clean.toUtf8(), name.size()));
 }
 
-/// Returns whether the enhanced status code (RFC 3463) means that the mailbox does not exist.
-/// Servers also reject clients, logins and senders in their reply to RCPT TO.
+/// Returns whether the enhanced status code (RFC 3463) means that the mailbox does not exist. A
+/// failed RCPT TO alone doesn't prove that, because servers also reject clients, logins and senders
+/// at that step.
 bool isAboutRecipient(const QByteArray &refusal)
 {
     static const QByteArrayList codes{"5.1.1", "5.1.2", "5.1.3", "5.1.6", "5.1.10", "5.2.1"};
@@ -178,8 +180,8 @@ void setTimeouts(CURL *curl, std::chrono::milliseconds connectTimeout,
     // Override libcurl's default of two minutes per reply.
     const auto maxReply = std::chrono::ceil<std::chrono::seconds>(timeout);
     curl_easy_setopt(curl, CURLOPT_SERVER_RESPONSE_TIMEOUT, static_cast<long>(maxReply.count()));
-    // A reusable connection would be closed during cleanup, where no timeout limits the wait for
-    // the server's reply to QUIT.
+    // Don't keep the connection for reuse. It would then be closed during cleanup, where no timeout
+    // limits the wait for the server's reply to QUIT.
     curl_easy_setopt(curl, CURLOPT_FORBID_REUSE, 1L);
 }
 

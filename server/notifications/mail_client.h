@@ -46,8 +46,8 @@ struct Mail
     QString text = {};
     /// The same content as `text`, as an HTML document.
     QString html = {};
-    /// Without angle brackets. All attempts use the same ID, so that mail programs can drop
-    /// duplicates.
+    /// The Message-ID, without angle brackets. All attempts use the same ID, so that mail clients
+    /// can drop duplicates.
     QString messageId = {};
 };
 

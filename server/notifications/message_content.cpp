@@ -188,8 +188,8 @@ private:
                     .next = u"You can give emergency approval without waiting for votes."_s};
         if (m_notification.event == NotificationEvent::Waiting && !isOne())
             return {.headline = u"%1 requests are waiting for your decision"_s.arg(count())};
-        // An address that the workflow lists explicitly is a team's. Any other address is one that
-        // the server resolved for an individual approver.
+        // If the workflow lists the address explicitly, it belongs to a team. Otherwise, the server
+        // resolved it for an individual approver.
         const bool isPersonal =
             m_isMail && !m_first.snapshot.notificationChannels.contains(m_notification.channel);
         const QString approval = isPersonal ? u"your approval"_s : u"approval"_s;

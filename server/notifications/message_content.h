@@ -28,7 +28,7 @@ struct MessageContent
     std::vector<MessageWarning> warnings = {};
 };
 
-/// Only emails name keys and approvers, because a chat has a wider audience.
+/// Only emails list key names and approvers, because a chat has a wider audience.
 enum class Medium { Mail, Chat };
 
 /// The notification must have a request.

@@ -41,8 +41,8 @@ struct Notification
     core::Timestamp at = {};
     std::chrono::seconds age{0};
 
-    /// Has several IDs for a burst of requests from one requester, and for a list of the requests
-    /// that are waiting for a person.
+    /// Contains several IDs if the message covers a burst of requests from one requester, or lists
+    /// the requests that are waiting for a person.
     QList<QUuid> requestIds = {};
     /// The requests in `requestIds` that still have something to report.
     std::vector<NotifiedRequest> requests = {};
@@ -81,7 +81,7 @@ QStringList keysAskedOf(const Notification &notification, const NotifiedRequest 
 bool isOutdated(const Notification &notification, const NotifiedRequest &request);
 
 /// Returns the delay before the next attempt after `attempts` failed ones. It doubles from 5 s up
-/// to one hour. `draw` (0 to 1) adds up to 20% of jitter.
+/// to one hour. `draw` (0 to 1) varies it by up to 20% in either direction.
 /// `asked` is the receiver's Retry-After. It replaces the delay for the first attempts, and acts as
 /// a minimum after that.
 /// Returns nullopt, which means giving up, if the message would have reached `maxAge` by then.

@@ -16,12 +16,12 @@ Q_LOGGING_CATEGORY(notificationsLog, "sb.notifications")
 /// from blocking the others.
 constexpr int maxAtOnce = 32;
 constexpr int maxPerReceiver = 4;
-/// The pause that ends a burst, in sweep intervals. That's usually 6 s, which is enough for a
+/// The pause that ends a burst, in sweep intervals. It usually comes to 6 s, which is enough for a
 /// script to send its next request.
 constexpr int intervalsOfBurstPause = 3;
 
-/// Start of each log line about an attempt. The channel is redacted, because a reader of the log
-/// could post to the full URL.
+/// Returns the prefix for log lines about an attempt. The channel is redacted, because anyone
+/// reading the log could post to the full URL.
 QByteArray attemptText(const domain::Notification &notification)
 {
     return QStringLiteral("notification %1 to %2, attempt %3")

@@ -1,5 +1,5 @@
-// Delivers the notifications of workflows. It needs its own SweeperRunner, because receivers can be
-// slow.
+// Delivers the notifications that workflows trigger. It needs its own SweeperRunner, because
+// receivers can be slow.
 #pragma once
 
 #include "server/notifications/delivery_attempts.h"
@@ -26,12 +26,12 @@ public:
     [[nodiscard]] std::chrono::milliseconds interval() const override { return m_interval; }
 
     /// All servers deliver at the same time, and a claim assigns each message to one of them. A
-    /// server that had to wait for the sweeper lock could record its outcomes too late.
+    /// server that had to wait for the sweeper lock might record its outcomes too late.
     [[nodiscard]] bool isShared() const override { return true; }
 
     [[nodiscard]] Swept sweep() override;
-    /// Waits for the running attempts and records their outcomes. Messages whose attempt `stop`
-    /// aborted are released to other servers.
+    /// Waits for the running attempts and records their outcomes. If `stop` aborted an attempt, its
+    /// message is released to other servers.
     void finish() override;
 
 private:

@@ -23,7 +23,7 @@ constexpr storage::DeliveryLease lease{.call = std::chrono::minutes(1),
                                        .mail = std::chrono::minutes(6)};
 
 /// Caches the requests of the previous message. A new request produces one message per approver,
-/// and those messages come up together.
+/// and those messages are usually processed back to back.
 struct LastOpened
 {
     QList<QUuid> ids = {};
@@ -65,8 +65,8 @@ void addRequests(Transaction &tx, domain::Notification &message, LastOpened &las
     }
     const QList<QUuid> ids = message.requestIds.mid(0, domain::maxRequestsPerMessage);
     message.moreCount = message.requestIds.size() - ids.size();
-    // The other messages need no warnings. They report a comment or the end of a request, or go to
-    // a colleague who was asked for a value.
+    // Messages for other events need no warnings. They report a comment or the end of a request, or
+    // go to a colleague who was asked for a value.
     const bool warns = domain::asksForDecision(message.event) ||
                        message.event == domain::NotificationEvent::Approved ||
                        message.event == domain::NotificationEvent::Emergency;

@@ -1,5 +1,5 @@
 // Queue of messages to deliver, shared by all servers. A claim assigns each message to one server.
-// If that server dies, another one claims the message after the expiry.
+// If that server dies, another server picks up the message once the claim expires.
 #pragma once
 
 #include "server/notifications/notification_outbox_repository.h"
@@ -27,8 +27,8 @@ public:
     int remindApprovers(const domain::CallContext &system, int limit) const;
     /// Queues the lists of due secrets, and returns the number of environments that got one.
     int notifyAboutDueSecrets(const domain::CallContext &system) const;
-    /// Queues messages about the outside changes that one job detected. Returns false if no such
-    /// job is left.
+    /// Takes one job that detected outside changes, and queues the messages about them. Returns
+    /// false if no such job is left.
     bool notifyAboutOutsideChanges(const domain::CallContext &system) const;
     /// Claims due messages within the limits in `room`. A claim lasts 6 min for emails and 1 min
     /// for other messages, so deliver them within that time.
@@ -36,12 +36,12 @@ public:
                                                 const storage::DeliveryRoom &room) const;
     void markDelivered(const domain::CallContext &system, const QUuid &claimId,
                        const domain::Notification &notification) const;
-    /// Records a failed attempt and schedules a retry, not before `retryAfterSeconds` of the error.
-    /// There is no retry after InvalidValue or for a message that is too old. NotFound disables the
-    /// whole channel.
+    /// Records a failed attempt and schedules a retry, no sooner than the error's
+    /// `retryAfterSeconds`. There is no retry after InvalidValue or for a message that is too old.
+    /// NotFound disables the whole channel.
     ///
     /// The error text is stored for operators. It must contain no secrets, and at most the host of
-    /// a URL. Returns the pause before the retry, or nullopt without a retry.
+    /// a URL. Returns the delay before the retry, or nullopt if there won't be one.
     std::optional<std::chrono::seconds> markFailed(const domain::CallContext &system,
                                                    const QUuid &claimId,
                                                    const domain::Notification &notification,

@@ -47,7 +47,7 @@ std::vector<domain::Notification> deliveries::claimDue(Transaction &tx, const QU
 {
     // Finds each receiver with waiting messages in a single index step, and reads no more rows per
     // receiver than may be delivered. `turn_at` makes requesters take turns (sb_take_turn). A
-    // message queued by a later version waits for a server that knows its event.
+    // message queued by a newer server version is left for a server that knows its event.
     //
     // The first message of a burst waits until its requester pauses, but for at most a minute. The
     // statement that claims it also merges the other messages into it, so a crash can't lose or

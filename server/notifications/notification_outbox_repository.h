@@ -1,6 +1,6 @@
-// Table notification_outbox. A trigger on access_requests inserts the rows in the transaction of
-// the change. These functions support their delivery. A server whose claim has lapsed can change
-// nothing.
+// Queries for delivering the messages in table notification_outbox. A trigger on access_requests
+// inserts the rows, in the same transaction that changes the request. A server whose claim has
+// lapsed can't change the row.
 #pragma once
 
 #include "server/notifications/notification.h"
@@ -38,9 +38,9 @@ struct DeliveryLease
 
 namespace deliveries {
 
-/// Claims due messages within `room` for the duration of `lease`, and counts the attempt. Other
-/// servers skip them. Messages with the fewest attempts come first, then the longest overdue.
-/// Claims one message per channel. Only `requestIds` is filled in, not `requests`.
+/// Claims due messages within the limits in `room` for the duration of `lease`, and counts the
+/// attempt. Other servers skip them. Messages with the fewest attempts come first, then the longest
+/// overdue. Claims one message per channel. Only `requestIds` is filled in, not `requests`.
 [[nodiscard]] std::vector<domain::Notification> claimDue(Transaction &tx, const QUuid &claimId,
                                                          const DeliveryRoom &room,
                                                          const DeliveryLease &lease);

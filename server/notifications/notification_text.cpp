@@ -63,7 +63,8 @@ QString queryOfBatch(const Notification &notification)
 {
     const domain::NotifiedRequest &first = notification.requests.at(0);
     const auto isAlike = [&](api::AccessRequest request) {
-        // Assume that the reader may decide. The page checks that itself.
+        // Assume that the recipient may decide the request. The page checks their actual
+        // permissions.
         request.mayDecide = true;
         return api::whyNotTogether(first, request).isEmpty();
     };
@@ -85,12 +86,12 @@ Line linkOf(const Notification &notification, const OwnAddresses &own)
     if (isForSupplier(notification))
         return {u"Open Secret Broker"_s,
                 notification.event == NotificationEvent::ValueAsked ? start : QString()};
-    // A requester's start page shows the list of secrets, or the requests awaiting their vote, so a
-    // link to their own requests has to select that view.
+    // By default, a requester's start page shows the list of secrets or the requests awaiting their
+    // vote. A link to their own requests therefore has to select the view explicitly.
     const bool areOwn = !domain::asksForDecision(notification.event) &&
                         notification.goesTo(notification.requests.at(0).requesterEmail);
-    // Every member's page shows the whole set, so link to a member from this message. The reader
-    // may not be allowed to see the set's first member.
+    // The page of any request in a set shows the whole set, so link to a request from this message.
+    // The reader may not be allowed to see the set's first request.
     if (isAboutOneSet(notification))
         return {u"Open set"_s, api::requestUrl(own.pages, notification.requests.at(0).id)};
     if (notification.requests.size() > 1) {

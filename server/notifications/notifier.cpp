@@ -59,7 +59,8 @@ QString slacksReasonIn(const QByteArray &body)
 Result<void> deliveryResultOf(const Result<outbound::HttpsResponse> &response)
 {
     if (!response) {
-        // Retry even when the address was refused: an administrator can still allow its network.
+        // Retry even if the network rules blocked the address, because an administrator can still
+        // allow its network.
         return failure(ErrorCode::Unavailable, response.error().message);
     }
     if (response->status >= 200 && response->status < 300)

@@ -19,8 +19,8 @@ int reminders::queueDue(Transaction &tx, int limit)
     // email the same person.
     static const QString takeTurn =
         u"SELECT pg_try_advisory_xact_lock"_s + remindersLock + u" AS has_turn"_s;
-    // A message's list is filled in at delivery, so a message that is still queued covers every
-    // request and the person doesn't need a second one.
+    // A reminder's list of requests is filled in at delivery. A reminder that is still queued
+    // therefore covers every request, and the person doesn't need a second one.
     static const QString queue = uR"(
         WITH due AS (
             SELECT r.id, r.status = 'pending' AS is_pending,

@@ -11,10 +11,10 @@ namespace sb::storage {
 
 namespace reminders {
 
-/// Takes up to `limit` due rows, and queues one message for each person that one of those requests
-/// is waiting for. A request doesn't trigger a reminder for anyone who already had it listed in an
-/// earlier one. A pending request becomes due again in a minute, to catch people who can decide it
-/// by then. Returns the number of rows.
+/// Takes up to `limit` due rows, and queues one message for each person that any of those requests
+/// is waiting for. A request triggers no reminder for people who already saw it in an earlier
+/// reminder. A pending request becomes due again in a minute, to catch people who can decide it by
+/// then. Returns the number of rows.
 [[nodiscard]] int queueDue(Transaction &tx, int limit);
 /// Returns the requests that are currently waiting for the person, soonest to expire first, and
 /// records that the person was reminded of them.

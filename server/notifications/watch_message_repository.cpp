@@ -14,8 +14,8 @@ int watch_messages::queueDueLists(Transaction &tx)
 {
     // Urgency is 3 for an overdue secret or a gap, 2 if due within 7 days, and 1 if due within 30.
     // Gaps have no date. New items sort first, so that they survive truncation. Old and new items
-    // are compared by grouping, because PostgreSQL can't estimate these rows and might join every
-    // row with every other.
+    // are compared with GROUP BY instead of a join, because PostgreSQL can't estimate their row
+    // counts and might pair every row with every other.
     static const QString queue = uR"(
         WITH watched AS (
             SELECT w.environment_id, w.notification_channels, w.told, w.told_at

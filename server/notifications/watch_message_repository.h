@@ -8,12 +8,12 @@ namespace sb::storage {
 
 namespace watch_messages {
 
-/// Queues a list of due secrets and of gaps for each environment in which one of them is new or has
-/// become more urgent, at most once a day. Repeats it weekly while a secret is overdue or a gap
-/// remains. Returns the number of these environments.
+/// Queues a list of due secrets and monitoring gaps for each environment in which such an item is
+/// new or has become more urgent, at most once a day. Repeats the list weekly while a secret is
+/// overdue or a gap remains. Returns the number of environments that got a list.
 [[nodiscard]] int queueDueLists(Transaction &tx);
-/// Queues one message per environment for the outside changes that one job detected. There can be
-/// many thousands of changes. Returns false if no such job is left.
+/// Takes one job that detected outside changes, and queues one message about them per environment.
+/// There can be many thousands of changes. Returns false if no such job is left.
 [[nodiscard]] bool queueOutsideChanges(Transaction &tx);
 
 } // namespace watch_messages

@@ -23,7 +23,8 @@ struct AccessRequest : api::AccessRequest
     /// For a delete: the version of the secret that now exists under the same name. Empty if
     /// unknown.
     QString liveVersion = {};
-    /// The caller needs the secret's key names to decide, and an agent may be able to list them.
+    /// True if the caller needs the secret's key names to decide the request, and an agent may be
+    /// able to list them.
     bool mayAskForKeys = false;
 
     bool operator==(const AccessRequest &) const = default;

@@ -64,7 +64,8 @@ const QString columnsWithStore = allColumns + u", sb_store_names(r.store_id) AS 
 const QString selectRequest = u"SELECT "_s + columnsWithStore + fromRequests;
 
 /// SQL condition: the ID of request `r` is in the array parameter %1. The subquery hides the
-/// array's length from PostgreSQL, which would otherwise replan the statement for each short list.
+/// array's length from PostgreSQL, which would otherwise replan the statement whenever the array is
+/// short.
 const QString isAmongIds = u"r.id = ANY ((SELECT %1::uuid[])::uuid[])"_s;
 
 /// SQL condition: request `r` can be locked on its own, because it isn't in a set of changes. Those
@@ -158,7 +159,7 @@ const QString votesColumn = uR"(
         WHERE a.request_id = r.id
         ORDER BY a.created_at, a.id)) AS votes)"_s;
 
-/// The groups of each vote in `votesColumn`.
+/// SQL column: the approver groups of each vote in `votesColumn`.
 const QString voteGroupsColumn =
     u"CASE WHEN r.further_groups <> '[]' THEN sb_vote_groups(r) END AS vote_groups"_s;
 
@@ -190,7 +191,7 @@ const QString projectNameOfRequest =
     u"(SELECT p.name FROM projects p WHERE p.id = r.project_id) AS project_name"_s;
 
 /// Returns a SELECT without its WHERE clause. A single subquery supplies everything that isn't in
-/// `r`, because each additional join would pass along every column of `r`.
+/// `r`, because PostgreSQL would have to carry every column of `r` through each additional join.
 QString openStatement(RequestExtras extras, const QStringList &columns)
 {
     return u"SELECT "_s + (QStringList{allColumns} + columns).join(u", "_s) +
@@ -236,9 +237,9 @@ OpenedRequest openedFrom(Transaction &tx, const Row &row, RequestExtras extras)
     return opened;
 }
 
-/// Calls `visit` with the columns of a new row. The database sets the timestamps that every request
-/// has, and takes the pipeline run from the caller's login. Columns that are only known when a
-/// request ends are NULL until then.
+/// Calls `visit` for each column that the INSERT takes from the object. The database sets the
+/// timestamps that every request has, and takes the pipeline run from the caller's login. Columns
+/// that are only known when a request ends are NULL until then.
 template <api::HasFields Object, typename Visit> void forEachInserted(Visit visit)
 {
     forEachColumn<Object>([&]<typename Field>(const Field &field) {
@@ -436,8 +437,9 @@ QHash<QUuid, domain::AccessRequest> requests::findWithVotes(Transaction &tx, con
 
 bool requests::lock(Transaction &tx, const QUuid &id)
 {
-    // An agent that posts a value holds the lock of the job and inserts a row that refers to the
-    // request. A stronger lock here would block it, while this transaction waits for the job.
+    // Use NO KEY UPDATE to avoid a deadlock. An agent that posts a value holds the job's lock and
+    // inserts a row that references the request. A stronger lock would block that insert while this
+    // transaction waits for the job.
     static const QString pattern =
         u"SELECT FROM access_requests r WHERE r.id = ? AND %1 FOR NO KEY UPDATE"_s;
     static const QString lockSingle = pattern.arg(isLockedAlone);
@@ -464,8 +466,8 @@ std::vector<QUuid> requests::lockOpenOf(Transaction &tx, const QUuid &requesterI
         WHERE r.requester_id = ? AND r.status IN ('pending', 'approved')
         ORDER BY r.id
         FOR NO KEY UPDATE)"_s;
-    // A separate statement: the first may have waited, and would miss values posted during the
-    // wait.
+    // Lock the reads in a separate statement. The first statement may have waited for locks, and
+    // would miss values that were posted in the meantime.
     static const QString lockRead = uR"(
         SELECT r.id FROM access_requests r
         WHERE r.requester_id = ? AND r.status = 'executed' AND r.type = 'read'
@@ -521,7 +523,8 @@ domain::Page<api::AccessRequest> requests::list(Transaction &tx, const RequestVi
                                                 const RequestFilter &filter,
                                                 const domain::PageRequest &page, bool withRollouts)
 {
-    // Rows that the `may_decide` filter found skip the second check of that condition.
+    // If the rows were found by the `may_decide` filter, that condition isn't evaluated a second
+    // time.
     static const QString listRequests =
         u"SELECT "_s + requestColumns + u", "_s + approveCount + u", "_s + quorumColumn + u", "_s +
         valuesExpireAt + u" AS values_expire_at, (?::boolean OR "_s + mayDecideCondition +

@@ -43,8 +43,8 @@ inline const QString maySeeCondition = QStringLiteral(uR"(
         SELECT FROM jsonb_array_elements(?::jsonb) AS held (scope)
         WHERE sb_scope_covers(held.scope, r))))");
 
-/// Like `maySeeCondition`, but also true for a request that the viewer sees through its emergency
-/// role. Further parameters: `canUseEmergency`, then `userId` twice.
+/// Like `maySeeCondition`, but also true if the viewer can see the request because they have its
+/// emergency role. Additional parameters: `canUseEmergency`, then `userId` twice.
 inline const QString maySeeWithEmergencyCondition = u'(' + maySeeCondition + QStringLiteral(uR"(
     OR CASE WHEN ?::boolean AND r.emergency_role_id IS NOT NULL AND (r.status = 'pending' OR EXISTS (
                 SELECT FROM emergencies e WHERE e.request_id = r.id AND e.user_id = ?::uuid))
@@ -70,7 +70,8 @@ struct RequestFilter
     bool withReviews = false;
     /// Only emergencies whose review is open.
     bool toReview = false;
-    /// Also matches requests whose secret is provisional and could turn out to be this one.
+    /// Only requests for this secret, including those whose secret is provisional and could turn
+    /// out to be this one.
     std::optional<QUuid> secretId = {};
     /// Only the current members of this set.
     std::optional<QUuid> setId = {};
@@ -87,9 +88,11 @@ struct RequestFilter
     /// name, or the requester's name or email address. A search scans a limited number of requests
     /// per page, so a short page may not be the last one.
     QStringList words = {};
-    /// The words as typed, if decoding changed them in `words`. Either list may match.
+    /// The search words as typed, if they differ from the decoded ones in `words`. Either list may
+    /// match.
     QStringList typedWords = {};
-    /// The store type and store given by a secret name among the words.
+    /// If one of the search words is a secret name, these are the store type and store that it
+    /// specifies.
     std::optional<QString> typeInName = {};
     std::optional<QUuid> storeInName = {};
 };
@@ -120,8 +123,8 @@ namespace requests {
 
 /// Stores a new request with its values. The request expires `ttlSeconds` from now. If it has a
 /// `notBefore`, both the request and its values expire `ttlSeconds` after that time. Locks the
-/// roles of its groups against deletion. Returns false if one no longer exists, in which case the
-/// caller must roll back.
+/// roles of its approver groups against deletion. Returns false if one of the roles no longer
+/// exists, in which case the caller must roll back.
 [[nodiscard]] bool insert(Transaction &tx, const domain::AccessRequest &request, qint64 ttlSeconds,
                           std::span<const domain::SecretWrap> values, qint64 valuesTtlSeconds);
 
@@ -163,16 +166,16 @@ namespace requests {
 /// Returns the subset of `ids` that the viewer may see.
 [[nodiscard]] QSet<QUuid> visibleAmong(Transaction &tx, const QSet<QUuid> &ids,
                                        const RequestViewer &viewer);
-/// Lists the requests that the viewer may see, newest first. Keyset (created_at, id).
-/// `withRollouts` also sets `rolloutFailure`.
+/// Lists the requests that the viewer may see, newest first, with keyset pagination on (created_at,
+/// id). `withRollouts` also sets `rolloutFailure`.
 [[nodiscard]] domain::Page<api::AccessRequest> list(Transaction &tx, const RequestViewer &viewer,
                                                     const RequestFilter &filter,
                                                     const domain::PageRequest &page,
                                                     bool withRollouts = false);
 
 /// Returns whether the user may vote on the request, even if they have already voted.
-/// approveAtQuorum counts votes by the same rule, except that for an order it only counts voters
-/// who can sign.
+/// approveAtQuorum counts votes by the same rule, except that for a signed order it only counts
+/// voters who can sign.
 [[nodiscard]] bool isEligible(Transaction &tx, const QUuid &id, const QUuid &voterId);
 
 } // namespace requests

@@ -10,8 +10,8 @@ namespace sb::domain {
 /// A hundred years. Longer lifetimes are capped at this to prevent date overflow.
 constexpr qint64 maxTtlSeconds = api::maxTtlSeconds;
 
-/// Time from submission until a pending request expires. A patch expires with its wraps if they
-/// expire first.
+/// Time from submission until a pending request expires. If a patch's wraps expire sooner, the
+/// patch expires with them.
 qint64 pendingTtlSeconds(const Snapshot &snapshot, RequestType type);
 
 /// Time from approval until the request and its wraps expire.

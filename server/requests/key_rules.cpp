@@ -98,7 +98,7 @@ core::Result<void> checkJustification(const QString &text, bool required, const 
         return refuse(u"must contain visible characters"_s, pointer);
     if (characterCount(text) > maxJustificationCharacters)
         return refuse(u"must be at most 4,000 characters"_s, pointer);
-    // Direction marks are allowed: some scripts need them.
+    // Unicode direction marks are allowed, because some writing systems need them.
     if (std::any_of(text.begin(), text.end(), [](QChar character) {
             return character.category() == QChar::Other_Control && !isLayout(character);
         }))

@@ -25,7 +25,8 @@ inline Response minimalResponse(const QUuid &id, const QString &requestStatus, i
     return response;
 }
 
-/// Makes a replay honor its own Prefer header, which may differ from the original call's.
+/// Makes an idempotent replay honor the retry's Prefer header, which may differ from the original
+/// call's.
 inline Route withPreferredReplay(Route route, const services::RequestQuery &query,
                                  const QString &pagesUrl)
 {

@@ -25,9 +25,9 @@ enum class NotificationEvent {
     Waiting,
     /// Asks a colleague for a value. They may have no other access to the request.
     ValueAsked,
-    /// Sent to that colleague when the request ends without their value.
+    /// Sent to a colleague who was asked for a value, if the request ends without it.
     ValueUnneeded,
-    /// Sent to that colleague when the requester comments, if the colleague has commented before.
+    /// Sent to a colleague who was asked for a value and has commented, when the requester replies.
     Answered,
     /// The requester reminded the approvers.
     Reminded,
@@ -36,7 +36,7 @@ enum class NotificationEvent {
     /// The next two are about a watched environment rather than a request.
     SecretsDue,
     ChangedOutside,
-    /// Sent to a new colleague. Not about a request either.
+    /// Invites a new colleague. Like the previous two, it isn't about a request.
     Invited,
 };
 

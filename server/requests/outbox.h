@@ -8,8 +8,8 @@ namespace sb::storage {
 
 namespace outbox {
 
-/// Queues one notification per channel for an event other than a status change. It may duplicate an
-/// earlier notification.
+/// Queues one notification per channel for an event other than a status change. Doesn't check
+/// whether the same notification was queued before.
 void add(Transaction &tx, const QUuid &requestId, domain::NotificationEvent event,
          const QStringList &channels, const std::optional<QUuid> &actorId = {});
 

@@ -14,7 +14,7 @@ inline const QString quorumColumn =
     QStringLiteral("CASE WHEN r.further_groups <> '[]' THEN sb_quorum(r, %1) END AS quorum")
         .arg(domain::maxNamedOfGroup + 1);
 
-/// Parses that column. Returns nullopt for a request with one group.
+/// Parses `quorumColumn`. Returns nullopt for a request with one approver group.
 [[nodiscard]] std::optional<api::Quorum> quorumFrom(const Row &row, bool isPending);
 
 } // namespace sb::storage

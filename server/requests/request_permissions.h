@@ -43,8 +43,8 @@ core::Result<void> checkActsAsRequester(const Caller &user);
 /// that returns rollouts uses this rule.
 bool maySeeRollout(const Caller &user, const QUuid &requesterId);
 
-/// If the user may not see the request's undo, clears everything about it except the time. An undo
-/// has the same place as its request.
+/// If the user may not see the request's undo, clears everything about the undo except its time. An
+/// undo is for the same secret as its request, so the same grants apply.
 void hideUndo(const Caller &user, api::AccessRequest &request);
 
 } // namespace sb::domain

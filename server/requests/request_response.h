@@ -16,8 +16,8 @@ inline Response respondWithoutApprovals(const QString &pagesUrl, api::AccessRequ
     return respondWith(request, status);
 }
 
-/// Returns the options of a route whose stored response is replayed only while the caller may still
-/// see the request in the path.
+/// Returns route options that replay a stored response only while the caller may still see the
+/// access request named in the URL.
 inline Route replayedIfVisible(const services::RequestQuery &query)
 {
     return {.idempotency = Idempotency::Replay, .replayCheck = [&query](const Request &request) {

@@ -56,7 +56,8 @@ Result<QJsonObject> RequestStop::end(Transaction &tx, const AccessRequest &reque
 std::vector<AuditEvent> RequestStop::endAccess(Transaction &tx, const AccessRequest &first,
                                                AccessEnder by) const
 {
-    // Serialize with disabling the requester, which can lock an access after locking its requests.
+    // Wait for any transaction that is disabling the requester, because such a transaction may lock
+    // an access after its requests, which is the reverse of the usual order.
     storage::users::holdUnchanged(tx, first.requesterId);
     if (!storage::timed_access::stop(tx, first.id))
         return {};
@@ -67,7 +68,8 @@ std::vector<AuditEvent> RequestStop::endAccess(Transaction &tx, const AccessRequ
     for (const QUuid &id : storage::timed_access::lockOpenRepeatReveals(tx, first.id)) {
         auto metadata =
             end(tx, storage::requests::find(tx, id).value(), to, u"Access was ended."_s);
-        // A request with a revealed value stays executed.
+        // `end` fails for a request with a revealed value. That request stays executed, so just
+        // shred its values.
         if (!metadata) {
             shredded += storage::wraps::shredByRequest(tx, id);
             continue;
@@ -116,7 +118,7 @@ EndedRequests endRequestsOfDisabled(Transaction &tx, const QUuid &userId)
         metadata->insert(u"cause"_s, u"requester disabled"_s);
         ended.events.push_back(requestEvent(u"request.transition"_s, id, *metadata));
     }
-    // Repeat this, because a reveal that the loop waited for may have started an access. That
+    // End the accesses again, because the loop may have waited for a reveal that started one. That
     // reverses the lock order but can't deadlock: anyone who locks a running access has locked its
     // requester first.
     endAccesses();

@@ -26,10 +26,10 @@ public:
 
     /// Ends the request, which the caller must have locked. Sets its status to `to`, ends its job
     /// and shreds its values. An agent that has claimed the job gets an error on its next call.
-    /// Leaves the rest of its set to stopRestOfSet().
+    /// Other members of its set are left to stopRestOfSet().
     ///
-    /// Returns the metadata for the audit event, or the error of `checkInTime`. The locks on job
-    /// and values prevent races with claim, fetch, complete and reveal.
+    /// Returns the metadata for the audit event, or the error of `checkInTime`. The locks on the
+    /// job and values prevent races with claim, fetch, complete and reveal.
     [[nodiscard]] core::Result<QJsonObject> end(storage::Transaction &tx,
                                                 const domain::AccessRequest &request,
                                                 domain::RequestStatus to,
@@ -42,9 +42,9 @@ public:
 };
 
 /// Rejects all approved requests of a user or service account, as well as executed reads with no
-/// revealed value. Also ends the account's timed accesses and links. Call this after disabling the
-/// account, in the same transaction, so that it catches approvals that commit concurrently. Later
-/// approvals fail because the account is disabled.
+/// revealed value. Also ends the account's timed accesses and its links for entering values. Call
+/// this after disabling the account, in the same transaction, so that it catches approvals that
+/// commit concurrently. Later approvals fail because the account is disabled.
 [[nodiscard]] EndedRequests endRequestsOfDisabled(storage::Transaction &tx, const QUuid &userId);
 
 } // namespace sb::services

@@ -34,7 +34,7 @@ namespace requests {
                               domain::RequestStatus to, const TransitionFields &fields = {});
 
 void setSignatures(Transaction &tx, const QUuid &id, const QStringList &signatures);
-/// Does nothing for a request without an order.
+/// Stores the agent's receipt. Does nothing for a request without a signed order.
 void setReceipt(Transaction &tx, const QUuid &id, const QString &receipt);
 
 void nameCorrection(Transaction &tx, const QUuid &id, const QUuid &correctionId);
@@ -42,17 +42,17 @@ void nameCorrection(Transaction &tx, const QUuid &id, const QUuid &correctionId)
 void nameUndo(Transaction &tx, const QUuid &undoId);
 
 /// Approves the request of `job` and queues the job, if the request is pending, not overdue and
-/// complete (sb_is_complete). Only voters who are enabled and eligible now count. The request and
-/// its values then expire `expiresInSeconds` after the job is due: now, or at `not_before`. The
-/// caller must lock the row first, otherwise two concurrent last votes may miss each other. Returns
-/// false if nothing has changed. A member of a set of changes is approved only if it has been
-/// released (sets::release), which makes these checks for all members at once.
+/// complete (sb_is_complete). Votes only count if the voter is currently enabled and eligible. The
+/// request and its values then expire `expiresInSeconds` after the job is due, which is either now
+/// or at `not_before`. The caller must lock the row first, otherwise two concurrent last votes may
+/// miss each other. Returns false if nothing has changed. A member of a set of changes is approved
+/// only if it has been released by sets::release, which runs these checks for all members at once.
 [[nodiscard]] bool approveAtQuorum(Transaction &tx, const domain::RequestJob &job,
                                    qint64 expiresInSeconds);
 
 /// Lists pending requests that have a quorum by the rule of approveAtQuorum. This can happen if a
 /// voter was disabled or lacked a role when the last vote was cast, and their earlier vote now
-/// counts again. Lists one member of each set of changes that can be released.
+/// counts again. For each set of changes that can be released, lists one member.
 [[nodiscard]] std::vector<QUuid> listAtQuorum(Transaction &tx, int limit);
 /// Lists pending and approved requests past expires_at, longest overdue first. Leaves out
 /// requests whose job has a live lease, because an agent is working on them. The rows are not

@@ -15,8 +15,8 @@ storage::RequestViewer viewerOf(const domain::Caller &identity);
 core::Result<domain::AccessRequest> ifVisible(std::optional<domain::AccessRequest> request,
                                               const domain::Caller &viewer);
 
-/// Like domain::maySee, for read-only calls. Anyone who can see an undo through its emergency role
-/// may also read the change that it undoes.
+/// Like domain::maySee, for read-only calls. In addition, anyone who can see an undo because they
+/// have its emergency role may read the change that it undoes.
 bool mayRead(storage::Transaction &tx, const domain::Caller &viewer,
              const domain::AccessRequest &request);
 

@@ -13,7 +13,8 @@ void addRequestSweepers(Sweepers &sweepers, const services::RequestExpiry &expir
                         std::chrono::milliseconds requestInterval,
                         std::chrono::milliseconds wrapInterval);
 
-/// Stops the rest of a set of changes if an older server has ended one of its members.
+/// Stops the remaining members of a set of changes if an older server version has ended only one of
+/// them.
 void addSetSweeper(Sweepers &sweepers, const services::UnitOfWork &unitOfWork,
                    std::chrono::milliseconds requestInterval);
 

@@ -8,8 +8,8 @@
 
 namespace sb::storage {
 
-/// SQL condition: whether vote `a` on request `r` counts. Evaluated now for a pending request,
-/// otherwise as it was at the time of the decision.
+/// SQL condition: whether vote `a` on request `r` counts. For a pending request, it checks the
+/// voter's current eligibility. Otherwise, it uses the result recorded at the time of the decision.
 inline const QString voteCounts = QStringLiteral(
     "CASE WHEN r.status = 'pending' THEN sb_may_vote(r, a.approver_id) ELSE a.counted END");
 

@@ -26,7 +26,7 @@ bool approvesItself(const Snapshot &snapshot);
 /// Returns the number of approvals that count according to the database (Approval::counts).
 int countApprovals(const std::vector<Approval> &votes);
 
-/// Sets `includesCaller` in the quorum of a request for `place`.
+/// Sets `includesCaller` on each of the quorum's groups, for a request for the secret at `place`.
 void markGroupsOf(const Caller &caller, const ScopeTarget &place, api::Quorum &quorum);
 
 /// Fails with 412 precondition_failed if `warnings` has a code that the approver has not seen.

@@ -15,8 +15,8 @@ namespace {
 
 using CommentsByRequest = QHash<QUuid, std::vector<api::Comment>>;
 
-/// Returns the IDs of the corrected requests that have one of the comments and that the caller may
-/// see.
+/// Some of the comments in `candidates` were made on earlier requests that have since been
+/// corrected. Returns the IDs of those requests, if the caller may see them.
 QSet<QUuid> visibleCorrectedIds(storage::Transaction &tx, const domain::Caller &caller,
                                 const CommentsByRequest &candidates)
 {

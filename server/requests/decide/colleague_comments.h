@@ -18,8 +18,9 @@ void addColleagueComments(storage::Transaction &tx, const domain::Caller &caller
 
 /// Returns PreconditionFailed if `seen` lacks the ID of a colleague's latest comment. In a set of
 /// changes, this covers every pending member that the caller may see, because one vote can release
-/// them all. Does nothing without `seen`. Lock the request before reading it: a new comment takes
-/// the same lock, so it either counts here or comes after the vote.
+/// them all. Does nothing if `seen` is unset. The caller must lock the request before reading it.
+/// Adding a comment takes the same lock, so a comment is either checked here or added after the
+/// vote.
 [[nodiscard]] core::Result<void> checkSeenComments(storage::Transaction &tx,
                                                    const domain::Caller &caller,
                                                    api::AccessRequest request,

@@ -113,10 +113,10 @@ std::optional<QUuid> comments::overwrite(Transaction &tx, const QUuid &requestId
     using enum domain::TextPart;
     static const QString given =
         u"WITH given (request, comment_id, remark) AS (VALUES (?::uuid, ?::uuid, ?::text)) "_s;
-    // The copies of a text must be overwritten too. The request stores a copy of a rejecting vote's
-    // reason. Repeat reveals may have copies of the request's justification and ticket. So does a
-    // signed order, which is in turn copied into its job. The members of a set usually share their
-    // justification and their emergency reason.
+    // Copies of a text must be overwritten too. The request stores a copy of a rejecting vote's
+    // reason. Repeat reveals may have copies of the request's justification and ticket. A signed
+    // order has a copy as well, and the order is in turn copied into its job. The members of a set
+    // usually share their justification and their emergency reason.
     static const std::map<domain::TextPart, QString> statements{
         {Justification, uR"(,
             sharing AS (

@@ -20,13 +20,14 @@ namespace comments {
 [[nodiscard]] int countOf(Transaction &tx, const QUuid &requestId, const QUuid &authorId);
 /// Oldest first.
 [[nodiscard]] std::vector<api::Comment> listByRequest(Transaction &tx, const QUuid &requestId);
-/// Returns, by request ID, the newest comment of each person other than the requester or the
-/// viewer: first those on the request itself, then those on each request in its chain of
-/// corrections, newest first.
+/// Returns, by request ID, the newest comment of each person other than the requester and the
+/// viewer. Comments on the request itself come first, followed by those on each earlier request
+/// that it corrects, newest first.
 [[nodiscard]] QHash<QUuid, std::vector<api::Comment>>
 newestByColleagues(Transaction &tx, const QSet<QUuid> &requestIds, const QUuid &viewerId);
-/// Returns the pending members of the set that may have a colleague's latest comment that isn't in
-/// `seenIds`. This includes all corrections, because earlier requests aren't searched.
+/// Returns the set's pending members on which a colleague's latest comment may be missing from
+/// `seenIds`. Members that correct an earlier request are always included, because this doesn't
+/// search the earlier request's comments.
 [[nodiscard]] QSet<QUuid> membersToCheck(Transaction &tx, const QUuid &setId, const QUuid &viewerId,
                                          const QSet<QUuid> &seenIds);
 /// Overwrites one of the request's texts. For TextPart::Comment, `commentId` identifies a comment

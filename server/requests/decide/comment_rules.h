@@ -25,8 +25,8 @@ constexpr EnumNames<TextPart, 6> enumNames(TextPart)
              {TextPart::Review, u"review"}}};
 }
 
-/// On their own request, the requester can only remove their own texts, so they can't hide an
-/// objection from others. Fails with 403 forbidden.
+/// Checks that the caller may remove the text. Requesters can only remove texts that they wrote
+/// themselves, so that they can't hide an objection to their request. Fails with 403 forbidden.
 core::Result<void> checkMayRedact(const AccessRequest &request, const QUuid &authorId,
                                   const Caller &actor);
 
@@ -34,8 +34,9 @@ core::Result<void> checkMayRedact(const AccessRequest &request, const QUuid &aut
 /// is pending or approved. Fails with 403 forbidden or 409 not_pending.
 core::Result<void> checkMayComment(const AccessRequest &request, const Caller &actor);
 
-/// Returns the comments visible to a colleague who may not see the request: their own, plus the
-/// requester's from the colleague's first comment onward. `comments` must be sorted oldest first.
+/// Returns the comments visible to a colleague who was asked for a value but may not see the
+/// request. They see their own comments, and any that the requester wrote after their first one.
+/// `comments` must be sorted oldest first.
 std::vector<api::Comment> commentsForSupplier(std::vector<api::Comment> comments,
                                               const AccessRequest &request,
                                               const QUuid &supplierId);

@@ -23,7 +23,7 @@ namespace emergencies {
 /// Queues a notification for every eligible voter and for the workflow's human-facing channels. For
 /// these recipients, it replaces the usual approval notification.
 void notify(Transaction &tx, const QUuid &requestId);
-/// Returns whether the user can approve an undo of the request in an emergency, or has done so.
+/// Returns whether the user can give, or has given, emergency approval to an undo of the request.
 [[nodiscard]] bool isConcernedWithUndo(Transaction &tx, const QUuid &requestId,
                                        const QUuid &userId);
 /// Returns false if the user is not allowed to close the review (sb_may_review).

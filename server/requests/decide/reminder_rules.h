@@ -20,7 +20,7 @@ struct ReminderFacts
 {
     Addressees approvers = {};
     Addressees onCall = {};
-    /// Names of the emergency approvers, excluding the requester.
+    /// Names of the people who can give emergency approval, excluding the requester.
     QStringList holders = {};
 
     /// `event` is Reminded or EmergencyCalled.

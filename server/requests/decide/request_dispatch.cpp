@@ -46,7 +46,8 @@ std::vector<AuditEvent> releaseSetOf(storage::Transaction &tx, const domain::Acc
             // member.
             events.back().actor = u"system"_s;
         }
-        // This can't fail for a released member. If it did, the exception would roll them all back.
+        // This can't fail for a member that was just released. If it did, the exception would roll
+        // back the whole set.
         events.push_back(
             approveAndEnqueue(tx, members.value(id), storage::requests::readJobInputs(tx, id))
                 .value());

@@ -13,9 +13,9 @@ namespace sb::services {
 class RequestDispatch
 {
 public:
-    /// Runs the guarded UPDATE on the request, which the caller must have locked or just inserted.
-    /// Returns the job's audit event. If the quorum has not been reached, changes nothing and
-    /// returns no events. A set of changes is approved as a whole or not at all, and the events
+    /// Approves the request with a guarded UPDATE. The caller must have locked or just inserted the
+    /// request. Returns the job's audit event. If the quorum has not been reached, changes nothing
+    /// and returns no events. A set of changes is approved as a whole or not at all, and the events
     /// of its other members are returned too.
     [[nodiscard]] std::vector<AuditEvent>
     dispatchAtQuorum(storage::Transaction &tx, const domain::AccessRequest &request) const;

@@ -23,10 +23,11 @@ public:
     {}
 
     /// Approves the request immediately, queues its job, opens its review and notifies all eligible
-    /// voters. Returns InvalidValue, NotFound, NotPending, NotEligible, WrongState,
-    /// FreshLoginRequired, PreconditionFailed for an unseen warning or comment, or an error
-    /// from addVoteSignature(). For a set of changes, does this for all of `setMembers`, and can
-    /// also return the errors of requestsInEmergency().
+    /// voters. For a set of changes, does the same for all of `setMembers`.
+    ///
+    /// Returns InvalidValue, NotFound, NotPending, NotEligible, WrongState, FreshLoginRequired,
+    /// PreconditionFailed for an unseen warning or comment, or an error from addVoteSignature(). A
+    /// set can also fail with the errors of requestsInEmergency().
     [[nodiscard]] core::Result<domain::AccessRequest>
     approve(const domain::CallContext &call, const QUuid &id, const QString &reason,
             const QString &signature = {}, const std::optional<QStringList> &seenWarnings = {},
@@ -40,7 +41,8 @@ public:
 private:
     [[nodiscard]] core::Result<storage::OpenedRequest>
     lockVisible(storage::Transaction &tx, const domain::CallContext &call, const QUuid &id) const;
-    /// Returns the requests that the approval covers, after checking that the caller may give it.
+    /// Checks that the caller may give the emergency approval, and returns the requests that it
+    /// covers.
     [[nodiscard]] core::Result<std::vector<domain::AccessRequest>>
     findCovered(storage::Transaction &tx, const domain::CallContext &call,
                 const storage::OpenedRequest &opened,

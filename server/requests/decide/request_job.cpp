@@ -37,8 +37,8 @@ void addChange(api::JobPayload &payload, const AccessRequest &request, const Job
         payload.keepsNewer = true;
 }
 
-/// A read without keys reads all values, so no other request type may ever fall through to a read
-/// job.
+/// A read job without keys reads all values, so no other request type may ever fall through to a
+/// read job.
 api::JobType jobTypeOf(RequestType type)
 {
     switch (type) {

@@ -40,8 +40,8 @@ std::vector<AccessRequest> othersToApprove(storage::Transaction &tx, const domai
     return others;
 }
 
-/// Queues notifications for each request that allows one, and returns their audit events. If no
-/// request does, returns the error for the last one.
+/// Queues notifications for the requests that pass `checkMayNotify`, and returns their audit
+/// events. If none passes, returns the error for the last request.
 Result<std::vector<AuditEvent>> queueReminders(storage::Transaction &tx, const RequestQuery &query,
                                                const domain::Caller &caller,
                                                const std::vector<AccessRequest> &requests,
@@ -84,8 +84,8 @@ Result<AccessRequest> remindOfRequest(const UnitOfWork &unitOfWork, const Reques
         const auto set = addSetState(tx, opened->request);
         if (const auto may = checkIsWaitingRequester(call.actor, *opened); !may)
             return auditedRefusal(may.error(), action, requestResource(id), id);
-        // A reminder covers the whole set. An emergency call doesn't need to, because only someone
-        // with the emergency role for every member can approve a set of changes.
+        // A reminder covers the whole set. An emergency alert doesn't need to, because approving a
+        // set of changes requires the emergency role for every member anyway.
         std::vector<AccessRequest> requests{opened->request};
         if (set && set->isFull() && event == domain::NotificationEvent::Reminded)
             std::ranges::move(othersToApprove(tx, *set, id), std::back_inserter(requests));

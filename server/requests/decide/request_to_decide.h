@@ -13,8 +13,8 @@ namespace sb::storage {
 
 struct LockedRequest
 {
-    /// Contains the stored columns, the approval count, the emergency and whether its timed access
-    /// is active. That is not enough to build a response.
+    /// Contains the stored columns, the approval count, the emergency, and whether the request's
+    /// timed access is active. That is not enough to build a response.
     domain::AccessRequest request = {};
     domain::JobInputs jobInputs = {};
     /// expires_at has passed.

@@ -1,4 +1,4 @@
-// The signature that an approval needs if its request has an order.
+// The signature that an approval needs if the request has a signed order.
 #pragma once
 
 #include "server/locks/reported_locks.h"

@@ -31,8 +31,8 @@ const QString byName = uR"(
     ORDER BY display_name, u.id
     LIMIT ?)"_s;
 
-/// %1 yields the people who may get an email, and %2 limits their number. The subquery hides :mails
-/// from the planner, which would otherwise replan every call.
+/// %1 is the SQL expression for the people who may get an email, and %2 limits their number. The
+/// subquery hides :mails from the planner, which would otherwise replan every call.
 const QString findAddressees = uR"(
     SELECT to_jsonb(ARRAY(
                SELECT channel FROM (

@@ -22,8 +22,8 @@ namespace voters {
 /// and self-approval rule.
 [[nodiscard]] std::vector<api::EligibleApprover>
 eligibleFor(Transaction &tx, const domain::AccessRequest &request, int limit);
-/// Returns the quorum of a request that has no votes, or nullopt if it has only one group. The
-/// request doesn't have to be stored.
+/// Returns the quorum of a request that has no votes, or nullopt if the request has only one
+/// approver group. The request doesn't have to be stored.
 [[nodiscard]] std::optional<api::Quorum> quorumFor(Transaction &tx,
                                                    const domain::AccessRequest &request);
 /// Returns the names of up to `limit` people who can approve the request in an emergency. The

@@ -12,7 +12,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Unlike core::quoted, this never shortens the name, because its end may be what differs.
+/// Quotes a name. Unlike core::quoted, this never shortens it, because two names may differ only at
+/// the end.
 QString quotedInSentence(const QString &name)
 {
     return u"“%1”"_s.arg(withDoubledBraces(name));

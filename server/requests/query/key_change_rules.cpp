@@ -27,7 +27,8 @@ namespace {
 /// Normalizes a key name, so that easily confused names compare equal.
 QString normalizedKeyName(const QString &key)
 {
-    // Normalization takes quadratic time on combining marks, and a store's keys can be any length.
+    // Don't normalize long names. Normalization takes quadratic time on combining marks, and a
+    // store's key names can be any length.
     constexpr qsizetype maxLength = 256;
     if (key.size() > maxLength)
         return key;
@@ -35,8 +36,8 @@ QString normalizedKeyName(const QString &key)
 }
 
 /// Returns whether the names differ by one letter that was added, omitted, replaced or swapped with
-/// the next. Added or changed digits don't count, because people number keys on purpose. Neither do
-/// very short names, which all resemble each other.
+/// the next. Added or changed digits don't count, because people number keys on purpose. Very short
+/// names never match, because they all resemble each other.
 bool isOneTypoApart(QStringView one, QStringView other)
 {
     constexpr qsizetype minLength = 3;
@@ -59,8 +60,9 @@ bool isOneTypoApart(QStringView one, QStringView other)
 template <typename StateOf>
 KeyChanges compare(const QStringList &targetKeys, const QStringList &existing, StateOf stateOf)
 {
-    // Only look for similar names among keys that the request doesn't name. A key that it also
-    // names can't be the one that was misspelled.
+    // Only look for similar names among the existing keys that aren't in the request. If the
+    // request already includes a key, the requester didn't mean that key by another, misspelled
+    // name.
     std::vector<std::pair<QString, QString>> others;
     const QSet<QString> named(targetKeys.begin(), targetKeys.end());
     for (const QString &key : existing) {
@@ -120,7 +122,8 @@ void describeSimilar(KeyChange &change, KeyVisibility visibility)
 QString otherKeysText(const api::AccessRequest &request, const std::optional<int> &count,
                       bool isDone)
 {
-    // Released clients don't show the keys at all unless there is a summary sentence.
+    // Released clients only show the keys if there is a summary sentence, so provide one even
+    // without a count.
     if (!count && request.isPatch())
         return isDone ? u"Other keys were not changed. "_s : u"Other keys unchanged. "_s;
     if (!count)
@@ -206,9 +209,9 @@ KeyState expectedStateOf(const api::AccessRequest &request, const SecretFacts &f
     return facts.isOneValue ? KeyState::Absent : KeyState::New;
 }
 
-/// Returns the expected changes for a secret that contains malformed JSON. Spelling is not the
-/// problem, but a read's keys are still marked as suspicious: in a script, `sbctl read` and `sbctl
-/// run` print those keys and skip most of the request's warnings.
+/// Returns the expected changes for a secret that contains malformed JSON. A read's keys are marked
+/// as suspicious even though spelling isn't the problem. That's because in a script, `sbctl read`
+/// and `sbctl run` print suspicious keys but skip most of the request's warnings.
 KeyChanges changesToMalformedJson(const api::AccessRequest &request, const SecretFacts &facts,
                                   core::Timestamp now)
 {

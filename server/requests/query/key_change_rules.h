@@ -24,19 +24,20 @@ enum class KeyVisibility {
 bool mayListSecret(const Caller &caller, ScopeTarget place);
 KeyVisibility keyVisibilityOf(const Caller &caller, const AccessRequest &request);
 
-/// Whether the caller can decide the request and may list its secret, but the secret's keys are
-/// unknown and nobody has asked for them yet. `request` must already have the caller's permission
-/// flags set.
+/// Whether the caller can decide the request and may list its secret, but the secret's key names
+/// are unknown and nobody has asked an agent for them yet. `request` must already have the caller's
+/// permission flags set.
 bool lacksKeysToDecide(const api::AccessRequest &request, const SecretFacts &facts,
                        KeyVisibility visibility);
-/// Whether the secret exists and is not binary, to the extent the caller is allowed to know.
+/// Whether the secret is known to exist and not to be binary. Always false if the caller isn't
+/// allowed to know.
 bool isKnownAsText(const SecretFacts &facts, KeyVisibility visibility);
 
 /// Whether the request reads or sets the key `value` and nothing else.
 bool targetsOnlyValue(const api::AccessRequest &request);
 
-/// Returns the key changes that the open request would make. There are none for an undo, a delete
-/// or a whole value.
+/// Returns the key changes that the open request would make. There are none for an undo, a delete,
+/// or a request that replaces the whole value.
 std::optional<api::KeyChanges> expectedChanges(const api::AccessRequest &request,
                                                const SecretFacts &facts, KeyVisibility visibility,
                                                core::Timestamp now);

@@ -1,5 +1,5 @@
-// Warnings about a change that would create a secret, where the requester may have meant a folder
-// or a plain value.
+// Warnings about a change that would create a secret, in case the requester used a folder's name by
+// mistake, or wanted a plain value instead of JSON.
 #pragma once
 
 #include "server/platform/common/scope_match.h"

@@ -20,7 +20,8 @@ namespace {
 /// 5 minutes, 1 hour, 8 hours and 1 day.
 const std::vector<int> durationLimits{300, 3'600, 28'800, 86'400};
 
-/// Withdrawn and expired requests are excluded, because they don't reflect how long the work takes.
+/// Withdrawn and expired requests are excluded, because they don't reflect how long requests take
+/// to process.
 bool hasDuration(const RequestCount &each)
 {
     return each.duration &&

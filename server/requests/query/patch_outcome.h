@@ -20,8 +20,8 @@ QString unknownOutcomeText(const api::AccessRequest &request);
 /// Returns whether an executed delete removed a different version from the one that was approved.
 bool hasDeletedOtherVersion(const api::AccessRequest &request);
 
-/// Returns the message for a failed rollout. Everyone who can see the request gets it, so it
-/// doesn't name any application. Only the requester may know those (maySeeRollout).
+/// Returns the message for a failed rollout. Everyone who can see the request gets it, so it names
+/// no Argo CD application. Only the requester may see application names (maySeeRollout).
 QString rolloutFailureText();
 
 } // namespace sb::domain

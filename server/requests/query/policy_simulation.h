@@ -17,9 +17,10 @@ public:
     /// Simulates a request by the caller. Nothing is stored and no notification is sent. Returns
     /// the same target, project and environment errors as a real submission.
     ///
-    /// Adds two warnings to those of an explanation. `no_workflow` means that submitting would fail
-    /// because no policy matches. `justification_required` means that the justification or its
-    /// ticket number is missing. Only a caller who may list the secret gets `unseen_secret`.
+    /// Can return two more warnings than the explanation of a real request. `no_workflow` means
+    /// that submitting would fail because no policy matches. `justification_required` means that
+    /// the justification or its ticket number is missing. Only a caller who may list the secret
+    /// gets `unseen_secret`.
     [[nodiscard]] core::Result<api::Explanation> simulate(const domain::CallContext &call,
                                                           const Submission &submission) const;
 

@@ -12,8 +12,8 @@ namespace sb::storage {
 namespace request_events {
 
 /// Lists changes to the request, its wraps and its jobs, oldest first. Excludes refused attempts.
-/// Matching the correlation id against the request's id is not enough, because callers choose their
-/// own X-Request-Id. Sorted by timestamp in microseconds, then by sequence number.
+/// Events must match by resource as well as by correlation ID, because callers choose their own
+/// X-Request-Id. Sorted by timestamp in microseconds, then by sequence number.
 [[nodiscard]] domain::KeyPage<api::AuditEvent>
 pageOfRequest(Transaction &tx, const QUuid &requestId, const domain::KeyPageRequest &page);
 

@@ -160,8 +160,9 @@ storage::RequestFilter withSecretNamesParsed(Transaction &tx, storage::RequestFi
     return filter;
 }
 
-/// Marks the undone request as hidden if the caller may not see it, so that clients don't link to
-/// it. People can undo a delete that they may not see.
+/// Marks the request that this one undoes as hidden if the caller may not see it, so that clients
+/// don't link to it. That can happen because people can undo a delete without being allowed to see
+/// it.
 void markHiddenUndone(Transaction &tx, const domain::Caller &caller, AccessRequest &request)
 {
     if (!request.undoesId)
@@ -215,8 +216,8 @@ Result<AccessRequest> RequestQuery::get(const domain::CallContext &call, const Q
             return storage::request_warnings::isChangedAfterRead(tx, id);
         }))
         domain::addWarning(*request, u"changed_after_read"_s);
-    // The history reveals requests that the caller may not see, so only include it when they need
-    // it to decide.
+    // The history reveals requests that the caller may not see, so only include it when the caller
+    // has to decide this request.
     if (!request->mayDecide || request->requesterId == call.actor.id)
         request->history.reset();
     if (request->isPending() && request->requesterId == call.actor.id &&
@@ -303,7 +304,8 @@ AccessRequest RequestQuery::describe(Transaction &tx, const domain::Caller &call
                                      storage::OpenedRequest opened, const domain::StoredSet *set,
                                      storage::RequestExtras extras)
 {
-    // The comments are loaded here and not with the warnings, which notifications also use.
+    // Load the comments here rather than with the warnings, because notifications share the code
+    // for warnings.
     addColleagueComments(tx, caller, {static_cast<api::AccessRequest *>(&opened.request), 1});
     AccessRequest request = complete(std::move(opened), caller);
     if (set)
@@ -461,7 +463,7 @@ void RequestQuery::addWarnings(storage::OpenedRequest &opened, domain::KeyVisibi
     warn(found.rival.has_value(), u"other_request_waits"_s);
     warn(request.quorum && !request.quorum->warning.isEmpty(), u"quorum_unreachable"_s);
     warn(request.accessSeconds && request.mayDecide, u"allows_repeated_reveals"_s);
-    // Older clients show these three facts only as warnings.
+    // Add the next three as warnings, because that's the only way older clients show these facts.
     warn(!request.removedKeys.isEmpty() && request.mayDecide, u"removes_keys"_s);
     warn(request.undoesId && !request.restoresSecret && request.mayDecide, u"undoes_a_change"_s);
     warn(api::isWholeValue(request.targetProviderConfig) && request.mayDecide,

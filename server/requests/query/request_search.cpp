@@ -18,20 +18,21 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// One reason why a viewer may see requests: they may see all requests, created them, or hold a
-/// scope that covers them. Each reach is a separate search with simple conditions that can use
-/// indexes. A single statement that checked every scope for every row would read all users'
-/// requests.
+/// A subset of the requests that a viewer may see: all requests, the ones they created, or the ones
+/// that one of their scopes covers. Each `Reach` is searched separately, with simple conditions
+/// that can use indexes. A single statement that checked every scope for every row would read all
+/// users' requests.
 struct Reach
 {
-    /// The caller's filter, narrowed by this reach's conditions.
+    /// The caller's filter, narrowed to this subset.
     RequestFilter filter = {};
     std::optional<QString> environmentType = {};
     std::optional<QString> providerType = {};
     std::optional<QString> refPrefix = {};
     std::optional<QString> clusterName = {};
-    /// Unless `anyMount` is set, the mount must equal `kvMount`. If `kvMount` is absent, only an
-    /// unset or default mount matches, or with `ownedMounts` any mount of an owned request.
+    /// If `anyMount` is set, every mount matches. Otherwise, the request's mount must equal
+    /// `kvMount`. If `kvMount` is absent, the mount must be unset or the default, except that
+    /// `ownedMounts` also allows any mount for a request with `is_owned`.
     bool anyMount = true;
     std::optional<QString> kvMount = {};
     bool ownedMounts = false;
@@ -65,7 +66,8 @@ template <typename T> bool narrow(std::optional<T> &member, const T &wanted)
     return true;
 }
 
-/// Converts the rule of domain::scopeCovers into conditions. Returns nullopt if nothing can match.
+/// Converts a scope into search conditions, following the logic of domain::scopeCovers. Returns
+/// nullopt if nothing can match.
 std::optional<Reach> reachOfScope(const RequestFilter &filter, const QJsonObject &scope)
 {
     Reach reach{.filter = filter,
@@ -129,13 +131,13 @@ std::vector<Reach> reachesOf(const RequestViewer &viewer, RequestFilter filter)
     return reaches;
 }
 
-/// Returns a reach for each grant of the viewer whose role is the emergency role of any pending
+/// Returns a `Reach` for each of the viewer's grants whose role is the emergency role of a pending
 /// request. Most people have none.
 std::vector<Reach> reachesInEmergency(Transaction &tx, const RequestViewer &viewer,
                                       RequestFilter filter)
 {
-    // Uses `>=` with ORDER BY. With `=`, PostgreSQL may expect an early match, and then read all
-    // requests if there is none.
+    // The subquery uses `>=` with ORDER BY instead of `=`. With `=`, PostgreSQL may expect an early
+    // match, and then read all requests if there is none.
     static const QString listScopes = uR"(
         SELECT DISTINCT g.scope FROM held_roles g
         WHERE g.user_id = ? AND (SELECT r.emergency_role_id = g.role_id FROM access_requests r
@@ -189,8 +191,8 @@ Conditions conditionsOf(const Reach &reach)
     return all;
 }
 
-/// The text that a word search matches against. If a request has no store yet, its secret name
-/// can't be resolved to one, so the text includes that name itself.
+/// The text that a word search matches against. If a request has no store yet, a search can't
+/// resolve the secret's name to a store, so the text includes the full secret name instead.
 const QString textOfRequest = searchedText(u"?"_s, u"?"_s, uR"(
     lower(concat_ws(' ', concat_ws('/', r.kv_mount, r.effective_ref), r.cluster_name, r.target_keys, r.justification,
                     CASE WHEN r.store_id IS NULL THEN concat(r.target_provider_type, '/', r.cluster_name, ':', r.kv_mount || '//',
@@ -199,8 +201,8 @@ const QString textOfRequest = searchedText(u"?"_s, u"?"_s, uR"(
                         SELECT string_agg(d.username, ' ') FROM database_users d WHERE d.request_id = r.id OR d.access_id = r.id) END,
                     (SELECT u.display_name || ' ' || u.email FROM users u WHERE u.id = r.requester_id))))"_s);
 
-/// An indexed condition that `mayDecideCondition` implies. It keeps an inbox from reading the
-/// requests that wait for a role the viewer doesn't have.
+/// SQL condition that is implied by `mayDecideCondition`, but has an index. It keeps the inbox
+/// query from reading requests that wait for a role the viewer doesn't have.
 const QString mayWaitForViewer = uR"(
     sb_group_roles(r.approver_role_id, r.further_groups) && ARRAY(SELECT role_id::text FROM held_roles WHERE user_id = ? UNION ALL SELECT ''))"_s;
 
@@ -228,8 +230,8 @@ Conditions candidatesOf(const RequestViewer &viewer, const Reach &reach)
     Conditions all = conditionsOf(reach);
     if (filter.decidedByMe)
         all.add(u"own.request_id = r.id AND own.approver_id = ?"_s, {viewer.userId});
-    // PostgreSQL doesn't know the roles at planning time, and the role may be one that all
-    // approvers share. For a narrow scope, IS TRUE makes it start with the scope instead.
+    // PostgreSQL doesn't know the roles at planning time, and a role that all approvers share
+    // filters out little. For a narrow scope, IS TRUE makes PostgreSQL filter by the scope first.
     if (filter.mayDecide)
         all.add((reach.isNarrow() ? u"(%1) IS TRUE"_s : u"%1"_s).arg(mayWaitForViewer),
                 {viewer.userId});
@@ -292,7 +294,7 @@ Conditions matchesOf(const RequestViewer &viewer, const RequestFilter &filter)
     return all;
 }
 
-/// Searches one reach, scanning no more than `most` requests.
+/// Searches one `Reach`, scanning no more than `most` requests.
 std::vector<Candidate> search(Transaction &tx, const RequestViewer &viewer, const Reach &reach,
                               const domain::PageRequest &page, int most)
 {
@@ -309,8 +311,8 @@ std::vector<Candidate> search(Transaction &tx, const RequestViewer &viewer, cons
         filter.decidedByMe ? u"own.created_at, own.request_id"_s : u"r.created_at, r.id"_s;
     QString tables =
         filter.decidedByMe ? u"access_requests r, approvals own"_s : u"access_requests r"_s;
-    // The subquery hides from the planner that an inbox has no limit. Otherwise, it would sort all
-    // pending requests instead of following an index.
+    // An inbox has no scan limit, and the subquery hides that from the planner. Otherwise, it would
+    // sort all pending requests instead of following an index.
     const QString limit = filter.mayDecide ? u"(SELECT ?::bigint)"_s : u"?"_s;
     Conditions matches = matchesOf(viewer, filter);
     // An inbox with a broad scope may have thousands of requests. Reading one page's rows twice is
@@ -337,8 +339,9 @@ std::vector<Candidate> search(Transaction &tx, const RequestViewer &viewer, cons
     return found;
 }
 
-/// Returns a copy of the reaches for each row that may represent the secret. An index can only
-/// return the newest requests without reading them all if the search is for a single ID.
+/// Returns a copy of `reaches` for each row of the secrets table that may represent the secret.
+/// Each copy searches for a single ID, because only then can an index return the newest requests
+/// without reading them all.
 std::vector<Reach> forEachRowOf(Transaction &tx, const QUuid &secretId,
                                 const std::vector<Reach> &reaches)
 {
@@ -360,8 +363,8 @@ bool isNewer(const domain::PageCursor &left, const domain::PageCursor &right)
     return left.id.toRfc4122() > right.id.toRfc4122();
 }
 
-/// Merges the searches' results into a page. It ends when it is full, or at the point where one of
-/// the searches stopped scanning.
+/// Merges the searches' results into a page. The page ends when it is full, or at the point where
+/// one of the searches stopped scanning.
 domain::Page<QUuid> pageOfCandidates(std::vector<Candidate> found, int limit)
 {
     std::ranges::sort(found, isNewer, &Candidate::place);
@@ -397,12 +400,13 @@ domain::Page<QUuid> searchRequests(Transaction &tx, const RequestViewer &viewer,
         reaches = forEachRowOf(tx, *filter.secretId, reaches);
     if (reaches.empty())
         return {};
-    // An inbox skips this, because every open inbox repeats its search, and planning takes longer
-    // than the search itself. PostgreSQL then reuses a plan as long as that is no worse.
+    // Don't force a custom plan for an inbox. Every open inbox repeats its search, and planning
+    // takes longer than the search itself. PostgreSQL then reuses a cached plan as long as it is no
+    // worse than a custom one.
     if (!filter.mayDecide)
         tx.planForTheseValues();
     for (const Reach &reach : reaches) {
-        // A word search splits its scan limit evenly among the reaches.
+        // A word search splits its scan limit evenly among the entries in `reaches`.
         const int share =
             filter.words.isEmpty() ? 0 : maxSearched / static_cast<int>(reaches.size());
         // Scan at least one row more than requested, to detect a next page. An inbox has no scan
@@ -437,8 +441,8 @@ std::vector<RequestCount> countRequests(Transaction &tx, const RequestViewer &vi
         durations.append(u"%1 s"_s.arg(seconds));
     std::vector<SqlValue> values{QString(u'{' + periods.join(u',') + u'}'),
                                  QString(u'{' + durations.join(u',') + u'}')};
-    // Unlike in a search, a single statement checks every reach, so that no request is counted
-    // twice.
+    // Unlike a search, a count checks every `Reach` in a single statement, so that no request is
+    // counted twice.
     QStringList reaches;
     for (const Reach &reach : reachesOf(viewer, filter)) {
         const Conditions conditions = conditionsOf(reach);

@@ -1,5 +1,5 @@
-// Search for the requests that a viewer may see and that match a filter. Uses indexes, so that its
-// cost does not grow with the number of other requests.
+// Searches for the requests that a viewer may see and that match a filter. Uses indexes, so that
+// the cost doesn't grow with the number of unrelated requests.
 #pragma once
 
 #include "server/requests/access_request_repository.h"
@@ -24,7 +24,8 @@ struct RequestClasses
 {
     /// A period ends where the next one starts. The last one has no end.
     std::vector<core::Timestamp> periodStarts = {};
-    /// Exclusive upper bounds, in seconds, on the time from submission until the request ends.
+    /// The exclusive upper bounds of the duration buckets, in seconds. A request's duration is the
+    /// time from its submission to its end.
     std::vector<int> durationLimits = {};
 };
 
@@ -34,8 +35,8 @@ struct RequestCount
     /// Index of the period. -1 for requests before the first one.
     int period = 0;
     api::RequestStatus status = {};
-    /// Index of the first limit above the request's duration, or the number of limits. Absent for
-    /// requests that have not ended.
+    /// Index of the first entry in `durationLimits` that exceeds the request's duration, or the
+    /// size of that list if none does. Absent for requests that have not ended.
     std::optional<int> duration = {};
     int count = 0;
     /// Time of the oldest submission.

@@ -117,8 +117,8 @@ bool hasEnteredValues(const api::AccessRequest &request)
            std::ranges::any_of(request.targetKeys, isEntered);
 }
 
-/// Returns advice for a request whose store no agent serves. The result is empty or starts with a
-/// space.
+/// Returns advice for the case that no agent serves the request's store. The result is empty or
+/// starts with a space.
 QString wrongStoreAdvice(const api::AccessRequest &request, SentenceReader reader)
 {
     if (!request.clusterName)
@@ -453,14 +453,14 @@ void addSecretWarnings(api::AccessRequest &request, const SecretFacts &facts,
     const bool isMalformed = changes && !changes->isResult && !facts.jsonError.isEmpty();
     for (const QString &code : changes && !isMalformed ? keyWarnings(*changes) : QStringList())
         addWarning(request, code);
-    // Without `changes`, the reader isn't allowed to know the secret's keys, and this warning
-    // depends on them.
+    // Only warn if `changes` is set. Otherwise, the reader isn't allowed to know the secret's key
+    // names, which this warning depends on.
     if (changes && !changes->isResult)
         warnOfValueInKey(request, facts.keys);
     if (isMalformed)
         warnAboutMalformedJson(request, facts.jsonError);
-    // Undos and changes that predate the delete don't get this warning, because they will fail
-    // anyway.
+    // Don't warn on an undo, or on a change that was requested before the delete, because both will
+    // fail anyway.
     if (facts.isDeleted && request.isPatch() && !request.undoesId &&
         request.targetKeys.size() > request.removedKeys.size() && facts.goneAt <= request.createdAt)
         addWarning(request, u"ends_undo"_s);

@@ -17,7 +17,8 @@ void addWarning(api::AccessRequest &request, const QString &code);
 void addSecretWarnings(api::AccessRequest &request, const SecretFacts &facts,
                        const std::optional<api::KeyChanges> &changes);
 
-/// Early signs that the agents for an approved request have stopped, before they count as offline.
+/// Early signs that the agents for an approved request have stopped working, even though they don't
+/// count as offline yet.
 struct JobDelay
 {
     bool isUntaken = false;
@@ -28,8 +29,9 @@ struct JobDelay
 void addSentences(api::AccessRequest &request, const QUuid &readerId, core::Timestamp now,
                   JobDelay delay = {});
 
-/// Whether the change names keys in a store where applications expect plain values. If the secret
-/// doesn't exist, it would become a JSON object. False once people have approved the request.
+/// Whether the change sets named keys in a store where applications expect plain values. If the
+/// secret doesn't exist yet, it would be created as a JSON object. False once people have approved
+/// the request.
 [[nodiscard]] bool wouldCreateJson(const api::AccessRequest &request);
 
 } // namespace sb::domain

@@ -15,8 +15,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// SQL condition: the secret has a request `n` that matches %1. With `= ANY (same_ids)`, the
-/// planner would expect ten secrets, and scan the whole table if it has a few thousand requests.
+/// SQL condition: the secret has a request `n` that matches %1. It avoids `= ANY (same_ids)`,
+/// because the planner would then expect ten secrets, and scan the whole table if it has a few
+/// thousand requests.
 const QString secretHasRequest = uR"(
     EXISTS (SELECT FROM unnest(same_ids) AS one (id)
             WHERE EXISTS (SELECT FROM access_requests n WHERE n.secret_id = one.id AND %1 OFFSET 0)))"_s;
@@ -40,8 +41,8 @@ const QString isStillOpen = u"n.status IN ('pending', 'approved') AND n.expires_
 
 const QString rival = otherWriter.arg(isStillOpen + u" AND n.id <> r.id"_s) + u" AS rival"_s;
 
-/// SQL column: whether the requester of the new read `r` has another read of one of its keys that
-/// is still open or has values to reveal.
+/// SQL column: whether the requester of the new read `r` already has another read that shares a key
+/// with it, and is still open or has values to reveal.
 const QString askedTwice =
     u"r.type = 'read' AND %1 AS asked_twice"_s.arg(secretHasRequest.arg(uR"(
           n.type = 'read' AND n.requester_id = r.requester_id AND n.id <> r.id
@@ -104,9 +105,9 @@ const QString ownerGone = uR"(
     r.project_id IS NOT NULL AND r.environment <> ''
         AND NOT EXISTS (SELECT FROM environments e WHERE e.project_id = r.project_id AND e.name = r.environment) AS environment_gone)"_s;
 
-/// SQL column for RequestWarnings::newerChange. An undo of a change ignores requests that were
-/// submitted before it, because it has its own warnings for those. A delete only counts against
-/// another delete, because a change never overwrites one.
+/// SQL column for RequestWarnings::newerChange. If `r` undoes a change, requests submitted before
+/// `r` are ignored, because an undo has separate warnings for those. A delete only counts if `r` is
+/// a delete too, because a change never overwrites a delete.
 const QString newerChange = otherWriter.arg(uR"(
     n.status = 'executed' AND n.finished_at > r.created_at AND (r.undoes_id IS NULL OR r.restores_secret OR n.created_at > r.created_at)
     AND (r.deletes_secret OR NOT n.deletes_secret))"_s) +
@@ -124,7 +125,8 @@ const QString urgentCall = uR"(
          THEN EXISTS (SELECT FROM notification_outbox o WHERE o.request_id = r.id AND o.event = 'emergency_called' OFFSET 0) END AS is_urgent)"_s;
 
 /// SQL columns for the request's history. No index covers both requester and project, so `is_first`
-/// reads at most the requester's last thousand requests, and is false for anyone who has that many.
+/// reads at most the requester's last thousand requests. It is false for anyone who has a thousand
+/// or more.
 const QString history = uR"(
     r.status = 'pending' AND r.project_id IS NOT NULL AND NOT EXISTS (
         SELECT FROM (SELECT n.project_id, n.status, row_number() OVER (ORDER BY n.created_at DESC) AS place
@@ -178,8 +180,8 @@ QList<QUuid> signerIdsIn(const QJsonValue &list)
 
 QString request_warnings::sameIds(RequestExtras extras)
 {
-    // Lists use the view directly, because the function would set up its statement again for each
-    // row.
+    // For lists, query the `same_secrets` view directly, because sb_same_secrets would set up its
+    // statement again for each row.
     return u"CASE WHEN r.status IN ('pending', 'approved') THEN %1 END AS same_ids"_s.arg(
         extras == RequestExtras::ForMany
             ? u"ARRAY(SELECT same_id FROM same_secrets WHERE secret_id = r.secret_id)"_s
@@ -312,8 +314,8 @@ bool request_warnings::hasForeignRival(Transaction &tx, const QUuid &secretId,
 
 bool request_warnings::isChangedAfterRead(Transaction &tx, const QUuid &readId)
 {
-    // Check later requests as well as the version, because not every agent reports a version, and
-    // an unknown outcome doesn't have one.
+    // Check for later requests in addition to comparing versions, because not every agent reports a
+    // version, and a request with an unknown outcome has none.
     static const QString findChange = uR"(
         SELECT (SELECT s.missing_at > r.decided_at OR s.known_until > r.decided_at AND s.version <> r.version_read
                 FROM secrets s WHERE s.id = (SELECT sb_secret_id(r.secret_id))) OR %1 AS is_changed

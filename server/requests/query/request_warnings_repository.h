@@ -17,7 +17,7 @@
 
 namespace sb::storage {
 
-/// The users who may vote on a pending order and can sign it.
+/// The users who may vote on a pending request with a signed order, and can sign it.
 struct OrderSigners
 {
     QList<QUuid> approve = {};
@@ -45,7 +45,7 @@ struct RequestWarnings
     /// For a patch: another pending or approved request that would write one of its keys.
     std::optional<OtherRequest> rival = {};
     /// For a queued patch: an earlier change to its secret has been due for over a minute. For a
-    /// queued read: it is waiting for an earlier change.
+    /// queued read: the read is waiting for an earlier change.
     bool isHeldUp = false;
     /// The request's job has been due for 30 seconds, and no agent has claimed it.
     bool isUntaken = false;
@@ -62,7 +62,7 @@ struct RequestWarnings
     /// The request needs a special ability, such as removing keys or undoing, that no live agent
     /// has.
     bool lacksAbleAgent = false;
-    /// For an undo: the secret has changed since the undone request.
+    /// For an undo: the secret has changed since the request being undone was executed.
     bool isChangedSince = false;
     /// For an undo: since it was submitted, another request has written one of its keys or an agent
     /// has detected an outside change.
@@ -96,7 +96,8 @@ struct RequestWarnings
     /// For a read: the requester has another read of one of its keys that is still open or has
     /// values to reveal.
     bool isAskedTwice = false;
-    /// There are enough eligible voters. For an order, this is set even without extras.
+    /// There are enough eligible voters. For a signed order, this is computed even without
+    /// RequestExtras::ForRequester.
     bool isQuorumReachable = true;
 };
 
@@ -114,8 +115,9 @@ enum class RequestExtras {
 
 namespace request_warnings {
 
-/// Returns the SQL column `same_ids` for the request `r`. `columns` expects a subquery to provide
-/// it. It is only computed for open requests, since only those have warnings.
+/// Returns the SQL column `same_ids` for the request `r`. The SQL from `columns()` expects a
+/// subquery to provide this column. It is only computed for open requests, since only those have
+/// warnings.
 [[nodiscard]] QString sameIds(RequestExtras extras);
 
 /// Returns the WITH clause that RequestExtras::ForMany needs. It looks up agents once per store for

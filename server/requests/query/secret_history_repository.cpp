@@ -11,9 +11,9 @@ domain::Page<HistoryItem> listSecretHistory(Transaction &tx, const RequestViewer
                                             const HistoryFilter &filter,
                                             const domain::PageRequest &page)
 {
-    // For each row that may represent the secret, reads up to one page in index order. A
-    // provisional secret may turn out to be another row that the viewer isn't allowed to list, so
-    // the outside changes of such rows are left out.
+    // Reads up to one page, in index order, for each row of the secrets table that may represent
+    // the secret. For a provisional secret, the viewer may not be allowed to list the other
+    // candidate rows, so their outside changes are left out.
     static const QString listItems = uR"(
         WITH wanted AS (SELECT coalesce(sb_ts(:since), '-infinity') AS since, coalesce(sb_ts(:after_time), 'infinity') AS after_time, :after_id::uuid AS after_id),
         page AS (
@@ -46,8 +46,8 @@ domain::Page<HistoryItem> listSecretHistory(Transaction &tx, const RequestViewer
                   FROM secret_wraps w WHERE page.request_type = 'read' AND w.request_id = page.id AND w.superseded_at IS NULL) AS kept) AS fates
         ORDER BY page.at DESC, page.id DESC)"_s;
 
-    // Most requesters only see their own requests. This shortcut saves them the costly scope check
-    // on every request of a busy secret.
+    // Most requesters can only see their own requests. This flag lets the query skip the costly
+    // scope check for them, which would otherwise run on every request of a busy secret.
     const bool seesOthers = viewer.readAll || !viewer.approveScopes.isEmpty();
     const auto afterTime = page.after ? std::optional(page.after->time) : std::nullopt;
     const auto afterId = page.after ? std::optional(page.after->id) : std::nullopt;

@@ -38,7 +38,7 @@ struct HistoryItem
     ReadValues values = {};
 };
 
-/// Newest first, keyset (at, id).
+/// Lists the history, newest first, with keyset pagination on (at, id).
 [[nodiscard]] domain::Page<HistoryItem> listSecretHistory(Transaction &tx,
                                                           const RequestViewer &viewer,
                                                           const HistoryFilter &filter,

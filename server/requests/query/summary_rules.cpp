@@ -29,8 +29,8 @@ struct ShortWarning
     QStringView text;
 };
 
-/// The warnings that get a tag. The others only repeat what the request does, or only appear in the
-/// response to its submission.
+/// The warnings that get a tag. Other warnings only repeat what the request does, or only appear in
+/// the response to its submission.
 constexpr auto shortWarnings = std::to_array<ShortWarning>({
     {.code = u"similar_key", .text = u"similar key"},
     {.code = u"absent_key", .text = u"missing key"},

@@ -18,7 +18,8 @@ QString nounOfPatch(const api::AccessRequest &request);
 /// Returns e.g. `shop/prod`, omitting any part that the request doesn't have.
 QString environmentText(const api::AccessRequest &request, QStringView projectName);
 
-/// For an open request, the warnings and expected key changes must already be set.
+/// Returns the request's summary. For an open request, the warnings and expected key changes must
+/// already be set.
 api::RequestSummary summaryOf(const api::AccessRequest &request, core::Timestamp now);
 
 } // namespace sb::domain

@@ -46,8 +46,8 @@ ThreadLine approvalLine(const AuditEvent &event, const AccessRequest &request)
                                                 : u"The workflow does not require approval."_s};
     ThreadLine line{.text = nameIn(event) + u" approved."_s};
     for (const Approval &vote : request.approvals.value_or(std::vector<Approval>())) {
-        // Skip this user's vote if it is a rejection, which has replaced the approval and its
-        // comment.
+        // Skip other users' votes. Also skip this user's vote if it is a rejection, because that
+        // has replaced the approval and its comment.
         if (event.actor != u"user:"_s + core::toText(vote.approverId) ||
             vote.decision != Decision::Approve)
             continue;
@@ -77,8 +77,8 @@ ThreadLine resultLine(const AuditEvent &event, const AccessRequest &request)
             work = u"create the database user"_s;
         return {.text = u"%1 could not %2."_s.arg(agent, work), .quote = request.failureReason};
     }
-    // The first request of an access needs no line here, because its database_user.create event
-    // names the user.
+    // The request that started the access needs no line here, because its database_user.create
+    // event already names the user.
     if (api::createsDatabaseUser(request))
         return {.text = request.accessRequestId ? u"%1 created the database user."_s.arg(agent)
                                                 : QString()};
@@ -230,9 +230,9 @@ bool isAboutShownValue(const AuditEvent &event, const AccessRequest &request)
             (event.action == "wrap.retrieve"_L1 && event.actor.startsWith("user:"_L1)));
 }
 
-/// Returns the display names of the people involved in a request, keyed by actor. They include the
-/// email address, because some users can give themselves a colleague's name. The requester's
-/// doesn't, since that address is shown next to the justification.
+/// Returns the display names of the people involved in a request, keyed by actor. Each name
+/// includes the email address, because some users can rename themselves after a colleague. The
+/// requester's address is omitted, since it is shown next to the justification.
 QHash<QString, QString> peopleOf(const AccessRequest &request,
                                  const std::vector<api::Comment> &comments)
 {
@@ -255,8 +255,9 @@ QHash<QString, QString> peopleOf(const AccessRequest &request,
     return people;
 }
 
-/// An access can have a hundred database users. Of each routine event, the first few keep their
-/// sentences, and the last one counts the rest. Failures and confirmations are never folded.
+/// Collapses repetitive lines, because an access can have a hundred database users. For each type
+/// of routine event, the first few events keep their sentences, and the last event shows how many
+/// more there were. Failures and confirmations are never collapsed.
 void foldDatabaseUserLines(std::vector<api::TimelineEvent> &thread)
 {
     constexpr std::size_t maxListed = 10;

@@ -8,13 +8,14 @@
 
 namespace sb::domain {
 
-/// The audit trail contains no free text, so quotes come from the request, its votes and its
-/// comments. This means that redactions apply to the thread too.
+/// Builds the thread. The audit trail contains no free text, so quotes come from the request, its
+/// votes and its comments. This means that redactions apply to the thread too.
 std::vector<api::TimelineEvent> threadOf(const std::vector<api::AuditEvent> &events,
                                          const AccessRequest &request,
                                          const std::vector<api::Comment> &comments);
 
-/// Adds a line for the undo of the request, whose audit events belong to another request.
+/// Adds a line for the undo of the request. The undo's audit events belong to another request, so
+/// `threadOf` doesn't get them.
 void addUndoToThread(std::vector<api::TimelineEvent> &thread, const AccessRequest &request);
 
 } // namespace sb::domain

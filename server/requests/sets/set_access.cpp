@@ -21,9 +21,9 @@ using storage::Transaction;
 
 namespace {
 
-/// Returns the members of the request's set. A repeat reveal is replaced by the request that
-/// started its access, whose set is included too. They're sorted by ID, so that concurrent calls
-/// lock them in the same order.
+/// Returns the members of the request's set. Each repeat reveal is replaced by the request that
+/// started its access, and that request's set is included too. The result is sorted by ID, so that
+/// concurrent calls lock the requests in the same order.
 std::map<QUuid, AccessRequest> coveredRequests(Transaction &tx, const AccessRequest &named,
                                                const AccessRequest &first)
 {
@@ -69,7 +69,7 @@ bool canStillReveal(Transaction &tx, const AccessRequest &request)
 {
     if (request.status != RequestStatus::Executed)
         return request.isPending() || request.status == RequestStatus::Approved;
-    // Waits for a concurrent reveal, which may start the access.
+    // Lock the values to wait for a concurrent reveal, which may start the access.
     (void)storage::wraps::lockTraces(tx, request.id);
     const auto isUnrevealed = [](const domain::SecretWrap &wrap) {
         return !wrap.consumedAt && !wrap.shreddedAt && !wrap.expired;
@@ -122,7 +122,7 @@ EndedAccesses endAccessesOfSet(Transaction &tx, const domain::Caller &caller,
         else
             ++ended.remaining;
     }
-    // The other reads come last, because accesses are locked before requests.
+    // Handle the reads without an access last, because accesses must be locked before requests.
     for (const auto &[id, member] : covered) {
         if (member.accessEndsAt)
             continue;

@@ -17,10 +17,11 @@ struct EndedAccesses
     int remaining = 0;
 };
 
-/// Ends the access that `first` started and `named` belongs to, along with those of all members of
-/// their sets. Also stops every other member that could still reveal a value, and does the same for
-/// each set whose access a member uses. Members that the caller may not see or end are only
-/// counted. Does nothing if no access has ever started.
+/// Ends the timed access that `named` belongs to, which `first` started. If either request is in a
+/// set, also ends the accesses of the set's other members, and stops any member that could still
+/// reveal a value. If a member uses an access from another set, that set is handled the same way.
+/// Members that the caller may not see or end are only counted. Does nothing if no access has ever
+/// started.
 [[nodiscard]] EndedAccesses endAccessesOfSet(storage::Transaction &tx, const domain::Caller &caller,
                                              const domain::AccessRequest &named,
                                              const domain::AccessRequest &first);

@@ -1,4 +1,5 @@
-// An emergency approval of a set of changes covers every member that lacks approvals, or none.
+// An emergency approval of a set of changes is all or nothing: it must cover every member that
+// lacks approvals.
 #pragma once
 
 #include "server/platform/common/caller.h"
@@ -16,8 +17,8 @@ namespace sb::services {
 ///
 /// Returns WrongState if the set isn't full, or if the caller's client knows nothing about sets.
 /// Returns NotEligible if the caller lacks the emergency role for a member, PreconditionFailed if
-/// `shownIds` aren't exactly the members that lack approvals, and InvalidValue if they're given for
-/// any other request.
+/// `shownIds` aren't exactly the members that lack approvals, and InvalidValue if `shownIds` is
+/// given for a request that isn't in a set of changes.
 [[nodiscard]] core::Result<std::vector<domain::AccessRequest>>
 requestsInEmergency(storage::Transaction &tx, const domain::Caller &caller,
                     const domain::AccessRequest &request, const QList<QUuid> &shownIds);

@@ -55,7 +55,7 @@ Result<void> inheritSet(Transaction &tx, const AccessRequest &corrected, AccessR
                        u"be corrected. Withdraw the set and submit a new one."_s);
     if (auto fits = domain::checkCanBeInSet(correction); !fits)
         return fits;
-    // Locking a read doesn't lock its set.
+    // Lock the set explicitly, because locking a read doesn't lock its set.
     if (!corrected.isPatch())
         storage::sets::lock(tx, *corrected.setId);
     if (storage::sets::findMemberFor(tx, *corrected.setId, correction.secretId.value()) !=

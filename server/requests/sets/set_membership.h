@@ -9,9 +9,9 @@
 
 namespace sb::services {
 
-/// Sets the set ID and size of a new request, and locks that set. Does nothing for a request that
-/// names no set, or for a correction. Returns InvalidValue, or WrongState if the set is full or has
-/// ended.
+/// Fills in `setId` and `setSize` of a new request, and locks its set. Does nothing for a request
+/// that names no set, or for a correction. Returns InvalidValue, or WrongState if the set is full
+/// or has ended.
 [[nodiscard]] core::Result<void> joinSet(storage::Transaction &tx, domain::AccessRequest &request);
 
 /// Puts a correction into the set of the locked request that it replaces, even if the client knows
@@ -20,8 +20,8 @@ namespace sb::services {
                                             const domain::AccessRequest &corrected,
                                             domain::AccessRequest &correction);
 
-/// Notifies the approvers of all members if the request that was just stored has filled its set.
-/// Returns an audit event for each earlier member that now enters inboxes.
+/// If the request that was just stored has filled its set, notifies the approvers of all members.
+/// Returns an audit event for each earlier member that now appears in inboxes.
 [[nodiscard]] std::vector<AuditEvent> openSetIfFull(storage::Transaction &tx,
                                                     const domain::AccessRequest &request);
 

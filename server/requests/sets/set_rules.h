@@ -22,12 +22,13 @@ namespace sb::domain {
 /// Fails with WrongState if the set has ended or is full.
 [[nodiscard]] core::Result<void> checkHasRoom(const StoredSet &set);
 
-/// Fails with WrongState until all members have been submitted. Otherwise, the requester could hold
-/// back the last member to choose when the others are written.
+/// Fails with WrongState until all members have been submitted. Without this rule, the requester
+/// could hold back the last member to choose when the others are written.
 [[nodiscard]] core::Result<void> checkIsFull(int submitted, int size);
 
-/// False until the request's set is full, and while it only waits for the other members. Needs
-/// `set` and `waitsForSet`.
+/// Returns whether the request is open for votes as far as its set is concerned. False until the
+/// set is full, and while the request only waits for the other members. `set` and `waitsForSet`
+/// must be filled in.
 [[nodiscard]] bool needsVotes(const api::AccessRequest &request);
 
 /// Adjusts what the caller may do with a member, because stopping one change stops the whole set.

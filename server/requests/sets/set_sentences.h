@@ -9,7 +9,8 @@ namespace sb::domain {
 
 [[nodiscard]] api::RequestSet describeSet(const StoredSet &set, core::Timestamp now);
 
-/// Sets `set` and `waitsForSet`. `described` must come from `set`.
+/// Fills in the member's `set` and `waitsForSet`. `described` must be what describeSet() returned
+/// for `set`.
 void addSet(api::AccessRequest &member, const StoredSet &set, const api::RequestSet &described);
 
 /// Returns e.g. `Nothing is written until both secrets are approved.`

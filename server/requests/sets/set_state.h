@@ -1,4 +1,4 @@
-// Adds the set state to requests. Requests without a set need no query.
+// Adds the state of a request's set to the request. Requests without a set need no query.
 #pragma once
 
 #include "server/platform/database/transaction.h"
@@ -10,7 +10,8 @@
 
 namespace sb::services {
 
-/// Sets `set` and `waitsForSet` of each member among `requests`. Returns the sets by their IDs.
+/// Fills in `set` and `waitsForSet` for each of the `requests` that is in a set. Returns the sets
+/// by their IDs.
 QHash<QUuid, domain::StoredSet> addSetStates(storage::Transaction &tx,
                                              const std::vector<api::AccessRequest *> &requests);
 
@@ -18,9 +19,9 @@ QHash<QUuid, domain::StoredSet> addSetStates(storage::Transaction &tx,
 [[nodiscard]] std::optional<domain::StoredSet> addSetState(storage::Transaction &tx,
                                                            api::AccessRequest &request);
 
-/// Like addSetState(), for the response to a vote. Checking every earlier vote after each new one
-/// would take quadratic time, so a lapsed vote on another member is only noticed here once no
-/// member seems to need approval.
+/// Like addSetState(), for the response to a vote. Rechecking every earlier vote after each new one
+/// would take quadratic time. So this only rechecks the other members' votes, which may no longer
+/// count, once no member seems to need approval.
 [[nodiscard]] std::optional<domain::StoredSet> addSetStateAfterVote(storage::Transaction &tx,
                                                                     api::AccessRequest &request);
 

@@ -69,7 +69,8 @@ std::vector<AuditEvent> stopRestOfSet(Transaction &tx, const AccessRequest &ende
     const domain::StoredSet set = frozenSetOf(tx, ended);
     if (set.isFetched() && (to == RequestStatus::Expired || to == RequestStatus::Failed))
         return events;
-    // A rejection's own reason isn't copied, because a redaction wouldn't find the copies.
+    // Use a generic cause rather than copying a rejection's reason, because a redaction wouldn't
+    // find the copies.
     const QString cause = u"request in the set "_s + endingOfMember(to);
     for (const SetMember &member : set.members) {
         if (!member.canBeStopped())

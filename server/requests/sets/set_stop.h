@@ -9,22 +9,22 @@
 namespace sb::services {
 
 /// Returns the request that a rejection or withdrawal of the locked `request` should end first.
-/// That's `request` itself, unless it's a member of a set of changes that can no longer be stopped
-/// while another can. In that case, it prefers a member that `caller` may vote on. Returns
-/// NotPending for a withdrawal once an agent has fetched any member.
+/// That's normally `request` itself. In a set of changes, if `request` can no longer be stopped,
+/// it's another member that still can, preferably one that `caller` may vote on. Returns NotPending
+/// for a withdrawal once an agent has fetched any member.
 [[nodiscard]] core::Result<domain::AccessRequest>
 requestToStop(storage::Transaction &tx, const domain::Caller &caller,
               const domain::AccessRequest &request, domain::RequestStatus to);
 
-/// Call this when the locked request `ended` has just ended. If it is in a set of changes, moves
-/// the remaining members to the status `to`. Once an agent has fetched any member, an expiry or a
+/// Call this right after ending the locked request `ended`. If it is in a set of changes, moves the
+/// remaining members to the status `to`. Once an agent has fetched any member, an expiry or a
 /// failure no longer affects the others. Returns an audit event for each stopped member.
 [[nodiscard]] std::vector<AuditEvent> stopRestOfSet(storage::Transaction &tx,
                                                     const domain::AccessRequest &ended,
                                                     domain::RequestStatus to);
 
-/// Stops up to `limit` sets of changes in which an older server has ended a single member. Returns
-/// their number.
+/// Stops up to `limit` sets of changes in which an older server version ended only one member.
+/// Returns the number of sets stopped.
 int stopPartlyEndedSets(const UnitOfWork &unitOfWork, const domain::CallContext &system, int limit);
 
 } // namespace sb::services

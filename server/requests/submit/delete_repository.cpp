@@ -9,8 +9,8 @@ using namespace Qt::StringLiterals;
 domain::DeleteFacts findDeleteFacts(Transaction &tx, const std::optional<QUuid> &secretId,
                                     const domain::ScopeTarget &place)
 {
-    // `has_able_agent` is false for a secret without a store, so the server refuses the delete. A
-    // delete therefore always has its store before anybody votes.
+    // `has_able_agent` is false for a secret without a store, so the server refuses the delete. The
+    // store of a delete request is therefore always known before anyone votes.
     static const QString findSecret = uR"(
         SELECT s.status, s.version, s.version_created_at, EXISTS (
                    SELECT FROM store_agents l JOIN agents a ON a.id = l.agent_id

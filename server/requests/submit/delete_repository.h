@@ -7,7 +7,8 @@
 
 namespace sb::storage {
 
-/// An unset `secretId` means that no agent has seen the secret. Leaves `isLocked` false.
+/// Returns the facts about the secret at `place`. An unset `secretId` means that no agent has seen
+/// the secret. Leaves `isLocked` false.
 [[nodiscard]] domain::DeleteFacts findDeleteFacts(Transaction &tx,
                                                   const std::optional<QUuid> &secretId,
                                                   const domain::ScopeTarget &place);

@@ -44,8 +44,9 @@ bool hasSameOwner(const AccessRequest &request, const ScopeTarget &place,
                   const storage::SecretContext &context)
 {
     const auto *claim = domain::winningClaim(context.claims, place.location);
-    // Targets use their store's current name, which a merge may have changed. Comparing the claims
-    // on the old and new place is therefore only enough if the winning target doesn't name a store.
+    // Environment targets refer to a store by its current name, which a merge may have changed.
+    // Comparing the claims on the old and new place is therefore only enough if the winning target
+    // doesn't name a store.
     if ((!claim || !claim->target.clusterName) &&
         claim == domain::winningClaim(context.claims, domain::placeOf(request).location))
         return true;
@@ -53,8 +54,9 @@ bool hasSameOwner(const AccessRequest &request, const ScopeTarget &place,
 }
 
 /// Returns whether the request's workflow is still valid for `place`. A request keeps the workflow
-/// that it was submitted with, so `place` may have a different one today, but only if the former
-/// place has that workflow too and no rule names the new store.
+/// that it was submitted with, even if the rules have changed since. So a different workflow at
+/// `place` is acceptable if that workflow now applies to the former place too, and no rule names
+/// the new store.
 bool hasSameWorkflow(Transaction &tx, const AccessRequest &request, const ScopeTarget &place)
 {
     const auto rules = storage::workflows::listWithPolicies(tx);
@@ -119,9 +121,10 @@ Result<ScopeTarget> latePlaceOf(Transaction &tx, const AccessRequest &request,
     if (!hasSameWorkflow(tx, request, place))
         return unplaceable(request, u"This request's store has now been identified, and a "
                                     u"different workflow applies to it."_s);
-    // A request's store name can resolve to a store with a different name, but only while no rule
-    // uses the request's name (sb_store_called). Such a rule may still have existed at submission
-    // and determined the request's environment, workflow or grant, so check the current rules.
+    // The store name in a request can resolve to a store with a different name, but only while no
+    // rule refers to the requested name (sb_store_called). Such a rule may have existed at
+    // submission and determined the request's environment, workflow or grant, so check the request
+    // against the current rules.
     if (!isStoreOfSecret && request.clusterName &&
         !place.storeNames.contains(*request.clusterName) &&
         !passesCurrentRules(tx, request, place, context))
@@ -144,12 +147,13 @@ AuditEvent placeAt(Transaction &tx, AccessRequest request, const ScopeTarget &pl
                         {{u"store_id"_s, core::toText(place.storeId.value())}});
 }
 
-/// Assigns the request to its store, or fails it, and returns the audit events. Returns none if the
-/// request or the stores have changed since the request was listed, or if it can no longer be
-/// stopped.
+/// Assigns the request to its store or marks it as failed, and returns the audit events. Returns no
+/// events if the request or the stores have changed since the request was listed, or if it can no
+/// longer be stopped.
 std::vector<AuditEvent> placeOrFail(Transaction &tx, const QUuid &id)
 {
-    // Block store renames and merges, which wouldn't see the place that the request gets here.
+    // Block store renames and merges, because they would miss the store that this transaction
+    // assigns to the request.
     storage::store_links::holdNames(tx);
     const auto request = storage::requests::findForUpdate(tx, id);
     if (!request || request->storeId ||

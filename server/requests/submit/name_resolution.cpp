@@ -21,8 +21,8 @@ using storage::Transaction;
 
 namespace {
 
-/// Lists show this many characters of an ID. Anything shorter is more likely a word, such as
-/// `cafe`.
+/// Lists show this many characters of an ID. Shorter input is more likely a word than an ID, such
+/// as `cafe`.
 constexpr qsizetype minSecretIdLength = 8;
 
 std::vector<PlacedSecret> listableAmong(Transaction &tx, const domain::Caller &caller,
@@ -131,7 +131,8 @@ private:
                            core::quoted(m_text), core::alternatives(names.mid(0, maxNamed))));
     }
 
-    /// Returns the place of the path in each of the stores that can have its mount.
+    /// Returns where the path would be in each of the stores. If the name has a mount, stores
+    /// without mounts are skipped.
     std::vector<PlaceInStore> placesOf(const api::NameParts &parts,
                                        const std::vector<api::NamedStore> &stores) const
     {

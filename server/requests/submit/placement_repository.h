@@ -11,8 +11,8 @@ namespace sb::storage {
 
 namespace placements {
 
-/// Lists the open requests without a store that can be placed or failed now, oldest first. Excludes
-/// requests whose job is claimed by an agent. The rows are not locked.
+/// Lists the open requests without a store that can now be assigned one or marked as failed, oldest
+/// first. Excludes requests whose job is claimed by an agent. The rows are not locked.
 [[nodiscard]] std::vector<QUuid> list(Transaction &tx);
 /// Returns the store of the request's secret, if it has one.
 [[nodiscard]] std::optional<QUuid> findStoreOfSecret(Transaction &tx,

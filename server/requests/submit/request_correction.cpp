@@ -88,7 +88,8 @@ Result<std::vector<SecretWrap>> RequestCorrection::findKept(Transaction &tx,
                                core::quoted(value.keyName)),
                            value.pointer);
         kept.push_back(storage::wraps::find(tx, same->id).value());
-        // Inside an enclosing transaction, the request can end between two statements.
+        // If this runs inside an enclosing transaction, the request can end between two statements,
+        // which shreds its values.
         if (kept.back().shreddedAt)
             return failure(core::ErrorCode::NotPending, u"This request was just closed."_s);
     }
@@ -135,8 +136,8 @@ Result<AuditEvent> RequestCorrection::withdraw(Transaction &tx, const domain::Ca
     for (const SubmittedValue &value : submission.values) {
         if (!value.isKept || waitsForKey(*corrected, value.keyName))
             continue;
-        // Someone using the requester's login might not know the kept value. Without this check,
-        // they could copy it to a secret that they can read.
+        // A value can only be kept for the same secret. Otherwise, someone who has the requester's
+        // login but doesn't know the value could copy it to a secret that they can read.
         if (keptKeys.isEmpty() && storage::secret_identity::mainIdOf(
                                       tx, corrected->secretId.value()) != correction.secretId)
             return failure(

@@ -21,9 +21,9 @@ public:
         : m_unitOfWork(unitOfWork), m_kms(kms), m_checker(checker)
     {}
 
-    /// Decrypts the values that the submission keeps. Call this before the transaction, so that no
-    /// locks are held while waiting on a slow KMS. Returns NotFound, Forbidden, NotPending,
-    /// InvalidValue or Unavailable.
+    /// Decrypts the values that the correction carries over from the corrected request. Call this
+    /// before the transaction, so that no locks are held while waiting on a slow KMS. Returns
+    /// NotFound, Forbidden, NotPending, InvalidValue or Unavailable.
     [[nodiscard]] core::Result<std::vector<SubmittedValue>>
     openKept(const domain::CallContext &call, const Submission &submission) const;
 

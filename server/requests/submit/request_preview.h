@@ -6,8 +6,9 @@
 
 namespace sb::services {
 
-/// Also asks an agent for the key names if the secret has a database row. Returns the errors of
-/// findPlace, and MissingPermission unless the caller has secret.list for the secret.
+/// Returns the preview. Also asks an agent for the key names if the secret has a database row.
+/// Returns the errors of findPlace, and MissingPermission unless the caller has secret.list for the
+/// secret.
 [[nodiscard]] core::Result<api::RequestPreview> previewRequest(const UnitOfWork &unitOfWork,
                                                                const domain::CallContext &call,
                                                                const api::PlacedDraft &draft);

@@ -23,8 +23,8 @@ Result<AccessRequest> RequestUndo::findUndoable(Transaction &tx, const domain::C
     const bool mayRestore = mayRepeatDelete(tx, call.actor, *request);
     if (!mayRestore && !domain::maySee(call.actor, *request))
         return notVisible(u"request");
-    // The error below would advise undoing the later delete, so first check that its secret hasn't
-    // been recreated.
+    // The error below would advise undoing the later delete. That can't work if the secret has been
+    // recreated, so check for that first.
     if (request->laterDeleteId) {
         const auto later = storage::requests::find(tx, *request->laterDeleteId);
         if (const auto isFree = later ? domain::checkNameIsFree(*later) : Result<void>(); !isFree)
@@ -84,8 +84,9 @@ Result<Submission> RequestUndo::submissionFor(const domain::CallContext &call, c
         undo.clusterName = undone->clusterName;
         undo.projectId = undone->projectId;
         undo.environment = undone->environment;
-        // The environment of the undone request may be gone, or another environment may have
-        // claimed the secret. The undo then gets the rules of any new request for the secret.
+        // The undone request's environment may be gone, or another environment may have claimed the
+        // secret. In that case, drop the project and environment, so that the undo gets the same
+        // rules as any new request for the secret.
         if (!m_submission.resolve(tx, undo)) {
             undo.projectId.reset();
             undo.environment.reset();

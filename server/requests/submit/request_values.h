@@ -1,5 +1,4 @@
-// Encrypts, limits and audits the new values of a request, whether the requester or somebody else
-// enters the values.
+// Encrypts, limits and audits the new values of a request, no matter who enters them.
 #pragma once
 
 #include "server/platform/crypto/kms.h"
@@ -21,8 +20,8 @@ inline constexpr int secondsUntilRoom = 60;
                                                          const QString &keyName,
                                                          const core::SecretBytes &value);
 
-/// With `refusesProblems`, returns PreconditionFailed for values that look like mistakes. Kept
-/// values are left out, because the caller may not know them.
+/// If `submission.refusesProblems` is set, returns PreconditionFailed for values that look like
+/// mistakes. Kept values aren't checked, because the caller may not know them.
 [[nodiscard]] core::Result<void> refuseProblemValues(const ValueChecker &checker,
                                                      const Submission &submission);
 

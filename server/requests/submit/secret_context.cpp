@@ -92,8 +92,9 @@ SecretContext findSecretContext(Transaction &tx, const domain::Location &locatio
                                 const std::optional<QUuid> &storeId,
                                 const std::optional<QUuid> &namedProject)
 {
-    // Returns a row for each claim, and one for each of the projects' other environments. With
-    // plain joins, PostgreSQL would read up to several thousand projects, environments and targets.
+    // Returns a row for each claim, and one for each of the projects' other environments. It uses
+    // LATERAL subqueries because with plain joins, PostgreSQL would read up to several thousand
+    // projects, environments and targets.
     static const QString findContext =
         selectStores + u"SELECT stores_meant.*, "_s + columnsOf<api::Project>(u"p"_s) +
         uR"(, e.name AS environment, e.type,

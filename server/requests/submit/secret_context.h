@@ -70,8 +70,8 @@ struct SecretContext
     bool hasInspector = false;
     /// At least one agent has a lock file, for any store.
     bool hasLocks = false;
-    /// The targets of the provider whose prefix matches the reference. environment_match.h checks
-    /// the other conditions.
+    /// The environment targets for this store type whose prefix matches the secret's path.
+    /// environment_match.h checks their other conditions.
     std::vector<domain::EnvironmentClaim> claims = {};
     /// The projects of the claims, plus the project specified in the request if it exists.
     QHash<QUuid, ProjectFacts> projects = {};

@@ -159,7 +159,8 @@ Result<ScopeTarget> chosenPlace(const NamedSecret &named, const Location &sent,
     for (const StoreFacts *store : covered) {
         candidates.push_back(candidateOf(*store, sent, context));
         // The caller's grants may cover the secret only under a store name or mount that `bare`
-        // lacks. The choice must then not reveal whether this store has the secret.
+        // lacks. In that case, treat the holding as unknown, so that the choice doesn't reveal
+        // whether this store has the secret.
         const ScopeTarget bare = placeIn(*store, sent);
         if (requestableAt(named, bare, context, isCovered).front().location != bare.location)
             candidates.back().holding = domain::Holding::NotKnown;
@@ -267,10 +268,10 @@ Result<ScopeTarget> barePlace(const NamedSecret &named, const Given &given,
     return chosenPlace(named, given.sent, context, isCovered);
 }
 
-/// Whether the request asks for the unnamed store and must be refused because there is none.
-/// Scripts may pass an empty variable as the store name, so an empty name can still resolve to a
-/// named store. That only happens if it is the only store of its type, and the type has never had
-/// an unnamed store.
+/// Returns true if the request asks for the unnamed store and must be refused because there is
+/// none. Scripts may pass an empty variable as the store name, so an empty name can still resolve
+/// to a named store. That only happens if the store is the only one of its type, and the type has
+/// never had an unnamed store.
 bool missesUnnamedStore(storage::Transaction &tx, const NamedSecret &named,
                         const SecretContext &context)
 {

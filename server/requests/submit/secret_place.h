@@ -48,8 +48,8 @@ struct NamedSecret
     /// request.
     bool needsFirstStore = false;
     bool wantsUnnamedStore = false;
-    /// The agent that the order is for. The order uses the store name reported by this agent, which
-    /// may differ from the store's name on the server.
+    /// The agent that the signed order is for. The order uses the store name reported by this
+    /// agent, which may differ from the store's name on the server.
     std::optional<QUuid> orderAgentId = {};
     api::RequestType type = api::RequestType::Patch;
 };
@@ -82,9 +82,9 @@ struct PlaceInStore
                                                        const domain::Location &sent,
                                                        const std::optional<QUuid> &onlyStore);
 
-/// Whether the store of `bare` is unnamed, and a policy or target would apply to the secret if the
-/// store had one of `context.unknownNames`. The rule's author may have meant this store, so the
-/// request must not fall back to other rules.
+/// Returns true if the store of `bare` is unnamed, and a policy or target would apply to the secret
+/// if the store had one of `context.unknownNames`. The rule's author may have meant this store, so
+/// the request must not fall back to other rules.
 [[nodiscard]] bool missesStoreNameOfRule(storage::Transaction &tx, const NamedSecret &named,
                                          const domain::ScopeTarget &bare,
                                          const storage::SecretContext &context);

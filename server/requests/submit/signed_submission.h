@@ -22,7 +22,7 @@ public:
 
 private:
     /// Copies the versions, keys, project and environment of the undone request to `undo`. Returns
-    /// InvalidValue unless `order` undoes the order of that request.
+    /// InvalidValue unless `order` is an undo of that request's signed order.
     [[nodiscard]] core::Result<void> addUndone(const domain::CallContext &call,
                                                const lock::Order &order, Submission &undo) const;
 

@@ -16,8 +16,8 @@ constexpr qint64 maxDaysAhead = 30;
 /// Fails with 422 invalid_value at `/not_before`.
 core::Result<void> checkNotBefore(const api::AccessRequest &request, core::Timestamp now);
 
-/// Fails with 422 invalid_value at `/due_at` for a read, and for a date that is not after the
-/// change.
+/// Fails with 422 invalid_value at `/due_at` if a read has a due date, or if the date isn't after
+/// the time when the change takes effect.
 core::Result<void> checkDueAt(const api::AccessRequest &request, core::Timestamp now);
 
 /// A change that needs no approvers relies solely on the requester's grant, so `not_before` must be

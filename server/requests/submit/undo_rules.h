@@ -34,8 +34,8 @@ enum class NewerValues {
 };
 
 /// Decides whether a new undo may overwrite values that are newer than the undone change.
-/// `undo.overwriteNewer` is the requester's input. This is decided once, on submission, so that
-/// every voter sees the warning.
+/// `undo.overwriteNewer` is the requester's input. The decision is made once, on submission, so
+/// that every voter sees the warning.
 [[nodiscard]] bool mayOverwriteNewer(const AccessRequest &undo, NewerValues newer);
 
 } // namespace sb::domain

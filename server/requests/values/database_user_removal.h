@@ -12,16 +12,17 @@ class RequestQuery;
 struct RemovalConfirmation
 {
     QString reason = {};
-    /// Empty means all users of the access that can be confirmed.
+    /// If empty, confirms every user of the access whose removal can be confirmed.
     QStringList usernames = {};
 };
 
-/// Queues a job for each user of this access that has ended. Returns the audit events.
+/// Queues a removal job for each of this access's database users that has ended. Returns the audit
+/// events.
 [[nodiscard]] std::vector<AuditEvent> queueRemovalsOfAccess(storage::Transaction &tx,
                                                             const QUuid &accessId);
 
-/// Queues jobs for up to `limit` users that have ended, including those whose last job failed or
-/// was lost. Returns their number.
+/// Queues removal jobs for up to `limit` database users that have ended, including those whose last
+/// job failed or was lost. Returns the number of jobs.
 int queueDueRemovals(const UnitOfWork &unitOfWork, const domain::CallContext &system, int limit);
 
 /// Records the caller's confirmation that these users are gone, and returns the request. Leases

@@ -173,7 +173,8 @@ std::optional<RemovalState> database_users::lockForRemoval(Transaction &tx, cons
                                                            const std::optional<QUuid> &claimId,
                                                            core::Timestamp attemptStart)
 {
-    // `ends_at` is rounded up, so the lease can expire a few seconds earlier.
+    // `ends_at` is rounded up, so the lease can expire a few seconds before it. The 3-second margin
+    // allows for that.
     static const QString lockUser = uR"(
         SELECT access_id, username, failed_removals, removal_error, awaits_revocation, found_by_claim = ?::uuid AS is_found,
                found_by_claim IS NOT NULL AS was_found, sb_ts(?) >= ends_at - interval '3 seconds' AND NOT is_lease_lost AS may_have_expired
@@ -211,8 +212,8 @@ void database_users::markExpired(Transaction &tx, const QUuid &id)
 
 void database_users::markLeaseLost(Transaction &tx, const QUuid &id, const QString &error)
 {
-    // Set `retry_at` for the sake of 0.9 servers during an upgrade. They would otherwise try again,
-    // and could count the user as removed.
+    // Set `retry_at` to infinity because during an upgrade, servers on version 0.9 would otherwise
+    // try again, and could count the user as removed.
     static const QString mark = uR"(
         UPDATE database_users SET is_lease_lost = true, failed_removals = failed_removals + 1, removal_error = ?, retry_at = 'infinity'
         WHERE id = ?)"_s;

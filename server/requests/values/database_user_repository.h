@@ -1,5 +1,5 @@
-// Table database_users. Transactions lock a job before its user. A removal job has the
-// `discover_target` `database_user:<id>`, which is unique among live jobs.
+// Table database_users. Transactions lock a job before its database user. A removal job's
+// `discover_target` is `database_user:<id>`, which is unique among live jobs.
 #pragma once
 
 #include "server/platform/database/transaction.h"
@@ -81,15 +81,15 @@ core::Timestamp insert(Transaction &tx, const NewDatabaseUser &user);
 /// Returns the lease ID of the user that this claim of the request's job has recorded.
 [[nodiscard]] std::optional<QString> leaseOfClaim(Transaction &tx, const QUuid &requestId,
                                                   const QUuid &claimId);
-/// Makes the request's values expire no later than the user of this claim.
+/// Makes the request's values expire no later than the database user that this claim created.
 void limitValues(Transaction &tx, const QUuid &claimId);
 
 /// Oldest first.
 [[nodiscard]] std::vector<domain::DatabaseUser> listByAccess(Transaction &tx,
                                                              const QUuid &accessId);
 
-/// Returns users that have ended, are due for an attempt and have no live job, and marks their
-/// removal as started. Skips users that another transaction is handling.
+/// Returns the database users that have ended, are due for a removal attempt and have no live job,
+/// and marks their removal as started. Skips users that another transaction is handling.
 [[nodiscard]] std::vector<UserToRemove>
 startRemovals(Transaction &tx, const std::optional<QUuid> &accessId, int limit);
 void markLeaseFound(Transaction &tx, const QUuid &id, const QUuid &claimId);
@@ -99,7 +99,8 @@ void markLeaseFound(Transaction &tx, const QUuid &id, const QUuid &claimId);
 [[nodiscard]] std::optional<RemovalState> lockForRemoval(Transaction &tx, const QUuid &id,
                                                          const std::optional<QUuid> &claimId,
                                                          core::Timestamp attemptStart);
-/// Ends the attempts to revoke the lease. A person's confirmation is kept.
+/// Marks the user as removed, which ends the attempts to revoke its lease. If a person had
+/// confirmed the removal, that record is kept.
 void markRemoved(Transaction &tx, const QUuid &id);
 void markExpired(Transaction &tx, const QUuid &id);
 void markLeaseLost(Transaction &tx, const QUuid &id, const QString &error);

@@ -27,7 +27,8 @@ core::Result<void> checkCanBeConfirmed(const DatabaseUser &user)
         return refuse(u"%1 has already been removed."_s);
     if (!user.hasEnded)
         return refuse(u"%1 is still active. To remove it, end the access."_s);
-    // A forgotten store needs no prior attempt, because no agent will ever make one.
+    // If the store has been forgotten, allow confirming without a prior removal attempt, because no
+    // agent will ever make one.
     if (!user.hasFailedRemoval && user.removalError.isEmpty() && !user.isExpiredUnconfirmed &&
         !user.isStoreForgotten)
         return refuse(
@@ -85,8 +86,8 @@ api::DatabaseUser describeDatabaseUser(const DatabaseUser &user)
     return shown;
 }
 
-/// Folds all but a few users into a summary. The request's own user stays visible first, then those
-/// whose removal is outstanding, then the newest.
+/// Folds all but a few users into a summary. The users that stay visible are, in order of priority,
+/// the request's own, those whose removal is outstanding, and the newest.
 void foldDatabaseUsers(api::AccessRequest &request)
 {
     constexpr std::size_t maxListed = 3;
@@ -126,7 +127,8 @@ core::Result<void> checkDatabaseUserRead(const api::AccessRequest &request)
     if (request.isSigned())
         return core::failure(core::ErrorCode::InvalidValue,
                              u"Signed orders can't create temporary database users."_s);
-    // Separate reads of the two keys would return the name and password of different users.
+    // Both keys must be read together, because separate reads would return the name and password of
+    // different users.
     if (request.targetKeys.isEmpty() ||
         std::ranges::is_permutation(request.targetKeys, api::databaseUserKeys()))
         return {};
@@ -148,7 +150,8 @@ core::Result<void> checkRoomForDatabaseUser(int count)
 
 QString databaseUserLabel(const QString &email, const QUuid &accessId)
 {
-    // PostgreSQL allows 63 bytes, and Vault's template adds a random part.
+    // PostgreSQL limits user names to 63 bytes, and Vault's template adds a random part to this
+    // label.
     constexpr qsizetype maxEmailLength = 32;
     static const QRegularExpression separators(u"[^a-z0-9]+"_s);
     QStringList parts = email.toLower().split(separators, Qt::SkipEmptyParts);
@@ -177,7 +180,8 @@ bool isTooLateForDatabaseUser(const api::AccessRequest &first, core::Timestamp n
 
 qint64 removalLeadSeconds(qint64 leaseSeconds, int otherUsers)
 {
-    // The sweeper runs every 5 seconds, and the end of the lease is rounded up.
+    // The base lead time allows for the sweeper running only every 5 seconds, and for the end of
+    // the lease being rounded up.
     constexpr int leadOfFirstUser = 15;
     constexpr int removalsPerSecond = 2;
     return std::min<qint64>(leadOfFirstUser + otherUsers / removalsPerSecond, leaseSeconds / 2);

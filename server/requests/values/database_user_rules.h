@@ -55,7 +55,8 @@ using api::createsDatabaseUser;
 /// Returns 0 if there isn't enough time to use the database user and then remove it.
 [[nodiscard]] qint64 leaseSecondsWithin(qint64 accessSecondsLeft);
 
-/// True if this running access is for database users, and ends too soon to create another.
+/// True if `first` started a running access for database users, and the access ends too soon to
+/// create another user.
 [[nodiscard]] bool isTooLateForDatabaseUser(const api::AccessRequest &first, core::Timestamp now);
 
 /// Returns how many seconds before the lease expires the removal of a new user should start. The
@@ -75,8 +76,9 @@ enum class RemovalVerdict { Removed, Expired, LeaseLost };
 /// frequent once a person has confirmed the removal.
 [[nodiscard]] int removalRetrySeconds(int failures, bool isConfirmed);
 
-/// Returns the users with these names, or all that can be confirmed if `usernames` is empty. Fails
-/// with InvalidValue for an unknown name, and with WrongState unless a removal has been tried.
+/// Returns the users with these names or, if `usernames` is empty, all users whose removal can be
+/// confirmed. Fails with InvalidValue for an unknown name, and with WrongState if no removal has
+/// been attempted yet.
 [[nodiscard]] core::Result<std::vector<DatabaseUser>>
 selectUsersToConfirm(const std::vector<DatabaseUser> &users, const QStringList &usernames);
 
@@ -84,7 +86,8 @@ selectUsersToConfirm(const std::vector<DatabaseUser> &users, const QStringList &
 void describeDatabaseUsers(api::AccessRequest &request, const std::vector<DatabaseUser> &users,
                            const Caller &reader);
 
-/// Returns AccessRequest::databaseAccessText, which is empty for other requests.
+/// Returns the text for AccessRequest::databaseAccessText. It is empty unless the request creates a
+/// database user.
 [[nodiscard]] QString databaseAccessText(const api::AccessRequest &request);
 
 } // namespace sb::domain

@@ -9,9 +9,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// SQL condition: ask `a` belongs to request `r`, which still accepts values. The requester must
-/// still be allowed to make the request, because if it needs no approvers, entering the last value
-/// triggers the write.
+/// SQL condition: the open_asks row `a` belongs to request `r`, which still accepts values. The
+/// requester must still be allowed to make the request, because if it needs no approvers, entering
+/// the last value triggers the write.
 const QString takesValues = uR"(
     r.id = a.request_id AND r.status = 'pending' AND r.expires_at > clock_timestamp()
     AND EXISTS (SELECT FROM users asker JOIN held_roles g ON g.user_id = asker.id JOIN roles o ON o.id = g.role_id

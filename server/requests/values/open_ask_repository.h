@@ -21,8 +21,9 @@ void insert(Transaction &tx, const api::AccessRequest &request);
 [[nodiscard]] std::optional<core::Timestamp> setLink(Transaction &tx, const QUuid &requestId,
                                                      const QString &keyName,
                                                      const QByteArray &linkHash, qint64 seconds);
-/// Stops waiting for a key if it was requested from this user or through this link. Returns false
-/// otherwise, or if another caller got there first. The caller must lock the request.
+/// Marks a key as no longer awaited, if its value was requested from this user or through this
+/// link. Returns false if it wasn't, or if another caller got there first. The caller must lock the
+/// request.
 [[nodiscard]] bool take(Transaction &tx, const QUuid &requestId, const QString &keyName,
                         const QUuid &userId, const QByteArray &linkHash);
 /// Revokes a user's active links and returns how many there were. The caller must lock the user's

@@ -109,8 +109,8 @@ std::vector<AuditEvent> RequestAsks::open(Transaction &tx,
         if (value.enteredAt || value.isByLink() || channels.contains(channel))
             continue;
         channels.append(channel);
-        // The event's resource is the colleague, which makes it the only event that they receive
-        // about a request that they may not see.
+        // Use the colleague as the event's resource, so that they receive it. They get no other
+        // events about a request that they may not see.
         events.push_back({.action = u"value.ask"_s,
                           .resource = userResource(value.userId),
                           .metadata = {{u"access_request_id"_s, core::toText(request.id)}}});

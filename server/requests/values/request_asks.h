@@ -26,8 +26,9 @@ class RequestAsks
 public:
     explicit RequestAsks(AskCapabilities means) : m_capabilities(std::move(means)) {}
 
-    /// Returns who is being asked, and who entered the values that a correction keeps. Call this
-    /// only for a caller who may make the request, because its error reveals whether a user exists.
+    /// Returns who is asked for each value, and who entered the values that a correction keeps.
+    /// Call this only for a caller who may make the request, because the error reveals whether a
+    /// user exists.
     [[nodiscard]] core::Result<api::AskedValues> resolve(storage::Transaction &tx,
                                                          const domain::AccessRequest &request,
                                                          const Submission &submission) const;

@@ -28,7 +28,7 @@ struct SecretWrap
     /// The encrypted result of the value checks. Empty if the value wasn't checked.
     QByteArray checkResult = {};
     core::Timestamp expiresAt = {};
-    /// According to the database's clock when the row was read.
+    /// True if the wrap had expired when the row was read, according to the database's clock.
     bool expired = false;
     std::optional<core::Timestamp> consumedAt = {};
     std::optional<QUuid> consumedByAgent = {};

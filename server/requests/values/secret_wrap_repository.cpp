@@ -256,8 +256,8 @@ int wraps::remindOfValues(Transaction &tx, int limit)
 
 std::vector<domain::SecretWrap> wraps::shredExpired(Transaction &tx, int limit)
 {
-    // Skips open requests, whose wraps are shredded when the request itself expires. That expiry
-    // locks the request first, so an approval never finds its values deleted.
+    // Skips open requests, whose wraps are shredded when the request itself expires. Expiring a
+    // request locks it first, so an approval never finds its values deleted.
     static const QString shredExpiredWraps = u"UPDATE secret_wraps w "_s + uR"(
         SET encrypted_value = NULL, nonce = NULL, data_key_ciphertext = NULL, shredded_at = now()
         WHERE w.id IN (

@@ -79,8 +79,8 @@ void markConsumedByAgent(Transaction &tx, const QUuid &id, const QUuid &agentId,
 /// Raises expires_at to at least now + `atLeastSeconds` for all wraps of the request that still
 /// have their ciphertext.
 void extendExpiry(Transaction &tx, const QUuid &requestId, qint64 atLeastSeconds);
-/// Sets ciphertext, nonce and wrapped key to NULL and keeps the row. Returns the number of
-/// wraps that still had a value.
+/// Shreds the request's wraps: sets ciphertext, nonce and wrapped key to NULL, but keeps the rows.
+/// Returns the number of wraps that still had a value.
 int shredByRequest(Transaction &tx, const QUuid &requestId);
 /// Queues a reminder for each request with values still unrevealed after three quarters of their
 /// lifetime. Each value triggers at most one reminder. Returns the number of values, at most

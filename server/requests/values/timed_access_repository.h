@@ -17,8 +17,8 @@ namespace timed_access {
 /// to that secret.
 [[nodiscard]] std::vector<QUuid> listRunning(Transaction &tx, const QUuid &requesterId,
                                              const std::optional<QUuid> &secretId);
-/// Returns whether a request deleted, or may have deleted, the secret after the access was
-/// requested, and has not been undone. If so, any secret with that name is not the one the
+/// Returns whether the secret was or may have been deleted by a request after the access was
+/// requested, without the delete being undone. If so, any secret with that name is not the one the
 /// approvers meant.
 [[nodiscard]] bool hasLostSecret(Transaction &tx, const QUuid &id);
 /// Ends the access now. Waits for any repeat reveals that are being approved, and prevents further

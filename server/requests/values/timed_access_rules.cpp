@@ -75,8 +75,8 @@ AccessRequest asRepeatReveal(const AccessRequest &first, AccessRequest wanted)
     wanted.snapshot = first.snapshot;
     wanted.snapshot.minApprovers = 0;
     wanted.snapshot.furtherGroups.clear();
-    // Keep only the webhooks. People were already notified about the first request, but programs
-    // keep a record of every read.
+    // Keep only the webhooks. People were already notified about the first request, but webhook
+    // receivers keep a record of every read.
     wanted.snapshot.notificationChannels.removeIf(
         [](const QString &channel) { return !channel.startsWith("webhook:"_L1); });
     return wanted;

@@ -12,8 +12,9 @@ namespace sb::domain {
 core::Result<void> checkRequestedDuration(const AccessRequest &request,
                                           bool hasDefaultWorkflow = false);
 
-/// Returns whether the access of `first` covers `wanted`. A different duration counts as a request
-/// for a new access. Does not check the current time or the secret.
+/// Returns whether the access that `first` started covers `wanted`. A different duration counts as
+/// a request for a new access. Doesn't check whether the access is still active, or whether the
+/// secret is the same.
 bool accessCovers(const AccessRequest &first, const AccessRequest &wanted);
 
 /// Returns `wanted` as a repeat reveal. It has the rules of `first`, but needs no votes.
@@ -22,7 +23,7 @@ AccessRequest asRepeatReveal(const AccessRequest &first, AccessRequest wanted);
 /// Fails with 409 wrong_state unless the request has or uses an active access.
 core::Result<void> checkAccessRuns(const AccessRequest &request);
 
-/// The next two fail with 403. They don't check whether the access is active.
+/// The next two functions fail with 403. They don't check whether the access is active.
 core::Result<void> checkMayRevealAgain(const AccessRequest &request, const Caller &actor);
 core::Result<void> checkMayEndAccess(const AccessRequest &request, const Caller &actor);
 /// Returns the warning for a set that has `remaining` accesses that the caller isn't allowed to

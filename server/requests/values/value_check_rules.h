@@ -10,8 +10,8 @@
 namespace sb::domain {
 
 /// True if the caller may approve this pending change, normally or in an emergency. Always false
-/// for the requester and for colleagues who supply a value: someone with their stolen login must
-/// learn nothing about a value that is already stored.
+/// for the requester and for colleagues who supply a value, so that someone who steals their login
+/// learns nothing about a value that is already stored.
 [[nodiscard]] bool maySeeValueChecks(const Caller &caller, const AccessRequest &request,
                                      core::Timestamp now);
 

@@ -33,9 +33,9 @@ public:
 
     explicit ValueChecker(const FingerprintKey &key) : m_key(&key) {}
 
-    /// Checks the value of a new wrap, and adds the encrypted result to the wrap. A value that a
-    /// correction keeps takes its `known` result instead, so that the duration of the call says
-    /// nothing about its content.
+    /// Checks the value of a new wrap, and adds the encrypted result to the wrap. For a value that
+    /// a correction keeps, uses the `known` result instead, so that the call's duration reveals
+    /// nothing about the value.
     void addResult(domain::SecretWrap &wrap, const core::SecretBytes &value,
                    const std::optional<checks::CheckResult> &known = {}) const;
     /// Returns nullopt if the value wasn't checked, or if its result can't be decrypted.

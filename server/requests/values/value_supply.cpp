@@ -83,8 +83,9 @@ Result<CreatedLink> ValueSupply::createLink(const domain::CallContext &call, con
     auto url = core::SecretBytes::takeFrom(address);
 
     auto link = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<api::ValueLink>> {
-        // Serialize with disabling the requester. If that began before the request was submitted,
-        // it hasn't locked the request.
+        // Wait for any transaction that is disabling the requester. Locking the request isn't
+        // enough: if that transaction began before the request was submitted, it hasn't locked the
+        // request.
         storage::users::holdUnchanged(tx, call.actor.id);
         const auto request = ifVisible(storage::requests::findForUpdate(tx, requestId), call.actor);
         if (!request)
@@ -169,8 +170,8 @@ Result<void> ValueSupply::accept(const domain::CallContext &call, const Offer &o
         auto request = claim(tx, call, offer, value);
         if (!request)
             return failure(request);
-        // Report value problems last, so that nobody confirms a value that is then refused for
-        // another reason. The rollback restores the link.
+        // Report value problems last, so that the user isn't asked to confirm a value that is then
+        // refused for another reason. The rollback restores the link.
         if (!clean)
             return failure(clean);
         return Audited<bool>(true, store(tx, call, std::move(*request), *wrap));

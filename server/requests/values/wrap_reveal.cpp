@@ -96,8 +96,8 @@ Result<WrapReveal::Revealable> WrapReveal::revealable(Transaction &tx,
             return failure(fresh);
         return Revealable{.wrap = std::move(*wrap), .kind = *allowed, .request = *request};
     }
-    // Attempts on spent values and on values of other users are audited. Missing values and values
-    // that are not ready are not.
+    // Audit attempts to reveal a spent value or another user's value, but not attempts on a value
+    // that is missing or not ready.
     const ErrorCode why = allowed.error().code;
     if (why == ErrorCode::NotFound || why == ErrorCode::NotReady)
         return failure(allowed);

@@ -37,14 +37,14 @@ public:
     /// Decrypts the value, then consumes and shreds the wrap in the same transaction. Only one of
     /// several concurrent calls gets the value.
     ///
-    /// If `key` is set, the encrypted value is kept for one minute. During that time, the same
-    /// login can get it again by retrying with the same key.
+    /// If the idempotency key `key` is set, the encrypted value is kept for one minute. During that
+    /// time, the same login can get it again by retrying with the same key.
     ///
     /// Returns NotFound (also for the values of a patch), Forbidden, WrapConsumed or WrapExpired.
     /// Returns FreshLoginRequired if the workflow requires a fresh login, and NotReady before the
     /// request is executed. Returns Unavailable, without consuming the value, when the KMS is
-    /// unavailable. For an order's values, returns SignatureRequired unless `isSealed` is set,
-    /// because any other client would just use them up.
+    /// unavailable. For the values of a signed order, returns SignatureRequired unless `isSealed`
+    /// is set, because a client that can't unseal them would just use them up.
     [[nodiscard]] core::Result<RevealedWrap> reveal(const domain::CallContext &call,
                                                     const QUuid &requestId, const QUuid &wrapId,
                                                     const QByteArray &key = {},
