@@ -5,8 +5,8 @@
 
 namespace sb::handlers {
 
-/// For calls that belong to a job or other work in progress. They have a reserved share of the
-/// queue and no rate limit.
+/// For calls that belong to a job or other work in progress. These calls have a reserved share of
+/// the worker queue and no rate limit.
 inline const http::Route agentWork{.auth = http::AuthClass::Agent,
                                    .workerPool = http::WorkerPool::Reserved,
                                    .overRate = http::OverRate::Serve};

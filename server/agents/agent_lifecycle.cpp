@@ -57,8 +57,9 @@ Result<void> AgentLifecycle::setPublicKey(const domain::CallContext &call, const
         return failure(ErrorCode::InvalidField, u"must be a 32-byte X25519 key"_s,
                        u"/public_key"_s);
     const auto set = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {
-        // An old secret cannot replace a key that was set with the current secret. Otherwise a
-        // thief of the old secret could keep the agent from decrypting its values.
+        // An old secret can't be used to replace a key that was set with the current secret.
+        // Otherwise, someone who stole the old secret could keep the agent from decrypting its
+        // values.
         if (!storage::agents::setPublicKey(tx, call.actor.id, key,
                                            crypto::hashAgentSecret(usedSecret)))
             return failure({.code = ErrorCode::AgentAuthRejected,

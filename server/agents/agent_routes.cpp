@@ -194,8 +194,8 @@ void addAgentRoutes(Routes &routes, const services::AgentLifecycle &lifecycle)
                     return Response::noContent();
                 });
 
-    // Some agents exit when they cannot register their key, so this call must not be refused under
-    // load.
+    // Some agents exit if they can't register their key, so we use `agentWork` to keep this call
+    // from being refused under load.
     routes.put(paths::agentPublicKey, agentWork, [&](const Request &request) {
         const auto body = orRefuse(request.jsonObject());
         ObjectReader reader = partReader(body);

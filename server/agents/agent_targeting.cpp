@@ -93,7 +93,7 @@ core::Result<AgentScope> normaliseAgentScope(const QJsonObject &scope)
                  u"must be a string of 1 to 253 characters, or a list of up to 100 of them"_s});
             list = QStringList{};
         }
-        // Requests cannot contain invisible characters, so such an entry would never match.
+        // Requests cannot contain invisible characters, so an entry that has one would never match.
         for (const QString &entry : *list) {
             if (const QString fault = validateVisible(entry); !fault.isEmpty())
                 faults.push_back({pointer, fault});

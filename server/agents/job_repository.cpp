@@ -60,8 +60,8 @@ const QString isStoreOfJob = uR"(
          ELSE own.store_id = sb_store_called(%type, %name) END)"_s;
 
 /// Whether agent `me` may run job `c`. The result is the same for all jobs in a lane. If a request
-/// can be linked to a store, its job waits until it has been, because that is when its rules are
-/// checked. `required_ability` is a space-separated list.
+/// can be linked to a store, its job waits for that link, because the request's rules are checked
+/// when the link is made. `required_ability` is a space-separated list.
 const QString isForMe = uR"(
     (c.scope_agent IS NULL OR c.scope_agent = me.id)
     AND (c.required_ability IS NULL OR jsonb_exists_all(:abilities, string_to_array(c.required_ability, ' ')))
@@ -99,51 +99,51 @@ const QString isReady = uR"(
                      WHEN other.created_at <> c.created_at THEN other.created_at < c.created_at
                      ELSE (sb_decided_at(other.request_id), other.id) < (sb_decided_at(c.request_id), c.id) END)))"_s;
 
-/// The claim: gives one job to an agent. The names in brackets are the parts that hold each rule.
+/// The query that assigns one job to an agent. The names in parentheses are the CTEs and SQL
+/// fragments that implement each rule.
 ///
 /// Which jobs are for this agent:
-///  1. A revoked agent gets no job (`me`, `held`).
-///  2. A job that names an agent goes only to that agent (`isForMe`).
-///  3. The agent serves the job's store (`own`, `isStoreOfJob`). If the claim lists stores, only
-///     these stores count.
-///  4. The agent has not paused the store, and the claim does not exclude the store's type. A pause
-///     or an exclusion can be for patches only (`isForMe`).
-///  5. The agent has every ability that the job needs (`isForMe`).
-///  6. A discovery without a store goes to an agent of the store that the job's type and name mean.
-///     Without a name, that is the agent's only store of the type, or its store without a name
-///     (`isStoreOfJob`).
-///  7. An agent that has never reported its stores may also get a job without a store, if
-///     sb_serves_unknown_store allows that. The job of a request must then name a store, and that
-///     name must mean no store yet. No other agent gets a request without a store (`isForMe`).
+/// 1. A revoked agent gets no job (`me`, `held`).
+/// 2. A job that names an agent goes only to that agent (`isForMe`).
+/// 3. The agent must serve the job's store (`own`, `isStoreOfJob`). If the claim lists stores, only
+///    those are considered.
+/// 4. The agent must not have paused the store, and the claim must not exclude the store's type. A
+///    pause or an exclusion can be limited to patches (`isForMe`).
+/// 5. The agent must have every ability that the job needs (`isForMe`).
+/// 6. A discovery without a store goes to an agent of the store that the job's type and name
+///    resolve to. If the job has no name, that is the agent's only store of the type, or its
+///    unnamed store (`isStoreOfJob`).
+/// 7. An agent that has never reported its stores may also get a job without a store, if
+///    sb_serves_unknown_store allows it. A request's job must then have a store name that doesn't
+///    resolve to any store yet. No other agent gets a request without a store (`isForMe`).
 ///
 /// Which jobs can run now (`isReady`):
-///  8. The time that the requester has named has come, and a delay after trouble with the store is
-///     over.
-///  9. The job's request is approved and has not expired, and the requester is enabled.
+/// 8. The time that the requester scheduled has come, and any delay after a store problem is over.
+/// 9. The job's request is approved and has not expired, and the requester is enabled.
 /// 10. A patch waits while another patch of its secret is claimed, even if that claim has lapsed.
-///     A queued patch also waits for the queued patches of its secret that became due earlier. Of
-///     patches that became due at the same time, the one approved first runs first.
-/// 11. A read waits for the patches of its secret that became due no later than the read. But the
-///     read goes ahead if no agent can take the first of these patches (sb_waits_for_change).
+///     A queued patch also waits for the queued patches of its secret that became due earlier.
+///     Patches that became due at the same time run in the order they were approved.
+/// 11. A read waits for the patches of its secret that became due no later than the read, unless no
+///     agent can take the first of these patches (sb_waits_for_change).
 ///
 /// Which of these jobs the agent gets:
-/// 12. The job is queued, or its claim has lapsed. A lapsed job must be below the limit of attempts
-///     and the limit of claims that were never used (`served`).
+/// 12. The job is queued, or its claim has lapsed. A lapsed job must be below the limits for both
+///     attempts and unused claims (`served`).
 /// 13. The job that became due first is taken, whether queued or lapsed (`heads`, `next`). Jobs for
-///     the same agents form a lane, so rules 2 to 7 are checked for only one queued job of a lane.
-/// 14. If another transaction has locked that job, the claim does not wait. The claim tries the
-///     later jobs of the same lane, and then the other lanes (`next`).
+///     the same agents form a lane, so rules 2 to 7 are only checked for one queued job per lane.
+/// 14. If another transaction has locked that job, the claim doesn't wait. It tries the later jobs
+///     in the same lane, and then the other lanes (`next`).
 /// 15. If two claims take patches of one secret at once, the unique index
 ///     sync_jobs_one_claim_per_secret makes one claim fail.
 ///
 /// What the claim changes:
-/// 16. The agent's row is locked against a revocation, and is read again after one (`held`).
-///     Nothing is locked while there is no job for the agent.
+/// 16. The agent's row is locked to block a revocation, and is reread if one got there first
+///     (`held`). Nothing is locked while there is no job for the agent.
 /// 17. The job gets a new lease. A lapsed claim that was never used is counted in `idle_claims`.
-///     A used claim was counted in `attempts` at its first use. A read records whether it has
-///     passed an unfinished patch (`claimed`).
-/// 18. The request's values are kept for at least the time that the workflow allows for a claimed
-///     job (`kept`).
+///     A used claim was counted in `attempts` at its first use. A read records whether it ran ahead
+///     of an unfinished patch (`claimed`).
+/// 18. The request's values are kept for at least as long as the workflow allows for a claimed job
+///     (`kept`).
 const QString claimPattern = uR"(
         WITH RECURSIVE me AS (
             SELECT a.id, a AS agent, coalesce(:stores::jsonb, a.stores) AS stores FROM agents a WHERE a.id = :agent AND a.status <> 'revoked'
@@ -294,7 +294,7 @@ std::optional<api::Job> jobs::findForUpdate(Transaction &tx, const QUuid &id)
 std::optional<api::Job> jobs::lockWithRequest(Transaction &tx, const QUuid &id)
 {
     // PostgreSQL evaluates the WHERE clause before it locks the job, so the request is locked
-    // first. It returns the newest version of the job's row.
+    // first. The query still returns the newest version of the job's row.
     static const QString lockJob = selectJob + uR"(
         WHERE j.id = ?
           AND (j.request_id IS NULL OR EXISTS (SELECT FROM access_requests r WHERE r.id = j.request_id FOR NO KEY UPDATE))
@@ -371,8 +371,8 @@ std::optional<api::Job> jobs::claim(Transaction &tx, const Claimer &claimer)
 
 QSet<QUuid> jobs::agentsToWake(Transaction &tx)
 {
-    // Any agent may take a discovery that has no store, so it wakes all agents, but only for ten
-    // seconds after it becomes available. Otherwise, a discovery that no agent takes would wake
+    // Any agent may take a discovery that has no store, so we wake all agents for it, but only for
+    // ten seconds after it becomes available. Otherwise, a discovery that no agent takes would wake
     // them after every commit.
     static const QString listAgents = expanded(uR"(
         WITH RECURSIVE %firsts

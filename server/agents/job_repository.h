@@ -47,7 +47,7 @@ struct Claimer
     QStringList abilities = {};
 };
 
-/// What an agent records before it writes.
+/// What an agent records about a secret before writing to it.
 struct WriteRecord
 {
     QString version = {};
@@ -126,7 +126,8 @@ enum class Lock { None, Row };
 [[nodiscard]] std::optional<core::Timestamp> renew(Transaction &tx, const QUuid &jobId,
                                                    const QUuid &agentId, const QUuid &claimId,
                                                    int leaseSeconds, int maxSeconds);
-/// Counts the claim as an attempt, and notes that an agent may write the values of a patch.
+/// Counts the claim as an attempt. For a patch, also records that an agent may write its values
+/// from this point on.
 /// Called when the claim is first used to fetch or post a value.
 void markUsed(Transaction &tx, const QUuid &jobId);
 /// Returns whether another request deleted, or may have deleted, the job's secret after the job's
@@ -159,8 +160,8 @@ void requeue(Transaction &tx, const QUuid &jobId, int attempts, int idleClaims, 
 /// Delays a job after `requeue`, because its secret store has a problem. `note` describes the
 /// problem. No agent can claim the job for `pauseSeconds`.
 void postpone(Transaction &tx, const QUuid &jobId, int pauseSeconds, const QString &note);
-/// Ends a live job. `text` is the error of a failed job, otherwise its note. Returns false if
-/// the job was not live.
+/// Ends a queued or claimed job. `text` is stored as the error if the job failed, and as its note
+/// otherwise. Returns false if the job had already ended.
 [[nodiscard]] bool finish(Transaction &tx, const QUuid &jobId, api::JobStatus status,
                           const QString &text);
 /// Sets the live job of an expired or withdrawn request to `expired`. Returns whether the request

@@ -27,16 +27,18 @@ std::pair<StoreHealth, QString> healthAndText(const api::Store &store, const Hea
         return {StoreHealth::Offline, u"All of its agents are offline."_s};
     if (!store.trouble.isEmpty())
         return {StoreHealth::Failing, store.trouble};
-    // Some agents are deliberately not allowed to list secrets. So if no automatic discovery runs,
-    // a failed discovery doesn't count against a store in which a request has reached a secret.
+    // Some agents are deliberately not allowed to list secrets. So we ignore a failed discovery if
+    // the store isn't discovered automatically and a request has reached one of its secrets, which
+    // shows that the store works.
     const bool isListed = store.autoDiscover && facts.canBeDiscovered;
     if (store.discoveryNote.startsWith(failedDiscoveryNote({})) &&
         (isListed || store.secretCount == 0))
         return {StoreHealth::Failing, store.discoveryNote};
     if (store.secretCount > 0)
         return {StoreHealth::Working, foundSecretsText(store)};
-    // No secrets were found. That's fine unless the discovery left some other note, which means
-    // that the agent isn't allowed to list the relevant places.
+    // No secrets were found. That's fine unless the discovery left a note other than
+    // `foldersOnlyNote`, because any other note means that the agent isn't allowed to list the
+    // relevant places.
     const bool isEmpty = store.discoveryNote.isEmpty() || store.discoveryNote == foldersOnlyNote();
     if (facts.isDiscovered)
         return {isEmpty ? StoreHealth::Working : StoreHealth::Failing, foundSecretsText(store)};

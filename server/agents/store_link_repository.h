@@ -46,8 +46,8 @@ struct StoreAlias
 struct AliasUser
 {
     QString agentName = {};
-    /// The agent's scope contains the alias but not the store's current name, so making it report
-    /// the current name wouldn't help.
+    /// The agent's scope contains the alias but not the store's current name, so configuring the
+    /// agent to report the current name wouldn't help.
     bool mustBeReplaced = false;
 };
 
@@ -93,8 +93,8 @@ void rename(Transaction &tx, const QUuid &storeId, const QString &name);
 /// Returns those of `names` that are aliases, for any store type.
 [[nodiscard]] std::vector<StoreAlias> listAliases(Transaction &tx, const QStringList &names);
 void dropAlias(Transaction &tx, const QUuid &storeId, const QString &alias);
-/// Returns an agent that serves the store under `name`, either because it reports that name or
-/// because its scope gives it the store by that name.
+/// Returns an agent that serves the store under `name`, either because the agent reports that name
+/// or because its scope refers to the store by that name.
 [[nodiscard]] std::optional<AliasUser> findAgentUsing(Transaction &tx, const QUuid &storeId,
                                                       const QString &name);
 /// Returns the store that has `name` as its name or alias, even if it is forgotten. Falls back to

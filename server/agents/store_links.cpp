@@ -31,9 +31,9 @@ bool isNameInScope(const AgentScope &scope, const QString &name)
     return !scope.clusters || scope.clusters->contains(name);
 }
 
-/// Returns the unnamed store that may be given the name in `link`, or null. It must be the only
-/// store of its type, and the agent must have served it. All of its other agents must still serve
-/// it, either under that name or without a name.
+/// Returns the unnamed store that may be given the name in `link`, or null. That store must be the
+/// only one of its type, and the agent must have served it. All of the store's other agents must
+/// still serve it, either under that name or without a name.
 const KnownStore *storeToName(const StoreLink &link, const std::vector<KnownStore> &known,
                               const QUuid &agentId)
 {

@@ -30,8 +30,9 @@ QString lastFoundColumn(const QString &target)
     return ofLastDiscovery(u"(j.result ->> 'found')::integer"_s, target) + u" AS last_found "_s;
 }
 
-/// Whether the last discovery of the mount `m` failed because the agent may not list its root.
-/// Agents don't send error codes, but every release has the HTTP status in this message.
+/// Whether the last discovery of the mount `m` failed because the agent may not list the mount's
+/// root. Agents don't send error codes, but every agent release includes the HTTP status in its
+/// error message.
 const QString isRootDenied = ofLastDiscovery(
     uR"(j.status = 'failed' AND strpos(j.error, '(403)') > 0 AND j.payload #>> '{target_provider_config,kvMount}' = m.mount)"_s,
     u"m.target"_s);
@@ -71,7 +72,8 @@ const QString lastMountError = ofLastDiscovery(
 
 /// StoreRow::mountErrors for the store `s`. If the agent may not list a mount's root, the error of
 /// one of the mount's folders is used instead. The EXISTS avoids reading every target unless some
-/// discovery failed recently (tst_inventory_plans). After two days, watch_gaps reports the mount.
+/// discovery failed in the last two days (tst_inventory_plans). Older failures are left to
+/// watch_gaps, which reports the mount.
 const QString mountErrorsColumn = uR"(
     CASE WHEN EXISTS (SELECT FROM sync_jobs WHERE job_type = 'discover' AND status IN ('failed', 'expired')
                                               AND created_at > now() - interval '2 days' AND discover_target LIKE 'store:%')

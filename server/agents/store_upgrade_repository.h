@@ -25,7 +25,8 @@ namespace store_upgrade {
 [[nodiscard]] std::vector<NameAfterUpgrade> listNames(Transaction &tx);
 /// Counts the executed requests that name no store and that the migrations couldn't assign to one.
 [[nodiscard]] qint64 countWithoutStore(Transaction &tx);
-/// Returns the name and the note of each agent that has lost a store and has not reported since.
+/// Returns the name and the note of each agent that lost a store in the upgrade and hasn't reported
+/// since.
 [[nodiscard]] QStringList listEndedTies(Transaction &tx);
 
 } // namespace store_upgrade

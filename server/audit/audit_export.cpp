@@ -26,9 +26,9 @@ constexpr int rowsPerScan = 5000;
 /// Rows examined per step of measure(), which only reads their time and position.
 constexpr int rowsPerSlice = 50'000;
 
-/// Waits until the horizon has passed all matching rows that are already committed. Rows from later
-/// transactions are ignored, because a busy server always has some beyond the horizon. So are rows
-/// past the export's limit.
+/// Waits until the horizon has passed all matching rows that are already committed. We ignore rows
+/// past the export's limit. We also ignore rows from later transactions, because a busy server
+/// always has some beyond the horizon.
 Result<void> awaitHeldRows(const UnitOfWork &unitOfWork, const ExportRequest &request)
 {
     using Clock = std::chrono::steady_clock;
@@ -76,8 +76,8 @@ Result<void> AuditExport::check() const
                            contract::query_names::cursor);
         return {};
     });
-    // Don't wait if there is a cursor. That client will call again, and get the held-back rows
-    // then.
+    // A client that passes a cursor will call again and get the held-back rows then, so we don't
+    // wait for them.
     return !fits || m_request.after ? fits : awaitHeldRows(m_unitOfWork, m_request);
 }
 

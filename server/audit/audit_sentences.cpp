@@ -247,8 +247,8 @@ private:
 
     void addResource()
     {
-        // The sentence shows a user's current email address. If the event recorded a different one,
-        // leave it unused so that it is listed as a fact.
+        // The sentence shows a user's current email address. If the event recorded a different
+        // address, don't mark `email` as used, so that `addFacts` lists it.
         const QString email = m_data.value("email"_L1).toString();
         if (m_object.address.isEmpty() || m_object.address == email)
             usedMembers.append(u"email"_s);

@@ -231,8 +231,8 @@ std::vector<domain::ChangeEvent> audit_stream::listMatching(Transaction &tx,
 
 bool audit_stream::hasGapAfter(Transaction &tx, domain::EventPosition position)
 {
-    // Only consider archive events after `position`. Earlier ones may refer to outdated positions,
-    // because a restore gives all rows new ones.
+    // Only consider archive events after `position`. Earlier archive events may refer to outdated
+    // positions, because a restore renumbers all rows.
     static const QString listLater = uR"(
         SELECT metadata ->> 'last_position' AS last FROM audit_events WHERE action = '%1' AND (xid, seq) > (?::xid8, ?::bigint))"_s
                                          .arg(archiveAction);

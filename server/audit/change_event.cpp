@@ -24,7 +24,8 @@ const QHash<QString, QString> &permissionsByType()
                                                {u"policy"_s, policyEdit},
                                                {u"project"_s, projectEdit},
                                                {u"environment"_s, projectEdit},
-                                               // Discovery reports of a cluster's secrets.
+                                               // The events on a `cluster` resource are discovery
+                                               // reports about its secrets.
                                                {u"cluster"_s, secretList},
                                                {u"argocd_endpoint"_s, integrationEdit},
                                                {u"gitops_app_mapping"_s, integrationEdit}};

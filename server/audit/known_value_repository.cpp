@@ -105,8 +105,8 @@ ExposedUsers known_values::findExposedUsers(Transaction &tx, const ExposedUserFi
 std::vector<SecretPast> known_values::listSecrets(Transaction &tx, const ExposedUsers &exposedUsers,
                                                   const std::optional<QStringList> &from)
 {
-    // The earliest agents don't report a store. Until a type has a store, all of its requests go to
-    // the same place, so `has_store` is true for its secrets.
+    // The oldest agent versions don't report a store. Until a store of some type exists, all
+    // requests for that type go to the same place, so `has_store` is true for its secrets.
     static const QString listTouched = uR"(
         SELECT s.id, s.provider_type, nullif(s.cluster_name, '') AS store, s.kv_mount, s.secret_ref,
                s.store_id IS NOT NULL OR s.cluster_name <> '' OR s.provider_type NOT IN (SELECT provider_type FROM stores) AS has_store,
@@ -140,9 +140,9 @@ std::vector<SecretPast> known_values::withRequests(Transaction &tx,
                                                    const ExposedUsers &exposedUsers,
                                                    std::span<const SecretPast> secrets)
 {
-    // `begun_at` comes from the audit trail, because a job only records its last claim. A disabled
-    // user's change won't be written, so it isn't open. Deletes and restores are skipped, because
-    // they don't replace a value.
+    // `begun_at` comes from the audit trail, because a job only records its last claim. `is_open`
+    // is false for a disabled user's change, because it won't be written. Deletes and restores are
+    // skipped, because they don't replace a value.
     static const QString listRequests = uR"(
         SELECT s.id AS main_id, r.id, r.requester_id, r.project_id, r.environment, r.type = 'patch' AS is_change,
                r.type = 'read' OR r.status = 'executed' AS is_done,

@@ -199,7 +199,8 @@ public:
             if (verdict.state > worst.state)
                 worst = verdict;
         }
-        // The keys that seem to have kept their values may not actually exist, so we can't be sure.
+        // We don't know which keys the secret has, so the keys that seem to have kept their values
+        // may not actually exist.
         if (!areKeysKnown && hasOtherValue && worst.state == KnownValueState::Current)
             return {.state = KnownValueState::Unclear, .doubt = doubts::someKeys};
         return worst;
@@ -230,8 +231,8 @@ private:
             return;
         recordVersion(request.versionFound);
         if (request.isChange) {
-            // If the change is in doubt, keep the previous version, because we can't tell who wrote
-            // a different one.
+            // If the change is in doubt, keep the previous version. If a different version shows up
+            // later, we can't tell whether this change or someone else produced it.
             const bool isDone = request.effect == PastRequest::Effect::Done;
             m_stages.push_back({.change = &request,
                                 .version = isDone ? request.versionLeft : m_stages.back().version});
@@ -373,8 +374,8 @@ private:
     std::map<QString, std::vector<StagedValue>> m_values;
 };
 
-/// Returns an open change that would replace the row's value with one that its user didn't supply.
-/// An undo doesn't count, because it may bring back a known value.
+/// Returns an open change that would replace the row's value with one that the row's user didn't
+/// supply. An undo doesn't count, because it may bring back a known value.
 std::optional<QUuid> openChangeFor(const api::KnownValue &row, const SecretPast &secret)
 {
     for (const PastRequest &change : secret.requests) {

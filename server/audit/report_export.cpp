@@ -44,8 +44,8 @@ QJsonObject recordOfFilter(const storage::ReportFilter &filter)
     return metadata;
 }
 
-/// Shows what the grant actually allows. Some permissions only take effect in an unscoped grant, so
-/// they are removed from a scoped one.
+/// Adjusts the row to show what the grant actually allows. Some permissions only take effect in an
+/// unscoped grant, so they are removed from a scoped one.
 void showEffect(api::AccessReportRow &grant)
 {
     if (grant.scope.isEmpty()) {
@@ -263,7 +263,7 @@ Result<KnownValuesPage> ReportExport::knownValues(const domain::CallContext &cal
         exposedUsers.ids.empty() && !pasted.isEmpty())
         return failure(core::ErrorCode::NotFound,
                        u"There is no such user. The name %1."_s.arg(pasted));
-    // An empty report would imply that the user knows nothing.
+    // Fail for an unknown user, because an empty report would imply that the user knows no values.
     if (filter.namesUser() && exposedUsers.ids.empty())
         return filter.userId ? notFound(u"user")
                              : failure(core::ErrorCode::NotFound,

@@ -50,8 +50,8 @@ struct DoubtfulAccounts
     /// Accounts that have an API token and a role only through a group, and that SCIM doesn't
     /// manage.
     QStringList withToken = {};
-    /// Accounts with a suspended membership that would give them a role, and whose groups no login
-    /// has reported since.
+    /// Accounts with a suspended group membership that would otherwise give them a role. No login
+    /// has reported their groups since the suspension.
     QStringList unconfirmed = {};
 };
 

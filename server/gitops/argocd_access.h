@@ -8,8 +8,8 @@
 
 namespace sb::services {
 
-/// Returns the fields that are authenticated together with the token, so that it can't be moved to
-/// another endpoint or address.
+/// Returns the fields that are authenticated together with the token, so that the token can't be
+/// moved to another endpoint or address.
 [[nodiscard]] crypto::EndpointTokenBinding tokenBindingOf(const api::ArgocdEndpoint &endpoint);
 
 /// Decrypts the endpoint's token. Returns Unavailable if the KMS is unavailable, and Internal if

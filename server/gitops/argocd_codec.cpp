@@ -18,7 +18,7 @@ using core::Result;
 
 namespace {
 
-/// Health messages of pods can be several pages long.
+/// We truncate strings to this length, because a pod's health message can be several pages long.
 constexpr qsizetype maxTextLength = 500;
 /// Large lists and resource trees contain a few hundred thousand JSON values. The size in bytes is
 /// limited by the transport.
@@ -79,7 +79,7 @@ QString revisionAt(const JsonNode &root)
     QStringList all;
     for (const JsonNode &revision : list->elements())
         all.append(textAt(revision, {}));
-    // Shortens each revision by the same amount, so that a change of any one stays visible.
+    // Truncate every revision to the same length, so that a change in any of them stays visible.
     if (const qsizetype most = maxTextLength / std::max<qsizetype>(all.size(), 1) - 1;
         all.join(u',').size() > maxTextLength) {
         for (QString &revision : all)

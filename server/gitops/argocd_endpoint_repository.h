@@ -1,4 +1,5 @@
-// Table argocd_endpoints. Rows of deleted endpoints remain, without their token.
+// Queries for the `argocd_endpoints` table. Deleted endpoints keep their rows, but lose their
+// tokens.
 #pragma once
 
 #include "server/platform/common/page.h"

@@ -49,7 +49,8 @@ void checkText(const QString &pointer, const std::optional<QString> &rule, qsize
         faults.push_back({pointer, u"must not contain control characters"_s});
 }
 
-/// Refuses a prefix that could never match because of its first character.
+/// Returns an error message if the mapping's prefix could never match because it has or lacks a
+/// leading slash. Otherwise returns an empty string.
 QString validateMappedSlash(const api::GitopsAppMapping &mapping)
 {
     const api::NamePrefix prefix{.providerType = mapping.providerType.value_or(QString()),

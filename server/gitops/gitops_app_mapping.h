@@ -13,9 +13,9 @@ namespace sb::domain {
 struct ApplicationRef
 {
     QString name = {};
-    /// Empty: ArgoCD's own namespace.
+    /// If empty, ArgoCD's own namespace is used.
     QString applicationNamespace = {};
-    /// The ArgoCD project that the application must belong to. Empty: any.
+    /// The ArgoCD project that the application must belong to. If empty, any project is accepted.
     QString projectName = {};
 
     bool operator==(const ApplicationRef &) const = default;

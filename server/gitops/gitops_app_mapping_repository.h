@@ -1,4 +1,4 @@
-// Table gitops_app_mappings. Rows of deleted mappings remain.
+// Queries for the `gitops_app_mappings` table. Deleted mappings keep their rows.
 #pragma once
 
 #include "server/platform/common/page.h"

@@ -31,7 +31,7 @@ std::vector<AuditEvent> GitopsFanOut::start(storage::Transaction &tx,
              tx, place.location.providerType, place.location.effectiveRef)) {
         if (!domain::mappingMatches(mapping, place))
             continue;
-        // Two mappings can name the same application.
+        // If two mappings name the same application, only the first one creates an observation.
         const auto observation =
             storage::observations::insert(tx, request.id, mapping, timeoutSeconds);
         if (!observation)

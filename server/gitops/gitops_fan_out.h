@@ -13,7 +13,7 @@ class GitopsFanOut
 public:
     /// Creates one observation for each application that a mapping assigns to the patch. Runs in
     /// the transaction that marks the request as executed, and returns the audit events. Does
-    /// nothing for read requests, because they cause no rollout.
+    /// nothing for reads, which cause no rollout, or for deletes and restores.
     [[nodiscard]] std::vector<AuditEvent> start(storage::Transaction &tx,
                                                 const domain::AccessRequest &request) const;
 };

@@ -12,9 +12,9 @@ class GitopsMappingAdmin
 public:
     explicit GitopsMappingAdmin(const UnitOfWork &unitOfWork) : m_unitOfWork(unitOfWork) {}
 
-    /// Ignores the ID and the times in `wanted`. Returns InvalidValue for an invalid mapping (see
-    /// domain::checkMapping), an unknown or deleted endpoint, or an unknown project. Returns
-    /// Conflict when the same mapping exists.
+    /// Creates a mapping, ignoring the ID and timestamps in `wanted`. Returns InvalidValue for an
+    /// invalid mapping (see domain::checkMapping), an unknown or deleted endpoint, or an unknown
+    /// project. Returns Conflict if an identical mapping exists.
     [[nodiscard]] core::Result<api::WrittenGitopsAppMapping>
     create(const domain::CallContext &call, const api::GitopsAppMapping &wanted) const;
     /// Lists the mappings by application name, without deleted ones.

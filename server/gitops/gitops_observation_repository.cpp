@@ -41,8 +41,8 @@ std::vector<api::GitopsObservation> observations::listByRequest(Transaction &tx,
 
 std::vector<ClaimedObservation> observations::claim(Transaction &tx, const PollClaim &wanted)
 {
-    // Observations that are already claimed still use up their endpoint's turns, which moves its
-    // remaining ones further back in the queue.
+    // Observations that are already claimed still use up their endpoint's turns, so that endpoint's
+    // other observations move further back in the queue.
     static const QString claimObservations = uR"(
         WITH waiting AS (
             SELECT id, row_number() OVER (PARTITION BY argocd_endpoint_id

@@ -1,5 +1,5 @@
-// Table gitops_observations. The database's clock determines when an observation is due or has
-// timed out.
+// Queries for the `gitops_observations` table. The database's clock determines when an observation
+// is due or has timed out.
 #pragma once
 
 #include "server/gitops/rollout_verdict.h"

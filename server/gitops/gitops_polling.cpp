@@ -73,7 +73,7 @@ struct GitopsPolling::Poll
     ClaimedObservation claimed = {};
     /// False if the time budget ran out before this observation was polled.
     bool isDone = false;
-    /// Skipped because the server seemed unavailable.
+    /// True if the poll was skipped because the ArgoCD server seemed unavailable.
     bool isSkipped = false;
     std::optional<domain::RolloutState> state = {};
     QString error = {};
@@ -160,7 +160,8 @@ std::vector<GitopsPolling::Group> GitopsPolling::claimGroups(const domain::CallC
     return groups;
 }
 
-/// Decrypts the token, or sets the same error for all observations of the group.
+/// Decrypts the endpoint's token. If the endpoint is deleted or disabled, or decryption fails, sets
+/// that error on all of the group's observations instead.
 void GitopsPolling::prepare(Group &group) const
 {
     QString error;
@@ -191,9 +192,9 @@ void GitopsPolling::pollGroup(Group &group) const
     const auto began = std::chrono::steady_clock::now();
     const auto budget = groupBudget(m_limits.interval);
     const std::stop_token stop = m_stop.get_token();
-    // One error could be caused by a single application, but two in a row mean that the server is
-    // unavailable, so we skip the rest of the batch. If the server was already unavailable, one
-    // error is enough.
+    // One error could be caused by a single application, but two in a row mean that the ArgoCD
+    // server is unavailable, so we skip the group's remaining observations. If the server was
+    // already unavailable, one error is enough.
     const int maxFaultsInRow = group.endpoint->healthError.isEmpty() ? 2 : 1;
     int faultsInRow = 0;
     QString lastFault;

@@ -21,7 +21,7 @@ struct GitopsPollLimits
 };
 
 /// Several servers may poll at the same time, because each observation is claimed with a lease. If
-/// a server is killed, its observations can be claimed again after the lease.
+/// a server is killed, its observations can be claimed again once their leases expire.
 class GitopsPolling
 {
 public:

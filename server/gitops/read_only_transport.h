@@ -12,9 +12,10 @@ struct ArgocdAccess
     /// Without a trailing slash.
     QString baseUrl = {};
     core::SecretBytes token = {};
-    /// PEM. Replaces the system's root certificates. Empty: the system's are used.
+    /// PEM certificates that replace the system's root certificates. If empty, the system's are
+    /// used.
     QByteArray caPem = {};
-    /// Empty: the host of the URL.
+    /// If empty, the URL's host is used.
     QString tlsServerName = {};
 };
 

@@ -5,8 +5,9 @@
 
 namespace sb::sweepers {
 
-/// Polls ArgoCD for the applications that executed patches affect, and ends the observation of
-/// rollouts at their timeout. These need a thread of their own, because ArgoCD can be slow.
+/// Adds two sweepers. One polls ArgoCD for the applications that executed patches affect, and the
+/// other ends observations that have timed out. They need a thread of their own, because ArgoCD can
+/// be slow.
 void addGitopsSweepers(Sweepers &sweepers, const services::GitopsPolling &polling,
                        std::chrono::milliseconds pollInterval,
                        std::chrono::milliseconds timeoutInterval);

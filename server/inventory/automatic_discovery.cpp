@@ -27,15 +27,15 @@ constexpr int perCallerAndMinute = 60;
 /// The maximum number of inspections that one listing triggers. For any further secrets, the keys
 /// are fetched when a voter opens the request.
 constexpr std::size_t maxInspectionsPerListing = 60;
-/// How long an automatic discovery may stay queued. Its agent may be gone, and a new job can go to
-/// another agent.
+/// How long an automatic discovery may stay queued. We then expire it, because its agent may be
+/// gone and a new job can go to another agent.
 constexpr auto maxWait = 10min;
 
-/// Builds a discover job. If `place` has a secret's path, the job is an inspection. Otherwise it
-/// lists the secrets under `prefix`, or all of them.
+/// Builds a discover job. If `place` has a secret's path, the job inspects that secret. Otherwise
+/// it lists the secrets under `prefix`, or all secrets if there is no prefix.
 ///
-/// Only some agents can list an unnamed store, so the job for one is assigned to `agentId`, which
-/// must be such an agent.
+/// Only some agents can list an unnamed store, so a job for an unnamed store is assigned to
+/// `agentId`, which must have that ability.
 api::Job discoveryOf(const QUuid &storeId, const api::Location &place, const QUuid &agentId,
                      const std::optional<QString> &prefix, const QString &knownVersion = {})
 {

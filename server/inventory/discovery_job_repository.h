@@ -26,8 +26,8 @@ struct Listing
 {
     QUuid storeId = {};
     std::optional<QString> kvMount = {};
-    /// The number of secrets in each report, keyed by the report's first secret because an agent
-    /// may send the same report again.
+    /// The number of secrets in each report. The key is the report's first secret, so that a report
+    /// isn't counted twice if the agent sends it again.
     QJsonObject counts = {};
     int added = 0;
     QStringList notListed = {};

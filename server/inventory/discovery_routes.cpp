@@ -1,4 +1,4 @@
-// Inventory reports of agents (docs/agent-protocol.md).
+// Routes through which agents report their inventory (docs/agent-protocol.md).
 #include "server/agents/agent_calls.h"
 #include "server/agents/claim_header.h"
 #include "server/inventory/discovery_limits.h"
@@ -31,9 +31,10 @@ constexpr qsizetype maxProviderTypeLength = 64;
 constexpr qsizetype maxRefLength = 1024;
 /// Each item needs about 550 bytes of memory, however small it is.
 constexpr qsizetype maxItems = 200'000;
-/// The options are stored with each item and each folder in `listed_only`. This limits the total.
+/// The options are stored again for each item and for each folder in `listed_only`. This limits the
+/// total size of those copies.
 constexpr qsizetype maxCopiedOptionBytes = qsizetype{32} * 1024 * 1024;
-/// Enough for 50,000 secrets with 40 values each. The parsed document stays below 100 MiB.
+/// Enough for 50,000 secrets with 40 JSON values each. The parsed document stays below 100 MiB.
 constexpr qsizetype maxValues = 2'000'000;
 
 bool isName(const QString &text, qsizetype longest)

@@ -8,9 +8,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Assigns their store's default mount to the locked rows that have no mount, and merges
-/// duplicates. If `into` is set, the rows also move to that store. `locked` must include all of the
-/// store's rows with the same paths. Returns the number of changed rows.
+/// Gives each locked row that has no mount the default mount of its store, and merges duplicates.
+/// If `into` is set, the rows also move to that store. `locked` must include all of the store's
+/// rows with the same paths. Returns the number of changed rows.
 int settleRows(Transaction &tx, const std::vector<Row> &locked, const std::optional<QUuid> &into)
 {
     // When several rows have the same place, we keep the one with the most recent information, or
@@ -24,7 +24,8 @@ int settleRows(Transaction &tx, const std::vector<Row> &locked, const std::optio
             SELECT *, first_value(id) OVER (PARTITION BY whole_store, secret_ref, whole_mount
                                             ORDER BY merged_into IS NOT NULL, status = 'unknown', known_until DESC, first_seen_at, id) AS main_id
             FROM placed))"_s;
-    // Users' settings, data from discoveries and any open alarm carry over to the row that is kept.
+    // Users' settings, data from discoveries and any “changed outside” mark carry over to the row
+    // that is kept.
     static const QString keepSettings = rankedRows + uR"(
         UPDATE secrets s
         SET own_due_at = CASE WHEN NOT s.never_due THEN coalesce(s.own_due_at, lost.own_due_at) END,
@@ -38,8 +39,8 @@ int settleRows(Transaction &tx, const std::vector<Row> &locked, const std::optio
                      array_agg(labels) FILTER (WHERE is_discovered) AS labels
               FROM ranked WHERE id <> main_id AND merged_into IS NULL GROUP BY main_id) AS lost
         WHERE s.id = lost.main_id)"_s;
-    // A merged row may have better information about the age of the same version, because a request
-    // wrote that version.
+    // A row that is merged away may know the age of the current version better than the row that is
+    // kept, because a request wrote that version.
     static const QString keepAge = rankedRows + uR"(
         UPDATE secrets s SET changed_at = r.changed_at, is_age_exact = r.is_age_exact, has_older_value = r.has_older_value
         FROM ranked r

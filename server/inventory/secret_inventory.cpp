@@ -94,7 +94,7 @@ storage::SecretViewer secretViewerOf(const domain::Caller &identity)
         if (!grant.permissions.contains(secretList) || !canCover(grant.scope))
             continue;
         for (const QJsonValue scope : domain::scopesForQuery(grant.scope)) {
-            // Several roles are often granted with the same scope.
+            // Skip duplicates, because several roles are often granted with the same scope.
             if (!viewer.scopes.contains(scope))
                 viewer.scopes.append(scope);
         }

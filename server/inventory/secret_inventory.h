@@ -12,7 +12,7 @@ namespace sb::services {
 /// Returns which secrets the identity may list, limited by its token.
 [[nodiscard]] storage::SecretViewer secretViewerOf(const domain::Caller &identity);
 
-/// Returns whether the place's name is also a folder. To keep hidden folders hidden, this is only
+/// Returns whether the place's path is also a folder. To keep hidden folders hidden, this is only
 /// true if the identity may list the first secret in the folder.
 [[nodiscard]] bool isVisibleFolder(storage::Transaction &tx, const domain::Caller &identity,
                                    const domain::ScopeTarget &place);

@@ -23,7 +23,7 @@ struct SecretRow
     bool changeWaits = false;
 };
 
-/// The place's project and environment aren't set yet.
+/// A secret's ID and place. The place's project and environment aren't set yet.
 struct SecretAtPlace
 {
     QUuid id = {};

@@ -31,8 +31,8 @@ namespace permissions = model::permissions;
 
 namespace {
 
-/// Stores allow some names that requests don't. Returns the rule that this name breaks, or an empty
-/// string.
+/// Returns the rule that keeps this secret's name from being used in a request, or an empty string
+/// if there is none. Stores allow some names that requests don't.
 QString violatedNameRule(const api::Location &where)
 {
     // Third-party agents may list store types that requests don't support at all.

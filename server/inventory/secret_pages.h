@@ -1,4 +1,4 @@
-// Provides a secret's details page to callers whose secret.list permission covers it. Other callers
+// Provides a secret's details page to callers who have secret.list for that secret. Other callers
 // get NotFound.
 #pragma once
 
@@ -7,7 +7,8 @@
 
 namespace sb::services {
 
-/// A secret whose place has its project and environment, so that scopes can be matched against it.
+/// A secret with the project and environment of its place filled in, so that scopes can be matched
+/// against it.
 struct PlacedSecret : storage::SecretRow
 {
     /// The maximum age that its environment sets.

@@ -213,12 +213,13 @@ std::optional<core::Timestamp> startOf(const std::vector<storage::RunningDiscove
     if (!running.empty())
         return std::ranges::min(running, std::less(), &storage::RunningDiscovery::claimedAt)
             .claimedAt;
-    // If the claim has already ended, we don't know when it started, so its listing may only add
-    // secrets.
+    // If the claim has already ended, we don't know when it started. Return the earliest possible
+    // time, so that its listing can add secrets but not change known ones.
     return claimId ? std::optional(core::Timestamp{}) : std::nullopt;
 }
 
-/// Adds one post to the job's earlier ones. Fails if they have too many places in total.
+/// Adds the listing from one post to those of the job's earlier posts. Fails if the combined
+/// `listed_only` or `not_listed` is too large.
 Result<void> addToJob(Transaction &tx, const QUuid &jobId, storage::Listing listing)
 {
     const auto merged = [](QStringList earlier, const QStringList &more) {
@@ -331,7 +332,8 @@ void noteOutcome(Transaction &tx, const api::Job &job, const api::JobPayload &pa
         return storage::stores::noteDiscovery(tx, store.id, hasSucceeded, note);
     const storage::FolderDiscoveries folders =
         storage::stores::countFolderDiscoveries(tx, store.id);
-    // Folders are no longer discovered separately, so the result for the root stands.
+    // If the mount is no longer discovered folder by folder, keep the result of the root's
+    // discovery.
     if (isForFolder && folders.total == 0)
         return;
     if (hasSucceeded)

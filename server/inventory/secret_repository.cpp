@@ -313,7 +313,7 @@ SecretPage pageOfSeen(Transaction &tx, const SecretViewer &viewer, const SecretF
     lists.append(selectPage, {{"after", page.after}, page.limit + 1, page.offset});
     const auto rows = tx.query(lists.sql, lists.values);
     SecretPage secrets{.total = rows.front().integer("total"_L1)};
-    // An empty page still has a total.
+    // If the page is empty, the query still returns one row, which only has the total.
     if (!rows.front().optionalUuid("id"_L1))
         return secrets;
     fillPage(secrets, rows, page.limit);

@@ -20,7 +20,7 @@ struct SecretViewer
 {
     /// True if the user has secret.list globally.
     bool all = false;
-    /// The scopes of the user's other grants. They may only contain known keys with non-empty
+    /// The scopes of the user's other grants. Each must contain only known keys with non-empty
     /// values. Any other scope covers nothing, and must be left out.
     QJsonArray scopes = {};
 };
@@ -48,9 +48,9 @@ struct SecretFilter
     std::optional<core::Timestamp> dueBefore = {};
     bool changedOutside = false;
     std::optional<QString> status = {};
-    /// A secret must have all of them.
+    /// A secret must have all of these labels.
     QJsonObject labels = {};
-    /// Only present secrets whose keys are not known.
+    /// If true, only matches secrets that are present and whose keys are unknown.
     bool lacksKeys = false;
 };
 

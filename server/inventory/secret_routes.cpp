@@ -1,4 +1,4 @@
-// Inventory of discovered secrets, for users.
+// Routes through which users browse the discovered secrets.
 #include "server/inventory/routes.h"
 #include "server/inventory/secret_inventory.h"
 #include "server/inventory/secret_pages.h"

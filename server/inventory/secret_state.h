@@ -29,8 +29,8 @@ struct SecretState
     std::optional<QStringList> keys = {};
     /// When the value of this version was written.
     std::optional<core::Timestamp> versionCreatedAt = {};
-    /// The value was written at or before this time. Tagging the secret or running `touch` can
-    /// advance it.
+    /// The value was written at or before this time. The time can advance without a new value, such
+    /// as when someone tags the secret or runs `touch`.
     std::optional<core::Timestamp> updatedAt = {};
     std::optional<core::Timestamp> expiresAt = {};
 };
@@ -155,8 +155,8 @@ struct SecretReport
     DonePatch patch = {};
 };
 
-/// A difference between a report and what the server knew. It's an outside change unless a job
-/// explains it.
+/// A difference between a report and what the server knew. It counts as an outside change unless a
+/// job explains the difference.
 struct SecretDifference
 {
     QUuid secretId = {};
@@ -200,10 +200,12 @@ struct DiscoveredPlace
 std::vector<DiscoveredPlace> placesOfDiscovery(const api::JobPayload &payload,
                                                const std::optional<QStringList> &listedOnly);
 
-/// Returns the entries of `notListed` to store with each place, because storing all of them with
-/// every place would take quadratic space. A place gets the entries inside it, and the outermost
-/// entry that is one of its parent folders. It also gets the entries that sort between it and its
-/// neighbors, so that a folder that contains both an entry and a place still has that entry.
+/// Splits `notListed` into the entries to store with each place, because storing all entries with
+/// every place would take quadratic space. Each place gets:
+/// - the entries inside it
+/// - the outermost entry that is one of its parent folders
+/// - the entries that sort between it and the neighboring places, so that an entry can still be
+///   found under any folder that contains both the entry and a place
 ///
 /// The places must be sorted and not nested, which is how placesOfDiscovery returns them.
 std::map<QString, QStringList> notListedByPrefix(const std::vector<DiscoveredPlace> &places,

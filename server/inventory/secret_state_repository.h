@@ -75,8 +75,8 @@ void recordDiscovery(Transaction &tx, const FinishedDiscovery &finished);
 /// though a later discovery could have listed them.
 [[nodiscard]] std::vector<GoneMissing> markStale(Transaction &tx, std::int64_t seconds, int limit);
 
-/// Records differences as outside changes if their secret is monitored and no request explains
-/// them, not counting `ownRequestId`. Returns the secret and kind of each recorded change.
+/// Records each difference as an outside change if its secret is monitored and no request other
+/// than `ownRequestId` explains it. Returns the secret and kind of each recorded change.
 [[nodiscard]] std::vector<domain::SecretDifference>
 recordOutsideChanges(Transaction &tx, const std::vector<domain::SecretDifference> &differences,
                      const QUuid &jobId, const std::optional<QUuid> &ownRequestId);

@@ -44,8 +44,8 @@ QString nameInWords(const api::Store &store)
     return store.name.isEmpty() ? u"without a name"_s : core::quoted(store.name);
 }
 
-/// Fails if a rule uses one of `names`. Without the name, the rule would stop protecting anything,
-/// and nobody would notice.
+/// Fails if a rule uses one of `names`. If the store lost that name, the rule would stop protecting
+/// anything, and nobody would notice.
 Result<void> checkNoRuleUses(Transaction &tx, const api::Store &store, const QStringList &names)
 {
     constexpr qsizetype maxNamed = 5;
@@ -64,8 +64,8 @@ Result<void> checkNoRuleUses(Transaction &tx, const api::Store &store, const QSt
                                        : u"For a protected folder, run “sbctl protect” again."_s));
 }
 
-/// Fails if a lock file covers the store. It can't be renamed then, because orders use the store
-/// name from the lock file.
+/// Fails if a lock file covers the store. Such a store can't be renamed, because signed orders use
+/// the store name from the lock file.
 Result<void> checkHasNoLock(const storage::StoreRow &store)
 {
     const domain::StoreLocks locks = storage::storeLocksFrom(store.locks);

@@ -33,14 +33,15 @@ public:
     [[nodiscard]] core::Result<api::WithEffect<api::Store>>
     confirmMount(const domain::CallContext &call, const QUuid &id, const QString &mount) const;
     /// Renames a store, keeping its former name as an alias. If another store has the new name, the
-    /// two are merged. That requires `edit.merge`, and one of them must have no agents. A forgotten
-    /// store can only be merged into one that isn't forgotten.
+    /// two are merged. A merge requires `edit.merge`, and one of the stores must have no agents. A
+    /// forgotten store can only be merged into one that isn't forgotten.
     ///
     /// Returns the remaining store, or Conflict. Returns MissingPermission if rules would apply to
-    /// more secrets and the caller may not edit them.
+    /// more secrets and the caller isn't allowed to edit rules.
     [[nodiscard]] core::Result<api::WithEffect<api::Store>>
     rename(const domain::CallContext &call, const QUuid &id, const api::StoreNameEdit &edit) const;
-    /// Returns Conflict while a rule or an agent uses the alias.
+    /// Removes an alias from the store. Returns Conflict if a rule or an agent still uses the
+    /// alias.
     [[nodiscard]] core::Result<api::Store> dropAlias(const domain::CallContext &call,
                                                      const QUuid &id, const QString &alias) const;
     /// Forgets a store. Its secrets are no longer listed, but keep their requests. Returns Conflict

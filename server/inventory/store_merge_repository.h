@@ -11,8 +11,8 @@ namespace store_merges {
 /// requests of both stores are detached from their store, so that they're checked again before an
 /// agent gets them.
 ///
-/// `served` is either `from` or `into`. The merged store gets its current agents, default mount and
-/// settings. All agents of the other store become former agents.
+/// `served` is either `from` or `into`. The merged store takes its current agents, default mount
+/// and settings from `served`. All agents of the other store become former agents.
 void merge(Transaction &tx, const QUuid &from, const QUuid &into, const QUuid &served);
 
 /// Returns whether two environments claim the same location in the store, using different names for

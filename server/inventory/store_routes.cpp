@@ -55,8 +55,8 @@ void addStoreRoutes(Routes &routes, const services::StoreAdmin &stores)
                     return respondWith(orRefuse(stores.dropAlias(request.call, id, alias)));
                 });
 
-    // This is sensitive too: if a forgotten store is reported again, it gets its default mount
-    // without a confirmation.
+    // This needs a fresh login too, because if a forgotten store is reported again, it gets its
+    // default mount without a confirmation.
     routes.remove(paths::store, {.permission = permissions::agentRevoke, .needsFreshLogin = true},
                   [&](const Request &request) {
                       orRefuse(stores.forget(request.call, idOf(request)));

@@ -14,7 +14,8 @@ namespace sb::storage {
 struct AgentLock
 {
     QUuid agentId = {};
-    /// Only contains the place that covers one secret, or no place at all.
+    /// The agent's lock file, reduced to the place that covers the secret being looked up. It has
+    /// no places if none covers that secret.
     lock::LockFile file = {};
 };
 

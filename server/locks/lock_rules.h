@@ -7,7 +7,8 @@
 
 namespace sb::domain {
 
-/// Replaces an order whose justification was removed. It can't be signed or executed.
+/// The text that replaces an order when its justification is removed. This placeholder can't be
+/// signed or executed.
 inline constexpr QStringView removedOrder = u"removed";
 
 /// Returns the people who have a key in `file` that they don't have in `other`.

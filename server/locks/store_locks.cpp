@@ -12,7 +12,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Returns `“a”, “b” and 3 more`.
+/// Lists the first ten names and counts the rest, as in `“a”, “b” and 3 more`.
 QString someOfNames(const QStringList &names)
 {
     constexpr qsizetype mostShown = 10;

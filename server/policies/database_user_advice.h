@@ -6,7 +6,8 @@
 
 namespace sb::domain {
 
-/// For a workflow that doesn't allow timed access. The text ends with the command that fixes it.
+/// Returns advice for a workflow that doesn't allow timed access. The text ends with the command
+/// that fixes the workflow.
 [[nodiscard]] inline QString timedAccessAdvice(const QString &workflowName)
 {
     return QStringLiteral("Requests for temporary database users are refused until the workflow %1 "
@@ -15,8 +16,9 @@ namespace sb::domain {
         .arg(core::quoted(workflowName), api::settingWord(workflowName));
 }
 
-/// For a role that falls under the default workflow. Allowing timed access there would affect every
-/// secret that has no rule of its own.
+/// Returns advice for a database role that falls under the default workflow. It suggests a separate
+/// rule, because allowing timed access in the default workflow would affect every secret that has
+/// no rule of its own.
 [[nodiscard]] inline QString protectionAdvice(const QString &secretName)
 {
     return QStringLiteral(

@@ -30,7 +30,8 @@ public:
     [[nodiscard]] core::Result<api::WrittenPolicy> update(const domain::CallContext &call,
                                                           const QUuid &id, const api::Policy &draft,
                                                           const domain::RevisionMatch &match) const;
-    /// Returns NotFound, PreconditionFailed, or Conflict for a system policy.
+    /// Deletes the policy. Returns Conflict for a system policy, and can also fail with NotFound or
+    /// PreconditionFailed.
     [[nodiscard]] core::Result<api::EffectResponse>
     remove(const domain::CallContext &call, const QUuid &id,
            const domain::RevisionMatch &match) const;

@@ -251,8 +251,8 @@ private:
             !fault.isEmpty())
             return fault;
         const Selector anywhere = withoutOwner(selector);
-        // The rule is also reachable if part of its location is unclaimed, because an environment
-        // can still claim that later.
+        // The rule is also reachable if part of its location is unclaimed, because a matching
+        // environment could still claim that part later.
         if (anyPlace(rule, {}, std::bind_front(matchesPlace, selector)) ||
             m_places.anyPlace({.bounds = m_places.boundsOf(anywhere)}, {},
                               std::bind_front(matchesPlace, anywhere)))
@@ -324,8 +324,8 @@ private:
                        lax.policy);
             finding.summary = u"This rule does not apply in %1."_s.arg(listed);
             finding.isOtherWeaker = true;
-            // Don't suggest this for a protected folder, because `protect` would no longer accept
-            // its own policy with an extra condition.
+            // Suggest an extra condition, except for a protected folder's policy, which `protect`
+            // would then no longer accept as its own.
             if (lax.policy->priority > strict.priority && matchesOnlyProduction(lax) &&
                 !looksLikeProtection(*lax.policy, *lax.workflow)) {
                 finding.suggestedCondition = {
@@ -367,7 +367,8 @@ private:
         if (!strict.coversOnlyClaimedLocations)
             strict.coversOnlyClaimedLocations =
                 namesOwner(selector) && claimsLocations(selector, m_input.environments);
-        // A claimed location always belongs to its own environment.
+        // A claimed location always belongs to its own environment, so a requester can't name a
+        // different one.
         if (*strict.coversOnlyClaimedLocations)
             return false;
         const Policy anywhere{.selector = withoutOwner(selector)};
@@ -398,9 +399,10 @@ private:
         }
     }
 
-    /// Returns the first weaker rule after `at` that a request gets by omitting something or,
-    /// failing that, the default workflow if it's weaker and gets the request. `leaveOut` performs
-    /// the omission, and returns nullopt if the server wouldn't allow it.
+    /// Checks whether a request can get weaker requirements than those of the rule at index `at` by
+    /// omitting something. Returns the first weaker rule of lower rank that would then apply, or
+    /// else the default workflow if that would apply and is weaker. `leaveOut` performs the
+    /// omission, and returns nullopt if the server wouldn't allow it.
     [[nodiscard]] std::optional<PolicyChoice>
     weakerRuleWithout(std::size_t at, const std::vector<Area> &areas,
                       const std::function<std::optional<ScopeTarget>(ScopeTarget)> &leaveOut) const

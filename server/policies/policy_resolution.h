@@ -23,9 +23,10 @@ using api::SelectorMismatch;
 
 struct Resolution
 {
-    /// nullopt: the default workflow applies.
+    /// Unset if no policy matched, in which case the default workflow applies.
     std::optional<api::Policy> policy = {};
-    /// nullopt: no policy matched and no default workflow is enabled. The request is rejected.
+    /// Unset if no policy matched and no default workflow is enabled, in which case the request is
+    /// refused.
     std::optional<api::Workflow> workflow = {};
     /// All policies, ordered by rank.
     std::vector<ConsideredPolicy> considered = {};

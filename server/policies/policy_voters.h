@@ -13,7 +13,7 @@ namespace sb::domain {
 /// Largest number of eligible approvers in a response.
 inline constexpr int maxApproversNamed = 200;
 
-/// An enabled user of kind person, with all grants.
+/// An enabled user who is a person rather than a service account, with all of their grants.
 struct PossibleVoter
 {
     QUuid userId = {};
@@ -39,9 +39,8 @@ struct VoterGrants
 [[nodiscard]] VoterGrants grantsOfVoters(const PlaceSearch &places,
                                          const std::vector<PossibleVoter> &voters);
 
-/// Finds who can approve the requests for which the policy wins. If it never wins because other
-/// policies do, this uses the requests that it matches instead, and so shows who would approve
-/// them.
+/// Finds who can approve the requests for which a policy wins. If the policy is always outranked,
+/// we use the requests that it matches instead, to show who would approve them if it won.
 class PolicyVoters
 {
 public:

@@ -29,7 +29,8 @@ const QString *ruleOf(const Selector &selector, const QString &key)
     return rule == selector.end() ? nullptr : &rule->second;
 }
 
-/// Only vault has mounts, so a rule for kv_mount implies the provider type.
+/// Returns the selector's provider type, or null. Only Vault has mounts, so a condition on kv_mount
+/// implies the type.
 const QString *providerOf(const Selector &selector)
 {
     static const QString vault = u"vault"_s;
@@ -47,7 +48,8 @@ bool beginsWith(const QString &text, const QString &prefix, const QString *provi
     return api::foldedName(*providerType, text).startsWith(api::foldedName(*providerType, prefix));
 }
 
-/// The rules of a selector, looked up once for a search through all environments.
+/// A selector's conditions on project and environment, looked up once so that they can be tested
+/// against many environments.
 class Rules
 {
 public:
@@ -82,7 +84,7 @@ private:
     const QString *m_environment;
     const QString *m_type;
     std::optional<api::EnvironmentType> m_knownType;
-    /// A null id matches nothing.
+    /// Unset if the selector names no project. A null ID matches nothing.
     std::optional<QUuid> m_project;
 };
 

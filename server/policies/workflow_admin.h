@@ -15,8 +15,8 @@ struct WorkflowEdit
 {
     api::Workflow workflow = {};
     /// The optional fields that the request body omits. They keep their values, because older
-    /// clients don't know about them. The exceptions are the description and the approver role,
-    /// which omitting has always cleared.
+    /// clients don't know about them. The exceptions are the description and the approver role:
+    /// omitting those has always cleared them.
     QStringList absent = {};
 };
 
@@ -41,8 +41,8 @@ public:
     [[nodiscard]] core::Result<api::WrittenWorkflow>
     update(const domain::CallContext &call, const QUuid &id, const WorkflowEdit &edit,
            const domain::RevisionMatch &match) const;
-    /// Returns NotFound or PreconditionFailed. Returns Conflict for a system workflow, or while
-    /// policies use it.
+    /// Deletes the workflow. Returns Conflict if it's a system workflow or a policy uses it. Can
+    /// also fail with NotFound or PreconditionFailed.
     [[nodiscard]] core::Result<api::EffectResponse>
     remove(const domain::CallContext &call, const QUuid &id,
            const domain::RevisionMatch &match) const;

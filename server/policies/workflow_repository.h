@@ -1,4 +1,4 @@
-// Table workflow_definitions: rules for the decision on a request.
+// Queries for the `workflow_definitions` table. A workflow has the rules for deciding on a request.
 #pragma once
 
 #include "server/platform/common/key_page.h"

@@ -49,14 +49,15 @@ public:
     [[nodiscard]] core::Result<api::WithEffect<api::Environment>>
     setType(const domain::CallContext &call, const QUuid &id, api::EnvironmentType type,
             const domain::RevisionMatch &match) const;
-    /// Returns InvalidValue, NotFound, MissingPermission or PreconditionFailed.
+    /// Updates the environment's monitoring settings. Can fail with InvalidValue, NotFound,
+    /// MissingPermission or PreconditionFailed.
     [[nodiscard]] core::Result<api::WrittenEnvironment>
     setWatch(const domain::CallContext &call, const QUuid &id, const domain::WatchEdit &edit,
              const domain::RevisionMatch &match) const;
 
 private:
-    /// Returns the current environment and locks its row. Returns NotFound, MissingPermission or
-    /// PreconditionFailed.
+    /// Returns the current environment and locks its row. Can fail with NotFound, MissingPermission
+    /// or PreconditionFailed.
     [[nodiscard]] core::Result<api::Environment> toEdit(storage::Transaction &tx,
                                                         const domain::CallContext &call,
                                                         const QUuid &id,

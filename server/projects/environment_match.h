@@ -33,7 +33,8 @@ struct EnvironmentClaim
 
 using api::ProjectEnvironment;
 
-/// A target that names a cluster or mount does not match a location without one.
+/// Returns whether the target covers the location. A target that names a cluster or mount doesn't
+/// match a location without one.
 bool targetMatches(const api::EnvironmentTarget &target, const Location &location);
 
 /// Returns whether `one` wins over `other` where both match. The longer prefix wins. If the
@@ -57,8 +58,8 @@ core::Result<ProjectEnvironment>
 completeProjectEnvironment(const ProjectEnvironment &sent, const Location &location,
                            const std::vector<EnvironmentClaim> &claims);
 
-/// Returns every place that the request could refer to. There can be several if it omits a cluster
-/// or mount that claims name. Never empty.
+/// Returns every place that the request could refer to. There can be several if the request omits
+/// the cluster or mount, and some claims specify one. Never empty.
 std::vector<ScopeTarget> candidatePlaces(const ProjectEnvironment &sent, const Location &location,
                                          const std::vector<EnvironmentClaim> &claims);
 

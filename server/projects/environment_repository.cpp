@@ -145,8 +145,9 @@ bool environments::differOnlyInStoreNames(Transaction &tx, std::vector<Environme
     std::erase_if(before,
                   [&](const EnvironmentTarget &target) { return std::erase(after, target) > 0; });
     for (EnvironmentTarget &target : before) {
-        // A store that used to have no name has an empty alias. This doesn't apply to `after`,
-        // because removing the name extends a target to other stores.
+        // Treat a missing store name as the empty alias, which a formerly unnamed store has. We
+        // don't do this for `after`, because removing the name from a target extends it to other
+        // stores.
         target.clusterName = target.clusterName.value_or(QString());
         target = withTodaysName(tx, target);
     }

@@ -1,4 +1,4 @@
-// Tables environments, environment_targets and environment_watches.
+// Queries for the `environments`, `environment_targets` and `environment_watches` tables.
 #pragma once
 
 #include "server/platform/common/caller.h"
@@ -58,7 +58,7 @@ namespace environments {
 /// this name.
 [[nodiscard]] bool insert(Transaction &tx, const api::Environment &environment);
 void setType(Transaction &tx, const QUuid &id, api::EnvironmentType type);
-/// Sets or removes the environment's watch, and increments its revision.
+/// Sets or removes the environment's watch, and increments the environment's revision.
 void setWatch(Transaction &tx, const QUuid &id, const std::optional<api::WatchRule> &watch);
 /// Lists up to 100 gaps for each environment whose watch has this origin. Each gap is paired with
 /// the environment's name, as `project/environment`.

@@ -1,4 +1,4 @@
-// Table projects.
+// Queries for the `projects` table.
 #pragma once
 
 #include "server/platform/common/caller.h"

@@ -22,7 +22,7 @@ core::Result<void> checkStatus(const api::Project &project)
 
 void addProjectRoutes(Routes &routes, const services::ProjectAdmin &projects)
 {
-    // The service also checks that the permission covers the project.
+    // The service also checks that the permission is held globally.
     routes.post(paths::projects,
                 {.permission = permissions::projectEdit, .idempotency = Idempotency::Replay},
                 [&](const Request &request) {
@@ -40,7 +40,8 @@ void addProjectRoutes(Routes &routes, const services::ProjectAdmin &projects)
         return respondWith(orRefuse(projects.get(request.call, idOf(request))));
     });
 
-    // Restoring a project can weaken rules, because its environments apply again.
+    // This needs a fresh login, because restoring a project makes its environments apply again,
+    // which can weaken rules.
     routes.put(paths::projectStatus,
                {.permission = permissions::projectEdit, .needsFreshLogin = true},
                [&](const Request &request) {

@@ -34,8 +34,8 @@ namespace secret_names {
 /// cluster_name, kv_mount, effective_ref and store_id.
 [[nodiscard]] QString ofRequest(const api::SecretNames &names, const Row &row);
 
-/// Returns the present secrets that match the path of one of the readings, and also its mount if it
-/// has one. Stores aren't compared.
+/// `readings` are the possible interpretations of a typed name. Returns the present secrets that
+/// match one of them by path, and also by mount if it has one. Stores aren't compared.
 [[nodiscard]] std::vector<QUuid> findPresent(Transaction &tx,
                                              const std::vector<api::NameParts> &readings);
 /// Returns up to 20 secrets whose ID is in this range.

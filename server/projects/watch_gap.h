@@ -51,8 +51,8 @@ struct UnwatchedEnvironments
 
 /// Explains where outside changes aren't detected, and how to turn on monitoring.
 [[nodiscard]] QString unwatchedText(const UnwatchedEnvironments &unwatched);
-/// The same for a single environment, given as `project/environment`. Pass an empty string for
-/// secrets without an environment.
+/// Like the overload above, for a single environment given as `project/environment`. Pass an empty
+/// string for secrets without an environment.
 [[nodiscard]] QString unwatchedText(const QString &environment);
 
 } // namespace sb::domain

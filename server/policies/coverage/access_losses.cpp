@@ -103,8 +103,8 @@ private:
         const auto &remaining = m_remaining[{was.isGroup, was.holder, was.role}];
         const auto isSame = [&](const NamedHolding *now) { return hasAllSourcesOf(*now, was); };
         const auto isAsWide = [&](const NamedHolding *now) {
-            // Require the same number of keys, because a scope with fewer keys can reach fewer
-            // mounts.
+            // Require the same number of keys, because dropping a key doesn't always widen a scope.
+            // A scope with fewer keys can cover fewer mounts.
             return now->scope.empty() || now->scope == was.scope ||
                    (now->scope.size() == was.scope.size() && covers(now->scope, was.scope));
         };

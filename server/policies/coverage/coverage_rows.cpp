@@ -76,7 +76,8 @@ QStringList shortcutsOf(const RequestVariant &variant, const QString &requests)
     return notes;
 }
 
-/// Returns the notes about shortcuts for all variants, because a requester can choose any of them.
+/// Returns notes about the ways to bypass the required approvals. They cover all variants, because
+/// a requester can choose any of them.
 QStringList shortcutNotes(const PlaceVariants &variants)
 {
     const auto notesOf = [](const std::vector<RequestVariant> &some, const QString &requests) {

@@ -87,6 +87,7 @@ QStringList EmergencyReach::valuesIn(const RuleStore &store, const QString &key)
     return values;
 }
 
+/// Returns whether the change newly lets holders of `grant` give emergency approval at this place.
 /// `owner` is null for a request that names no project.
 bool EmergencyReach::gains(const GrantGroup &grant, const PlaceVariants &then,
                            const PlaceVariants &now, const Owner *owner) const

@@ -15,7 +15,8 @@ public:
     EmergencyReach(const RuleSet &before, const RuleSet &after, const RuleIndex &beforeIndex,
                    const RuleIndex &afterIndex);
 
-    /// The scoped grants of emergency roles. Empty if the change can't move any place.
+    /// The scoped grants of emergency roles. Empty if the change doesn't touch any project,
+    /// environment, claim or store.
     [[nodiscard]] const std::vector<const GrantGroup *> &grants() const { return m_grants; }
 
     /// Returns the values of `key` in the scopes of the grants that can apply in this store.

@@ -52,8 +52,8 @@ QSet<QUuid> changedIds(const std::vector<Object> &before, const std::vector<Obje
     return changed + QSet<QUuid>(remaining.keyBegin(), remaining.keyEnd());
 }
 
-/// Adds the owners, store and mount that the policy mentions. A comparison takes them into account
-/// regardless of the policy's prefix.
+/// Adds the owners, store and mount that the policy mentions to `mentions`. Comparing two rule sets
+/// takes these into account regardless of the policy's prefix.
 void addMentions(const Policy &policy, QSet<QStringList> &mentions)
 {
     const api::Selector &selector = policy.selector;
@@ -91,8 +91,8 @@ QString commonFolder(const std::vector<Policy> &policies, const QSet<QUuid> &ids
 
 std::optional<QString> changedFolder(const RuleSet &before, const RuleSet &after)
 {
-    // A policy can add or remove one of RuleStore::unknownNames, which blocks or unblocks requests
-    // in other folders too.
+    // If the stores differ, any path may be affected. For example, a policy can add or remove one
+    // of RuleStore::unknownNames, which blocks or unblocks requests in other folders too.
     if (before.stores != after.stores)
         return QString();
     const QSet<QUuid> workflows = changedIds(before.workflows, after.workflows);
@@ -115,11 +115,13 @@ std::optional<QString> changedFolder(const RuleSet &before, const RuleSet &after
 
 void sliceForEffect(RuleSet &before, RuleSet &after, const QString &folder)
 {
-    // Start with the mention of any store and mount, because it's no reason to keep a policy.
+    // A policy isn't worth keeping just because it applies to any store and mount, so treat that
+    // combination as already mentioned.
     const QStringList anyMountTypeAndStore{QString(), QString(), QString()};
     QSet<QStringList> mentions{anyMountTypeAndStore};
     QSet<QUuid> unneeded;
-    // The path check for a rule for `shop/` also needs the rules under `/shop/`, so keep them.
+    // Checking the path of a rule for `shop/` also involves the rules under `/shop/`, so keep those
+    // rules too.
     const QString rooted = u'/' + folder;
     for (const Policy &policy : after.policies) {
         const QString prefix = prefixOfPolicy(policy);
@@ -159,7 +161,8 @@ bool isLintConclusive(const RuleSet &slice, const QString &folder, const QSet<QU
     // shadowed in the slice, the lint skipped its other checks, which might have mentioned a
     // subject.
     return std::ranges::none_of(findings, [&](const api::LintFinding &finding) {
-        // Whether a broader policy gets a suggested condition depends on all of its places.
+        // Whether the lint suggests a condition for a broader policy depends on all of that
+        // policy's places, including those outside the slice.
         if (finding.isOtherWeaker && broader.contains(finding.otherPolicyId.value_or(QUuid())))
             return true;
         const bool skipsChecks =

@@ -32,7 +32,7 @@ struct TypedPath
     /// The whole selector or scope.
     Scope scope = {};
     bool isInForce = true;
-    /// Only for a grant.
+    /// `firstHolder` and `holders` are only set for a grant.
     QString firstHolder = {};
     int holders = 0;
 };
@@ -103,8 +103,8 @@ Scope placeIn(const Scope &scope)
 }
 
 /// Returns whether `other` is the counterpart of `path` for names with a leading slash, such as
-/// parameters. A broader rule doesn't count, because it may be less strict. `rooted` is the prefix
-/// of `path` with a leading slash.
+/// those in AWS Parameter Store. A broader rule doesn't count, because it may be less strict.
+/// `rooted` is the prefix of `path` with a leading slash.
 bool standsInFor(const TypedPath &other, const TypedPath &path, const QString &rooted)
 {
     if (!other.isInForce || other.kind != path.kind ||
@@ -224,7 +224,7 @@ public:
     }
 
 private:
-    /// One store and mount.
+    /// The known secrets in one mount of one store.
     struct Spot
     {
         ScopeTarget bare = {};
@@ -249,8 +249,8 @@ private:
         return matches ? below : std::span<const QString>();
     }
 
-    /// Counts the secrets for which no rule stands in for `path`. Reads and changes can have
-    /// separate rules.
+    /// Counts the `secrets` that no counterpart of `path` covers (see `standsInFor`). Reads and
+    /// changes are checked separately, because they can have separate rules.
     [[nodiscard]] int countUncovered(const TypedPath &path, const QString &rooted,
                                      std::span<const QString> secrets, const Spot &spot) const
     {

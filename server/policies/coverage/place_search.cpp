@@ -207,7 +207,8 @@ std::vector<Area> PlaceSearch::areasOf(const api::Environment &environment) cons
 }
 
 /// Returns a place for the default mount of each matching store. People write rules before they
-/// connect a store, so for an area without a store, this returns the stores that it could get.
+/// connect a store, so if no store matches the area, this returns a place for each store type that
+/// could be connected there.
 std::vector<ScopeTarget> PlaceSearch::rootsOf(const Area &area, const Bounds &bounds) const
 {
     std::vector<ScopeTarget> roots;

@@ -39,7 +39,8 @@ std::vector<RuleStore> placeholderStoresOf(const RuleSet &before, const RuleSet 
                                            const std::vector<const GrantGroup *> &grants)
 {
     std::set<TypeAndName> existing;
-    // The empty entry only produces placeholders on a server without stores.
+    // Start with an entry for any type and name, so that a server without stores gets placeholders.
+    // On other servers, it matches an existing store and is skipped.
     std::set<TypeAndName> mentioned{TypeAndName()};
     // Vault is always tried, because every kind of rule can apply to it.
     std::set<QString> types{u"vault"_s};

@@ -52,7 +52,8 @@ struct RelaxedSetting
     QString loss = {};
     /// A phrase that can follow “allows”.
     QString allowance = {};
-    /// Describes the reverse change. Empty if the reverse change isn't stricter either.
+    /// Describes the reverse change, as a gain. Empty if the reverse change wouldn't be a gain,
+    /// such as swapping one emergency role for another.
     QString opposite = {};
     Severity severity = Severity::Minor;
 };

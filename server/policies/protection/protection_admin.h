@@ -27,8 +27,8 @@ struct ProtectionParts
     const PolicyAdmin &policies;
 };
 
-/// Checks the permissions that the routes for the individual objects require. Their services check
-/// the scopes.
+/// Checks that the caller has every permission needed to edit a protection's objects through their
+/// own routes. Scopes are checked later, by the service for each object.
 [[nodiscard]] core::Result<void> checkMayProtect(const domain::Caller &caller);
 
 class ProtectionAdmin
@@ -43,9 +43,11 @@ public:
     [[nodiscard]] core::Result<api::Protection> protect(const domain::CallContext &call,
                                                         const api::ProtectionInput &input) const;
     /// Deletes the objects that `protect` created, except those that were changed manually or are
-    /// used by something else. Returns NotFound if the folder isn't protected. Returns Conflict if
-    /// the policy or the environment to be deleted has to stay, while a request needs the role, and
-    /// for objections as in `protect`.
+    /// used by something else. Returns NotFound if the folder isn't protected. Returns Conflict in
+    /// these cases:
+    /// - The policy has to stay, or the caller asked to delete an environment that has to stay.
+    /// - A request still needs the role.
+    /// - An objection wasn't accepted, as in `protect`.
     [[nodiscard]] core::Result<api::Protection>
     unprotect(const domain::CallContext &call, const api::ProtectionRemoval &input) const;
 

@@ -26,8 +26,8 @@ ProtectionCatalog::ProtectionCatalog(Transaction &tx, const domain::RuleSet &rul
         const bool isRecorded = m_records.contains(policy.id);
         if (isRecorded || domain::looksLikeProtection(policy, *workflows.value(policy.workflowId)))
             m_policies.push_back(&policy);
-        // The record shows that someone else created this folder's environment, so it can't be
-        // ours.
+        // The record shows that `protect` didn't create this folder's environment, so don't treat
+        // it as generated even if its content matches.
         if (isRecorded && environmentOf(policy).isNull())
             candidates.remove(environmentTargeting(policy));
     }

@@ -25,7 +25,8 @@ namespace sb::domain {
 /// `policy` is the protection's policy, which uses `workflow`.
 [[nodiscard]] bool matchesGeneratedWorkflow(const api::Workflow &workflow,
                                             const api::Policy &policy, RuleSet rules);
-/// Checks the names, type and targets. A RuleSet has no watches, so the caller checks the watch.
+/// Checks the names, type and targets. A RuleSet doesn't include monitoring settings, so the caller
+/// must check those.
 [[nodiscard]] bool matchesGeneratedEnvironment(const api::Environment &environment,
                                                const RuleSet &rules);
 

@@ -38,7 +38,8 @@ bool storeTakesMount(const RuleStore &store)
     return api::hasMounts(store.providerType);
 }
 
-/// Returns a place that only rules for the whole folder cover.
+/// Returns a place that stands for the folder as a whole. Rules for just a part of the folder don't
+/// cover it.
 ScopeTarget widestPlaceOf(const ProtectedFolder &folder)
 {
     return folder.hasAllMounts ? placeWithoutOwner(folder.store, anyOtherMount) : folder.place;
@@ -100,8 +101,8 @@ api::NameParts withLeadingMountParsed(const api::NameParts &typed, const RuleSet
     return isOneMount && !isKnown(typed) ? known.front() : typed;
 }
 
-/// Returns why the folder can never contain a secret, which `anyway` can't override. Returns an
-/// empty string if it can contain one.
+/// If the folder can never contain a secret, returns the reason. Otherwise returns an empty string.
+/// Unlike an objection, this can't be overridden with `anyway`.
 QString validateFolderPath(const ProtectedFolder &folder)
 {
     const QString &path = folder.target.secretRefPrefix;
@@ -548,7 +549,8 @@ api::Workflow workflowFor(const ProtectedFolder &folder, const RuleSet &before,
 Result<PolicyRank> rankFor(const ProtectedFolder &folder, const RuleSet &rules,
                            const api::Workflow &workflow, const std::optional<api::Policy> &own)
 {
-    // Higher than manually created policies usually are, with room in between for nested folders.
+    // The base priority. It's higher than manually created policies usually have, and leaves room
+    // for nested folders in between.
     constexpr int usualPriority = 1000;
     const QUuid ownId = own ? own->id : QUuid();
     const RivalPolicies rivals = rivalsIn(folder, rules, workflow, ownId);

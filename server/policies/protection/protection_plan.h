@@ -21,8 +21,8 @@ struct ProtectedFolder
     /// The selector of its policy.
     Scope scope = {};
     api::PathCheck check = {};
-    /// True if the store has or once had no name, so that rules without a store name were written
-    /// for it.
+    /// True if the store is unnamed or once was, which means that rules without a store name were
+    /// written for it.
     bool wasNameless = false;
     /// True if the folder is an entire store that has mounts. `place` is then in the default mount.
     bool hasAllMounts = false;
@@ -99,9 +99,9 @@ struct PolicyRank
     QStringList warnings = {};
 };
 
-/// Chooses the priority of the folder's policy. It's above all policies that win in the folder,
-/// except that it stays below those that cover part of the folder and have a requirement that
-/// `workflow` lacks. It only ties with an older policy if there's no room below that one. `own` is
+/// Chooses the priority of the folder's policy. The policy outranks all policies that win in the
+/// folder, except those that cover part of the folder and have a requirement that `workflow` lacks.
+/// It only gets the same priority as an older policy if there's no room below that policy. `own` is
 /// the folder's existing policy, if any. Fails with Conflict if no priority works.
 [[nodiscard]] core::Result<PolicyRank> rankFor(const ProtectedFolder &folder, const RuleSet &rules,
                                                const api::Workflow &workflow,

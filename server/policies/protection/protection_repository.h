@@ -1,5 +1,5 @@
-// Tables protections and made_environments, which record the objects that `protect` created for
-// each folder. No request depends on them.
+// Queries for the `protections` and `made_environments` tables, which record the objects that
+// `protect` created for each folder. No request depends on these tables.
 #pragma once
 
 #include "server/platform/database/transaction.h"
@@ -34,7 +34,8 @@ namespace protections {
 [[nodiscard]] std::vector<MadeObjects> list(Transaction &tx);
 /// Inserts the record, or replaces the existing one for the same policy.
 void put(Transaction &tx, const MadeObjects &made);
-/// Keeps the edit that replaced `oldRevision` from counting as manual. Earlier edits still count.
+/// Advances the policy's recorded revision, so that the edit that replaced `oldRevision` doesn't
+/// count as manual. Earlier manual edits still count.
 void advancePolicyRevision(Transaction &tx, const QUuid &policyId, qint64 oldRevision);
 /// Lists the role's grants, regardless of who created them. A group is listed once, without its
 /// members.
@@ -51,7 +52,7 @@ void putOwnEnvironment(Transaction &tx, const QUuid &id);
 
 struct EnvironmentUser
 {
-    /// Such as `the rule`.
+    /// The kind of object, as a phrase such as `the rule`.
     QString kind = {};
     QString name = {};
 };
