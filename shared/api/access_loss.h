@@ -34,8 +34,8 @@ struct AccessLoss
 /// The complete response to a dry run.
 struct DryRunWithLosses : DryRun
 {
-    /// Present only if `effect` is, and a call deletes something, edits a role or sets a project's
-    /// status.
+    /// Present only if `effect` is present and at least one call deletes something, edits a role or
+    /// sets a project's status.
     std::optional<std::vector<AccessLoss>> losses = {};
     /// The ties that would exist after the calls. Present only along with `findings`, and only if
     /// the client sent `Prefer: policy-ties`.

@@ -1,4 +1,4 @@
-// Access requests: what a requester asks for, the votes on it, its history and its values.
+// Access requests: what a requester asks for, along with the request's votes, history and values.
 #pragma once
 
 #include "shared/api/asked_value.h"
@@ -135,7 +135,8 @@ struct Correction
 /// Background on earlier requests. shared/api/request_text.h formats it for display.
 struct RequestHistory
 {
-    /// The requester has made no earlier request for the project, except withdrawn ones.
+    /// True if the requester has made no earlier request for the project, not counting withdrawn
+    /// ones.
     bool isFirstForProject = false;
     /// When a request last changed the secret. The server doesn't see changes that were made in
     /// other ways.
@@ -198,7 +199,7 @@ struct AccessRequest
 {
     QUuid id = {};
     QUuid requesterId = {};
-    /// The display name, or the e-mail address when there is none.
+    /// The requester's display name, or their email address if they have no display name.
     QString requesterName = {};
     /// Unlike the name, which some identity providers let users choose, the email address can't be
     /// chosen freely.
@@ -221,9 +222,10 @@ struct AccessRequest
     QJsonObject generatedValues = {};
     /// The subset of `targetKeys` that the patch removes.
     QStringList removedKeys = {};
-    /// The patch has no keys, and deletes the whole secret.
+    /// True if the patch deletes the whole secret. Such a patch has no keys.
     bool deletesSecret = false;
-    /// The patch has no keys, and undoes the delete request that `undoesId` refers to.
+    /// True if the patch undoes the delete request that `undoesId` refers to. Such a patch has no
+    /// keys.
     bool restoresSecret = false;
     /// For a delete or a restore: the only version that the agent may act on.
     QString targetVersion = {};
@@ -284,12 +286,13 @@ struct AccessRequest
     std::optional<bool> waitsForSet = {};
     int commentCount = 0;
     /// For a pending request: the newest comment by somebody other than the requester or the
-    /// caller. Comments on approvals don't count. Lists only have it along with `summary`.
+    /// caller. Comments on approvals don't count. Lists include it only if they include `summary`.
     std::optional<Comment> colleagueComment = {};
     /// Like `colleagueComment`, but with the newest comment of each colleague, oldest first.
     std::vector<Comment> colleagueComments = {};
-    /// Only in responses to GET, and only for callers who may approve the request. Lists only have
-    /// it along with `summary`. If it's unset, the values may not have been checked.
+    /// Set only in responses to GET, and only for callers who may approve the request. Lists
+    /// include it only if they include `summary`. If it's unset, the values might not have been
+    /// checked.
     std::optional<ValueChecks> valueChecks = {};
     /// For a read: how long after the first reveal the requester may reveal the values again.
     std::optional<std::int64_t> accessSeconds = {};
@@ -305,13 +308,13 @@ struct AccessRequest
     std::vector<DatabaseUser> databaseUsers = {};
     /// Summarizes how many database users are omitted from short lists.
     QString foldedUsersText = {};
-    /// Describes the access that a request for a database user grants. Lists only have it along
-    /// with `summary`. It contains times, see `withLocalTimes`.
+    /// Describes the access that is granted by a request for a database user. Lists include it only
+    /// if they include `summary`. It contains times, see `withLocalTimes`.
     QString databaseAccessText = {};
     QString rejectReason = {};
     QString failureReason = {};
-    /// A sentence if the change was written but its rollout failed. Lists only have it along with
-    /// `summary`.
+    /// Describes the failure if the change was written but its rollout failed. Lists include it
+    /// only if they include `summary`.
     QString rolloutFailure = {};
     /// Set to `unknown` if a patch ended without a result, so an agent may have written its values.
     QString outcome = {};
@@ -345,8 +348,8 @@ struct AccessRequest
     std::optional<bool> mayReview = {};
     /// Only set if the caller can approve the request in an emergency. Not set in lists.
     std::optional<bool> mayUseEmergency = {};
-    /// The caller may vote now: the request is pending and not overdue, and the caller is eligible
-    /// and has not voted.
+    /// True if the caller may vote now: the request is pending and not overdue, and the caller is
+    /// eligible and hasn't voted yet.
     bool mayDecide = false;
     /// Whether the caller can still cancel or reject the request. Not set in lists.
     std::optional<bool> mayCancel = {};
@@ -355,7 +358,7 @@ struct AccessRequest
     std::optional<bool> mayCorrect = {};
     std::optional<bool> mayComment = {};
     std::optional<bool> mayUndo = {};
-    /// The caller may open the page of the secret. Not set in lists.
+    /// Whether the caller may open the secret's page. Not set in lists.
     std::optional<bool> maySeeSecret = {};
     /// While the request is open, this is set for its voters and for callers who may list the
     /// secret. After execution, it's set for everyone, provided that the agent reported the keys.

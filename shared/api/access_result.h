@@ -9,8 +9,8 @@ namespace sb::api {
 /// A grant with all its sources.
 struct HeldRole : UserRole
 {
-    /// The user's groups that give the role in this scope, whether or not it was also granted
-    /// directly.
+    /// The user's groups that give them the role in this scope. They are listed even if the role
+    /// was also granted directly.
     QStringList fromGroups = {};
     /// True if no group gives the role any more, but the user keeps it because they are the last
     /// administrator. Set only in lists.

@@ -47,7 +47,7 @@ struct Agent
     QUuid id = {};
     QString name = {};
     OpenEnum<AgentStatus> status = AgentStatus::Active;
-    /// As sent when the agent was created.
+    /// The scope exactly as it was sent when the agent was created.
     QJsonObject scope = {};
     core::Timestamp createdAt = {};
     std::optional<core::Timestamp> lastSeenAt = {};

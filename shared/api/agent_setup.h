@@ -20,8 +20,8 @@ struct AgentSetup
     /// Maps each provider to the value of its `agentSetting`, such as Vault's address.
     std::map<QString, QString> stores = {};
     QString vaultMount = {};
-    /// The name differs from `vault-token`, because a server on the same machine keeps its own
-    /// token in that file.
+    /// We avoid the name `vault-token`, because a server on the same machine keeps its own token in
+    /// that file.
     QString vaultTokenFile = QStringLiteral("/etc/secret-broker/agent-vault-token");
 };
 

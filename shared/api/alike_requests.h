@@ -20,17 +20,17 @@ inline constexpr int maxAtOnce = 50;
 /// ID. A set is always proposed whole.
 [[nodiscard]] QString whyNotProposed(const AccessRequest &first, const AccessRequest &request);
 
-/// Proposes a batch: `chosen` and the oldest of `others` that can be decided with it, each once.
-/// Empty if `chosen` must be decided alone. The oldest comes first, so that a newer value is
-/// written last.
+/// Proposes a batch that consists of `chosen` and the oldest requests in `others` that can be
+/// decided with it, without duplicates. Empty if `chosen` must be decided alone. The batch is
+/// sorted oldest first, so that a newer value is written last.
 [[nodiscard]] std::vector<AccessRequest> alikeRequests(const AccessRequest &chosen,
                                                        const std::vector<AccessRequest> &others);
 
 /// True if a member of a set has a colleague's comment, a value problem or a warning above `info`.
 [[nodiscard]] bool needsAttention(const AccessRequest &member);
 
-/// True if a set's confirmation must leave this member unselected, or ask about it separately.
-/// Warnings only have this effect in production or without an environment.
+/// True if the confirmation for a set must leave this member unselected, or ask about it
+/// separately. A warning causes this only if the member is for production or has no environment.
 [[nodiscard]] bool startsUnselected(const AccessRequest &member);
 
 /// Sorts the members of a set for a confirmation. Those that need attention come first, and

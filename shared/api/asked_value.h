@@ -61,8 +61,8 @@ struct WantedValue
     QString requesterName = {};
     QString requesterEmail = {};
     core::Timestamp expiresAt = {};
-    /// The remaining details are empty for someone with a link. A colleague gets them, because they
-    /// need to know where the value goes.
+    /// The remaining members are empty for someone with a link. A colleague gets them, because
+    /// colleagues need to know where the value goes.
     QUuid requestId = {};
     QString providerType = {};
     QString clusterName = {};

@@ -60,7 +60,7 @@ struct AuditEvent
     QUuid id = {};
     /// `<type>:<id>` or a word such as `anonymous`.
     QString actor = {};
-    /// The e-mail address of a user or the name of an agent. Empty for other actors.
+    /// A user's email address or an agent's name. Empty for other actors.
     QString actorDisplay = {};
     QString action = {};
     QString resource = {};

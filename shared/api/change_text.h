@@ -21,7 +21,8 @@ enum class Tense {
 /// reported its result.
 [[nodiscard]] QStringList keysNotFound(const AccessRequest &request);
 
-/// Returns what the request does, or has done. Empty if it only writes or reads values.
+/// Describes what the request does or did. Returns an empty string if it only writes or reads
+/// values.
 [[nodiscard]] QString changeText(const AccessRequest &request, Tense tense);
 
 /// Returns the keys with removals marked, as in `OLD (remove)`, `NEW`. Removed keys come first, so

@@ -68,7 +68,7 @@ struct Requirement
     /// Null if the server refuses the request.
     QUuid workflowId = {};
     QString workflow = {};
-    /// Empty where the default workflow applies without a policy.
+    /// The policy's name. Empty if no policy matches and the default workflow applies.
     QString policy = {};
     int approvals = 0;
     /// True if a requester can get a different workflow by naming a different project or
@@ -113,8 +113,8 @@ struct FolderRules
     }
 };
 
-/// Each secret is counted in one row: the one for its store and mount that has the longest matching
-/// prefix.
+/// A row of the coverage table. Each secret is counted in exactly one row: among the rows for its
+/// store and mount, the one with the longest matching prefix.
 struct CoverageRow : SecretFolder
 {
     static constexpr QLatin1StringView schemaName{"CoverageRow"};
@@ -199,7 +199,7 @@ struct PathCheck
 
     bool operator==(const PathCheck &) const = default;
 
-    /// The rule covers some secrets, but misses others that it was probably meant for.
+    /// True if the rule covers some secrets, but misses others that it was probably intended for.
     [[nodiscard]] bool isIncomplete() const
     {
         return state == PathState::Covers && !advice.isEmpty();

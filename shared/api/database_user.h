@@ -9,7 +9,7 @@ namespace sb::api {
 /// An agent with this ability creates and removes temporary database users.
 inline constexpr QStringView databaseUsersAbility = u"database_users";
 
-/// The keys of every read in a store with ProviderType::createsDatabaseUsers.
+/// Returns the keys that every read has in a store with ProviderType::createsDatabaseUsers.
 [[nodiscard]] inline QStringList databaseUserKeys()
 {
     return {QStringLiteral("username"), QStringLiteral("password")};
@@ -33,7 +33,7 @@ struct DatabaseUser
     /// The read that created the user: the first request of the access, or a repeat reveal.
     QUuid requestId = {};
     OpenEnum<DatabaseUserState> state = DatabaseUserState::Active;
-    /// The user's lease has expired by this time.
+    /// A time by which the user's lease will have expired.
     core::Timestamp endsAt = {};
     /// When the user's removal starts, unless the access ends earlier.
     std::optional<core::Timestamp> worksUntil = {};
@@ -43,7 +43,7 @@ struct DatabaseUser
     /// True if the user's lease had already expired when an agent first looked it up.
     bool isExpiredUnconfirmed = false;
     bool mayConfirmRemoval = false;
-    /// Short lists omit this user. AccessRequest::foldedUsersText counts it instead.
+    /// True if short lists omit this user, and only count it in AccessRequest::foldedUsersText.
     bool isFolded = false;
     /// A human-readable description, including why a removal is unconfirmed. It contains times, see
     /// `withLocalTimes`.

@@ -43,7 +43,7 @@ struct DiscoveredSecret
     std::optional<QString> environment = {};
     QString projectName = {};
     std::optional<OpenEnum<EnvironmentType>> environmentType = {};
-    /// Values are strings.
+    /// All label values are strings.
     QJsonObject labels = {};
     QString version = {};
     QString checksum = {};
@@ -53,7 +53,7 @@ struct DiscoveredSecret
     std::optional<core::Timestamp> updatedAtSource = {};
     core::Timestamp firstSeenAt = {};
     core::Timestamp lastSeenAt = {};
-    /// When its value was written.
+    /// When the secret's value was written.
     std::optional<core::Timestamp> changedAt = {};
     std::optional<core::Timestamp> dueAt = {};
     /// True if the value may be older than `changedAt`. Otherwise unset, never false.

@@ -84,8 +84,8 @@ struct DryRun
     /// Everything that the policy lint would report after the calls. Absent if the caller may not
     /// run the lint, or if a call has no response.
     std::optional<std::vector<LintFinding>> findings = {};
-    /// The combined effect of all calls. Absent if a call has no response, or if the caller may not
-    /// make any of them.
+    /// The combined effect of all calls. Absent if a call has no response, or if none of the calls
+    /// is permitted.
     std::optional<Effect> effect = {};
 
     static constexpr auto fields()

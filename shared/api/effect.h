@@ -21,12 +21,14 @@ struct EffectRow : SecretFolder
     QString change = {};
     /// A human-readable description of the whole row.
     QString text = {};
-    /// The row is weaker only as a trade-off, or because its approvers differ.
+    /// True if the row counts as weaker only because of a trade-off, or because its approvers
+    /// differ.
     bool isMixed = false;
     /// Replaces `change` if a weaker row also gets stricter or has different approvers:
     /// `Stricter: 2 approvals instead of 1. Also allows: longer access.`
     QString summary = {};
-    /// `summary` with the folder and its number of secrets. Replaces `text`.
+    /// Like `summary`, but including the folder's name and number of secrets. If set, it replaces
+    /// `text`.
     QString summaryLine = {};
 
     bool operator==(const EffectRow &) const = default;
@@ -135,15 +137,16 @@ struct Effect
     std::vector<RuleDecision> decisions = {};
     /// True if the caller isn't allowed to list every secret.
     bool isPartial = false;
-    /// The effect is weaker, but every weaker folder is mixed and visible to the caller.
+    /// True if the effect is weaker, but every weaker folder is mixed (see EffectRow::isMixed) and
+    /// visible to the caller.
     bool isMixed = false;
     /// Replaces `lines` if any row has a summary.
     QStringList summaryLines = {};
     /// The entry of `lines` that warns that a folder leaves production. That alone doesn't make the
     /// effect weaker.
     QString productionWarning = {};
-    /// Like `isWeaker`, but ignores emergency grants and stores that aren't connected yet. Only the
-    /// server has this member.
+    /// Like `isWeaker`, but ignores emergency grants, and ignores stores that aren't connected yet.
+    /// Only used within the server.
     bool hasWeakerWorkflow = false;
 
     bool operator==(const Effect &) const = default;

@@ -7,7 +7,7 @@ namespace sb::api {
 
 struct Emergency
 {
-    /// Who has approved the request.
+    /// The person who gave the emergency approval.
     QUuid userId = {};
     QString userName = {};
     QString userEmail = {};

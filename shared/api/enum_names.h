@@ -23,7 +23,7 @@ concept NamedEnum = std::is_enum_v<Enum> && requires(Enum value)
     enumNames(value);
 };
 
-/// The table must hold every enumerator.
+/// Returns the enumerator's name. The table must contain every enumerator.
 template <typename Enum, std::size_t Size>
 QString toName(const EnumNames<Enum, Size> &table, Enum value)
 {

@@ -87,7 +87,7 @@ template <typename Object, typename Value> struct Field
         return with(&Field::creating, Creating::Refused);
     }
 
-    /// Whether the creator sets the value.
+    /// Whether the body that creates the object can set this field.
     [[nodiscard]] constexpr bool isCreatable() const
     {
         return creating == Creating::Optional || creating == Creating::Required;
@@ -104,7 +104,7 @@ template <typename Object, typename Value> struct Field
         return with(&Field::changing, Changing::Optional);
     }
 
-    /// The service computes the value. The table has no such column.
+    /// Marks a field whose value the service computes. The database table has no column for it.
     [[nodiscard]] constexpr Field computed() const { return with(&Field::isColumn, false); }
 
     /// Publishes length limits for a string or list. Enforcing them is up to the service.
@@ -205,7 +205,7 @@ concept HasFields = requires
 };
 
 /// Whether a body that creates the object may contain response-only fields, which are then ignored.
-/// A struct with a constant `refusesResponseFields` rejects all of them.
+/// If the struct defines the constant `refusesResponseFields`, they are rejected instead.
 template <HasFields Object> inline constexpr bool mayBeSentBack = !requires
 {
     Object::refusesResponseFields;

@@ -24,7 +24,7 @@ std::optional<GeneratedFault> validateGenerated(int length, const QString &alpha
         return GeneratedFault{
             u"alphabet"_s,
             u"must contain only ASCII characters, with no spaces or control characters"_s};
-    // A character that is listed twice would appear twice as often.
+    // Reject duplicates, because a character that is listed twice would be picked twice as often.
     if (QSet<QChar>(alphabet.begin(), alphabet.end()).size() != alphabet.size())
         return GeneratedFault{u"alphabet"_s, u"must not contain duplicate characters"_s};
     if (alphabet.size() < minCharacters)

@@ -120,7 +120,8 @@ struct GitopsObservation
     /// The state in ArgoCD. Empty before the first poll and after a failed one.
     QJsonObject observedState = {};
     core::Timestamp executedAt = {};
-    // Results of earlier polls that the next verdict needs (domain::RolloutProgress).
+    // What the next verdict on the rollout needs to know from earlier polls (see
+    // domain::RolloutProgress).
     QString baselineRevision = {};
     bool movedOn = false;
     int stablePolls = 0;

@@ -4,7 +4,7 @@
 
 namespace sb::api {
 
-/// A role that everybody in a group of the identity provider has.
+/// A role that is granted to every member of a group at the identity provider.
 struct GroupRole
 {
     QUuid id = {};

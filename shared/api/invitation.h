@@ -40,7 +40,7 @@ struct Invitation
     /// Null if an identity provider is used, because the account is then created on the first
     /// login.
     QUuid userId = {};
-    /// Names of all roles that the account has now.
+    /// The names of all roles that the account currently has.
     QStringList roles = {};
     QString inviterEmail = {};
     OpenEnum<InvitationStatus> status = InvitationStatus::Queued;

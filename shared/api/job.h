@@ -36,7 +36,7 @@ struct DiscoveryResult
     int added = 0;
     /// Secrets that this discovery has marked as missing.
     int missing = 0;
-    /// The number of places that the agent may not list.
+    /// The number of places that the agent isn't permitted to list.
     int notListed = 0;
     /// A human-readable summary of these numbers.
     QString text = {};
@@ -68,7 +68,7 @@ struct Job
     QJsonObject payload = {};
     /// Empty for a discovery, and for the removal of a database user.
     std::optional<QUuid> requestId = {};
-    /// The secret and the requester of the access request, if the caller may see it.
+    /// The access request's secret and requester are set only if the caller may see that request.
     QString secretRef = {};
     /// The display name (shared/api/secret_name.h). Not sent by servers up to version 0.4.0.
     QString secretName = {};
@@ -95,8 +95,8 @@ struct Job
     /// The agent's own marker for that write. It's opaque to the server.
     std::optional<QString> writeMark = {};
     QString error = {};
-    /// An agent's message about a job that has not failed, for example why it waits or which keys
-    /// it left out.
+    /// An agent's message about a job that hasn't failed, such as why the job is waiting or which
+    /// keys were left out.
     QString note = {};
     /// Set for a discovery that has succeeded and reported its secrets.
     std::optional<DiscoveryResult> result = {};

@@ -102,7 +102,7 @@ struct JobPayload
     QJsonObject providerConfig = {};
     QString clusterName = {};
 
-    // For a patch or a read.
+    // Set for a patch or a read.
     QUuid requestId = {};
     /// Empty for a signed order, because the order itself names the secret.
     QString secretRef = {};
@@ -112,7 +112,7 @@ struct JobPayload
     QString order = {};
     QStringList signatures = {};
 
-    // For a patch.
+    // Set for a patch.
     std::optional<std::vector<WrapOfKey>> wraps = {};
     /// Maps each key whose value the agent generates to its `length` and `alphabet`.
     QJsonObject generatedValues = {};
@@ -120,14 +120,14 @@ struct JobPayload
     std::optional<UndonePatch> undo = {};
     /// True if the undo must not overwrite values that are newer than the undone patch.
     std::optional<bool> keepsNewer = {};
-    /// When the secret is due after the patch.
+    /// The secret's due date once the patch is written.
     std::optional<core::Timestamp> dueAt = {};
 
     // A patch that deletes or restores the secret has one of these two, and changes no keys.
     std::optional<DeletedVersion> toDelete = {};
     std::optional<DeletedVersion> toRestore = {};
 
-    // For a discovery.
+    // The next members are for a discovery.
     /// Prefix of the names to list.
     std::optional<QString> scope = {};
     /// A listed secret must have all of these labels.
@@ -142,7 +142,7 @@ struct JobPayload
     /// to a claim.
     std::optional<RequestedDatabaseUser> databaseUser = {};
 
-    // For a revoke.
+    // The remaining members are for a revoke job.
     QUuid databaseUserId = {};
     QString leaseId = {};
     /// The issuer that the agent reported along with the lease.

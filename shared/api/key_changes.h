@@ -31,7 +31,7 @@ struct KeyChange
     std::optional<core::Timestamp> lastSetAt = {};
     /// The existing key that this one resembles. Only for callers who may list the secret.
     QString similarKey = {};
-    /// The key is probably not the one that the requester means.
+    /// True if the key is probably not the one that the requester intended.
     bool isSuspicious = false;
     /// Plain text, such as `one letter from “DB_PASSWORD”`.
     QString note = {};
@@ -53,7 +53,7 @@ struct KeyChanges
 {
     static constexpr QLatin1StringView schemaName{"KeyChanges"};
 
-    /// The keys of the request, in its order. Empty if nothing is known.
+    /// The request's keys, in the order that the request lists them. Empty if nothing is known.
     std::vector<KeyChange> keys = {};
     /// The number of keys that the request doesn't name. Set only for callers who may list the
     /// secret.

@@ -5,7 +5,7 @@
 
 namespace sb::api {
 
-/// Number of rows under the current key, and under older keys.
+/// The number of rows that are encrypted with the current key, and with older keys.
 struct KeyCounts
 {
     std::int64_t current = 0;
@@ -58,8 +58,9 @@ struct Rewrapped
     int failed = 0;
     /// Start of the next batch, or empty after the last one.
     std::optional<QUuid> next = {};
-    /// The number of rows that are still under older keys. Set only after the last batch. These
-    /// rows either can't be decrypted, or were in use or written during the run.
+    /// The number of rows that are still encrypted with older keys, either because they can't be
+    /// decrypted, or because they were in use or being written during the run. Set only after the
+    /// last batch.
     std::optional<std::int64_t> remaining = {};
 
     static constexpr auto fields()

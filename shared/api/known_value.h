@@ -44,7 +44,7 @@ struct KnownValue
     OpenEnum<KnownValueState> state = KnownValueState::Current;
     /// Why the state is unclear, such as `changed outside`.
     QString note = {};
-    /// A pending or approved change that gives the key a value which the user does not know.
+    /// A pending or approved change that would give the key a value that the user doesn't know.
     std::optional<QUuid> openChangeId = {};
     /// The request through which the user knows the value, with its project and environment.
     QUuid requestId = {};

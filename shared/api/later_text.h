@@ -29,8 +29,8 @@ namespace sb::api {
 /// Returns the request's `notBefore` time if it's still in the future.
 [[nodiscard]] std::optional<core::Timestamp> waitsUntil(const AccessRequest &request,
                                                         core::Timestamp now);
-/// Formats the request's `notBefore` time, and adds a note if it passed while the request is still
-/// pending. Empty if the request has no such time.
+/// Formats the request's `notBefore` time. Adds a note if that time has passed and the request is
+/// still pending. Empty if the request has no such time.
 [[nodiscard]] QString notBeforeText(const AccessRequest &request, core::Timestamp now);
 
 } // namespace sb::api

@@ -27,7 +27,7 @@ struct NamePrefix
 /// Returns an error if the type's names start with a slash and the prefix doesn't.
 [[nodiscard]] QString validateLeadingSlash(const NamePrefix &prefix);
 
-/// Returns a prefix that suits the type, for placeholders.
+/// Returns an example prefix that is valid for the store type, for use as placeholder text.
 [[nodiscard]] QString examplePrefix(const QString &providerType);
 
 /// True if the prefix doesn't end in a slash, but would be a valid folder with one.

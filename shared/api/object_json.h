@@ -120,7 +120,8 @@ template <HasFields Object> core::Result<Object> objectFrom(const codec::JsonNod
     return object;
 }
 
-/// Reads the fields that a creator sets. The caller may read more members and finishes `reader`.
+/// Reads the fields that can be set when creating the object. The caller may read more members, and
+/// must then finish `reader`.
 template <HasFields Object> Object newFieldsFrom(codec::ObjectReader &reader)
 {
     Object object;
@@ -173,8 +174,8 @@ template <HasFields Object> QStringList requiredToChange()
     return names;
 }
 
-/// Reads the body that changes a part of an object, such as the permissions of a role. Members that
-/// are not changeable are ignored, known or not.
+/// Reads the body that changes part of an object, such as a role's permissions. All other members
+/// are ignored, even unknown ones.
 template <HasFields Object> core::Result<Object> changeFrom(const codec::JsonNode &body)
 {
     codec::ObjectReader reader(body);

@@ -63,18 +63,18 @@ struct Policy
 enum class LintCode {
     /// No possible request matches the rule.
     NeverMatches,
-    /// Higher-ranked rules match everything that this rule matches, or a weaker rule matches part
-    /// of production.
+    /// Higher-ranked rules match everything that this rule matches, or a higher-ranked but weaker
+    /// rule takes precedence in part of production.
     Shadowed,
     /// The workflow needs more votes than there are eligible users, depends on one person, or has
     /// an emergency role without holders.
     QuorumTooLarge,
-    /// A prefix without a trailing slash also matches other names that begin with it.
+    /// The prefix has no trailing slash, so it also matches other names that start with it.
     PrefixWithoutSlash,
     /// The rule is weaker than another one and is limited only by environment or project, which
     /// requesters can choose themselves.
     LaxByEnvironment,
-    /// Requests that leave out the mount or the environment match a weaker rule.
+    /// A request that omits the mount or the environment would match a weaker rule.
     LaxWhenLeftOut,
     /// The server isn't configured for one of a workflow's notification channels. This finding is
     /// about a workflow, not a policy.
@@ -103,16 +103,17 @@ struct LintFinding
     /// Null if the finding concerns a workflow.
     QUuid policyId = {};
     QString policyName = {};
-    /// The rule that shadows this one, is stricter, or matches the requests instead.
+    /// The other rule involved: the one that shadows this rule, is stricter, or matches the
+    /// requests instead.
     std::optional<QUuid> otherPolicyId = {};
     /// Text for users.
     QString detail = {};
     /// A version of the finding without priorities or selector keys. Set if `detail` mentions them.
     QString summary = {};
-    /// The other rule comes first, and is less strict.
+    /// True if the other rule takes precedence and is less strict.
     bool isOtherWeaker = false;
-    /// Adding this to the other rule's selector marks it as an intended exception, which resolves
-    /// the finding.
+    /// A condition that can be added to the other rule's selector. It marks that rule as an
+    /// intended exception, which resolves the finding.
     Selector suggestedCondition = {};
 
     bool operator==(const LintFinding &) const = default;

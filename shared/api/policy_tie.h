@@ -4,8 +4,8 @@
 
 namespace sb::api {
 
-/// The names of two policies with the same priority and different workflows. Some request matches
-/// both, and `winner` decides it.
+/// The names of two policies with the same priority and different workflows. At least one possible
+/// request matches both, and `winner` takes precedence for it.
 struct PolicyTie
 {
     static constexpr QLatin1StringView schemaName{"PolicyTie"};

@@ -1,6 +1,6 @@
-// The types of secret stores, and their options in `target_provider_config`. Server, agents, sbctl,
-// the console and the published schemas use this table. “How to add a provider” in agent/README.md
-// says what else a new type needs.
+// The table of secret store types, and their options in `target_provider_config`. The server,
+// agents, sbctl, the console and the published schemas all use it. “How to add a provider” in
+// agent/README.md describes what else a new type needs.
 #pragma once
 
 #include <array>
@@ -58,7 +58,8 @@ struct ProviderType
     /// sb-agent doesn't support the type.
     QStringView agentSetting = {};
     SettingField settingField = {};
-    /// The setting that makes an agent log in with its machine's identity, if it needs one.
+    /// The setting that makes an agent log in with its machine's identity. Empty if no setting is
+    /// needed.
     QStringView machineIdentitySetting = {};
     /// The store can't share its name with a store of another type, because that makes `STORE:PATH`
     /// ambiguous. An agent won't serve both, and `sbctl agent create` warns. Set this for every new
@@ -104,7 +105,7 @@ struct ProviderType
     QStringView namePattern = {};
     /// Message for a name that does not match `namePattern`.
     QStringView nameRule = {};
-    /// Agents can delete a secret in a way that can be restored.
+    /// Agents can delete a secret and later restore it.
     bool canDelete = false;
     /// A delete removes all versions, so it can't be tied to the version that the approvers saw.
     /// The deleted secret keeps its name, and attempts to change it fail. In other stores, a change
@@ -113,7 +114,8 @@ struct ProviderType
     /// Explains to the approvers of a delete what happens to the values. Set along with
     /// `canDelete`.
     QStringView afterDelete = {};
-    /// Secrets are roles, and each read creates a temporary database user. Nothing can be changed.
+    /// The store's secrets are database roles, and each read creates a temporary database user.
+    /// They can't be changed.
     bool createsDatabaseUsers = false;
 };
 
@@ -268,7 +270,8 @@ inline constexpr std::array providerTypes{
                  .nameRule = u"A role name can only contain ASCII letters, digits and “_.-”, and "
                              "can't start or end with “.” or “-”.",
                  .createsDatabaseUsers = true},
-    // For custom agents (docs/agent-protocol.md). Undo also requires the agent's `undo` ability.
+    // The type for custom agents (docs/agent-protocol.md). An undo works only if the agent also has
+    // the `undo` ability.
     ProviderType{.name = u"other",
                  .label = u"Other store",
                  .needsOwnStoreName = true,
@@ -301,7 +304,7 @@ inline constexpr QStringView valueKey = u"value";
 /// Normalizes a secret name or prefix to the form that the server compares for this store type.
 [[nodiscard]] QString foldedName(QStringView type, const QString &name);
 
-/// Returns no options for an unknown type.
+/// Returns the type's options, or an empty list for an unknown type.
 [[nodiscard]] std::span<const ProviderOption> providerOptions(QStringView type);
 
 /// Returns null if the type has no such option.

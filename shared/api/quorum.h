@@ -63,7 +63,7 @@ struct GroupVotes
     QString roleName = {};
     /// True if another approval from this group would bring the request closer to being approved.
     bool isOpen = false;
-    /// The caller has the role for this request.
+    /// True if the caller has the group's role for this request.
     bool includesCaller = false;
     /// The names of the people who can still approve. Set only for an open group of a pending
     /// request.
@@ -130,7 +130,7 @@ struct EligibleApprover
     }
 };
 
-/// Who can still approve a pending request with one group.
+/// The people who can still approve a pending request that has only one approver group.
 struct PossibleApprovers
 {
     /// Sorted by name.
@@ -154,7 +154,8 @@ struct PossibleApprovers
 /// Returns one line for each group, such as `Needs 1 approval from “security”. Eligible approvers:
 /// Ana, Ben`.
 [[nodiscard]] QStringList groupLines(const Quorum &quorum, bool isPending);
-/// Returns ` from “security”`, to follow `1 more approval is needed`. Empty with only one group.
+/// Returns e.g. ` from “security”`, to be appended to `1 more approval is needed`. Empty if the
+/// request has only one approver group.
 [[nodiscard]] QString fromOpenGroups(const std::optional<Quorum> &quorum);
 /// Returns false if all of the caller's groups are already satisfied, so their approval wouldn't
 /// change anything.

@@ -28,7 +28,8 @@ struct AccessReportRow
     QStringList permissions = {};
     /// Such as `environment=prod, project=shop`, or `everywhere`.
     QString scope = {};
-    /// The groups of the identity provider that give the role. It may also be granted directly.
+    /// The identity provider's groups that give the user this role. The role may also have been
+    /// granted directly.
     QStringList fromGroups = {};
     QString grantedBy = {};
     core::Timestamp grantedAt = {};
@@ -39,7 +40,8 @@ struct AccessReportRow
     /// API tokens that are neither revoked nor expired.
     int tokens = 0;
     int trusts = 0;
-    /// The role comes from a group, and the user can log in without the identity provider.
+    /// True if the role comes from a group, but the user can also log in without the identity
+    /// provider.
     bool passwordKeepsRole = false;
     /// A human-readable scope, such as `Environment shop/prod` or `Everywhere`.
     QString whereText = {};
@@ -116,7 +118,8 @@ struct RequestReportRow
     QString kvMount = {};
     QString secret = {};
     QStringList keys = {};
-    /// A read of every key, or a change that replaces, deletes or restores the whole secret.
+    /// True for a read of every key, and for a change that replaces, deletes or restores the whole
+    /// secret.
     bool allKeys = false;
     QStringList removedKeys = {};
     QString justification = {};
@@ -151,7 +154,7 @@ struct RequestReportRow
     bool restoresSecret = false;
     /// The temporary database users that this request created.
     QStringList databaseUsers = {};
-    /// Set once all of them are confirmed as removed.
+    /// Set once all of these database users are confirmed as removed.
     std::optional<core::Timestamp> databaseUsersRemovedAt = {};
 
     bool operator==(const RequestReportRow &) const = default;

@@ -51,7 +51,7 @@ struct RequestSet
 {
     static constexpr QLatin1StringView schemaName{"RequestSet"};
 
-    /// The ID of the first request, even after that request has been corrected.
+    /// The ID of the set's first request. It stays the same even if that request is corrected.
     QUuid id = {};
     int size = 0;
     SetCounts counts = {};
@@ -59,7 +59,8 @@ struct RequestSet
     int needsApproval = 0;
     /// True if any member has been corrected.
     bool isCorrected = false;
-    /// What the set does, such as `change 12 secrets`. None of the texts names a secret.
+    /// What the set does, such as `change 12 secrets`. Neither this text nor the ones below name a
+    /// secret.
     QString action = {};
     /// The state of the whole set, such as `11 of 12 secrets were written.` It may contain times,
     /// see `withLocalTimes`.

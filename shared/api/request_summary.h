@@ -59,8 +59,8 @@ struct RequestSummary
 /// How the requester of a pending request can reach those who may approve it.
 struct Reminders
 {
-    /// Each of these two is false for an hour after the last such notification, or if nobody would
-    /// receive it.
+    /// Both of these are false if nobody would receive the notification, and for an hour after one
+    /// of the same kind was sent.
     bool mayRemind = false;
     bool mayCallEmergency = false;
     /// States when the approvers were reminded, or why they can't be. It may contain times, see

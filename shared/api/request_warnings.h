@@ -1,5 +1,5 @@
-// The warnings of a request or a preview. JSON has three parallel lists of codes, levels and texts,
-// which these functions keep in step.
+// The warnings of a request or a preview. In JSON, they are three parallel lists (codes, levels and
+// texts), which these functions keep in sync.
 #pragma once
 
 #include "shared/api/request_text.h"

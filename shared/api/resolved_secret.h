@@ -18,7 +18,8 @@ struct ResolvedSecret
     /// Set only if the secret is known from a discovery or request, and the caller may list it.
     std::optional<QUuid> secretId = {};
     /// `Missing` means that the store is known not to have the secret, so a change would create it.
-    /// `Unknown` means that the server doesn't know, or that the caller isn't allowed to.
+    /// `Unknown` means that the server doesn't know whether it exists, or that the caller isn't
+    /// allowed to find out.
     OpenEnum<SecretState> state = SecretState::Unknown;
 
     bool operator==(const ResolvedSecret &) const = default;

@@ -21,9 +21,9 @@ struct Role
     /// The number of enabled users who have the role in any scope. Set only for callers who may see
     /// all grants.
     std::optional<int> holderCount = {};
-    /// Sentences about what workflows let the role do, in addition to its permissions.
+    /// Describes what workflows allow holders of this role to do, beyond the role's permissions.
     QString workflowText = {};
-    /// A workflow lets people with this role approve alone in an emergency.
+    /// True if a workflow lets holders of this role approve alone in an emergency.
     bool isEmergencyRole = false;
     /// The raw response, which clients keep for display.
     QJsonObject source = {};
@@ -63,7 +63,8 @@ struct UserRole
     /// `user:<id>` or `system`.
     QString grantedBy = {};
     core::Timestamp grantedAt = {};
-    /// The role comes from a group of the identity provider (GroupRole) and ends with it.
+    /// True if the role comes from a group at the identity provider (see GroupRole) instead of a
+    /// direct grant. It ends when the group no longer provides it.
     bool fromGroup = false;
     /// When the user loses the role. Granting the role again without this member keeps the existing
     /// end time.

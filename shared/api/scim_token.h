@@ -4,8 +4,8 @@
 
 namespace sb::api {
 
-/// The credential with which an identity provider manages users and groups over SCIM. It works on
-/// no other route.
+/// The credential that an identity provider uses to manage users and groups over SCIM. It works
+/// only on the SCIM routes.
 struct ScimToken
 {
     QUuid id = {};

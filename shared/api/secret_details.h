@@ -55,7 +55,7 @@ struct SecretKey
     }
 };
 
-/// The texts have placeholders like the `progress_text` of a request.
+/// The text members contain placeholders, like a request's `progress_text`.
 struct SecretDetails
 {
     /// Can differ from the requested ID if the secret had two IDs.
@@ -75,7 +75,7 @@ struct SecretDetails
     /// Sorted by name. Empty if the keys aren't known.
     std::vector<SecretKey> keys = {};
     std::optional<core::Timestamp> keysKnownAt = {};
-    /// States since when the keys have been known, or why they aren't.
+    /// States how long the keys have been known, or why they aren't known.
     QString keysText = {};
     /// States who deleted the secret. Empty unless a request deleted it.
     QString deletedText = {};

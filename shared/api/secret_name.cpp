@@ -17,7 +17,7 @@ using core::failure;
 
 namespace {
 
-/// Room for the longest store, mount and path, if each of their bytes is encoded.
+/// Leaves room for the longest store, mount and path, even if every byte is percent-encoded.
 constexpr qsizetype maxSecretNameLength = 6000;
 
 /// Slashes must be encoded anywhere in a store's name, at the end of a mount, and after another
@@ -34,8 +34,8 @@ QString encodedPart(const QString &part, NamePart kind)
         const bool wouldDivide =
             letter == u'/' && (kind == NamePart::Store || (at > 0 && part[at - 1] == u'/') ||
                                (isLast && kind == NamePart::Mount));
-        // Forms trim the spaces around a name, and a search splits words at spaces, so encode
-        // those.
+        // Encode spaces that would get lost: forms trim the spaces around a name, and a search
+        // splits words at spaces.
         const bool wouldBeLost = letter.isSpace() && (at == 0 || isLast || kind == NamePart::Store);
         if (letter == u':' || letter == u'%' || wouldDivide || wouldBeLost)
             text += QLatin1StringView(QString(letter).toUtf8().toPercentEncoding());

@@ -30,8 +30,8 @@ struct NameParts
 /// Parses a name, ignoring surrounding spaces. Fails with InvalidTarget if the name is invalid, or
 /// if a part is longer than a request allows.
 [[nodiscard]] core::Result<NameParts> readSecretName(const QString &text);
-/// True if the text means the same as a name and as a path, because it has no store, mount or
-/// percent-encoding.
+/// True if the text has no store, mount or percent-encoding, so that it means the same whether it's
+/// read as a secret name or as a plain path.
 [[nodiscard]] bool isPlainPath(const QString &text);
 
 /// The properties of a store that affect secret names.

@@ -38,7 +38,7 @@ enum class StoreHealth {
     Working,
     /// It isn't known yet whether the store works.
     Unchecked,
-    /// Its agents cannot use it, or its discovery fails.
+    /// The store's agents can't use it, or its discovery is failing.
     Failing,
     Offline,
     NoAgent,
@@ -89,15 +89,16 @@ struct Store
     QString databaseUserNote = {};
     /// Whether the server starts discoveries by itself.
     bool autoDiscover = true;
-    /// The store's own discovery interval. When changing the store, 0 removes the interval, and
-    /// leaving it unset keeps it.
+    /// The store's own discovery interval, if it has one. In a request that changes the store, 0
+    /// removes the interval, and an unset value leaves it unchanged.
     std::optional<int> discoverIntervalSeconds = {};
     /// The interval that is in effect. Unset while automatic discovery is off. Older servers don't
     /// send it.
     std::optional<int> discoverEverySeconds = {};
     /// The end of the last discovery that succeeded.
     std::optional<core::Timestamp> lastDiscoveryAt = {};
-    /// Why the last discovery failed, which places it could not list, or why none can run.
+    /// Explains why the last discovery failed, which places it couldn't list, or why no discovery
+    /// can run.
     QString discoveryNote = {};
     /// Older servers don't send it.
     std::optional<OpenEnum<StoreHealth>> health = {};
@@ -177,7 +178,7 @@ struct StoreNameEdit
     }
 };
 
-/// The body that frees a former name of a store.
+/// The request body for releasing a store's former name.
 struct StoreAliasDrop
 {
     QString alias = {};

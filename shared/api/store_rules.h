@@ -35,8 +35,8 @@ inline constexpr QStringView typeWithWholeValues = u"aws-sm";
 /// True for a valid Kubernetes namespace name. Such a name needs no encoding in a URL path.
 [[nodiscard]] bool isKubernetesNamespace(const QString &name);
 
-/// Returns the valid name that `name` is another spelling of, such as `/db` for `db` or `/db:3`.
-/// Empty if `name` is valid itself, or there is no such name.
+/// If `name` is a different spelling of a valid name, returns that name, such as `/db` for `db` or
+/// `/db:3`. Returns an empty string if `name` is already valid, or if there is no such name.
 [[nodiscard]] QString intendedName(QStringView providerType, const QString &name);
 
 /// Returns the reason why the store can't have a secret with this name, or an empty string if it

@@ -25,8 +25,8 @@ const QStringList &claimsOfPipelines()
 
 bool isOpenToOutsiders(const Trust &trust)
 {
-    // The issuer identifies GitHub's hosted services and Enterprise Server. Systems that imitate
-    // GitHub are recognized by their claims.
+    // GitHub's hosted services and Enterprise Server are recognized by their issuer. Systems that
+    // imitate GitHub are recognized by their claims.
     const bool isOfGithub = trust.issuer.startsWith("https://token.actions."_L1) ||
                             trust.issuer.endsWith("/_services/token"_L1) ||
                             trust.claims.contains("repository_id"_L1) ||

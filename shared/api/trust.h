@@ -61,7 +61,8 @@ struct RevokedAccess : RevokedTokens
 /// The claim in which GitHub names the event that triggered a run.
 inline constexpr QLatin1StringView eventClaim{"event_name"};
 
-/// Returns the claims that name a pipeline or its owner. A trust needs one of them.
+/// Returns the claims that identify a pipeline or its owner. A trust must require at least one of
+/// them.
 [[nodiscard]] const QStringList &claimsOfPipelines();
 /// True if this is a GitHub trust that accepts runs triggered by outsiders without explicitly
 /// opting in to them.

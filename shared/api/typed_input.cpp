@@ -70,7 +70,8 @@ QString validateTypedKey(const QString &key, const QStringList &known)
 
 QString validateTypedAddress(const QString &text)
 {
-    // The pattern below takes quadratic time on colons, so the length is checked first.
+    // Check the length first, because the pattern below takes quadratic time on input with many
+    // colons.
     constexpr qsizetype maxLength = 254;
     const QString address = text.trimmed();
     if (address.size() > maxLength)

@@ -11,8 +11,8 @@
 
 namespace sb::api {
 
-// In bytes of UTF-8. Locations have a unique index, and an index row holds at most 2,704 bytes. The
-// sum of these limits stays below that.
+// These limits are in UTF-8 bytes. Their sum must stay below 2,704, because locations have a unique
+// index, and an index row can't be larger than that.
 inline constexpr qsizetype maxRefBytes = 1024;
 inline constexpr qsizetype maxMountBytes = 512;
 inline constexpr qsizetype maxClusterBytes = 253;

@@ -22,7 +22,7 @@ struct User
     OpenEnum<UserKind> kind = UserKind::Person;
     bool mustChangePassword = false;
     bool enabled = true;
-    /// A login with the password needs a second factor.
+    /// True if a password login also requires a second factor.
     bool hasSecondFactor = false;
     /// Set while the email address is locked out after too many wrong passwords.
     std::optional<core::Timestamp> lockedUntil = {};
@@ -124,7 +124,8 @@ struct NewApiToken
     QString name = {};
     /// 1 to 31,536,000 s, which is one year.
     std::int64_t lifetimeSeconds = 0;
-    /// If unset, the token gets the permissions that its owner has when it's created.
+    /// If unset, the token gets the permissions that its owner has at the time the token is
+    /// created.
     std::optional<QStringList> permissions = {};
 
     static constexpr auto fields()

@@ -26,7 +26,7 @@ struct UserSession
     QString address = {};
     /// Unset for sessions that were opened by an older server version.
     std::optional<OpenEnum<LoginMethod>> method = {};
-    /// Whether the caller uses this session.
+    /// True if this is the session that the caller is using.
     bool isCurrent = false;
     core::Timestamp createdAt = {};
     /// Can be up to 5 minutes out of date.

@@ -35,7 +35,8 @@ std::string_view withoutLeading(std::string_view text, std::string_view characte
 void inspectLine(std::string_view line, CheckResult &result)
 {
     line = withoutLeading(line, " \t\"'");
-    // `cat` joins two blocks like this if the first file has no final line break.
+    // Detects two blocks on one line. `cat` joins them like this if the first file has no final
+    // line break.
     if (line.starts_with("-----END ") && line.find("----------BEGIN ") != notFound)
         result.set(Trait::PemWithoutLineBreaks);
     if (!line.starts_with(beginOfBlock) || line.find("-----END ") == notFound)

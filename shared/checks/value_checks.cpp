@@ -42,8 +42,8 @@ std::string_view trimmed(std::string_view text, std::string_view characters)
     return text.substr(first, text.find_last_not_of(characters) - first + 1);
 }
 
-/// A random key can start with a byte order mark by chance, so at least half of the characters must
-/// also be Latin-1, which has a zero byte in UTF-16.
+/// A byte order mark isn't enough, because a random key can start with one by chance. So at least
+/// half of the characters must also have a zero byte, as Latin-1 characters do in UTF-16.
 bool isUtf16(std::string_view bytes)
 {
     return (bytes.starts_with("\xff\xfe") || bytes.starts_with("\xfe\xff")) &&
@@ -61,7 +61,8 @@ bool isPlaceholder(std::string_view text)
     if (text.size() > maxLength)
         return false;
     QString copy = QString::fromLatin1(bytesOf(text));
-    // The match shares the string's data, so it must be destroyed before we wipe the string.
+    // Don't keep the match object. It shares the string's data, so it must be gone before we wipe
+    // the string.
     const bool matches = placeholder.match(copy).hasMatch();
     core::wipe(copy);
     return matches;
@@ -74,8 +75,8 @@ bool isJsonDocument(std::string_view text)
            codec::validateJson(text).isEmpty();
 }
 
-/// A random password can start like an object, so text without a closing brace also needs a quoted
-/// member name.
+/// A random password can start like a JSON object. So text without a closing brace counts as JSON
+/// only if it also contains a quoted member name.
 bool isIntendedAsJson(std::string_view text)
 {
     return codec::looksLikeJsonObject(bytesOf(text)) &&
@@ -83,7 +84,8 @@ bool isIntendedAsJson(std::string_view text)
             contains(text, "\" :") || contains(text, "':"));
 }
 
-/// ssh-keygen ends these one-line files with a line break.
+/// Recognizes an SSH public key. It's exempt from the line break checks, because ssh-keygen ends
+/// these one-line files with a line break.
 bool isSshPublicKey(std::string_view line)
 {
     return (line.starts_with("ssh-") || line.starts_with("ecdsa-sha2-") ||
@@ -96,7 +98,8 @@ bool isSshPublicKey(std::string_view line)
 void inspectLayout(std::string_view text, CheckResult &result)
 {
     const std::string_view content = trimmed(text, lineBreaks);
-    // Files with several lines usually end with a line break, and private SSH keys must.
+    // Check for outer line breaks only in one-line values, because files with several lines usually
+    // end with one, and private SSH keys must.
     const bool isOneLine = content.find_first_of(lineBreaks) == std::string_view::npos;
     if (isOneLine && !isSshPublicKey(content)) {
         result.set(Trait::TrailingLineBreak, text.ends_with('\n') || text.ends_with('\r'));

@@ -64,7 +64,8 @@ api::ValueFinding certificateFinding(const QString &keyName, const CheckResult &
     if (now.plusSeconds(clockSkewSeconds) < result.notBefore)
         return finding(u"certificate_not_yet_valid"_s, problemLevel,
                        u"certificate is not valid until %1"_s, result.notBefore);
-    // The second condition keeps short-lived certificates from always being reported.
+    // Warn only in the last third of the validity period. Otherwise, short-lived certificates would
+    // always be reported.
     const std::int64_t left = result.notAfter.seconds() - now.seconds();
     if (left < soonSeconds && 3 * left < result.notAfter.seconds() - result.notBefore.seconds())
         return finding(u"certificate_expires_soon"_s, problemLevel,

@@ -25,7 +25,8 @@ namespace routes = contract::routes;
 namespace {
 
 constexpr std::chrono::seconds shortCall(10);
-/// Longer, because a discovery report can have tens of thousands of rows and take many MiB.
+/// Discovery reports get a longer timeout, because they can have tens of thousands of rows and take
+/// up many MiB.
 constexpr std::chrono::seconds bulkCall(60);
 /// The lease that we assume if a response has no Date header. It's what the oldest servers grant.
 constexpr std::chrono::seconds unknownLease(30);

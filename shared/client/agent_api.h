@@ -89,7 +89,8 @@ struct LeftOut
     QStringList providers = {};
     /// Provider types for which only patch jobs are excluded.
     QStringList patchesOf = {};
-    /// All stores of the agent. Older servers know only the two lists above.
+    /// All of the agent's stores. Older servers don't support this, and use only the two lists
+    /// above.
     std::vector<ServedStore> stores = {};
 };
 
@@ -137,7 +138,7 @@ struct JobRelease
     /// Set if the agent can't use the job's secret store. Such a release never counts as an
     /// attempt.
     QString storeTrouble = {};
-    /// No write of the job has taken effect.
+    /// True if none of the job's writes took effect.
     bool wroteNothing = false;
 };
 
@@ -196,7 +197,7 @@ public:
     AgentApi(HttpClient &client, const QUrl &server, const QUuid &agentId,
              core::SecretBytes secret);
 
-    /// Replaces the secret of all later calls.
+    /// Sets the secret to use for all later calls.
     void setSecret(core::SecretBytes secret) { m_secret = std::move(secret); }
 
     /// Adds an ability to report in later heartbeats and claims.
@@ -227,8 +228,8 @@ public:
     /// this call succeeds.
     void recordWrite(const JobClaim &claim, const WriteRecord &record, QObject *context,
                      ApiCallback<void> callback) const;
-    /// Records the user that a read has created, or the lease that a revoke has found. Unless this
-    /// succeeds, the agent must not post the values or go on with the revoke.
+    /// Records the database user that a read job created, or the lease that a revoke job found. The
+    /// agent must not post the values or continue with the revoke unless this call succeeds.
     void recordDatabaseUser(const JobClaim &claim, const LeaseRecord &record, QObject *context,
                             ApiCallback<void> callback) const;
     void release(const JobClaim &claim, const JobRelease &given, QObject *context,

@@ -30,7 +30,8 @@ struct ApiError
     };
 
     Kind kind = Kind::Unreachable;
-    /// 0 if the server did not respond, which includes Kind::Foreign.
+    /// The server's HTTP status. 0 if the server didn't respond, including when something else
+    /// responded instead (Kind::Foreign).
     int status = 0;
     /// Error code as the server sent it, even if this program does not know it. Empty without a
     /// response.
@@ -38,7 +39,8 @@ struct ApiError
     /// `code` corresponds to `codeName` if that's known, and is otherwise the closest match for the
     /// status. The message, details and Retry-After come from the server.
     core::Error error = {};
-    /// Id under which the server logged the call. Without a response, the id that the client sent.
+    /// The ID under which the server logged the call. If there was no response, this is the ID that
+    /// the client sent.
     QString correlationId = {};
     /// The untrusted certificate (DER) that the server presented. No request was sent in that case.
     QByteArray refusedCertificate = {};
@@ -52,8 +54,8 @@ struct ApiError
 
     [[nodiscard]] bool isForeign() const { return kind == Kind::Foreign; }
 
-    /// True for a foreign 2xx or 404. Gateways send these while the server behind them is down.
-    /// However, a wrong address produces them too, and never recovers.
+    /// True for a foreign 2xx or 404. Gateways send these while the server behind them is down. But
+    /// a wrong address also produces them, and in that case they never stop.
     [[nodiscard]] bool isFromGateway() const;
     /// True if a retry may succeed: no response, isFromGateway(), 429, or 5xx except 501.
     [[nodiscard]] bool isTransient() const;
@@ -74,15 +76,16 @@ struct ApiError
     return error.kind == ApiError::Kind::Refused || (error.isForeign() && !error.isServerAway());
 }
 
-/// Reads an error from a 4xx or 5xx response: from its problem+json body, else from the status
-/// alone.
+/// Builds the error for a 4xx or 5xx response from its problem+json body, or from the status alone
+/// if there is no such body.
 [[nodiscard]] ApiError refusalOf(const HttpResponse &response);
 
 /// Returns the error for a response that came from a proxy or another service.
 [[nodiscard]] ApiError foreignError(const HttpResponse &response);
 
 /// Returns the error in a response from the server's address, if any. A 2xx with the media type
-/// `accepted` isn't an error, and the body isn't needed in that case.
+/// `accepted` isn't an error, unless its body is a gateway's notice. The body of such a response
+/// may be left empty.
 [[nodiscard]] std::optional<ApiError> errorIn(const HttpResponse &response,
                                               QByteArrayView accepted);
 

@@ -6,7 +6,7 @@
 
 namespace sb::client {
 
-/// Fields match exactly. Empty fields do not filter.
+/// Each field must match exactly. Empty fields don't filter.
 struct AuditFilter
 {
     QString actor = {};

@@ -25,7 +25,8 @@ ApiResult<T> await(Start &&start, const std::stop_token &stop = {})
         result.emplace(std::move(given));
         loop.quit();
     });
-    // The destructor of onStop waits for a running stop callback, so `loop` outlives it.
+    // onStop's destructor waits for a running stop callback to finish, so the callback can't
+    // outlive `loop`.
     const std::stop_callback onStop(stop, [&loop] {
         QMetaObject::invokeMethod(&loop, &QEventLoop::quit, Qt::QueuedConnection);
     });

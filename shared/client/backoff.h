@@ -1,5 +1,5 @@
-// Pause before the next retry: exponential backoff with full jitter. Clients that lost the same
-// server do not all reconnect at once.
+// Computes the delay before the next retry, using exponential backoff with full jitter, so that
+// clients that lost the same server don't all reconnect at once.
 #pragma once
 
 #include "shared/crypto/random_source.h"

@@ -299,7 +299,7 @@ void BrokerClient::reveal(const QUuid &requestId, const QUuid &wrapId, QObject *
     using namespace std::chrono_literals;
     const QString query =
         isSealed ? queryText({{contract::query_names::sealed, u"true"_s}}) : QString();
-    // A connection keeps the last decrypted data in its buffers, so it must not be reused.
+    // Close the connection afterward, because it would keep the last decrypted data in its buffers.
     const ApiCall call{.method = "POST"_ba,
                        .path =
                            contract::pathOf(routes::requestWrapConsume, requestId, wrapId) + query,

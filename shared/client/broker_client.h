@@ -29,7 +29,7 @@ struct LoginSession
     QString email = {};
 };
 
-/// The server rejects an easily guessed password only if a person chose it.
+/// Who chose a password. The server rejects an easily guessed one only if a person chose it.
 enum class ChosenBy { Person, Script };
 
 struct JsonResponse
@@ -99,7 +99,8 @@ struct CallReport
 /// How long BrokerClient::reveal keeps retrying after transient errors.
 inline constexpr std::chrono::seconds revealTimeout{50};
 
-/// Asks the person to prove their identity again. Calls `done` at most once, with whether they did.
+/// Asks the user to prove their identity again. Calls `done` at most once, passing true if they
+/// did.
 using ProofRequest = std::function<void(const ApiError &why, std::function<void(bool)> done)>;
 
 class BrokerClient
@@ -128,7 +129,7 @@ public:
         m_proofRequest = std::make_shared<ProofRequest>(std::move(request));
     }
 
-    /// `code` is empty until the server asks for a second factor (see needsCode).
+    /// Leave `code` empty until the server asks for a second factor (see needsCode).
     void login(const QString &email, const core::SecretBytes &password,
                const core::SecretBytes &code, QObject *context,
                ResponseCallback<LoginSession> callback) const;
@@ -137,8 +138,8 @@ public:
     void loginWithCode(const QString &code, const QByteArray &verifier,
                        const core::SecretBytes &password, QObject *context,
                        ResponseCallback<LoginSession> callback) const;
-    /// Proves the identity of the logged-in person again, after the error FreshLoginRequired.
-    /// `code` is empty until the server asks for it (see needsCode).
+    /// Proves the logged-in user's identity again after a FreshLoginRequired error. Leave `code`
+    /// empty until the server asks for it (see needsCode).
     void prove(const core::SecretBytes &password, const core::SecretBytes &code, QObject *context,
                ResponseCallback<void> callback) const;
     void logout(QObject *context, ResponseCallback<void> callback) const;

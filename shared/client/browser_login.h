@@ -77,7 +77,8 @@ private:
 /// HTTP(S) URL.
 [[nodiscard]] QUrl browserServer(const QJsonValue &methods, const QUrl &server);
 
-/// Returns whether the server asks for the password of the account that it will link.
+/// True if the server is asking for the password of an existing account, in order to link that
+/// account to the identity.
 [[nodiscard]] bool needsPassword(const ApiError &error);
 
 } // namespace sb::client

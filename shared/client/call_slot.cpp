@@ -39,7 +39,7 @@ void CallSlot::cancel()
 
 void CallSlot::finish()
 {
-    // Deleted later, because the callback may be running in this context now.
+    // Delete the context later, because the callback may currently be running in it.
     std::exchange(m_context, nullptr)->deleteLater();
     m_timeout.stop();
     if (std::exchange(m_isSlow, false))

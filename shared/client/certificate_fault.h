@@ -15,8 +15,9 @@ struct TlsSettingNames
     QString serverName = {};
 };
 
-/// Returns the text that follows `the certificate of https://host`: issuer, names, expiry date and
-/// the setting to change. Text from the certificate is untrusted and is cut short.
+/// Returns the text that follows `the certificate of https://host`, covering the issuer, names,
+/// expiry date and the setting to change. Text from the certificate is untrusted, so it's
+/// truncated.
 [[nodiscard]] QString certificateFault(const QSslCertificate &shown, const QList<QSslError> &errors,
                                        const TlsSettingNames &settings);
 

@@ -165,7 +165,8 @@ private:
                std::string_view("'\"`").find(m_text[next]) != std::string_view::npos;
     }
 
-    /// `rest` follows the `=` in `line`. `above` is the text up to the end of the previous line.
+    /// Reads an unquoted value. `rest` is the part of `line` after the `=`, and `above` is all text
+    /// up to the end of the previous line.
     void readPlain(const QString &key, std::string_view rest, std::string_view line,
                    std::string_view above)
     {

@@ -14,8 +14,8 @@ struct RefusedKey
     QString key = {};
     /// One of EnvText::problems.
     QString problem = {};
-    /// The same problem, for a field in which the user enters the value. It omits advice on file
-    /// syntax, because a field would store the quotes as part of the value.
+    /// The same problem, worded for an input field in which the user enters the value. It omits the
+    /// advice on file syntax, because a field would store any quotes as part of the value.
     QString fieldHint = {};
 };
 

@@ -26,8 +26,8 @@ public:
     /// The stream cannot be used after that.
     [[nodiscard]] std::optional<std::vector<ServerSentEvent>> feed(const QByteArray &bytes);
 
-    /// Returns the id from which to resume: the last id whose block is complete. An event that the
-    /// end of the stream cut off is not counted, so the server sends it again.
+    /// Returns the ID to resume from, which is the last one whose block was complete. An event that
+    /// was cut off by the end of the stream isn't counted, so the server sends it again.
     [[nodiscard]] const QString &lastId() const { return m_lastId; }
 
 private:

@@ -100,7 +100,8 @@ void EventStream::read(const QByteArray &bytes)
         lose(ApiError::malformed(u"The server sent an event that is too long."_s, 200));
         return;
     }
-    // A receiver of the signals may call stop() or start(), which replaces m_stream.
+    // Remember the stream, because a receiver of our signals may call stop() or start(), which
+    // replaces m_stream.
     const HttpStream *stream = m_stream;
     for (const ServerSentEvent &event : *events) {
         m_lastId = event.id;

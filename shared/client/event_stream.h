@@ -63,7 +63,8 @@ Q_SIGNALS:
     void resetRequired();
     /// The connection was lost. The next attempt follows after `pause`.
     void disconnected(const sb::client::ApiError &error, std::chrono::milliseconds pause);
-    /// The server rejected the token. No further attempt is made until start().
+    /// The stream was permanently refused, for example because of an invalid token. No further
+    /// attempt is made until start().
     void refused(const sb::client::ApiError &error);
 
 private:

@@ -20,8 +20,8 @@ struct ExpectedBody
 {
     QByteArray method = {};
     SuccessStatus status = SuccessStatus::Ok;
-    /// A member that every release sends. Empty if the status is distinctive, or if the caller
-    /// validates the body. Headers prove nothing, because proxies add and remove them.
+    /// A JSON member that every release sends. Empty if the status alone is distinctive, or if the
+    /// caller validates the body. We can't go by headers, because proxies add and remove them.
     QStringView member = {};
     std::vector<QByteArray> routes = {};
 };

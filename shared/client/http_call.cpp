@@ -33,8 +33,8 @@ bool isClosedWhileSending(const QNetworkReply &reply)
     return reply.error() == QNetworkReply::ContentReSendError;
 }
 
-/// Property of the network manager. Set once a server has responded, which shows that the address
-/// is right.
+/// The name of a network manager property that is set once a server has responded, which shows that
+/// the address is right.
 constexpr char hasResponded[] = "sbHasAnswered";
 
 /// Suggests switching between http and https if only one side seems to use TLS. We have to guess,
@@ -141,7 +141,7 @@ void HttpCall::abandon()
 
 void HttpCall::giveUp()
 {
-    // The call is already over, and its context may no longer exist.
+    // Do nothing if the call is already over, because its context may no longer exist.
     if (!m_callback)
         return;
     m_reply->disconnect(this);

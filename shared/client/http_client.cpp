@@ -236,7 +236,8 @@ void HttpClient::send(const HttpRequest &request, QObject *context, HttpCallback
     if (request.method == "GET" && !request.hasSideEffects) {
         reply = m_network->get(made);
     } else if (request.method == "HEAD") {
-        // Qt must treat it as HEAD: no body follows, whatever length the headers announce.
+        // Qt has to know that this is a HEAD request, so that it expects no body, whatever length
+        // the headers announce.
         reply = m_network->head(made);
     } else {
         auto *body = new OneTimeBody(request.body);

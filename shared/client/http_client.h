@@ -50,8 +50,8 @@ struct TransportSettings
     QByteArray userAgent = {};
     /// Used in error messages about certificates.
     TlsSettingNames settingNames = {};
-    /// If it returns a route, send() uses that instead of the system's proxies. Only for clients
-    /// that call a single host.
+    /// If this function returns a route, send() uses it instead of the system's proxies. Set it
+    /// only for clients that call a single host.
     ProxyRouteFinder proxyRouteTo = {};
 };
 
@@ -65,8 +65,9 @@ struct TransportSettings
 /// Reads the certificates of a PEM file. Returns InvalidValue if it is unreadable or has none.
 [[nodiscard]] core::Result<QList<QSslCertificate>> caCertificatesFrom(const QString &path);
 
-/// Reads an unencrypted RSA or EC key in PEM format. Returns Forbidden with the mode to set if
-/// other users can read the file, and InvalidValue for any other fault.
+/// Reads an unencrypted RSA or EC key in PEM format. Fails with InvalidValue if the file contains
+/// no such key. Other errors are those of core::readPrivateFile(), such as Forbidden if other users
+/// can read the file.
 [[nodiscard]] core::Result<QSslKey> privateKeyFrom(const QString &path);
 /// Returns the SHA-256 of the DER form in lower-case hexadecimal.
 [[nodiscard]] QByteArray fingerprintOf(const QSslCertificate &certificate);
@@ -90,8 +91,8 @@ public:
     /// called while a stream is open.
     void setClientCertificates(const QList<QSslCertificate> &certificates, const QSslKey &key);
 
-    /// Ends every pending call with Kind::Cancelled, reported from the event loop. Call it before
-    /// destroying this object if the callers live on.
+    /// Ends every pending call with Kind::Cancelled, reported from the event loop. Call this before
+    /// destroying the client if its callers will outlive it.
     void giveUpAll();
 
     /// Starts a GET whose response is read as it arrives. The caller owns the stream.

@@ -12,8 +12,9 @@ class IdempotencyKey
 public:
     [[nodiscard]] const QString &text() const { return m_text; }
 
-    /// Call after a failed attempt. Replaces the key if an earlier attempt under it already
-    /// succeeded. The user has seen that error, so the next attempt is a new action.
+    /// Call this after a failed attempt. If the error shows that an earlier attempt with this key
+    /// already succeeded, the key is replaced: the user has seen that error, so their next attempt
+    /// is a new action.
     void follow(const ApiError &error)
     {
         if (error.error.code == core::ErrorCode::IdempotencyMismatch ||

@@ -59,8 +59,8 @@ public:
     /// Newest first.
     const Method<Page<api::Job>, JobFilter, PageRequest> jobs;
     const Method<api::Job, QUuid> job;
-    /// Creates a discovery job for that provider and store, and returns its ID. With an empty
-    /// name, agents of any store may run it.
+    /// Creates a discovery job for the given provider and store name, and returns its ID. If the
+    /// store name is empty, agents of any store may run the job.
     const Method<QUuid, QString, QString, KeyText> discover;
     /// Like `discover`, but for exactly this store, even if it's unnamed.
     const Method<QUuid, api::Store, KeyText> discoverStore;

@@ -1,6 +1,6 @@
 // A request body that Qt can read only once. Qt resends a request when a reused connection breaks,
-// although the server may have done the work. This body prevents that, so the caller decides about
-// a retry.
+// even though the server may already have processed it. This class prevents that, and leaves the
+// decision to retry to the caller.
 #pragma once
 
 #include <QByteArray>

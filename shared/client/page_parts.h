@@ -5,8 +5,8 @@
 
 namespace sb::client {
 
-/// Returns a callback for `call` that passes the response on to `callback`. If the server ended the
-/// page early because of its size, it first fetches the missing rows and adds them to the body.
+/// Returns a callback for `call` that passes the response on to `callback`. If the server cut the
+/// page short because of its size, the missing rows are first fetched and added to the body.
 [[nodiscard]] HttpCallback joiningPageParts(const ApiChannel &channel, const ApiCall &call,
                                             QObject *context, HttpCallback callback);
 

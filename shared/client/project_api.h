@@ -25,7 +25,7 @@ public:
     const Method<api::Environment, api::Environment, KeyText> createEnvironment;
     const Method<void, QUuid, std::vector<api::EnvironmentTarget>, EntityTag> setTargets;
     const Method<void, QUuid, api::OpenEnum<api::EnvironmentType>, EntityTag> setEnvironmentType;
-    /// Replaces the whole rule.
+    /// Replaces all of the environment's monitoring settings.
     const Method<void, QUuid, api::WatchRule, EntityTag> setWatch;
     const Method<void, QUuid> removeEnvironment;
 };

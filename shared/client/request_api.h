@@ -37,7 +37,8 @@ struct RequestFilter
     bool decidedByMe = false;
     /// Only requests that the caller can approve in an emergency.
     bool mayUseEmergency = false;
-    /// Text in the secret's name, a key, the justification or the requester's name.
+    /// Text to search for in the secret's name, its keys, the justification or the requester's
+    /// name.
     QString search = {};
     /// Servers up to version 0.3.0 reject this parameter, see lacksSummaries().
     bool withSummary = false;
@@ -56,8 +57,8 @@ struct ApprovalVote
     /// Confirms that the voter was shown that the request deletes its secret. A delete can't be
     /// approved without this.
     bool deletesSecret = false;
-    /// The `warnings` of the request that the voter saw. If it has a new one, the server casts no
-    /// vote and responds with PreconditionFailed. Servers before 0.9.0 don't check this.
+    /// The request's `warnings` as the voter saw them. If the request has a new warning, the server
+    /// casts no vote and responds with PreconditionFailed. Servers before 0.9.0 don't check this.
     std::optional<QStringList> seenWarnings = {};
     /// The IDs of the `colleagueComments` that the voter saw. If there's a new one, the server
     /// casts no vote and responds with PreconditionFailed.
@@ -155,11 +156,12 @@ public:
     /// Previews a draft without creating a request.
     const Method<api::RequestPreview, api::RequestDraft> preview;
     const Method<api::AccessRequest, RequestDraft, std::vector<PatchValue>, KeyText> submitPatch;
-    /// Fails as `submitPatch` would with empty values for these keys. Creates no request.
+    /// Checks a draft without creating a request. It fails in the same cases as `submitPatch` would
+    /// with empty values for these keys.
     const Method<void, RequestDraft, QStringList> checkPatch;
     /// Older servers reject this call, see isMissingFeature().
     const Method<api::AccessRequest, RequestDraft, KeyText> submitDelete;
-    /// Without keys, the request covers the whole secret.
+    /// If no keys are given, the request covers the whole secret.
     const Method<api::AccessRequest, RequestDraft, QStringList, KeyText> submitRead;
     const Method<api::AccessRequest, SignedDraft, KeyText> submitSigned;
     void approve(const QUuid &id, const ApprovalVote &vote, const KeyText &key, QObject *context,
@@ -171,7 +173,7 @@ public:
     /// keys.
     const Method<api::AccessRequest, QUuid, QStringList, KeyText> revealAgain;
     const Method<api::AccessRequest, QUuid, KeyText> endAccess;
-    /// Takes the names of the database users that are gone, and the reason.
+    /// Confirms that database users were removed. Takes their names and the reason.
     const Method<api::AccessRequest, QUuid, QStringList, QString, KeyText> confirmRemoval;
     /// Oldest first.
     const Method<Page<api::Comment>, QUuid> comments;

@@ -17,8 +17,9 @@ namespace routes = contract::routes;
 namespace {
 
 /// Adapts a workflow's body to the server's version. Older servers reject unknown members, so we
-/// drop newer time settings that the server didn't send us. A newer server would keep the old value
-/// of an omitted member, but that can't happen, because it did send them.
+/// drop the newer time settings if the server didn't send them to us. This is safe with a newer
+/// server, which would keep the old value of an omitted member, because such a server does send
+/// them.
 QByteArray adaptedToServerVersion(const api::Workflow &workflow, const QByteArray &body)
 {
     const auto hasSent = [&](const QString &member) { return workflow.source.contains(member); };

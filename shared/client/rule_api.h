@@ -36,7 +36,8 @@ public:
     const Method<Page<api::LintFinding>> lint;
     /// Tries the calls without changing anything. The response includes their effect.
     const Method<api::DryRun, std::vector<api::DryRunCall>> tryCalls;
-    /// Like `tryCalls`, but slower: responses for policies and workflows include lint warnings.
+    /// Like `tryCalls`, but the responses for policies and workflows include lint warnings, which
+    /// makes it slower.
     const Method<api::DryRun, std::vector<api::DryRunCall>> tryWithWarnings;
     /// Saves all of the calls or none. An error identifies the failed call with a pointer such as
     /// `/calls/1`.

@@ -21,7 +21,7 @@ using RecoveryCodes = std::vector<core::SecretBytes>;
 struct EnabledSecondFactor
 {
     RecoveryCodes recoveryCodes = {};
-    /// The person's API tokens, which work without a code.
+    /// The user's API tokens. They keep working without a second factor.
     std::vector<api::ApiToken> tokens = {};
 };
 

@@ -1,4 +1,4 @@
-// Reads the secret that a response shows once.
+// Reads a secret that the server returns in only one response.
 #pragma once
 
 #include "shared/codec/json_reader.h"

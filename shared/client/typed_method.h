@@ -1,5 +1,5 @@
-// Builds the methods of typed clients. Only their .cpp files include it, because it compiles the
-// conversion of every response.
+// Helpers that build the methods of typed clients. Include this header only in the clients' .cpp
+// files, because it compiles the conversion code for every response.
 #pragma once
 
 #include "shared/api/object_json.h"

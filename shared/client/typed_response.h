@@ -25,8 +25,8 @@ struct PageRequest
     QString cursor = {};
 };
 
-/// An object with its ETag. If an edit sends the tag back, the server rejects the edit with 412
-/// when the object has changed since.
+/// An object with its ETag. If an edit sends the tag back and the object has changed in the
+/// meantime, the server rejects the edit with 412.
 template <typename T> struct Versioned
 {
     T value = {};

@@ -95,7 +95,8 @@ Result<void> checkUtf8(std::string_view text)
     const std::size_t nul = text.find('\0');
     if (nul == std::string_view::npos && isValid(text))
         return {};
-    // No other character contains the byte of a line feed, so each line can be checked alone.
+    // In UTF-8, the line feed byte never occurs inside another character, so each line can be
+    // checked separately.
     int line = 1;
     for (std::size_t begin = 0; begin <= text.size(); ++line) {
         const std::size_t end = std::min(text.find('\n', begin), text.size());

@@ -27,7 +27,7 @@ struct TextForm
 
     Encoding encoding = Encoding::Utf8;
     bool hasMark = false;
-    /// The first line ends with CR LF.
+    /// True if the first line ends with CR LF.
     bool hasReturns = false;
 
     bool operator==(const TextForm &) const = default;

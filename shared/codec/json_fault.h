@@ -13,8 +13,9 @@ namespace sb::codec {
 [[nodiscard]] QString validateJson(std::string_view utf8);
 
 /// Guesses whether the text is intended as a JSON object, even if it doesn't parse. A leading brace
-/// is not enough: GUIDs, `{SSHA}` hashes, `{{templates}}` and some passwords have one too. So two
-/// of three further signs are required.
+/// isn't enough, because GUIDs, `{SSHA}` hashes, `{{templates}}` and some passwords have one too.
+/// So the text must also have two of these three: a quote or white space after the brace, a colon,
+/// and a closing brace.
 [[nodiscard]] bool looksLikeJsonObject(QByteArrayView text);
 
 } // namespace sb::codec

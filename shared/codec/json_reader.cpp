@@ -183,7 +183,7 @@ JsonNode JsonDocument::root() const
 
 Result<void> JsonNode::fitsSchema() const
 {
-    // No schema can exist on macOS, which doesn't build json_schema.cpp.
+    // Skip the check on macOS, where json_schema.cpp isn't built and so no schema can exist.
     if constexpr (!core::isMacOs) {
         if (m_schema)
             return m_schema->check(*this);

@@ -75,8 +75,8 @@ public:
     [[nodiscard]] std::int64_t toInteger() const;
     [[nodiscard]] bool toBool() const;
     [[nodiscard]] std::vector<std::pair<QString, JsonNode>> members() const;
-    /// The members in the order that QJsonObject stores them. Filling one in any other order takes
-    /// quadratic time.
+    /// Returns the members in the order that QJsonObject stores them. Filling a QJsonObject in any
+    /// other order takes quadratic time.
     [[nodiscard]] std::vector<std::pair<QString, JsonNode>> sortedMembers() const;
     [[nodiscard]] std::vector<JsonNode> elements() const;
     [[nodiscard]] std::optional<JsonNode> member(QStringView name) const;
@@ -159,7 +159,8 @@ private:
     JsonNode m_object;
     Strictness m_strictness;
     QStringList m_known;
-    /// Also accepted, but not listed in the error about an unknown member.
+    /// Members that are accepted too, but aren't listed as valid choices in the error about an
+    /// unknown member.
     QStringList m_ignored;
     std::vector<core::ErrorDetail> m_faults;
 };

@@ -4,7 +4,8 @@ namespace sb::codec {
 
 const char *validateShape(QByteArrayView utf8, qsizetype maxValues)
 {
-    // rapidjson skips a byte order mark, and even parts of one.
+    // Check the first byte ourselves, because rapidjson would skip a byte order mark, and even part
+    // of one.
     if (!utf8.isEmpty() && static_cast<unsigned char>(utf8.front()) >= 0x80)
         return "It must not start with a byte order mark or any other byte above 127.";
     bool inText = false;

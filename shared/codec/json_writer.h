@@ -63,7 +63,8 @@ public:
         return field(name, static_cast<std::int64_t>(value));
     }
 
-    /// Accepts only bool. Otherwise a string literal would convert to bool and not to QStringView.
+    /// This overload accepts only bool. Otherwise, a string literal would be converted to bool
+    /// instead of QStringView.
     JsonWriter &field(QStringView name, std::same_as<bool> auto value)
     {
         return key(name).boolean(value);

@@ -19,7 +19,7 @@ using core::SecretBytes;
 namespace {
 
 using Buffer = rapidjson::GenericStringBuffer<rapidjson::UTF8<>, WipingAllocator>;
-/// Rejects a lone surrogate, which the reader accepts.
+/// This writer rejects lone surrogates, which the reader lets through.
 using StrictWriter = rapidjson::Writer<Buffer, rapidjson::UTF8<>, rapidjson::UTF8<>,
                                        WipingAllocator, rapidjson::kWriteValidateEncodingFlag>;
 using Reader = rapidjson::GenericReader<rapidjson::UTF8<>, rapidjson::UTF8<>, WipingAllocator>;

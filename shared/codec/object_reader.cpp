@@ -54,7 +54,7 @@ std::optional<JsonNode> ObjectReader::take(QStringView name)
     if (!m_object.isObject())
         return std::nullopt;
     auto node = m_object.member(name);
-    // Many programs write null for an absent value.
+    // Treat null as absent, because many programs write null for an absent value.
     return node && node->isNull() ? std::nullopt : node;
 }
 

@@ -8,8 +8,8 @@
 
 namespace sb::codec {
 
-/// Returns the bytes of a file. If they have a byte order mark or are UTF-16, returns the text as
-/// UTF-8.
+/// Returns a file's bytes. If the file is text that has a byte order mark, is UTF-16 or has CR LF
+/// line endings, it's converted to plain UTF-8 with LF line endings.
 [[nodiscard]] core::SecretBytes plainBytes(QByteArrayView content);
 /// Returns the secret in a file, which is the result of `plainBytes` without trailing line breaks.
 [[nodiscard]] core::SecretBytes secretIn(QByteArrayView content);

@@ -5,10 +5,10 @@
 
 namespace sb::codec {
 
-/// Looks for Unicode control and format characters other than tabs and line breaks.
+/// True if the text contains Unicode control or format characters other than tabs and line breaks.
 [[nodiscard]] bool hasInvisibleCharacters(std::string_view utf8);
 
-/// Valid UTF-8 without U+0000.
+/// True for valid UTF-8 without U+0000.
 [[nodiscard]] bool isPlainText(std::string_view bytes);
 
 /// True if the text begins or ends with white space, such as a no-break space from a web page, or

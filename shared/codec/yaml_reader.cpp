@@ -24,8 +24,8 @@ namespace {
 const std::string standardTag = "tag:yaml.org,2002:";
 const QString strayComma = u"Unexpected comma outside brackets. Remove it."_s;
 
-/// Converts an unquoted scalar. Numbers in other notations, such as 007, stay text, because names
-/// can look like that.
+/// Converts an unquoted scalar. Only plain integers become numbers. Other notations, such as 007,
+/// stay strings, because names can look like that.
 QJsonValue plainValue(const QString &text)
 {
     static const QStringList nothing{u""_s, u"~"_s, u"null"_s, u"Null"_s, u"NULL"_s};

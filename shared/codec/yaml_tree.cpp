@@ -173,7 +173,8 @@ void YamlTree::addMember(const QString &name, const QJsonValue &value)
     parent.memberLines.insert(name, parent.keyLine);
 }
 
-/// Reads `<<: *base` or `<<: [*first, *second]`. The first source with a member wins.
+/// Handles `<<: *base` and `<<: [*first, *second]`. If several sources have the same member, the
+/// first one wins.
 void YamlTree::merge(int line, const QJsonValue &value)
 {
     for (const QJsonValue &base : value.isArray() ? value.toArray() : QJsonArray{value}) {

@@ -62,7 +62,7 @@ public:
     void open(Start start, QJsonValue::Type type);
     void close();
 
-    /// False as long as all documents are empty.
+    /// False as long as every document so far has been empty.
     [[nodiscard]] bool hasContent() const { return !m_open.empty() || !m_file.value.isNull(); }
 
     [[nodiscard]] YamlFile take() { return std::move(m_file); }

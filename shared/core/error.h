@@ -13,8 +13,8 @@
 namespace sb::core {
 
 /// Every error that a caller can receive, independent of any protocol.
-/// server/platform/http/error_mapping maps each to an HTTP status. Each line has the enumerator and
-/// the stable name on the wire.
+/// server/platform/http/error_mapping maps each to an HTTP status. Each line has the enumerator,
+/// followed by its stable wire name.
 #define SB_ERROR_CODES(X)                                                                          \
     X(InvalidJson, "invalid_json")                                                                 \
     X(InvalidField, "invalid_field")                                                               \

@@ -31,7 +31,8 @@ unsigned char *lockedPages(std::size_t size)
     if (!memory)
         throw std::bad_alloc();
     sodium_memzero(memory, size);
-    // Best effort: RLIMIT_MEMLOCK may be small. A possible write to swap is better than an outage.
+    // Ignore failures, because RLIMIT_MEMLOCK may be small, and risking a write to swap is better
+    // than an outage.
     (void)sodium_mlock(memory, size);
     return static_cast<unsigned char *>(memory);
 }
@@ -72,7 +73,8 @@ private:
 
 BlockList &blocksOf(std::size_t blockSize)
 {
-    // Never destroyed, because secrets in static objects could be freed after it was.
+    // The lists are never destroyed, because a secret in a static object might still be freed
+    // afterward.
     static auto *const lists = new std::array<BlockList, blockSizes>;
     return (*lists)[static_cast<std::size_t>(std::countr_zero(blockSize / smallestBlock))];
 }

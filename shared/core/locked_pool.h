@@ -1,5 +1,5 @@
-// Memory for secrets: never swapped, and left out of core dumps as far as the system's limits
-// allow.
+// Memory for secrets. As far as the system's limits allow, it's never swapped and is left out of
+// core dumps.
 #pragma once
 
 #include <cstddef>

@@ -86,8 +86,9 @@ bool writeFiller(int descriptor, qint64 bytes)
            syncToDisk(descriptor);
 }
 
-/// Checks that `path` is absent or is a regular file owned by the current user. We never replace a
-/// device, pipe or link, such as /dev/stdout, because other programs rely on it.
+/// Checks that `path` is absent or is a regular file that the current user owns. Root may replace
+/// anyone's file. We never replace a device, pipe or link, such as /dev/stdout, because other
+/// programs rely on it.
 Result<void> checkReplaceable(const QString &path)
 {
     struct stat facts = {};

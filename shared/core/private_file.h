@@ -10,18 +10,20 @@
 
 namespace sb::core {
 
-/// Checks whether writePrivateFile() is likely to succeed, before the caller creates a secret that
-/// it could lose. Creates a temporary file next to `path` with room for `bytes`, and removes it.
-/// The file at `path` does not change.
+/// Checks whether writePrivateFile() is likely to succeed. Call it before creating a secret that
+/// would be lost if the write failed. It creates a temporary file with room for `bytes` next to
+/// `path`, and removes it again. The file at `path` isn't changed.
 [[nodiscard]] Result<void> probePrivateFile(const QString &path, qint64 bytes = 0);
 
-/// Writes a temporary file of mode 0600 next to `path`, syncs it to disk and renames it to `path`.
-/// After a crash, either the old or the new content is there. Returns Unavailable with the system's
-/// reason, also if `path` is not a regular file or belongs to another user.
+/// Writes a temporary file with mode 0600 next to `path`, syncs it to disk and renames it to
+/// `path`. After a crash, the file has either its old or its new content. Fails with Unavailable
+/// and the system's reason. It also fails if `path` isn't a regular file or belongs to another
+/// user.
 [[nodiscard]] Result<void> writePrivateFile(const QString &path, QByteArrayView content);
 
-/// Reads a file that only its owner can write, and only its owner and group can read. Returns
-/// NotFound if it does not exist, Forbidden with the mode to set, and Unavailable for other errors.
+/// Reads a file that only its owner can write, and only its owner and group can read. Fails with
+/// NotFound if it doesn't exist, with Forbidden if its permissions are too open (the message
+/// suggests a fix), and with Unavailable for other errors.
 [[nodiscard]] Result<SecretBytes> readPrivateFile(const QString &path);
 
 /// Creates the directory with mode 0700, or sets that mode on an existing one. The parent must

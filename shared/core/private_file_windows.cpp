@@ -137,7 +137,8 @@ public:
                                         FILE_ATTRIBUTE_NORMAL, nullptr));
         if (!m_file)
             return systemFailure(u"created"_s, m_path);
-        // Names such as NUL and CON are devices in every directory.
+        // Check the file type, because names such as NUL and CON refer to devices in every
+        // directory.
         if (::GetFileType(m_file.get()) != FILE_TYPE_DISK)
             return noFile();
         DWORD written = 0;

@@ -25,7 +25,7 @@ inline constexpr bool isMacOs = false;
 /// values or tokens. On Linux, it also blocks debuggers run by the same user.
 void forbidMemoryDumps();
 
-/// Includes the time that the machine spent asleep.
+/// Returns the time since boot, including any time that the machine spent asleep.
 [[nodiscard]] std::chrono::milliseconds timeSinceBoot();
 
 /// Blocks until the open file's content is on disk. On failure, returns false and sets errno. Qt

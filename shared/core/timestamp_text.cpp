@@ -41,8 +41,8 @@ void putDigits(char *at, std::int64_t number, int count)
 
 constexpr qsizetype wholeSize = sizeof "0000-00-00T00:00:00" - 1;
 
-/// Returns date, time and six fraction digits for years 0000 to 9999. This covers every value of
-/// timestampFromText() and of PostgreSQL's now().
+/// Formats the date and time with six fraction digits. It supports the years 0000 to 9999, which
+/// covers every result of timestampFromText() and of PostgreSQL's now().
 QByteArray withMicros(Timestamp time)
 {
     const Civil at = civilOf(time.seconds());

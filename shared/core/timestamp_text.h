@@ -12,7 +12,7 @@ namespace sb::core {
 
 /// `2026-05-30T10:11:12.123456000Z`: always nine fraction digits.
 [[nodiscard]] QByteArray toTextT9(Timestamp time);
-/// Without trailing zeros in the fraction, and without the fraction if it is zero.
+/// Like toTextT9(), but without trailing zeros in the fraction. A fraction of zero is omitted.
 [[nodiscard]] QByteArray toTextTn(Timestamp time);
 /// Whole seconds.
 [[nodiscard]] QByteArray toTextTs(Timestamp time);

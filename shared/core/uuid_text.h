@@ -20,8 +20,8 @@ struct UuidRange
     QUuid last = {};
 };
 
-/// Returns the UUIDs whose text begins with `prefix`, in either letter case. Returns nullopt if no
-/// UUID begins so, and for an empty prefix.
+/// Returns the range of UUIDs whose text starts with `prefix`, ignoring case. Returns nullopt if
+/// the prefix is empty, or if no UUID can start with it.
 [[nodiscard]] std::optional<UuidRange> uuidsBeginningWith(QStringView prefix);
 /// Returns lower case with dashes, without braces.
 [[nodiscard]] QString toText(const QUuid &id);

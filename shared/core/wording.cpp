@@ -9,7 +9,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr qsizetype maxQuoteLength = 100;
-/// The limit for the message. The response's `errors` member lists more.
+/// Limits the number of sentences in a message. The response's `errors` member lists more errors.
 constexpr std::size_t maxSentences = 5;
 
 /// Returns the member as JavaScript and jq write it: `targets[0].kv_mount`. The name of a query

@@ -1,4 +1,5 @@
-// Parts of texts for users that many messages share. CONTRIBUTING.md has the rules for such texts.
+// Building blocks that many user-facing messages share. CONTRIBUTING.md has the rules for such
+// messages.
 #pragma once
 
 #include "shared/core/error.h"

@@ -25,8 +25,9 @@ constexpr int aesGcmTagBytes = 16;
                                                   QByteArrayView associatedData,
                                                   std::span<const unsigned char> plaintext);
 
-/// Returns the same InvalidValue for wrong sizes, a wrong key, nonce or associated data, and a
-/// changed ciphertext. Throws std::runtime_error if OpenSSL fails.
+/// Decrypts and verifies the ciphertext. Fails with the same InvalidValue error whether a size, the
+/// key, the nonce or the associated data is wrong, or the ciphertext was modified. Throws
+/// std::runtime_error if OpenSSL fails.
 [[nodiscard]] core::Result<core::SecretBytes> aesGcmOpen(std::span<const unsigned char> key,
                                                          QByteArrayView nonce,
                                                          QByteArrayView associatedData,

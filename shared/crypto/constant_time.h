@@ -5,7 +5,8 @@
 
 namespace sb::crypto {
 
-/// The time does not depend on the content. It does depend on the lengths, which are not secret.
+/// Takes the same time regardless of the content. The time does depend on the lengths, which aren't
+/// secret.
 [[nodiscard]] bool equalInConstantTime(QByteArrayView left, QByteArrayView right);
 
 } // namespace sb::crypto

@@ -26,7 +26,7 @@ std::optional<QByteArray> rs256Signature(const core::SecretBytes &pem, QByteArra
                        reinterpret_cast<const unsigned char *>(text.data()),
                        static_cast<std::size_t>(text.size())) == 1)
         return signature;
-    // Otherwise the next TLS call in this thread would report this error as its own.
+    // Clear the error, or the next TLS call in this thread would report it as its own.
     ERR_clear_error();
     return std::nullopt;
 }

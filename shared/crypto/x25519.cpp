@@ -15,7 +15,7 @@ using KeyContext = std::unique_ptr<EVP_PKEY_CTX, decltype(&EVP_PKEY_CTX_free)>;
 
 core::Failure invalidKey()
 {
-    // Otherwise the next TLS call in this thread would report this error as its own.
+    // Clear the error, or the next TLS call in this thread would report it as its own.
     ERR_clear_error();
     return core::failure(core::ErrorCode::InvalidValue, u"this is not a usable x25519 key"_s);
 }

@@ -31,8 +31,8 @@ namespace sb::lock {
 requestAsOrdered(const OwnLocks &locks, const std::optional<KeptOrder> &kept,
                  const api::AccessRequest &unverified);
 
-/// Returns the order of the change to undo, or nullopt if the change needs no order. Unless it's
-/// the kept order, the user must be shown it before they sign the undo.
+/// Returns the order of the change to undo, or nullopt if the change needs no order. If the result
+/// isn't the kept order, the caller must show it to the user before they sign the undo.
 [[nodiscard]] core::Result<std::optional<Order>> orderToUndo(const OwnLocks &locks,
                                                              const std::optional<KeptOrder> &kept,
                                                              const api::AccessRequest &unverified);

@@ -17,7 +17,7 @@ struct Place
     /// Here, `effectiveRef` is a prefix of secret names. An unset `clusterName` means the unnamed
     /// store.
     api::Location where = {};
-    /// The kinds of job that need no order: `patch`, `read` or both. Empty for a locked place.
+    /// The job types that need no signed order: `patch`, `read` or both. Empty for a locked place.
     QStringList unsignedJobs = {};
     QStringList request = {};
     QStringList approve = {};
@@ -29,7 +29,7 @@ struct Place
 
 struct LockFile
 {
-    /// The agent's X25519 public key. A file without locked places needs none.
+    /// The agent's X25519 public key. It's optional if the file has no locked places.
     QByteArray agent = {};
     /// Each person's keys, by lowercase email address. No key belongs to two people.
     QMap<QString, std::vector<SshKey>> people = {};

@@ -38,7 +38,8 @@ struct Order
     core::Timestamp from = {};
     core::Timestamp until = {};
     api::Location secret = {};
-    /// An order uses either these three lists, or exactly one of `read`, `readsAll` and `undo`.
+    /// An order either changes keys, using these three lists, or has exactly one of `read`,
+    /// `readsAll` and `undo`.
     QStringList set = {};
     std::vector<GeneratedKey> generate = {};
     QStringList remove = {};

@@ -24,7 +24,7 @@ struct Signer
 /// order is for a different agent.
 [[nodiscard]] core::Result<Place> lockedPlaceOf(const LockFile &file, const Order &order);
 
-/// Checks that a signature of this person in this role would count.
+/// Checks that this person's signature in this role would count.
 [[nodiscard]] core::Result<void> checkMaySign(const Place &place, const Order &order,
                                               const QString &name, Role role);
 

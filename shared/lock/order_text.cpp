@@ -86,7 +86,7 @@ QString actionOf(const Order &order, const QString &place,
         return u"Remove %1 from %2"_s.arg(nameKeys(keys), place);
     if (order.remove.isEmpty())
         return u"Change %1 in %2"_s.arg(nameKeys(keys), place);
-    // Order::keys() has the removed keys last.
+    // This relies on Order::keys() listing the removed keys last.
     return u"Change %1, and remove %2 from %3"_s.arg(
         nameKeys(keys.first(keys.size() - order.remove.size())), nameKeys(order.remove), place);
 }

@@ -72,7 +72,8 @@ bool mayMean(const api::Location &typed, const api::Location &where)
 }
 
 /// True if any of the readings could be in the place. A lock file uses the agent's name for a
-/// store. If the agent has no name for it, the server may print any name, so we ignore the store.
+/// store. If the agent's store is unnamed, the server may print any name for it, so we ignore the
+/// store in that case.
 bool mayNamePlace(const std::vector<api::Location> &readings, const api::Location &where)
 {
     return std::ranges::any_of(readings, [&](api::Location reading) {

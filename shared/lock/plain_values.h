@@ -13,7 +13,7 @@ namespace sb::lock {
 
 using Secrets = std::vector<api::Location>;
 
-/// Returns the secret for which a colleague is asked for a value.
+/// Returns the location of the secret that a colleague is asked to enter a value for.
 [[nodiscard]] api::Location wantedSecretOf(const api::WantedValue &wanted);
 
 /// True if a patch includes a value that was entered on this machine.
@@ -30,7 +30,8 @@ using Secrets = std::vector<api::Location>;
 
 /// Verifies the secret that the server resolved a typed name to, and returns the locations that
 /// count as typed by the user. If that secret or any interpretation of the name is locked, the name
-/// alone must identify the secret. Otherwise this fails, and the caller must not send any value.
+/// alone must identify the secret. If it doesn't, this fails, and the caller must not send any
+/// value.
 [[nodiscard]] core::Result<Secrets> typedSecretsOf(const OwnLocks &locks, const QString &name,
                                                    const api::Location &resolved);
 

@@ -29,7 +29,7 @@ const QString armourBegin = u"-----BEGIN SSH SIGNATURE-----"_s;
 const QString armourEnd = u"-----END SSH SIGNATURE-----"_s;
 constexpr qsizetype sshLengthBytes = 4;
 
-/// Reads the wire format of RFC 4251. After an error, every part is empty.
+/// Reads the wire format of RFC 4251. After an error, every further read returns an empty array.
 class SshReader
 {
 public:
@@ -51,7 +51,7 @@ public:
         return m_isBroken ? QByteArray() : take(qFromBigEndian<quint32>(size.constData()));
     }
 
-    /// True if all bytes were read, and none was missing.
+    /// True if all bytes were consumed, and no read went past the end.
     [[nodiscard]] bool isDone() const { return !m_isBroken && m_rest.isEmpty(); }
 
 private:

@@ -25,7 +25,7 @@ struct SshKey
 /// Returns `ssh-ed25519 AAAA…`.
 [[nodiscard]] QString toText(const SshKey &key);
 
-/// Who has signed, and for which purpose.
+/// Who made a signature, and for what purpose.
 struct SshSigner
 {
     SshKey key = {};

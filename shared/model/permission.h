@@ -14,7 +14,8 @@ struct Permission
     QString key = {};
     QString group = {};
     QString description = {};
-    /// Can be granted for a scope. Other permissions have an effect only in grants without a scope.
+    /// True if the permission can be granted within a scope. Other permissions take effect only in
+    /// grants without a scope.
     bool scopable = false;
     /// What the permission allows, as a verb phrase such as `approve requests`.
     QString ability = {};

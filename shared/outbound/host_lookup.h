@@ -9,9 +9,9 @@
 
 namespace sb::outbound {
 
-/// Resolves a name, caching each result for 30 s. Returns an empty list if that takes more than 2 s
-/// or fails, because queries for outside names often go unanswered in a closed network.
-/// Thread-safe.
+/// Resolves a name, caching each result for 30 s. Returns an empty list if the lookup fails or
+/// takes more than 2 s. The limit is needed because queries for outside names often go unanswered
+/// in a closed network. Thread-safe.
 [[nodiscard]] QList<QHostAddress> addressesOf(const QString &name);
 
 /// Remembers the last known addresses of each name. Thread-safe.

@@ -353,7 +353,7 @@ Result<HttpsResponse> HttpsClient::send(const char *method, const HttpsRequest &
     const CURLcode code = curl_easy_perform(curl);
     long status = 0;
     curl_easy_getinfo(curl, CURLINFO_RESPONSE_CODE, &status);
-    // The buffer lives on this stack frame, and the handle may be reused.
+    // Unset the error buffer, because it lives on this stack frame and the handle may be reused.
     curl_easy_setopt(curl, CURLOPT_ERRORBUFFER, nullptr);
     constexpr long firstFinalStatus = 200;
     const bool isHeadEnough = !request.wantsBody && status >= firstFinalStatus;

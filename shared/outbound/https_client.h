@@ -26,7 +26,8 @@ struct HttpsRequest
     Headers headers = {};
     /// PEM certificates that replace the system's root certificates. Empty means the system's.
     QByteArray caPem = {};
-    /// Setting from which `caPem` comes, for the message about an unknown issuer.
+    /// The name of the setting that `caPem` came from, for the error message about an unknown
+    /// issuer.
     QString caSetting = {};
     /// Server name for TLS, which the certificate must match. Empty means the URL's host.
     QString tlsServerName = {};
@@ -86,8 +87,8 @@ private:
     std::shared_ptr<Pool> m_pool;
 };
 
-/// Returns an error with the reason unless this client accepts the URL. The address is only checked
-/// when the client connects.
+/// Checks that this client accepts the URL, and fails with the reason if it doesn't. The host's IP
+/// address isn't checked until the client connects.
 [[nodiscard]] core::Result<void> checkHttpsUrl(const QUrl &url);
 
 } // namespace sb::outbound

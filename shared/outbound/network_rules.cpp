@@ -49,7 +49,7 @@ QHostAddress innerAddress(const QHostAddress &address)
     };
     static const Network nat64 = QHostAddress::parseSubnet(QStringLiteral("64:ff9b::/96"));
     static const Network sixToFour = QHostAddress::parseSubnet(QStringLiteral("2002::/16"));
-    // Compares bytes, because some QHostAddress functions convert mapped addresses implicitly.
+    // Compare the bytes, because some QHostAddress functions convert mapped addresses implicitly.
     const bool isMapped = std::all_of(&bytes.c[0], &bytes.c[10], [](quint8 c) { return c == 0; }) &&
                           bytes[10] == 0xff && bytes[11] == 0xff;
     if (isMapped || address.isInSubnet(nat64))

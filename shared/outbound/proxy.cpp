@@ -36,7 +36,8 @@ const HostList &metadataServices()
 {
     static const HostList services = [] {
         HostList list;
-        // Link-local for most clouds. Then AWS, Google, Azure, Alibaba and Oracle.
+        // Most clouds use link-local addresses. The other entries are for AWS, Google, Azure,
+        // Alibaba and Oracle.
         for (const char *entry :
              {"169.254.0.0/16", "fe80::/10", "fd00:ec2::/32", "instance-data",
               "instance-data.ec2.internal", "fd20:ce::254", "metadata", "metadata.google.internal",

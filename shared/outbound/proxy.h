@@ -64,7 +64,7 @@ struct ProxyRoute
 /// Reads the proxy settings. Returns null if SB_OUTBOUND_PROXY is unset or invalid.
 [[nodiscard]] std::shared_ptr<const Proxy> readProxy(process::SettingSource &settings);
 
-/// Sets the proxy for the whole process, so that no client can miss it. Null means none.
+/// Sets the proxy for the whole process, so that every client uses it. Pass null for no proxy.
 /// Thread-safe.
 void useProxy(std::shared_ptr<const Proxy> proxy);
 [[nodiscard]] std::shared_ptr<const Proxy> proxyInUse();

@@ -84,7 +84,7 @@ void handleMessage(QtMsgType type, const QMessageLogContext &context, const QStr
 void installJsonLog(LogLevel least)
 {
     minLevel = least;
-    // Enable every category here. Only `minLevel` filters.
+    // Enable all of our categories, so that `minLevel` is the only filter.
     QLoggingCategory::setFilterRules(u"sb.*.debug=true"_s);
     qInstallMessageHandler(handleMessage);
 }

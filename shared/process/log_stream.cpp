@@ -33,7 +33,7 @@ qsizetype writeAll(int descriptor, QByteArrayView text)
         if (written > 0) {
             sum += written;
         } else if (written < 0 && errno == EAGAIN) {
-            // Another process that shares the descriptor made it non-blocking.
+            // This happens if another process that shares the descriptor has made it non-blocking.
             pollfd watched{.fd = descriptor, .events = POLLOUT, .revents = 0};
             ::poll(&watched, 1, -1);
         } else if (written == 0 || errno != EINTR) {

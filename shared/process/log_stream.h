@@ -17,9 +17,9 @@ public:
     /// Returns the line that reports the number of lost lines. Called in the stream's thread.
     using GapLine = std::function<QByteArray(std::uint64_t)>;
 
-    /// Writes in a thread of its own. The caller keeps ownership of `descriptor` and must keep it
-    /// open. Up to `maxWaiting` bytes of lines are buffered. After lost lines, `gapLine` is
-    /// written once the buffer is empty.
+    /// Starts a separate thread for writing. The caller keeps ownership of `descriptor` and must
+    /// keep it open. Up to `maxWaiting` bytes of lines are buffered. If lines were lost, `gapLine`
+    /// is written once the buffer is empty.
     explicit LogStream(int descriptor, std::size_t maxWaiting = 1024 * 1024, GapLine gapLine = {});
     LogStream(const LogStream &) = delete;
     LogStream &operator=(const LogStream &) = delete;

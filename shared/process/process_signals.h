@@ -46,7 +46,7 @@ public:
     ~ProcessSignals() override;
 
 Q_SIGNALS:
-    /// Emitted for each signal. The second one requests an immediate stop.
+    /// Emitted for each signal. A second signal asks for an immediate stop.
     void stopRequested();
 
 private:

@@ -18,9 +18,9 @@ using core::SecretBytes;
 
 namespace {
 
-/// A longer line may be incomplete. Linux silently drops everything beyond 4,095 bytes of a typed
-/// line. macOS drops everything beyond 1,024, even Enter, until the user erases a character of up
-/// to 4 bytes.
+/// The longest line that is certain to be complete. Linux silently drops everything beyond 4,095
+/// bytes of a typed line. macOS drops everything beyond 1,024, even Enter, until the user erases a
+/// character of up to 4 bytes.
 constexpr std::size_t maxLineLength = core::isMacOs ? 1019 : 4094;
 
 core::Failure terminalFailure(const QString &what)

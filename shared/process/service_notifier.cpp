@@ -101,7 +101,8 @@ void ServiceNotifier::send(const QByteArray &state)
     if (to.sun_path[0] == '@')
         to.sun_path[0] = '\0';
     const auto *address = reinterpret_cast<const sockaddr *>(&to);
-    // Do not block on a service manager that does not read. Only READY=1 must arrive.
+    // Don't block if the service manager isn't reading. The exception is READY=1, the only report
+    // that has to arrive.
     const int flags = MSG_NOSIGNAL | (state == "READY=1" ? 0 : MSG_DONTWAIT);
     if (::sendto(m_socket, state.constData(), static_cast<std::size_t>(state.size()), flags,
                  address, length) < 0)

@@ -58,14 +58,15 @@ public:
 
     [[nodiscard]] const QStringList &problems() const { return m_problems; }
 
-    /// True if one of the problems is in a file, and so may be the cause of the others. A retry may
-    /// then succeed without any change to the settings.
+    /// True if one of the problems is in a file. A retry may then succeed without any change to the
+    /// settings, and the other problems may just be consequences of that one.
     [[nodiscard]] bool hasProblemInFile() const { return m_hasProblemInFile; }
 
     /// Returns a warning for each variable that starts with `SB_` and that no call has read.
     [[nodiscard]] QStringList unknownNameWarnings() const;
 
-    /// Returns a warning for each setting that is valid although it has quotes around its value.
+    /// Returns a warning for each setting whose value is wrapped in quotes, but was accepted
+    /// anyway.
     [[nodiscard]] QStringList quoteWarnings() const;
 
     /// True if a call has read this variable.

@@ -23,8 +23,8 @@ struct TerminalSize
 [[nodiscard]] bool isTerminal(int descriptor);
 [[nodiscard]] TerminalSize terminalSize(int terminal = standardOutput);
 
-/// Opens the terminal of the program, even if its input and output go elsewhere. Returns -1 if it
-/// has none.
+/// Opens the program's terminal, even if its input and output are redirected. Returns -1 if the
+/// program has no terminal.
 [[nodiscard]] int openTerminal();
 [[nodiscard]] bool writeToTerminal(int terminal, QByteArrayView text);
 

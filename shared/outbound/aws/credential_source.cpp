@@ -169,8 +169,8 @@ bool isSame(const Credentials &one, const Credentials &other)
            one.secretAccessKey.equals(other.secretAccessKey);
 }
 
-/// Runs the profile's credential_process. Its output has the fields of the container endpoint, but
-/// another name for the session token.
+/// Runs the profile's credential_process. Its output has the same fields as the container
+/// endpoint's response, except that the session token has a different name.
 Result<Credentials> ofProgram(const QString &command, CredentialSource::Clock::time_point until)
 {
     QStringList words = QProcess::splitCommand(command);

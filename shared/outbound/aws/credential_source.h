@@ -34,7 +34,7 @@ public:
     [[nodiscard]] bool replace(const Credentials &refused, Clock::time_point until);
 
 private:
-    /// Returns the cached credentials if they stay valid for `goodFor`.
+    /// Returns the cached credentials if they will stay valid for at least `goodFor`.
     [[nodiscard]] std::optional<Credentials> kept(std::chrono::seconds goodFor) const;
     void keep(Credentials credentials);
     /// Like find(), but all errors become Unavailable, and the origin is logged when it changes.

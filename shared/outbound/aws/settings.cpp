@@ -43,9 +43,9 @@ CredentialSettings readCredentialSettings(process::SettingSource &settings, cons
         from.containerUrl = QUrl(u"http://169.254.170.2"_s + path);
     else
         from.containerUrl = QUrl(text("AWS_CONTAINER_CREDENTIALS_FULL_URI"));
-    // We don't use `secret` here, because it would read the token file right away. Kubernetes keeps
-    // replacing the file's content, and makes it readable by other users, which `secret` would
-    // reject.
+    // We don't use settings.secret() here, because it would read the token file right away.
+    // Kubernetes keeps replacing that file's content, and also makes it readable by other users,
+    // which secret() would reject.
     from.containerToken = settings.secretInVariable(u"AWS_CONTAINER_AUTHORIZATION_TOKEN"_s);
     from.containerTokenFile = text("AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE");
     if (settings.text(u"AWS_EC2_METADATA_SERVICE_ENDPOINT"_s))

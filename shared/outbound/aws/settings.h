@@ -64,12 +64,12 @@ struct Settings
     QUrl endpoint = {};
     /// CA certificates in PEM format. If empty, the system's root certificates are used.
     QByteArray caPem = {};
-    /// Setting from which `caPem` comes.
+    /// The name of the setting that `caPem` came from.
     QString caSetting = {};
     CredentialSettings credentials = {};
 };
 
-/// Reads the AWS_* variables. `program` names the session of a web identity unless
+/// Reads the AWS_* variables. `program` is used as the role session name unless
 /// AWS_ROLE_SESSION_NAME is set.
 [[nodiscard]] CredentialSettings readCredentialSettings(process::SettingSource &settings,
                                                         const QString &program);

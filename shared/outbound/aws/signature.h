@@ -43,7 +43,8 @@ struct Request
     QByteArray body = {};
 };
 
-/// Returns the Host header for the URL. It includes the port only if it is not the scheme's own.
+/// Returns the Host header for the URL. It includes the port only if that isn't the scheme's
+/// default.
 [[nodiscard]] QByteArray hostOf(const QUrl &url);
 
 /// Returns `https://SERVICE.REGION.amazonaws.com/`, with the domain `amazonaws.com.cn` in China and

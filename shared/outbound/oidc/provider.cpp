@@ -28,7 +28,7 @@ constexpr auto freshTime = 1h;
 constexpr auto usableKeyTime = 24h;
 /// The provider's addresses hardly ever change.
 constexpr auto usableMetadataTime = 24h * 365;
-/// Pause after a failed attempt, and between two searches for an unknown key.
+/// The delay after a failed attempt, and the minimum time between two refetches for an unknown key.
 constexpr auto retryPause = 30s;
 /// How many callers may wait for the first response from a pipeline's issuer. We limit this because
 /// they occupy the server's ordinary workers, whereas single sign-on has its own pool.
@@ -235,7 +235,7 @@ Result<QByteArray> Provider::keysOfAge(std::chrono::seconds freshFor) const
         return failure(known);
     return renewed(m_keys, freshFor, usableKeyTime, [&]() -> Result<QByteArray> {
         auto response = fetch(known->keys);
-        // A maintenance page must not replace good keys.
+        // Check that this is a key set, so that a maintenance page can't replace good keys.
         if (response && !QJsonDocument::fromJson(*response).object().value("keys"_L1).isArray())
             return providerFault(known->keys, u"The response is not a valid key set."_s);
         return response;

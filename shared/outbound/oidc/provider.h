@@ -29,8 +29,8 @@ struct Metadata
     QUrl userInfo = {};
     /// Page on which people log out at the provider.
     QUrl endSession = {};
-    /// Whether the token endpoint takes the client's secret in the Authorization header. Otherwise
-    /// it is a part of the body.
+    /// True if the token endpoint accepts the client secret in the Authorization header. Otherwise,
+    /// the secret is sent in the body.
     bool takesBasic = true;
 };
 
@@ -75,9 +75,9 @@ enum class Use { Logins, KeysOnly };
 [[nodiscard]] core::Result<Metadata> metadataFrom(const QByteArray &document, const QString &issuer,
                                                   Use use = Use::Logins);
 
-/// Safe for concurrent use from any thread. All errors have a message for an administrator. They
-/// are Unavailable if a later attempt may succeed, Unauthenticated if the provider rejects this
-/// client, and otherwise InvalidValue.
+/// Thread-safe. Every error has a message for an administrator. The code is Unavailable if a later
+/// attempt may succeed, Unauthenticated if the provider rejects this client, and InvalidValue
+/// otherwise.
 class Provider
 {
 public:
@@ -143,12 +143,12 @@ private:
     ClientSettings m_settings;
     Use m_use = Use::Logins;
     outbound::HttpsClient m_https;
-    /// Held during a search for an unknown key. Lock it before `m_mutex`.
+    /// Held while the keys are refetched to find an unknown one. Lock it before `m_mutex`.
     mutable std::mutex m_searchMutex;
     mutable std::mutex m_mutex;
     mutable Kept<Metadata> m_metadata;
     mutable Kept<QByteArray> m_keys;
-    /// Time of the last search for an unknown key.
+    /// When the keys were last refetched to find an unknown one.
     mutable std::optional<Clock::time_point> m_searched;
 };
 

@@ -9,7 +9,7 @@
 
 namespace sb::oidc {
 
-/// This program as a client of the provider.
+/// The settings for using this program as a client of the identity provider.
 struct ClientSettings
 {
     /// Must exactly match the issuer in the provider's tokens, including any trailing slash. If

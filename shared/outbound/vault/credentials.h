@@ -23,7 +23,8 @@ struct Credentials
     QString appRoleId = {};
     /// Empty for a role that needs no secret id.
     core::SecretBytes appRoleSecretId = {};
-    /// Read again for each login. Empty if the variable held the secret id itself.
+    /// The file that holds the secret ID, which is reread for each login. Empty if the variable
+    /// held the secret ID itself.
     QString appRoleSecretIdFile = {};
     QString appRoleMountPath = QStringLiteral("approle");
 

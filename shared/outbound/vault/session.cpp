@@ -307,7 +307,7 @@ Result<TokenLife> Session::prolong(const SecretBytes &token, const Send &send,
     }
     if (refusalOf(renewed->status, {}) == Refusal::Away)
         return refused(*renewed);
-    // The token has no permission to renew itself.
+    // If we get here, the token isn't permitted to renew itself.
     TokenLife life = *found;
     life.isRenewable = false;
     life.lastDay = clock.now().plusSeconds(life.left->count());

@@ -1,5 +1,5 @@
 // Manages the token for Vault or OpenBao. A configured token is renewed before it expires, and its
-// file is reread. Without one, the token comes from a login.
+// file is reread. If no token is configured, the session gets one by logging in.
 #pragma once
 
 #include "shared/core/result.h"

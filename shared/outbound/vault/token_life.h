@@ -14,7 +14,7 @@ struct TokenLife
     /// nullopt if the token never expires.
     std::optional<std::chrono::seconds> left = {};
     bool isRenewable = false;
-    /// Lifetime that a renewal grants unless a limit cuts it.
+    /// The lifetime that a renewal grants, unless a limit shortens it.
     std::chrono::seconds span = {};
     /// When the token will expire even if it's renewed. Unset if Vault reports no such limit.
     std::optional<core::Timestamp> lastDay = {};
