@@ -15,8 +15,9 @@ struct ApplyParts
     std::function<core::Result<void>(const Request &)> check = {};
     /// Admits and handles one call of the series.
     std::function<core::Result<Response>(Request &)> perform = {};
-    /// A series blocks other users' edits, so it fails after this time. This is longer than the dry
-    /// run's timeout, so that a series that passed a dry run also finishes in time.
+    /// Applying a series of calls blocks other users' edits, so the series fails after this time.
+    /// It's longer than the dry run's timeout, so that a series that passed a dry run also finishes
+    /// in time.
     std::chrono::milliseconds timeout = std::chrono::seconds(10);
 };
 

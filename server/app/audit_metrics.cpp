@@ -48,7 +48,8 @@ bool affectsSomeoneElse(const WrittenRow &row)
 {
     if (row.action == "token.create"_L1)
         return row.actor != "user:"_L1 + row.metadata.value("user_id"_L1).toString();
-    // A first invitation creates the account, and its role is counted as a grant.
+    // Only a renewed invitation counts. The first one creates the account, and its role is counted
+    // separately as a grant.
     if (row.action == "user.invite"_L1)
         return row.metadata.value("renewed"_L1).toBool() && row.resource.startsWith("user:"_L1);
     return row.actor != row.resource;
@@ -67,7 +68,7 @@ bool isManualAccessChange(const WrittenRow &row)
 
 AuditMetrics::AuditMetrics(metrics::Metrics &metrics) : m_metrics(metrics)
 {
-    // Initialize each series to zero. Otherwise, alerts would miss the first change.
+    // Initialize each counter to zero. Otherwise, alerts would miss the first change.
     for (const QString &action : accessActions)
         m_metrics.countAccessChanges(action, 0);
 }

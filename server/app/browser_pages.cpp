@@ -99,7 +99,7 @@ core::Result<http::Response> fileFor(const http::Request &request,
     const auto found = files.constFind(request.pathText(u"file"));
     if (found == files.constEnd())
         return core::failure(core::ErrorCode::NotFound, u"File not found."_s);
-    // Browsers don't send quality values, so we don't parse them. A client that does gets the
+    // Browsers don't send quality values, so we don't parse them. A client that sends them gets the
     // uncompressed file, which is always acceptable.
     QByteArray codings = request.header("accept-encoding").value_or(QByteArray());
     return codings.replace(' ', "").split(',').contains("deflate") ? found->deflated : found->plain;

@@ -58,8 +58,8 @@ bool mayTakeAccess(const api::DryRunCall &call)
            !call.path.contains(u"/workflows/");
 }
 
-/// Runs the calls and computes their effect. Losses are optional, because computing them evaluates
-/// all grants twice, which is too expensive for every form preview.
+/// Runs the calls and computes their effect. Lost access is only computed if `withLosses` is set,
+/// because that evaluates all grants twice, which is too expensive for every form preview.
 api::DryRunWithLosses responsesTo(const DryRunParts &parts, const Request &outer,
                                   const InnerCalls &calls, bool withLosses)
 {
@@ -94,8 +94,8 @@ void addDryRunRoute(Routes &routes, const DryRunParts &parts)
             if (const auto refusal = parts.refusal(calls.requestAt(at)))
                 result.responses.push_back(dryRunResponseFrom(*refusal));
         }
-        // If no call is permitted, nothing can change. Skip the dry run, so that it doesn't delay
-        // those of other users.
+        // If none of the calls is permitted, nothing can change. Skip the dry run, so that it
+        // doesn't delay other users' dry runs.
         if (result.responses.size() == calls.size())
             addFindings(parts, request, result);
         else

@@ -16,8 +16,8 @@ struct DryRunParts
     const services::DryRun &dryRun;
     const services::PolicyAdmin &policies;
     const services::CoverageQuery &coverage;
-    /// Returns the error response if the caller may not make an inner call. Must not use the
-    /// database.
+    /// Returns an error response if the caller isn't allowed to make the given inner call. Must not
+    /// use the database.
     std::function<std::optional<Response>(const Request &)> refusal = {};
     /// Handles one call of the dry run.
     http::Pipeline pipeline = {};

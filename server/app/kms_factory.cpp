@@ -31,7 +31,8 @@ Result<MadeKms> makePkcs11Kms(const config::KmsSettings &settings, crypto::Rando
     auto token =
         std::make_unique<kms::Pkcs11Kms>(settings.pkcs11.clone(), random, timesOf(settings));
     const auto taken = token->checkPin();
-    // After a timeout the token may still be checking the PIN, and a restart submits the PIN again.
+    // Pass on errors other than a rejected PIN. After a timeout, the HSM may still be checking the
+    // PIN, and a restart submits it again.
     if (!taken && taken.error().code != ErrorCode::Forbidden)
         return failure(taken.error().code, u"SB_KMS_PKCS11_MODULE: "_s + taken.error().message);
     if (!taken)

@@ -10,9 +10,9 @@
 
 namespace sb::app {
 
-/// Doesn't call the key service, except to check the PIN of an HSM. Returns Forbidden if the token
-/// rejects the PIN, and Unavailable if it doesn't respond. `random` must outlive the result. The
-/// settings are copied.
+/// Doesn't call the key service, except to check the PIN of an HSM. Returns Forbidden if the HSM
+/// rejects the PIN, and Unavailable if the HSM doesn't respond. `random` must outlive the result.
+/// The settings are copied.
 [[nodiscard]] core::Result<std::unique_ptr<crypto::Kms>> makeKms(const config::ServerConfig &config,
                                                                  crypto::RandomSource &random);
 

@@ -21,7 +21,8 @@ class MeteredKms final : public crypto::Kms
         return result;
     }
 
-    /// The readiness check calls the KMS often enough to keep this value current.
+    /// Updates the metric for when our access to the KMS expires. The readiness check calls the KMS
+    /// often enough to keep it current.
     void noteAccessEnd()
     {
         const auto end = m_kms->accessEnd();

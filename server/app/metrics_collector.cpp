@@ -66,9 +66,9 @@ void MetricsCollector::collect()
 {
     try {
         storage::Transaction tx(m_database.connection(), storage::Access::ReadOnly);
-        // If reading the totals fails, they remain due, and no value is refreshed until it
-        // succeeds. That way, the sb_database_figures_age_seconds metric also reveals a failure to
-        // read the totals.
+        // If reading the totals fails, we try again at each interval, and refresh no other value
+        // until that succeeds. That way, the sb_database_figures_age_seconds metric also reveals a
+        // failure to read the totals.
         if (const auto now = std::chrono::steady_clock::now(); now >= m_totalsDueAt) {
             m_totals = storage::stats::readTotals(tx);
             m_totalsDueAt = now + m_totalsInterval;

@@ -36,7 +36,7 @@ void addOpenApiRoute(handlers::Routes &routes)
             auto response = http::Response::json(
                 QJsonDocument(openapi::openApiDocument(table, openapi::embeddedDescription()))
                     .toJson(QJsonDocument::Compact));
-            // All servers of one version return the same tag.
+            // The ETag is a hash of the body, so it's the same on all servers of the same version.
             const QByteArray tag = crypto::sha256(response.body).toHex().first(32);
             response.headers.emplace_back("ETag", '"' + tag + '"');
             return response;

@@ -1,4 +1,4 @@
-// Collects the routes of all subjects.
+// Assembles the route table from all parts of the API.
 #pragma once
 
 #include "server/app/service_set.h"

@@ -11,7 +11,7 @@ namespace sb::app {
 /// database.
 [[nodiscard]] QStringList grantsThatGainReach(const storage::Database &database);
 /// Returns one line for each policy, target and grant that may apply to more requests after the
-/// migration, once a request without a mount gets the default mount of its store.
+/// migration, because requests without a mount then get their store's default mount.
 [[nodiscard]] QStringList rulesThatGainByDefaultMounts(const storage::Database &database);
 
 /// Returns whether the database has had the migration that assigns each request to a store.

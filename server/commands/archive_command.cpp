@@ -18,8 +18,8 @@ namespace {
 
 storage::DatabaseOptions archiveOptions(const QString &url)
 {
-    // Keep the connection for the whole run. Root switches to another system user only to log in,
-    // so it couldn't reconnect later.
+    // Keep the connection for the whole run. When run as root, we switch to another system user
+    // only for the initial login, so we couldn't reconnect later.
     return {.url = url,
             .statementTimeout = std::chrono::minutes(10),
             .connectionLifetime = std::chrono::years(1),

@@ -24,8 +24,8 @@ int runBackupScript(const QString &name, const CommandLine &line, const QString 
 {
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
     for (const QString &variable : environment.keys()) {
-        // The settings include secrets, which the system user used for the login could read from
-        // the environment.
+        // Remove the server's settings from the environment. They include secrets, which the system
+        // user that logs in to PostgreSQL could otherwise read.
         if (isSetting(variable))
             environment.remove(variable);
     }
@@ -77,7 +77,8 @@ int runBackup(const CommandLine &line)
     if (!namesBackupFile(line))
         return exit_codes::usage;
     ServiceSettings settings(line);
-    // The server's role may read all tables, so this also works for a database on another machine.
+    // The server's role may read all tables, so we don't need the owner. That way, this also works
+    // for a database on another machine.
     return asOwner(
         settings, [](const QString &) { return true; },
         [&](const QString &url) { return runBackupScript(u"backup"_s, line, url); });

@@ -9,7 +9,7 @@
 
 namespace sb::app {
 
-/// Prints each finding and keeps the exit code.
+/// Prints each finding and tracks the exit code.
 class CheckReport
 {
 public:

@@ -14,10 +14,10 @@ using core::Result;
 
 namespace {
 
-/// Options with a value, by name, with the member that stores it.
+/// Maps each option that takes a value to the member that stores it.
 using Options = std::map<QString, QString CommandLine::*>;
 
-/// Options without a value, by name.
+/// Maps each option that takes no value to the member that it sets.
 using Flags = std::map<QString, bool CommandLine::*>;
 
 struct Syntax

@@ -69,7 +69,8 @@ struct CommandLine
     QString backupFile = {};
     /// restore: if the database already has tables, renames it instead of failing.
     bool replacesDatabase = false;
-    /// restore: keeps open requests and logins, for when nothing has happened since the backup.
+    /// restore: keeps open requests and logins. Only use this if nothing has happened since the
+    /// backup.
     bool keepsOpen = false;
     /// recover: --new-key abandons the database's key, and --yes skips the confirmation prompt.
     bool takesNewKey = false;

@@ -17,8 +17,8 @@ inline constexpr int done = 0;
 /// A retry may succeed.
 inline constexpr int failed = 1;
 inline constexpr int usage = 2;
-/// EX_CONFIG of sysexits.h: the settings are well-formed but were rejected in use. A restart would
-/// fail again and can do harm, because HSM tokens count wrong PINs.
+/// EX_CONFIG from sysexits.h: the settings are well-formed, but failed when the server used them. A
+/// restart would fail again and can do harm, because HSM tokens count wrong PINs.
 inline constexpr int refused = 78;
 } // namespace exit_codes
 
@@ -32,17 +32,18 @@ inline constexpr int refused = 78;
 /// Returns whether DATABASE_URL is a valid connection string, and prints the error if it is not.
 /// The URL itself is never printed, because it may contain a password.
 [[nodiscard]] bool hasDatabase(const config::ServerConfig &config);
-/// Prints why a server with this configuration wouldn't start and returns its exit code, or returns
-/// `done` if it would start. Problems with files return `failed`, because a restart may succeed: a
-/// certificate may get renewed, or a secret may only be written after the machine has booted.
+/// Returns `done` if a server would start with this configuration. Otherwise, prints why not and
+/// returns the server's exit code. Problems with files return `failed`, because a restart may
+/// succeed: a certificate may get renewed, or a secret may only be written after the machine has
+/// booted.
 [[nodiscard]] int exitCodeBeforeServing(const core::Result<config::ServerConfig> &config);
-/// Returns true if we're connected as the database owner but aren't allowed to create tables, and
-/// prints how to grant that privilege.
+/// If we're connected as the database owner but aren't allowed to create tables, prints how to
+/// grant that privilege and returns true.
 [[nodiscard]] bool lacksSchemaGrant(const storage::Database &database);
 /// Does the work of `migrate` with this URL, and returns its exit code.
 [[nodiscard]] int migrateDatabase(const QString &url, const QString &appRole);
-/// Closes all open items in a restored and migrated backup, and prints the counts. Does nothing
-/// unless scripts/restore has marked the database.
+/// Closes everything that was open in a restored and migrated backup, such as requests and logins,
+/// and prints the counts. Does nothing unless scripts/restore has marked the database as restored.
 void finishRestore(const storage::Database &database);
 /// Returns the first line of standard input.
 [[nodiscard]] core::SecretBytes passwordFromStdin();

@@ -54,7 +54,7 @@ bool checkSchema(CheckReport &report, const storage::Database &database, Missing
 }
 
 /// Returns whether the oldest commit that is waiting for a standby stays blocked for too long. We
-/// have to poll it, because with `track_activities = off`, PostgreSQL doesn't report how long it
+/// have to poll, because with `track_activities = off`, PostgreSQL doesn't report how long a commit
 /// has been waiting.
 bool isCommitStuck(const storage::Database &database)
 {

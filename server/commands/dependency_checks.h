@@ -13,8 +13,8 @@
 
 namespace sb::app {
 
-/// How to report pending migrations that the server's role may apply itself. `serve` applies them
-/// at startup, so they're only an error for a database that is already in use.
+/// How to report pending migrations that the server's role is allowed to apply itself. `serve`
+/// applies them at startup, so they're only an error for a database that is already in use.
 enum class MissingMigrations { Fault, Awaited };
 
 /// Checks that the database is reachable, accepts writes and has the schema of this version.
@@ -27,8 +27,8 @@ enum class MissingMigrations { Fault, Awaited };
 void checkKeyService(CheckReport &report, const config::ServerConfig &config,
                      const storage::Database *database);
 
-/// Opens the listener briefly as the current user, which should be the service's. Returns the error
-/// if that fails.
+/// Briefly listens on `address` as the current user, which should be the service's user. Returns
+/// the error if that fails.
 [[nodiscard]] std::optional<QAbstractSocket::SocketError>
 refusalToListen(const process::ListenAddress &address);
 
@@ -37,8 +37,8 @@ void reportListener(CheckReport &report, const process::ListenAddress &address,
                     std::optional<QAbstractSocket::SocketError> refusal,
                     const std::optional<ServiceState> &service);
 
-/// Reports whether the environment overrides the database in the file given with --env-file.
-/// Returns whether to go on checking the database at `url`.
+/// Warns if the environment overrides the database in the file given with --env-file. Returns
+/// whether to go on checking the database at `url`.
 [[nodiscard]] bool checkDatabaseChoice(CheckReport &report, ServiceSettings &settings,
                                        const QString &url);
 

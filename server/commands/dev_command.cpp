@@ -77,7 +77,8 @@ Result<void> prepare(DevInstance &instance, config::ServerConfig &config, const 
 
 int runDev(const CommandLine &line)
 {
-    // If the open file limit is too low, PostgreSQL retries for a minute without an error message.
+    // Check the open file limit first. If it's too low, PostgreSQL retries for a minute without an
+    // error message.
     if (!raiseFileLimit(0)) {
         printError(u"The open file limit (ulimit -n) must be at least 256."_s);
         return exit_codes::failed;

@@ -6,9 +6,9 @@
 
 namespace sb::app {
 
-/// Prints which database DATABASE_URL refers to. If it only contains another application's tables,
-/// asks for confirmation, or just warns if there is no terminal. Returns false if the user
-/// declines. Throws StorageError.
+/// Prints which database DATABASE_URL refers to. If that database only contains another
+/// application's tables, asks for confirmation, or just warns if there is no terminal. Returns
+/// false if the user declines. Throws StorageError.
 [[nodiscard]] bool confirmDevDatabase(const QString &url);
 
 /// Unsets libpq's environment variables, which could make a connection to the private PostgreSQL

@@ -41,7 +41,7 @@ using storage::Transaction;
 namespace {
 
 constexpr qint64 soonDays = 14;
-/// Mode of the settings file in the packages. `init` uses a stricter one.
+/// The settings file's mode as installed by the packages. `init` uses a stricter one.
 constexpr int maxSettingsMode = 0640;
 constexpr double minFreePart = 0.05;
 constexpr std::chrono::minutes sweeperTolerance{10};
@@ -343,7 +343,8 @@ void checkSettingsFile(CheckReport &report, ServiceSettings &settings)
                        u"it as UTF-8 without a byte order mark."_s.arg(path));
             continue;
         }
-        // Only quote `export NAME`. Any other text before the `=` could be part of a secret.
+        // Only include the line's text in the message if it has the form `export NAME`. Any other
+        // text before the `=` could be part of a secret.
         static const QRegularExpression exported(u"\\Aexport\\s+[A-Z0-9_]+\\z"_s);
         const QString which =
             name.contains(exported) ? u"the line “%1=…”"_s.arg(name) : u"line %1"_s.arg(number);

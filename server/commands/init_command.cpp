@@ -120,8 +120,8 @@ QByteArray envFile(const QByteArray &before, const QString &databaseUrl)
     names.sort();
     for (const QString &name : names) {
         const bool isMadeHere = name == "DATABASE_URL"_L1 || name == "DATABASE_URL_FILE"_L1;
-        // Unless the key service is AWS KMS, these are the administrator's AWS credentials for
-        // something else.
+        // Don't copy AWS_* variables unless the key service is AWS KMS, because the administrator
+        // uses those credentials for something else.
         const bool isForeign = name.startsWith("AWS_"_L1) && !usesAws;
         // An empty variable counts as unset.
         if (isSetting(name) && !isMadeHere && !isForeign && !given.value(name).isEmpty() &&
@@ -173,8 +173,8 @@ bool isFit(const config::ServerConfig &config)
     return isFit;
 }
 
-/// Tests the settings as the user that runs the service. Root has access to other files and may
-/// have its own AWS credentials. Returns the exit code.
+/// Tests the settings as the service's user, because root can access more files and may have its
+/// own AWS credentials. Returns the exit code.
 int checkSettings(const QString &serviceUser)
 {
     const ServiceUser service(serviceUser);
@@ -230,9 +230,9 @@ QString retryAdvice(const CommandLine &line)
     return line.trialEmail.isEmpty() ? u"run this again with --take-over."_s : u"run this again."_s;
 }
 
-/// Returns a URL with which the server's role can log in, verified by a test login. First tries the
-/// administrator's connection. If that is a local socket, it then tries 127.0.0.1. The socket may
-/// accept only a system user with the role's name.
+/// Returns a URL with which the server's role can log in, verified by a test login. Tries the
+/// address of the administrator's connection first. If that is a local socket, falls back to
+/// 127.0.0.1, because the socket may only accept a system user with the role's name.
 Result<QString> findServerLoginUrl(const QString &maintenanceUrl, const CommandLine &line,
                                    const SecretBytes &password)
 {
@@ -348,7 +348,7 @@ void printAdmin(const QString &email, const QString &password)
 
 void printNext(const CommandLine &line)
 {
-    // Options for doctor, needed when its defaults do not apply.
+    // Options to include in the suggested `doctor` command if its defaults don't apply.
     const QString file =
         line.envFile == packagedEnvFile ? QString() : u" --env-file "_s + line.envFile;
     const QString user =
@@ -444,8 +444,8 @@ int install(const CommandLine &line, const QByteArray &before, const std::option
 int runInit(const CommandLine &given)
 {
     CommandLine line = given;
-    // A named service user must exist. Otherwise, the settings would be tested as root, which can
-    // access other files.
+    // Fail if the specified service user doesn't exist. Otherwise, the settings would be tested as
+    // root, which can access more files.
     const auto serviceUser = serviceUserFrom(line.serviceUser);
     if (!serviceUser)
         return endInit(serviceUser.error());

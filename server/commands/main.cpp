@@ -115,7 +115,8 @@ int main(int argc, char *argv[])
         printError(u"Could not write to standard output, so some output was lost."_s);
         return exit_codes::failed;
     } catch (const sb::storage::StorageError &fault) {
-        // Without an SQLSTATE the connection itself failed, so the message names the setting.
+        // An error without an SQLSTATE means that the connection itself failed, so name the setting
+        // in the message.
         const QString setting =
             line->command == Command::Init ? u"--database-url: "_s : u"DATABASE_URL: "_s;
         printError((fault.sqlState().isEmpty() ? setting : QString()) + fault.text());

@@ -52,8 +52,8 @@ void printWhoGainsReach(const Database &database)
               rules.join(u"\n  "_s));
 }
 
-/// Returns whether the service's role is sufficient: either it may migrate, or there is nothing to
-/// do.
+/// Returns whether the service's role is sufficient: either it's allowed to migrate, or there is
+/// nothing to do.
 bool mayServiceMigrate(const QString &url)
 {
     const Database database({.url = url, .applicationName = applicationName});
@@ -64,7 +64,7 @@ bool mayServiceMigrate(const QString &url)
 
 /// Returns why the first migration must not run, or an empty string. The tables must be in
 /// `public`, the only schema that sql/grants.sql lets the server access. Tables that an earlier
-/// version created elsewhere stay there.
+/// version created elsewhere stay where they are.
 QString refusalToCreateTables(const Database &database, const Migrator &migrator)
 {
     const storage::ConnectedRole role = storage::connectedRole(database);

@@ -81,9 +81,10 @@ int asOwner(ServiceSettings &settings, const std::function<bool(const QString &u
         if (!config || !hasDatabase(*config))
             return exit_codes::usage;
         served = config->databaseUrl;
-        // If the URL could leak part of its password, connect first, so that a failure throws with
-        // the real cause. Otherwise, pg_dump would print that part, and `administratorsUrl` would
-        // mistake it for a remote host.
+        // If libpq might misparse part of the password as the host, port or database, test the
+        // connection first, so that a failure throws with the real cause. Otherwise, pg_dump would
+        // print that part of the password, and `administratorsUrl` would mistake it for a remote
+        // host.
         if (storage::mayShowPassword(served))
             (void)ownerOfTables(served);
         if (!settings.confirmDatabase(served))

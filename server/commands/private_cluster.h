@@ -32,10 +32,10 @@ public:
     /// Call this on a thread that lives as long as the program: PostgreSQL stops when that thread
     /// ends.
     void start();
-    /// From now on, restarts PostgreSQL one second after it ends unexpectedly, for example because
-    /// the disk is full. Needs the event loop of the thread that called start().
+    /// From now on, restarts PostgreSQL one second after an unexpected exit, such as one caused by
+    /// a full disk. Needs the event loop of the thread that called start().
     void keepRunning();
-    /// Stops PostgreSQL. Kills it after 10 seconds.
+    /// Stops PostgreSQL, and kills it if it hasn't exited after 10 seconds.
     void stop();
 
     [[nodiscard]] bool isRunning() const { return m_server.state() == QProcess::Running; }
@@ -58,8 +58,8 @@ private:
     /// Open descriptor of the cluster directory. PostgreSQL's user may lack access to the parent
     /// directories, so PostgreSQL reaches the directory through this descriptor.
     int m_descriptor = -1;
-    /// Contains a short link to the socket directory if that path is too long for a socket or
-    /// contains a comma.
+    /// Temporary directory with a short symlink to the socket directory. Used if the real path is
+    /// too long for a socket or contains a comma.
     QTemporaryDir m_link;
     QString m_socketPath;
     QProcess m_server;

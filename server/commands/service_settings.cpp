@@ -24,7 +24,8 @@ namespace {
 const QString databaseVariable = u"DATABASE_URL"_s;
 const QString databaseFileVariable = u"DATABASE_URL_FILE"_s;
 
-/// Returns the names of the settings that were removed or changed.
+/// Replaces the settings in the environment with those in `content`. Returns the names of the
+/// settings that were removed or changed.
 QStringList replaceSettings(const QByteArray &content)
 {
     const QProcessEnvironment before = QProcessEnvironment::systemEnvironment();
@@ -67,8 +68,8 @@ bool isInEnvironment(const QString &name)
 
 ServiceSettings::ServiceSettings(const CommandLine &line)
     : m_path(line.envFile), m_serviceUser(line.serviceUser),
-      // webhook-secret and recover --new-key take only a secret or key from the file. Their
-      // database comes from elsewhere, so the file doesn't count as named.
+      // webhook-secret and recover --new-key only read a secret or key from the file, not the
+      // database. So for them, isNamed() is false even with --env-file.
       m_isNamed(line.namesEnvFile && line.command != Command::WebhookSecret && !line.takesNewKey),
       m_environmentHasDatabase(isInEnvironment(databaseVariable))
 {}
@@ -85,7 +86,8 @@ Result<QStringList> ServiceSettings::load()
     const Result<QByteArray> &read = content();
     if (!read)
         return failure(ErrorCode::Unavailable, read.error().message);
-    // The message doesn't quote the name, which could be part of a wrapped secret.
+    // Don't include the invalid name in the message, because it could be part of a secret that
+    // spans several lines.
     if (!invalidNames(*read).empty())
         return failure(ErrorCode::InvalidValue,
                        u"%1 contains an invalid variable name. Write NAME=value without “export”, "

@@ -13,8 +13,8 @@ namespace sb::app {
 /// Returns whether the environment sets `name` or `name`_FILE.
 [[nodiscard]] bool isInEnvironment(const QString &name);
 
-/// Chooses between the environment and the settings file given on the command line. Reads the file
-/// at most once, because password managers provide it as a pipe.
+/// Decides whether settings come from the environment or from the settings file. Reads the file at
+/// most once, because password managers provide it as a pipe.
 class ServiceSettings
 {
 public:
@@ -25,7 +25,7 @@ public:
     /// Returns whether the user chose the file with --env-file and expects the command to use it.
     [[nodiscard]] bool isNamed() const { return m_isNamed; }
 
-    /// Fails like readSettingsFile().
+    /// Returns the file's content. Fails like readSettingsFile().
     [[nodiscard]] const core::Result<QByteArray> &content();
 
     /// Replaces the settings in this process's environment with those in the file, without
@@ -38,8 +38,8 @@ public:
     /// service's user.
     ///
     /// Returns nullptr and changes nothing if the environment already sets `needed` or
-    /// `needed`_FILE, as in a container. The same goes for a missing file, unless it was given with
-    /// --env-file, which fails with NotFound. Throws the same exceptions as ServiceUser.
+    /// `needed`_FILE, as in a container, or if the default file is missing. Fails with NotFound if
+    /// a file given with `--env-file` is missing. Throws the same exceptions as ServiceUser.
     [[nodiscard]] core::Result<std::unique_ptr<ServiceUser>> becomeService(const QString &needed);
 
     struct Comparison

@@ -64,7 +64,8 @@ std::optional<ServiceState> serviceStateFrom(const QByteArray &shown, const QStr
         state.kind = Kind::Down;
         state.text = u"failing to start (%1 restarts). %2"_s.arg(fields["NRestarts"], log);
     } else if (active == "inactive"_L1 && fields["UnitFileState"] == "enabled"_L1) {
-        // An operator stopped the service. A server that ends on its own has the state `failed`.
+        // An operator must have stopped the service, because a server that exits on its own has the
+        // state `failed`.
         state.text = u"stopped since %1. Run: systemctl start sb-server"_s.arg(since);
     } else if (active == "inactive"_L1) {
         state.text = u"not started. Run: systemctl enable --now sb-server"_s;

@@ -13,7 +13,7 @@ struct ServiceState
     enum class Kind {
         /// The unit is active.
         Running,
-        /// The service is starting, or it was not meant to run.
+        /// The service is starting, or isn't supposed to be running.
         Waiting,
         /// The service should run but does not.
         Down,
@@ -23,7 +23,7 @@ struct ServiceState
     /// Message for the operator: the state, since when, and what to do.
     QString text = {};
     qint64 mainPid = 0;
-    /// A systemd drop-in lets the service use ports below 1024.
+    /// True if a systemd drop-in lets the service use ports below 1024.
     bool mayTakeLowPorts = false;
 };
 

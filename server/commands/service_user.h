@@ -1,4 +1,5 @@
-// User that runs the service. Commands switch to it, because root can access more than the service.
+// The system user that runs the service. Commands switch to this user, because root has more access
+// than the service.
 #pragma once
 
 #include "shared/core/result.h"

@@ -42,7 +42,7 @@ bool isLineBreak(char byte)
 class Value
 {
 public:
-    /// Returns false for the line break that ends the value.
+    /// Consumes one byte. Returns false for the line break that ends the value.
     bool take(char byte)
     {
         if (std::exchange(m_isEscaped, false))

@@ -71,8 +71,8 @@ QString programBeside(const QString &name)
     return QDir(QCoreApplication::applicationDirPath()).filePath(name);
 }
 
-/// Returns the system user that runs the agent. Without the packages, it's empty, and the agent
-/// runs as the current user.
+/// Returns the system user that runs the agent. Outside a package installation, returns an empty
+/// string, and the agent runs as the current user.
 QString agentUserOf(const CommandLine &line)
 {
     return isPackaged(line) ? u"secret-broker-agent"_s : QString();
@@ -90,7 +90,7 @@ Result<void> handOver(const QString &path, const QString &user)
                        path, user, account ? qt_error_string(errno) : u"no such user"_s));
 }
 
-/// Creates `state`/secrets and returns its path. The sandbox of the agent's service can write
+/// Creates `state`/secrets and returns its path. The agent's sandboxed service is allowed to write
 /// there.
 Result<QString> makeFileRoot(const QString &state, const QString &user)
 {
@@ -132,7 +132,8 @@ Result<void> makeIdentity(const services::UnitOfWork &unitOfWork, const QString 
     return written ? handOver(path, user) : written;
 }
 
-/// Sets up the trial's agent. If there can't be one, prints why and returns false.
+/// Sets up the trial's agent. If the agent isn't installed or is already configured, prints that
+/// and returns false.
 Result<bool> makeTrialAgent(const services::UnitOfWork &unitOfWork, const CommandLine &line,
                             const QString &url)
 {
@@ -147,8 +148,8 @@ Result<bool> makeTrialAgent(const services::UnitOfWork &unitOfWork, const Comman
         return failure(ErrorCode::Unavailable, file.fileName() + u": "_s + file.errorString());
     const QByteArray before = file.readAll();
     const auto known = settingsIn(before);
-    // The package only sets the key file. An agent with more settings may have access to real
-    // secrets, so leave it alone.
+    // The agent's package only sets the key file. An agent with additional settings may have access
+    // to real secrets, so leave it alone.
     const auto key = known.find(agentKeySetting);
     if (key == known.end() || known.size() > 1 || QFileInfo::exists(identity)) {
         print(

@@ -12,7 +12,7 @@ namespace sb::storage {
 [[nodiscard]] QString unfinishedTrialOf(const Database &maintenance, const QString &role);
 /// Creates the role together with the mark, unless the mark exists.
 void markTrial(const Database &maintenance, const QString &role, const QString &database);
-/// Does nothing for a role without the mark.
+/// Removes the mark from the role, if it has one.
 void unmarkTrial(const Database &maintenance, const QString &role);
 
 } // namespace sb::storage

@@ -190,9 +190,9 @@ void readIdentity(SettingSource &settings, ServerConfig &config)
 {
     config.jwtSecret = jwtSecret(settings, u"SB_JWT_SECRET"_s);
     config.jwtSecretPrevious = jwtSecret(settings, u"SB_JWT_SECRET_PREVIOUS"_s);
-    // Older versions read a byte order mark or line break as part of the secret, and signed logins
-    // with that key. Keep signing with it, because SB_JWT_SECRET_PREVIOUS may already hold another
-    // key.
+    // Older versions included a byte order mark or line break in the secret, and signed logins with
+    // the resulting key. Keep signing with that key, because SB_JWT_SECRET_PREVIOUS may already
+    // hold a different one.
     if (core::SecretBytes earlier = settings.earlierSecret(u"SB_JWT_SECRET"_s);
         !earlier.isEmpty()) {
         std::swap(earlier, config.jwtSecret);

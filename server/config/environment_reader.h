@@ -17,7 +17,8 @@ struct EnvironmentReading
     /// One sentence per problem. The program must not start if there are any.
     QStringList problems = {};
     /// True if a setting refers to a file that is missing or unusable. That can be fixed without
-    /// changing the settings, so a later attempt may succeed. Other problems may follow from it.
+    /// changing the settings, so a later attempt may succeed. Other entries in `problems` may be
+    /// side effects of that file.
     bool hasProblemInFile = false;
     QStringList warnings = {};
 };

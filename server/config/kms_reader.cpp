@@ -12,7 +12,7 @@ using process::SettingSource;
 
 namespace {
 
-/// Checks a name that becomes part of a URL path.
+/// Validates a name that becomes part of a URL path, and returns it.
 QString pathWord(SettingSource &settings, const QString &name, const QString &value)
 {
     static const QRegularExpression form(

@@ -72,7 +72,7 @@ struct KmsSettings
     VaultTransitSettings vault = {};
     AwsKmsSettings aws = {};
     Pkcs11Settings pkcs11 = {};
-    /// Limit for one call to a remote KMS, including all retries.
+    /// Time limit for one call to a remote KMS, including all retries.
     std::chrono::milliseconds timeout{5'000};
     /// The readiness check reuses its last KMS result for this long.
     std::chrono::milliseconds checkInterval{10'000};

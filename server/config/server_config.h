@@ -21,7 +21,7 @@ namespace sb::config {
 
 enum class Environment { Production, Development };
 enum class LogLevel { Debug, Info, Warning, Error };
-/// Client certificates that identify agents: not used, accepted or required.
+/// Whether client certificates that identify agents are ignored, accepted or required.
 enum class AgentMtls { Off, Optional, Required };
 /// The header in which trusted proxies send the client's address.
 enum class ProxyHeader { XForwardedFor, Forwarded };
@@ -68,12 +68,12 @@ struct GitopsSettings
     bool enabled = false;
     std::chrono::milliseconds pollInterval{15'000};
     std::chrono::milliseconds timeoutInterval{60'000};
-    /// Limit for one call to ArgoCD.
+    /// Timeout for one call to Argo CD.
     std::chrono::milliseconds httpTimeout{15'000};
-    /// How long after a patch a stable application starts to count as evidence that it uses the new
-    /// value. If unset, it never counts.
+    /// Time that must pass after a patch before a stable application counts as evidence that it
+    /// uses the new value. If unset, a stable application never counts.
     std::optional<std::chrono::seconds> soak = {};
-    /// Observations per poll.
+    /// Maximum number of observations per poll.
     int batchSize = 20;
 };
 
@@ -91,7 +91,7 @@ struct MailServer
 /// Delivery settings for workflow notifications.
 struct NotificationSettings
 {
-    /// Signs webhooks. Without it, the server sends no webhooks.
+    /// The secret for signing webhooks. Without it, the server sends no webhooks.
     core::SecretBytes webhookSecret = {};
     /// Adds a second signature during secret rotation, so that receivers can still use the old
     /// secret.
@@ -105,7 +105,8 @@ struct NotificationSettings
     std::chrono::seconds maxAge{72 * 3600};
 };
 
-/// Logins with the company's identity provider. Off without an issuer.
+/// Settings for logging in with the company's identity provider. This login method is off unless an
+/// issuer is set.
 struct ProviderLoginSettings
 {
     oidc::ClientSettings client = {};
@@ -122,7 +123,8 @@ struct ProviderLoginSettings
     /// Whether to link an existing account with the same email address, if the provider has
     /// verified that address.
     bool linksVerifiedEmail = false;
-    /// Maximum lifetime of these sessions. The general session lifetime applies if it is shorter.
+    /// Maximum lifetime of a session from this provider. The general session lifetime applies if it
+    /// is shorter.
     std::chrono::seconds maxSessionAge{31 * 24 * 3600};
     /// How often the server checks that a user can still log in at the provider. 0 means never.
     std::chrono::seconds sessionCheck{300};

@@ -58,7 +58,7 @@ Result<void> checkValidity(const QString &path, const QSslCertificate &leaf, con
     return {};
 }
 
-/// Returns the key if it belongs to the first certificate in `chain`.
+/// Loads the private key, and checks that it belongs to the first certificate in `chain`.
 Result<QSslKey> keyOf(const TlsSettings &files, const QByteArray &chain)
 {
     const auto content = core::readPrivateFile(files.keyFile);

@@ -19,8 +19,8 @@ struct LoadedTls
     QDateTime notAfter = {};
 };
 
-/// Returns InvalidValue if a file is unreadable or has the wrong content, if the certificate has
-/// expired at `now`, or if the key doesn't match it. Returns Forbidden if other users can read the
+/// Returns InvalidValue if a file is unreadable or has the wrong content, if the certificate isn't
+/// valid at `now`, or if the key doesn't match it. Returns Forbidden if other users can read the
 /// key. The message names the file and what to change.
 [[nodiscard]] core::Result<LoadedTls>
 loadTls(const TlsSettings &files, const QDateTime &now = QDateTime::currentDateTimeUtc());

@@ -17,7 +17,7 @@ constexpr int maxPages = 4;
 constexpr std::size_t maxInMemory = maxPages * pageOfRefresh;
 /// A client that missed more events than this must reload its data instead of resuming.
 constexpr int maxBacklog = 10'000;
-/// Shortest time between two reads when no change was reported. Listeners poll every 2 s.
+/// Minimum time between two database reads if no change was reported. Listeners poll every 2 s.
 constexpr std::chrono::milliseconds freshness{1000};
 
 /// Returns at most `limit` events after the position.
@@ -32,7 +32,7 @@ EventBatch readEvents(Transaction &tx, EventPosition after, int limit)
     }
     const auto requests = storage::requests::findMany(tx, ids);
 
-    // A full page can end before the horizon.
+    // A full page may stop short of the horizon, so only a partial page advances `upTo` that far.
     EventBatch batch{.upTo = std::ssize(page) < limit ? std::max(after, horizon) : after};
     for (domain::ChangeEvent &change : page) {
         FeedEvent event{std::move(change)};
@@ -135,7 +135,8 @@ bool EventFeed::canResume(EventPosition position)
             return true;
     }
     return m_unitOfWork.read([&](Transaction &tx) {
-        // The dump of a moved or restored database may lack changes that the client has seen.
+        // If the database was moved or restored from a dump, it may lack changes that the client
+        // has already seen.
         return position >= storage::audit_stream::origin(tx) &&
                (position.seq == 0 || storage::audit_stream::hasRowAt(tx, position)) &&
                storage::audit_stream::countBehind(tx, position, maxBacklog + 1) <= maxBacklog &&

@@ -20,7 +20,7 @@ struct FeedEvent : domain::ChangeEvent
     /// Who could see `accessRequest` when the event was read. Listeners use this to skip other
     /// teams' events.
     std::optional<domain::RequestAudience> audience = {};
-    /// These two are also copied from `accessRequest`.
+    /// These two fields also come from the request identified by `accessRequest`.
     QString effectiveRef = {};
     std::optional<QUuid> setId = {};
 };

@@ -18,9 +18,9 @@ namespace {
 constexpr int batchSize = 200;
 constexpr std::chrono::seconds checkInterval{12};
 
-/// Returns whether the event might be visible to the identity, or might have changed its
-/// permissions. A request without a store always counts, because it can still be assigned one and
-/// gain more viewers.
+/// Returns whether the event might be visible to the identity, or might have changed the identity's
+/// permissions. Events about a request without a store always count, because the request can still
+/// be assigned a store and gain more viewers.
 bool mayConcern(const domain::Caller &identity, const FeedEvent &event)
 {
     if (event.audience)
@@ -62,7 +62,7 @@ Result<std::vector<SharedEvent>> EventListener::listNew()
 
 std::optional<QUuid> EventListener::visibleSecretId(const FeedEvent &event) const
 {
-    // Events without a request, such as inspections, only show their secret to privileged users,
+    // For events without a request, such as inspections, only privileged users get the secret ID,
     // because it would reveal what someone has just requested.
     const bool isVisible = event.accessRequest ||
                            m_identity.holdsGlobally(model::permissions::requestReadAll) ||

@@ -53,7 +53,7 @@ private:
     domain::EventPosition m_position;
     bool m_isBehind = false;
     /// When the identity was last checked. Initially unset to force a check, because permissions
-    /// may have changed between authentication and the first position.
+    /// may have changed between authentication and the listener's start position.
     std::optional<std::chrono::steady_clock::time_point> m_checked;
 };
 

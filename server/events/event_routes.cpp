@@ -18,7 +18,8 @@ namespace {
 
 constexpr int retryAfterSeconds = 10;
 
-/// The stream must never be silent for more than 15 s, and a wake-up may be 2 s late.
+/// The stream must never be silent for more than 15 s. This interval leaves room for a wake-up that
+/// is 2 s late.
 constexpr std::chrono::seconds heartbeat{12};
 
 QByteArray dataOf(const services::FeedEvent &event, const std::optional<QUuid> &secretId)
@@ -62,8 +63,8 @@ QByteArray positionLine(domain::EventPosition position)
 class EventStream final : public http::StreamSource
 {
 public:
-    /// `place` is released when the stream ends for any reason. `mustReset` means that the server
-    /// can't resume at the position that the client requested.
+    /// `place` is released when the stream ends for any reason. Set `mustReset` if the server can't
+    /// resume at the position that the client requested.
     EventStream(services::EventListener listener, services::Slot place, bool mustReset);
 
     [[nodiscard]] http::Piece next() override;

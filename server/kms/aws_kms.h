@@ -11,7 +11,7 @@ namespace sb::kms {
 class AwsKms final : public crypto::Kms
 {
 public:
-    /// `settings` must be complete. Makes no call to AWS. Tests provide `now`.
+    /// `settings` must be complete. Doesn't call AWS. Tests can override the clock with `now`.
     explicit AwsKms(
         config::AwsKmsSettings settings, CallTimes times = {},
         aws::JsonClient::Now now = [] { return QDateTime::currentDateTimeUtc(); });

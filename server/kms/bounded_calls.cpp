@@ -18,8 +18,8 @@ using Clock = std::chrono::steady_clock;
 
 namespace {
 
-/// Higher than the number of concurrent callers. With more hanging calls than this, the retry delay
-/// grows quadratically.
+/// Chosen to be higher than the number of concurrent callers. With more hanging calls than this,
+/// the retry delay grows quadratically.
 constexpr int manyHanging = 32;
 
 } // namespace
@@ -29,7 +29,7 @@ struct BoundedCalls::State
     std::mutex mutex;
     /// Calls that timed out and have not returned.
     int hanging = 0;
-    /// True from a timeout until a call returns in time.
+    /// Set when a call times out, and cleared when one returns in time.
     bool isHung = false;
     /// While `isHung` is set, the earliest time for another call.
     Clock::time_point nextTry = {};
@@ -107,7 +107,7 @@ Result<void> BoundedCalls::perform(std::function<void()> work, const CallTerms &
     thread.detach();
     call->isGivenUp = true;
     m_state->isHung = true;
-    // Each call that never returns costs a thread, so the delay grows with their number.
+    // Each call that never returns costs a thread, so wait longer the more calls are hanging.
     const int hanging = ++m_state->hanging;
     m_state->nextTry =
         Clock::now() + m_times.rest * std::max(hanging, hanging * hanging / manyHanging);

@@ -37,7 +37,7 @@ template <typename Call>
 class BoundedCalls
 {
 public:
-    /// Uses only `deadline` and `rest` of `times`.
+    /// Only the `deadline` and `rest` fields of `times` are used.
     explicit BoundedCalls(CallTimes times);
     BoundedCalls(const BoundedCalls &) = delete;
     BoundedCalls &operator=(const BoundedCalls &) = delete;

@@ -60,8 +60,8 @@ Result<HttpsResponse> KmsChannel::call(const Attempt &attempt)
             m_failures = 0;
             return response;
         }
-        // An attempt with a shortened timeout may simply run out of time, so it doesn't replace an
-        // earlier reason.
+        // An attempt whose timeout was cut short by the deadline may simply run out of time, so
+        // don't let its error replace an earlier reason.
         if (reason.isEmpty() || left >= m_times.oneTry)
             reason = response ? m_explain(*response) : response.error().message;
         // Half of the delay is random, so that servers do not all retry at the same time.

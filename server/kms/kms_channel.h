@@ -36,7 +36,8 @@ public:
     KmsChannel(CallTimes times, Explain explain) : m_times(times), m_explain(explain) {}
 
     /// Repeats `attempt` until it returns a status below 500 other than 429. Fails with Unavailable
-    /// if none does before the deadline. The reason is only logged. Thread-safe.
+    /// if that doesn't happen before the deadline. The reason is logged, but isn't part of the
+    /// error message. Thread-safe.
     [[nodiscard]] core::Result<outbound::HttpsResponse> call(const Attempt &attempt);
 
 private:

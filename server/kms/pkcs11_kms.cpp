@@ -57,8 +57,8 @@ private:
     std::chrono::milliseconds m_closingTimeout;
     std::shared_ptr<Pkcs11Module> m_module;
     std::mutex m_mutex;
-    /// The keeper that this one replaced. The first call releases it, because doing so may close a
-    /// token, which can also hang.
+    /// The keeper that this one replaced. Releasing it may close a token, which can also hang, so
+    /// that is left to the first call.
     std::shared_ptr<TokenKeeper> m_before;
     std::condition_variable m_closed;
     std::unique_ptr<Pkcs11Token> m_token;
@@ -116,8 +116,8 @@ auto Pkcs11Kms::TokenKeeper::withToken(const QString &keyLabel, Use &&use)
             return failure(token);
         auto used = resultOrUnavailable([&] { return use(**token); });
         const ErrorCode fault = used ? ErrorCode::InvalidValue : used.error().code;
-        // A missing key only means a faulty token if it's the configured key. A key named in a
-        // database row may never have existed in this token.
+        // A missing key only indicates a faulty token if it's the configured key. Other keys come
+        // from database rows, and may never have existed in this token.
         const bool isFaulty = fault == ErrorCode::Unavailable ||
                               (fault == ErrorCode::NotFound && keyLabel == m_settings.keyLabel);
         leave(isFaulty);

@@ -39,7 +39,7 @@ public:
     /// Uses the key with the label in `keyId`. It must be in the configured token.
     [[nodiscard]] core::Result<core::SecretBytes> decryptDataKey(const QByteArray &wrapped,
                                                                  const QString &keyId) override;
-    /// Returns `pkcs11:TOKEN/KEY`, both by label.
+    /// Returns `pkcs11:TOKEN/KEY`, with the labels of the token and the key.
     [[nodiscard]] QString currentKeyId() const override;
 
 private:
@@ -55,7 +55,7 @@ private:
     QString m_keyLabel;
     crypto::RandomSource &m_random;
     std::mutex m_mutex;
-    /// Shared with running calls. If one hangs, later calls get a new keeper.
+    /// Shared with running calls. If a call hangs, later calls get a new keeper.
     std::shared_ptr<TokenKeeper> m_keeper;
     BoundedCalls m_calls;
 };

@@ -37,7 +37,8 @@ Result<void> Pkcs11Module::enter()
     const std::lock_guard lock(m_mutex);
     auto loaded = m_users == 0 ? load() : Result<void>();
     if (loaded) {
-        // Needed even if the module is in use: other code in this process may have finalised it.
+        // Initialize the module even if it's already in use, because other code in this process may
+        // have finalized it.
         CK_C_INITIALIZE_ARGS arguments = {};
         arguments.flags = CKF_OS_LOCKING_OK;
         const CK_RV code = m_functions->C_Initialize(&arguments);

@@ -21,12 +21,12 @@ public:
     Pkcs11Module &operator=(const Pkcs11Module &) = delete;
     ~Pkcs11Module() = default;
 
-    /// Loads and initialises the module if necessary. Fails with Unavailable and the reason.
+    /// Loads and initializes the module if necessary. Fails with Unavailable and the reason.
     /// Thread-safe.
-    /// Blocks while another thread initialises or finalises the module, because neither may run
-    /// twice.
+    /// Blocks while another thread initializes or finalizes the module, because neither step may
+    /// run twice.
     [[nodiscard]] core::Result<void> enter();
-    /// Call this once for each successful enter(). The last call finalises and unloads the module.
+    /// Call this once for each successful enter(). The last call finalizes and unloads the module.
     void leave();
 
     /// Valid between enter() and leave().

@@ -27,7 +27,7 @@ core::Failure fault(const char *call, CK_RV code)
     const bool isPin = code == CKR_PIN_INCORRECT || code == CKR_PIN_INVALID ||
                        code == CKR_PIN_LEN_RANGE || code == CKR_PIN_EXPIRED ||
                        code == CKR_PIN_LOCKED;
-    // SoftHSM returns this code for a wrong tag.
+    // SoftHSM returns CKR_GENERAL_ERROR if the authentication tag is wrong.
     const bool isTag = qstrcmp(call, "C_Decrypt") == 0 && code == CKR_GENERAL_ERROR;
     const ErrorCode other = isPin ? ErrorCode::Forbidden : ErrorCode::Unavailable;
     return failure(isRefusal || isTag ? ErrorCode::InvalidValue : other,

@@ -19,8 +19,8 @@ class Pkcs11Module;
 class Pkcs11Token
 {
 public:
-    /// Enters the module and finds the token. Fails with Unavailable and the reason. `settings`
-    /// must outlive the token.
+    /// Calls enter() on the module and finds the token. Fails with Unavailable and the reason.
+    /// `settings` must outlive the token.
     [[nodiscard]] static core::Result<std::unique_ptr<Pkcs11Token>>
     open(const config::Pkcs11Settings &settings, std::shared_ptr<Pkcs11Module> module);
     Pkcs11Token(const Pkcs11Token &) = delete;
@@ -30,10 +30,10 @@ public:
     /// Fails with Forbidden if the token rejects the PIN, and with Unavailable for any other error.
     /// Thread-safe.
     [[nodiscard]] core::Result<void> logIn();
-    /// Returns the IV, the ciphertext and the tag. The IV is `iv`, unless the HSM generates its
-    /// own. Both functions are thread-safe and fail with:
+    /// encrypt() returns the IV, the ciphertext and the tag. The IV is `iv`, unless the HSM
+    /// generates its own. encrypt() and decrypt() are thread-safe and fail with:
     /// - NotFound: the token has no AES-256 key with this label
-    /// - InvalidValue: the token rejects the bytes
+    /// - InvalidValue: the token rejects the input
     /// - Forbidden: the token rejects the PIN
     /// - Unavailable: any other error
     [[nodiscard]] core::Result<QByteArray> encrypt(const QString &keyLabel, const QByteArray &iv,

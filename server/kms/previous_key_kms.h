@@ -1,4 +1,5 @@
-// A KMS together with an earlier master key (SB_WRAP_MASTER_KEY_PREVIOUS), which only decrypts.
+// Combines a KMS with a previous master key (SB_WRAP_MASTER_KEY_PREVIOUS) that is only used for
+// decryption.
 #pragma once
 
 #include "server/platform/crypto/kms.h"

@@ -22,11 +22,12 @@ public:
     /// Returns the key version at the start of the wrapped form: `vault:vN:`.
     [[nodiscard]] QByteArray generationMark(const QByteArray &wrapped) const override;
 
-    /// Returns when a configured token expires. Unset for other login methods, which log in again.
+    /// Returns when the configured token expires, or std::nullopt for the other login methods,
+    /// where the server can simply log in again.
     [[nodiscard]] std::optional<core::Timestamp> accessEnd() const override;
 
-    /// Asks Vault whether the configured token has the `root` policy. Tokens obtained by logging in
-    /// never have it. Returns false unless Vault confirms it.
+    /// Asks Vault whether the configured token has the `root` policy, and returns true only if
+    /// Vault confirms it. Tokens obtained by logging in never have that policy.
     [[nodiscard]] bool hasRootToken() const;
 
     /// Logs in if a login is due. Returns the error message while Vault rejects the secret ID, and

@@ -9,8 +9,8 @@ namespace sb::domain {
 
 enum class ArchiveKind { Request, Job, AuditEvent };
 
-/// The order of the kinds in the file. Requests come first, because their audit events can't be
-/// deleted while they exist.
+/// The order of the kinds in the file. Requests come first, because a request's audit events can't
+/// be deleted while the request exists.
 inline constexpr std::array archiveKinds{ArchiveKind::Request, ArchiveKind::Job,
                                          ArchiveKind::AuditEvent};
 

@@ -61,7 +61,7 @@ public:
     /// Syncs the file to disk, then reads all of it back from there. Returns InvalidValue if it
     /// isn't a complete archive, and Unavailable if it can't be read.
     [[nodiscard]] core::Result<ArchiveFacts> verify();
-    /// Calls `visit` with up to `most` lines of one kind at a time. Requires verify().
+    /// Calls `visit` with up to `most` lines of one kind at a time. Call verify() first.
     [[nodiscard]] core::Result<void> read(qsizetype most, const Visit &visit);
 
 private:

@@ -31,7 +31,8 @@ struct ArchiveSql
     QString setId = u"NULL::uuid"_s;
 };
 
-/// True if the database user `d` may still work, or has a lease that an agent must still revoke.
+/// SQL condition that is true if the database user `d` may still be usable, or has a lease that an
+/// agent must still revoke.
 /// An expired user whose password was never revealed doesn't count, because no one can use it.
 const QString blocksArchiving = uR"(
     CASE WHEN d.removed_at IS NOT NULL THEN d.awaits_revocation AND NOT (SELECT s.is_forgotten FROM stores s WHERE s.id = d.store_id)
@@ -67,8 +68,8 @@ QString selectOldSets(const QString &wanted)
         .arg(wanted, isOldByItself(u"member"_s));
 }
 
-/// Omits the write mark, because it's an agent's own text about a write and could reveal something
-/// about the value.
+/// Returns SQL for a job as JSON. Omits `write_mark`, because an agent chooses that text itself,
+/// and it could reveal something about the written value.
 QString jobRecord(const QString &row)
 {
     return u"(to_jsonb(%1) - 'write_mark')"_s.arg(row);
@@ -78,9 +79,9 @@ ArchiveSql sqlOfRequests()
 {
     // The columns of wraps are listed explicitly, so that a future column with a secret can't end
     // up in the archive.
-    // Unused columns from version 0.6.0 are omitted, so that a request still equals its line in a
-    // file written by 0.5.0. The newer columns for database users and sets are handled the same
-    // way, for files written by 0.9.0.
+    // Columns added in version 0.6.0 are omitted if the request doesn't use them, so that it still
+    // equals its line in a file written by 0.5.0. The newer columns for database users and sets are
+    // handled the same way, for files written by 0.9.0.
     const QString record = uR"((to_jsonb(x) - 'notification_channels' - CASE
             WHEN x.deletes_secret OR x.restores_secret OR x.has_weaker_rule
               OR x.target_version <> '' OR x.target_version_created_at IS NOT NULL THEN ARRAY[]::text[]
@@ -202,7 +203,7 @@ bool ArchiveRepository::mayDelete(Transaction &tx)
 
 void ArchiveRepository::setArchiveDate(Transaction &tx) const
 {
-    // Also fix the time zone, because it determines how times are formatted in JSON, and
+    // Also set the time zone to UTC, because it determines how times are formatted in JSON, and
     // DATABASE_URL may set a different one.
     static const QString setDate =
         u"SELECT set_config('sb.archive_before', ?, true), set_config('timezone', 'UTC', true)"_s;

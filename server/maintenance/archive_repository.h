@@ -1,4 +1,4 @@
-// Old requests, jobs and audit events as JSON, and their deletion.
+// Exports old requests, jobs and audit events as JSON, and deletes them.
 #pragma once
 
 #include "server/audit/event_position.h"
@@ -32,13 +32,15 @@ public:
 
     /// Returns whether the role owns the tables, which `remove` requires.
     [[nodiscard]] static bool mayDelete(Transaction &tx);
-    /// Lists old records after `after`, oldest first. A request and its audit events only count as
-    /// old together, and only once nothing more can happen to the request. The same goes for the
-    /// members of a set. A short page doesn't mean the end: only an empty result does.
+    /// Lists old records after `after`, oldest first. A request and its audit events are archived
+    /// together, so they only count as old once all of them are old and nothing more can happen to
+    /// the request. The same goes for the members of a set. A short page doesn't mean the end: only
+    /// an empty result does.
     [[nodiscard]] std::vector<OldRecord> list(Transaction &tx, domain::ArchiveKind kind,
                                               const std::optional<domain::PageCursor> &after,
                                               int limit) const;
-    /// Removes and returns the lines whose set also has members outside `lines`.
+    /// Removes from `lines` the requests whose set also has members outside `lines`, and returns
+    /// them.
     [[nodiscard]] static QByteArrayList takeSplitSets(Transaction &tx, QByteArrayList &lines);
     /// Deletes each old record that is identical to the `record` member of one of `lines`, which
     /// are JSON objects. Returns the number of deleted records.
@@ -49,8 +51,8 @@ public:
                                              const QByteArrayList &lines);
     /// Returns whether an audit event names this archive.
     [[nodiscard]] static bool isRecorded(Transaction &tx, const QString &resource);
-    /// Returns the position of the last audit event before the date, for the member `last_position`
-    /// of the archive's event.
+    /// Returns the position of the last audit event before the cutoff date. It's recorded as
+    /// `last_position` in the archive's own audit event.
     [[nodiscard]] domain::EventPosition lastPosition(Transaction &tx) const;
 
 private:

@@ -25,7 +25,7 @@ Forgotten housekeeping::forgetOld(Transaction &tx, int limit)
         DELETE FROM issued_deks WHERE fingerprint IN (
             SELECT fingerprint FROM issued_deks WHERE expires_at < now() - interval '1 day' LIMIT ?))"_s;
 
-    // An invitation without an account only exists for its email, so it's deleted along with old
+    // An invitation without an account only exists to send an email, so it's deleted along with old
     // messages.
     static const QString forgetNotifications = uR"(
         WITH invited AS (DELETE FROM invitations WHERE user_id IS NULL AND created_at < now() - interval '30 days')

@@ -6,7 +6,7 @@
 
 namespace sb::storage {
 
-/// Deleted rows per table.
+/// Number of deleted rows per table.
 struct Forgotten
 {
     int sessions = 0;
@@ -26,8 +26,8 @@ namespace housekeeping {
 
 /// Deletes at most `limit` rows from each table. Stored responses and call rates are deleted when
 /// they expire, data keys a day after they expire, and sessions a week after. Login counters are
-/// deleted a day after the last attempt, or 90 days after a successful login. Messages are deleted
-/// a month after they were delivered or abandoned.
+/// kept for a day after the last attempt, and for 90 days after a successful login. Messages are
+/// deleted a month after they were delivered or abandoned.
 [[nodiscard]] Forgotten forgetOld(Transaction &tx, int limit);
 
 } // namespace housekeeping

@@ -20,8 +20,8 @@ public:
     KmsRewrap(const UnitOfWork &unitOfWork, crypto::Kms &kms) : m_unitOfWork(unitOfWork), m_kms(kms)
     {}
 
-    /// Returns Unavailable if the key service is unavailable. Like `rewrap`, returns WrongState if
-    /// the key was replaced by another with the same name.
+    /// Fails with Unavailable if the key service is down. Like `rewrap`, fails with WrongState if
+    /// the service's key was replaced by a different key with the same name.
     [[nodiscard]] core::Result<api::KmsStatus> status() const;
     /// Re-encrypts up to `limit` values and up to `limit` second-factor secrets after the given ID.
     /// The last batch also includes the endpoint tokens and the fingerprint key. Rows that are

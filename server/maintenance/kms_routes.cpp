@@ -1,4 +1,5 @@
-// Key service: lists the keys that protect stored data, and re-encrypts it with the current key.
+// Routes for the key service: one reports which keys protect the stored data, and the other
+// re-encrypts that data with the current key.
 #include "server/maintenance/kms_rewrap.h"
 #include "server/maintenance/routes.h"
 #include "server/platform/rest/routes.h"

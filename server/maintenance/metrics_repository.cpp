@@ -89,8 +89,8 @@ TableTotals stats::readTotals(Transaction &tx)
         SELECT status AS word, '' AS second, count(*) AS how_many FROM secrets WHERE status <> 'unknown' GROUP BY status)"_s;
     static const QString countOverdue =
         u"SELECT count(*) AS how_many FROM due_secrets WHERE due_at <= now()"_s;
-    // Disable parallel queries. PostgreSQL would use three processes to count a long history, which
-    // makes calls take four times as long on a small machine.
+    // Disable parallel queries. PostgreSQL would use three processes to count a long history, and
+    // on a small machine, API calls would take four times as long in the meantime.
     static const QString useOneCore =
         u"SELECT set_config('max_parallel_workers_per_gather', '0', true)"_s;
 

@@ -10,7 +10,7 @@
 
 namespace sb::storage {
 
-/// Number of rows with one value, such as a status, or with a pair of values.
+/// Number of rows with a given label, such as a status, or with a given pair of labels.
 struct LabelCount
 {
     QString label = {};
@@ -34,7 +34,7 @@ struct DatabaseMetrics
     /// Undelivered messages in the outbox, and the age of the oldest one in seconds.
     std::int64_t waitingNotifications = 0;
     std::int64_t oldestNotification = 0;
-    /// PostgreSQL's estimate. 0 until it has analyzed the table.
+    /// PostgreSQL's estimate of the row count. It's 0 until the table has been analyzed.
     std::int64_t auditRows = 0;
     /// Emergencies that nobody has reviewed yet.
     std::int64_t openReviews = 0;

@@ -28,8 +28,8 @@ OverdueWork overdue_work::count(Transaction &tx, std::chrono::seconds tolerance)
 
 std::vector<FailedMessages> overdue_work::failedMessages(Transaction &tx)
 {
-    // Prefer the error of a message that was attempted. One that was abandoned along with its
-    // channel has no error of its own.
+    // Prefer the error of a message that was actually attempted. A message that was abandoned along
+    // with its channel has no error of its own.
     static const QString list = uR"(
         SELECT receiver, finished_at IS NOT NULL AS are_given_up, count(*) AS count,
                (array_agg(fault ORDER BY attempts = 0, created_at DESC))[1] AS fault

@@ -87,7 +87,8 @@ Readiness::Failures Readiness::runChecks(Probe &probe)
         const QString schema = schemaFault(m_migrator.state());
         if (!schema.isEmpty())
             failures[u"schema"_s] = schema;
-        // Attempt the write even for routing, because it also detects a read-only or full database.
+        // Attempt the write even when checking for routing, because it also detects a read-only or
+        // full database.
         else if (!canAppendAudit() && !probe.isForRouting)
             failures[u"audit"_s] = u"cannot be written"_s;
     } catch (const storage::StorageError &error) {
@@ -119,8 +120,8 @@ bool Readiness::canAppendAudit() const
     }
 }
 
-/// Returns whether the KMS can decrypt the stored fingerprint key. A KMS with the wrong key can
-/// still wrap and unwrap new keys, so that test isn't enough.
+/// Returns whether the KMS can decrypt the stored fingerprint key. Testing with a new data key
+/// isn't enough, because a KMS with the wrong key can still wrap and unwrap new keys.
 bool Readiness::canDecryptStoredKey()
 {
     try {

@@ -29,13 +29,13 @@ public:
 
     /// Checks postgres, schema, audit and kms, and caches the result for 1 s. Only one caller runs
     /// the checks. Concurrent callers get the last result, or the name of a check that is hanging.
-    /// If there is no result yet, they wait up to 5 s for it.
+    /// If there is no result yet, they wait up to 5 s for the first one.
     [[nodiscard]] Failures check() { return checked(m_whole); }
 
     /// Like check(), but only for postgres and schema. It never waits for the key service.
     [[nodiscard]] Failures checkForRouting() { return checked(m_routing); }
 
-    /// From now on, both checks report that the server is draining. Safe from any thread.
+    /// From now on, check() and checkForRouting() report that the server is draining. Thread-safe.
     void beginDrain() { m_isDraining = true; }
 
 private:

@@ -114,7 +114,8 @@ EndedWork Recovery::giveUpKey(const domain::CallContext &system) const
                                   .resource = userResource(user.id),
                                   .metadata = {{u"email"_s, user.name}}});
         }
-        // An ArgoCD server cannot exist without its token.
+        // Remove the Argo CD servers, because their tokens were encrypted with the lost key, and a
+        // server can't exist without its token.
         for (const storage::KeyUser &server : storage::recovery::listArgocdServers(tx)) {
             storage::argocd_endpoints::remove(tx, server.id);
             events.push_back({.action = u"argocd_endpoint.delete"_s,

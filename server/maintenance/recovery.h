@@ -1,6 +1,6 @@
-// Makes a database safe to use after a restore, or after its key was lost. A restored row may be
-// marked as unused even though it has already had its effect outside the database, so everything
-// that is open gets closed.
+// Makes a database safe to use after a restore, or after its key was lost. A restored row may look
+// unused even though it has already taken effect outside the database, so we close everything that
+// is still open.
 #pragma once
 
 #include "server/maintenance/recovery_repository.h"

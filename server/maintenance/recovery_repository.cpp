@@ -18,7 +18,7 @@ std::vector<KeyUser> keyUsersFrom(const std::vector<Row> &rows)
     return found;
 }
 
-/// Ends all logins, and returns how many there were for users and pipelines combined.
+/// Ends all logins of users and pipelines, and returns their total number.
 int endAllLogins(Transaction &tx)
 {
     static const QString endSessions = uR"(

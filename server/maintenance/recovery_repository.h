@@ -66,8 +66,8 @@ void begin(Transaction &tx);
 [[nodiscard]] bool isServerConnected(Transaction &tx);
 
 /// Closes all open work, and expires each open request with `reason`. If `hasLostWrites` is true,
-/// every change's outcome is recorded as unknown. Otherwise, it's only unknown if an agent has
-/// fetched the values.
+/// the outcome of every open change is recorded as unknown. Otherwise, a change's outcome is only
+/// unknown if an agent has fetched its values.
 [[nodiscard]] EndedWork endOpenWork(Transaction &tx, const QString &reason, bool hasLostWrites);
 
 [[nodiscard]] std::vector<KeyUser> listSecondFactors(Transaction &tx);

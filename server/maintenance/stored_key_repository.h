@@ -1,5 +1,6 @@
-// Queries the data encrypted under the key service's data keys, in order to move it to the current
-// key. A row is outdated if its data key was wrapped by another key or another version of the key.
+// Queries the data that is encrypted with the key service's data keys, in order to re-encrypt it
+// under the current key. A row is outdated if its data key was wrapped by a different key, or by a
+// different version of the current key.
 #pragma once
 
 #include "server/gitops/argocd_endpoint_repository.h"
@@ -19,8 +20,8 @@ namespace sb::storage {
 struct CurrentKey
 {
     QString keyId = {};
-    /// Common prefix of all data keys wrapped with this version. Empty if the id identifies the
-    /// version.
+    /// Common prefix of all data keys wrapped with this version of the key. Empty if `keyId`
+    /// already identifies the version.
     QByteArray mark = {};
 };
 
@@ -28,7 +29,7 @@ namespace stored_keys {
 
 /// Counts the wraps that still have their value.
 [[nodiscard]] api::KeyCounts countWraps(Transaction &tx, const CurrentKey &key);
-/// Counts the tokens of live ArgoCD endpoints.
+/// Counts the tokens of Argo CD endpoints that haven't been deleted.
 [[nodiscard]] api::KeyCounts countTokens(Transaction &tx, const CurrentKey &key);
 /// Counts the secrets of authenticator apps.
 [[nodiscard]] api::KeyCounts countSecondFactors(Transaction &tx, const CurrentKey &key);
@@ -42,7 +43,7 @@ namespace stored_keys {
 /// Like nextWraps(), but for the secrets of authenticator apps.
 [[nodiscard]] std::vector<SealedTotpSecret>
 nextSecondFactors(Transaction &tx, const CurrentKey &key, const QUuid &after, int limit);
-/// Lists live endpoints with an outdated token.
+/// Lists the endpoints with an outdated token, excluding deleted ones.
 [[nodiscard]] std::vector<QUuid> outdatedTokens(Transaction &tx, const CurrentKey &key);
 /// Stores the same value under another data key. `wrap` holds the new ciphertext, and `before` is
 /// the wrapped data key that the row had when it was read. Returns false without waiting if another

@@ -12,8 +12,9 @@ namespace {
 
 constexpr int rowsAtOnce = 1000;
 
-/// Failed attempts are audited once a minute, and each event includes the count of earlier
-/// attempts. The final minute has no later attempt to report its count, so we write it here.
+/// Failed attempts are audited at most once a minute, and each event includes the count of earlier
+/// attempts. Once the attempts stop, no later event reports the last minute's count, so we write it
+/// here.
 Swept auditRemainingAttempts(const services::UnitOfWork &unitOfWork)
 {
     const auto minutes = unitOfWork.write(

@@ -21,7 +21,8 @@ struct Operation
     /// Name of the body's schema. Empty if the route reads no body.
     QString body = {};
     bool mayOmitBody = false;
-    /// Name of the response's schema by status. `Name[]` is a list of them. Empty means no content.
+    /// Maps each status to the name of the response's schema. `Name[]` means a list of `Name`, and
+    /// an empty name means no content.
     std::map<int, QString> responses = {};
     /// One-line descriptions of 200 responses in other formats, by media type.
     std::map<QString, QString> otherMedia = {};
@@ -34,7 +35,7 @@ struct Operation
     bool takesIfMatch = false;
     /// Request headers specific to this route.
     QStringList headers = {};
-    /// Query parameters that differ from the shared description of their name.
+    /// Descriptions of query parameters that override the shared ones in ApiDescription::query.
     QJsonObject query = {};
 };
 
@@ -46,7 +47,7 @@ struct ApiDescription
     QJsonObject query = {};
     /// Shared descriptions of request headers, in the same format as `query`.
     QJsonObject headers = {};
-    /// Name and description of each group, in the order of the page.
+    /// Name and description of each group, in the order in which they appear on the API page.
     std::vector<std::pair<QString, QString>> groups = {};
     /// By `METHOD path`.
     std::map<QByteArray, Operation> operations = {};

@@ -44,7 +44,8 @@ QJsonObject judgedSchema(const QJsonObject &schema)
         if (schema.value(inner).isObject())
             judged.insert(inner, judgedSchema(schema.value(inner).toObject()));
     }
-    // These members aren't published as properties, because generated code can't use their names.
+    // Members listed in `x-ignored` aren't published as properties, because generated code can't
+    // use their names. Add them back here.
     QJsonObject members = schema.value("properties"_L1).toObject();
     for (const QJsonValue name : judged.take("x-ignored"_L1).toArray())
         members.insert(name.toString(), QJsonObject());

@@ -1,6 +1,6 @@
 // A body's published schema states all requirements, for use by forms and generated types. The
-// server only validates bodies against part of it: the type of each member. The services check the
-// values and return 422 with an explanation.
+// server only validates bodies against part of that schema, namely the type of each member. The
+// services check the values and return 422 with an explanation.
 #pragma once
 
 #include <QJsonObject>

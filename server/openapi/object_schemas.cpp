@@ -43,7 +43,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Adds the secret, which is always included in the response to a create call.
+/// Returns the response schema with the secret marked as required, because the response to a create
+/// call always includes it.
 template <api::HasFields Object> QJsonObject responseWithSecretSchema()
 {
     QJsonObject schema = responseSchema<Object>();

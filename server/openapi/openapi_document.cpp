@@ -190,8 +190,8 @@ QJsonObject responsesOf(const Route &route, const Operation &operation)
     QJsonObject responses;
     for (const auto &[status, codes] : errorsOf(route, operation))
         responses.insert(QString::number(status), failureOf(status, codes, route));
-    // If the route describes a status itself, such as 503 for readiness, that replaces the problem
-    // document.
+    // If the route has its own response for a status, such as 503 for readiness, that response
+    // replaces the generic problem document.
     for (const auto &[status, schema] : operation.responses)
         responses.insert(QString::number(status), successOf(status, schema, route, operation));
     return responses;

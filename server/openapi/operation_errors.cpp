@@ -56,7 +56,8 @@ void addInput(Codes &codes, const http::Route &route, const Operation &operation
     // SCIM reports a malformed ID as not found.
     if (route.path.contains('{') && route.auth != AuthClass::Scim)
         codes.insert(ErrorCode::InvalidId);
-    // Malformed values in other headers are ignored, because those only express preferences.
+    // Of the route's own headers, only X-Claim-Id can be rejected. The others just express
+    // preferences, so malformed values are ignored.
     if (operation.headers.contains(u"X-Claim-Id"_s))
         codes.insert(ErrorCode::InvalidHeader);
     // The size limit applies even where no body is read.

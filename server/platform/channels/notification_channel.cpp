@@ -16,8 +16,8 @@ namespace sb::domain {
 
 namespace {
 
-/// In bytes of UTF-8. The outbox has a unique index on the channel, and an index row holds at most
-/// 2,704 bytes.
+/// In bytes of UTF-8. The limit is needed because the outbox has a unique index on the channel, and
+/// an index row holds at most 2,704 bytes.
 constexpr qsizetype maxUrlBytes = 2000;
 constexpr qsizetype maxChannels = 20;
 /// Replaces the path in a redacted URL.

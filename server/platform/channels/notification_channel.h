@@ -22,8 +22,8 @@ std::optional<ChannelKind> channelKindFromName(QStringView name);
 struct NotificationChannel
 {
     ChannelKind kind = ChannelKind::Webhook;
-    /// An https URL, an e-mail address in lower case, `requester` or `approvers`. The trigger that
-    /// fills the outbox replaces the last two with the users' addresses.
+    /// An https URL, a lowercase email address, `requester` or `approvers`. The trigger that fills
+    /// the outbox replaces the last two with the users' addresses.
     QString address = {};
 
     bool operator==(const NotificationChannel &) const = default;
@@ -56,7 +56,7 @@ QString textOf(const NotificationChannel &channel);
 /// path of an incoming webhook can post to it. Used for the audit trail and for users who may not
 /// edit the channel.
 QString redactedText(const NotificationChannel &channel);
-/// Returns `?` for an invalid channel.
+/// These overloads parse the channel first, and return `?` for an invalid one.
 QString redactedText(const QString &text);
 QStringList redactedTexts(QStringList texts);
 

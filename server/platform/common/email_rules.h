@@ -1,4 +1,4 @@
-// Rules for e-mail addresses, the login names of users.
+// Rules for email addresses, which serve as users' login names.
 #pragma once
 
 #include "shared/core/result.h"
@@ -16,8 +16,8 @@ QString normalisedEmail(QStringView text);
 
 /// Returns the normalized address. Fails with 422 invalid_value at `pointer` unless it's plausible:
 /// exactly one @, with 1 to 64 bytes before it and a host after it, and at most 254 bytes in total.
-/// Whitespace, control characters, invisible characters and the punctuation of a pasted address
-/// list are rejected. Doesn't check whether the mailbox exists.
+/// Rejects whitespace, control characters, invisible characters, and punctuation left over from
+/// pasting a list of addresses. Doesn't check whether the mailbox exists.
 core::Result<QString> checkEmail(QStringView text, const QString &pointer);
 
 /// Like checkEmail(), but accepts the punctuation of an address list. Use it for addresses that an
@@ -29,8 +29,8 @@ core::Result<QString> checkExistingEmail(QStringView text, const QString &pointe
 /// do if that user has left.
 core::Failure addressTaken(const QString &email);
 
-/// Converts a normalised address to the ASCII form that every mail server accepts (RFC 5321).
-/// Returns nullopt when the part before the @ would need SMTPUTF8 or quotes.
+/// Converts a normalized address to the ASCII form that every mail server accepts (RFC 5321).
+/// Returns std::nullopt if the part before the @ would need SMTPUTF8 or quotes.
 std::optional<QString> mailboxOf(const QString &email);
 
 } // namespace sb::domain

@@ -17,7 +17,7 @@ struct KeyPageRequest
     int limit = 100;
     /// The sort keys of the last row on the previous page.
     std::optional<QStringList> after = {};
-    /// False if this call has already loaded rows of the list.
+    /// False if this API call has already loaded an earlier batch of the list.
     bool isFirstBatch = true;
 };
 

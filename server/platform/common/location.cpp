@@ -107,8 +107,8 @@ QString validateOption(const QString &providerType, const QString &key, const QJ
                                                   : validatePath(value.toString(), maxRefBytes);
 }
 
-/// Returns `fault`, or if that is empty, checks `text` for invisible characters. They could make
-/// one location look like another, so that approvers approve the wrong one.
+/// Returns `fault` if it isn't empty, and otherwise checks `text` for invisible characters. Those
+/// could make one location look like another, so that approvers approve the wrong one.
 QString validateVisibleText(const QString &fault, const QString &text)
 {
     return fault.isEmpty() ? validateVisible(text) : fault;
@@ -140,8 +140,8 @@ QString validateRefPrefix(const QString &prefix, const QString &providerType)
 
 QString validateMountPath(const QString &mount)
 {
-    // Path elements between mount and name in Vault's KV API. If a mount could contain one, a
-    // secret would have a second location that access rules do not match.
+    // Path segments that Vault's KV API puts between the mount and the secret's name. If a mount
+    // could contain one, a secret would have a second location that access rules don't match.
     static const QStringList parts{u"data"_s,     u"metadata"_s, u"delete"_s,
                                    u"undelete"_s, u"destroy"_s,  u"subkeys"_s};
     const QString fault = validatePath(mount, maxMountBytes);

@@ -29,7 +29,8 @@ struct Target
 QString validateRefPrefix(const QString &prefix, const QString &providerType);
 QString validateMountPath(const QString &mount);
 QString validateClusterName(const QString &cluster);
-/// Applies the limits that AWS has for a secret's tags. A larger filter could never match.
+/// Validates a tag filter against the limits that AWS has for a secret's tags, because a larger
+/// filter could never match.
 QString validateTags(const QJsonValue &value);
 
 /// Validates a target and converts it to a location. Fails with 422 invalid_target and one detail

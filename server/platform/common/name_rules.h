@@ -11,8 +11,8 @@ namespace sb::domain {
 /// Counts Unicode characters, not UTF-16 units.
 qsizetype characterCount(QStringView text);
 
-/// Includes C0, DEL, C1, line and paragraph separators, and bidirectional controls, which can make
-/// one string look like another.
+/// Control characters include C0, DEL, C1, and the line and paragraph separators. They also include
+/// bidirectional controls, which can make one string look like another.
 bool isControlCharacter(QChar character);
 bool containsControlCharacter(QStringView text);
 

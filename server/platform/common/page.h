@@ -24,7 +24,7 @@ struct PageRequest
     /// 1 to 1,000.
     int limit = 100;
     std::optional<PageCursor> after = {};
-    /// False if this call has already loaded rows of the list.
+    /// False if this API call has already loaded an earlier batch of the list.
     bool isFirstBatch = true;
 };
 

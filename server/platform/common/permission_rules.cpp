@@ -142,8 +142,8 @@ core::Result<void> checkMayTakeOver(const Caller &taker, const AccountPower &acc
                                                              : account.permissions);
         !lasts)
         return lasts;
-    // Check again without the expiring grants. If the account could be the second person in a
-    // request, the caller's user_role.edit must be permanent.
+    // Check again without the caller's expiring grants. If the account could act as the second
+    // person in a request, the caller's user_role.edit must be permanent.
     Caller later = taker;
     std::erase_if(later.grants, [](const Grant &grant) { return grant.endsAt.has_value(); });
     return checkMayTakeOverNow(later, account)

@@ -34,9 +34,9 @@ core::Result<void> checkPermissionList(const QStringList &permissions, const QSt
 /// grants a role, edits a role or creates a token.
 core::Result<void> checkNoEscalation(const Caller &granter, const QStringList &permissions);
 
-/// Fails with 403 escalation if the user holds one of the permissions globally, but loses it before
-/// `until` (std::nullopt means forever). This keeps a temporary stand-in from extending their own
-/// power.
+/// Fails with 403 escalation if the user holds one of the permissions globally, but only through
+/// grants that end before `until` (std::nullopt means forever). This keeps a temporary stand-in
+/// from extending their own power.
 core::Result<void> checkLasts(const Caller &user, const QStringList &permissions,
                               const std::optional<core::Timestamp> &until = {});
 
@@ -55,10 +55,12 @@ struct AccountPower
 
 /// Checks any change that could give the caller access to an account: changing its password, second
 /// factor, email address, provider identity or tokens, or enabling it. Fails with 403 escalation if
-/// the caller lacks a permission that the account has, or can get without an administrator.
-/// It also fails if the caller could then act twice in one request: as requester and voter, or as
-/// two voters. Holders of a global user_role.edit are exempt, because they can create such accounts
-/// anyway. Access to the account doesn't expire, so grants with an end date aren't enough.
+/// the caller lacks a permission that the account has, or that the account can get without an
+/// administrator.
+/// It also fails if the caller could then play two roles in one request: as requester and voter, or
+/// as two voters. Holders of a global user_role.edit are exempt from that rule, because they can
+/// create such accounts anyway. Access to the account doesn't expire, so grants with an end date
+/// aren't enough.
 core::Result<void> checkMayTakeOver(const Caller &taker, const AccountPower &account);
 
 /// Checks that the caller may remove these permissions from a role that has users. The requirements

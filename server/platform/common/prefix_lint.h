@@ -9,8 +9,8 @@
 
 namespace sb::domain {
 
-/// Returns a finding if no secret name can start with the prefix of the scope or selector, or if
-/// the prefix lacks a trailing slash although its store type allows one.
+/// Returns a finding if no secret name can start with the scope's or selector's prefix, or if the
+/// prefix lacks a trailing slash even though the store type allows one.
 std::vector<api::LintFinding> lintPrefix(const api::Scope &scope);
 
 /// Like lintPrefix(), but for a grant. Also reports a grant that lets people request secrets within

@@ -1,5 +1,6 @@
-// Matches grants and selectors against places. The SQL function sb_scope_covers applies the same
-// rule in filters. A test compares the two.
+// Matches grants and selectors against places, which are locations together with their project,
+// environment and store. The SQL function sb_scope_covers applies the same rule in filters, and a
+// test compares the two.
 #pragma once
 
 #include "server/platform/common/caller.h"
@@ -24,7 +25,7 @@ struct ScopeTarget
     std::optional<QUuid> projectId = {};
     std::optional<QString> environment = {};
     Location location = {};
-    /// True if one of the environment's targets claims the location. Otherwise, the project and
+    /// True if one of the environment's targets covers the location. Otherwise, the project and
     /// environment are only what the requester named, and prove nothing about the location.
     bool isOwned = false;
     std::optional<api::OpenEnum<api::EnvironmentType>> environmentType = {};
@@ -52,9 +53,9 @@ std::optional<QString> placeValue(const ScopeTarget &place, const QString &key);
 /// store is.
 bool ruleMatches(const ScopeTarget &place, const QString &key, const QString &rule);
 
-/// Returns scopes that are equivalent to `scope` in SQL that compares prefixes exactly, and can
-/// therefore use an index. These are the scope itself, plus a lowercase copy for each
-/// case-insensitive store type.
+/// Rewrites `scope` for SQL queries, which compare prefixes case-sensitively so that they can use
+/// an index. Returns the scope itself, plus a lowercase copy for each case-insensitive store type.
+/// Together, they cover the same places as `scope`.
 QJsonArray scopesForQuery(const Scope &scope);
 
 /// Returns whether the scope names a project, an environment or an environment type.
@@ -63,8 +64,8 @@ bool namesOwner(const Scope &scope);
 /// Returns whether the scope names a path, a store or a mount.
 bool namesPlace(const Scope &scope);
 
-/// Returns whether a grant's scope covers the place. An empty scope covers everything. Any other
-/// scope without kv_mount covers only a store's default mount, unless it names a project or
+/// Returns whether a grant's scope covers the place. An empty scope covers everything. A non-empty
+/// scope without kv_mount only covers a store's default mount, unless it names a project or
 /// environment that owns the place.
 bool scopeCovers(const Scope &scope, const ScopeTarget &place);
 

@@ -1,5 +1,5 @@
-// Helpers for the sentences that the server writes for all clients. Clients expand their
-// placeholders with api::withLocalTimes.
+// Helpers for the sentences that the server writes for all clients. Clients expand the placeholders
+// in these sentences with api::withLocalTimes.
 #pragma once
 
 #include "shared/core/timestamp_text.h"

@@ -60,8 +60,8 @@ private:
     std::function<Clock::time_point()> m_now;
     std::mutex m_mutex;
     QHash<QString, Bucket> m_buckets;
-    /// Number of buckets after the last cleanup. The next one runs at twice this number, which
-    /// keeps the average cost per call low.
+    /// Number of buckets left after the last cleanup. The next cleanup runs at twice this number,
+    /// which keeps the average cost per call low.
     qsizetype m_notFull = 0;
 };
 

@@ -38,7 +38,8 @@ constexpr char32_t brailleBlank = 0x2800;
 /// The flags of England, Scotland and Wales consist of this character and invisible letters.
 constexpr char32_t blackFlag = 0x1F3F4;
 
-/// Scripts in which a joiner changes how the adjacent letters are drawn.
+/// Returns whether the character belongs to a writing system in which a joiner changes how the
+/// adjacent letters are drawn.
 bool joinsLetters(char32_t character)
 {
     switch (QChar::script(character)) {

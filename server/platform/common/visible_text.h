@@ -1,5 +1,5 @@
-// Detects invisible characters (Unicode property Default_Ignorable_Code_Point). Some scripts and
-// emoji need them. Anywhere else, they only make two different strings look the same.
+// Detects invisible characters (Unicode property Default_Ignorable_Code_Point). Some writing
+// systems and emoji need them. Anywhere else, they only make two different strings look the same.
 #pragma once
 
 #include <QString>
@@ -12,8 +12,8 @@ namespace sb::domain {
 bool isVisible(QStringView text);
 
 /// Returns an error that names the first invisible character that has no effect, or an empty
-/// string. Joiners are allowed in the scripts and emoji that need them, and variation selectors
-/// after characters that have variants.
+/// string. Joiners are allowed in the writing systems and emoji that need them. Variation selectors
+/// are allowed after characters that have variants.
 QString validateVisible(QStringView text);
 
 } // namespace sb::domain

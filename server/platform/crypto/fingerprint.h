@@ -1,5 +1,5 @@
-// Keyed fingerprints (HMAC-SHA-256) of data that the server must recognise but not store. Examples
-// are e-mail addresses in login counters, issued data keys and bodies of idempotent calls.
+// Keyed fingerprints (HMAC-SHA-256) of data that the server must recognize but not store, such as
+// the email addresses in login counters, issued data keys, and the bodies of idempotent calls.
 #pragma once
 
 #include "shared/core/secret_bytes.h"

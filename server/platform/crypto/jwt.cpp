@@ -19,7 +19,7 @@ constexpr char header[] = "eyJhbGciOiJIUzI1NiIsInR5cCI6IkpXVCJ9";
 const QString issuer = u"secrets-bridge"_s;
 constexpr std::size_t minSecretLength = 32;
 constexpr std::int64_t clockSkewSeconds = 60;
-/// The server never issues longer tokens.
+/// The server never issues tokens longer than this.
 constexpr qsizetype maxTokenLength = 4096;
 
 core::Failure invalid(const QString &why)

@@ -26,9 +26,9 @@ struct JwtClaims
     bool operator==(const JwtClaims &) const = default;
 };
 
-/// Decodes SB_JWT_SECRET. Accepts base64 with or without padding if it decodes to at least 32
-/// bytes. Otherwise uses the text itself. Base64 with non-zero spare bits is treated as text. Fails
-/// with InvalidValue below 32 bytes.
+/// Decodes SB_JWT_SECRET. The text is treated as base64, with or without padding, if it decodes to
+/// at least 32 bytes and its spare bits are zero. Otherwise, the text itself is the secret. Fails
+/// with InvalidValue if the secret is shorter than 32 bytes.
 [[nodiscard]] core::Result<core::SecretBytes> jwtSecretFrom(const core::SecretBytes &configured);
 
 class Jwt

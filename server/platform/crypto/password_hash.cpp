@@ -22,7 +22,8 @@ constexpr std::size_t memoryBytes = 64ULL * 1024 * 1024;
 const QByteArray dummyHash = "$argon2id$v=19$m=65536,t=3,p=1$cWGOnbrWkTkGv3z2gl6Uug"
                              "$uyF130W3YruguT4tOqURWzFg+wOfII1z7KNOXC3tZsY"_ba;
 
-/// Without this call libsodium uses its slow implementation, which only helps an attacker.
+/// Initializes libsodium. Otherwise, it falls back to a slower implementation, which costs us time
+/// but doesn't slow down an attacker.
 void prepareSodium()
 {
     if (sodium_init() < 0)

@@ -67,8 +67,8 @@ bool isUserPresentFor(const QByteArray &host, const QByteArray &authenticatorDat
 }
 
 /// Returns the position after the CBOR map at `start`, or std::nullopt if the map is incomplete.
-/// Only pass complete maps to libfido2, because its libcbor allocates memory for as many items as a
-/// list claims to have.
+/// Only pass complete maps to libfido2, because it uses libcbor, which allocates memory for as many
+/// items as a list claims to have.
 std::optional<qsizetype> endOfCborMap(const QByteArray &bytes, qsizetype start)
 {
     constexpr int maxDepth = 8;
@@ -97,7 +97,7 @@ bool hasWholeKeyAndExtensions(const QByteArray &authenticatorData)
     return end && hasWholeExtensions(authenticatorData, *end);
 }
 
-/// Returns nullopt if the key has another algorithm.
+/// Returns the key in the data, or std::nullopt if it doesn't use `algorithm`.
 std::optional<SecurityKey> keyIn(const QByteArray &authenticatorData, int algorithm)
 {
     // The limit of WebAuthn level 2.

@@ -36,7 +36,7 @@ AdvisoryLock::~AdvisoryLock()
         (void)tx.query(releaseLock, {m_name});
         tx.commit();
     } catch (const std::exception &error) {
-        // The session has ended, and the lock with it.
+        // If unlocking fails, the session has ended, which also releases the lock.
         qCWarning(lockLog, "advisory lock: %s", error.what());
     }
 }

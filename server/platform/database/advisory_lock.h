@@ -10,7 +10,8 @@
 namespace sb::storage {
 
 /// Held by the calling thread's connection until this object is destroyed or the connection ends.
-/// It only avoids duplicate work: the statements' own conditions are what protects the data.
+/// The lock only avoids duplicate work. The data itself is protected by the conditions in the SQL
+/// statements.
 class AdvisoryLock
 {
 public:

@@ -62,7 +62,7 @@ void ChangeChannel::announce()
 
 void ChangeChannel::ring()
 {
-    // Fails only if the counter is full. The thread wakes up in that case, too.
+    // The write only fails if the counter is full, and then the thread wakes up anyway.
     const eventfd_t once = 1;
     (void)::eventfd_write(m_bell, once);
 }

@@ -60,8 +60,8 @@ void requireStandardStrings(const PGconn *connection)
                            "DATABASE name SET standard_conforming_strings = on"_s);
 }
 
-/// Returns the rows of a query, copied from the driver's result. QSqlQuery::value() would drop the
-/// microseconds of a timestamp and a leading U+FEFF in a string.
+/// Returns the rows of a query, copied from the driver's result. We bypass QSqlQuery::value(),
+/// because it drops the microseconds of a timestamp and a leading U+FEFF in a string.
 std::vector<Row> rowsOf(const QSqlQuery &query)
 {
     const auto *result =
@@ -133,7 +133,7 @@ Connection::~Connection()
     close();
 }
 
-/// The driver returns the PGconn that it uses, and remains its owner.
+/// Returns the driver's PGconn. The driver keeps ownership of it.
 pg_conn *Connection::handle() const
 {
     return *static_cast<PGconn *const *>(m_database.driver()->handle().constData());
@@ -281,8 +281,8 @@ Connection::Prepared &Connection::prepared(const QString &sql)
     const auto known = m_prepared.find(sql);
     if (known != m_prepared.end())
         return known->second;
-    // Preparing is a one-time cost of the connection, so it isn't counted as a round trip of the
-    // first call.
+    // Preparing happens only once per connection, so don't count it as a round trip of the call
+    // that triggers it.
     Prepared statement{.query = QSqlQuery(m_database)};
     if (!statement.query.prepare(numbered(sql, statement.parameters)))
         throw errorOf(statement.query.lastError());
@@ -317,9 +317,9 @@ QueryResult Connection::run(const QString &sql, std::span<const SqlValue> values
 }
 
 /// Runs `work`, and retries once on a new connection if PostgreSQL has restarted or crashed since
-/// the last use. That is safe, because `work` had no effect. After a crash, libpq reads the
-/// server's last message first and still reports the connection as good, so we recognize that case
-/// by the missing SQLSTATE.
+/// the last use. That is safe, because the failed attempt had no effect. After a crash, libpq reads
+/// the server's last message first and still reports the connection as good, so we recognize that
+/// case by the missing SQLSTATE.
 template <typename Work> auto Connection::onLiveConnection(const Work &work)
 {
     ensureOpen();
@@ -350,7 +350,8 @@ void Connection::commit()
     if (m_database.commit())
         return;
     const StorageError error = errorOf(m_database.lastError());
-    // PostgreSQL rolls back without an error if an earlier statement had failed.
+    // If an earlier statement failed, PostgreSQL turns the commit into a rollback without reporting
+    // an error.
     if (!isLost() && error.sqlState().isEmpty())
         throw StorageError(u"25P02"_s, u"the transaction was aborted"_s);
     throw error;

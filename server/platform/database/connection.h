@@ -56,7 +56,8 @@ public:
     /// Queries the ID of the PostgreSQL process that serves this connection, without using a
     /// prepared statement. Throws StorageError.
     [[nodiscard]] int askForBackend();
-    /// Returns the process ID that the server reported at login. A pooler makes this number up.
+    /// Returns the process ID that the server reported at login. A connection pooler reports a
+    /// made-up ID instead.
     [[nodiscard]] int announcedBackend() const;
     /// Returns the SCRAM verifier that PostgreSQL stores for a password. Computed locally, so that
     /// the password is not sent.
@@ -69,7 +70,8 @@ public:
     /// Reads pending notifications. Returns whether one came from another session.
     [[nodiscard]] bool takeForeignNotifications();
 
-    /// Returns whether new transactions become part of the open one (see EnclosingTransaction).
+    /// Returns whether new transactions are nested in an already open one (see
+    /// EnclosingTransaction).
     [[nodiscard]] bool isEnclosed() const { return m_enclosing != nullptr; }
 
     [[nodiscard]] EnclosingTransaction *enclosing() const { return m_enclosing; }

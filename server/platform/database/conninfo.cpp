@@ -60,7 +60,7 @@ bool isUrl(const QString &url)
     return url.startsWith("postgresql://"_L1) || url.startsWith("postgres://"_L1);
 }
 
-/// Returns a value in libpq's keyword form.
+/// Quotes a value for libpq's keyword form.
 QString quoted(QString value)
 {
     value.replace(u'\\', u"\\\\"_s).replace(u'\'', u"\\'"_s);
@@ -94,9 +94,9 @@ QString validateConninfo(const QString &url)
     return {};
 }
 
-/// libpq ends the password at the first `@`, and doesn't look for one after a `/`. It parses the
-/// remaining text as host, port and database. The query string after them may contain both
-/// characters.
+/// libpq ends the password at the first `@`, and stops looking for that `@` at the first `/`. It
+/// parses the remaining text as host, port and database. The query string after them may contain
+/// both characters.
 bool mayShowPassword(const QString &url)
 {
     if (!isUrl(url))
@@ -130,8 +130,8 @@ QByteArray sessionStatements(const DatabaseOptions &options)
 {
     const std::vector<std::pair<QByteArray, QByteArray>> settings{
         {"timezone", "UTC"},
-        // JIT-compiling a statement takes longer than loading a page of any list is allowed to
-        // take.
+        // JIT-compiling a statement would take longer than our time budget for loading an entire
+        // page of any list.
         {"jit", "off"},
         {"statement_timeout", QByteArray::number(qint64{options.statementTimeout.count()})}};
     const QString chosen = conninfoValue(options.url, u"options"_s);
@@ -151,8 +151,9 @@ void applyConninfo(const DatabaseOptions &options, QSqlDatabase &database)
     QStringList rest;
     for (const PQconninfoOption *option = parsed.get(); option->keyword; ++option) {
         const QByteArrayView keyword(option->keyword);
-        // Use our default for an unusable connect_timeout. Earlier versions ignored this setting,
-        // so a value that libpq rejects must still work. With 0, a shutdown could wait forever.
+        // Use our default if connect_timeout isn't a positive number. Earlier versions ignored this
+        // setting, so a value that libpq rejects must not break the connection. With 0, a shutdown
+        // could wait forever.
         const bool isUnusable =
             option->val && keyword == "connect_timeout" && QByteArrayView(option->val).toInt() <= 0;
         if (!option->val || isUnusable) {

@@ -44,7 +44,8 @@ void Database::refuseSharedSessions() const
         return;
     Connection second(m_options, u"sb_"_s + QString::number(++connectionCount), m_counters);
     // Ask repeatedly, because in a busy pool, each connection may get its own process by chance.
-    // Don't simply alternate between them, because a pool may hand out its sessions round-robin.
+    // Don't simply alternate between the two connections, because a pool may hand out its sessions
+    // round-robin.
     constexpr int questions = 30;
     for (int question = 0; question < questions; ++question) {
         const bool isFirst = question % 3 != 0;

@@ -12,8 +12,8 @@
 
 namespace sb::storage {
 
-/// Connection to PostgreSQL. `url` is a `DATABASE_URL` in URI or keyword form, parsed by
-/// PQconninfoParse.
+/// Options for connecting to PostgreSQL. `url` is a `DATABASE_URL` in URI or keyword form, parsed
+/// by PQconninfoParse.
 struct DatabaseOptions
 {
     QString url = {};

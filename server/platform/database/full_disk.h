@@ -7,7 +7,7 @@
 
 namespace sb::storage {
 
-/// For this process, since its start.
+/// Counted for this process since it started.
 inline std::atomic<quint64> fullDiskRefusals = 0;
 
 } // namespace sb::storage

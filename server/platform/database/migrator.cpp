@@ -90,8 +90,8 @@ bool isMoved(Transaction &tx)
 }
 
 /// Makes new audit rows sort after those from the previous cluster. The offset is based on the
-/// clock in microseconds, which advances faster than transaction IDs, so new rows also sort after
-/// every position that a reader received after the dump.
+/// clock in microseconds, which advances faster than transaction IDs. So new rows also sort after
+/// any position that a reader received from the old cluster after the dump.
 /// Rows written since the move have a position that is too low, so they get a new one.
 const QString continueAuditTrail = uR"(
     DO $$
@@ -233,8 +233,9 @@ int Migrator::apply(const std::function<void()> &onMoved) const
 
 Migrator::Step Migrator::applyNext() const
 {
-    // Locks the tables that every call writes, in the same order and before all others. Otherwise a
-    // migration and a call could each hold a table that the other needs.
+    // Locks the tables that every API call writes, in the same order as the calls do, and before
+    // any other table. Otherwise, a migration and a call could each hold a table that the other
+    // needs.
     static const QString lockBusyTables = uR"(
         DO $$ BEGIN
             IF to_regclass('notification_outbox') IS NOT NULL THEN

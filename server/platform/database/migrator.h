@@ -31,11 +31,13 @@ struct Migration
 enum class SchemaFit {
     /// This program can work with the schema, which may be newer.
     Current,
-    /// Migrations are missing, or the database was moved and its audit trail must be continued.
+    /// Migrations are pending, or the database was moved to another PostgreSQL instance and the
+    /// positions in its audit trail must be adjusted.
     Behind,
-    /// This program can't use or migrate the schema. Either an applied migration differs from this
-    /// program's copy, or is unknown but must be known, or there is a gap in the applied
-    /// migrations. Also used if migrations are pending but PostgreSQL is too old for them.
+    /// This program can't use or migrate the schema, for one of these reasons: an applied migration
+    /// differs from this program's copy; schema_migrations lists one that this program doesn't
+    /// know; the applied migrations have a gap; or migrations are pending, but PostgreSQL is too
+    /// old for them.
     Foreign,
 };
 
@@ -44,7 +46,8 @@ struct SchemaState
     SchemaFit fit = SchemaFit::Behind;
     /// How many of this program's migrations are applied, counting from the first up to any gap.
     int applied = 0;
-    /// Reason for `Foreign`, and for `Behind` after a move, written for an operator.
+    /// An explanation for the operator. Set for `Foreign`, and for `Behind` if the database was
+    /// moved.
     QString fault = {};
 };
 
@@ -61,9 +64,10 @@ public:
     /// Returns whether the connected role may create tables in this database.
     [[nodiscard]] bool mayMigrate() const;
     /// Applies pending migrations and returns how many. If several programs call this at once, one
-    /// does the work and the others wait. Throws StorageError, with SQLSTATE 55000 and the reason
-    /// if the schema is Foreign. Migrations applied before an error remain applied.
-    /// If the database was moved, it then continues the audit trail and calls `onMoved`.
+    /// does the work and the others wait. Throws StorageError on failure, with SQLSTATE 55000 and
+    /// the reason if the schema is Foreign. Migrations applied before an error remain applied.
+    /// If the database was moved, also makes new audit rows sort after the existing ones, and calls
+    /// `onMoved`.
     int apply(const std::function<void()> &onMoved = {}) const;
     /// Returns the roles that servers connect as: those that may write the audit trail but do not
     /// own it.

@@ -1,4 +1,5 @@
-// Columns and rows of tables whose columns match the fields of an API object (shared/api/field.h).
+// Helpers for reading and writing tables whose columns match the fields of an API object
+// (shared/api/field.h).
 #pragma once
 
 #include "server/platform/common/key_page.h"
@@ -59,8 +60,8 @@ void readColumn(const Row &row, QLatin1StringView name, std::vector<Object> &val
     const QByteArray text = row.text(name).toUtf8();
     if (text.isEmpty() || text == "[]")
         return;
-    // The limit on values in request bodies doesn't apply here. The text size is a safe upper
-    // bound, because each value takes at least one byte.
+    // The limit on the number of values in a request body doesn't apply here. The text's size is a
+    // safe upper bound instead, because each value takes at least one byte.
     const auto stored = codec::JsonDocument::parse(text, text.size()).value();
     for (const codec::JsonNode &node : stored.root().elements())
         value.push_back(api::objectFrom<Object>(node).value());
@@ -119,7 +120,7 @@ template <api::HasFields Object> Object objectFrom(const Row &row)
     return object;
 }
 
-/// Returns the object in a row that may not exist.
+/// Returns the object in `row`, or std::nullopt if there is no row.
 template <api::HasFields Object> std::optional<Object> objectFrom(const std::optional<Row> &row)
 {
     return row ? std::optional(objectFrom<Object>(*row)) : std::nullopt;
@@ -134,8 +135,8 @@ template <api::HasFields Object> std::vector<Object> objectsFrom(const std::vect
     return objects;
 }
 
-/// Builds a page from up to `limit` + 1 items. The extra item is dropped, and means that another
-/// page follows, starting after the keys of the last remaining item.
+/// Builds a page from up to `limit` + 1 items. An extra item signals that another page follows.
+/// It's dropped, and the next page starts after the sort keys of the last remaining item.
 template <typename Item, typename KeysOf>
 domain::KeyPage<Item> keyPageOf(std::vector<Item> items, int limit, KeysOf keysOf)
 {

@@ -41,9 +41,9 @@ bool isSuperuser(Connection &connection)
 const QString createDatabase =
     QStringLiteral("CREATE DATABASE %1 ENCODING 'UTF8' TEMPLATE template0");
 
-/// Runs `statement` with the quoted name, unless the object exists. The name is inserted as text
-/// outside a transaction, because CREATE DATABASE can't run in one, and neither it nor CREATE ROLE
-/// accepts bound values.
+/// Runs `statement` with the quoted name, unless the object exists. We don't use a transaction,
+/// because CREATE DATABASE can't run in one. We insert the name as text, because neither CREATE
+/// DATABASE nor CREATE ROLE accepts bound values.
 void createIfMissing(Connection &connection, const QString &findStatement, const QString &name,
                      const QString &statement)
 {

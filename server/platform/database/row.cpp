@@ -86,8 +86,8 @@ std::optional<std::int64_t> microsFrom(QByteArrayView text)
 {
     using namespace std::chrono;
     constexpr qsizetype fractionDigits = 6;
-    // Rule out a bigint first: it has no dash after a year, and too many digits to parse as part of
-    // a date.
+    // Rule out a bigint first, which we recognize by the missing dash after the year. It has too
+    // many digits to be parsed as part of a date.
     if (const qsizetype dash = text.indexOf('-'); dash < 4 || dash > 6)
         return std::nullopt;
     NumberReader reader(text);
@@ -126,8 +126,8 @@ std::optional<std::int64_t> microsFrom(QByteArrayView text)
 
 int Row::indexOf(QLatin1StringView column) const
 {
-    // Try the previous column and the next one first, because most columns are read in statement
-    // order, often right after a NULL check.
+    // First try the column that was read last, and the one after it. Most columns are read in
+    // statement order, often right after a NULL check on the same column.
     const int columns = PQnfields(m_result.get());
     for (int near = m_column; near < columns && near <= m_column + 1; ++near) {
         if (column == QLatin1StringView(PQfname(m_result.get(), near)))

@@ -19,9 +19,9 @@ public:
 
     /// `values` has the values of all rows, one row after the other.
     void run(Transaction &tx, std::span<const SqlValue> values) const;
-    /// Like `run`, but also runs `statement` as part of the same SQL statement as the first rows,
-    /// and returns its result. `statement` can't see the new rows, but they may refer to a row that
-    /// it inserts.
+    /// Like `run`, but combines `statement` with the insert of the first rows into a single SQL
+    /// statement, and returns the result of `statement`. `statement` can't see the new rows, but
+    /// they may refer to a row that it inserts.
     std::vector<Row> runWith(Transaction &tx, std::span<const SqlValue> values,
                              const QString &statement,
                              std::span<const SqlValue> statementValues) const;

@@ -23,8 +23,8 @@ struct WordSearch
 {
     /// LIKE patterns, one for each word.
     QStringList patterns = {};
-    /// Cheaper prefilter patterns that are matched directly against the result of lower(). They
-    /// match whenever `patterns` match its searchedText(), plus some false positives. They cost a
+    /// Cheaper prefilter patterns, matched directly against the result of lower(). They match every
+    /// row that `patterns` would match via searchedText(), plus some false positives. They cost a
     /// third as much, so a full table search tries them first.
     QStringList roughPatterns = {};
     CaseTable letters = {};

@@ -19,9 +19,10 @@ public:
     /// Returns PostgreSQL's message, without the SQLSTATE at the start of what().
     [[nodiscard]] const QString &text() const { return m_text; }
 
-    /// Returns whether a later retry may succeed, in which case the client gets a 503 (08, 57P, 53;
-    /// 57014, 25006, 58030). Causes include a lost connection, a statement timeout, and a server
-    /// that is starting, stopping, read-only, or out of connections or disk space.
+    /// Returns whether a later retry may succeed, in which case the client gets a 503. This covers
+    /// the SQLSTATE prefixes 08, 57P and 53, and the codes 57014, 25006 and 58030. Causes include a
+    /// lost connection, a statement timeout, and a server that is starting, stopping, read-only, or
+    /// out of connections or disk space.
     [[nodiscard]] bool isUnavailable() const;
     /// SQLSTATE 23505.
     [[nodiscard]] bool isUniqueViolation() const;

@@ -49,7 +49,7 @@ Transaction::~Transaction()
         else
             m_connection.run(u"ROLLBACK"_s);
     } catch (const StorageError &error) {
-        // The state of the connection is unknown, so it is not used again.
+        // After a failed rollback, the connection's state is unknown, so close it.
         qCWarning(storageLog, "rollback failed: %s", error.what());
         m_connection.close();
     }

@@ -2,8 +2,8 @@
 // parameter, so that no statement can run outside a transaction.
 //
 // Inside an EnclosingTransaction on the same connection, it becomes a part of that transaction.
-// `commit` then keeps its changes for the final commit. Destroying it without `commit` undoes them,
-// and with FailedPart::UndoesAll, all other parts too.
+// `commit` then keeps its changes for the final commit, and destroying it without `commit` undoes
+// them. With FailedPart::UndoesAll, that undoes all other parts too.
 #pragma once
 
 #include "server/platform/database/row.h"
@@ -28,7 +28,7 @@ class EnclosingTransaction;
 
 enum class Access {
     ReadWrite,
-    /// All statements see the same state.
+    /// All statements see the same snapshot.
     ReadOnly,
     /// For a single SELECT, which needs no BEGIN or COMMIT.
     OneSelect
@@ -111,7 +111,8 @@ private:
 class EnclosingTransaction
 {
 public:
-    /// Throws StorageError, or std::logic_error inside another enclosing transaction.
+    /// Throws StorageError on a database error, and std::logic_error if another enclosing
+    /// transaction is already open.
     explicit EnclosingTransaction(Connection &connection,
                                   FailedPart failedPart = FailedPart::UndoesItself);
     EnclosingTransaction(const EnclosingTransaction &) = delete;

@@ -29,7 +29,8 @@ ApiServer::ApiServer([[maybe_unused]] std::chrono::milliseconds idle)
 #if QT_VERSION >= QT_VERSION_CHECK(6, 10, 0)
     QHttpServerConfiguration settings;
     // By default, Qt closes an idle connection after 15 s, and announces that time to clients in a
-    // header. Qt also counts a rejected connection as idle, so this timeout cuts `maxLinger` short.
+    // header. Qt also treats a connection as idle once we've rejected its request, so this timeout
+    // can cut `maxLinger` short.
     settings.setKeepAliveTimeout(std::chrono::ceil<std::chrono::seconds>(idle));
 #if QT_VERSION >= QT_VERSION_CHECK(6, 11, 0)
     // Disable Qt's body limit, because ClientConnection enforces a limit per route, with a helpful
@@ -51,9 +52,9 @@ bool ApiServer::handleRequest(const QHttpServerRequest &request, QHttpServerResp
 void ApiServer::write(QHttpServerResponder &responder, QIODevice &socket, int status,
                       Headers headers, const QByteArray &body)
 {
-    // Write `Connection: close` responses ourselves, because newer Qt versions only consider the
-    // request. They would contradict this header with `Connection: keep-alive`, or close the socket
-    // before the client has stopped sending.
+    // Write `Connection: close` responses ourselves, because newer Qt versions decide whether to
+    // keep the connection based only on the request. They would contradict this header with
+    // `Connection: keep-alive`, or close the socket before the client has stopped sending.
     if (std::ranges::count(headers, Headers::value_type("Connection", "close")) > 0) {
         headers.emplace_back("Content-Length", QByteArray::number(body.size()));
         socket.write(headBytes(status, headers));
@@ -66,8 +67,8 @@ void ApiServer::write(QHttpServerResponder &responder, QIODevice &socket, int st
     responder.write(body, qtHeaders, QHttpServerResponder::StatusCode(status));
 }
 
-// Writes directly to the socket, because every responder function also frames a body, with a length
-// or chunks.
+// Writes directly to the socket, because every function of the responder would also add body
+// framing, either a length or chunks.
 void ApiServer::writeHead(QHttpServerResponder &, QIODevice &socket, int status,
                           const Headers &headers)
 {

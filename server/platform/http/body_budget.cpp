@@ -15,7 +15,7 @@ constexpr std::size_t users = 0;
 constexpr std::size_t agents = 1;
 constexpr std::size_t reports = 2;
 constexpr std::size_t largeReports = 3;
-/// One identity may use this fraction of a share, or hold a single body of any size.
+/// One identity may use a share divided by this number, or hold a single body of any size.
 constexpr qint64 identitiesInShare = 4;
 
 } // namespace
@@ -31,8 +31,8 @@ std::size_t BodyBudget::shareOf(const Route &route, qint64 bytes) const
         return users;
     if (route.bodyLimit <= m_limits[agents])
         return agents;
-    // A report this large would take up the share by itself, so it gets a separate one, and smaller
-    // reports don't have to wait for it.
+    // A report this large would fill the report share by itself, so it goes to a separate share,
+    // and smaller reports don't have to wait for it.
     return bytes > m_limits[reports] / 2 ? largeReports : reports;
 }
 

@@ -1,5 +1,5 @@
 // Memory limits for large request bodies, shared by all connections. Users, agents and agent
-// reports each have their own share, so that none of them can block work in flight. A single
+// reports each have their own share, so that no group can block another's work in flight. A single
 // identity may use only part of a share, no matter how many connections it opens or how slowly it
 // sends. A body that doesn't fit waits in a queue.
 #pragma once

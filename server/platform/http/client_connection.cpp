@@ -194,7 +194,8 @@ void ClientConnection::inspectHead()
     const qsizetype end =
         endOfHead(QByteArrayView(m_head).first(std::min(m_head.size(), limits.headBytes)));
     if (end < 0) {
-        // The skipped lines count, because they take up room in the socket's buffer.
+        // The skipped empty lines count toward the limit, because they take up room in the socket's
+        // buffer.
         if (m_call.headSize >= limits.headBytes)
             refuse({.code = ErrorCode::HeaderTooLarge,
                     .message = u"The request line and headers are larger than 32 KiB."_s});
@@ -221,7 +222,8 @@ void ClientConnection::inspectHead()
     inspectBody(bodyStart);
     if (m_state != State::Head)
         return;
-    // Public routes accept only small bodies, so only authenticated callers reach the budget.
+    // Public routes accept only small bodies, so only authenticated callers use the memory budget
+    // for large bodies.
     const bool needsCheck = !m_call.refusal && maxOfBody() > 0 &&
                             (isBodyLarge() || m_call.head.expectsContinue) &&
                             m_call.request->route->auth != AuthClass::Public;
@@ -352,7 +354,8 @@ void ClientConnection::checkCredential()
             return Response::noContent();
         },
         [this, identity](const Response &response) {
-            // The request may have been rejected in the meantime because of the start of its body.
+            // While the check was running, the request may have been rejected because the start of
+            // its body was invalid.
             if (m_state != State::Checking)
                 return;
             if (response.status == 204)
@@ -492,8 +495,8 @@ void ClientConnection::checkDeadlines(Clock::time_point now)
 bool ClientConnection::isStillSending(Clock::time_point now) const
 {
     const Limits &limits = m_server.m_options.limits;
-    // Don't linger if Qt's server has read much of the body, because that stays in memory until the
-    // connection ends.
+    // Don't keep waiting if Qt's server has read much of the body, because those bytes stay in
+    // memory until the connection ends.
     if (m_call.isComplete || m_call.bodyReceived > limits.uncheckedBodyBytes ||
         m_server.m_isDraining)
         return false;

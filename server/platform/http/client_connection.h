@@ -73,7 +73,7 @@ private:
         qint64 headSize = 0;
         qint64 bodyReceived = 0;
         ChunkCheck chunks = {};
-        /// Qt's server has read the whole request.
+        /// True once Qt's server has read the whole request.
         bool isComplete = false;
         /// Holds a response body that contains a secret until it has been sent.
         QByteArray secret = {};
@@ -137,7 +137,7 @@ private:
     bool m_keepAlive = true;
     /// True if the client may still be sending data that we won't read.
     bool m_isUnread = false;
-    /// Bytes received since Qt's server was stopped from reading, and when the last ones arrived.
+    /// Bytes received since we stopped Qt's server from reading, and when the last ones arrived.
     qint64 m_skipped = 0;
     Clock::time_point m_skippedAt;
     bool m_hasBegun = false;

@@ -22,9 +22,9 @@ namespace {
 
 /// The next piece of a stream is fetched when the socket has fewer unsent bytes than this.
 constexpr qint64 lowWater = 32 * 1024;
-/// Responses with a secret are padded to this size with spaces, which JSON allows. The socket
-/// copies smaller responses into a block that it keeps, but shares larger ones, so a secret's
-/// memory can be wiped and freed once it's sent.
+/// Responses with a secret are padded to this size with trailing spaces, which JSON allows. The
+/// socket copies smaller responses into a block that it keeps. For larger ones, it shares our
+/// buffer instead, so the secret's memory can be wiped and freed once it's sent.
 constexpr qsizetype minShared = 4096;
 
 QByteArray cacheControlOf(const Response &response, const Request &request)
@@ -106,8 +106,8 @@ void ClientConnection::respond(Response response)
     // HTTP/1.0 has no chunked encoding, so closing the connection marks the end of a stream. But
     // nginx, which uses HTTP/1.0 by default, treats any end of a TLS connection as a clean one,
     // even a reset. It does understand chunks, so we send them to proxies despite RFC 9112, section
-    // 6.1. Any other HTTP/1.0 caller over TLS can't get an export: it may also be nginx, or a
-    // client that would save the chunk sizes as data.
+    // 6.1. Over TLS, we reject exports for all other HTTP/1.0 callers, because we can't tell nginx
+    // from a client that would save the chunk sizes as data.
     const bool readsChunks =
         !m_call.head.isOldVersion || (m_server.m_options.tls && hasProxyHeader());
     if (response.stream && !response.stream.isEndless && m_server.m_options.tls && !readsChunks) {
@@ -246,7 +246,8 @@ void ClientConnection::nextRequest()
     enter(State::Head);
     m_socket.setReadBufferSize(m_server.m_options.limits.headBytes);
     m_responder.reset();
-    // Emit readyRead without any new bytes, which only makes Qt's server discard the last request.
+    // Make Qt's server discard the last request by emitting readyRead. Without new bytes, the
+    // signal has no other effect.
     static const QMetaMethod readyRead = QMetaMethod::fromSignal(&QIODevice::readyRead);
     readyRead.invoke(&m_socket, Qt::DirectConnection);
 }
@@ -277,7 +278,8 @@ void ClientConnection::leave()
     auto *tls = qobject_cast<QSslSocket *>(&m_socket);
     if (!tls)
         (void)::shutdown(static_cast<int>(m_socket.socketDescriptor()), SHUT_WR);
-    // Without TLS's closing alert, the client would treat the response as truncated.
+    // Close TLS properly, because without the closing alert, the client would treat the response as
+    // truncated.
     else if (!m_isUnread)
         tls->disconnectFromHost();
 }

@@ -72,8 +72,9 @@ Dispatcher::Calls &Dispatcher::Pool::queueOf(WorkerPool workerPool)
 }
 
 /// Returns whether the sender already occupies as many workers as it may. A running call can't be
-/// interrupted, so we must keep a worker free before we know that a sender's calls are slow. A
-/// single credential must leave one more free, for others at the same address.
+/// interrupted, so we always keep one worker free for other senders, in case this sender's calls
+/// turn out to be slow. A single credential must leave a second worker free, for other callers at
+/// the same address.
 bool Dispatcher::Pool::isAtLimit(const Sender &sender) const
 {
     const auto leavesOnly = [&](std::ptrdiff_t spare, auto member) {
@@ -263,13 +264,14 @@ bool Dispatcher::isOverdue(const Call &call) const
 
 bool Dispatcher::isRetryDue(const Call &call) const
 {
-    // Retry up to one check interval early, because waiting for the next check would be too late.
+    // Retry up to one check interval early, because at the next check the retry would already be
+    // overdue.
     return Milliseconds(call.ranSince.elapsed()) >=
            m_settings.parkedRetry - m_settings.parkedRetry / retryChecks;
 }
 
-/// Gives up on a call. One that was parked or is between two steps keeps its last response, and any
-/// other gets a 503.
+/// Gives up on a call. If it was parked or is between two steps, it keeps its last response.
+/// Otherwise, it gets a 503.
 void Dispatcher::shed(Call &call) const
 {
     const bool hadNextStep = std::exchange(call.response.next, {}).work != nullptr;
@@ -326,7 +328,7 @@ void Dispatcher::shedOverdue()
 
 void Dispatcher::finish(const std::shared_ptr<Call> &call)
 {
-    // During destruction, no worker is left to run the step.
+    // Don't queue the next step during destruction, because no worker is left to run it.
     if (call->response.next.work && !m_pool.stopping) {
         call->task.workerPool = call->response.next.workerPool;
         enqueue(call);
@@ -353,7 +355,8 @@ void Dispatcher::finish(const std::shared_ptr<Call> &call)
     if (pause <= Milliseconds(0) || m_parksNoMore)
         respond();
     else
-        // A coarse timer would batch responses that their pauses are supposed to spread out.
+        // Use a precise timer. A coarse one would batch the responses, whereas their pauses are
+        // supposed to spread them out.
         QTimer::singleShot(pause, Qt::PreciseTimer, this, respond);
 }
 

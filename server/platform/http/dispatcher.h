@@ -45,13 +45,14 @@ struct WorkerSettings
 /// immediately would use up the CPU time needed for hashing.
 inline constexpr Milliseconds pauseOfPasswords{500};
 
-/// Who sent a call, as far as the event loop can tell. Per-caller rate limits need the database, so
-/// they only apply after the queue and can't stop one caller from filling it. No sender may occupy
-/// all the workers of a pool.
+/// Who sent a call, as far as the event loop can tell. The dispatcher uses this to share queues
+/// fairly, and to keep any sender from occupying all the workers of a pool. Per-caller rate limits
+/// can't stop a caller from filling a queue, because they need the database and so only apply after
+/// queuing.
 struct Sender
 {
-    /// An account or an address: something the caller cannot choose freely. Each one gets an equal
-    /// share of a queue. Empty for agents, probes and the server's own work.
+    /// Something that the caller can't choose freely, either an account or an address. Each one
+    /// gets an equal share of a queue. Empty for agents, probes and the server's own work.
     QString known = {};
     /// Digest of an unverified credential, or 0 if there is none. It only subdivides the share that
     /// `known` gets.
@@ -88,10 +89,10 @@ public:
     ~Dispatcher() override;
 
     /// Runs the task's work in its pool and calls `done` on the dispatcher's thread. A response
-    /// with a Wait parks the call, which runs again later. One with a NextStep queues that step.
-    /// Once `isGone` returns true, the call is completed without being run. A call gets a 503 if
-    /// the queue is full or no worker becomes free in time. In bounded queues, senders take turns,
-    /// and on overflow the sender with the most queued calls has one dropped.
+    /// with a Wait parks the call, which runs again later. A response with a NextStep queues that
+    /// step. Once `isGone` returns true, the call is completed without being run. A call gets a 503
+    /// if the queue is full or no worker becomes free in time. In bounded queues, senders take
+    /// turns, and on overflow the sender with the most queued calls has one dropped.
     void run(Task task);
 
     /// Runs the parked calls again soon. Callable from any thread, cheap when called often.
@@ -122,11 +123,11 @@ private:
         qint64 turn = 0;
         /// End of the wait. Set once the call has been parked.
         std::optional<std::chrono::steady_clock::time_point> deadline;
-        /// Last response of the handler. A parked call gets it if the wait ends without a result.
+        /// The handler's last response. It's sent if a parked call's wait ends without a result.
         Response response;
         /// Time since the handler or its Wait::mayHaveResult check last ran.
         QElapsedTimer ranSince;
-        /// Parked::wakeUps when the call was last queued.
+        /// The value of Parked::wakeUps when the call was last queued.
         quint64 wakeUps = 0;
     };
 
@@ -136,7 +137,7 @@ private:
     {
         Calls calls;
         quint64 wakeUps = 0;
-        /// The task started by `runReadyCalls` is queued or running.
+        /// True while the task started by `runReadyCalls` is queued or running.
         bool isAsking = false;
         bool asksAgain = false;
     };
@@ -144,9 +145,9 @@ private:
     struct Pool
     {
         std::mutex mutex;
-        /// The worker that finished most recently gets the next call. Its database connection is
-        /// already open with its statements prepared, and this way a quiet server needs few
-        /// connections.
+        /// Idle workers. The one that finished most recently gets the next call, because its
+        /// database connection is already open with its statements prepared. This way, a quiet
+        /// server needs few connections.
         std::vector<std::condition_variable *> idle;
         /// Served before `normal`.
         Calls reserved;

@@ -19,7 +19,7 @@ namespace {
 /// The events that each QSocketNotifier::Type waits for. All types are also notified of errors and
 /// hang-ups.
 constexpr std::array<quint32, 3> eventsOfType{EPOLLIN, EPOLLOUT, EPOLLPRI};
-/// If more sockets are ready, the rest come first in the next iteration.
+/// Maximum number of ready sockets to handle per iteration. Any others come first in the next one.
 constexpr int maxReady = 256;
 
 int checked(int result, const char *call)
@@ -64,7 +64,7 @@ bool EpollLoop::processEvents(QEventLoop::ProcessEventsFlags flags)
     m_isInterrupted = false;
     Q_EMIT awake();
     // Each event posted from here on signals `m_bell`. A nested loop may consume that signal
-    // without handling the event, so we don't block if any signal has been consumed since.
+    // without handling the event, so we don't block if a signal gets consumed after this point.
     const quint64 ringsTaken = m_ringsTaken;
     QCoreApplication::sendPostedEvents();
     const bool waits = flags.testFlag(QEventLoop::WaitForMoreEvents) && !m_isInterrupted &&

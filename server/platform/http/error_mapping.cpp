@@ -164,8 +164,8 @@ bool showsRefusedToken(const core::Error &error, const Request &request)
            request.route->auth != AuthClass::Agent && bearerTokenOf(request);
 }
 
-/// Returns a 415 response if the body is in a format other than JSON. Malformed JSON returns
-/// std::nullopt, because it's better reported with the position of the error. Content-Type alone
+/// Returns a 415 response if the body is in a format other than JSON. Returns std::nullopt for
+/// malformed JSON, which is better reported with the position of the error. Content-Type alone
 /// isn't a reason to reject a body: `curl -d` labels JSON as a form, and scripts rely on that.
 std::optional<Response> refusalOfFormat(const Request &request)
 {

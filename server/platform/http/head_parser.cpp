@@ -96,7 +96,7 @@ Result<void> readFramingField(Head &head, const QByteArray &name, const QByteArr
 
 Result<void> readFraming(Head &head)
 {
-    // Only the HTTP version has set `keepAlive` so far.
+    // At this point, `keepAlive` only reflects the HTTP version.
     const bool isHttp10 = !head.keepAlive;
     int hosts = 0;
     for (const auto &[name, value] : head.headers) {

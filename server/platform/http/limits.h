@@ -16,7 +16,8 @@ struct Limits
     qsizetype targetBytes = 8 * 1024;
     int headers = 100;
     int connections = 1000;
-    /// Maximum TLS handshakes in progress. Beyond that, the oldest one is closed.
+    /// Maximum number of TLS handshakes in progress. Beyond that, the connection with the oldest
+    /// handshake is closed.
     int handshakes = 400;
     Milliseconds handshake{10'000};
     /// Bodies larger than this, and requests with `Expect: 100-continue`, need a valid credential
@@ -38,8 +39,9 @@ struct Limits
     qint64 bodyBytesPerSecond = 64 * 1024;
     Milliseconds writeStall{15'000};
     Milliseconds idle{75'000};
-    /// A proxy returns 502 if the server closes a connection just as the proxy reuses it, so the
-    /// proxy must be the one to close first. Google's load balancer does so after 600 s.
+    /// Idle timeout behind a proxy. A proxy returns 502 if the server closes a connection just as
+    /// the proxy reuses it, so the proxy must be the one to close first. Google's load balancer
+    /// closes idle connections after 600 s.
     Milliseconds idleBehindProxy{620'000};
     /// After rejecting a request, the server keeps reading for this long so that a TCP reset
     /// doesn't destroy the response.

@@ -31,7 +31,8 @@ template <typename T> T orRefuse(core::Result<T> result)
         return std::move(*result);
 }
 
-/// Ends the call with an error in one body member (JSON pointer) or query parameter (bare name).
+/// Ends the call with an error about one input. `pointer` is a JSON pointer for a body member, or
+/// the bare name of a query parameter.
 [[noreturn]] inline void refuse(core::ErrorCode code, const QString &message,
                                 const QString &pointer)
 {

@@ -48,14 +48,14 @@ struct Request
     const Route *route = nullptr;
     /// Decoded arguments of the path template, by name.
     std::vector<std::pair<QString, QString>> pathArguments = {};
-    /// Decoded once. Order and duplicates are preserved.
+    /// Query parameters, percent-decoded exactly once. Order and duplicates are preserved.
     std::vector<std::pair<QString, QString>> query = {};
     /// Names in lower case, values without surrounding white space.
     std::vector<std::pair<QByteArray, QByteArray>> headers = {};
     QByteArray body = {};
     domain::CallContext call = {};
-    /// This call has been counted toward the rate limit. A parked call runs several times but
-    /// counts only once.
+    /// True once this call has been counted toward the rate limit. A parked call runs several times
+    /// but counts only once.
     bool isCounted = false;
     /// Added to every response for this request, errors included. Set by the middleware.
     std::vector<std::pair<QByteArray, QByteArray>> responseHeaders = {};

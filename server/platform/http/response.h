@@ -43,16 +43,17 @@ struct Response
     QByteArray body = {};
     QByteArray contentType = "application/json";
     std::vector<std::pair<QByteArray, QByteArray>> headers = {};
-    /// If its timeout is greater than 0, this response is sent only if nothing changes within that
-    /// time. See Wait.
+    /// If `wait.timeout` is greater than 0, this response is only sent if nothing changes within
+    /// that time. See Wait.
     Wait wait = {};
-    /// If set, this response is sent only if the step's pool is too busy to run it. Not supported
-    /// for idempotent routes or inner calls.
+    /// If set, the call continues with this step, and this response is only sent if the step's pool
+    /// is too busy. Not supported for idempotent routes or inner calls.
     NextStep next = {};
     /// Delays sending the response by this long, without tying up a thread.
     std::chrono::milliseconds pause{0};
-    /// ID of the resource that the call created or decided. If the response must not be stored, a
-    /// repeated call is rejected with this ID instead. Also used for the Location header.
+    /// ID of the resource that the call created or decided. It's used for the Location header. If
+    /// the response can't be stored for replay, it's also included in the error that a repeated
+    /// call gets.
     QString resourceId = {};
     /// The body holds a secret value. The connection wipes it after sending.
     bool secretBody = false;

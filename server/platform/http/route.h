@@ -74,7 +74,7 @@ struct Route
     /// Required permission, or empty if there is none. For a scoped permission, this check passes
     /// if any of the caller's grants includes it.
     QString permission = {};
-    /// Accepted query parameters. Any other returns 400, except where `anyQuery` is set.
+    /// Accepted query parameters. Any other parameter causes a 400, unless `anyQuery` is set.
     QStringList query = {};
     Handler handler = {};
     /// If not set, errors are problem documents (RFC 9457).

@@ -52,8 +52,8 @@ Router::Router(const RouteTable &routes)
 {
     for (const Route &route : routes) {
         Row row{.route = &route};
-        // Empty parts are skipped, because an empty segment stands for an argument. So the path `/`
-        // has no segments.
+        // Empty parts are skipped, because an empty segment stands for an argument. As a result,
+        // the path `/` has no segments.
         for (const QString &part :
              QString::fromLatin1(route.path).split(u'/', Qt::SkipEmptyParts)) {
             const bool isArgument = part.startsWith(u'{');

@@ -32,7 +32,8 @@ private:
         const Route *route = nullptr;
     };
 
-    /// Literal segments come before arguments, so the first match is the right one.
+    /// Sorted so that literal segments come before arguments, which makes the first match the right
+    /// one.
     std::vector<Row> m_rows;
 };
 

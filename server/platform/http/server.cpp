@@ -47,7 +47,7 @@ core::Result<quint16> Server::listen()
     if (!QTcpServer::listen(m_options.address, m_options.port))
         return core::failure(core::ErrorCode::Unavailable, errorString());
     m_qtServer.bind(this);
-    // `bind` made `m_qtServer`, our own member, the parent of this object, so undo that.
+    // `bind` made our own member `m_qtServer` the parent of this object, so undo that.
     setParent(nullptr);
     return serverPort();
 }
@@ -96,7 +96,7 @@ void Server::incomingConnection(qintptr descriptor)
 
 void Server::startHandshake(QSslSocket *socket, ClientConnection *connection)
 {
-    // A legitimate handshake takes milliseconds, so the oldest one is closed first.
+    // At the limit, abort the oldest handshake, because a legitimate one only takes milliseconds.
     if (m_handshakes.size() >= m_options.limits.handshakes)
         m_handshakes.first()->giveUp();
     m_handshakes.append(connection);

@@ -42,7 +42,7 @@ struct ServerOptions
     quint16 port = 0;
     /// Absent for plain HTTP.
     std::optional<QSslConfiguration> tls = {};
-    /// A proxy forwards all requests, whether or not their headers show it.
+    /// True if all requests come through a proxy, whether or not their headers show it.
     bool isBehindProxy = false;
     Limits limits = {};
     WorkerSettings workers = {};

@@ -9,8 +9,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Returns whether the request is plain HTTP to this machine. Such cookies can't be `Secure`,
-/// because some browsers reject that over HTTP, even for localhost.
+/// Returns whether the request is plain HTTP to this machine. In that case the cookie can't be
+/// `Secure`, because some browsers reject such cookies over HTTP, even for localhost.
 bool isPlainLoopback(const SessionCookie &cookie, const Request &request)
 {
     if (cookie.isHttps)

@@ -12,16 +12,18 @@ struct SessionCookie
 {
     /// False if the web pages are turned off. The server then neither sets nor reads the cookie.
     bool isOn = true;
-    /// Browsers reach the server over HTTPS, regardless of the Host header that a proxy sends.
+    /// True if browsers reach the server over HTTPS, regardless of the Host header that a proxy
+    /// sends.
     bool isHttps = false;
     /// The origin of SB_PUBLIC_URL, or empty.
     QByteArray publicOrigin = {};
 
     /// Returns the token in the cookie. Only accept it if `isFromOwnPage` is true.
     [[nodiscard]] std::optional<QByteArray> tokenIn(const Request &request) const;
-    /// Guards against cross-site requests, which browsers also attach cookies to. Other sites can't
-    /// add a custom header, because the server allows nothing through CORS, and they can't forge a
-    /// request's origin.
+    /// Returns whether the request comes from one of this server's pages. This guards against
+    /// cross-site requests, which browsers also attach cookies to. Other sites can't add a custom
+    /// header, because the server allows nothing through CORS, and they can't forge a request's
+    /// origin.
     [[nodiscard]] bool isFromOwnPage(const Request &request) const;
     /// To remove the cookie, pass an empty token and 0 seconds.
     void set(Response &response, const Request &request, std::string_view token,

@@ -15,8 +15,8 @@ struct Piece
     bool isLast = false;
     /// The source failed. The connection is aborted, as after an exception.
     bool isBroken = false;
-    /// Only for an empty piece: `next` runs again when data may be available (Server::wake), or
-    /// after this timeout at the latest.
+    /// Only used if `bytes` is empty. `next` then runs again when data may be available
+    /// (Server::wake), or after this timeout at the latest.
     std::chrono::milliseconds timeout{0};
 };
 
@@ -39,8 +39,8 @@ struct Stream
 {
     /// Null if the response is not a stream.
     std::shared_ptr<StreamSource> source = {};
-    /// The stream never ends on its own, so draining the server ends it. Other streams are allowed
-    /// to finish.
+    /// True if the stream never ends on its own. Draining the server ends such a stream, but lets
+    /// other streams finish.
     bool isEndless = false;
 
     explicit operator bool() const { return source != nullptr; }

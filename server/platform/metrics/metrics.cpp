@@ -283,8 +283,8 @@ QByteArray Metrics::text(const EdgeStats &edge, const PoolStats &pool)
     const std::lock_guard lock(m_series->scrape);
     Series &series = *m_series;
     const ProcessStats own = processStats();
-    // These values are totals kept elsewhere. A Prometheus counter can only be incremented, so the
-    // difference is added.
+    // These totals are tracked elsewhere. A Prometheus counter can only be incremented, so we add
+    // the difference.
     const auto raiseTo = [](prometheus::Counter &counter, double value) {
         counter.Increment(value - counter.Value());
     };

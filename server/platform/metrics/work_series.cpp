@@ -22,8 +22,8 @@ prometheus::Family<prometheus::Histogram> &histograms(prometheus::Registry &regi
     return prometheus::BuildHistogram().Name(name).Help(help).Register(registry);
 }
 
-/// Sets series that are in `previous` but not in `now` to 0. If they disappeared, alerts would use
-/// the last value for several minutes.
+/// Updates the gauges, and sets those that are in `previous` but not in `now` to 0. If such a
+/// series simply disappeared, alerts would keep using its last value for several minutes.
 void setAll(prometheus::Family<prometheus::Gauge> &family, const Counts &previous,
             const Counts &now, const char *first, const char *second = nullptr)
 {
@@ -65,7 +65,8 @@ Metrics::WorkSeries::WorkSeries(prometheus::Registry &registry)
       kmsDurations(histograms(registry, "sb_kms_call_duration_seconds",
                               "Duration of a call to the key service."))
 {
-    // Alerts watch these with increase(), which needs a sample from before the first event.
+    // Create these series up front. Alerts watch them with increase(), which needs a sample from
+    // before the first event.
     for (const char *action : {"agent.mint", "protection.weaken"})
         auditEvents.Add({{"action", action}, {"status", "success"}});
     for (const char *outcome :

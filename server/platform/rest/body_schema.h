@@ -5,9 +5,9 @@
 
 namespace sb::handlers {
 
-/// Call this after all readers have succeeded, because they find more errors and describe them
-/// better. Leaving the check to the root's reader would run it too early. Returns 400 invalid_field
-/// on failure.
+/// Call this after all ObjectReaders for the body have succeeded, because they find more errors
+/// than the schema and describe them better. Leaving the check to the root's reader would run it
+/// before the nested parts are read. Returns 400 invalid_field on failure.
 [[nodiscard]] core::Result<void> checkBodySchema(const http::Request &request,
                                                  const codec::JsonDocument &body);
 

@@ -51,7 +51,7 @@ http::Response respondWithSecret(const Object &object, const core::SecretBytes &
     return response;
 }
 
-/// Returns 204 with the new ETag of what was changed.
+/// Returns 204 with the changed object's new revision as the ETag.
 inline http::Response changedTo(std::int64_t revision)
 {
     http::Response response = http::Response::noContent();
@@ -123,8 +123,8 @@ template <api::HasFields Object> Object replacementFrom(const http::Request &req
     return http::orRefuse(api::replacementFrom<Object>(body.root()));
 }
 
-/// Calls `read` with a reader of the body, unless the client sent none. Ends the call if a member
-/// is invalid.
+/// Calls `read` with a reader for the request body. Does nothing if there is no body. Ends the call
+/// if a member is invalid.
 template <typename Read>
 void readOptionalBody(const http::Request &request, codec::Strictness strictness, const Read &read)
 {

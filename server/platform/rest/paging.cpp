@@ -135,8 +135,8 @@ bool PageWriter::add(Batch batch)
     for (const QByteArray &row : batch.rows)
         m_rows.append(m_rows.isEmpty() ? "" : ",").append(row);
     m_nextCursor = batch.nextCursor;
-    // A batch can be short, for example when a search has scanned many rows. It still counts in
-    // full, which limits the work for one call.
+    // A batch can have fewer rows than its limit, for example when a search has scanned many rows.
+    // It still counts in full, which limits the work for one call.
     m_remainingLimit -= m_batchLimit;
     m_batchLimit = m_isFull || m_nextCursor.isEmpty() ? 0 : std::min(m_remainingLimit, m_batchSize);
     return true;

@@ -17,9 +17,10 @@ namespace sb::handlers {
 /// Largest value of `limit`.
 inline constexpr int maxPageSize = 1000;
 
-/// Batch size for lists whose rows contain a request's keys and texts, which can take 200 kB.
-/// Loading a thousand such rows at once would push the server's memory use past a gigabyte. Each
-/// batch has its own transaction, so the list must be sorted by something that never changes.
+/// Batch size for lists whose rows contain a request's secret keys and free text, which can take
+/// 200 kB per row. Loading a thousand such rows at once would push the server's memory use past a
+/// gigabyte. Each batch has its own transaction, so the list must be sorted by something that never
+/// changes.
 inline constexpr int largeRowsPerBatch = 200;
 
 /// Returns 400 invalid_query for a limit outside 1–1,000 or an invalid cursor.
@@ -61,8 +62,8 @@ public:
     /// Returns the limit for the next batch, or 0 if the page is complete.
     [[nodiscard]] int batchLimit() const { return m_batchLimit; }
 
-    /// Returns false if the batch doesn't fit. It must then be loaded again with the new limit,
-    /// because only the query knows a row's cursor.
+    /// Adds the batch to the page, or returns false if it doesn't fit. The caller must then reload
+    /// it with the new batchLimit(), because only the query knows a row's cursor.
     bool add(Batch batch);
     /// Returns the page, with a `Link` to the next one.
     [[nodiscard]] http::Response take(const http::Request &request);

@@ -39,7 +39,7 @@ Result<std::optional<core::UuidRange>> idPrefixQuery(const http::Request &reques
 Result<std::optional<core::Timestamp>> timeQuery(const http::Request &request, const QString &name)
 {
     auto text = request.queryText(name);
-    // An unescaped plus arrives as a space, which no timestamp contains.
+    // An unescaped `+` arrives as a space. No timestamp contains a space, so convert it back.
     if (text)
         text->replace(u' ', u'+');
     const auto time = text ? core::timestampFromText(*text) : std::nullopt;

@@ -20,8 +20,8 @@ struct Swept
     bool more = false;
 };
 
-/// Only derive from this class if the work needs state. Otherwise, let `Sweepers` create one from a
-/// lambda.
+/// Only derive from this class if the work needs state. Otherwise, pass a lambda to
+/// Sweepers::add().
 class Sweeper
 {
 public:
@@ -34,7 +34,8 @@ public:
     [[nodiscard]] virtual QString name() const = 0;
     [[nodiscard]] virtual std::chrono::milliseconds interval() const = 0;
 
-    /// Whether all servers run this sweeper at the same time. Otherwise one server at a time does.
+    /// Whether all servers may run this sweeper at the same time. Otherwise, only one server runs
+    /// it at a time.
     [[nodiscard]] virtual bool isShared() const { return false; }
 
     /// Processes one bounded batch on the runner's thread. Throws on errors that an operator must

@@ -112,7 +112,8 @@ Swept SweeperRunner::runOnce(Sweeper &sweeper) const
 
 SweeperRunner::Clock::duration SweeperRunner::withJitter(Clock::duration interval)
 {
-    // 90 to 110 %, so that servers that start together do not stay synchronised.
+    // Vary the interval between 90% and 110%, so that servers that start together don't stay in
+    // sync.
     return interval * (90 + QRandomGenerator::global()->bounded(21)) / 100;
 }
 

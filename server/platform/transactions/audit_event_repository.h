@@ -29,7 +29,7 @@ struct AuditFilter
     std::optional<core::Timestamp> since = {};
     /// Exclusive.
     std::optional<core::Timestamp> until = {};
-    /// The events of the secret itself, and those of its requests.
+    /// Matches the events of this secret and of its requests.
     std::optional<QUuid> secretId = {};
     /// Omits the routine steps that agents and the server perform for every successful job.
     bool withoutJobSteps = false;
@@ -48,8 +48,8 @@ inline const QString isOfSecret = QStringLiteral(uR"(
      OR correlation_id = ANY (ARRAY(SELECT id FROM access_requests WHERE secret_id = ANY (sb_same_secrets(:secret))))))");
 
 /// Returns a SQL expression for the ID in `e.actor`, or NULL if the actor is of a different kind.
-/// LIKE checks the lengths, because a regular expression with repetition counts takes three times
-/// as long.
+/// We use LIKE to check the lengths of the UUID's groups, because a regular expression with
+/// repetition counts takes three times as long.
 inline QString idOfActor(const QString &kind)
 {
     return QStringLiteral(uR"(
@@ -73,8 +73,8 @@ inline const QString joinActors =
 
 namespace audit_events {
 
-/// Takes the events oldest first. The database sets the ID, order and time. A null correlation ID
-/// is replaced with a random one.
+/// Inserts the events, which must be ordered oldest first. The database sets the ID, order and
+/// time. A null correlation ID is replaced with a random one.
 void insert(Transaction &tx, std::span<const api::AuditEvent> events);
 /// Like `insert`, but also returns the rights of the caller's session or token. They are read after
 /// the insert is done waiting for any locks. Returns nullopt if the session or token has ended.

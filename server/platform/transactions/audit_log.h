@@ -89,14 +89,14 @@ public:
     void appendAlone(const storage::Database &database, const domain::CallContext &call,
                      const AuditEvent &event) const;
 
-    /// The owner of the transaction calls announce() after the commit, or forget() after a
-    /// rollback. It also calls forget() at the start, because an exception may have left rows
-    /// behind.
+    /// The owner of the transaction calls announce() after the commit, to report the written rows
+    /// to the observer, or forget() after a rollback. The owner also calls forget() at the start,
+    /// because an exception may have left rows behind.
     void announce() const;
     void forget() const;
 
 private:
-    /// Also remembers the rows for announce().
+    /// Converts the events to rows, and remembers them for announce().
     [[nodiscard]] std::vector<api::AuditEvent> rowsOf(const domain::CallContext &call,
                                                       std::span<const AuditEvent> events) const;
 

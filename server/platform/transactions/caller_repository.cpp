@@ -11,8 +11,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Selects one row for each grant, because building one JSON value costs PostgreSQL as much as the
-/// rest of the query.
+/// Selects one row per grant, because aggregating the grants into JSON would cost PostgreSQL as
+/// much as the rest of the query.
 const QString selectPerson = uR"(
     SELECT u.id, u.email, u.display_name, u.kind, u.needs_new_password, g.id AS grant_id, g.granted_at, g.scope, g.ends_at,
            r.id AS role_id, r.name AS role_name, r.permissions)"_s;
@@ -22,7 +22,7 @@ const QString joinGrants = uR"(
     LEFT JOIN roles r ON r.id = g.role_id)"_s;
 
 /// Runs the query, and repeats it once if it finds nothing. A statement that had to wait for a
-/// migration uses a snapshot from before it, in which rewritten tables appear empty.
+/// migration uses a snapshot from before the migration, in which rewritten tables appear empty.
 std::vector<Row> lookUp(Transaction &tx, const QString &sql, std::initializer_list<SqlValue> values)
 {
     auto rows = tx.query(sql, values);

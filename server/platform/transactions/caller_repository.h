@@ -26,7 +26,8 @@ struct AgentCredential
 struct TokenIdentity
 {
     domain::Caller identity = {};
-    /// The last recorded use is at least a minute old, so it is time to record a new one.
+    /// True if the token's last recorded use is at least a minute old, so it's time to record a new
+    /// one.
     bool useIsDue = false;
 };
 

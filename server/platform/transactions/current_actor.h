@@ -9,11 +9,12 @@
 
 namespace sb::services {
 
-/// For changes to sessions, tokens and grants, which may be the caller's own. Call this while
-/// holding the lock that guards them. All other changes rely on `checkRightsKept` instead.
+/// Returns the caller as it is now. Use this for changes to sessions, tokens and grants, which may
+/// be the caller's own, and call it while holding the lock that guards them. All other changes rely
+/// on `checkRightsKept` instead.
 ///
 /// `gate` names a permission that the caller must still hold globally. The system actor always
-/// passes. Returns Unauthenticated or MissingPermission.
+/// passes. Fails with Unauthenticated or MissingPermission.
 [[nodiscard]] core::Result<domain::Caller>
 currentActor(storage::Transaction &tx, const domain::CallContext &call, const QString &gate = {});
 

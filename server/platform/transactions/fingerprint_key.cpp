@@ -29,8 +29,8 @@ core::Failure wrongKeyError()
                    u"The fingerprint key belongs to another database."_s);
 }
 
-/// Returns the database's stored proof. If there is none yet, stores `proof`, which accepts
-/// whatever key the first start finds.
+/// Returns the database's stored proof. If there is none yet, stores `proof`. In other words, a
+/// database without a proof accepts whichever key the first server start finds.
 Result<QByteArray> keptProof(const UnitOfWork &unitOfWork, const domain::CallContext &system,
                              const QByteArray &proof)
 {

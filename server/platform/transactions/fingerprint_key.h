@@ -22,8 +22,8 @@ public:
     [[nodiscard]] static core::Result<FingerprintKey>
     open(const UnitOfWork &unitOfWork, crypto::Kms &kms, const domain::CallContext &system);
 
-    /// Wraps the same key with the current KMS key. Returns InvalidValue when the decrypted key
-    /// does not match `proof`, because the original key would then be lost.
+    /// Wraps the stored key with the current KMS key. Returns InvalidValue if the decrypted key
+    /// doesn't match `proof`, because storing the result would overwrite the original key.
     [[nodiscard]] static core::Result<storage::WrappedKey>
     wrapAnew(crypto::Kms &kms, const storage::WrappedKey &stored, const QByteArray &proof);
 

@@ -31,7 +31,7 @@ namespace fingerprint_keys {
 /// originally read. Returns false if another server has replaced it in the meantime.
 [[nodiscard]] bool replace(Transaction &tx, const WrappedKey &key, const QByteArray &before);
 [[nodiscard]] std::optional<QByteArray> findProof(Transaction &tx);
-/// Returns false if a proof exists.
+/// Stores the proof. Returns false if one already exists.
 [[nodiscard]] bool insertProof(Transaction &tx, const QByteArray &proof);
 
 } // namespace fingerprint_keys

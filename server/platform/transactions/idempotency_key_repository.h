@@ -33,7 +33,7 @@ struct KeptResponse
 
 struct LockedKey
 {
-    /// Another call has held the lock for too long. The transaction is unusable.
+    /// True if another call has held the lock for too long. The transaction is then unusable.
     bool isTimeout = false;
     /// The response to an earlier call with the key.
     std::optional<KeptResponse> response = {};

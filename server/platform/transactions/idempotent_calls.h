@@ -41,12 +41,12 @@ public:
           m_observer(observer)
     {}
 
-    /// Calls `run` unless a response is stored. Everything that `run` writes through UnitOfWork is
-    /// committed together with the response. Errors are not stored. If a change fails, `run` must
-    /// fail.
+    /// Calls `run` unless a response is already stored. Everything that `run` writes through
+    /// UnitOfWork is committed together with the response. Errors are not stored. If one of its
+    /// writes fails, `run` must fail too.
     ///
-    /// Returns InProgress when the same call is still running after 5 s. Returns
-    /// IdempotencyMismatch when the key was used with another body. Returns AlreadyDone when the
+    /// Returns InProgress if an identical call is still running after 5 s. Returns
+    /// IdempotencyMismatch if the key was used with a different body. Returns AlreadyDone if the
     /// stored call returned a secret.
     [[nodiscard]] core::Result<CallResponse>
     perform(const domain::CallContext &call, const IdempotentCall &wanted,

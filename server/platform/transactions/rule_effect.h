@@ -14,7 +14,8 @@
 
 namespace sb::services {
 
-/// What a change may write. The effect of policies and workflows alone is much cheaper to compute.
+/// Which kinds of rule data a change may write. If it only writes policies and workflows, its
+/// effect is much cheaper to compute.
 enum class RuleWrites { Any, PoliciesAndWorkflows };
 
 /// Call this after the change, with its audit events. Returns the effect as the caller may see it.

@@ -125,7 +125,8 @@ public:
         });
     }
 
-    /// Like `writeRules`, if policies and workflows are the only rules that `change` writes.
+    /// Like `writeRules`, for a `change` that writes no rule data other than policies and
+    /// workflows.
     template <typename Change>
     auto writePolicy(const domain::CallContext &call, Change &&change) const
     {
@@ -133,8 +134,8 @@ public:
     }
 
     /// Runs `work() -> Result<T>`, whose units of work either all commit or all roll back. Retries
-    /// and audits rejections like `write`. Inside an enclosing transaction, both are left to the
-    /// owner of that transaction.
+    /// and audits rejections like `write`. Inside an enclosing transaction, retrying and auditing
+    /// are left to the owner of that transaction.
     template <typename Work>
     std::invoke_result_t<const Work &> writeSeries(const domain::CallContext &call,
                                                    const Work &work) const
