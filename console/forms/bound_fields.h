@@ -43,7 +43,7 @@ template <typename T> struct Binding
     std::function<void(T &)> read{};
     /// Returns the value as a string, which is empty if there is no value.
     std::function<QString(const T &)> describe{};
-    /// Returns what is wrong with the input.
+    /// Returns an error message for the input, or an empty string if it's valid.
     std::function<QString()> problem{};
 };
 
@@ -106,7 +106,7 @@ public:
     [[nodiscard]] std::any typed(std::any base) const;
     [[nodiscard]] std::any typed() const;
     [[nodiscard]] bool isValid();
-    /// Returns the object as readable facts.
+    /// Returns the name and display value of each of the object's fields.
     [[nodiscard]] std::vector<Fact> factsOf(const std::any &object) const;
 
 private:

@@ -47,8 +47,8 @@ PreviewResult unknownResult(const QString &why)
             .isUnknown = true};
 }
 
-/// Returns true if the path covers secrets and needs no warning. That rules out mistakes, and
-/// prefixes that also match longer names because they don't end in a slash.
+/// Returns true if the path covers secrets and needs no warning. Returns false for a mistaken path,
+/// and for a prefix without a trailing slash, which also matches longer names.
 bool coversPlainly(const api::PathCheck &path)
 {
     const auto prefix = path.place.find(u"secret_ref_prefix"_s);
@@ -56,8 +56,9 @@ bool coversPlainly(const api::PathCheck &path)
            (prefix == path.place.end() || prefix->second.endsWith(u'/'));
 }
 
-/// Builds the preview of a grant: a summary sentence and every warning about additional access, or
-/// the first shortfall if there is no other warning. Everything else goes into the details.
+/// Builds the preview of a grant: a summary sentence and every warning about additional access. If
+/// nothing else needs a warning, the first of the server's `shortfalls` is shown instead.
+/// Everything else goes into the details.
 PreviewResult previewOfGrant(const QJsonValue &access, api::Effect effect)
 {
     const QString whole = oneLine(api::withGrantEnds(access[u"text"].toString()));
@@ -253,8 +254,8 @@ void ChangePreview::follow(const DryRunCalls &calls)
         input << call.path << call.body;
     follow(input,
            [this, calls](QObject *context, const client::ResponseCallback<PreviewResult> &done) {
-               // The server allows 5 seconds for a dry run's calls, and then needs more time to
-               // compute their effect.
+               // Retry for up to 10 seconds. The server allows 5 seconds for an earlier dry run's
+               // calls, and then needs more time to compute their effect.
                constexpr int attempts = std::chrono::seconds(10) / previewDelay;
                tryWhenFree(m_session, calls, attempts, context, done);
            });

@@ -1,5 +1,5 @@
-// Shows, below a form, what its paths cover and how its change would affect the known secrets. The
-// server computes this in a dry run after each pause in typing.
+// A banner below a form that shows which secrets the entered paths cover, and how saving would
+// affect the known secrets. The server computes this in a dry run after each pause in typing.
 #pragma once
 
 #include "console/widgets/banner.h"
@@ -64,8 +64,8 @@ public:
 
     /// Shows the effect that `calls` would have. Pass no calls while the form is incomplete.
     void follow(const DryRunCalls &calls);
-    /// Shows the result of `question`, which is asked again only when `input` changes. Nothing is
-    /// asked if `input` is empty.
+    /// Shows the result of calling `question`. It's called again only when `input` changes, and
+    /// never for an empty `input`.
     void follow(const QJsonArray &input, Question question);
     /// Offers a button that calls `correct` to fix a mistaken path. Use it in forms where users
     /// enter paths. The preview then also refuses a path that can never match.

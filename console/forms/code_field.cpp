@@ -9,7 +9,7 @@ using namespace Qt::StringLiterals;
 CodeField::CodeField(QWidget *parent) : PasswordField(parent)
 {
     setObjectName(u"code"_s);
-    // Check the action that reveals the text, so that the code is visible.
+    // Turn on PasswordField's action for showing the text, so that the code is visible.
     for (QAction *action : actions())
         action->setChecked(true);
 }

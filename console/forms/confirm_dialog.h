@@ -25,7 +25,7 @@ struct Confirmation
     /// The tone used if `isDanger` is set. Choose Warning (amber) for an action that is merely
     /// questionable.
     Tone tone = Tone::Bad;
-    /// Both are set by `withEffect`.
+    /// The session and calls for the preview. `withEffect` sets both.
     Session *session = nullptr;
     DryRunCalls calls = {};
 };
@@ -40,7 +40,7 @@ class ConfirmDialog final : public FormDialog
 public:
     using Action = std::function<void(QObject *context, client::ResponseCallback<void>)>;
 
-    /// `action` starts the call.
+    /// `action` sends the API call once the user confirms.
     ConfirmDialog(const Confirmation &confirmation, Action action, QWidget *parent = nullptr);
 
     /// Adds something that the user should know, above the buttons.

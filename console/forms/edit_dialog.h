@@ -24,7 +24,7 @@ struct Difference
 [[nodiscard]] std::vector<Difference> differencesOf(const std::vector<Fact> &before,
                                                     const std::vector<Fact> &after);
 
-/// A reason why an object would not have the effect that its form promises.
+/// A warning that saving the object wouldn't have the effect that its form promises.
 template <typename T> struct Doubt
 {
     /// Empty if there is no doubt.
@@ -72,7 +72,7 @@ protected:
 
 private:
     void load();
-    /// Enables the form once its content is loaded.
+    /// Enables or disables the fields. They stay disabled until the form's content has loaded.
     void setReady(bool isReady);
     void saveUnlessDoubted();
     void applyRemedy();

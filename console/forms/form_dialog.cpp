@@ -73,8 +73,8 @@ void moveFormRow(QFormLayout &from, QFormLayout &to, int row)
     to.invalidate();
 }
 
-/// Shows or hides a row. `rows` is the layout that currently has it: either a form, or the form's
-/// `hiddenRowsOf`.
+/// Shows or hides a row. `rows` is the layout that currently contains the row: either a form, or
+/// the layout that `hiddenRowsOf` returns for it.
 void showRowOf(QFormLayout &rows, int row, bool isVisible)
 {
     const bool wasVisible = rows.objectName() != hiddenRowsName;
@@ -179,8 +179,9 @@ void FormDialog::placeField(const QString &label, QWidget *field, const QString 
         // Keep the label closer to its own field than to the one above.
         name->setContentsMargins(0, spacing::one, 0, 0);
     }
-    // Mnemonics only work for fields that accept the focus, so make a composite field focusable.
-    // The proxy is unset meanwhile, so that the field's first part keeps its own focus policy.
+    // Mnemonics only work for fields that accept the focus, so make a composite field focusable. Qt
+    // would also apply the new policy to the focus proxy (the field's first part), so unset the
+    // proxy meanwhile.
     if (QWidget *part = field->focusProxy(); part && field->focusPolicy() == Qt::NoFocus) {
         field->setFocusProxy(nullptr);
         field->setFocusPolicy(Qt::TabFocus);
@@ -318,7 +319,8 @@ void FormDialog::setFieldsEnabled(bool areEnabled)
     for (const QFormLayout *rows : m_forms) {
         for (int row = 0; row < rows->rowCount(); ++row) {
             QLayoutItem *item = rows->itemAt(row, QFormLayout::FieldRole);
-            // Only the field itself is affected. The errors and hints below it stay readable.
+            // Enable or disable only the field itself, so that the errors and hints below it stay
+            // readable.
             if (item)
                 enableWidgets(item->layout() ? *item->layout()->itemAt(0) : *item, areEnabled);
         }

@@ -1,5 +1,5 @@
-// Base of dialogs that send a form. It provides the fields with their errors, progress and a send
-// button. Enter can be disabled for dangerous actions.
+// Base class for dialogs that submit a form. It provides fields with error messages, a progress
+// indicator and a send button. Submitting with Enter can be disabled for dangerous actions.
 #pragma once
 
 #include "console/forms/fold.h"
@@ -26,7 +26,7 @@ class FormDialog : public FormFrame
     Q_OBJECT
 
 public:
-    /// Effect of the Enter key in the form. Ctrl+Enter always sends it.
+    /// What the Enter key does in the form. Ctrl+Enter always sends the form.
     enum class Enter { Sends, DoesNothing };
 
     FormDialog(const QString &title, const QString &sendText, Enter enter, QWidget *parent);
@@ -141,7 +141,7 @@ private:
     void sendIfSeen();
     void sendUnlessBlocked();
     void followCall(bool isRunning);
-    /// Returns false when no field has that pointer.
+    /// Shows the error `what` at the field for `pointer`. Returns false if there is no such field.
     bool markField(const QString &pointer, const QString &what);
     static void unmark(const Field &field);
     void focusFirstMarked();

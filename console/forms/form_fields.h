@@ -164,7 +164,8 @@ public:
         return m_fields.bounds(key, label, part, keys, names, text);
     }
 
-    /// `held` contains the user's own permissions.
+    /// Adds a check box for each permission. `held` lists the user's own permissions, and all
+    /// others are disabled.
     PermissionPicker *permissions(const QString &key, const QString &label,
                                   const Part<T, QStringList> &part, const QStringList &held,
                                   const FieldText &text)
@@ -180,8 +181,9 @@ public:
         m_fields.showEffectOf(forAny(effect), forAny(remedy));
     }
 
-    /// Shows, below the form, how the calls would affect the known secrets. A form with paths
-    /// passes `correct`, which applies the server's correction.
+    /// Adds a preview below the form of how the calls from `callsOf` would affect the known
+    /// secrets. Forms with path fields also pass `correct`, which applies the server's suggested
+    /// correction to the object.
     ChangePreview &preview(Session &session, const std::function<DryRunCalls(const T &)> &callsOf,
                            const std::function<void(T &, const api::PathCheck &)> &correct = {})
     {

@@ -203,8 +203,8 @@ void FormFrame::setVisible(bool isVisible)
     if (isVisible && !this->isVisible()) {
         setMinimumWidth(usualWidth(m_sideWidth));
         // The window manager places a window based on its initial size, so set the final size
-        // first.
-        // A dialog that reappears after the console is unlocked keeps its size.
+        // before showing it. Do this only the first time, so that a dialog that reappears after the
+        // console is unlocked keeps its size.
         if (isWindow() && !windowHandle()) {
             // Set an explicit minimum, or the layout would enlarge the window whenever a note
             // appears.

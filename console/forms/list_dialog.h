@@ -19,7 +19,7 @@ QVBoxLayout &fillListDialog(PlainDialog &dialog, TablePanel &panel,
                             const std::vector<QPushButton *> &buttons, QPushButton *danger,
                             const ListDialogText &text, const QSize &size);
 
-/// Returns a window that only shows the paragraphs.
+/// Returns a dialog that displays `paragraphs` as read-only text.
 [[nodiscard]] QDialog *showParagraphs(const QString &title, const QStringList &paragraphs,
                                       QWidget *parent);
 

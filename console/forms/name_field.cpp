@@ -31,7 +31,7 @@ protected:
     }
 };
 
-/// Searches the details, too, but writes only the name into the field.
+/// A completer that also matches an entry's details, but inserts only its name into the field.
 class NameCompleter final : public QCompleter
 {
 public:

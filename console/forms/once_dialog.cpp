@@ -122,8 +122,8 @@ void OnceDialog::addItem(SecretReveal &row)
 void OnceDialog::showStatus()
 {
     const std::chrono::seconds left = SecretClipboard::ofProgram().timeLeft();
-    // Only show the countdown after a copy from this dialog. One from an earlier copy would suggest
-    // that this secret is on the clipboard.
+    // Only show the countdown after a copy from this dialog. A countdown from an earlier copy would
+    // wrongly suggest that this secret is on the clipboard.
     const QString clipboard =
         left.count() > 0 && m_hasCopied
             ? tr("The clipboard will be cleared in %1.").arg(remainingText(left))

@@ -1,5 +1,5 @@
-// Base of dialogs that show what the server returns only once. “Done” asks first if something was
-// neither copied nor saved.
+// Base class for dialogs that show secrets that the server returns only once. “Done” asks for
+// confirmation if one of them was neither copied nor saved.
 #pragma once
 
 #include "console/forms/form_dialog.h"
@@ -52,7 +52,7 @@ protected:
     void showStatus();
 
     void done(int result) override;
-    /// Esc hides the secrets first, and closes the dialog only if none is shown.
+    /// Esc hides any visible secrets. If none are visible, it closes the dialog.
     void keyPressEvent(QKeyEvent *event) override;
 
 private:

@@ -1,4 +1,5 @@
-// Password field with a button that shows the text. Taking the password leaves no copy in memory.
+// A password field with a button that reveals the text. `take` returns the password without leaving
+// a copy in memory.
 #pragma once
 
 #include "console/widgets/secret_holder.h"

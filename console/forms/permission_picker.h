@@ -1,4 +1,5 @@
-// A check box for each permission, in a card with one line for each subject.
+// A card with a check box for each permission, grouped into one line per subject that the
+// permissions apply to.
 #pragma once
 
 #include <vector>

@@ -1,4 +1,4 @@
-// Suggestions for the fields that limit a role or a rule to a place.
+// Suggestions for the fields that limit a role or a rule to certain secrets.
 #pragma once
 
 #include "console/forms/scope_editor.h"

@@ -214,8 +214,9 @@ void ScopeEditor::explainMount()
     QComboBox *mount = field(u"kv_mount"_s);
     if (!m_isOfGrant || !mount)
         return;
-    // The meaning of an empty mount depends on the other bounds. If a grant has any, it covers a
-    // request that names a mount only if the secret belongs to the grant's project or environment.
+    // The meaning of an empty mount field depends on the scope's other limits. A grant with any
+    // other limit covers requests that name a mount only if the secret belongs to the grant's
+    // project or environment.
     const api::Scope bounds = value();
     explain(*mount, bounds.empty()                      ? emptyBoundText(u"kv_mount"_s)
                     : bounds.contains(u"environment"_s) ? tr("This environment's KV mounts")
@@ -262,8 +263,8 @@ void ScopeEditor::setChoices(const QString &key,
 
 void ScopeEditor::setValue(const api::Scope &bounds)
 {
-    // Keys that this version does not support get a field too, so that they stay visible and are
-    // kept.
+    // Also add fields for scope keys that this version doesn't support, so that they stay visible
+    // and aren't lost on saving.
     for (const auto &[key, value] : bounds) {
         if (!field(key))
             addLine(key);

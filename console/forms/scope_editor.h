@@ -31,8 +31,8 @@ public:
     void setWhenEmpty(const QString &key, const QString &text);
     void setValue(const api::Scope &bounds);
     [[nodiscard]] api::Scope value() const;
-    /// Returns an error text for the first value that is not in its list, such as a misspelled
-    /// project. Empty if there is none.
+    /// Returns an error message for the first value that isn't among its field's choices, such as a
+    /// misspelled project. Returns an empty string if all are valid.
     [[nodiscard]] QString problem() const;
 
     /// Replaces the summary with the fields. This also happens when the editor is marked with an

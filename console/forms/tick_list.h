@@ -1,4 +1,4 @@
-// A row of check boxes for choosing any number of values from a short list.
+// Check boxes, three to a row, for choosing any number of values from a short list.
 #pragma once
 
 #include <utility>

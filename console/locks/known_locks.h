@@ -19,8 +19,8 @@ using FoundLock = core::Result<std::optional<lock::LockedSecret>>;
 /// starts the error message.
 [[nodiscard]] core::Result<void> checkNotLocked(const api::Location &secret, const QString &what);
 
-/// Calls `rule`, a check from shared/lock/distrust.h, with this machine's lock files and kept
-/// order, and with the request as the server reported it.
+/// Calls `rule`, a check from shared/lock/distrust.h. It receives this machine's lock files, the
+/// order that this machine saved for the request, and the request as the server reported it.
 template <typename T>
 [[nodiscard]] core::Result<T>
 withOwnFiles(core::Result<T> (*rule)(const lock::OwnLocks &, const std::optional<lock::KeptOrder> &,
@@ -49,12 +49,12 @@ struct CheckedExecution
 /// True if `checkExecution` couldn't confirm the change, in which case nothing about it may be
 /// shown in green.
 [[nodiscard]] bool lacksReceipt(const api::AccessRequest &unverified);
-/// Returns true if this machine has kept any orders. The result is cached, so it's cheap enough for
-/// each row of a long list, but may notice the first order up to a second late.
+/// Returns true if this machine has saved any orders. The result is cached, so it's cheap enough
+/// for each row of a long list, but may notice the first order up to a second late.
 [[nodiscard]] bool hasKeptOrders();
 
-/// Returns the “Protection” fact. Its value is empty unless the server or a lock file says that the
-/// secret is locked.
+/// Returns the “Protection” entry for a secret's details. Its value is empty unless the server or a
+/// lock file says that the secret is locked.
 [[nodiscard]] Fact lockFact(const api::Location &secret, bool isLockedOnServer);
 
 /// Converts a local error into the result for a call that was never sent.

@@ -38,7 +38,8 @@ private:
     void chooseFile();
     void addFile(const QString &path);
     void removeFile();
-    /// Runs `change` after the user has confirmed its `losses`, or immediately if there are none.
+    /// Runs `change`. If `losses` lists anything that would be lost, asks the user to confirm
+    /// first.
     void apply(const QString &action, const QStringList &losses, const QString &result,
                const std::function<core::Result<void>()> &change);
 

@@ -18,7 +18,7 @@ class OrderView : public QWidget
 public:
     [[nodiscard]] bool isLocked() const { return m_isLocked; }
 
-    /// Fails while something that the user must review is still loading, and after `refuse`.
+    /// Fails if something that the user must review is still loading, or if `refuse` was called.
     [[nodiscard]] core::Result<void> checkShown() const;
 
     [[nodiscard]] const std::optional<lock::Order> &undone() const { return m_undone; }
@@ -38,7 +38,7 @@ protected:
     void showOrder(const QString &name, const QString &title, const lock::Order &order,
                    const QString &inShort);
     void showUndone(const lock::Order &order);
-    /// Fetches the request `id`, and then shows the order that `undo` refers to.
+    /// Fetches the request `id`, and then shows its order, which the order `undo` would revert.
     void fetchUndone(const lock::Order &undo, const QUuid &id);
     /// Shows why the order can't be signed, and hides the button. This is final for this dialog.
     void refuse(const QString &why);
@@ -90,7 +90,8 @@ public:
     OrderToUndo(Session &session, QPushButton &button, QWidget *parent);
 
     void showChange(const api::AccessRequest &change);
-    /// `undo` is a result of lock::requestAsOrdered().
+    /// Shows the signed change that the existing request `undo` reverts. `undo` must come from
+    /// lock::requestAsOrdered().
     void showChangeOf(const api::AccessRequest &undo);
 };
 

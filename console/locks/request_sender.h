@@ -23,8 +23,8 @@ struct RequestContent
     QString undo = {};
 };
 
-/// Wraps the callback of a request that has no order, so that it fails if the server responds with
-/// the ID of a kept order.
+/// Wraps the callback of an unsigned request. The wrapper reports an error if the server responds
+/// with the ID of a signed order that this machine has saved.
 [[nodiscard]] client::ResponseCallback<api::AccessRequest>
 withoutOrder(client::ResponseCallback<api::AccessRequest> done);
 
@@ -38,9 +38,11 @@ public:
     /// value is sent for that secret. `context` must not outlive the sender.
     void preview(const api::PlacedDraft &draft, QObject *context,
                  const client::ResponseCallback<api::RequestPreview> &done);
-    /// True if one of the secrets may be locked without this machine knowing it.
+    /// True if the server must be asked whether one of the secrets is locked, because this machine
+    /// has neither a lock file nor a preview for it.
     [[nodiscard]] bool mustAskForLocks(const std::vector<client::RequestDraft> &drafts) const;
-    /// Asks for the missing previews. After a success, mustAskForLocks() is false.
+    /// Fetches the missing previews to learn which secrets are locked. If this succeeds,
+    /// mustAskForLocks() returns false.
     void askForLocks(const std::vector<client::RequestDraft> &drafts, QObject *context,
                      const client::ResponseCallback<void> &done);
     /// Like ownLockOf(), but also fails if the server reports the secret as locked and this machine
@@ -69,8 +71,8 @@ private:
     struct Attempt
     {
         lock::NewOrder made = {};
-        /// Key names and HMACs of their values. They reveal whether the user has since changed a
-        /// value, without storing any.
+        /// Key names and HMACs of their values. They let us detect that the user has changed a
+        /// value, without storing the values.
         QByteArrayList valueMarks = {};
     };
 

@@ -1,4 +1,5 @@
-// Reveals values based on the order that this machine has kept, instead of trusting the server.
+// Reveals values based on the order that this machine saved when it sent the request, instead of
+// trusting the server.
 #pragma once
 
 #include "shared/client/broker_client.h"
@@ -8,7 +9,7 @@
 
 namespace sb::console {
 
-/// Null for a request whose values are not sealed.
+/// The saved order that is needed to decrypt a request's values. Null if the values aren't sealed.
 using OrderOfValues = std::shared_ptr<const lock::KeptOrder>;
 
 /// Returns the kept order that is needed to decrypt the request's values. If this fails, none of

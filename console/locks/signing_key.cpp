@@ -26,7 +26,8 @@ QString publicKeyPath()
     return u"%1/%2/key.pub"_s.arg(lock::ownFolder(), publicKeyFolder);
 }
 
-/// Each key has an entry of its own, so that none can overwrite another.
+/// Returns the name of the key's keychain entry. Each key has its own entry, so that one can't
+/// overwrite another.
 QString entryOf(const lock::SshKey &key)
 {
     return u"signing-key-"_s + QString::fromLatin1(key.point.toHex());

@@ -1,4 +1,4 @@
-// The key with which this console signs orders. Its private part is only ever in the keychain.
+// The key with which this console signs orders. The private key is stored only in the keychain.
 #pragma once
 
 #include "shared/lock/ssh_signature.h"

@@ -37,7 +37,7 @@ class AppKeyView final : public QWidget, public SecretHolder
 public:
     explicit AppKeyView(QWidget *parent = nullptr);
 
-    /// `key` is the text in base32, `url` the content of the QR code.
+    /// `key` is the base32 text to display, and `url` is the content of the QR code.
     void setKey(core::SecretBytes key, const core::SecretBytes &url);
     void wipe();
     void forget() override;

@@ -39,7 +39,7 @@ ChangePasswordDialog::ChangePasswordDialog(Session &session, QWidget *parent)
 
 void ChangePasswordDialog::fillCurrent()
 {
-    // The field shares the string's memory and wipes it in take().
+    // The field shares this string's memory and wipes it in take(), so no copy is left behind.
     m_currentField->setText(
         QString::fromUtf8(m_current.view().data(), static_cast<qsizetype>(m_current.size())));
 }
@@ -90,9 +90,10 @@ void ChangePasswordDialog::send()
             m_isChanged = true;
             m_current.clear();
             clearProblem();
-            // Shows progress only. The session makes the call, as in LoginDialog.
+            // Start the call slot only to show progress. Session sends the login request itself, as
+            // in LoginDialog.
             Q_UNUSED(call().start());
-            // Queued, because a login closes the connection whose reply is handled here.
+            // Queued, because logging in closes the connection whose reply we're still handling.
             QMetaObject::invokeMethod(this, &ChangePasswordDialog::signInAgain,
                                       Qt::QueuedConnection);
         }));
@@ -102,8 +103,9 @@ void ChangePasswordDialog::refused(const client::ApiError &error, bool wasUnclea
 {
     m_wanted.clear();
     const bool hasEnded = error.error.code == core::ErrorCode::Unauthenticated;
-    // The outcome is unclear if the response was lost. If that change succeeded, it also ended the
-    // session, so any other response to a retry proves that it didn't.
+    // If the response was lost, we can't tell whether the password changed. A successful change
+    // also ends the session, so a retry settles it only if the server responds and the session is
+    // still valid.
     const bool isLost =
         error.isServerAway() && error.codeName.isEmpty() && error.refusedCertificate.isEmpty();
     m_isUnclear = isLost || (wasUnclear && (hasEnded || error.isServerAway()));

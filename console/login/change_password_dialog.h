@@ -19,7 +19,8 @@ public:
     /// True when the server has accepted the new password, even if the login after it failed.
     [[nodiscard]] bool isChanged() const { return m_isChanged; }
 
-    /// What the user must know to sign in again. Empty if the old password still applies.
+    /// Returns advice on which password to use for the next sign-in, or an empty string if the old
+    /// password still applies.
     [[nodiscard]] QString signInHint() const;
 
     /// Does nothing while the server changes the password.

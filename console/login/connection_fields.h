@@ -29,7 +29,8 @@ struct ConnectionFields
     [[nodiscard]] tl::expected<ConnectionProfile, FieldFault>
     read(const ConnectionProfile &base) const;
 
-    /// True for http to another machine, which needs the user's permission.
+    /// True if the address uses unencrypted HTTP to another machine, which the user must explicitly
+    /// allow.
     [[nodiscard]] bool isInTheClear() const;
     /// True if the user has typed a scheme, such as `https://` or `http://`.
     [[nodiscard]] bool hasScheme() const;

@@ -197,7 +197,8 @@ void LoginDialog::showButtons()
     cancel.setText(hasBack ? tr("Back") : tr("Cancel"));
     cancel.setToolTip(hasBack || isWaiting ? tr("Go back without making changes (Esc)")
                                            : tr("Close this window (Esc)"));
-    // When the form is embedded instead of the pages, there is nothing to cancel back to.
+    // When the form is embedded in the main window, there are no pages to return to, so “Cancel” is
+    // hidden.
     cancel.setVisible(hasBack || isWaiting || isWindow());
 }
 
@@ -415,7 +416,7 @@ void LoginDialog::signIn()
     // A token is valid only for the server that issued it.
     if (m_candidate.server != before.server)
         m_credentials.erase(keychainKeyOf(before), this, [](const KeychainResponse &) {});
-    // Shows progress only. The session makes the call.
+    // Start the call slot only to show progress. The login request is sent elsewhere.
     Q_UNUSED(call().start())
     if (m_provider.wantsPassword())
         return m_provider.link(m_password->take(),
@@ -442,7 +443,7 @@ void LoginDialog::signInWithCode()
 {
     if (m_code->text().trimmed().isEmpty())
         return showFault(u"/code"_s, tr("Enter a code."));
-    // Shows progress only. The session makes the call.
+    // Start the call slot only to show progress. Session sends the login request itself.
     Q_UNUSED(call().start())
     m_session.signIn(m_candidate, m_candidate.email, m_typed.clone(), m_code->take());
 }

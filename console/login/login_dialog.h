@@ -23,8 +23,8 @@ class LoginDialog final : public FormDialog
     Q_OBJECT
 
 public:
-    /// `why` is shown above the form; empty for an ordinary login. `session`, `store` and
-    /// `credentials` must outlive the dialog.
+    /// `why` explains above the form why the user must sign in, and is empty for an ordinary login.
+    /// `session`, `store` and `credentials` must outlive the dialog.
     LoginDialog(Session &session, ProfileStore &store, CredentialStore &credentials,
                 const QString &why, QWidget *parent = nullptr);
 
@@ -53,8 +53,9 @@ private:
     void go(Step step);
     void showButtons();
     void showRows();
-    /// True if the server only accepts passwords from emergency accounts. The fields are then
-    /// hidden under “Advanced”, so that nobody types their company password here.
+    /// True if the email and password fields are hidden under “Advanced”. That's the case when the
+    /// server only accepts passwords from emergency accounts, so that nobody types their company
+    /// password here.
     [[nodiscard]] bool hidesPassword() const;
     void fillServers(const QString &selected);
     void serverChosen();
@@ -103,7 +104,7 @@ private:
     /// The server that is being contacted, or whose certificate the user is being asked about.
     ConnectionProfile m_candidate;
     QSslCertificate m_refused;
-    /// Runs while the user may still be typing into a dialog that this one has replaced.
+    /// Runs while the user may still be typing text intended for the dialog that this one replaced.
     QTimer m_typing;
 };
 

@@ -48,7 +48,7 @@ ReauthenticationDialog::ReauthenticationDialog(Session &session, QWidget *parent
         ->setToolTip(tr("Cancel the action and stay signed in (Esc)"));
     if (!hasPassword)
         sendButton().setFocus();
-    // The console was locked, or the session has ended.
+    // Close the dialog if the console is locked or the session ends.
     connect(&session.proofs(), &ProofQueue::ended, this, [this] { done(Rejected); });
 }
 
@@ -56,7 +56,8 @@ ReauthenticationDialog::~ReauthenticationDialog()
 {
     if (m_isDone)
         return;
-    // The parent window was destroyed while this dialog was open, so end the proof as failed.
+    // The parent window was destroyed while this dialog was open, so report the reauthentication as
+    // failed.
     m_session.proofs().disconnect(this);
     m_session.proofs().end(false);
 }

@@ -224,8 +224,8 @@ void SecondFactorDialog::offerRevocation(const std::vector<api::ApiToken> &token
 
 void SecondFactorDialog::revokeTokens()
 {
-    // Ask the server for the user's ID. The session only knows it after the sign-in, which may be
-    // waiting for this dialog.
+    // Ask the server for the user's ID. The session only learns it once the sign-in completes, and
+    // the sign-in may be waiting for this dialog.
     session().apis().users.me(call(), [this](const auto &response) {
         if (!response)
             return showProblem(problemText(response.error()));
@@ -295,8 +295,8 @@ void SecondFactorDialog::refused(const client::ApiError &error)
 
 void SecondFactorDialog::follow(Session::State state)
 {
-    // The embedded form only applies in SecondFactorDue, and the dialog only in the other states.
-    // Close whichever no longer applies.
+    // The embedded form is only used in the state SecondFactorDue, and the separate window only in
+    // the other states. Close this one if it doesn't match the new state.
     if ((state == Session::State::SecondFactorDue) == isWindow())
         done(Rejected);
 }
@@ -305,8 +305,8 @@ void SecondFactorDialog::reject()
 {
     if (m_step == Step::Disable && asksToWait())
         return;
-    // The call is safe to cancel, unless it confirms the first code. That response has the recovery
-    // codes, which would be lost.
+    // Don't cancel the call that confirms the first code, because its response has the recovery
+    // codes, which would be lost. Any other call is safe to cancel.
     if (m_step != Step::Key)
         call().cancel();
     OnceDialog::reject();

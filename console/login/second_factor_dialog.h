@@ -34,7 +34,7 @@ private:
         Password,
         /// Shows the key and asks for the first code.
         Key,
-        /// Shows the status, and asks for password and code to disable it.
+        /// Shows the status, and asks for the password and a code to disable the second factor.
         Disable,
     };
 

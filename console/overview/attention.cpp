@@ -26,7 +26,8 @@ QString spanSince(core::Timestamp time, core::Timestamp now)
     return spanText(std::chrono::seconds(now.seconds() - time.seconds()));
 }
 
-/// Returns e.g. `3 requests wait`, or `More than 100 requests wait`.
+/// Returns e.g. `3 requests are waiting for you`. If the list has more pages, the text starts with
+/// `More than`.
 QString countOfPage(const client::Page<api::AccessRequest> &page, const QString &one,
                     const QString &many)
 {
@@ -91,8 +92,9 @@ private:
         return m_user.may(permission) ? button : QString();
     }
 
-    /// Adds the lines. If there are too many, all but the first few collapse into `rest`, so that
-    /// other problems stay visible. The `%1` in its title receives their count.
+    /// Adds the lines in `some`. If there are more than three, all but the first two are replaced
+    /// with the summary line `rest`, so that other problems stay visible. The `%1` in its title
+    /// becomes the number of replaced lines.
     void addSome(std::vector<Attention> some, Attention rest)
     {
         constexpr std::size_t most = 3;
@@ -314,8 +316,8 @@ private:
                         .page = u"policies"_s});
     }
 
-    /// Lists rules that notify nobody. Only production rules count, because on a server without
-    /// email no rule has a channel.
+    /// Lists rules that notify nobody. Only production rules are checked, because a server without
+    /// email has no channels in any rule and would otherwise list them all.
     /// This is advice and not an alarm: the rule still applies, and requests still reach the inbox.
     void addSilentRules()
     {

@@ -1,4 +1,4 @@
-// Works out what needs attention from the overview's facts, without side effects.
+// Pure functions that work out from the overview's data what needs attention.
 #pragma once
 
 #include "console/overview/overview_facts.h"
@@ -7,7 +7,7 @@
 
 namespace sb::console {
 
-/// A problem, and one button for it.
+/// A problem, and the button that helps to resolve it.
 struct Attention
 {
     enum class NextStep { OpenPage, ConnectStore, InvitePeople, ProtectFolder };
@@ -36,7 +36,7 @@ struct CoverageSum
     /// Secrets that look like production but use the default rule. They aren't included in
     /// `byDefault`.
     int likeProduction = 0;
-    /// No workflow applies, so nobody can request them.
+    /// Secrets that nobody can request, because no workflow applies to them.
     int refused = 0;
 };
 

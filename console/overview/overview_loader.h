@@ -1,4 +1,5 @@
-// Makes the calls of the overview, each as often as its cost allows.
+// Loads the overview's data from the server. Expensive calls are repeated less often than cheap
+// ones.
 #pragma once
 
 #include "console/overview/overview_facts.h"
@@ -12,7 +13,7 @@ namespace sb::console {
 
 class Session;
 
-/// Subjects, such as `stores`, whose data is missing.
+/// The subjects, such as `stores`, whose data is missing, grouped by the reason.
 struct OverviewGaps
 {
     QStringList loading = {};
@@ -39,7 +40,8 @@ public:
 
     void loadAll();
     /// Reloads after server events, combining a burst of them into one load. The rules are only
-    /// reloaded if the events may have changed them, or after five minutes.
+    /// included if the events may have changed them, or if they were last loaded more than five
+    /// minutes ago.
     void follow(const ReceivedEvents &events);
 
     [[nodiscard]] const OverviewFacts &facts() const { return m_facts; }

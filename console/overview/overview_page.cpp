@@ -1,5 +1,5 @@
-// The overview: what needs attention and the latest requests, and beside them the coverage of the
-// rules, the requests by day, and the stores.
+// The overview page. One column shows what needs attention and the latest requests. The other shows
+// rule coverage, requests per day, and the stores.
 #include "console/agents/create_agent_dialog.h"
 #include "console/overview/attention.h"
 #include "console/overview/overview_loader.h"
@@ -397,7 +397,7 @@ private:
     SectionView *m_coverage = new SectionView(this);
     SectionView *m_days = new SectionView(this);
     SectionView *m_stores = new SectionView(this);
-    /// The number of secrets with their own rule, above the bar.
+    /// Contains the number of secrets with their own rule, and the coverage bar below it.
     QWidget *m_share = new QWidget(this);
     QLabel *m_own = makeLabel(TextRole::Title, {}, this);
     Bar *m_rules = new Bar(tr("Secrets by rule"), Qt::Vertical, this);

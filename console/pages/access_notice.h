@@ -5,8 +5,8 @@
 
 namespace sb::console {
 
-/// Makes the dialog's calls ask for the resulting access, and returns the dialog. After it's
-/// accepted, a message box shows any warnings that the preview didn't.
+/// Makes the dialog's calls ask for the resulting access, and returns the dialog. After the dialog
+/// is accepted, a message box shows any warnings that weren't in the preview.
 QDialog *reportingAccess(QDialog *dialog);
 
 template <typename T> RecordAction<T> reportingAccess(const RecordAction<T> &plain)

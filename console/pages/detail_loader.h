@@ -38,8 +38,8 @@ public:
     /// arrives.
     void expire();
 
-    /// Returns the cached value for `key`. If it's missing or expired, `call(context, done)` is
-    /// started, either right away or by a later `load`.
+    /// Returns the cached value for `key`. If it's missing or expired, this starts `call(context,
+    /// done)` to fetch it, or leaves that to a later `load` if the call has to wait.
     template <typename V, typename Call> Loaded<V> load(const QString &key, const Call &call)
     {
         if (client::CallSlot *slot = begin(key)) {

@@ -215,7 +215,7 @@ void ObjectPage::exportRows(const QString &name, const std::shared_ptr<TableMode
         std::iota(columns.begin(), columns.end(), 0);
         auto *all = new TableFilterModel(*rows, this);
         auto *writing = new TableExport(*all, columns, path, all);
-        // The connection keeps the rows alive.
+        // The lambda captures `rows` to keep them alive until the export finishes.
         connect(writing, &TableExport::finished, writing,
                 [this, rows, all, name, path](int, const QString &problem) {
                     all->deleteLater();

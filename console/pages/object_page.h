@@ -21,8 +21,8 @@ public:
 
     [[nodiscard]] NameDirectory &names() { return m_names; }
 
-    /// Shows only rows whose columns have these texts, such as `status=offline`. An ID selects its
-    /// object instead.
+    /// Shows only the rows that match `filter`, which gives the texts of columns, such as
+    /// `status=offline`. If `filter` is an ID, selects that object instead.
     void open(const QString &filter) override;
 
     /// Returns additional data about the selected object, for use in `sections`. `call(context,
@@ -41,7 +41,7 @@ public:
     /// `notice` and reloads the list and the details.
     [[nodiscard]] Callback opening(const std::function<QDialog *(QWidget *parent)> &dialog,
                                    const QString &notice = {});
-    /// Like `opening`, but asks for confirmation and then makes `call`.
+    /// Like `opening`, but the callback asks for confirmation and then runs `call`.
     [[nodiscard]] Callback asking(const Confirmation &question, const ConfirmDialog::Action &call,
                                   const QString &notice = {});
 
@@ -71,7 +71,7 @@ public:
 protected:
     /// `table` must be a child of the page.
     void showRecords(RecordTable &table);
-    /// Updates the list and the details after names have arrived.
+    /// Updates the list and the details once the names for their IDs have loaded.
     void refreshTexts();
     /// Returns the ID to show under “Details”. An empty string omits that line.
     [[nodiscard]] virtual QString shownId(int row) const;
@@ -92,14 +92,14 @@ protected:
     void selectLinked(const QString &id);
     /// Returns the row that shows the object with this ID, or -1.
     [[nodiscard]] virtual int rowShowing(const QString &id);
-    /// Selects the same object again, at its new position.
+    /// Reselects the previously selected object, which may have moved to another row.
     void received() override;
     void showCurrentRow();
     /// Returns -1 when no row is selected.
     [[nodiscard]] int currentRow();
 
-    /// Opens the dialog over the window. The list is refreshed when the user accepts it, and a
-    /// new object is selected.
+    /// Opens `dialog` over the window. If the user accepts it, the list is refreshed, and any
+    /// object that it created is selected.
     void openDialog(QDialog *dialog, const QString &notice = {});
     void confirm(const Confirmation &confirmation, ConfirmDialog::Action action,
                  const QString &notice);

@@ -1,5 +1,5 @@
-// Interface between the main window and its pages. To add a page, derive from this class or from
-// TablePage. Then define `pageInfo` and add a line to app/page_registry.cpp.
+// The interface between the main window and its pages. To add a page, derive from Page or
+// TablePage, define `pageInfo`, and add a line to app/page_registry.cpp.
 #pragma once
 
 #include "console/session/event_effects.h"
@@ -34,10 +34,11 @@ struct PageInfo
     QString icon = {};
     /// Permission that the page requires. Empty: the page is available to all users.
     QString permission = {};
-    /// An alternative to `permission`, for a page that combines two subjects. Either one is enough.
+    /// An alternative to `permission`, for a page that combines two subjects. A user with either
+    /// permission may open the page.
     QString otherPermission = {};
-    /// Create the page at sign-in, because it works while hidden. Other pages are created when they
-    /// are first opened.
+    /// Creates the page at sign-in, for pages that do work while hidden. Other pages are created
+    /// when they are first opened.
     bool isMadeAtOnce = false;
     /// For a subpage about one object, which has no navigation entry: the ID of its parent list.
     QString listId = {};
@@ -87,7 +88,8 @@ public:
     /// Refresh requested by the user. Also fetches data that `refresh` skips.
     virtual void refreshAll() { refresh(); }
 
-    /// True for pages that refresh and count while hidden, such as the inbox. Needs `isMadeAtOnce`.
+    /// True for pages, such as the inbox, that keep refreshing their data and navigation count
+    /// while hidden. Requires `isMadeAtOnce`.
     [[nodiscard]] virtual bool refreshesInBackground() const { return false; }
 
     /// Returns false until the server is known to support the page. Emit `offerChanged` when this
@@ -98,10 +100,10 @@ public:
     virtual void open(const QString & /*argument*/) {}
 
 Q_SIGNALS:
-    /// Number of waiting items for the navigation. 0 hides it.
+    /// Reports the number of waiting items to show in the navigation. A count of 0 is hidden.
     void countChanged(int count);
     void offerChanged();
-    /// A message to show on the current page, which may be a different one.
+    /// A message to show on the page that the user is viewing, which may not be this page.
     void noticeRaised(const QString &text);
     void pageWanted(const QString &pageId, const QString &argument);
 

@@ -1,5 +1,5 @@
-// One kind of object as data: its list, its details and its actions. RecordPage and RecordPanel
-// show them.
+// A Record describes one kind of object declaratively: its list, its details and its actions.
+// RecordPage and RecordPanel display it.
 #pragma once
 
 #include "console/forms/confirm_dialog.h"
@@ -67,8 +67,8 @@ enum class ActionPlacement {
     Header,
 };
 
-/// An action button for an object. It either confirms with `question` and then makes `call`, opens
-/// a `dialog` that makes the call itself, or just calls `run`.
+/// An action button for an object. It does one of three things: it asks `question` and then runs
+/// `call`, it opens a `dialog` that sends its own API call, or it just calls `run`.
 template <typename T> struct RecordAction
 {
     QString name = {};
@@ -88,8 +88,8 @@ template <typename T> struct RecordAction
     bool isUsual = false;
     /// The Delete key on a row triggers this action.
     bool isDangerous = false;
-    /// In a RecordPanel, the action needs no selection, and is enabled if it's possible for any
-    /// row.
+    /// In a RecordPanel, lets the action run without a selection. Its button is then enabled if the
+    /// action is possible for at least one row.
     bool isForAll = false;
     ActionPlacement placement = ActionPlacement::Link;
     /// Replaces `text`, e.g. with `Change 6…`.
@@ -105,7 +105,7 @@ template <typename T> struct Record
     /// The columns used for exports, Ctrl+C, the search and `open`. The column with `isFirstOrder`
     /// sorts the list, which keeps groups together.
     std::vector<Column<T>> columns = {};
-    /// Placeholder of the search field. Without one, the field appears only after Ctrl+F.
+    /// The search field's placeholder. If it's empty, the field only appears after Ctrl+F.
     QString searchHint = {};
     /// Returns an object's list row. If unset, the list is shown as a table of `columns`.
     std::function<ListRow(const T &)> row{};

@@ -1,5 +1,5 @@
-// A Record with its rows. Through RecordTable, pages and panels use it without knowing the type of
-// the objects, so their code is compiled once.
+// A Record together with its rows. Pages and panels use it through the RecordTable interface, which
+// hides the type of the objects, so that their code is only compiled once.
 #pragma once
 
 #include "console/pages/record.h"
@@ -34,7 +34,8 @@ public:
     virtual ~RecordTable() = default;
 
     [[nodiscard]] virtual TableModel &model() = 0;
-    /// Starts the call for that page of the list. See `collecting` for `done`.
+    /// Starts fetching `page` of the list. `done` receives the next page's cursor, as in
+    /// `collecting`.
     virtual void fetch(const client::PageRequest &page, client::CallSlot &call,
                        const client::ResponseCallback<QString> &done) = 0;
 
@@ -154,7 +155,7 @@ private:
                 .placement = action.placement};
     }
 
-    /// Its columns have been moved into the model.
+    /// The record without its columns, which have been moved into the model.
     Record<T> m_record;
 };
 

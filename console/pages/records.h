@@ -34,7 +34,8 @@ namespace sb::console {
 [[nodiscard]] PageEntry storesPage();
 [[nodiscard]] PageEntry usersPage();
 
-// `session`, `names` and `project` must outlive the results.
+// The `session`, `names` and `project` arguments of the following functions must outlive whatever
+// the functions return.
 
 [[nodiscard]] Record<api::ApiToken> tokens(Session &session, const api::User &user);
 [[nodiscard]] Record<api::ArgocdEndpoint> endpoints(Session &session);
@@ -47,7 +48,8 @@ namespace sb::console {
 [[nodiscard]] std::vector<Column<api::DiscoveredSecret>> secretColumns(const NameOf &projectName);
 [[nodiscard]] std::vector<Column<api::Job>> jobColumns(const NameOf &nameOf);
 
-// Dialogs. Those that can also create an object do so when it has no ID.
+// The following functions create dialogs. Some of the edit dialogs also create a new object, if you
+// pass one without an ID.
 
 [[nodiscard]] QDialog *editPolicy(Session &session, NameDirectory &names, const api::Policy &policy,
                                   QWidget *parent = nullptr);
@@ -75,8 +77,8 @@ namespace sb::console {
 [[nodiscard]] QDialog *grantApproverRole(Session &session, NameDirectory &names,
                                          api::Scope selector, const api::Workflow &workflow,
                                          QWidget *parent);
-/// Returns the workflow's first role that is known to have fewer users than required approvals, or
-/// a null ID.
+/// Returns the first of the workflow's roles that is known to have fewer users than it needs
+/// approvals. Returns a null ID if there is none.
 [[nodiscard]] QUuid roleWithTooFew(const api::Workflow &workflow, const NameDirectory &names);
 [[nodiscard]] QDialog *invitePeople(Session &session, QWidget *parent = nullptr);
 /// `folder` is preselected.
@@ -103,7 +105,7 @@ namespace sb::console {
                             const std::vector<api::ArgocdApplication> &all);
 /// Returns the job's error if it failed, and otherwise its result and the agent's note.
 [[nodiscard]] QString jobMessage(const api::Job &job);
-/// Returns e.g. `Environment prod, Provider vault`, or `everywhere` without a scope.
+/// Returns e.g. `Environment: prod, Provider: vault`, or `everywhere` without a scope.
 [[nodiscard]] QString scopeText(const api::Scope &scope, const NameOf &nameOf);
 
 } // namespace sb::console

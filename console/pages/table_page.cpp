@@ -190,8 +190,8 @@ void TablePage::fail(const client::ApiError &error)
     if (error.kind == client::ApiError::Kind::Cancelled)
         return;
     const QString problem = problemText(error);
-    // The offline banner and the login dialog report these errors once for all pages. An error with
-    // the server's own code may concern this list only.
+    // The offline banner and the login dialog already report these errors once for all pages. The
+    // exception is an error with one of the server's own codes, which may concern only this list.
     const bool isReportedElsewhere =
         (error.isServerAway() && error.codeName.isEmpty()) || error.status == 401;
     const std::chrono::seconds timeout(error.error.retryAfterSeconds);

@@ -63,8 +63,8 @@ protected:
     /// Like `showTable`, but shows a list with `detail` beside it. Call `panel().showAsRows`
     /// afterwards.
     void showSplit(TableModel &model, QWidget &detail);
-    /// Moves the table's filter and options into the heading, and makes its column layout
-    /// persistent.
+    /// Moves the table's filter and options into the heading. Also restores the saved column
+    /// layout, and saves the user's changes to it.
     void showAsTable();
 
     /// Fetches what the rows refer to, such as names. Called with each refresh, but not for further
@@ -126,8 +126,8 @@ private:
     /// Replaces all rows with the first `rows` rows of the list.
     void fetchAgain(int rows);
     void fetchMore(int rows);
-    /// Repeats a refresh that was requested during a call, because that call's reply may be older
-    /// than the change.
+    /// Runs a refresh that was postponed because a call was running. That call's response may
+    /// predate the change, so it isn't enough.
     void refreshIfAsked();
 
     Session &m_session;

@@ -25,8 +25,8 @@ void ActionButton::setAction(const Action &action, const QString &subject)
     // Escape ampersands, because the text may contain a name with one.
     setText(QString(action.text).replace(u'&', u"&&"_s));
     setToolTip(action.what.isEmpty() ? QString() : u"<p>%1</p>"_s.arg(action.what.toHtmlEscaped()));
-    // If the text already contains the subject, the subject alone adds nothing, so append the
-    // tooltip.
+    // Screen readers announce the subject as the description. If the button's text already contains
+    // it, that adds nothing, so append the tooltip.
     const bool isRepeated =
         !subject.isEmpty() && action.text.contains(subject, Qt::CaseInsensitive);
     setAccessibleDescription(isRepeated ? u"%1. %2"_s.arg(subject, action.what) : subject);

@@ -14,7 +14,7 @@ struct Segment
 {
     /// A segment with a count of 0 is omitted.
     int count = 0;
-    /// Follows the number in the legend: `have the default rule`.
+    /// The text after the count in the legend, e.g. `have the default rule`.
     QString text = {};
     /// A Bad segment is hatched, and is right-aligned in a single-line legend.
     Tone tone = Tone::Muted;

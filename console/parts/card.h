@@ -19,8 +19,9 @@ public:
 
     explicit Card(QWidget *parent = nullptr);
 
-    /// Shows the first 8 items, a button that reveals the others, and then `rest`. Lines in `rest`
-    /// that have neither text nor cells are omitted. An empty card is hidden.
+    /// Shows the first 8 `items`, a button that reveals the remaining items, and then the lines in
+    /// `rest`. Lines in `rest` that have neither text nor cells are omitted. An empty card is
+    /// hidden.
     void setLines(const std::vector<CardLine> &items, std::vector<CardLine> rest);
     /// Expands the card to show all items, or collapses it to the first few.
     void setUnfolded(bool isUnfolded);

@@ -38,7 +38,8 @@ struct Tick
 };
 
 /// From left to right, a line has `tick`, `badge`, `lead`, `title` above `note`, `chip`, `text`,
-/// `cells`, `aside`, `status` and `actions`. Or it has only `caption` above `text`.
+/// `cells`, `aside`, `status` and `actions`. If `caption` is set, the line is a quote instead, and
+/// only shows `caption` above `text`.
 struct CardLine
 {
     /// Screen readers announce this before the text.
@@ -47,13 +48,13 @@ struct CardLine
     Badge badge = {};
     /// The first column, which has the same width in all lines.
     QString lead = {};
-    /// Default: Mono in an item, otherwise Muted.
+    /// The style of `lead`. Defaults to Mono for a card's items, and to Muted for its other lines.
     std::optional<TextRole> leadRole = {};
     Sentence title = {};
     /// Grey, below `title`.
     Sentence note = {};
     Chip chip = {};
-    /// Grey, unless it follows the `lead` of a line that isn't an item.
+    /// Shown in grey. The exception is a line that has a `lead` but isn't one of the card's items.
     Sentence text = {};
     /// Columns of equal width, which make the card a grid.
     std::vector<Cell> cells = {};

@@ -54,7 +54,7 @@ class ChipLabel final : public QLabel
 public:
     explicit ChipLabel(QWidget *parent = nullptr);
 
-    /// A chip without a text hides the label.
+    /// Shows `chip`, or hides the label if the chip has no text.
     void setChip(const Chip &chip);
 
     [[nodiscard]] QSize sizeHint() const override { return sizeOfChip(m_chip); }

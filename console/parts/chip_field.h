@@ -34,7 +34,7 @@ struct ChipChoice
 
 using ChipChoices = QList<ChipChoice>;
 
-/// Returns the first few hundred choices that contain all typed words, the closest first.
+/// Returns up to 300 choices that contain all typed words, best match first.
 [[nodiscard]] ChipChoices choicesMatching(const ChipChoices &all, const QString &typed);
 
 class ChipField final : public QFrame

@@ -1,4 +1,4 @@
-// The detail of one object: a scrolling headline, notes and sections, above a fixed footer.
+// The detail pane for one object: a scrolling headline, notes and sections, above a fixed footer.
 #pragma once
 
 #include "console/parts/headline.h"

@@ -68,7 +68,8 @@ struct DetailContent
     Sentence line = {};
     std::vector<Note> notes = {};
     std::vector<Section> sections = {};
-    /// Behind “Details”: IDs, codes and exact times. A RecordPage adds the ID and the JSON.
+    /// Shown when the user clicks “Details”: IDs, codes and exact times. A RecordPage adds the ID
+    /// and the JSON.
     std::vector<Fact> details = {};
 };
 

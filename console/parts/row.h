@@ -24,7 +24,7 @@ enum class RowKind {
     ThreeLines,
 };
 
-/// Each text must be a single line, sanitized with `oneLine` or `inOneLine`.
+/// Every string in a row must be a single line, sanitized with `oneLine` or `inOneLine`.
 struct ListRow
 {
     RowKind kind = RowKind::ThreeLines;
@@ -33,7 +33,7 @@ struct ListRow
     Chip groupChip = {};
     QString time = {};
     Badge badge = {};
-    /// Its ranges can be bold, muted or monospaced.
+    /// Parts of the title can be bold, muted or monospaced.
     Sentence title = {};
     /// Small and grey.
     QString aside = {};
@@ -58,7 +58,8 @@ public:
 
     RowDelegate(RowAt rowAt, QObject *parent);
 
-    /// A row that is taller than `heightOf` also shows its group heading.
+    /// If the view gives the row more height than `heightOf` returns, its group heading is drawn in
+    /// the extra space.
     void paint(QPainter *painter, const QStyleOptionViewItem &option,
                const QModelIndex &index) const override;
 

@@ -76,7 +76,7 @@ void SecretReveal::makeButtons()
 void SecretReveal::arrange()
 {
     auto *title = new TextBlock(tr("Name"), this);
-    // Use a small font, because keys and paths need the space.
+    // Use a small font, because key names and paths can be long.
     if (m_item.isStep() ||
         std::ranges::count(m_item.title.marks, Emphasis::Mono, &Sentence::Mark::emphasis) > 0)
         title->setFont(fontOf(TextRole::Small));

@@ -32,11 +32,12 @@ struct OnceItem
     /// Defaults to `name`.
     Sentence title = {};
     Badge badge = {};
-    /// The text of a step, without the secret.
+    /// The step's text without the secret, shown while the secret is hidden.
     QString cover = {};
     /// The minimum time for which a copied value stays on the clipboard.
     std::chrono::milliseconds copyTime = {};
-    /// Set if another row contains this value, so that closing only warns about that row.
+    /// Set if another row also contains this value. The warning about losing values on closing then
+    /// only mentions that other row.
     bool isExcerpt = false;
 
     [[nodiscard]] bool isStep() const { return kind == Kind::File || kind == Kind::Plain; }
@@ -51,11 +52,12 @@ public:
 
     explicit SecretReveal(OnceItem item, QWidget *parent = nullptr);
 
-    /// The value stays hidden, unless the user has asked to see it.
+    /// Sets the value. It stays hidden, unless the user has already asked to see it.
     void setValue(core::SecretBytes value);
     /// Shows, saves or copies the value. If it's still on the server, it's fetched first.
     void use(Use wanted);
-    /// Cancels this use if it's still waiting for the value to arrive.
+    /// Cancels a pending show, save or copy of the kind `unwanted` that is still waiting for the
+    /// value to arrive.
     void cancel(Use unwanted);
     void conceal();
     /// Erases the value. A copy on the clipboard stays there until its time is up.

@@ -24,8 +24,8 @@ public:
     /// In a narrow window, replaces the list with the detail pane and moves the focus there.
     void openDetail();
 
-    /// The list is up to 451 pixels wide for Long rows and 400 for Short ones. Wide gives it
-    /// everything except the detail pane's 419 or more.
+    /// The list's width. Long allows up to 451 pixels, and Short 400. Wide gives the list all the
+    /// space except for the detail pane, which gets at least 419 pixels.
     enum class ListWidth { Long, Short, Wide };
 
     void setListWidth(ListWidth width) { m_listWidth = width; }

@@ -61,8 +61,9 @@ WantedValuesBanner::WantedValuesBanner(Session &session, QWidget *parent)
     setObjectName(u"wantedValues"_s);
     hide();
     connect(&m_session, &Session::refreshDue, this, [this](const ReceivedEvents &events) {
-        // Being asked for a value raises an event about the user. Request events only change or end
-        // an existing entry, so they only matter if there may be one.
+        // When the user is asked for a value, the server raises an event about that user. Events
+        // about requests can only change or remove an entry in `m_wanted`, so they only matter if
+        // it has entries or is still loading.
         const bool mayHaveAsks = !m_wanted.empty() || m_call.isRunning();
         if (mayHaveAsks ? mayChangeList(events) : mayChangeAnything(events))
             m_changes.noteChange();

@@ -8,7 +8,8 @@
 
 namespace sb::console {
 
-/// States what one more vote on each of the pending requests causes, and counts their warnings.
+/// Describes the effect of casting one more vote on each of the pending requests, and how many of
+/// them have warnings.
 [[nodiscard]] QString effectOfVotes(const std::vector<api::AccessRequest> &requests,
                                     api::Decision decision);
 /// These describe what the user just did and what happens next. `requests` are as the server last

@@ -26,8 +26,8 @@ QString progressOf(const AccessRequest &request)
                        unhidden(request.rejectReason + request.failureReason))
                   .trimmed()
             : unhidden(api::withLocalTimes(request.progressText));
-    // If this machine may have an order for the request, attribute the text to the server, so that
-    // it isn't mistaken for the agent's confirmation.
+    // If this machine may have signed an order for the request, attribute the text to the server,
+    // so that it isn't mistaken for the agent's confirmation.
     const auto kept = lock::findKeptOrder(request.id);
     return !kept || *kept ? tr("Reported by the server: %1").arg(unverified) : unverified;
 }

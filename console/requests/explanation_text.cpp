@@ -15,7 +15,7 @@ QString approversText(const api::Explanation &explanation)
     if (explanation.quorum)
         return api::groupLines(*explanation.quorum, true).join(u'\n');
     QStringList names;
-    // If the workflow requires a role, show that one instead of the approver's own.
+    // If the workflow requires a role, show it after each name instead of the approver's own role.
     const QString wanted = explanation.workflow.value_or(api::AppliedWorkflow()).approverRoleName;
     for (const api::EligibleApprover &approver : explanation.eligibleApprovers) {
         const QString role = wanted.isEmpty() ? approver.viaRole : wanted;

@@ -177,8 +177,9 @@ void InboxModel::groupSets(Grouping grouping, const QSet<QUuid> &apart, QSet<QSt
     QHash<QUuid, std::vector<int>> sets;
     for (int row = 0; row < rowCount(); ++row) {
         const AccessRequest &request = at(row);
-        // A set of reads only shares its vote, so it's only grouped for voting. Emergencies aren't
-        // grouped, because each has its own review.
+        // For voting, only group pending members. This leaves out emergency approvals, each of
+        // which needs its own review. In other views, only group changes, because the reads in a
+        // set have nothing in common except their vote.
         const bool isGrouped =
             grouping == Grouping::ForVotes ? request.isPending() : request.isPatch();
         if (request.set && isInSet(request) && isGrouped && !apart.contains(request.id))

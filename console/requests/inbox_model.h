@@ -8,17 +8,20 @@
 
 namespace sb::console {
 
-/// The first column has the whole request. The others are for exported files.
+/// The first column contains all the text about a request. The other columns are hidden, and only
+/// used for exports.
 class InboxModel final : public RowTableModel<api::AccessRequest>
 {
 public:
-    /// `ForVotes` groups pending sets and similar requests.
+    /// Which requests share a row. `ForVotes` groups the pending members of a set, and also similar
+    /// requests.
     enum class Grouping { None, SetsOfChanges, ForVotes };
 
     InboxModel(const NameOf &projectName, QObject *parent);
 
-    /// Folds each group of similar requests into the row of the oldest, until the rows change.
-    /// Requests in `apart` keep their own row. Returns the IDs of the rows that were folded away.
+    /// Folds each group of similar requests into the row of the group's oldest request. The
+    /// grouping lasts until the rows change. Requests in `apart` keep their own row. Returns the
+    /// IDs of the rows that were folded away.
     [[nodiscard]] QSet<QString> formBatches(Grouping grouping, const QSet<QUuid> &apart);
 
     void dropBatches() { m_batches.clear(); }

@@ -21,7 +21,7 @@ QString idOfView(InboxPage::View view)
     return QString::number(static_cast<int>(view));
 }
 
-/// A set counts once, because it is one decision.
+/// Counts the decisions to be made. A set counts once, regardless of its size.
 int countDecisions(const std::vector<api::AccessRequest> &requests)
 {
     QSet<QUuid> decisions;
@@ -104,8 +104,8 @@ void InboxPage::connectDetail()
 
 void InboxPage::addKeys()
 {
-    // For a batch, decide only its current requests, so that one that was taken out isn't decided
-    // with it.
+    // For a batch, decide only the requests that are still in it, and not those that the user has
+    // ungrouped.
     const auto decideAlike = [this](api::Decision decision) {
         m_actions.decideSeveral(m_detail->isBatch() ? m_detail->batch().requests : alike(),
                                 decision);
@@ -115,7 +115,7 @@ void InboxPage::addKeys()
         addKeyTo(*part, Qt::SHIFT | Qt::Key_A, [=] { decideAlike(api::Decision::Approve); });
         addKeyTo(*part, Qt::SHIFT | Qt::Key_R, [=] { decideAlike(api::Decision::Reject); });
     }
-    // Only the list gets these keys, because the detail pane uses the arrow keys to scroll.
+    // Only the list gets these shortcuts, because the detail pane uses the arrow keys to scroll.
     addKeyTo(panel().view(), Qt::Key_Right, [this] { showEach(); });
     addKeyTo(panel().view(), Qt::Key_Left, [this] { foldAgain(); });
 }
@@ -390,8 +390,8 @@ void InboxPage::followChange(const ReceivedEvents &events)
 {
     m_mayHaveEmergencies = m_mayHaveEmergencies || mayAddEmergency(events);
     bool isStale = m_waitingList.noteEvents(events);
-    // While a call is running, check against any list change, because the call may return different
-    // rows.
+    // While a call is running, we don't know which rows it will return, so treat any event that
+    // could change a list as relevant.
     if (!isStale && view() != View::Waiting)
         isStale = isQueue() && !isFetching() ? mayChangeQueue(events, m_model.rows())
                                              : mayChangeList(events);

@@ -54,7 +54,8 @@ protected:
     /// Refreshes only the list, because the detail pane follows changes itself.
     void refreshAfterChange() override;
 
-    /// A full page, so that the counter includes all waiting requests.
+    /// Fetches the largest page for the queue views, so that the counter includes all waiting
+    /// requests.
     [[nodiscard]] int minRows() const override { return isQueue() ? largestPage : 0; }
 
 private:
@@ -89,7 +90,7 @@ private:
     /// After the list has loaded, reselects the request that the detail pane shows.
     void keepSelection();
     void checkForEmergencies();
-    /// Selects the next request after the user's own vote.
+    /// Selects the next request after the user has voted on `request`.
     void decided(const api::AccessRequest &request);
     /// Selects the request after the most recently selected one. Returns false if there is no
     /// other.
@@ -107,7 +108,8 @@ private:
     QPushButton *m_export;
     /// Supplies the rows of the Waiting tab, or its count while another tab is open.
     WaitingList m_waitingList{session()};
-    /// Set while events start a refresh. Any other refresh bypasses the cache.
+    /// True while a refresh is being started by server events. Any other refresh bypasses the cache
+    /// in `m_waitingList`.
     bool m_isFollowingEvents = false;
     int m_waiting = 0;
     bool m_hasEmergencies = false;
@@ -120,7 +122,8 @@ private:
     bool m_hasVoted = false;
     /// False while the last response had no emergencies, and no event since can have added one.
     bool m_mayHaveEmergencies = true;
-    /// Each of these becomes false once the server rejects that query because it's too old.
+    /// Each of these flags becomes false once the server has rejected the corresponding query,
+    /// which means that the server is too old for it.
     bool m_asksForEmergencies = true;
     bool m_asksForSummaries = true;
     bool m_asksForReviews = true;

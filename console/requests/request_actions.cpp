@@ -139,7 +139,8 @@ std::vector<RequestActions::Offer> RequestActions::ownSteps(const api::AccessReq
                            : tr("Replace your request with a new one. You can reuse its values");
     const bool isMember = isInSetOfChanges(request);
     const bool repeatsSet = canRequestSetAgain(m_detail.members());
-    // After a partial write, only the other secrets need a new request.
+    // If a set was only partly written, don't offer to repeat a member that succeeded. Only the
+    // other secrets need a new request.
     const bool repeatsOne =
         !m_detail.isBatch() &&
         !(isPartOfUnwrittenSet(request) && request.status == api::RequestStatus::Executed);
@@ -559,7 +560,8 @@ void RequestActions::comment(const api::AccessRequest &request)
 {
     auto *dialog = new CommentDialog(m_session, request, m_page.window());
     connect(dialog, &QDialog::finished, &m_detail, &RequestDetail::refresh);
-    // Open it like a decision, so that the page keeps its selection in the meantime.
+    // Open the comment dialog like a decision dialog, so that the page keeps its selection in the
+    // meantime.
     openDecision(dialog);
 }
 
@@ -624,7 +626,7 @@ void RequestActions::showProgress(const api::AccessRequest &before, const api::A
         return m_page.notices().remove(subject);
     const ProgressText progress = progressText(now, now.requesterId == m_session.user().id);
     const Notice shown = m_page.notices().shown();
-    // Only a problem replaces a notice about something else.
+    // A failure is always shown. Other progress must not replace a notice about something else.
     if (progress.tone == Tone::Bad)
         showNoticeFor(now, progress, Notice::Stay::UntilClosed);
     else if (shown.text.isEmpty() || shown.subject == subject)

@@ -47,8 +47,8 @@ Q_SIGNALS:
     void eachWanted();
 
 private:
-    /// What an action needs to be enabled. Vote is like Server, but also waits for the pause after
-    /// `settle`.
+    /// What must be available for an action to be enabled. Server requires a signed-in, online
+    /// session. Vote additionally waits for the pause that `settle` starts.
     enum class Needs { Nothing, Server, Vote };
     /// A Menu action has no button in the footer.
     enum class Placement { Menu, Link, Button, Main };
@@ -90,7 +90,7 @@ private:
     void undo(const api::AccessRequest &request);
     void requestAgain(const api::AccessRequest &request);
     void reveal(const api::AccessRequest &request);
-    /// Submits a repeat reveal, and lists its values when an agent has read them.
+    /// Asks the server to reveal the values again, and lists them once an agent has read them.
     void revealAgain(const api::AccessRequest &request);
     void showSecretOf(const api::AccessRequest &request);
     void copyLink(const api::AccessRequest &request);
@@ -108,7 +108,8 @@ private:
     void showProgress(const api::AccessRequest &before, const api::AccessRequest &now);
     void showSent(const api::AccessRequest &request);
     void showSentSeveral(const std::vector<api::AccessRequest> &requests);
-    /// Shows a notice that links to the request, unless the detail already shows the same.
+    /// Shows a notice that links to the request. The notice is omitted if the detail pane already
+    /// shows that request's outcome.
     void showNoticeFor(const api::AccessRequest &request, const ProgressText &progress,
                        Notice::Stay stay);
     /// True if the user can see the detail of that request.

@@ -176,8 +176,8 @@ void RequestDetail::setRequest(const api::AccessRequest &request, const RequestB
     if (isAnother)
         clear();
     m_row = request;
-    // List rows contain no votes, warnings or sentences, so keep the fetched ones until the next
-    // response.
+    // List rows lack the votes, warnings and the server's descriptions, so keep the previously
+    // fetched ones until the next response.
     api::AccessRequest fetched = std::exchange(m_request, request);
     if (!isAnother && !fetched.source.isEmpty() && !m_request.approvals) {
         m_request.approvals = std::move(fetched.approvals);
@@ -289,7 +289,7 @@ void RequestDetail::fetchMembers()
 
 void RequestDetail::showLoadError(const client::ApiError &error)
 {
-    // The user has lost access, so the request and its actions must go too.
+    // The user has lost access, so stop showing the request and its actions.
     if (error.status == 403 || error.status == 404) {
         m_timelineCall.cancel();
         m_membersCall.cancel();
@@ -383,8 +383,8 @@ void RequestDetail::renderOutcome()
     std::optional<ReadValues> values = hadValues ? readValuesIn(m_events) : std::nullopt;
     if (values && m_request.accessEndsAt)
         values->end = std::min(values->end, *m_request.accessEndsAt);
-    // Check the request too, because the events can be older than it, and our clock can be behind
-    // the server's.
+    // Also check the request's own access time, because the events can be older than the request's
+    // data, and our clock can be behind the server's.
     const bool hasAccessEnded = (m_request.accessEndsAt || m_request.accessRequestId) &&
                                 !api::hasRunningAccess(m_request, currentTime());
     const bool isRevealable = hadValues && !hasAccessEnded &&

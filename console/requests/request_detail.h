@@ -26,18 +26,19 @@ public:
     struct Sequel
     {
         bool reveals = false;
-        /// Revealing the values requires a repeat reveal.
+        /// The values must be read from the store again before they can be revealed.
         bool revealsAgain = false;
         bool requestsAgain = false;
     };
 
-    /// `session` must outlive the widget. `projectName` may only learn a name later.
+    /// `session` must outlive the widget. `projectName` looks up project names, which may load
+    /// after the request is shown.
     RequestDetail(Session &session, const NameOf &projectName, QWidget *parent = nullptr);
 
     /// Shows a request from a list row, and fetches the remaining data unless the row is unchanged.
     void setRequest(const api::AccessRequest &request, const RequestBatch &batch = {});
-    /// Shows `batch` instead of the current request, which is the batch's first. An empty batch
-    /// shows just that request.
+    /// Shows `batch`, whose first request must be the current one. If `batch` is empty, shows just
+    /// the current request.
     void showBatch(const RequestBatch &batch);
     /// Fetches the request by id.
     void showId(const QUuid &id);
@@ -117,7 +118,7 @@ private:
     SetMembers m_members;
     QString m_membersProblem;
     client::CallSlot m_membersCall{this};
-    /// The set changed during the running call.
+    /// The set changed while its members were being fetched, so they must be fetched again.
     bool m_areMembersDue = false;
     std::vector<api::TimelineEvent> m_events;
     /// The error from loading the events.
@@ -125,7 +126,8 @@ private:
     client::CallSlot m_get{this};
     client::CallSlot m_timelineCall{this};
     ChangeFollower m_changes{m_session, m_get, [this] { refresh(); }};
-    /// A refresh was requested during a call, whose reply may be older than the change.
+    /// A refresh was requested during a call. It runs afterwards, because that call's response may
+    /// predate the change.
     bool m_isRefreshPending = false;
     /// Delays the next refresh while an agent is still looking up the secret's keys.
     QTimer m_keysPause;

@@ -16,7 +16,8 @@ public:
     RequestFilters(const Session &session, QWidget *parent);
 
     [[nodiscard]] client::RequestFilter filter() const;
-    /// Sets the filters of a link, such as `status=failed&days=7`, and removes the others.
+    /// Applies the filters from a link's query, such as `status=failed&days=7`, and resets all
+    /// other filters.
     void set(const QString &query);
 
 Q_SIGNALS:

@@ -1,5 +1,5 @@
 // Shows a request's policy, and why the other policies don't match. The server has to check every
-// policy for this, so it's only fetched while some of it is displayed.
+// policy to explain this, so the explanation is only fetched while part of it is displayed.
 #pragma once
 
 #include "console/requests/considered_policy_columns.h"

@@ -1,5 +1,5 @@
-// Shows whether the applications that use a changed secret run with the change. Only the requester
-// sees it, and only when the server has GitOps enabled.
+// Shows whether the applications that use a changed secret have picked up the change. Only the
+// requester sees this widget, and only if the server has GitOps enabled.
 #pragma once
 
 #include "console/requests/rollout_columns.h"

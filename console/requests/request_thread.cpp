@@ -109,7 +109,7 @@ std::vector<TimelineEntry> comingSteps(const api::AccessRequest &request,
             steps.push_back(stepOfVotes(request, user.id));
         if (request.waitsForSet.value_or(false))
             steps.push_back(openStep(tr("Waiting for the rest of the set"), {}));
-        // Approvers see the effect of their approval instead.
+        // Omit this step for approvers, who are shown the effect of their approval instead.
         if (!request.mayDecide)
             steps.push_back({.kind = TimelineEntry::Kind::Later, .title = workOfAgent(request)});
     } else if (request.status == api::RequestStatus::Approved) {

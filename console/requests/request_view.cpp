@@ -30,8 +30,8 @@ Sentence sentenceOf(const AccessRequest &request)
     QString text = summary.sentence;
     if (request.summary && text.endsWith(u'.'))
         text.chop(1);
-    // For a delete, match the following words too, because the rest of the sentence could also
-    // contain the secret's name.
+    // For a deletion or restore, also match the words after the secret's name, because the name
+    // could occur again later in the sentence.
     const qsizetype at =
         text.lastIndexOf(request.deletesOrRestores() ? u"%1 with all"_s.arg(place) : place);
     if (at < 0)
@@ -58,7 +58,8 @@ Sentence greyLineOf(const AccessRequest &request, const NameOf &projectName)
     return line;
 }
 
-/// Returns what the key table doesn't already show about the secret's last change.
+/// Describes when and by whom the secret was last changed, leaving out what the list of keys
+/// already shows.
 QString lastUpdateText(const AccessRequest &request)
 {
     const api::RequestHistory history = request.history.value_or(api::RequestHistory());
@@ -104,7 +105,7 @@ CardLine lineOfKey(const AccessRequest &request, const QString &key, const api::
     if (request.generatedValues.contains(key))
         line.text.addItem(oneLine(randomValueText(request, key)));
     for (const api::AskedValue &value : request.askedValues) {
-        // Strip the leading key and colon from the shared text.
+        // Strip the leading key name and colon that askedValueLines() includes.
         if (value.keyName == key)
             line.text.addItem(oneLine(
                 api::askedValueLines({value}, request.isPending()).front().mid(key.size() + 2)));
@@ -213,8 +214,8 @@ CardLine lineOfCorrection(const AccessRequest &request)
     return {.name = tr("Correction"), .lead = tr("Correction"), .text = changes.join(u'\n')};
 }
 
-/// Describes an undo. If the keys are already marked as restored or removed, it only needs to name
-/// the version.
+/// Describes an undo. If the list of keys already shows what is restored or removed, the text only
+/// names the version.
 QString undoRemark(const AccessRequest &request)
 {
     if (!request.undoesId || !request.keyChanges || request.keyChanges->keys.empty())

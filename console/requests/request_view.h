@@ -11,7 +11,8 @@
 
 namespace sb::console {
 
-/// Shows the sentence, the chips and the grey line. With `openSecret`, the secret's name is a link.
+/// Fills `headline` with the request's summary sentence, its chips and the grey line below. If
+/// `openSecret` is set, the secret's name is a link that calls it.
 void showHeadline(Headline &headline, const api::AccessRequest &request, const NameOf &projectName,
                   const std::function<void()> &openSecret = {});
 void showHeadlineOfBatch(Headline &headline, const RequestBatch &batch, const NameOf &projectName);
@@ -53,15 +54,16 @@ private:
     bool m_linksToOtherRequest = false;
 };
 
-/// Headline and request view for a dialog. No key is collapsed, because the user is about to
-/// decide.
+/// A request's headline and details, for use in a dialog. All of its keys are listed without
+/// collapsing, because the user is about to decide.
 class RequestBrief final : public LimitedArea
 {
 public:
     RequestBrief(const NameOf &projectName, QWidget *parent);
 
     void setRequest(const api::AccessRequest &request);
-    /// Returns the part that shows a new comment, warning or problem value. Null if there is none.
+    /// Returns the widget that shows a new comment, warning or value problem, or null if nothing is
+    /// new.
     [[nodiscard]] QWidget *changedPart(const api::AccessRequest &before,
                                        const api::AccessRequest &now);
 

@@ -24,7 +24,8 @@ public:
     [[nodiscard]] bool isGoingOn(const api::AccessRequest &request) const;
 
 Q_SIGNALS:
-    /// The request has another status or more approvals, or its values are gone.
+    /// Emitted when the request's status or number of approvals has changed, or its values are
+    /// gone.
     void changed(const sb::api::AccessRequest &before, const sb::api::AccessRequest &now);
 
 private:
@@ -34,7 +35,7 @@ private:
         bool isDue = true;
     };
 
-    /// Fetches the request with that id again. A null id means all.
+    /// Fetches the request with this ID again. A null ID refetches all followed requests.
     void refetch(const QUuid &id);
     void fetchNext();
     void take(const QUuid &id, const client::ApiResult<api::AccessRequest> &response);

@@ -38,8 +38,8 @@ struct ShownStatus
 /// Returns the status to display. It adds detail if the user has something to do, e.g. `ready to
 /// reveal, 23 h`.
 [[nodiscard]] ShownStatus statusOf(const api::AccessRequest &request);
-/// Like statusOf(), but also detects a kept order that the server has omitted. This reads a file,
-/// so lists don't use it.
+/// Like statusOf(), but also detects when this machine signed an order that the server's response
+/// omits. This reads a file, so lists don't use it.
 [[nodiscard]] ShownStatus checkedStatusOf(const api::AccessRequest &request);
 /// Returns e.g. `1 of 2`.
 [[nodiscard]] QString voteCountText(const api::AccessRequest &request);
@@ -56,9 +56,10 @@ struct ShownStatus
 [[nodiscard]] QString storeText(const api::AccessRequest &request);
 /// Returns the secret and its store, e.g. `shop/database (vault · eu-1 · secret)`.
 [[nodiscard]] QString locationText(const api::AccessRequest &request);
-/// Names what a read without keys covers: `all keys`, or `the value` of a parameter.
+/// Returns what a read covers if it names no keys: `all keys`, or `the value` if the store can
+/// treat a secret's whole content as one value.
 [[nodiscard]] QString allKeysText(const api::AccessRequest &request);
-/// Returns what the request asks for, e.g. `Write 2 keys` or `Read all keys`.
+/// Returns what the request asks for, e.g. `Change 2 keys` or `Read all keys`.
 [[nodiscard]] QString actionText(const api::AccessRequest &request);
 /// Returns e.g. `PASSWORD, USER`, or `all keys`.
 [[nodiscard]] QString keysText(const api::AccessRequest &request);

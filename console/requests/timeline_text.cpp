@@ -110,7 +110,7 @@ QString voteText(const api::TimelineEvent &event, const api::AccessRequest &requ
     return decision == api::Decision::Reject ? request.rejectReason : QString();
 }
 
-/// Returns the few facts that tell a reader more than the title.
+/// Returns the event's details, limited to the few that add something to its title.
 QString detailOf(const api::TimelineEvent &event, const api::AccessRequest &request)
 {
     const auto text = [&](QLatin1StringView member) { return event.data.value(member).toString(); };
@@ -152,7 +152,7 @@ TimelineEntry transitionText(const api::TimelineEvent &event)
             .detail = isDisabled ? tr("The requester's account was disabled.") : QString()};
 }
 
-/// The event reports the outcome for one application.
+/// Returns the entry for an event that reports one application's rollout outcome.
 TimelineEntry rolloutText(const QJsonObject &data)
 {
     const QString application = data.value("application_name"_L1).toString();

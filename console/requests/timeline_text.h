@@ -23,7 +23,7 @@ struct ReadValues
 {
     /// Number of values that have not been revealed yet.
     int waiting = 0;
-    /// When the server deletes the last value. It may be later if the agent was slow.
+    /// When the server deletes the last value. The actual time may be later if the agent was slow.
     core::Timestamp end = {};
 };
 

@@ -12,7 +12,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int maxRowsPerCall = 1000;
-/// A call costs the server about as much as this many rows.
+/// The fixed cost of one call to the server, expressed as a number of rows.
 constexpr qsizetype rowsPerCallCost = 5;
 constexpr qsizetype maxSecretsPerUpdate = 20;
 
@@ -35,14 +35,16 @@ bool WaitingList::noteEvents(const ReceivedEvents &events)
     bool mayHaveChanged = false;
     for (const client::ChangeNotice &event : events) {
         const ReceivedEvents one(1, event);
-        // A fetch in progress may return rows that the cache doesn't have yet.
+        // While a fetch is unfinished, the cache may lack some rows, so treat any event that could
+        // change a list as relevant.
         if (isAgentProgress(event) ||
             !(m_isUnfinished ? mayChangeList(one) : mayChangeQueue(one, m_rows)))
             continue;
         mayHaveChanged = true;
         const QString secretId = event.content.value("secret_id"_L1).toString();
-        // Assigning a store can move a request away from a secret that the event doesn't name.
-        // An event of one member changes the rows of its whole set.
+        // Reload everything if we can't tell which secrets are affected, or if there are too many.
+        // Assigning a store can move a request away from a secret that the event doesn't name, and
+        // an event for one member of a set changes the rows of all its members.
         if (secretId.isEmpty() || event.type == "request.place"_L1 || setIdOf(event) ||
             m_staleSecrets.size() >= maxSecretsPerUpdate)
             invalidate();

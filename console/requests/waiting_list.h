@@ -25,8 +25,8 @@ public:
     /// Makes the next fetch of the first page reload everything. Required when the filter changes.
     void invalidate() { m_needsFullReload = true; }
 
-    /// Returns the same rows as RequestApi::list, but with its own cursors. Fetching the first page
-    /// brings the cache up to date. Abandons any fetch in progress.
+    /// Passes `done` the same rows as RequestApi::list would, but uses the cache's own cursors.
+    /// Fetching the first page brings the cache up to date. Any fetch in progress is abandoned.
     void fetch(const client::RequestFilter &filter, const client::PageRequest &page,
                QObject *context, const client::ResponseCallback<Rows> &done);
 

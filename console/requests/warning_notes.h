@@ -13,7 +13,7 @@ struct ShownWarning
 {
     Tone tone = Tone::Warning;
     QString text = {};
-    /// When several requests are shown: the names of those that have the warning.
+    /// If several requests are shown, the names of the secrets whose requests have this warning.
     QStringList secrets = {};
 
     bool operator==(const ShownWarning &) const = default;

@@ -39,7 +39,8 @@ public:
     explicit CredentialStore(QObject *parent = nullptr);
     ~CredentialStore() override;
 
-    /// Callbacks run later, never inside the call. They are dropped when `context` is destroyed.
+    /// Callbacks are always called asynchronously. They are dropped if `context` is destroyed
+    /// first.
     void read(const QString &key, QObject *context, Callback callback);
     void write(const QString &key, const core::SecretBytes &secret, QObject *context,
                Callback callback);

@@ -39,8 +39,8 @@ QString sentenceOf(QString text)
     return text.endsWith(u'.') ? text : text + u'.';
 }
 
-/// Returns the server's message for display. The message uses the API's field names, so the error's
-/// details, which state the same facts, are used instead if there are any.
+/// Returns the server's message for display. If the error has details, returns those instead,
+/// because they state the same facts while the message uses the API's field names.
 QString serverMessageOf(const ApiError &error)
 {
     QStringList sentences;
@@ -103,7 +103,7 @@ QString missingPermissionText(const ApiError &error)
                    ? serverMessageOf(error)
                    : tr("You do not have permission to do this. %1").arg(serverMessageOf(error));
     const QString ability = model::abilityOf(parts.captured(1));
-    // `For this secret` or `To read all keys of …`
+    // The purpose is a phrase such as `For this secret` or `To read all keys of …`.
     const QString purpose = sentenceOf(parts.captured(2));
     const QString need =
         !purpose.isEmpty()

@@ -23,8 +23,8 @@ bool touchesRequest(const ChangeNotice &event, const api::AccessRequest &request
            (path.isEmpty() || request.effectiveRef.isEmpty() || path == request.effectiveRef);
 }
 
-/// True if the event comes after the decision, so its request had already left the queues, unless
-/// it's waiting for a review.
+/// True if this type of event only occurs after a request was decided. By then, the request has
+/// left the lists of waiting requests, unless it needs a review.
 bool followsTheDecision(const ChangeNotice &event)
 {
     const QString target = event.content.value("data"_L1)["target"_L1].toString();

@@ -20,8 +20,8 @@ using ReceivedEvents = std::vector<client::ChangeNotice>;
 /// request's details.
 [[nodiscard]] bool isStep(const client::ChangeNotice &event);
 
-/// True if the event is the submission or vote that made `user` follow the request. Code that
-/// follows a request already fetches it once after that action.
+/// True if the event is `user`'s own submission or vote. Callers can ignore it, because that action
+/// starts following the request, which fetches it once anyway.
 [[nodiscard]] bool isOwnAction(const client::ChangeNotice &event, const QUuid &user);
 
 /// True unless all of the events are about requests. A new grant, for example, can change every

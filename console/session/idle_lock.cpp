@@ -48,8 +48,8 @@ bool IdleLock::check()
 
 void IdleLock::noteInput(std::chrono::milliseconds ago)
 {
-    // Check the limit first, so that a response from before the machine slept can't prevent the
-    // lock.
+    // Check the limit first, so that an input report from before the machine slept can't prevent
+    // the lock.
     if (m_timer.isActive() && check())
         m_lastTouch = std::max(m_lastTouch, m_clock() - ago);
 }

@@ -12,8 +12,8 @@ using std::chrono::milliseconds;
 constexpr milliseconds pollEvery(4000);
 /// The polling interval with the event stream, for changes that may not produce an event.
 constexpr milliseconds livePollEvery(60'000);
-/// Unless a refresh is needed sooner, only one in this many polls refreshes while the stream is
-/// live. resources/web/main.js also waits five minutes.
+/// While the stream is live, only every fifth poll triggers a refresh, unless one is needed sooner.
+/// That's about five minutes, as in resources/web/main.js.
 constexpr int pollsPerRefresh = 5;
 /// Random jitter added to both intervals, so that clients don't all poll at the same time.
 constexpr milliseconds pollSpread(2000);
@@ -95,7 +95,7 @@ void LiveUpdates::setLive(bool isLive)
     m_isLive = isLive;
     schedulePoll();
     Q_EMIT liveChanged(isLive);
-    // Events may have been missed during the interruption.
+    // Refresh everything, because events may have been missed during the interruption.
     refreshAll();
 }
 

@@ -1,5 +1,6 @@
-// Reports when displayed data may be out of date. Uses the server's event stream, or polling while
-// there is none. The stream resumes after the last received event.
+// Reports when displayed data may be out of date. It uses the server's event stream, and falls back
+// to polling while the stream is unavailable. After an interruption, the stream resumes from the
+// last received event.
 #pragma once
 
 #include "console/session/event_effects.h"
@@ -35,7 +36,7 @@ public:
     void refreshAtNextPoll() { m_pollsUntilRefresh = 0; }
 
 Q_SIGNALS:
-    /// A receiver may call refreshAtNextPoll().
+    /// Emitted before each poll, so that a receiver can call refreshAtNextPoll().
     void aboutToPoll();
     /// Displayed data may be out of date. Events that arrive together are reported in one signal.
     void refreshDue(const sb::console::ReceivedEvents &events);

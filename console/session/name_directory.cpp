@@ -83,7 +83,7 @@ auto NameDirectory::receiving(Kind kind, Name name, std::function<void(client::P
 {
     return slotOf(kind).ending<client::Page<T>>([this, kind, name, next = std::move(next)](
                                                     client::ApiResult<client::Page<T>> response) {
-        // Ignore errors. Views then show ids instead of names, and the list itself reports the
+        // Ignore errors. Views then show IDs instead of names, and the view's own list reports the
         // error.
         if (!response)
             return;

@@ -28,7 +28,7 @@ struct ProviderSignIn::Question
     {}
 
     BrokerApis apis;
-    /// Destroyed first, so that no callback runs afterwards.
+    /// Declared last so that it's destroyed first, which stops any further callbacks.
     QObject context;
 };
 
@@ -140,7 +140,8 @@ void ProviderSignIn::exchange(const QString &code, const core::SecretBytes &pass
     m_attempt->login.exchange(
         m_attempt->apis.broker, code, password, &m_attempt->context,
         [this, code, callback = std::move(callback)](client::ApiResult<LoginSession> response) {
-            // An error with details is about the code, so trying another password wouldn't help.
+            // An error with details is about the code from the browser, so trying another password
+            // wouldn't help.
             const bool isWrongPassword =
                 !response && !m_code.isEmpty() && response.error().error.details.empty() &&
                 response.error().error.code == core::ErrorCode::InvalidCredentials;

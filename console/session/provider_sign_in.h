@@ -64,7 +64,7 @@ private:
     /// The last server that responded, and the address that browsers use for it.
     QUrl m_asked;
     QUrl m_forBrowser;
-    /// The code of a sign-in that is waiting for a password.
+    /// The code from a browser sign-in that is still waiting for the user's password.
     QString m_code;
     std::unique_ptr<Question> m_question;
     std::unique_ptr<Attempt> m_attempt;

@@ -10,7 +10,8 @@ using namespace Qt::StringLiterals;
 namespace {
 
 const QString view = u"audit/searches"_s;
-/// Stored separately from the searches, because older consoles must still be able to read those.
+/// The searches' secrets are stored under a separate key, so that older consoles can still read the
+/// searches themselves.
 const QString secretsView = u"audit/secrets-of-searches"_s;
 
 /// An end time with this value marks a relative period. The start is then a number of seconds

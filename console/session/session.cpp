@@ -286,8 +286,8 @@ void Session::observe(const client::CallReport &report)
         if (!isSignedIn())
             return;
         // A response with an error code comes from the server itself, and may only mean that a
-        // backend such as ArgoCD or the key management service is unreachable. So check before
-        // going offline.
+        // backend such as ArgoCD or the key management service is unreachable. In that case, ping
+        // the server before going offline.
         if (error->codeName.isEmpty())
             goOffline(*error);
         else if (!m_pingCall.isRunning())

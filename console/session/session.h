@@ -93,7 +93,8 @@ public:
     /// Copy of the token, for the keychain.
     [[nodiscard]] core::SecretBytes token() const { return m_token.clone(); }
 
-    /// Available after the first signIn() or resume(). The reference is valid until the next one.
+    /// These API clients are available after the first signIn() or resume(). The references are
+    /// valid until either function is called again.
     [[nodiscard]] const client::BrokerClient &broker() const { return m_apis->broker; }
 
     [[nodiscard]] const client::RequestApi &requests() const { return m_apis->requests; }
@@ -124,7 +125,8 @@ public:
 Q_SIGNALS:
     void stateChanged(sb::console::Session::State state);
     void signInFailed(const sb::client::ApiError &error);
-    /// The user or the server has changed. All displayed data belongs to the previous user.
+    /// Emitted when the user or the server has changed. Any data still on display belongs to the
+    /// previous user and is stale.
     void userChanged();
     /// The same user has gained or lost permissions.
     void permissionsChanged();

@@ -7,8 +7,9 @@
 
 namespace sb::console {
 
-/// Returns the settings, or InvalidValue with the reason if nothing may be sent to the server: it
-/// uses plain http to another machine, or the certificate file is unreadable.
+/// Returns the settings. Fails with InvalidValue and the reason if nothing may be sent to the
+/// server, either because the profile doesn't allow plain http to another machine, or because the
+/// certificate file is unreadable.
 [[nodiscard]] core::Result<client::TransportSettings>
 transportFor(const ConnectionProfile &profile);
 

@@ -1,5 +1,5 @@
-// Plain text with ranges that stand out or are links. It is never markup, so names of users need no
-// escaping.
+// Plain text with ranges that are emphasized or are links. It's never parsed as markup, so
+// user-supplied names need no escaping.
 #pragma once
 
 #include <functional>
@@ -12,8 +12,9 @@ namespace sb::console {
 /// Alarm is red, and Caution is amber. List rows don't support Caution.
 enum class Emphasis { None, Bold, Muted, Alarm, Caution, Link, Mono };
 
-/// What a link or button does. Two callbacks compare equal if both are set or both are empty, so a
-/// part that looks the same keeps its widgets and only gets the new function.
+/// What a link or button does. Two callbacks compare equal if both are set or both are empty. That
+/// way, content that differs only in its callbacks counts as unchanged, and its widgets are reused
+/// with the new functions.
 struct Callback : std::function<void()>
 {
     using std::function<void()>::function;
@@ -54,7 +55,7 @@ struct Sentence
     std::vector<Mark> marks;
 };
 
-/// Returns the text with its first sentence in bold, if another one follows.
+/// Returns the text with its first sentence in bold. A text with only one sentence stays plain.
 [[nodiscard]] Sentence withBoldStart(const QString &text);
 /// Applies `oneLine` to the text, and keeps the marks aligned with their words.
 [[nodiscard]] Sentence inOneLine(Sentence sentence);

@@ -57,8 +57,8 @@ void setTone(QWidget &widget, const QString &tone);
 /// Returns the number with the matching word form: `1 job`, `3 jobs`.
 [[nodiscard]] QString counted(int number, const QString &one, const QString &many);
 
-/// True for an invisible character that no language needs at that position. Such characters make
-/// different names look equal. Line breaks and tabs do not count.
+/// True if the character at `at` is invisible and no language needs it there. Such characters make
+/// different names look the same. Line breaks and tabs don't count as hidden.
 [[nodiscard]] bool isHidden(const QString &text, qsizetype at);
 /// Returns the text with U+FFFD in place of each hidden character. The length stays the same.
 [[nodiscard]] QString unhidden(const QString &text);

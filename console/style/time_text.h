@@ -11,15 +11,16 @@
 
 namespace sb::console {
 
-/// Returns the local time corrected by the offset of the server's clock, because displayed times
-/// come from the server.
+/// Returns the current time by the server's clock (the local time plus the known offset), because
+/// the displayed timestamps come from the server.
 [[nodiscard]] core::Timestamp currentTime();
 /// Sets the server's current time, to the second. Call it only in the GUI thread.
 void setServerTime(core::Timestamp time);
 
-/// `just now`, `4 min ago`, `in 3 h`, `yesterday 14:02`, `12 May 14:02`, `12 May 2025`.
+/// Returns e.g. `just now`, `4 min ago`, `in 3 h`, `yesterday 14:02`, `12 May 14:02` or `12 May
+/// 2025`.
 [[nodiscard]] QString relativeText(core::Timestamp time, core::Timestamp now = currentTime());
-/// `5 min`, `3 h`, `4 days`; at least one minute.
+/// Returns e.g. `5 min`, `3 h` or `4 days`. Anything shorter than a minute is shown as `1 min`.
 [[nodiscard]] QString spanText(std::chrono::seconds span);
 /// Local time to the second with its zone: `2026-05-30 12:11:12 CEST`.
 [[nodiscard]] QString exactText(core::Timestamp time);

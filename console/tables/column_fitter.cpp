@@ -15,8 +15,8 @@ namespace {
 /// Returns a column's minimum width, which always fits its heading.
 int minWidth(const ColumnNeed &column, bool isCrowded)
 {
-    // Truncating a short text saves little, so a crowded table only does that as a last resort. It
-    // prefers truncating a long text to omitting the column.
+    // Truncating a short text saves little, so a crowded table only does that as a last resort. A
+    // long text is truncated before its column is omitted.
     constexpr int longText = 200;
     const int crowded = column.isName ? column.usual : std::min(column.usual, longText);
     if (column.whole <= (isCrowded ? crowded : column.usual * 5 / 4))
@@ -27,7 +27,8 @@ int minWidth(const ColumnNeed &column, bool isCrowded)
                     column.isName ? column.usual : std::min(readable, column.usual / 2));
 }
 
-/// Returns the widths when each long text gets `share` times its usual width, but at least `least`.
+/// Returns the widths that result if each column gets `share` times its usual width. No column gets
+/// less than its entry in `least`, or more than its text needs.
 std::vector<int> widthsAt(double share, const std::vector<ColumnNeed> &columns,
                           const std::vector<int> &least)
 {
@@ -209,8 +210,8 @@ void ColumnFitter::fit()
     const int remembered =
         std::accumulate(needs.begin(), needs.end(), 0,
                         [](int sum, const ColumnNeed &need) { return sum + need.whole; });
-    // Shrink to the current texts if earlier ones were longer, e.g. before a filter, and other
-    // columns need that space now.
+    // If the remembered widths come from longer texts (e.g. from before a filter) and no longer all
+    // fit, shrink them to the current texts.
     const int unused = remembered - sumOf(current);
     if (remembered > room && unused > m_view.fontMetrics().averageCharWidth() * 6) {
         for (std::size_t at = 0; at < shown.size(); ++at) {

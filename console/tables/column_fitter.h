@@ -1,6 +1,6 @@
 // Distributes a table's width among its columns, so that no text is truncated while there is spare
 // space. Widths that the user has set are kept. A narrow table omits the least important columns
-// first, and those that the user asked for last.
+// first. Columns that the user has chosen are the last to go.
 #pragma once
 
 #include <set>
@@ -31,8 +31,9 @@ struct ColumnNeed
     int rank = 0;
 };
 
-/// Returns the width of each column. Short texts are shown whole, and long ones share the rest in
-/// proportion to their usual widths. Width that no text needs goes to the last column.
+/// Returns the width of each column. Columns with short texts get all they need, and the others
+/// share the remaining width in proportion to their usual widths. Any width that is left over goes
+/// to the last column.
 [[nodiscard]] std::vector<int> sharedWidths(const std::vector<ColumnNeed> &columns, int room);
 /// Returns the indexes of the columns to omit so that the others fit. At least three are kept.
 [[nodiscard]] std::set<std::size_t> columnsWithoutRoom(const std::vector<ColumnNeed> &columns,

@@ -1,5 +1,5 @@
-// Drag and drop to reorder table rows. The class only emits a signal; the owner of the order
-// applies the change.
+// Lets the user reorder table rows by drag and drop. This class only emits `rowMoved`, and the
+// receiver applies the change.
 #pragma once
 
 #include "console/tables/table_view.h"

@@ -91,7 +91,8 @@ bool TableFilterModel::isFiltering() const
 
 void TableFilterModel::setFolded(const QSet<QString> &ids)
 {
-    // Don't use invalidateRowsFilter, which would scan the whole list for each gap.
+    // Don't use invalidateRowsFilter, which would scan the whole list once for each run of hidden
+    // rows.
     if (std::exchange(m_folded, ids) != ids && !isFiltering())
         invalidate();
 }

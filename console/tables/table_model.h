@@ -1,5 +1,5 @@
-// The part of RowTableModel that does not depend on the type of the rows: its state, what views see
-// of a cell, and which rows a refresh adds, changes and removes.
+// The part of RowTableModel that doesn't depend on the row type. It tracks the loading state,
+// provides cell data to views, and works out which rows a refresh adds, changes and removes.
 #pragma once
 
 #include "console/style/colours.h"
@@ -36,13 +36,14 @@ template <typename Row> struct Column
     Qt::TextElideMode cut = Qt::ElideRight;
     /// Hidden until the user shows the column.
     bool isHidden = false;
-    /// Orders the rows until the user sorts them. Default: the server's order.
+    /// The table is sorted by this column until the user picks another. If no column has this flag,
+    /// the rows keep the server's order.
     bool isFirstOrder = false;
     bool isMono = false;
     Qt::Alignment alignment = Qt::AlignLeft | Qt::AlignVCenter;
     /// Order of two rows. Default: order of their texts.
     std::function<bool(const Row &, const Row &)> less{};
-    /// Default: the text.
+    /// The cell's tooltip. Defaults to its text.
     std::function<QString(const Row &)> toolTip{};
     /// The full text for exports and search, if `text` is abbreviated.
     std::function<QString(const Row &)> exact{};
@@ -154,7 +155,7 @@ Q_SIGNALS:
 protected:
     void addColumn(const ColumnStyle &style) { m_styles.push_back(style); }
 
-    /// Called for each collected value, in their order.
+    /// Registers a collected value. Call it for each one, in the order in which they are stored.
     void addCollected(const QString &id, bool isFirst);
 
     // These call the Column's functions, and return std::nullopt if an optional one isn't set.
@@ -190,9 +191,9 @@ private:
     /// True if few rows were added or removed, and the others kept their order.
     [[nodiscard]] bool differsLittleFrom(const std::vector<Collected> &wanted) const;
     void updateInPlace(const std::vector<Collected> &wanted);
-    /// The caller notifies the views.
+    /// Inserts a row without emitting signals. The caller must notify the views.
     void insertAt(int row, const Collected &collected);
-    /// The caller notifies the views.
+    /// Removes all rows without emitting signals. The caller must notify the views.
     void removeAll();
     void removeAt(int row);
 

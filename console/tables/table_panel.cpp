@@ -17,7 +17,8 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int rowsAtOnce = 100;
-/// Number of rows that a filter fetches per call, and in total before the user must confirm.
+/// While filtering, the number of rows to fetch per call, and the total to fetch before the user
+/// must ask for more.
 constexpr int searchedAtOnce = 1000;
 constexpr int autoSearchLimit = 5000;
 constexpr std::chrono::milliseconds typingPause(250);
@@ -110,7 +111,7 @@ void TablePanel::makeBar(const QString &name)
 void TablePanel::showPlaceholder(const QString &text)
 {
     m_quickFilter->setPlaceholderText(text);
-    // The icon, the margins and the frame.
+    // The width of the icon, the margins and the frame around the text.
     constexpr int around = 56;
     m_quickFilter->setMinimumWidth(m_quickFilter->fontMetrics().horizontalAdvance(text) + around);
 }

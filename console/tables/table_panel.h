@@ -1,6 +1,6 @@
-// Table with quick filter, options menu, export, and messages for loading, empty, filtered and
-// failed lists. A filter covers only loaded rows. The panel therefore requests more rows, first
-// automatically and then on demand.
+// A table with a quick filter, an options menu, export, and messages for loading, empty, filtered
+// and failed lists. A filter only covers the loaded rows, so the panel requests more while
+// filtering: automatically up to a limit, and then when the user asks.
 #pragma once
 
 #include "console/style/text_style.h"
@@ -71,12 +71,13 @@ public:
 
 Q_SIGNALS:
     void refreshWanted();
-    /// Requests that many further rows.
+    /// Asks the owner to load `rows` more rows.
     void moreWanted(int rows);
     /// The user pressed the button of the empty state.
     void emptyActionTriggered();
     void noticeRaised(const QString &text);
-    /// The number of rows has changed, e.g. to `25` or `100+`. Empty without rows.
+    /// Emitted with the number of rows for display, e.g. `25` or `100+`. `count` is empty if there
+    /// are no rows.
     void countChanged(const QString &count);
 
 protected:
@@ -94,7 +95,8 @@ private:
     void update();
     void updateCount();
     [[nodiscard]] EmptyStateText filteredText() const;
-    /// True while more rows are being loaded because the filter leaves the view partly empty.
+    /// True while the panel keeps loading rows because too few of them match the filter to fill the
+    /// view.
     [[nodiscard]] bool isSearching() const;
     void searchOn();
     void searchFurther();

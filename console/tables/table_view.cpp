@@ -141,7 +141,8 @@ TableView::TableView(QWidget *parent) : QTableView(parent), m_fitter(nullptr)
     verticalHeader()->setDefaultSectionSize(std::max(iconSize().height(), fontMetrics().height()) +
                                             spacing::one);
     setHorizontalHeader(new CompactHeader(Qt::Horizontal, this));
-    // Create the fitter after replacing the header, because it connects to it.
+    // Create the fitter after replacing the header, because the fitter connects to the header's
+    // signals.
     m_fitter = new ColumnFitter(*this);
     QHeaderView &header = *horizontalHeader();
     header.setSectionsClickable(true);
@@ -412,7 +413,7 @@ void TableView::restoreLayout(const QByteArray &layout)
     if (header.sortIndicatorSection() < 0)
         header.setSortIndicator(m_table->table().firstOrder(), Qt::AscendingOrder);
     m_table->sort(header.sortIndicatorSection(), header.sortIndicatorOrder());
-    // Layouts saved before column filters existed end here.
+    // Older layouts have no column filters and end here, so `filters` stays empty for them.
     QMap<QString, QString> filters;
     in >> filters;
     for (int column = 0; column < m_table->columnCount(); ++column)
@@ -626,7 +627,8 @@ void TableView::showEvent(QShowEvent *event)
 
 void TableView::reportLostSelection()
 {
-    // Report it if a filter has hidden the selected row and no other row is selected.
+    // Report that there is no selection if the selected row has disappeared, e.g. behind a filter,
+    // and no other row was selected.
     if (!m_hasCurrent || currentIndex().isValid())
         return;
     m_hasCurrent = false;

@@ -55,7 +55,8 @@ public:
     void selectSourceRow(int row);
 
     [[nodiscard]] QByteArray saveLayout() const;
-    /// Ignores unknown data and layouts of an older set of columns.
+    /// Restores a layout from `saveLayout`. It's ignored if it can't be parsed, or was saved for a
+    /// different set of columns.
     void restoreLayout(const QByteArray &layout);
     /// Adds entries that show and filter columns. `column` is the one under the mouse, or -1.
     void fillColumnMenu(QMenu &menu, int column = -1);

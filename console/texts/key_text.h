@@ -14,7 +14,8 @@ namespace sb::console {
 /// reports the result, so we poll.
 inline constexpr std::chrono::milliseconds keysPause(1500);
 
-/// Returns e.g. `replaced`, or `not in the secret`. It is empty for a key that a read will find.
+/// Returns e.g. `replaced` or `not in the secret`. Returns an empty string for a key that a read
+/// asks for and that exists.
 [[nodiscard]] QString labelOfKeyState(const api::OpenEnum<api::KeyState> &state);
 /// Returns the tone of the warning that a suspicious key causes.
 [[nodiscard]] Tone toneOfSuspiciousKey(const api::KeyChange &key);

@@ -243,8 +243,8 @@ QString allTermsOf(const api::Workflow &workflow, const api::Selector &selector,
     const QString expiry =
         workflow.minApprovers == 0 ? QString()
         : workflow.wrapTtlCreatedSeconds < workflow.requestTtlSeconds
-            // A change's new values are only kept on the server for this long, so it expires
-            // sooner.
+            // The server only keeps a change's new values for `wrapTtlCreatedSeconds`, so a change
+            // expires sooner than other requests.
             ? tr("Pending requests expire after %1, or after %2 if they change values.")
                   .arg(requestTime, durationText(workflow.wrapTtlCreatedSeconds))
             : tr("Pending requests expire after %1.").arg(requestTime);

@@ -15,7 +15,7 @@ namespace sb::console {
 struct RuleEffect
 {
     QString text = {};
-    /// Info, or a warning where requests need no approval.
+    /// Info by default, and Warning for a problem such as requests that need no approval.
     Tone tone = Tone::Info;
     /// Text of a button that removes the cause of the warning.
     QString action = {};

@@ -9,7 +9,8 @@ namespace sb::console {
 
 /// Describes an unsaved selector as the server would, e.g. `Folder crm/prod/`.
 [[nodiscard]] QString whereOf(const api::Selector &selector, const NameOf &nameOf);
-/// Joins the two texts of a policy: `A request in folder crm/prod/ needs 1 approver.`
+/// Combines a policy's `where` and `needs` texts, e.g. `A request in folder crm/prod/ needs 1
+/// approver.`
 [[nodiscard]] Sentence ruleSentence(const api::Selector &selector, const QString &where,
                                     const QString &needs);
 [[nodiscard]] Sentence workflowSentence(const QString &needs);

@@ -17,7 +17,7 @@ using NameOf = std::function<QString(const QUuid &)>;
 /// Returns an environment type's label. An unknown type from a newer server is returned unchanged.
 [[nodiscard]] QString labelOfStage(const QString &type);
 
-/// Returns the label of a key: `Environment`, `Path begins with`.
+/// Returns the label for a scope or selector key, e.g. `Environment` or `Path starts with`.
 [[nodiscard]] QString labelOfBound(const QString &key);
 /// Returns the value as shown to users, e.g. a project's name, or `change` for a patch.
 [[nodiscard]] QString valueOfBound(const QString &key, const QString &value, const NameOf &nameOf);

@@ -1,4 +1,4 @@
-// The bar that marks what is selected. The colour of the selection alone has little contrast.
+// The bar that marks a selected row, because the selection colour alone has little contrast.
 #pragma once
 
 #include "console/style/colours.h"
@@ -7,7 +7,7 @@
 
 namespace sb::console {
 
-/// Draws it at the left edge of `row`.
+/// Draws the bar at the left edge of `row`.
 inline void drawAccentBar(QPainter &painter, QRect row)
 {
     row.setWidth(3);

@@ -1,5 +1,5 @@
-// A button box that keeps its hidden buttons hidden, and its focus, when the theme changes. Qt
-// briefly hides all buttons then, and shows them all again.
+// A button box that preserves the focus and keeps hidden buttons hidden when the theme changes. On
+// a theme change, QDialogButtonBox briefly hides all buttons and then shows all of them.
 #pragma once
 
 #include <QDialogButtonBox>

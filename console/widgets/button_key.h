@@ -14,8 +14,8 @@ namespace sb::console {
 /// button in the window has the focus. Call it from keyPressEvent().
 bool pressFocusedButton(const QWidget &window, QKeyEvent &event);
 
-/// Adds a shortcut that only works while `part` has the focus, so that a search field still gets
-/// its letters. It doesn't auto-repeat.
+/// Adds a shortcut that only works while `part` has the focus, so that a letter shortcut doesn't
+/// intercept typing in a search field. The shortcut doesn't auto-repeat.
 void addKeyTo(QWidget &part, const QKeySequence &key, const std::function<void()> &action);
 
 } // namespace sb::console

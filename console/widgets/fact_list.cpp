@@ -94,8 +94,9 @@ void FactList::place()
             next = {next.row + 1, 0};
         next.isAlone = isAlone;
         cells.push_back(next);
-        // A sentence about a list of keys is aligned below them. Any other starts at the left edge,
-        // where it can't be mistaken for part of a user's text.
+        // A value without a name is indented if it follows a list of keys, which it describes.
+        // Otherwise, it starts at the left edge, where it can't be mistaken for part of a user's
+        // text.
         if (isBare && !followsList)
             cells.back().column = -1;
         followsList = isBare ? followsList : m_lines[at].isMono;

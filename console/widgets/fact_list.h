@@ -1,4 +1,5 @@
-// List of names and values for detail views. It has two columns when both have enough width.
+// A list of names and values for detail views. It shows two facts side by side if there is enough
+// width.
 #pragma once
 
 #include "console/style/colours.h"

@@ -5,8 +5,8 @@
 
 namespace sb::console {
 
-/// Returns `wanted`, limited to the screen of the window. Window managers place a window by its
-/// first size, and move the title bar of a larger one off the screen.
+/// Returns `wanted`, limited to the size of the window's screen. Window managers place a window
+/// based on its initial size, and would put an oversized window's title bar off the screen.
 [[nodiscard]] QSize sizeOnScreen(const QWidget &window, const QSize &wanted);
 
 } // namespace sb::console

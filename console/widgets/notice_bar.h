@@ -22,7 +22,7 @@ struct Notice
         AWhile,
         /// For something that is still going on.
         UntilReplaced,
-        /// For an unexpected failure. It reappears after any later notices.
+        /// For an unexpected failure. Later notices only cover it temporarily.
         UntilClosed,
     };
 

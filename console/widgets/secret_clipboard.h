@@ -1,5 +1,5 @@
-// Copies a secret to the clipboard for a short time and marks it, so that clipboard histories skip
-// it. Other clipboard content is never cleared.
+// Copies a secret to the clipboard for a short time, and marks it so that clipboard history tools
+// skip it. If the user has copied something else since, that content is left alone.
 #pragma once
 
 #include "shared/core/secret_bytes.h"

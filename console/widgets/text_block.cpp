@@ -105,7 +105,7 @@ void TextBlock::setSentence(const Sentence &sentence, bool hasLinks,
         applyMarks();
         // Add a top margin, because the dots on a capital umlaut extend above the line.
         QTextFrameFormat frame = document()->rootFrame()->frameFormat();
-        // It also centres a small font next to chips and links.
+        // The margin also centres a small font vertically next to chips and links.
         frame.setTopMargin(std::max(1, (scaled(20) - fontMetrics().height()) / 2));
         document()->rootFrame()->setFrameFormat(frame);
         forgetHeights();

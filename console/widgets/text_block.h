@@ -28,8 +28,8 @@ public:
     /// Limits the width to that of the unwrapped text, so that the next widget follows it closely.
     void fitWidthToText();
 
-    /// Set for names and paths, whose parts keep their order. Otherwise each paragraph has the
-    /// direction of its script.
+    /// Set this for names and paths. It forces left-to-right layout, so that their segments keep
+    /// their order. Otherwise, each paragraph follows the direction of its script.
     void setIsName(bool isName);
 
     [[nodiscard]] int heightForWidth(int width) const override;

@@ -1,4 +1,4 @@
-// Adds a question or an answer to a request.
+// A dialog for adding a comment, such as a question or a reply, to a request.
 #pragma once
 
 #include "console/forms/form_dialog.h"

@@ -25,7 +25,8 @@ ConfirmRemovalDialog::ConfirmRemovalDialog(Session &session, const api::AccessRe
     for (const QString &name : names) {
         auto *item = new QListWidgetItem(oneLine(name), m_users);
         item->setData(Qt::UserRole, name);
-        // A confirmation can't be undone, so a user is only preselected if it's the only one.
+        // A confirmation can't be undone, so a database user is only preselected if the list has no
+        // others.
         item->setCheckState(names.size() == 1 ? Qt::Checked : Qt::Unchecked);
     }
     m_users->setFixedHeight(

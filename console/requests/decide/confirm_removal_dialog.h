@@ -1,4 +1,4 @@
-// Confirms by hand that temporary database users are gone.
+// A dialog in which the user manually confirms that temporary database users have been removed.
 #pragma once
 
 #include "console/forms/form_dialog.h"

@@ -310,8 +310,8 @@ DecideBatchDialog::Row *DecideBatchDialog::followSet(const std::vector<AccessReq
     for (Row &row : m_rows) {
         const auto member = std::ranges::find(members, row.request.id, &AccessRequest::id);
         if (row.state > State::Open) {
-            // The set's last vote also releases these closed rows, so a comment on one of them
-            // matters too.
+            // The set's final approval also lets the requests in these closed rows run, so a
+            // comment on one of them matters too.
             if (member != members.end() && takeComments(row.request, *member) && !changed)
                 changed = &row;
             continue;
@@ -364,7 +364,7 @@ void DecideBatchDialog::showUpdate(const Row *changed)
     // Update the headline too, because the project's name may have arrived in the meantime.
     showCommon();
     showEffect();
-    // A colleague's vote can make the user's vote the one that releases the set, so give them time
+    // After a colleague's vote, the user's vote may be the set's final approval. Give the user time
     // to read the new effect.
     if (m_set && m_effect->text() != effect)
         settle();
@@ -483,8 +483,8 @@ void DecideBatchDialog::takeResponse(std::size_t at, const ApiResult<AccessReque
     const bool isOutdated =
         !response && isInSetOfChanges(row.request) && isStaleApproval(response.error());
     if (response) {
-        // Keep the displayed comments, because later votes must only list those that the user has
-        // seen.
+        // Keep the comments that were displayed instead of taking those from the response, because
+        // later votes must only list comments that the user has seen.
         const AccessRequest shown = std::exchange(row.request, *response);
         takeComments(row.request, shown);
         if (response->set) {

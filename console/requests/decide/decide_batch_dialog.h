@@ -1,5 +1,6 @@
-// One confirmation for similar requests, or for the members of a set (shared/api/alike_requests.h).
-// Each gets its own vote. If a vote fails, the dialog stays open and shows the result of each.
+// A dialog for deciding on similar requests, or on the members of a set, with one confirmation (see
+// shared/api/alike_requests.h). Each request gets its own vote. If a vote fails, the dialog stays
+// open and shows each request's result.
 #pragma once
 
 #include "console/forms/form_dialog.h"
@@ -19,8 +20,8 @@ class DecideBatchDialog final : public FormDialog
     Q_OBJECT
 
 public:
-    /// `session` must outlive the dialog. `requests` must not be empty, and no others are ever
-    /// added. For a set, pass the result of fetchSetMembers().
+    /// `session` must outlive the dialog. `requests` must not be empty, and the dialog never adds
+    /// to that list. For a set, pass the result of fetchSetMembers().
     DecideBatchDialog(Session &session, const std::vector<api::AccessRequest> &requests,
                       api::Decision decision, const NameOf &projectName, QWidget *parent = nullptr);
 

@@ -239,8 +239,8 @@ void DecideRequestDialog::fetchRequest()
     if (m_isOver || call().isRunning())
         return;
     m_session.requests().get(m_request.id, m_fetchCall, [this](auto response) {
-        // Don't allow an approval based on the page's data, which can be five minutes old and may
-        // lack a warning.
+        // Don't allow an approval based on the request that the page passed in, which can be five
+        // minutes old and may lack a warning.
         if (!response && !m_hasFetched && m_decision == Decision::Approve)
             return showLoadError(response.error());
         // An earlier fetch failed and the user has been reading the page's older data, so restart

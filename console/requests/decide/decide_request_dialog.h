@@ -19,7 +19,7 @@ class DecideRequestDialog final : public FormDialog
 public:
     enum class Decision { Approve, Reject };
 
-    /// `session` outlives this. Without `projectName`, the project is shown by id.
+    /// `session` must outlive the dialog. Without `projectName`, the project is shown by its ID.
     DecideRequestDialog(Session &session, const api::AccessRequest &request, Decision decision,
                         QWidget *parent = nullptr, const NameOf &projectName = {});
 
@@ -40,12 +40,13 @@ private:
     void settled();
     /// Disables the button briefly again, and scrolls the unread part into view.
     void pointOut(QWidget &unread);
-    /// Fetches the request. If it was decided elsewhere, the dialog can no longer send.
+    /// Fetches the request. If it was decided elsewhere, the user can no longer vote in this
+    /// dialog.
     void fetchRequest();
     void showLoadError(const client::ApiError &error);
     void follow(const api::AccessRequest &request);
     void showOutcome(const QString &text);
-    /// True when an approved request is rejected, which stops it.
+    /// True if the user is rejecting a request that is already approved, which stops it.
     [[nodiscard]] bool isStop() const;
 
     Session &m_session;
@@ -62,7 +63,7 @@ private:
     /// True once the request's current state has been fetched. For a rejection, a failed attempt is
     /// enough.
     bool m_hasFetched = false;
-    /// Server's reason for rejecting the call.
+    /// The server's reason for refusing to stop the request.
     QString m_refusal;
     bool m_isOver = false;
     OrderToApprove *m_order =

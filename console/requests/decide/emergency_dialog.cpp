@@ -135,7 +135,8 @@ void EmergencyDialog::send()
             showProblem(staleApprovalText(response.error()));
             fetchRequest();
         });
-    // Copied now, because the request can be reloaded while the keychain waits for the user.
+    // Copy what the user has seen now, because the request can be reloaded while the keychain waits
+    // for the user.
     const client::EmergencyVote seen{.reason = text,
                                      .seenWarnings = m_request.warnings,
                                      .seenComments = client::colleagueCommentIds(m_request)};

@@ -1,4 +1,4 @@
-// Approves a request without votes, or closes the review of such an approval.
+// A dialog for approving a request without votes, or for completing the review of such an approval.
 #pragma once
 
 #include "console/forms/form_dialog.h"
@@ -16,8 +16,8 @@ class EmergencyDialog final : public FormDialog
     Q_OBJECT
 
 public:
-    /// If `request` already has an emergency approval, the dialog closes its review. `session` must
-    /// outlive the dialog.
+    /// If `request` already has an emergency approval, the dialog is for completing its review.
+    /// `session` must outlive the dialog.
     EmergencyDialog(Session &session, const api::AccessRequest &request, QWidget *parent = nullptr,
                     const NameOf &projectName = {});
 

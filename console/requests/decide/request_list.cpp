@@ -63,7 +63,7 @@ QString keyWithMarks(const AccessRequest &request, const QString &key)
     QStringList marks;
     if (request.removedKeys.contains(key))
         marks << tr("remove");
-    // Skip suspicious keys, which get their own warning.
+    // Skip suspicious key names, which get their own warning.
     if (known != changes.keys.end() && !known->isSuspicious &&
         (known->state != api::KeyState::Removed || marks.isEmpty()))
         marks << labelOfKeyState(known->state) << known->note;
@@ -98,8 +98,8 @@ QString actionTextOf(const AccessRequest &request)
                                                 : text);
 }
 
-/// If only some values were checked, says which ones, so that a finding or the lack of one doesn't
-/// seem to cover the rest.
+/// If only some values were checked, returns a note that names them, so that the result doesn't
+/// seem to cover the unchecked ones too.
 QString partialCheckText(const AccessRequest &request)
 {
     const auto &checks = request.valueChecks;

@@ -49,7 +49,8 @@ private:
 class RequestList final : public QWidget
 {
 public:
-    /// `requests` is not empty. With `showsEffects`, a line says what one more approval does.
+    /// `requests` must not be empty. With `showsEffects`, each request's line describes what one
+    /// more approval would do.
     RequestList(const std::vector<api::AccessRequest> &requests, bool showsEffects,
                 QWidget *parent);
 
@@ -62,7 +63,7 @@ public:
     /// Updates the lines from the same requests, in the same order. Returns true if anything
     /// visible has changed.
     bool setRequests(const std::vector<api::AccessRequest> &requests);
-    /// Sets the link in the note with the shared warnings. Empty removes it.
+    /// Sets the text of the link in the shared warnings' note. An empty string removes the link.
     void setAction(const QString &action);
 
 private:

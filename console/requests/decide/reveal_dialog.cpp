@@ -20,8 +20,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Returns a banner that says so if the secret isn't locked, because the heading alone could be
-/// mistaken for that of a locked secret.
+/// Returns a banner that points out when the secret isn't locked, because the heading alone could
+/// make it look like a locked secret.
 Banner *makePlainNotice(const core::Result<OrderOfValues> &order, const api::AccessRequest &request,
                         QWidget *parent)
 {

@@ -32,9 +32,9 @@ private:
     void showName(const QString &secret);
     void showValues(const std::vector<api::WrapInfo> &wraps);
     void add(const api::WrapInfo &wrap);
-    /// Reveals the next value if the user chose “Show all”, and otherwise offers that button. Calls
-    /// run one at a time, because a request can have 1,000 values, and so that an error doesn't
-    /// lose any more of them.
+    /// Reveals the next value if the user chose “Show all”, and otherwise offers that button.
+    /// Values are fetched one at a time, because a request can have 1,000 of them. Revealing
+    /// deletes a value from the server, so this also avoids losing more after an error.
     void revealNext();
     void forgetKeyIfDone();
 

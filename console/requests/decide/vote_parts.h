@@ -10,8 +10,8 @@
 
 namespace sb::console {
 
-/// How long a dialog keeps its button disabled, because keys and clicks intended for another window
-/// may still arrive.
+/// How long a dialog keeps its button disabled, because keystrokes and clicks intended for another
+/// window may still arrive.
 constexpr std::chrono::milliseconds settlingTime(500);
 
 /// Returns a grey hint to put next to the field's label. Screen readers announce it with the field.

@@ -29,7 +29,8 @@ VoteRights rightsIn(const RequestDetail &detail)
     }
     if (request.isPatch())
         return all;
-    // In a set of reads, only the votes apply to the whole set.
+    // In a set of reads, a vote covers all members. Emergency approval and stopping only apply to
+    // this request.
     rights.votes = all.votes;
     rights.mayReject = all.votes > 0 || (rights.mayReject && !detail.isBatch());
     return rights;

@@ -1,4 +1,4 @@
-// Which decisions the footer of a request, a batch or a set offers.
+// Works out which decisions to offer in the footer for a request, a batch or a set.
 #pragma once
 
 #include "console/requests/request_detail.h"
@@ -14,7 +14,8 @@ struct VoteRights
     bool mayUseEmergency = false;
 };
 
-/// A set offers nothing until its members have loaded.
+/// Returns the user's rights for what `detail` shows. For a set of changes, there are none until
+/// its members have loaded.
 [[nodiscard]] VoteRights rightsIn(const RequestDetail &detail);
 
 } // namespace sb::console

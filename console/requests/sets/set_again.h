@@ -1,4 +1,4 @@
-// Requests a set of changes again after it has ended.
+// Helpers for requesting a set of changes again after it has ended.
 #pragma once
 
 #include "console/requests/sets/set_text.h"
@@ -6,7 +6,8 @@
 
 namespace sb::console {
 
-/// True if the set has ended without a write, and the form for several secrets can repeat it.
+/// True if the set ended without writing anything, and ChangeSeveralDialog can express all of its
+/// changes.
 [[nodiscard]] bool canRequestSetAgain(const SetMembers &members);
 /// Returns a form with the same secrets and keys, in which “Decide together” is selected.
 [[nodiscard]] ChangeSeveralDialog *makeFormForSet(Session &session, SetMembers members,

@@ -136,7 +136,7 @@ void SetSubmission::withdrawFrom(std::size_t at, const QString &cause)
 
 void SetSubmission::finish(const QString &problem)
 {
-    // This also wipes the values.
+    // Clearing the members also wipes their secret values.
     m_members.clear();
     std::vector<AccessRequest> created = std::exchange(m_created, {});
     if (!problem.isEmpty())

@@ -9,10 +9,11 @@
 
 namespace sb::console {
 
-/// True if these secrets can form a set. The server has the last word.
+/// True if these secrets can form a set. This is only a local check, and the server may still
+/// refuse.
 [[nodiscard]] bool canFormSet(const std::vector<client::RequestDraft> &secrets,
                               const RequestSender &sender);
-/// Returns the hidden check box “Decide together”.
+/// Creates the “Decide together” check box, which is initially hidden.
 [[nodiscard]] QCheckBox *makeTogetherBox(QWidget *parent);
 
 class SetSubmission
@@ -51,7 +52,8 @@ private:
     std::vector<Member> m_members;
     std::vector<api::AccessRequest> m_created;
     Done m_done;
-    /// Kept between attempts, so that a retry finds a first request whose response was lost.
+    /// The idempotency key of the set's first request. It's kept between attempts, so that a retry
+    /// doesn't create that request again if its response was lost.
     client::IdempotencyKey m_firstKey;
 };
 

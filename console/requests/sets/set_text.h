@@ -21,8 +21,8 @@ using SetMembers = std::vector<api::AccessRequest>;
 [[nodiscard]] ShownStatus statusOfSet(const api::RequestSet &set);
 /// Returns the server's sentence about the whole set.
 [[nodiscard]] QString progressOfSet(const api::RequestSet &set);
-/// Returns a line for each member whose write or rollout failed, or may have failed, and for the
-/// one that was rejected.
+/// Returns a line for each member whose write or rollout failed or may have failed, and for any
+/// member that was rejected.
 [[nodiscard]] QStringList failureLines(const SetMembers &members);
 /// Returns the members on which the user can vote.
 [[nodiscard]] SetMembers decidableIn(const SetMembers &members);

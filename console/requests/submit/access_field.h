@@ -23,10 +23,11 @@ public:
     /// std::nullopt means a single reveal.
     void setSeconds(std::optional<std::int64_t> seconds);
     [[nodiscard]] std::optional<std::int64_t> seconds() const;
-    /// Limits the offered durations. A longer selection is restored when the limit is lifted.
+    /// Limits the offered durations. If the user had selected a longer one, it's restored when the
+    /// limit is lifted.
     void setLimit(std::optional<std::int64_t> seconds);
-    /// Removes “Single reveal”, because a temporary database user needs a duration. It stays if the
-    /// limit allows nothing else.
+    /// Removes the “Single reveal” choice, because a temporary database user needs a duration. The
+    /// choice stays if the limit allows nothing else.
     void setDurationRequired(bool isRequired);
 
 private:

@@ -11,7 +11,8 @@
 
 namespace sb::console {
 
-/// Creates the link for one of these keys, and shows it once.
+/// A dialog that creates a link for entering the value of one of `keys`. The link is shown only
+/// once.
 class ValueLinkDialog final : public OnceDialog
 {
     Q_OBJECT

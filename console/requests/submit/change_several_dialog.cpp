@@ -175,7 +175,8 @@ void ChangeSeveralDialog::offerTogether()
     // Keep the box visible once it's checked, because only the user may turn a set into separate
     // requests.
     const bool isChosen = togetherBox().isChecked() && secrets.size() > 1;
-    // After a partial success, the remaining secrets can't join the requests that exist.
+    // Hide the box after a partial success, because the remaining secrets can't form a set with
+    // requests that already exist.
     togetherBox().setVisible(std::ranges::none_of(m_entries, &Entry::isCreated) &&
                              (isChosen || (!asksOthers && canFormSet(secrets, requestSender()))));
 }
@@ -240,8 +241,8 @@ void ChangeSeveralDialog::previewNext()
         wanted, context,
         m_preview.ending<api::RequestPreview>(
             [this, next](const client::ApiResult<api::RequestPreview> &response) {
-                // The form works without a preview, and submitting reports what is wrong with the
-                // request.
+                // Ignore errors. The form works without a preview, and any problem with the request
+                // is reported on submission.
                 showPreview(*next, response ? *response : api::RequestPreview());
                 previewNext();
             }));

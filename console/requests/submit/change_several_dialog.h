@@ -1,5 +1,5 @@
-// Requests new values for several secrets with one reason. Each secret has its own keys and values,
-// and gets its own request. The requests can form a set.
+// A dialog for requesting new values for several secrets with one reason. Each secret has its own
+// keys and values, and gets its own request. The requests can form a set.
 #pragma once
 
 #include "console/requests/submit/key_value_editor.h"

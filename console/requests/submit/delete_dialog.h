@@ -1,4 +1,4 @@
-// Requests to delete a secret with all its keys.
+// A dialog for requesting the deletion of a secret with all its keys.
 #pragma once
 
 #include "console/requests/submit/request_form.h"
@@ -37,8 +37,8 @@ private:
     Banner *m_effect;
     client::CallSlot m_preview{this};
     bool m_isLockedOnServer;
-    /// The request isn't sent until the preview has been shown. If no approval is needed, its
-    /// warnings are the only safeguard.
+    /// The request isn't sent until the preview has been shown. If no approval is needed, the
+    /// preview's warnings are the only safeguard.
     bool m_hasShownPreview = false;
 };
 

@@ -96,8 +96,8 @@ QString keyCheckOf(const api::RequestPreview &preview)
 {
     const api::KeyChanges &changes = preview.keyChanges;
     const QString text = api::withLocalTimes(changes.summaryText);
-    // The summary only contains a time if the server's data is old, so unchanged text means that
-    // it's fresh.
+    // The summary only contains a timestamp if the server's list of keys is old. So if converting
+    // to local times changed nothing, the list is fresh.
     const bool isFresh = text == changes.summaryText;
     const bool isOneValue = preview.secretForm == "text"_L1 || preview.secretForm == "binary"_L1;
     const bool areListed = changes.otherKeyCount &&
@@ -150,8 +150,8 @@ void DraftPreview::fetch()
         m_draft, context,
         m_call.ending<api::RequestPreview>(
             [this](const client::ApiResult<api::RequestPreview> &response) {
-                // The form works without a preview, and submitting reports what is wrong with the
-                // request.
+                // Ignore errors. The form works without a preview, and any problem with the request
+                // is reported on submission.
                 take(response ? *response : api::RequestPreview{.secretKeys = m_latest.secretKeys});
                 if (response && response->keyChanges.isRefreshing)
                     m_pause.start(keysPause);

@@ -1,4 +1,4 @@
-// Asks the server what a request would do while the user writes it.
+// Asks the server what a request would do, while the user is still filling in the form.
 #pragma once
 
 #include "console/locks/request_sender.h"
@@ -9,11 +9,12 @@
 
 namespace sb::console {
 
-/// Returns the body of a preview for the secret of `draft`.
+/// Returns the request body for previewing a request on the secret in `draft`.
 [[nodiscard]] api::PlacedDraft placedDraftOf(const client::RequestDraft &draft,
                                              api::RequestType type, const QStringList &keys,
                                              const QStringList &removed = {});
-/// Returns the keys of the secret, with their times from `dated`.
+/// Returns the secret's keys from `preview`, with their timestamps taken from `dated`. Returns
+/// `dated` itself if the preview doesn't know the keys.
 [[nodiscard]] std::vector<api::SecretKey>
 knownKeysOf(const api::RequestPreview &preview, const std::vector<api::SecretKey> &dated = {});
 /// Returns e.g. `Replaces 2 keys and adds 1 key.` Empty for a change without keys.
@@ -22,8 +23,8 @@ knownKeysOf(const api::RequestPreview &preview, const std::vector<api::SecretKey
 /// Returns the server's summary of the keys, or an empty string if the key rows already show the
 /// same information.
 [[nodiscard]] QString keyCheckOf(const api::RequestPreview &preview);
-/// True if a change that names no key sets the secret's plain value. This requires that the store
-/// supports plain values, and that the secret isn't known to contain JSON, even malformed JSON.
+/// True if a change that names no key sets the secret's plain value. The store must support plain
+/// values, and the secret must not be known to contain JSON, whether valid or malformed.
 [[nodiscard]] bool impliesPlainValue(const QString &providerType,
                                      const api::RequestPreview &preview);
 void showPreviewWarnings(Banner &note, const api::RequestPreview &preview);
@@ -38,7 +39,7 @@ public:
     /// Returns the latest preview, which is empty if there is none for the draft's secret.
     [[nodiscard]] const api::RequestPreview &latest() const { return m_latest; }
 
-    /// Fetches the preview after a pause. A draft without a path has none.
+    /// Fetches the preview after a pause in typing. Nothing is fetched for a draft without a path.
     void follow(api::PlacedDraft draft);
 
     /// Stops fetching previews.

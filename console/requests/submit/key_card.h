@@ -15,7 +15,8 @@ namespace sb::console {
 class KeyCard : public QFrame
 {
 public:
-    /// More rows would make the form slow. Any further keys must be typed by name.
+    /// The maximum number of existing keys that get a row, because more would make the form slow.
+    /// The user must type the names of any others.
     static constexpr std::size_t maxKnownRows = 100;
 
     enum class Height {

@@ -89,9 +89,9 @@ KeyRow::KeyRow(const QString &key, QCompleter &completer, QWidget *parent)
     followValue();
 }
 
-/// Handles keys in the closed combo box. Arrow keys keep the focus there, so that the user can move
-/// past the “Enter” item. Text typed or pasted on that item goes to the value field, because it
-/// would otherwise select another kind.
+/// Handles key presses in the closed combo box. The arrow keys keep the focus in it, so that the
+/// user can move past the “Enter” item. While that item is selected, typed or pasted text is
+/// forwarded to the value field, because it would otherwise select another item.
 bool KeyRow::eventFilter(QObject *watched, QEvent *event)
 {
     if (watched != m_kinds || event->type() != QEvent::KeyPress)
@@ -227,7 +227,7 @@ bool KeyRow::usesRequested() const
 
 bool KeyRow::lacksValue() const
 {
-    // A pasted value or a file may be empty too.
+    // Check the bytes themselves, because a pasted value or a loaded file may also be empty.
     return is(Kind::Value) && !name().isEmpty() && !usesRequested() && bytes().isEmpty();
 }
 
@@ -258,8 +258,8 @@ core::SecretBytes KeyRow::bytes() const
 
 client::PatchValue KeyRow::value() const
 {
-    // Mark an unchanged request for a colleague's value as kept, so that the server retains a value
-    // that was entered while the form was open.
+    // In a correction that still asks the same person for this value, mark the value as kept. The
+    // server then retains it even if that person entered it while the form was open.
     const bool keepsAsk = is(Kind::Asked) && m_requestedAsk == std::pair(name(), m_whom->ask());
     return {.keyName = name(),
             .value = bytes(),

@@ -31,8 +31,8 @@ public:
     [[nodiscard]] QString name() const;
     [[nodiscard]] bool is(Kind kind) const;
     void become(Kind kind);
-    /// Marks the row as an existing key of the secret, whose name can't be edited. Pass null for
-    /// any other key.
+    /// Marks the row as one of the secret's existing keys, which makes its name read-only. Pass
+    /// null if the secret doesn't have this key.
     void setKnown(const api::SecretKey *key);
     /// Shows the name that applies if the key field is left empty. Pass an empty string if a name
     /// is required.
@@ -46,7 +46,8 @@ public:
     /// True if this key's pasted line couldn't be parsed, and the user hasn't entered a value
     /// since.
     [[nodiscard]] bool isRefused() const;
-    /// Returns a copy of the value, or the row's alternative, such as a random value or a removal.
+    /// Returns a copy of the entered value, or what the user chose instead, such as a random value
+    /// or removing the key.
     [[nodiscard]] client::PatchValue value() const;
 
     [[nodiscard]] RandomValueFields &random() const { return *m_random; }
@@ -116,7 +117,7 @@ private:
     QString m_problem;
     /// The key whose value the server still has from the request being corrected.
     QString m_requestedKey;
-    /// The key, and who the request being corrected asked to enter it.
+    /// For a correction: the key's name, and who the original request asked to enter its value.
     std::optional<std::pair<QString, api::ValueAsk>> m_requestedAsk;
 };
 

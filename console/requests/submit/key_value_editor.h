@@ -1,5 +1,5 @@
-// The keys of a change. Each known key is a row, and stays out of the request until the user
-// chooses what happens to it. Values stay hidden.
+// An editor for the keys of a change request. Each of the secret's known keys has a row, but is
+// only included in the request once the user chooses what happens to it. Values stay hidden.
 #pragma once
 
 #include "console/requests/submit/key_card.h"
@@ -20,7 +20,8 @@ class KeyValueEditor : public KeyCard, public SecretHolder
 public:
     explicit KeyValueEditor(QWidget *parent = nullptr);
 
-    /// Makes the editor compact, for a form with several: it lists fewer keys and has no mnemonic.
+    /// Makes the editor compact, for forms that have several editors. It then lists fewer keys and
+    /// has no mnemonic.
     void shorten();
     /// Returns the row of that key, which is added if there is none.
     KeyRow &rowOf(const QString &key);
@@ -38,13 +39,15 @@ public:
     /// layout.
     [[nodiscard]] Banner &clipboardNote() { return *m_clipboard; }
 
-    /// Asks for random values for these keys. `values` is AccessRequest::generatedValues.
+    /// Marks these keys to receive random values. `values` has the format of
+    /// AccessRequest::generatedValues.
     void setGenerated(const QJsonObject &values);
     /// Marks these keys for removal from the secret.
     void setRemoved(const QStringList &keys);
     /// Returns the keys that are marked for removal.
     [[nodiscard]] QStringList removed() const;
-    /// Asks others for the values of these keys. Each member has `email` and `note`.
+    /// Marks these keys to have their values entered by someone else. `values` maps each key name
+    /// to an object with `email` and `note`.
     void setAsked(const QJsonObject &values);
     [[nodiscard]] QJsonObject asked() const;
     /// For a correction: the current keys keep the values that the server already has, unless the
@@ -60,7 +63,8 @@ public:
     bool focusRefusedValue();
     /// Returns the keys that the request changes.
     [[nodiscard]] QStringList keys() const;
-    /// Returns copies of the values. Skips blank rows and kept keys. An error names the row.
+    /// Returns copies of the values, skipping blank rows and unchanged keys. Fails with a message
+    /// for the user if a row is invalid or nothing is changed.
     [[nodiscard]] core::Result<std::vector<client::PatchValue>> values() const;
     /// Returns keys without a typed, pasted, loaded or random value.
     [[nodiscard]] QStringList keysWithoutValue() const;
@@ -82,7 +86,8 @@ private:
     [[nodiscard]] QString keyOf(const KeyRow &row) const;
     void showImpliedKey();
     void dropRows(const std::function<bool(const KeyRow &)> &isDropped);
-    /// Ensures that each known key has one row, and that an otherwise empty card has a blank one.
+    /// Ensures that each known key has one row, and adds a blank row if the card would otherwise be
+    /// empty.
     void completeRows();
     void remove(KeyRow &row);
     /// Brings back the row that was removed last.

@@ -23,7 +23,8 @@ QSet<QString> servedProviders(const std::vector<api::Agent> &agents)
         if (!agent.isOnline())
             continue;
         QStringList own;
-        // Match by prefix, because the server accepts several names for this member.
+        // Match by prefix, because the server accepts several JSON member names for the providers
+        // in an agent's scope.
         for (auto member = agent.scope.begin(); member != agent.scope.end(); ++member) {
             if (member.key().startsWith("provider"_L1))
                 own += member.value().toVariant().toStringList();

@@ -1,5 +1,5 @@
-// The fields that say where the secret of a request is: provider, its options, store, project and
-// environment.
+// The fields that locate a request's secret: the provider and its options, the store, the project
+// and the environment.
 #pragma once
 
 #include "console/session/name_directory.h"
@@ -37,7 +37,7 @@ public:
     struct Texts
     {
         QString provider = {};
-        /// In the order of the fields, for all providers.
+        /// The option texts of all providers, in the order of their fields.
         QStringList options = {};
         QJsonObject keptOptions = {};
         QString cluster = {};
@@ -66,8 +66,9 @@ public:
     /// Treats the fields as if the user had not changed them.
     void forgetTyped() { m_isTyped = false; }
 
-    /// Limits the providers to those of online agents, if the user may list agents. The selected
-    /// provider is kept if the form has a path by the time the list arrives.
+    /// Limits the provider list to those that online agents serve, if the user may list agents. If
+    /// the form already has a path when the agents have loaded, the selected provider stays in the
+    /// list.
     void offerServedProviders(const std::function<bool()> &hasPath);
 
     [[nodiscard]] QString provider() const;
@@ -100,7 +101,7 @@ private:
     void fillProjects();
     void chooseProject(const QString &id);
     [[nodiscard]] bool isStoreUnnamed() const;
-    /// Returns those of `m_keptOptions` that the chosen provider has.
+    /// Returns the entries of `m_keptOptions` that the chosen provider supports.
     [[nodiscard]] QJsonObject keptOptions() const;
 
     Session &m_session;
@@ -110,7 +111,8 @@ private:
     /// Options of an earlier request that have no field, such as the tags of a secret in AWS.
     QJsonObject m_keptOptions;
     QLineEdit *m_cluster;
-    /// The provider type, if the chosen secret is in its unnamed store. Empty otherwise.
+    /// If the chosen secret is in a store without a name, this is that store's provider type.
+    /// Otherwise, it's empty.
     QString m_unnamedStoreType;
     QComboBox *m_project;
     QComboBox *m_environment;

@@ -1,4 +1,4 @@
-// Fields for a random value that the agent makes: its length and characters.
+// Fields for the length and allowed characters of a random value, which the agent will generate.
 #pragma once
 
 #include "shared/api/access_request.h"

@@ -139,7 +139,7 @@ void RequestForm::confirmChanges(std::vector<PlannedChange> changes, const QStri
     });
     m_isEdited = false;
     // Check for edits after the confirmation too, because locking the console wipes the values even
-    // while it's open.
+    // while the confirmation is open.
     if (changes.empty())
         return confirmDoubts(doubts, this, [this, agreed] {
             if (!refusesEditedForm())
@@ -153,8 +153,8 @@ void RequestForm::confirmChanges(std::vector<PlannedChange> changes, const QStri
     if (change.isKeyImplied)
         asked.targetKeys.clear();
     const auto take = [=, this](const client::ApiResult<api::RequestPreview> &response) {
-        // Continue without a preview after other errors, because a user may request a secret that
-        // they can't list.
+        // After any error that isn't handled here, continue without a preview, because a user may
+        // request a secret that they can't list.
         if (!response && (client::endsSeries(response.error()) || response.error().isTransient()))
             return showRefusal(response.error());
         if (refusesEditedForm())

@@ -59,8 +59,9 @@ protected:
 
     void noteEdit() { m_isEdited = true; }
 
-    /// Asks the user to confirm `doubts` and each change that would create a JSON object, and then
-    /// calls `agreed`. Refuses an implied key for a secret that contains JSON.
+    /// Asks the user to confirm the warnings in `doubts` and each change that would create a JSON
+    /// object, and then calls `agreed`. A change that names no key is refused if its secret
+    /// contains JSON.
     void confirmChanges(std::vector<PlannedChange> changes, const QStringList &doubts,
                         const std::function<void()> &agreed);
 
@@ -79,7 +80,8 @@ protected:
 
     [[nodiscard]] bool wantsSet() const { return m_wantsSet; }
 
-    /// Calls `created` once the whole set exists. Otherwise shows the problem.
+    /// Submits `members` as a set, and calls `created` once all of its requests exist. On failure,
+    /// shows the error instead.
     void submitSet(std::vector<SetSubmission::Member> members,
                    const std::function<void(const std::vector<api::AccessRequest> &)> &created);
 

@@ -26,8 +26,8 @@ std::optional<SavedDraft> SavedDraft::fromBytes(const QByteArray &bytes)
     in >> draft.isPatch >> texts >> draft.keys;
     if (in.status() != QDataStream::Ok)
         return std::nullopt;
-    // A draft of another version may have more or fewer texts and options. The first version had
-    // three texts, and did not write their number.
+    // A draft from another version may have more or fewer texts and options. The first version had
+    // three texts between the options and the reason, and didn't store that count.
     qint32 textCount = 3;
     const auto readIfThere = [&in](auto &...parts) {
         ((in.atEnd() ? void() : void(in >> parts)), ...);

@@ -30,7 +30,7 @@ public:
         return m_time;
     }
 
-    /// Returns e.g. `right after approval`, for a fold.
+    /// Returns a short summary for the header of a collapsed section, e.g. `right after approval`.
     [[nodiscard]] QString summary() const;
 
 private:

@@ -104,8 +104,8 @@ void SecretChoice::search(const QString &words)
 
 void SecretChoice::choose(const api::DiscoveredSecret &secret)
 {
-    // If the choice removes a prefix, the typed path refers to a different secret, so it no longer
-    // counts as typed.
+    // Choosing a secret resets the KV prefix option. If one was set, the typed path now refers to a
+    // different secret, so it no longer counts as typed.
     if (typedPath().empty())
         m_secret->forgetTyped();
     m_isPlaceOfPath = true;

@@ -1,5 +1,5 @@
-// The secret that a form is about: its path and its place. Choosing a known secret, or typing its
-// name, fills in the place.
+// The fields for choosing a form's secret: its path and its place (provider, store, project and
+// environment). Choosing a known secret, or typing its name, fills in the place.
 #pragma once
 
 #include "console/locks/request_sender.h"
@@ -31,14 +31,14 @@ public:
 
     /// Returns a draft that has only path and place.
     [[nodiscard]] client::RequestDraft draft() const;
-    /// Returns the path if the user typed it and it's the secret's whole name. The server may still
-    /// fill in its place.
+    /// Returns the secret's path if the user typed it and no KV prefix will be added to it.
+    /// Otherwise, returns an empty list. The server may still fill in the store and mount.
     [[nodiscard]] lock::Secrets typedPath() const;
 
     [[nodiscard]] bool isBeingTyped() const { return m_secret->hasFocus() && !m_isPlaceOfPath; }
 
-    /// Returns true if the text is a secret name that must be resolved first, instead of being used
-    /// as a path. `again` runs once it's resolved.
+    /// Returns true if the text is a secret name that the server must resolve first, and can't be
+    /// used as a path. `again` runs once the name is resolved.
     [[nodiscard]] bool waitsForName(const std::function<void()> &again);
 
     void fill(const api::AccessRequest &request);
@@ -72,7 +72,8 @@ private:
     PlaceFields m_place;
     client::CallSlot m_search{this};
     client::CallSlot m_naming{this};
-    /// The place was filled in for the current path: by a known secret, a request or the draft.
+    /// True if the place was filled in for the current path, from a known secret, an earlier
+    /// request or the saved draft.
     bool m_isPlaceOfPath = false;
     /// Path for which the server has found no secret.
     QString m_unknownPath;

@@ -21,7 +21,7 @@ using client::RequestDraft;
 
 namespace {
 
-/// Returns the members that say which secret a request is for.
+/// Returns references to the draft's fields that identify its secret.
 template <typename Draft> auto secretIn(Draft &draft)
 {
     return std::tie(draft.targetSecretRef, draft.targetProviderType, draft.targetProviderConfig,

@@ -17,7 +17,7 @@ namespace sb::console {
 /// Describes the result of one of several requests that were sent together.
 [[nodiscard]] QString submissionResult(const client::ApiResult<api::AccessRequest> &response);
 
-/// Returns `form` with the path and the place of `secret`.
+/// Returns a copy of the draft `form`, with its path and place replaced by those of `secret`.
 [[nodiscard]] client::RequestDraft draftFor(const client::RequestDraft &secret,
                                             client::RequestDraft form);
 
@@ -33,7 +33,7 @@ public:
     /// `call` must outlive the list.
     SecretList(client::CallSlot &call, QWidget *parent);
 
-    /// Says whether the secrets get separate requests or form a set.
+    /// Updates the hint that says whether the secrets get separate requests or form a set.
     void showHint(bool isSet);
     /// Adds the path and place of `secret`, unless it's already listed. Returns false if the list
     /// is full.
@@ -45,7 +45,7 @@ public:
     [[nodiscard]] std::vector<client::RequestDraft> secrets() const;
     void clear();
 
-    /// Returns the secrets that have no request yet, for a draft.
+    /// Serializes the secrets that have no request yet, for the saved draft.
     [[nodiscard]] QJsonArray saved() const;
     void restore(const QJsonArray &saved);
 

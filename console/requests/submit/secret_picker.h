@@ -21,7 +21,7 @@ class SecretPicker final : public QLineEdit
     Q_OBJECT
 
 public:
-    /// Number of secrets that are worth fetching.
+    /// The maximum number of suggestions that the owner should fetch.
     static constexpr int maxSuggested = 50;
 
     explicit SecretPicker(QWidget *parent = nullptr);
@@ -32,7 +32,7 @@ public:
     /// typed path.
     void suggest(std::vector<api::DiscoveredSecret> secrets, const NameOf &projectName,
                  bool mayChoose = true);
-    /// Chooses the suggestion whose name is the text. False if there is none.
+    /// Chooses the suggestion whose name equals the field's text. Returns false if there is none.
     [[nodiscard]] bool chooseNamed();
     /// Hides the browse button and prompts for a full path, for users who may not list secrets.
     void offerNoList();

@@ -34,7 +34,8 @@ client::ApiError withUnifiedKeyPointers(client::ApiError error)
             if (detail.pointer.startsWith(member))
                 detail.pointer.replace(0, member.size(), u"/key_values"_s);
         }
-        // The error text starts with the rest of the pointer, so make that readable.
+        // The displayed error starts with the part of the pointer below the field, so make that
+        // part readable.
         if (detail.pointer.endsWith("/generate/alphabet"_L1))
             detail.pointer.replace(u"/generate/alphabet"_s, u" (%1)"_s.arg(tr("characters")));
     }
@@ -272,7 +273,8 @@ void SubmitRequestDialog::showFields()
     // Keep the box visible once it's checked, because only the user may turn a set into separate
     // requests.
     const bool isChosen = togetherBox().isChecked() && allDrafts().size() > 1;
-    // After a partial success, the remaining secrets can't join the requests that exist.
+    // Hide the box after a partial success, because the remaining secrets can't form a set with
+    // requests that already exist.
     togetherBox().setVisible(
         std::cmp_equal(m_several->missing().size(), m_several->secrets().size()) &&
         (isChosen ||
@@ -675,7 +677,8 @@ void SubmitRequestDialog::endAsSent()
 {
     m_isSent = true;
     m_preview.stop();
-    // Clear the saved draft, unless this form started from a given secret and never used it.
+    // Clear the saved draft. A form that was opened for a given secret didn't use the draft, so it
+    // leaves the draft alone.
     if (!m_isGiven)
         m_store.setLayout(m_draftView, {});
     m_values->wipe();

@@ -1,4 +1,5 @@
-// Creates a request to write or read a secret. Closing the dialog saves a draft without values.
+// A dialog for creating a request to change or read a secret. Closing it saves a draft, which never
+// includes the values.
 #pragma once
 
 #include "console/forms/date_field.h"
@@ -28,8 +29,9 @@ public:
 
     /// Starts with an empty change instead of the saved draft.
     void startEmpty();
-    /// Prefills the form from an earlier request. If that request can still be corrected, sending
-    /// replaces it and can reuse its values. Otherwise, the user must enter them again.
+    /// Prefills the form from an earlier request. If that request can still be corrected,
+    /// submitting the form replaces it and can reuse its values. Otherwise, the user must enter the
+    /// values again.
     void startWith(const api::AccessRequest &earlier);
     /// Like `startWith`, when opened from the page of `secret`. The heading names the secret, and
     /// the fields for choosing one are hidden.
@@ -79,7 +81,8 @@ private:
     [[nodiscard]] api::PlacedDraft draftToPreview() const;
 
     void addAnotherSecret();
-    /// Moves the secret of the form, if any, into the list. False if the list is full.
+    /// Moves the secret that is currently entered in the form, if any, into the list. Returns false
+    /// if the list is full.
     [[nodiscard]] bool listSecret();
     void submitPatch(const client::RequestDraft &asked);
     /// Returns true if values may be sent for the form's secrets. Otherwise, shows why not, or asks
@@ -91,7 +94,7 @@ private:
     void endAsSent();
 
     ProfileStore &m_store;
-    /// Key of the draft in the store. Each user has a separate draft.
+    /// The key under which ProfileStore saves the draft. Each user has a separate draft.
     QString m_draftView;
     SecretChoice m_secret;
     DraftPreview m_preview;

@@ -17,8 +17,8 @@ public:
     enum class Start {
         /// The request is the change to undo.
         FromChange,
-        /// The request is an undo from lock::requestAsOrdered(). The new one replaces it if it is
-        /// still open.
+        /// The request is an earlier undo request, as returned by lock::requestAsOrdered(). If it's
+        /// still open, the new undo replaces it.
         FromUndo,
     };
 

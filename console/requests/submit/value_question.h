@@ -11,8 +11,8 @@ namespace sb::console {
 
 /// Returns a line for each problem, such as `API_KEY: ends with a line break`.
 [[nodiscard]] QStringList valueProblems(const QString &key, const core::SecretBytes &value);
-/// Returns the problems of all values that the user entered. Kept, random and asked values are
-/// skipped.
+/// Returns the problems in all values that the user entered. Keys are skipped if they are removed,
+/// or if their value is kept, random or entered by someone else.
 [[nodiscard]] QStringList valueProblems(const std::vector<client::PatchValue> &values);
 
 /// Shows a value's findings in `label`, in amber if any is a problem. A null `value` clears the
