@@ -5,9 +5,9 @@
 
 namespace sb::console {
 
-/// Makes the editable `list` complete the typed text on Enter or when it loses the focus, if
-/// exactly one entry contains that text. An Enter that completes the text doesn't send the form, so
-/// the user sees the entry first.
+/// Adds autocompletion to the editable `list`. If exactly one entry contains the typed text, that
+/// entry is selected when the user presses Enter or leaves the field. An Enter that completes the
+/// text doesn't send the form, so the user sees the entry first.
 void takeOnlyMatch(QComboBox &list);
 
 } // namespace sb::console

@@ -18,7 +18,7 @@ public:
     explicit Banner(QWidget *parent = nullptr);
 
     /// Shows the message, with a button if `action` is set. `details` are hidden behind a “Details”
-    /// link, so never put anything there that weakens a rule or widens access.
+    /// link, so never use them to warn that a change weakens a rule or widens access.
     void showMessage(Tone tone, const Sentence &text, const QString &action = {},
                      const QString &details = {});
 

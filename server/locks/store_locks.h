@@ -11,7 +11,7 @@
 
 namespace sb::domain {
 
-/// An agent that gets the jobs of a store.
+/// The lock status of one agent that serves a store.
 struct StoreLock
 {
     QUuid agentId = {};

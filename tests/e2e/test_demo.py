@@ -93,14 +93,14 @@ class Demo(programs.ProgramTest):
             failed = check(sbctl, typed)
             self.assertEqual(failed.returncode, 1)
             self.assertIn("the check failed", failed.stderr)
-        for command, complaint in ("reveal", "sbctl reveal printed 'wrong'"), ("run", "sbctl run passed 'wrong'"):
+        for command, error_message in ("reveal", "sbctl reveal printed 'wrong'"), ("run", "sbctl run passed 'wrong'"):
             with tempfile.TemporaryDirectory() as folder:
                 faulty = Path(folder, "sbctl")
                 faulty.write_text(f'#!/bin/sh\n[ "$1" != {command} ] || exec echo wrong\nexec "{BIN}/sbctl" "$@"\n', encoding="utf-8")
                 faulty.chmod(0o700)
                 failed = check(faulty, password)
             self.assertEqual(failed.returncode, 1)
-            self.assertIn(complaint, failed.stderr)
+            self.assertIn(error_message, failed.stderr)
 
     def test_demo_starts_with_sample_data_and_stops_cleanly(self):
         demo, output = self.start_demo()

@@ -17,9 +17,9 @@ public:
         : m_unitOfWork(unitOfWork), m_hasPublicUrl(hasPublicUrl)
     {}
 
-    /// Creates a trust. Its permissions are determined as for a new API token, with the same
-    /// errors. Returns WrongState if the account is a person's, and Conflict if it already has a
-    /// trust with this name.
+    /// Creates a trust. Its permissions are checked like those of a new API token, and can fail in
+    /// the same ways. Returns WrongState if the account is a person's, and Conflict if it already
+    /// has a trust with this name.
     [[nodiscard]] core::Result<api::Trust> add(const domain::CallContext &call, const QUuid &userId,
                                                const api::Trust &wanted) const;
     /// Oldest first.

@@ -100,8 +100,8 @@ QString publicMessage(const core::Error &error, int status)
     return message.isEmpty() ? QString::fromLatin1(reasonPhrase(status)) : message;
 }
 
-/// Returns the WWW-Authenticate parameters that ask the client to reauthenticate the user (RFC
-/// 9470, section 3).
+/// Returns the WWW-Authenticate parameters that ask the client to reauthenticate the user
+/// (RFC 9470, section 3).
 QByteArray reauthenticationChallenge(const core::Error &error)
 {
     if (error.code != ErrorCode::FreshLoginRequired)

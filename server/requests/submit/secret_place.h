@@ -76,8 +76,9 @@ struct PlaceInStore
     bool wasSeen = false;
 };
 
-/// Returns one entry for each store of the type. `sent` must not specify a store. If `onlyStore` is
-/// set, returns only that store's entry and treats it as the only store of its type.
+/// Returns one entry for each store with the provider type of `sent`, which must not specify a
+/// store. If `onlyStore` is set, returns only that store's entry and treats it as the only store of
+/// its type.
 [[nodiscard]] std::vector<PlaceInStore> placesInStores(storage::Transaction &tx,
                                                        const domain::Location &sent,
                                                        const std::optional<QUuid> &onlyStore);
