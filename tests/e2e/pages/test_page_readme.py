@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Types the session at the top of the README."""
+"""Types the README's terminal session."""
 
 import unittest
 
@@ -11,7 +11,7 @@ class Readme(PageTest):
         self.open_site(ben="", carl="", dora="developer")
         self.add_store({"shop/prod/db": {"USER": "shop", "PASSWORD": "old"}}, provider="vault", name="eu")
         self.type("sbctl protect shop/prod/ --approver ben@example.org --approver carl@example.org --production", typed_answers=[(QUESTION, "y")])
-        change, approve = recipes_of("../README", "Secret Broker")
+        change, approve = recipes_of("../README", "From the command line")
         self.follow(change, "dora", typed_answers=[("PASSWORD: ", "the new value"), ("PASSWORD again: ", "the new value")])
         self.assertNotIn("the new value", self.follow(approve, "ben"))
         # `type` puts the real ID in place of that of the page.
