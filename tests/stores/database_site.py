@@ -12,8 +12,14 @@ from harness import BIN, DEADLINE_SECONDS, PASSWORD, PATIENT_SERVER, SOURCE, fre
 from postgres import Postgres
 from tap import Tap
 
-PAGE = Path(SOURCE, "docs/database-users.md").read_text(encoding="utf-8")
-PREPARE, ENGINE, RIGHTS, AGENT, PROTECT, REQUEST, MYSQL_SETUP, MYSQL_REQUEST, CLOSE_CONNECTIONS, CONFIRM = re.findall(r"(?ms)^```sh\n(.*?)^```", PAGE)
+
+def commands_of(page):
+    return re.findall(r"(?ms)^```sh\n(.*?)^```", Path(SOURCE, "docs", page).read_text(encoding="utf-8"))
+
+
+PREPARE, ENGINE, RIGHTS, AGENT, PROTECT, REQUEST = commands_of("database-users.md")
+MYSQL_SETUP, MYSQL_REQUEST = commands_of("reference/mysql.md")
+CLOSE_CONNECTIONS, CONFIRM = commands_of("reference/database-users.md")
 SETTINGS = {"SB_RATE_LIMIT": "0", "SB_WORKER_JOBS_RECOVERY_INTERVAL": "1s"}
 
 
