@@ -11,6 +11,7 @@ import subprocess
 import tempfile
 import time
 import unittest
+import uuid
 from concurrent.futures import ThreadPoolExecutor
 
 from harness import DEADLINE_SECONDS, PASSWORD, call, home, sbctl, stop, wait_for
@@ -286,6 +287,16 @@ class MixedServers(ReleasedTest):
         self.sbctl("admin", "grant add developer@example.org auditor --until 1d")
         self.assertIn("ends_at", self.sbctl("admin", "-o json grant list"))
         self.assertIn('"request_id"', self.sbctl("admin", "audit export"))
+
+    def test_the_old_sbctl_does_not_call_the_new_server_too_old(self):
+        """After a 404 from a route that came with 0.4.0, sbctl checks the server's version. As text, 0.10.0 would be older."""
+        self.released = built_release()
+        self.install(NEW)
+        self.start(NEW)
+        self.sbctl("admin", "login admin@example.org --password-stdin", PASSWORD)
+        error = self.sbctl("admin", f"request redact {uuid.uuid4()}", succeeds=False)
+        self.assertIn("(not_found)", error)
+        self.assertNotIn("too old", error)
 
 
 class SetsWithReleasedPrograms(ReleasedTest):

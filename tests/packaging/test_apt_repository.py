@@ -8,7 +8,7 @@ import tempfile
 import unittest
 
 from harness import SOURCE
-from package_fixture import ONE_PACKAGE, make_packages, run
+from package_fixture import ONE_PACKAGE, cached, make_packages, run
 
 # apt uses separate lists, state and sources, so this machine's configuration does not change.
 APT = ("-o", "Dir={0}/apt", "-o", "Dir::State={0}/apt/state", "-o", "Dir::Cache={0}/apt/cache", "-o", "Dir::Etc={0}/apt/etc",
@@ -55,6 +55,20 @@ class AptRepository(unittest.TestCase):
         self.assertIn("cli", self.packages)
         for name in self.packages:
             self.assertIn("Candidate: 0.", self.apt("apt-cache", "policy", f"secret-broker-{name}").stdout)
+
+    def test_apt_prefers_current_version_to_0_9_1(self):
+        copy, tree = f"{self.directory}/with-older", f"{self.directory}/older"
+        shutil.copytree(self.repository, copy)
+        run("dpkg-deb", "--raw-extract", self.packages["cli"], tree)
+        run("sed", "--in-place", "s/^Version: .*/Version: 0.9.1/", f"{tree}/DEBIAN/control")
+        run("dpkg-deb", "--build", "-Znone", "--root-owner-group", tree, f"{copy}/pool")
+        run(f"{SOURCE}/scripts/apt-repository", copy, "packages@example.org", env=self.environment)
+        with open(f"{self.directory}/apt/etc/sources.list", "w", encoding="ascii") as sources:
+            sources.write(f"deb [signed-by={copy}/secret-broker.gpg] file:{copy} ./\n")
+        self.apt("apt-get", "update")
+        policy = self.apt("apt-cache", "policy", "secret-broker-cli").stdout
+        self.assertIn(" 0.9.1 500\n", policy)
+        self.assertIn(f"Candidate: {cached('CMAKE_PROJECT_VERSION')}\n", policy)
 
     def test_apt_refuses_repository_signed_with_another_key(self):
         shutil.copytree(self.repository, f"{self.directory}/copy")

@@ -361,7 +361,8 @@ class Chart(unittest.TestCase):
         with open(f"{CHART}/Chart.yaml", encoding="utf-8") as chart:
             version = re.search(r"^appVersion: (.*)", chart.read(), re.MULTILINE)[1]
         name, digest = "registry.example.org/secret-broker", "@sha256:" + 64 * "0"
-        current = ({"repository": name}, f"{name}:{version}", f"{name}:v0.4.1-2", f"{name}:{version}{digest}", f"{name}:1.0.0", f"{name}:0.30.0")
+        current = ({"repository": name}, f"{name}:{version}", f"{name}:v0.4.1-2", f"{name}:{version}{digest}", f"{name}:1.0.0",
+                   f"{name}:0.9.1", f"{name}:0.10.0", f"{name}:0.30.0")
         unknown = (name + digest, f"{name}:stable", f"{name}:20260301")
         # These have no /routez.
         older = (f"{name}:0.3.0", f"{name}:v0.3.0-2", f"{name}:0.3", f"{name}:0.2.0{digest}")

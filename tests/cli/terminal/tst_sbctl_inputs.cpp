@@ -263,6 +263,11 @@ private Q_SLOTS:
         QTest::newRow("0.3.0 has it") << third << "request comments ID"_ba << 5;
         QTest::newRow("0.3.0 lacks it") << third << redact << 1;
         QTest::newRow("0.10.0 has it") << R"({"info":{"version":"0.10.0"}})"_ba << redact << 5;
+        const QByteArray confirm = "request confirm-removal ID --all --reason gone";
+        QTest::newRow("0.9.1 lacks a feature of 0.10.0")
+            << R"({"info":{"version":"0.9.1"}})"_ba << confirm << 1;
+        QTest::newRow("0.10.0 has its own feature")
+            << R"({"info":{"version":"0.10.0"}})"_ba << confirm << 5;
         QTest::newRow("a proxy hides the version") << "<html>"_ba << redact << 5;
     }
 
