@@ -63,6 +63,8 @@ private Q_SLOTS:
         row("an escape sequence", "\x1b[2J\r\t", R"("\u001b[2J\u000d\u0009")");
         row("NUL", QByteArray("a\0b", 3), R"("a\u0000b")");
         row("turned around", "\xe2\x80\xae", R"("\u202e")");
+        row("invisible tag", "a\U000E0041b", R"("a\udb40\udc41b")");
+        row("invisible music symbol at the end", "a\U0001D173", R"("a\ud834\udd73")");
         row("letters of others", "\xc3\xa4\xf0\x9f\x94\x91", "\"\xc3\xa4\xf0\x9f\x94\x91\"");
         row("no text", "\xff\xfe", "base64://4=");
         row("like the mark", "base64:AAAA", R"("base64:AAAA")");
