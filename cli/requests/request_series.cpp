@@ -100,7 +100,8 @@ void RequestSeries::leaveOut(const QString &id, const QString &secret, const QSt
     row.insert(u"detail"_s, why);
     printError(u"Skipped: %1. %2"_s.arg(nameOfRow(row), why));
     m_rows.append(row);
-    m_exitCode = exit_codes::conflict;
+    if (m_exitCode == exit_codes::done)
+        m_exitCode = exit_codes::conflict;
 }
 
 int RequestSeries::end()

@@ -120,6 +120,24 @@ private Q_SLOTS:
         m_site->run("developer", u"request cancel "_s + ids[0]);
     }
 
+    void skippedMemberKeepsExitCodeOfEarlierFailure()
+    {
+        const QStringList names = freshNames(1) << u"/shop/prod/NEW3"_s;
+        const QStringList ids = m_site->changeTogether(names, {{names[0], u"changeme"_s}});
+        const auto terminal = m_site->open("approver", u"approve "_s + ids[0]);
+        VERIFY_SHOWS(terminal, u"despite the value problem? [y/N]"_s);
+        terminal->type("y\n");
+        VERIFY_SHOWS(terminal, u"despite the warning? [y/N]"_s);
+        terminal->type("n\n");
+        VERIFY_SHOWS(terminal, u"Approve 1 of the 2? [y/N]"_s);
+        m_site->run("approver", u"logout"_s);
+        m_site->fixture.login(u"approver"_s);
+        terminal->type("y\n");
+        VERIFY_SHOWS(terminal, u"Not approved: "_s, u"Skipped: "_s);
+        QCOMPARE(terminal->exitCode(), 3);
+        m_site->run("developer", u"request cancel "_s + ids[0]);
+    }
+
     void warningSharedByAllMembersPromptsOnce()
     {
         const QStringList ids = m_site->readTogether(freshNames(3), {{u"access_seconds"_s, 3600}});
