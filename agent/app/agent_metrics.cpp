@@ -1,5 +1,6 @@
 #include "agent/app/agent_metrics.h"
 
+#include "shared/api/job.h"
 #include "shared/core/version.h"
 #include "shared/process/json_log.h"
 
@@ -13,7 +14,6 @@
 
 namespace sb::agent {
 
-using namespace Qt::StringLiterals;
 using prometheus::BuildCounter;
 using prometheus::BuildGauge;
 
@@ -75,7 +75,7 @@ void AgentMetrics::countJob(const QString &type, const QString &outcome)
 {
     // The type comes from the server. All unknown types share one series, which bounds the number
     // of series.
-    const bool isKnown = type == "patch"_L1 || type == "read"_L1 || type == "discover"_L1;
+    const bool isKnown = api::fromName<api::JobType>(type).has_value();
     m_series->jobs
         .Add({{"type", isKnown ? type.toStdString() : "other"}, {"outcome", outcome.toStdString()}})
         .Increment();

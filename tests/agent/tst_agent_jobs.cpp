@@ -307,6 +307,28 @@ private Q_SLOTS:
         QCOMPARE(end.status, u"failed"_s);
         QVERIFY2(end.error.contains(error), qPrintable(end.error));
     }
+
+    void jobsAreCountedByType_data()
+    {
+        QTest::addColumn<QByteArray>("label");
+        for (const char *type : {"patch", "read", "discover", "revoke"})
+            QTest::newRow(type) << QByteArray(type);
+        QTest::newRow("rotate") << "other"_ba;
+    }
+
+    void jobsAreCountedByType()
+    {
+        QFETCH(QByteArray, label);
+        m_fixture->plane.beOld();
+        const QUuid job = m_fixture->plane.addJob(
+            QString::fromLatin1(QTest::currentDataTag()),
+            {{u"target_provider_type"_s, u"vault"_s}, {u"target_secret_ref"_s, u"app"_s}});
+        m_fixture->start();
+        QCOMPARE(m_fixture->endOf(job).status, u"failed"_s);
+        const QByteArray series =
+            R"(sb_agent_jobs_total{outcome="failed",type=")" + label + "\"} 1";
+        QTRY_VERIFY(m_fixture->agent->probe(u"/metrics"_s).second.contains(series));
+    }
 };
 
 QTEST_GUILESS_MAIN(TestAgentJobs)
