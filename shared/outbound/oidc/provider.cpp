@@ -46,6 +46,18 @@ core::Failure providerFault(const QUrl &url, const QString &what,
     return failure(code, u"%1: %2"_s.arg(urlWithoutQuery(url), what));
 }
 
+/// Returns whether a later attempt may succeed after a response with this HTTP status.
+bool isTemporary(int status)
+{
+    return status >= 500 || status == 429;
+}
+
+core::Failure statusFault(const QUrl &url, int status)
+{
+    return providerFault(url, u"The provider returned %1."_s.arg(status),
+                         isTemporary(status) ? ErrorCode::Unavailable : ErrorCode::InvalidValue);
+}
+
 Result<QJsonObject> objectIn(const QUrl &url, const QByteArray &body)
 {
     const auto document = codec::JsonDocument::parseObject(body);
@@ -69,7 +81,7 @@ core::Failure tokenFault(const QUrl &url, const HttpsResponse &response)
     if (!error.isEmpty())
         text += u' ' + core::quoted(error) + u' ' +
                 core::quoted(json.value("error_description"_L1).toString());
-    if (response.status >= 500 || response.status == 429)
+    if (isTemporary(response.status))
         return providerFault(url, text, ErrorCode::Unavailable);
     if (error == "invalid_client"_L1 || error == "unauthorized_client"_L1)
         return providerFault(url, text, ErrorCode::Unauthenticated);
@@ -205,9 +217,7 @@ Result<QByteArray> Provider::fetch(const QUrl &url) const
     if (!response)
         return providerFault(url, response.error().message, response.error().code);
     if (response->status != 200)
-        return providerFault(url, u"The provider returned %1."_s.arg(response->status),
-                             response->status >= 500 ? ErrorCode::Unavailable
-                                                     : ErrorCode::InvalidValue);
+        return statusFault(url, response->status);
     return response->body;
 }
 
@@ -385,9 +395,8 @@ Result<void> Provider::tryClient(const LoginRequest &request) const
     const auto shown = m_https.get(call);
     if (!shown)
         return providerFault(page, shown.error().message, shown.error().code);
-    if (shown->status >= 500)
-        return providerFault(page, u"The provider returned %1."_s.arg(shown->status),
-                             ErrorCode::Unavailable);
+    if (isTemporary(shown->status))
+        return statusFault(page, shown->status);
     if (shown->status >= 400)
         return providerFault(page,
                              u"The provider rejected the client %1 or its redirect URL %2."_s.arg(
@@ -428,7 +437,7 @@ Result<QJsonObject> Provider::userInfo(const core::SecretBytes &accessToken) con
     if (!response)
         return providerFault(known->userInfo, response.error().message, response.error().code);
     if (response->status != 200)
-        return providerFault(known->userInfo, u"The provider returned %1."_s.arg(response->status));
+        return statusFault(known->userInfo, response->status);
     return objectIn(known->userInfo, response->body);
 }
 

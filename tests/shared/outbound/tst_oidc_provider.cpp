@@ -155,6 +155,39 @@ private Q_SLOTS:
         QTRY_VERIFY(hasty.metadata());
     }
 
+    void temporaryErrorsAreReportedAsUnavailable_data()
+    {
+        QTest::addColumn<QString>("endpoint");
+        QTest::addColumn<int>("status");
+        for (const char *endpoint :
+             {"jwks_uri", "authorization_endpoint", "token_endpoint", "userinfo_endpoint"}) {
+            for (const int status : {404, 429, 500, 503})
+                QTest::addRow("%s %d", endpoint, status) << QString::fromLatin1(endpoint) << status;
+        }
+    }
+
+    void temporaryErrorsAreReportedAsUnavailable()
+    {
+        QFETCH(QString, endpoint);
+        QFETCH(int, status);
+        const test::ScriptedHttpServer failing(
+            [status](const auto &) { return test::ScriptedResponse{.status = status}; });
+        ScriptedProvider scripted;
+        scripted.behave({.metadata = {{endpoint, failing.url().toString()}}});
+        const oidc::Provider provider(settingsFor(scripted));
+        const auto token = core::SecretBytes::copyOf("token");
+        const auto codeOf = [](const auto &result) {
+            return result ? std::nullopt : std::optional(result.error().code);
+        };
+        const auto code = endpoint == u"jwks_uri"            ? codeOf(provider.keys())
+                          : endpoint == u"token_endpoint"    ? codeOf(provider.refresh(token))
+                          : endpoint == u"userinfo_endpoint" ? codeOf(provider.userInfo(token))
+                                                             : codeOf(provider.tryClient({}));
+        QCOMPARE(failing.requests().size(), std::size_t(1));
+        QVERIFY(code);
+        QCOMPARE(code == ErrorCode::Unavailable, status != 404);
+    }
+
     void refusedUsersAreDistinguishedFromOtherErrors_data()
     {
         QTest::addColumn<ErrorCode>("code");
