@@ -100,8 +100,10 @@ QByteArray hostOf(const QUrl &url)
 {
     const int own = url.scheme() == "http"_L1 ? 80 : 443;
     const int port = url.port(own);
-    const QByteArray host = url.host(QUrl::FullyEncoded).toLatin1();
-    return port == own ? host : host + ':' + QByteArray::number(port);
+    // Unlike host(), authority() keeps the brackets around an IPv6 address.
+    const QUrl::FormattingOptions omitted =
+        QUrl::RemoveUserInfo | (port == own ? QUrl::RemovePort : QUrl::None);
+    return url.adjusted(omitted).authority(QUrl::FullyEncoded).toLatin1();
 }
 
 QUrl endpointOf(const QString &service, const QString &region)

@@ -126,6 +126,16 @@ private Q_SLOTS:
                               "5d672d79c15b13162d9279b0855cfba6789a8edb4c82c400e06b5924a6f2b5d7"));
     }
 
+    void signedHostMatchesHostHeader()
+    {
+        const auto hostOf = [](const QString &url) { return aws::hostOf(QUrl(url)); };
+        QCOMPARE(hostOf(u"https://kms.example:443/"_s), "kms.example"_ba);
+        QCOMPARE(hostOf(u"http://kms.example:80/"_s), "kms.example"_ba);
+        QCOMPARE(hostOf(u"http://127.0.0.1:443/"_s), "127.0.0.1:443"_ba);
+        QCOMPARE(hostOf(u"https://[::1]/"_s), "[::1]"_ba);
+        QCOMPARE(hostOf(u"http://[::1]:4566/"_s), "[::1]:4566"_ba);
+    }
+
     void sessionTokenIsIncludedInSignature()
     {
         aws::Credentials session = example();
