@@ -275,12 +275,11 @@ class Packages(unittest.TestCase):
         for name, path in again.items():
             self.assertEqual(run("sha256sum", path).split()[0], run("sha256sum", self.packages[name]).split()[0], name)
 
+    @unittest.skipUnless(os.environ["SB_BUILD_TYPE"] == "Release", "only release builds remove the build path")
     def test_no_build_path_is_leaked(self):
         for name, program in PROGRAMS.items():
             with open(f"{self.trees[name]}/usr/bin/{program}", "rb") as binary:
-                content = binary.read()
-            if os.environ["SB_BUILD_TYPE"] == "Release":
-                self.assertNotIn(SOURCE.encode(), content)
+                self.assertFalse(SOURCE.encode() in binary.read(), f"{program} contains {SOURCE}")
 
 
 if __name__ == "__main__":

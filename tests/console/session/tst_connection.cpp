@@ -309,6 +309,8 @@ private Q_SLOTS:
         inbox->refresh();
         auto *banner = console.app.window().findChild<console::OfflineBanner *>();
         QVERIFY(ConsoleFixture::waitFor([&] { return banner->isVisible(); }));
+        QVERIFY2(banner->text().startsWith(u"The server is not available (503)."_s),
+                 qPrintable(banner->text()));
         // At most one probe runs at a time, whatever the reply.
         QVERIFY(broker.count("GET /api/v1/users/me") < 5);
     }

@@ -236,7 +236,7 @@ void TestRoleRoutes::setPermissionsReplacesAll()
 {
     BrokerFixture fixture;
     const QString id = makeRole(fixture, "writer", R"(["secret.request","secret.list"])");
-    const QUuid user = fixture.addUser(u"pat"_s, {u"writer"_s});
+    fixture.addUser(u"pat"_s, {u"writer"_s});
     QCOMPARE(fixture.get(u"/api/v1/agents"_s, u"pat"_s).status, 403);
     QCOMPARE(setPermissions(fixture, id, R"(["agent.list","secret.list"])").status, 204);
     // The change applies to existing sessions at once.
@@ -262,7 +262,6 @@ void TestRoleRoutes::setPermissionsReplacesAll()
     QCOMPARE(fixture.call("PUT", permissionsPath(id), u"admin"_s, R"({"permissions":null})").status,
              400);
     QCOMPARE(setPermissions(fixture, id, "[]", u"developer"_s).error(), u"missing_permission"_s);
-    QVERIFY(!user.isNull());
 }
 
 void TestRoleRoutes::getResponseIsAcceptedAsPutBody()
