@@ -54,7 +54,9 @@ set_tests_properties(tst_flaky_stores_300 PROPERTIES LABELS all-only TIMEOUT 180
 # The first command of the README. It builds a preset itself, so only the builds of these presets have the test.
 cmake_path(RELATIVE_PATH PROJECT_BINARY_DIR BASE_DIRECTORY ${PROJECT_SOURCE_DIR}/build OUTPUT_VARIABLE preset)
 if(preset MATCHES "^(quick|release)$")
-    sb_add_python_test(test_demo DEBIAN_PYTHON ENVIRONMENT SB_DEMO_PRESET=${preset} LABELS long TIMEOUT 600)
+    sb_add_python_test(test_demo ARGS Demo DEBIAN_PYTHON ENVIRONMENT SB_DEMO_PRESET=${preset} LABELS long TIMEOUT 600)
+    sb_add_python_test(test_demo NAME test_demo_in_other_stores ARGS OtherStores DEBIAN_PYTHON ENVIRONMENT SB_DEMO_PRESET=${preset}
+        LABELS all-only TIMEOUT 1200)
     add_test(NAME demo_once COMMAND ${PROJECT_SOURCE_DIR}/scripts/demo --once)
     set_tests_properties(demo_once PROPERTIES LABELS all-only TIMEOUT 600
         ENVIRONMENT "SB_DEMO_PRESET=${preset};SB_DEMO_DIR=${PROJECT_BINARY_DIR}/tests/demo;SB_DEMO_LISTEN=127.0.0.1:0")
