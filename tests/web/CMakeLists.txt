@@ -2,7 +2,7 @@
 sb_add_test(tst_web_pages SOURCES played_store.cpp scenes.cpp secret_scenes.cpp value_scenes.cpp visitor.cpp web_fixture.cpp
     ../architecture/source_tree.cpp LIBS sb_test_broker LABELS long TIMEOUT 1200)
 sb_add_test(tst_web_inbox SOURCES company.cpp played_store.cpp visitor.cpp web_fixture.cpp ../architecture/source_tree.cpp
-    LIBS sb_test_broker LABELS long)
+    LIBS sb_test_broker OpenSSL::Crypto LABELS long)
 sb_add_test(tst_web_approval SOURCES visitor.cpp web_fixture.cpp ../architecture/source_tree.cpp LIBS sb_test_broker LABELS long)
 sb_add_test(tst_web_secrets SOURCES played_store.cpp visitor.cpp web_fixture.cpp ../architecture/source_tree.cpp
     LIBS sb_test_broker LABELS long)

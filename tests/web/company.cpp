@@ -1,5 +1,8 @@
 #include "tests/web/company.h"
 
+#include "tests/support/sample_certificates.h"
+
+#include <QDateTime>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QTest>
@@ -20,12 +23,13 @@ struct SampleRequest
     int minutesAgo = 0;
 };
 
-QString submitSample(WebFixture &fixture, const SampleRequest &sample)
+QString submitSample(WebFixture &fixture, const SampleRequest &sample,
+                     const QJsonObject &otherMembers = {})
 {
     const QJsonDocument keys = QJsonDocument::fromJson(sample.keys);
     const QString id = fixture.submit(QString::fromUtf8(sample.who), QString::fromUtf8(sample.ref),
                                       keys.isArray() ? QJsonValue(keys.array()) : keys.object(),
-                                      QString::fromUtf8(sample.why));
+                                      QString::fromUtf8(sample.why), otherMembers);
     fixture.broker->sql(
         u"UPDATE access_requests SET created_at = created_at - interval '%1 minutes' WHERE id = '%2'"_s
             .arg(sample.minutesAgo)
@@ -36,6 +40,10 @@ QString submitSample(WebFixture &fixture, const SampleRequest &sample)
 
 void addPeople(BrokerFixture &broker)
 {
+    if (broker.count("users WHERE email = 'nina@example.org'") > 0)
+        return;
+    broker.sql("UPDATE users SET display_name = 'Ada Berg' WHERE email = 'admin@example.org';"
+               "UPDATE agents SET name = 'eu-1' WHERE name = 'agent-1'");
     broker.sql("INSERT INTO roles (name, permissions) VALUES ('security', '[]')");
     for (const auto &[login, name, role] :
          {std::tuple("nina", "Nina Okafor", "developer"),
@@ -55,6 +63,30 @@ void postTo(BrokerFixture &broker, const QString &path, const QString &who, cons
     QVERIFY2(reply.status < 300, reply.body.constData());
 }
 
+void submitSampleSet(WebFixture &fixture)
+{
+    const char *const why = "Move to the new message broker, OPS-817";
+    const char *const keys = R"({"PASSWORD":"tulip-4711"})";
+    const QString id =
+        submitSample(fixture, {"tom", "shop/prod/orders", keys, why, 420}, {{u"set_size"_s, 3}});
+    for (const char *ref : {"shop/prod/shipping", "shop/prod/invoices"})
+        submitSample(fixture, {"tom", ref, keys, why, 420}, {{u"set_id"_s, id}});
+}
+
+void submitExpiredCertificate(WebFixture &fixture)
+{
+    fixture.writeSecret(u"shop/prod/gateway"_s, R"({"CA_CERT":"a","TLS_CERT":"b","TLS_KEY":"c"})");
+    const QDateTime now = QDateTime::currentDateTimeUtc();
+    const QByteArray certificate = pemOf({.notBefore = now.addDays(-450).toSecsSinceEpoch(),
+                                          .notAfter = now.addDays(-85).toSecsSinceEpoch()});
+    const QByteArray keys =
+        QJsonDocument(QJsonObject{{u"TLS_CERT"_s, QString::fromLatin1(certificate)},
+                                  {u"TLS_KEY"_s, u"tulip-4711"_s}})
+            .toJson();
+    submitSample(fixture, {"nina", "shop/prod/gateway", keys.constData(),
+                           "Renew the certificate, OPS-818", 370});
+}
+
 } // namespace
 
 QString fillInbox(WebFixture &fixture)
@@ -67,6 +99,8 @@ QString fillInbox(WebFixture &fixture)
         rotated.append(u"shop/staging/"_s + QLatin1StringView(name));
     fixture.addSecrets(rotated + QStringList{u"shop/prod/database"_s, u"shop/prod/smtp"_s,
                                              u"shop/prod/payments"_s, u"shop/prod/uploads"_s,
+                                             u"shop/prod/orders"_s, u"shop/prod/shipping"_s,
+                                             u"shop/prod/invoices"_s, u"shop/prod/gateway"_s,
                                              u"shop/staging/stripe"_s, u"shop/staging/maps"_s});
     fixture.writeSecret(u"shop/prod/database"_s,
                         R"({"DB_HOST":"a","DB_NAME":"b","DB_USER":"c","DB_PASSWORD":"d"})");
@@ -82,6 +116,8 @@ QString fillInbox(WebFixture &fixture)
     broker.sql("UPDATE workflow_definitions SET further_groups = (SELECT jsonb_build_array("
                "jsonb_build_object('role_id', id, 'role_name', name, 'min_approvers', 1)) "
                "FROM roles WHERE name = 'security')");
+    submitSampleSet(fixture);
+    submitExpiredCertificate(fixture);
     submitSample(fixture, {"li", "shop/prod/payments", R"(["PASSWORD"])",
                            "Refunds fail since this morning, INC-2291", 25});
     submitSample(fixture, {"tom", "shop/prod/smtp", R"({"PASSWORD":{"remove":true},"API_KEY":"v"})",
@@ -89,9 +125,9 @@ QString fillInbox(WebFixture &fixture)
     submitSample(fixture,
                  {"developer", "shop/prod/uploads", R"({"PASSWORD":{"generate":{"length":40}}})",
                   "Older than 90 days, audit finding 14", 130});
-    const QString id = submitSample(
-        fixture, {"li", "shop/prod/database", R"({"DB_PASSWORD":"v","DB_POOL_SIZE":"v"})",
-                  "The password was in a log, https://tickets.example.org/OPS-822"});
+    const QString id = submitSample(fixture, {"li", "shop/prod/database",
+                                              R"({"DB_PASSWORD":"v","DB_POOL_SIZE":"v"})",
+                                              "The password was in a log, OPS-822"});
     postTo(broker, id + u"/comments"_s, u"jonas"_s,
            R"({"text":"Does the replica have the new password already?"})");
     postTo(broker, id + u"/comments"_s, u"li"_s,
@@ -100,9 +136,22 @@ QString fillInbox(WebFixture &fixture)
     return id;
 }
 
+void addApprovedRead(WebFixture &fixture)
+{
+    addPeople(*fixture.broker);
+    const QString ref = u"shop/staging/mail"_s;
+    fixture.addSecrets({ref});
+    fixture.writeSecret(ref, R"({"USER":"shop","PASSWORD":"kT7vQ2mXw9LpR4zHc8Nd"})");
+    const QString id = submitSample(fixture, {"li", qPrintable(ref), R"(["USER","PASSWORD"])",
+                                              "Find out why emails bounce, OPS-815", 4});
+    postTo(*fixture.broker, id + u"/approve"_s, u"jonas"_s, "{}");
+}
+
 void overfillInbox(WebFixture &fixture)
 {
-    for (int number = fixture.broker->count("access_requests WHERE status = 'pending'");
+    // A set counts as one request.
+    for (int number = fixture.broker->count(
+             "access_requests WHERE status = 'pending' AND coalesce(set_id, id) = id");
          number < 40; ++number) {
         const QByteArray ref =
             "customer-portal/prod/object-storage-uploads-" + QByteArray::number(number);

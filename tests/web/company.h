@@ -5,9 +5,12 @@
 
 namespace sb::test {
 
-/// Adds the people, and a morning's requests that wait for the user “approver”. Returns the ID of a
-/// change of production that has a question, its answer and one of two votes.
+/// Adds the people, and a morning's requests that wait for the user “approver”. They include a
+/// set, and an expired certificate for shop/prod/gateway. Returns the ID of a production change
+/// that has a question, its answer and one of two votes.
 [[nodiscard]] QString fillInbox(WebFixture &fixture);
+/// Adds the people, and an approved read of shop/staging/mail for the user “li”.
+void addApprovedRead(WebFixture &fixture);
 /// Adds requests with long names until 40 wait.
 void overfillInbox(WebFixture &fixture);
 

@@ -63,6 +63,14 @@ class TestWebInbox : public QObject
             change(ref);
     }
 
+    /// Checks the layout on one more screen, which has the right size for the manual's picture.
+    void checkWithScreen(const QString &name, QSize screen)
+    {
+        m_person->screens.prepend(screen);
+        m_person->checkLayout(name);
+        m_person->screens.removeFirst();
+    }
+
     std::unique_ptr<test::WebFixture> m_fixture;
     std::unique_ptr<test::Visitor> m_person;
 
@@ -419,13 +427,14 @@ private Q_SLOTS:
         store.work();
         person.press(u"Paste .env…"_s);
         person.type(u"Lines"_s, u"DB_HOST=db.internal\nDB_USER=billing\nDB_PASSWORD=tulip-4711\n"
-                                "DB_POOL=20\nSTRIPE_WEBHOOK_SECRET=whsec"_s);
+                                "DB_POOL=20\nSTRIPE_WEBHOOK_SECRET=whsec_9fK2mP"_s);
         person.press(u"Add keys"_s);
         person.expect(u"all('.key-rows .tag').length === 5"_s);
         person.see(u"Name the ticket."_s);
         person.expect(
             u"/“billing.prod” and needs 1 approval/.test(all('.note.production')[0].innerText)"_s);
-        person.checkLayout(u"form"_s);
+        person.type(u"Reason"_s, u"Set up the billing service, OPS-744"_s);
+        checkWithScreen(u"form"_s, {1100, 1080});
         const int height = person.browser.evaluate(u"return scroller.scrollHeight"_s).toInt();
         QVERIFY2(height <= 844 * 16 / 10, QByteArray::number(height).constData());
         person.expect(u"all('[name=key]').every((key) => key.scrollWidth <= key.clientWidth)"_s);
@@ -593,6 +602,18 @@ private Q_SLOTS:
         person.see(u"Not set up."_s);
     }
 
+    void approvedReadIsRevealedFromOwnRequests()
+    {
+        test::addApprovedRead(*m_fixture);
+        test::Visitor &person = visit(u"li"_s, u"/?view=mine"_s, true);
+        person.press(u"shop/staging/mail"_s);
+        person.press(u"Reveal PASSWORD"_s);
+        person.see(u"kT7vQ2mXw9LpR4zHc8Nd"_s);
+        checkWithScreen(u"reveal"_s, {1360, 960});
+        person.press(u"Copy PASSWORD"_s);
+        person.see(u"Copied."_s);
+    }
+
     /// Runs late because it leaves other people's requests behind.
     void requesterAndSecretNamesAreNotClipped()
     {
@@ -603,7 +624,14 @@ private Q_SLOTS:
         person.checkLayout(u"company"_s);
         person.press(u"Waiting"_s);
         person.see(u"change 10 secrets"_s);
-        person.checkLayout(u"company-list"_s);
+        person.see(u"change 3 secrets"_s);
+        person.see(u"value problem"_s);
+        checkWithScreen(u"company-list"_s, {391, 826});
+        person.press(u"shop/prod/gateway"_s);
+        person.see(u"certificate expired on "_s);
+        person.see(u"1 key unchanged."_s);
+        person.checkLayout(u"company-bad-value"_s);
+        person.press(u"Waiting"_s);
 
         test::overfillInbox(*m_fixture);
         person.see(u"Waiting 40"_s);

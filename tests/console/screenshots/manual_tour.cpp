@@ -12,6 +12,24 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+/// Adds a set and a bad value to the inbox.
+void addSetAndBadValue(SampleCompany &company)
+{
+    for (const QString &name : {u"orders"_s, u"shipping"_s})
+        company.vault.write(u"shop/prod/"_s + name, {u"PASSWORD"_s, u"USER"_s});
+    company.vault.discover();
+    const QByteArray change = R"({"key_values":{"PASSWORD":"tulip-4711"},
+        "justification":"New message broker, OPS-823",)";
+    const QString id =
+        company.vault.submit(u"shop/prod/orders"_s, change + R"("set_size":2})", u"emil"_s);
+    company.vault.submit(u"shop/prod/shipping"_s, change + R"("set_id":")" + id.toLatin1() + "\"}",
+                         u"emil"_s);
+    company.vault.submit(u"shop/staging/database"_s, R"({"key_values":{"PASSWORD":"changeme"},
+        "justification":"Rebuild staging, OPS-824"})",
+                         u"dora"_s);
+    company.vault.work();
+}
+
 void photographVotes(ConsoleFixture &fixture, Photographer &photographer)
 {
     fixture.signIn(u"carla"_s);
@@ -33,10 +51,10 @@ void photographOwnRequests(ConsoleFixture &fixture, Photographer &photographer,
     clickOn(fixture.window().currentPage(), u"change"_s);
     auto *form = fixture.dialog<console::SubmitRequestDialog>();
     ConsoleFixture::child<QPlainTextEdit>(form, u"justification"_s)
-        ->setPlainText(u"We move to the new search cluster, OPS-840"_s);
+        ->setPlainText(u"Move to the new search cluster, OPS-840"_s);
     form->keys().setKeys({u"HOST"_s, u"PASSWORD"_s, u"USER"_s});
     settle(fixture.session());
-    typeInto(form, u"value"_s, u"search.internal"_s);
+    typeInto(form, u"value"_s, u"10.20.4.17"_s);
     form->findChildren<QComboBox *>(u"kind"_s).at(1)->setCurrentText(u"Random"_s);
     form->findChildren<QComboBox *>(u"kind"_s).at(2)->setCurrentText(u"Remove"_s);
     settle(fixture.session());
@@ -70,6 +88,10 @@ void photographManual(ConsoleFixture &fixture, Photographer &photographer)
         settle();
     });
     SampleCompany company(fixture.broker);
+    addSetAndBadValue(company);
+    // The row's two tags leave room for only a short reason.
+    fixture.broker.sql("UPDATE access_requests SET justification = 'Refunds fail' "
+                       "WHERE justification LIKE 'Refunds fail,%'");
     for (const Scene &scene : allScenes()) {
         showScene(scene, fixture, company);
         photographer.shoot(scene.name);
