@@ -57,7 +57,8 @@ void addColleagueComments(storage::Transaction &tx, const domain::Caller &caller
 {
     QSet<QUuid> ids;
     for (const api::AccessRequest &request : requests) {
-        if (request.isPending() && (request.commentCount > 0 || request.correctsId))
+        if ((request.isPending() || request.isToReview()) &&
+            (request.commentCount > 0 || request.correctsId))
             ids.insert(request.id);
     }
     const CommentsByRequest candidates = storage::comments::newestByColleagues(tx, ids, caller.id);

@@ -10,9 +10,9 @@
 
 namespace sb::services {
 
-/// Sets `colleagueComments` and `colleagueComment` of each pending request. Correcting a request
-/// must not make an objection disappear, so this includes comments on the requests that it
-/// replaces, if the caller may see them.
+/// Sets `colleagueComments` and `colleagueComment` of each request that is pending, or whose
+/// emergency approval awaits review. Correcting a request must not make an objection disappear, so
+/// this includes comments on the requests that it replaces, if the caller may see them.
 void addColleagueComments(storage::Transaction &tx, const domain::Caller &caller,
                           std::span<api::AccessRequest> requests);
 

@@ -272,6 +272,23 @@ private Q_SLOTS:
         QCOMPARE(step(id, u"approve"_s, seeing(shown(id, u"id"_s))).status, 200);
     }
 
+    void commentThatEmergencyOverrodeIsShownUntilItsReview()
+    {
+        const QString id = submit(0);
+        comment(id, u"colleague"_s, u"Do not approve"_s);
+        QCOMPARE(step(id, u"emergency"_s, {{u"reason"_s, u"outage"_s}}).status, 200);
+        const QString reviewer = u"other_colleague"_s;
+        const auto listed = [&] {
+            return m_fixture->read(u"/requests?with_summary=true"_s, reviewer)[0].toObject();
+        };
+        QCOMPARE(shown(id, u"text"_s), QStringList{u"Do not approve"_s});
+        QVERIFY(eachOf(listed().value(u"summary")[u"tags"], u"text"_s).contains("comment"_L1));
+
+        QCOMPARE(step(id, u"review"_s, {}, reviewer).status, 200);
+        QCOMPARE(shown(id, u"text"_s), QStringList());
+        QVERIFY(!listed().contains(u"colleague_comment"));
+    }
+
     void concurrentCommentBlocksVote()
     {
         const QString id = submit(0);
