@@ -79,5 +79,6 @@ export function startsUnselected(request) {
 export function otherApproversText(set, decidable) {
   const others = set.needs_approval - decidable;
   if (others <= 0) return '';
-  return others === 1 ? '1 more needs another approver.' : `${others} more need other approvers.`;
+  return others === 1 ? '1 other request in this set needs someone else\'s approval.'
+    : `${others} other requests in this set need someone else's approval.`;
 }

@@ -132,8 +132,9 @@ QString otherApproversText(const RequestSet &set, int decidable)
     const int others = set.needsApproval - decidable;
     if (others <= 0)
         return {};
-    return others == 1 ? u"1 more needs another approver."_s
-                       : u"%1 more need other approvers."_s.arg(others);
+    return others == 1
+               ? u"1 other request in this set needs someone else's approval."_s
+               : u"%1 other requests in this set need someone else's approval."_s.arg(others);
 }
 
 QString totalText(const std::vector<AccessRequest> &requests)

@@ -37,8 +37,8 @@ inline constexpr int maxAtOnce = 50;
 /// otherwise the oldest do.
 [[nodiscard]] std::vector<AccessRequest> inConfirmationOrder(std::vector<AccessRequest> members);
 
-/// Returns e.g. `3 more need other approvers.`, or an empty string if the caller can vote on every
-/// member that needs approval. `decidable` is the number of members that the caller can vote on.
+/// Returns a sentence that counts the members that need someone else's approval, or an empty string
+/// if there are none. `decidable` is the number of members that the caller can vote on.
 [[nodiscard]] QString otherApproversText(const RequestSet &set, int decidable);
 
 /// Returns a count of each kind of request, such as `Total: 9 changes, 1 read of all keys.` It

@@ -331,7 +331,7 @@ private Q_SLOTS:
         test::Visitor &person = visit(u"/"_s, u"tim"_s);
         person.see(u"1 more secret that you don't have permission to view"_s);
         person.press(u"Approve set…"_s);
-        person.see(u"1 more needs another approver."_s);
+        person.see(u"1 other request in this set needs someone else's approval."_s);
         person.miss(u"hidden/b"_s);
         person.miss(u"last approval"_s);
         person.press(u"Approve 1 request"_s);

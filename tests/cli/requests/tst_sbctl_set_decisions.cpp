@@ -234,7 +234,8 @@ private Q_SLOTS:
             u"^4 .*must cover all 3"_s);
 
         const auto terminal = m_site->open("sam", u"approve "_s + ids[1]);
-        VERIFY_SHOWS(terminal, u"1 more needs another approver."_s, u"Approve 2 of the 3? [y/N]"_s);
+        VERIFY_SHOWS(terminal, u"1 other request in this set needs someone else's approval."_s,
+                     u"Approve 2 of the 3? [y/N]"_s);
         terminal->type("y\n");
         QCOMPARE(terminal->exitCode(), 0);
         QCOMPARE(m_site->states(ids), u"pending voted voted"_s);

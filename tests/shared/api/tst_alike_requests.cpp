@@ -180,8 +180,10 @@ private Q_SLOTS:
     void textShowsHowManyMembersNeedOtherApprovers()
     {
         const api::RequestSet set{.size = 12, .needsApproval = 5};
-        QCOMPARE(api::otherApproversText(set, 2), u"3 more need other approvers."_s);
-        QCOMPARE(api::otherApproversText(set, 4), u"1 more needs another approver."_s);
+        QCOMPARE(api::otherApproversText(set, 2),
+                 u"3 other requests in this set need someone else's approval."_s);
+        QCOMPARE(api::otherApproversText(set, 4),
+                 u"1 other request in this set needs someone else's approval."_s);
         QCOMPARE(api::otherApproversText(set, 5), QString());
     }
 
