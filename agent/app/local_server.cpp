@@ -57,7 +57,8 @@ core::Result<quint16> LocalServer::listen(const process::ListenAddress &address)
     if (!m_server.listen(address.host, address.port))
         return core::failure(
             core::ErrorCode::Unavailable,
-            u"The agent cannot listen on %1: %2"_s.arg(
+            u"The agent cannot listen on %1 (%2): %3"_s.arg(
+                address.toText(),
                 m_paths == Paths::All ? u"SB_LOCAL_ADDR"_s : u"SB_AGENT_METRICS_ADDR"_s,
                 m_server.errorString()));
     return m_server.serverPort();

@@ -218,6 +218,19 @@ private Q_SLOTS:
         QVERIFY(metrics.contains("sb_agent_running_jobs 0"));
     }
 
+    void addressInUseIsNamedInError()
+    {
+        QTcpServer other;
+        QVERIFY(other.listen(QHostAddress::LocalHost));
+        const QString address = u"127.0.0.1:%1"_s.arg(other.serverPort());
+        AgentFixture fixture;
+        fixture.variables[u"SB_LOCAL_ADDR"_s] = address;
+        fixture.start();
+        QVERIFY(fixture.agent->exitCode() > 0);
+        QVERIFY2(fixture.agent->output().contains(address.toLatin1() + " (SB_LOCAL_ADDR)"),
+                 fixture.agent->output().constData());
+    }
+
     void metricsAddressServesOnlyMetrics()
     {
         QTcpServer other;
