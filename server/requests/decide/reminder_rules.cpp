@@ -9,6 +9,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+const QString noEmailText = u"This server does not send email, so contact them directly."_s;
+
 /// Returns why the notification would be pointless, ignoring the hourly limit. Returns an empty
 /// string if it is worth sending.
 QString whyNoMessage(const AccessRequest &request, const ReminderFacts &facts,
@@ -32,7 +34,7 @@ QString whyNoMessage(const AccessRequest &request, const ReminderFacts &facts,
     if (!facts.of(event).channels.isEmpty())
         return {};
     return isCall
-               ? u"This server does not send email, so contact them directly."_s
+               ? noEmailText
                : u"The approvers cannot be reached by email or chat, so contact them directly."_s;
 }
 
@@ -50,7 +52,9 @@ core::Result<void> checkMayNotify(const AccessRequest &request, const ReminderFa
                                   NotificationEvent event)
 {
     if (const QString why = whyNoMessage(request, facts, event); !why.isEmpty())
-        return core::failure(core::ErrorCode::WrongState, why);
+        return core::failure(core::ErrorCode::WrongState,
+                             why == noEmailText ? QString(holdersText(facts.holders) + u' ' + why)
+                                                : why);
     if (facts.of(event).notifiedAt)
         return core::failure(core::ErrorCode::WrongState,
                              u"You already notified them within the last hour. Try again later."_s);

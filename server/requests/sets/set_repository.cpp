@@ -73,7 +73,7 @@ QHash<QUuid, domain::StoredSet> sets::findMany(Transaction &tx, const QSet<QUuid
     // The first CASE skips the voter check for most members.
     static const QString listMembers = uR"(
         SELECT m.set_id, m.set_size, m.type, m.not_before, m.id, m.status, m.corrects_id IS NOT NULL AS is_correction,
-               m.undoes_id IS NOT NULL AS is_undo, m.outcome = 'unknown' AS is_unknown,
+               m.undoes_id IS NOT NULL AS is_undo, m.undone_by_id IS NOT NULL AS is_undone, m.outcome = 'unknown' AS is_unknown,
                (SELECT u.enabled FROM users u WHERE u.id = m.requester_id) AS is_requester_enabled,
                CASE WHEN m.status = 'pending' AND m.min_approvers <= (
                         SELECT count(*) FROM approvals a WHERE a.request_id = m.id AND a.decision = 'approve')
@@ -100,6 +100,7 @@ QHash<QUuid, domain::StoredSet> sets::findMany(Transaction &tx, const QSet<QUuid
             {.id = row.uuid("id"_L1),
              .status = api::fromName<api::RequestStatus>(row.text("status"_L1)).value(),
              .isUndo = row.flag("is_undo"_L1),
+             .isUndone = row.flag("is_undone"_L1),
              .hasApprovals = row.flag("has_approvals"_L1),
              .isFetched = row.flag("is_fetched"_L1),
              .isOutcomeUnknown = row.flag("is_unknown"_L1)});

@@ -104,12 +104,21 @@ QString resultOfSet(const api::RequestSet &set, const QString &participle)
                             finishedText(set, participle) + u'.', unsuccessfulText(set.counts)});
 }
 
+QString laterUndosText(const StoredSet &set)
+{
+    const auto count = std::ranges::count_if(set.members, &SetMember::isUndone);
+    if (count == 0)
+        return {};
+    return (count == 1 ? u"%1 change was later undone."_s : u"%1 changes were later undone."_s)
+        .arg(count);
+}
+
 QString progressOfChanges(const StoredSet &stored, const api::RequestSet &set, core::Timestamp now)
 {
     if (set.counts.pending > 0)
         return pendingChangesText(stored, set);
     if (set.counts.approved < set.size)
-        return resultOfSet(set, u"written"_s);
+        return joinedSentences({resultOfSet(set, u"written"_s), laterUndosText(stored)});
     return u"Approved. The %1 secrets will be written one by one%2."_s.arg(
         QString::number(set.size), startOfWrites(stored, now));
 }

@@ -19,6 +19,8 @@ struct SetMember
     QUuid id = {};
     RequestStatus status = RequestStatus::Pending;
     bool isUndo = false;
+    /// A later request has undone this change.
+    bool isUndone = false;
     /// The member is pending and has all the approvals that its own rule requires.
     bool hasApprovals = false;
     /// For a change: an agent has fetched one of its values, or has started to write.
