@@ -156,7 +156,7 @@ std::vector<Command> commentCommands()
              .help =
                  u"Comment on a request without voting\n\nComments are visible to anyone who can "
                  u"see the request. If a colleague who was asked for a value adds a comment, they "
-                 u"can read all of the requester's later comments. Don't include secrets."_s,
+                 u"can read all of the requester's later comments. Don't include secrets.\n\nIn a set, each comment is on one request, and the set's ID means its first request. To find the ID for another secret, run “sbctl show ID”."_s,
              .example = u"d68d11b5 --text \"Does the shop know?\""_s,
              .route = routes::requestComments,
              .text = Option{u"--text"_s, u"TEXT"_s, u"Your question or answer (required)"_s},

@@ -3,6 +3,7 @@
 #include "cli/core/command_groups.h"
 #include "cli/core/named_objects.h"
 #include "cli/locks/own_orders.h"
+#include "cli/requests/sets/set_scope.h"
 #include "cli/terminal/questions.h"
 #include "cli/terminal/terminal_text.h"
 #include "shared/api/typed_input.h"
@@ -122,7 +123,8 @@ Command showCommand(const Command &ofSecret, const Command &ofRequest)
                 session.requireLogin();
                 const QString text = given.argument(u"name-or-id"_s).trimmed();
                 Invocation named;
-                const bool isRequest = meansRequest(session, text);
+                const bool isRequest =
+                    meansRequest(session, text) || visibleMemberOfSet(session, text);
                 named.positionals.insert(isRequest ? u"request"_s : u"secret"_s, text);
                 return (isRequest ? ofRequest : ofSecret).run(session, named);
             }};

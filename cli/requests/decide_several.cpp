@@ -103,8 +103,7 @@ RequestBatch votable(const Session &session, const RequestBatch &named, RequestS
     return waiting;
 }
 
-QStringList confirmationLines(Session &session, const RequestBatch &requests, bool isApproval,
-                              bool asks)
+QStringList confirmationLines(Session &session, const RequestBatch &requests, bool isApproval)
 {
     const AccessRequest &first = requests.front();
     const QString project =
@@ -127,7 +126,7 @@ QStringList confirmationLines(Session &session, const RequestBatch &requests, bo
         add(u"new due date"_s, request.dueAt ? localTime(*request.dueAt) : QString());
         add(u"comments"_s,
             request.commentCount > 0 ? QString::number(request.commentCount) : QString());
-        for (const QString &comment : asks ? colleagueCommentTexts(request) : QStringList())
+        for (const QString &comment : colleagueCommentTexts(request))
             add(u"comment"_s, comment);
         add(u"effect"_s, undoEffectText(request));
         add(u"random values"_s, api::generatedText(request.generatedValues));
@@ -149,7 +148,7 @@ void confirmVotes(Session &session, const Invocation &given, const RequestBatch 
                   bool isApproval)
 {
     const bool asks = mayAskBeforeVote(given);
-    printConfirmation(confirmationLines(session, requests, isApproval, asks), asks);
+    printConfirmation(confirmationLines(session, requests, isApproval), asks);
     if (given.has(withoutQuestionOption().name))
         return;
     if (!asks)

@@ -65,8 +65,7 @@ void confirmDelete(const Invocation &given, const api::AccessRequest &request)
 {
     const QString option = deleteOption().name;
     // If the caller can't approve, don't prompt, and let the server explain why.
-    const QStringList objections =
-        mayAskBeforeVote(given) ? objectionLines(request) : QStringList();
+    const QStringList objections = objectionLines(request);
     const bool asks = mayAskBeforeVote(given) && request.mayDecide &&
                       (!given.has(option) || !objections.isEmpty());
     QStringList lines{request.summary ? terminalSafe(request.summary->sentence)

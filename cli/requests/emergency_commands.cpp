@@ -1,8 +1,12 @@
 #include "cli/core/command_groups.h"
 #include "cli/core/object_commands.h"
 #include "cli/core/parsed_object.h"
+#include "cli/locks/own_orders.h"
+#include "cli/requests/decide/vote_questions.h"
+#include "cli/requests/request_series.h"
 #include "cli/requests/request_steps.h"
 #include "cli/requests/sets/set_scope.h"
+#include "cli/terminal/questions.h"
 #include "shared/contract/routes.h"
 #include "shared/core/uuid_text.h"
 
@@ -11,6 +15,8 @@ namespace sb::cli {
 using namespace Qt::StringLiterals;
 
 namespace {
+
+const QString reviewsLeftHeading = u"These requests in the set still need their own review:"_s;
 
 QString requestToRemindAbout(Session &session, const QString &text)
 {
@@ -35,10 +41,71 @@ int showEmergencyCall(Session &session, const QJsonValue &response, const QStrin
 int showReview(Session &session, const QJsonValue &response, const QString &message)
 {
     const int shown = showDecided(session, response, message);
-    noteOtherMembers(session, parsed<api::AccessRequest>(response.toObject()),
-                     u"These requests in the set still need their own review:"_s,
+    noteOtherMembers(session, parsed<api::AccessRequest>(response.toObject()), reviewsLeftHeading,
                      &api::AccessRequest::isToReview);
     return shown;
+}
+
+void confirmReview(const Invocation &given, const QStringList &lines, const QString &question)
+{
+    const bool asks = mayAskBeforeVote(given);
+    printConfirmation(lines, asks);
+    if (asks && !askYesNo(question, Usual::No))
+        stop(u"Nothing was reviewed."_s, exit_codes::refused);
+}
+
+/// Completes each review in the set that the caller can. Returns std::nullopt if there are none.
+std::optional<int> reviewSet(Session &session, const Invocation &given,
+                             const api::AccessRequest &named, const QString &comment)
+{
+    const VisibleSet set = session.orStop(fetchSet(session, named));
+    std::vector<api::AccessRequest> members = set.members;
+    std::erase_if(members, [](const auto &member) { return !member.mayReview.value_or(false); });
+    if (members.empty())
+        return std::nullopt;
+    QStringList lines{u"Set "_s + setTitle(set)};
+    for (const QString &line : memberLines(members))
+        lines.append(u"  "_s + line);
+    confirmReview(given, lines + objectionLinesByMember(set.members),
+                  members.size() == 1 ? u"Complete this review?"_s
+                                      : u"Complete these %1 reviews?"_s.arg(members.size()));
+    RequestSeries series(session, u"reviewed"_s);
+    series.printOnlyFailures();
+    for (const api::AccessRequest &member : members)
+        series.send(core::toText(member.id), secretInSeries(session, member), [&] {
+            return session.tryCall(session.requests().closeReview, member.id, comment,
+                                   client::makeIdempotencyKey());
+        });
+    const int exitCode = series.end();
+    noteOtherMembers(session, {.set = named.set}, reviewsLeftHeading,
+                     &api::AccessRequest::isToReview);
+    return exitCode;
+}
+
+Command reviewCommand(const RequestStep &step)
+{
+    Command review = takingStep(step);
+    const QString setOption = wholeSetOption().name;
+    review.options.push_back(
+        {setOption, {}, u"Complete every review in the request's set that you can"_s});
+    review.options.push_back(withoutQuestionOption());
+    review.run = [=, reviewOne = review.run](Session &session, const Invocation &given) {
+        const QString comment = step.textIn(given);
+        session.requireLogin();
+        const auto named =
+            fetchRequest(session, QUuid(step.find(session, given.argument(u"request"_s))));
+        if (!named && given.has(setOption))
+            return session.reportError(named.error());
+        if (given.has(setOption) && named->set) {
+            if (const auto exitCode = reviewSet(session, given, *named, comment))
+                return *exitCode;
+        }
+        if (named && named->mayReview.value_or(false) && !named->colleagueComments.empty())
+            confirmReview(given, objectionLines(*named),
+                          shortTitle(*named) + u". Complete the review?"_s);
+        return reviewOne(session, given);
+    };
+    return review;
 }
 
 Command remindCommand()
@@ -78,25 +145,28 @@ std::vector<Command> emergencyCommands()
              u"vote is notified, and one of them must review the approval. Run “sbctl request list "
              u"--emergency” to see which requests you can approve this way.\n\nFor a set of "
              u"changes, the approval covers every request that still needs one. In a script, pass "
-             u"--set and --yes."_s,
+             u"--set and --yes. If the set has been corrected, you must confirm it at a terminal."_s,
          .example = u"d68d11b5 --reason \"The shop is down\""_s,
          .text = Option{u"--reason"_s, u"TEXT"_s, u"Why the request cannot wait (required)"_s},
          .withoutText = missing.arg(u"reason"_s),
          .successMessage = u"Emergency approval recorded. One of the approvers must review it."_s,
          .approvesAs = lock::Role::Emergency,
          .ofSet = SetStep::Emergency});
-    return {remindCommand(), std::move(emergency),
-            takingStep({.word = u"review"_s,
-                        .help = u"Complete the review of an emergency approval\n\nAny of the "
-                                u"request's approvers can do this, except the requester and the "
-                                u"person who gave the emergency approval."_s,
-                        .example = u"d68d11b5 --comment \"It was needed\""_s,
-                        .route = contract::routes::requestReview,
-                        .text = Option{u"--comment"_s, u"TEXT"_s, u"Your findings (required)"_s},
-                        .withoutText = missing.arg(u"comment"_s),
-                        .successMessage = u"Review completed."_s,
-                        .show = showReview,
-                        .find = requestToReview})};
+    return {
+        remindCommand(), std::move(emergency),
+        reviewCommand(
+            {.word = u"review"_s,
+             .help =
+                 u"Complete the review of an emergency approval\n\nAny of the "
+                 u"request's approvers can do this, except the requester and the "
+                 u"person who gave the emergency approval.\n\nAt a terminal, sbctl asks first if a colleague has commented, or if you add --set."_s,
+             .example = u"d68d11b5 --comment \"It was needed\""_s,
+             .route = contract::routes::requestReview,
+             .text = Option{u"--comment"_s, u"TEXT"_s, u"Your findings (required)"_s},
+             .withoutText = missing.arg(u"comment"_s),
+             .successMessage = u"Review completed."_s,
+             .show = showReview,
+             .find = requestToReview})};
 }
 
 } // namespace sb::cli

@@ -36,13 +36,13 @@ namespace {
 using RequestRow = std::vector<api::AccessRequest>;
 
 /// Groups requests into rows, in order of first appearance. A set's members share a row, except for
-/// corrected requests and for emergencies awaiting review, which are reviewed individually.
+/// corrected requests.
 std::vector<RequestRow> rowsOfRequests(const std::vector<api::AccessRequest> &requests)
 {
     std::vector<RequestRow> rows;
     QHash<QUuid, std::size_t> rowOfSet;
     for (const api::AccessRequest &request : requests) {
-        const bool isFolded = request.set && !request.correctedById && !request.isToReview();
+        const bool isFolded = request.set && !request.correctedById;
         const std::size_t at =
             isFolded ? rowOfSet.value(request.set->id, rows.size()) : rows.size();
         if (isFolded)
@@ -315,8 +315,16 @@ int showInbox(Session &session, const client::JsonResponse &page, bool isFiltere
     if (!requests.empty())
         print({});
     print(inboxCountText(rows.size(), !page.nextCursor.isEmpty(), isFiltered));
-    if (!requests.empty())
+    if (!std::ranges::all_of(requests, &api::AccessRequest::isToReview))
         print(u"Next: sbctl show ID, sbctl approve ID, or sbctl reject ID"_s);
+    if (std::ranges::any_of(requests, &api::AccessRequest::isToReview)) {
+        const bool hasSet = std::ranges::any_of(requests, [](const api::AccessRequest &request) {
+            return request.set && request.isToReview();
+        });
+        print(
+            u"To review an emergency approval: sbctl show ID, then sbctl request review ID%1 --comment TEXT"_s
+                .arg(hasSet ? u" --set"_s : QString()));
+    }
     printOwnTasks(session);
     printHowToContinue(page);
     return exit_codes::done;

@@ -16,6 +16,7 @@
 #include "shared/api/request_warnings.h"
 #include "shared/core/private_file.h"
 #include "shared/core/uuid_text.h"
+#include "shared/core/wording.h"
 
 #include <algorithm>
 #include <set>
@@ -116,6 +117,21 @@ int readByName(Session &session, const Invocation &typed)
     return revealValues(session, given, reads.front().current());
 }
 
+/// Ends the command if the name is a folder in a store whose secrets have keys of their own.
+void stopAtUnsupportedFolder(const Invocation &typed, const RequestTarget &target)
+{
+    const api::ProviderType &type = api::factsOf(target.draft.targetProviderType);
+    if (!type.hasFolders || type.hasValueKey || !target.draft.targetSecretRef.endsWith(u'/'))
+        return;
+    // With key options only, use the exit code that the server's refusal of the name would cause.
+    const bool isRefusal = namesKeys(typed) && !typed.positionals.contains(u"key"_s);
+    stop(
+        terminalSafe(
+            u"%1 is a folder. Name a secret in it. sbctl can only change a folder in stores with one value per secret. To change several secrets in this store as a set, use “Decide together” in the browser or console."_s
+                .arg(core::quoted(target.name))),
+        isRefusal ? exit_codes::refused : exit_codes::usage);
+}
+
 Command changeCommand()
 {
     std::vector<Option> options = submitCommands().front().options;
@@ -186,6 +202,7 @@ int changeByName(Session &session, const Invocation &typed)
     if (const auto folder = findFolder(session, typed, typed.argument(u"name"_s)))
         return changeFolder(session, typed, *folder);
     const RequestTargets targets = distinctTargets(session, typed);
+    stopAtUnsupportedFolder(typed, targets.front());
     Invocation given = withKeyArguments(session, typed, targets.front());
     given = withImpliedKey(session, given, targets);
     if (canAsk() && !namesKeys(given))

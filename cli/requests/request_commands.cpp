@@ -6,6 +6,7 @@
 #include "cli/locks/order_view.h"
 #include "cli/locks/own_orders.h"
 #include "cli/requests/comment_commands.h"
+#include "cli/requests/decide/vote_questions.h"
 #include "cli/requests/decide_several.h"
 #include "cli/requests/inbox_view.h"
 #include "cli/requests/key_view.h"
@@ -151,8 +152,12 @@ void printCorrection(const api::Correction &correction)
 
 int showOneRequest(Session &session, const Invocation &given)
 {
+    session.requireLogin();
+    const auto member = isForPrograms(session)
+                            ? std::nullopt
+                            : visibleMemberOfSet(session, given.argument(requestWord));
     api::AccessRequest request =
-        session.orStop(fetchRequest(session, namedRequestId(session, given)));
+        session.orStop(fetchRequest(session, member ? member->id : namedRequestId(session, given)));
     // At a terminal, if a set member was corrected, show the correction instead. Scripts get the
     // request that they asked for, which includes the correction's ID.
     if (request.set && request.correctedById && !isForPrograms(session))
@@ -163,8 +168,14 @@ int showOneRequest(Session &session, const Invocation &given)
         if (const auto explanation = session.tryCall(session.requests().explain, id))
             useWarningsOf(*explanation, request);
     }
-    if (request.set && !isForPrograms(session))
-        printSet(session.orStop(fetchSet(session, request)));
+    if (request.set && !isForPrograms(session)) {
+        VisibleSet set = session.orStop(fetchSet(session, request));
+        printSet(set);
+        // This request's own comments and value problems follow its fields.
+        std::erase_if(set.members, [&](const api::AccessRequest &each) { return each.id == id; });
+        if (const QStringList lines = objectionLinesByMember(set.members); !lines.isEmpty())
+            printConfirmation(lines + QStringList{QString()}, true);
+    }
     (void)showRequest(session, request);
     if (!isForPrograms(session) && request.commentCount > 0) {
         print({});

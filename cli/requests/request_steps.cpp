@@ -6,6 +6,7 @@
 #include "cli/requests/decide/vote_questions.h"
 #include "cli/requests/delete_command.h"
 #include "cli/requests/key_view.h"
+#include "cli/requests/sets/set_scope.h"
 #include "shared/core/uuid_text.h"
 
 #include <QJsonDocument>
@@ -70,11 +71,25 @@ std::optional<api::AccessRequest> requestIfVisible(const Session &session, const
     return session.orStop(std::move(fetched));
 }
 
+QString requestOfStep(Session &session, const Invocation &given, const RequestStep &step)
+{
+    const QString text = given.argument(u"request"_s);
+    if (step.ofSet != SetStep::Emergency || given.has(orderOption().name))
+        return step.find(session, text);
+    // Another member can only stand in for the set if the command covers the whole set. Otherwise,
+    // we would approve a read that the user didn't name.
+    const auto member = visibleMemberOfSet(session, text);
+    return member && (member->isPatch() || mayAskBeforeVote(given) ||
+                      given.has(wholeSetOption().name))
+               ? core::toText(member->id)
+               : step.find(session, text);
+}
+
 int takeStep(Session &session, const Invocation &given, const RequestStep &step)
 {
     const QString text = step.textIn(given);
     session.requireLogin();
-    const QString id = step.find(session, given.argument(u"request"_s));
+    const QString id = requestOfStep(session, given, step);
     const auto request = step.ofSet ? requestIfVisible(session, QUuid(id)) : std::nullopt;
     if (request && step.ofSet) {
         if (const auto exitCode =

@@ -158,8 +158,9 @@ RequestDraft correctionOf(Session &session, const Invocation &given, const Acces
         draft.targetSecretRef = given.value(secretOption);
         applyPlaceOptions(given, draft);
         // With a lock file, a script may pass --secret with the same secret, just to confirm where
-        // the value goes. That doesn't count as switching secrets.
-        if (ownLocks().empty() || lock::typedLocationOf(draft) != lock::typedLocationOf(earlier)) {
+        // the value goes. In a set, it selects the member. Neither counts as switching secrets.
+        if ((ownLocks().empty() && !earlier.setId) ||
+            lock::typedLocationOf(draft) != lock::typedLocationOf(earlier)) {
             // Clear these, because they were resolved for the previous secret.
             draft.clusterName.reset();
             draft.unnamedStore.reset();
@@ -208,7 +209,7 @@ void enterValues(Session &session, const Invocation &given, const RequestTarget 
     QString prompt = type.impliesValueKey ? u"New value"_s : QString();
     if (target.draft.set && type.hasValueKey)
         prompt = u"New value for "_s + terminalSafe(target.name);
-    addEntered(values, given, prompt);
+    addEntered(values, given, prompt, target.draft.set ? terminalSafe(target.name) : QString());
     confirmValues(session, given, target.draft.targetProviderType, values,
                   [&](const QString &key) { return nameOfValue(target, key); });
 }
@@ -337,7 +338,7 @@ int correct(Session &session, const Invocation &given, const std::vector<Option>
 {
     session.requireLogin();
     const AccessRequest unverified = memberToCorrect(
-        session,
+        session, given,
         session.orStop(fetchRequest(session, findRequest(session, given.argument(u"request"_s)))));
     // Check these first, so that the user doesn't type values in vain.
     if (!unverified.mayCorrect.has_value())
@@ -393,7 +394,7 @@ Command correctCommand(std::vector<Option> options)
     options.push_back(
         {secretOption, u"PATH"_s,
          u"Switch to a different secret and re-enter all values. If you have a lock file, this "
-         u"option is required in scripts that send a value, even if the secret stays the same"_s});
+         u"option is required in scripts that send a value, even if the secret stays the same. With a set's ID, it selects the secret to correct"_s});
     return {.words = {u"request"_s, u"correct"_s},
             .positionals = {u"request"_s},
             .options = options,

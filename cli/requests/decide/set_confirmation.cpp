@@ -9,8 +9,10 @@
 #include "shared/api/alike_requests.h"
 #include "shared/api/generated_text.h"
 #include "shared/api/later_text.h"
+#include "shared/api/request_warnings.h"
 #include "shared/core/clock.h"
 #include "shared/core/person_text.h"
+#include "shared/core/wording.h"
 
 #include <algorithm>
 #include <utility>
@@ -104,14 +106,41 @@ QString setHeading(Session &session, const VisibleSet &set, const AccessRequest 
     return member.isProduction() ? heading + u" [Production]"_s : heading;
 }
 
-QString concernsNoun(const AccessRequest &member)
+/// Returns the warnings that a question should mention. Being an undo isn't one, because the
+/// heading already says so.
+QStringList warningsToConfirm(AccessRequest member)
 {
-    if (!member.colleagueComments.empty())
-        return member.colleagueComments.size() == 1 ? u"the comment"_s : u"the comments"_s;
-    return member.hasValueProblem() ? u"the value problem"_s : u"the warning"_s;
+    api::removeWarning(member, u"undoes_a_change");
+    return voteWarningLines(member, false);
+}
+
+bool hasOnlyCheckedValues(const AccessRequest &member)
+{
+    return member.valueChecks && member.valueChecks->checkedKeys.size() ==
+                                     member.targetKeys.size() - member.removedKeys.size();
 }
 
 } // namespace
+
+QString despiteText(const std::vector<AccessRequest> &members)
+{
+    qsizetype comments = 0;
+    QStringList warnings;
+    for (const AccessRequest &member : members) {
+        comments += std::ssize(member.colleagueComments);
+        warnings += warningsToConfirm(member);
+    }
+    warnings.removeDuplicates();
+    QStringList concerns;
+    const auto add = [&](qsizetype count, const QString &noun) {
+        if (count > 0)
+            concerns.append(count == 1 ? noun : QString(noun + u's'));
+    };
+    add(comments, u"the comment"_s);
+    add(std::ranges::count_if(members, &AccessRequest::hasValueProblem), u"the value problem"_s);
+    add(warnings.size(), u"the warning"_s);
+    return concerns.isEmpty() ? QString() : QString(u" despite "_s + core::enumeration(concerns));
+}
 
 QString shareOfSetText(std::size_t count, const api::RequestSet &set)
 {
@@ -121,19 +150,18 @@ QString shareOfSetText(std::size_t count, const api::RequestSet &set)
 }
 
 QStringList setConfirmationLines(Session &session, const VisibleSet &set,
-                                 const std::vector<AccessRequest> &listed, bool withObjections)
+                                 const std::vector<AccessRequest> &listed)
 {
     QStringList lines{setHeading(session, set, listed.front())};
     lines += linesOncePerSet(listed, [&](const AccessRequest &member) {
-        return memberFactLines(member) + (withObjections ? objectionLines(member) : QStringList()) +
-               voteWarningLines(member, true);
+        return memberFactLines(member) + objectionLines(member) + voteWarningLines(member, true);
     });
     // A vote can also let the set's other members go ahead, so show the objections to those too.
     for (const AccessRequest &member : set.members) {
         const bool isListed =
             std::ranges::find(listed, member.id, &AccessRequest::id) != listed.end();
         const QStringList objections = objectionLines(member);
-        if (!withObjections || isListed || objections.isEmpty())
+        if (isListed || objections.isEmpty())
             continue;
         lines.append(
             u"  For %1, which is also in this set:"_s.arg(terminalSafe(member.shownName())));
@@ -147,7 +175,10 @@ QStringList setConfirmationLines(Session &session, const VisibleSet &set,
         lines.append(u"  "_s + line);
     // Summarize the value checks, because an unchecked value would otherwise look like one without
     // findings.
-    return lines + linesOncePerSet(listed, [](const AccessRequest &member) {
+    const bool isPlural = std::ranges::count_if(listed, hasOnlyCheckedValues) > 1;
+    return lines + linesOncePerSet(listed, [&](const AccessRequest &member) {
+               if (isPlural && hasOnlyCheckedValues(member))
+                   return QStringList{u"The values were checked for common mistakes only."_s};
                return member.valueChecks
                           ? QStringList{terminalSafe(member.valueChecks->summaryText)}
                           : QStringList();
@@ -160,8 +191,9 @@ std::vector<AccessRequest> askWhichMembers(const api::RequestSet &set,
 {
     std::vector<MemberGroup> groups;
     for (const AccessRequest &member : listed) {
-        if (api::startsUnselected(member))
-            addToGroup(groups, objectionLines(member) + voteWarningLines(member, false), member);
+        const QStringList concerns = objectionLines(member) + warningsToConfirm(member);
+        if (api::startsUnselected(member) && !concerns.isEmpty())
+            addToGroup(groups, concerns, member);
     }
     const bool isOneQuestion =
         groups.size() == 1 && std::cmp_equal(groups.front().ids.size(), listed.size());
@@ -175,13 +207,13 @@ std::vector<AccessRequest> askWhichMembers(const api::RequestSet &set,
         const AccessRequest &first =
             *std::ranges::find(listed, group.ids.first(), &AccessRequest::id);
         const QString question =
-            u"Include %1 despite %2?"_s.arg(group.names.join(u", "_s), concernsNoun(first));
+            u"Include %1%2?"_s.arg(group.names.join(u", "_s), despiteText({first}));
         if (!askYesNo(question, Usual::No))
             std::erase_if(selected, [&](const auto &each) { return group.ids.contains(each.id); });
     }
     const QString question = u"Approve %1%2%3?"_s.arg(
         shareOfSetText(selected.size(), set), isEmergency ? u" in an emergency"_s : QString(),
-        isOneQuestion ? u" despite "_s + concernsNoun(listed.front()) : QString());
+        isOneQuestion ? despiteText(listed) : QString());
     if (selected.empty() || !askYesNo(question, Usual::No))
         stop(u"No vote was cast."_s, exit_codes::refused);
     return selected;

@@ -12,8 +12,11 @@ namespace sb::cli {
 /// requester, comments and warnings, and then one line per secret. Anything that several members
 /// share appears once.
 [[nodiscard]] QStringList setConfirmationLines(Session &session, const VisibleSet &set,
-                                               const std::vector<api::AccessRequest> &listed,
-                                               bool withObjections);
+                                               const std::vector<api::AccessRequest> &listed);
+
+/// Returns a phrase such as ` despite the comment and the warning`, or an empty string if the
+/// members have no comments, value problems or warnings.
+[[nodiscard]] QString despiteText(const std::vector<api::AccessRequest> &members);
 
 /// Asks which of the listed members to approve, and returns them in their original order. Members
 /// that start out unselected get a separate question, and those with the same concerns share one. A

@@ -1,5 +1,6 @@
 #include "cli/requests/decide/set_decision.h"
 
+#include "cli/core/value_text.h"
 #include "cli/locks/signed_requests.h"
 #include "cli/requests/decide/set_confirmation.h"
 #include "cli/requests/decide/vote_questions.h"
@@ -45,6 +46,7 @@ private:
     }
 
     [[nodiscard]] bool mayDecide(const AccessRequest &member) const;
+    [[nodiscard]] int countWaitingDespiteOwnVote() const;
     void load();
     void explainSingleVote() const;
     void showBeforeApproval() const;
@@ -109,6 +111,20 @@ bool SetDecider::mayDecide(const AccessRequest &member) const
     return member.mayCancel.value_or(false);
 }
 
+/// Counts the members that the caller has approved, but that still need someone else's approval.
+/// Returns 0 if the call fails, because the count is only informational.
+int SetDecider::countWaitingDespiteOwnVote() const
+{
+    const auto page = m_session.tryCall(
+        m_session.requests().list,
+        {.setId = core::toText(m_set.state.id), .decidedByMe = true, .withSummary = true},
+        {.limit = api::maxSetSize});
+    const auto isWaiting = [](const AccessRequest &member) {
+        return stillNeedsApproval(member) && !member.mayDecide;
+    };
+    return page ? static_cast<int>(std::ranges::count_if(page->items, isWaiting)) : 0;
+}
+
 void SetDecider::load()
 {
     const QDeadlineTimer end(maxWaitForKeys);
@@ -135,6 +151,13 @@ void SetDecider::explainSingleVote() const
     if (isApproval() || !m_named.isPatch())
         printError(u"This request is one of a set of %1. To include the others, add --set."_s.arg(
             m_named.set.value().size));
+    if (!isApproval() || !m_named.isPatch())
+        return;
+    // The vote may start the other members' writes, so show the objections to those too.
+    if (auto set = fetchSet(m_session, m_named)) {
+        std::erase_if(set->members, [&](const auto &member) { return member.id == m_named.id; });
+        printConfirmation(objectionLinesByMember(set->members), false);
+    }
 }
 
 /// Lists the members. Ends the command if we're running non-interactively and the list isn't
@@ -142,13 +165,25 @@ void SetDecider::explainSingleVote() const
 void SetDecider::showBeforeApproval() const
 {
     const bool isConfirmed = m_given.has(withoutQuestionOption().name);
+    const bool mustCoverSet = m_named.isPatch() && m_decision.step == SetStep::Emergency;
     if (isConfirmed && m_set.state.isCorrected)
-        stop(u"No vote was cast, because this set has been corrected. Review it at a terminal "
-             u"without --yes, or specify the ID of each request."_s,
-             exit_codes::conflict);
-    QStringList lines = setConfirmationLines(m_session, m_set, m_listed, m_asks);
+        stop(
+            u"No vote was cast, because this set has been corrected. To review it, run this command at a terminal without --yes%1."_s
+                .arg(mustCoverSet ? QString()
+                                  : u". Or approve each request by its own ID, without --set"_s),
+            exit_codes::conflict);
+    QStringList lines = setConfirmationLines(m_session, m_set, m_listed);
+    const int voted = m_decision.only.isEmpty() && m_decision.step == SetStep::Approve
+                          ? countWaitingDespiteOwnVote()
+                          : 0;
+    if (voted > 0)
+        lines.append(
+            (voted == 1
+                 ? u"You already approved %1 other request, which still needs someone else's approval."_s
+                 : u"You already approved %1 other requests, which still need someone else's approval."_s)
+                .arg(voted));
     if (const QString others =
-            api::otherApproversText(m_set.state, static_cast<int>(m_listed.size()));
+            api::otherApproversText(m_set.state, static_cast<int>(m_listed.size()) + voted);
         m_decision.only.isEmpty() && !others.isEmpty())
         lines.append(others);
     const api::SetCounts &counts = m_set.state.counts;
@@ -161,6 +196,8 @@ void SetDecider::showBeforeApproval() const
     lines.append(m_decision.step == SetStep::Approve
                      ? terminalSafe(api::withLocalTimes(m_set.state.approvalEffect))
                      : QString());
+    if (mustCoverSet)
+        lines.last() = u"The secrets will be written one by one."_s;
     while (lines.last().isEmpty())
         lines.removeLast();
     printConfirmation(lines, m_asks);
@@ -176,7 +213,7 @@ void SetDecider::confirmEnding() const
     // For a set of changes, show all members, because rejecting or withdrawing one ends the whole
     // set, including the members that the caller can't decide.
     const Members shown = m_named.isPatch() ? api::inConfirmationOrder(m_set.members) : m_listed;
-    QStringList lines = setConfirmationLines(m_session, m_set, shown, true);
+    QStringList lines = setConfirmationLines(m_session, m_set, shown);
     if (m_named.isPatch())
         lines.append(hiddenMembersLines(m_set));
     printConfirmation(lines, true);
@@ -236,12 +273,16 @@ int SetDecider::approveChangesInEmergency()
                  exit_codes::forbidden);
         showBeforeApproval();
         const QString which = shareOfSetText(m_listed.size(), m_set.state);
-        if (m_asks && !askYesNo(u"Approve %1 in an emergency?"_s.arg(which), Usual::No))
+        if (m_asks &&
+            !askYesNo(u"Approve %1 in an emergency%2?"_s.arg(which, despiteText(m_listed)),
+                      Usual::No))
             stop(u"No vote was cast."_s, exit_codes::refused);
         const Response response = sendEmergency();
         if (response)
-            return showResult(*response,
-                              u"Emergency approval recorded. Each request must be reviewed."_s);
+            return showResult(
+                *response,
+                u"Emergency approval recorded. One of the approvers must review it with: sbctl request review %1 --set --comment TEXT"_s
+                    .arg(shortenedId(core::toText(response->id))));
         // PreconditionFailed means that a member changed or has a new warning or comment, so show
         // the set again.
         if (!m_asks || response.error().error.code != core::ErrorCode::PreconditionFailed)
@@ -268,7 +309,6 @@ int SetDecider::decideEach(const Members &selected, const QString &done,
 {
     RequestSeries series(m_session, done);
     series.printOnlyFailures();
-    int stillPending = 0;
     for (const AccessRequest &member : m_listed) {
         const QString id = core::toText(member.id);
         const QString secret = secretInSeries(m_session, member);
@@ -282,18 +322,20 @@ int SetDecider::decideEach(const Members &selected, const QString &done,
         }
         series.send(id, secret, [&] {
             Response response = send(member);
-            if (response) {
+            if (response)
                 m_set.state = response->set.value_or(m_set.state);
-                stillPending += stillNeedsApproval(*response) ? 1 : 0;
-            }
             return response;
         });
     }
     const int exitCode = series.end();
-    if (!isForPrograms(m_session) && stillPending > 0)
-        print((stillPending == 1 ? u"%1 also needs someone else's approval."_s
-                                 : u"%1 also need someone else's approval."_s)
-                  .arg(stillPending));
+    const bool mayWait = m_decision.step == SetStep::Approve && m_set.state.needsApproval > 0 &&
+                         !series.hasFailedCall();
+    if (const int waiting = mayWait && !isForPrograms(m_session) ? countWaitingDespiteOwnVote() : 0;
+        waiting > 0)
+        print((waiting == 1
+                   ? u"%1 request that you approved still needs someone else's approval."_s
+                   : u"%1 requests that you approved still need someone else's approval."_s)
+                  .arg(waiting));
     // Don't print the state after a failed call, because it may be outdated.
     if (!isForPrograms(m_session) && !series.hasFailedCall())
         print(setStateText(m_set.state));

@@ -55,9 +55,7 @@ bool confirmNewSetComments(const Session &session, const AccessRequest &request,
         if (std::ranges::all_of(ids, isShown))
             continue;
         comments.shownIds += ids;
-        lines.append(u"For %1:"_s.arg(terminalSafe(member.shownName())));
-        for (const QString &line : objectionLines(member))
-            lines.append(u"  "_s + line);
+        lines += objectionLinesByMember({member});
     }
     if (lines.isEmpty())
         return false;
@@ -128,6 +126,19 @@ QStringList objectionLines(const AccessRequest &request)
     return lines;
 }
 
+QStringList objectionLinesByMember(const std::vector<AccessRequest> &members)
+{
+    QStringList lines;
+    for (const AccessRequest &member : members) {
+        const QStringList objections = objectionLines(member);
+        if (!objections.isEmpty())
+            lines.append(u"For %1:"_s.arg(terminalSafe(member.shownName())));
+        for (const QString &line : objections)
+            lines.append(u"  "_s + line);
+    }
+    return lines;
+}
+
 QStringList voteWarningLines(const AccessRequest &request, bool withQueueWarnings)
 {
     const QStringList warnings = api::warningLines(request);
@@ -146,7 +157,7 @@ void confirmDespiteWarnings(const Invocation &given, const AccessRequest &reques
 {
     const bool mayAsk = mayAskBeforeVote(given);
     // Comments come first, because a long one would push the warnings off the screen.
-    const QStringList objections = mayAsk ? objectionLines(request) : QStringList();
+    const QStringList objections = objectionLines(request);
     QStringList lines = objections + voteWarningLines(request, terminalWidth().has_value());
     // If the caller can't approve, skip this and let the server explain why.
     if (lines.isEmpty() || !(request.mayDecide || request.mayUseEmergency.value_or(false)))

@@ -22,15 +22,16 @@ void printConfirmation(const QStringList &lines, bool asks);
 /// aren't terminal-safe.
 [[nodiscard]] QStringList colleagueCommentTexts(const api::AccessRequest &request);
 
-/// Returns a terminal-safe line for each colleague's latest comment and each value problem. These
-/// only appear before a prompt, so they never affect a script.
+/// Returns a terminal-safe line for each colleague's latest comment and each value problem.
 [[nodiscard]] QStringList objectionLines(const api::AccessRequest &request);
+/// Returns the objectionLines() of each member that has any, under the name of its secret.
+[[nodiscard]] QStringList objectionLinesByMember(const std::vector<api::AccessRequest> &members);
 
 /// Returns a terminal-safe line for each warning and each key that's probably misspelled.
 [[nodiscard]] QStringList voteWarningLines(const api::AccessRequest &request,
                                            bool withQueueWarnings);
 
-/// Prints the warnings before an approval, plus the objectionLines() at a terminal. Then asks for
+/// Prints the objectionLines() and warnings before an approval. At a terminal, then asks for
 /// confirmation, unless the only warnings are about the queue, and ends the command if the user
 /// declines.
 void confirmDespiteWarnings(const Invocation &given, const api::AccessRequest &request);

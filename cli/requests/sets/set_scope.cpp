@@ -1,5 +1,6 @@
 #include "cli/requests/sets/set_scope.h"
 
+#include "cli/core/named_objects.h"
 #include "cli/core/value_text.h"
 #include "cli/locks/own_orders.h"
 #include "cli/terminal/output.h"
@@ -7,6 +8,9 @@
 #include "shared/core/uuid_text.h"
 
 #include <algorithm>
+
+#include <QJsonArray>
+#include <QSet>
 
 namespace sb::cli {
 
@@ -37,7 +41,52 @@ QUuid chooseMember(const Session &session, const QUuid &id, bool prefersUnapprov
     return chosen == members.end() ? id : chosen->id;
 }
 
+/// Returns the ID of the only set that starts with `prefix` and that the caller can approve in an
+/// emergency. Returns std::nullopt if the prefix matches a request that the caller can see.
+std::optional<QUuid> hiddenSetStartingWith(Session &session, const QString &prefix)
+{
+    const auto matches = [&](const QUuid &id) {
+        return core::toText(id).startsWith(prefix, Qt::CaseInsensitive);
+    };
+    if (prefix.size() < minIdPartLength || !core::uuidsBeginningWith(prefix) ||
+        std::ranges::any_of(lock::keptRequestIds(), matches))
+        return std::nullopt;
+    const auto visible = session.tryGet(contract::pathOf(contract::routes::requests),
+                                        {{contract::query_names::idPrefix, prefix}});
+    if (!visible || !visible->value.toArray().isEmpty())
+        return std::nullopt;
+    const auto page =
+        session.tryCall(session.requests().list, {.mayUseEmergency = true}, {.limit = 1000});
+    if (!page)
+        return std::nullopt;
+    QSet<QUuid> found;
+    for (const AccessRequest &request : page->items) {
+        if (request.setId && matches(*request.setId))
+            found.insert(*request.setId);
+    }
+    return found.size() == 1 ? std::optional(*found.cbegin()) : std::nullopt;
+}
+
 } // namespace
+
+std::optional<AccessRequest> visibleMemberOfSet(Session &session, const QString &text)
+{
+    // Ignore errors, because the command reports them when it looks up the request.
+    const QString linked = idInLink(requestRoutes, text.trimmed());
+    const QString typed = linked.isEmpty() ? text.trimmed() : linked;
+    std::optional<QUuid> setId;
+    if (const auto id = core::uuidFromText(typed); !id)
+        setId = hiddenSetStartingWith(session, typed);
+    else if (const auto named = fetchRequest(session, *id); !named && named.error().status == 404)
+        setId = *id;
+    if (!setId || keptOrderOf(*setId))
+        return std::nullopt;
+    const auto page = session.tryCall(session.requests().list, {.setId = core::toText(*setId)},
+                                      {.limit = api::maxSetSize});
+    if (!page || page->items.empty() || !page->items.front().set)
+        return std::nullopt;
+    return page->items.front();
+}
 
 QUuid currentMemberId(const Session &session, const QUuid &id)
 {

@@ -14,6 +14,11 @@ namespace sb::cli {
 /// Like currentMemberId(), but prefers a member that still needs approval.
 [[nodiscard]] QUuid unapprovedMemberId(const Session &session, const QUuid &id);
 
+/// If `text` is the ID of a set whose first request the caller can't see, returns a member that
+/// they can see. People with only an emergency role lose sight of a request once it's corrected.
+[[nodiscard]] std::optional<api::AccessRequest> visibleMemberOfSet(Session &session,
+                                                                   const QString &text);
+
 /// If the request is in a set, notes on standard error that the command only covered this member.
 void noteSingleMember(const api::AccessRequest &request);
 /// Fetches the request first. Prints nothing if that fails.

@@ -3,10 +3,12 @@
 #include "cli/core/value_text.h"
 #include "cli/locks/own_orders.h"
 #include "cli/locks/signed_requests.h"
+#include "cli/requests/decide/vote_questions.h"
 #include "cli/requests/key_view.h"
 #include "cli/requests/submit/folder.h"
 #include "cli/requests/submit/set_submission.h"
 #include "cli/requests/submit/value_options.h"
+#include "cli/terminal/questions.h"
 #include "cli/terminal/terminal_text.h"
 #include "shared/api/provider_types.h"
 #include "shared/core/uuid_text.h"
@@ -124,17 +126,66 @@ void stopAtNewerValues(const std::vector<UndoableMember> &members)
             u"values. If this is intended, add --anyway."_s.arg(core::enumeration(names))));
 }
 
+/// Returns whether the keys in a correction could be meant for a member other than `first`.
+bool mayMeanOtherMember(const Invocation &given, const AccessRequest &first, const VisibleSet &set)
+{
+    // The file may be a pipe, which we can't read twice to find its keys.
+    if (given.has(envFile))
+        return true;
+    QStringList keys = allKeys({}, given);
+    for (const QString &option : {generateOption, removeKeyOption, u"--without"_s})
+        keys += given.options.value(option);
+    // For a plain value, any other key is the secret's own name, or stopAtKeysOfFolder() refuses
+    // it.
+    if (isPlainValue(first))
+        return keys.contains(api::valueKey);
+    return std::ranges::any_of(keys, [&](const QString &key) {
+        return !first.targetKeys.contains(key) ||
+               std::ranges::any_of(set.members, [&](const AccessRequest &other) {
+                   return other.id != first.id && other.targetKeys.contains(key);
+               });
+    });
+}
+
+void confirmFirstMember(Session &session, const Invocation &given, const AccessRequest &first,
+                        const VisibleSet &set)
+{
+    std::vector<QStringList> rows;
+    for (const AccessRequest &member : set.members)
+        rows.push_back({shortenedId(core::toText(member.id)), member.shownName()});
+    QStringList lines{u"This is the ID of a set, and each of its secrets has its own request:"_s};
+    for (const QString &line : alignedLines(rows))
+        lines.append(u"  "_s + line);
+    const bool asks = asksAboutWarnings(session, given);
+    printConfirmation(lines, asks);
+    const QString name = terminalSafe(first.shownName());
+    if (!asks)
+        stop(
+            u"Nothing was corrected. To correct %1, add --secret %2. For another secret, use its ID."_s
+                .arg(name, terminalSafe(first.targetSecretRef)));
+    if (!askYesNo(u"Correct %1?"_s.arg(name), Usual::No))
+        stop(u"Nothing was corrected. To correct another secret, use its ID."_s,
+             exit_codes::refused);
+}
+
 } // namespace
 
-AccessRequest memberToCorrect(Session &session, AccessRequest request)
+AccessRequest memberToCorrect(Session &session, const Invocation &given, AccessRequest request)
 {
-    if (!request.set || request.set->id != request.id || !request.correctedById)
+    if (!request.set || request.set->id != request.id || keptOrderOf(request.id))
         return request;
     const VisibleSet set = session.orStop(fetchSet(session, request));
-    const auto current =
-        std::ranges::find(set.members, request.shownName(), &AccessRequest::shownName);
-    return current == set.members.end() ? request
-                                        : session.orStop(fetchRequest(session, current->id));
+    const QString secretOption = u"--secret"_s;
+    auto current =
+        std::ranges::find(set.members, given.value(secretOption), &AccessRequest::targetSecretRef);
+    if (current == set.members.end())
+        current = std::ranges::find(set.members, request.shownName(), &AccessRequest::shownName);
+    if (current != set.members.end() && current->id != request.id)
+        request = session.orStop(fetchRequest(session, current->id));
+    if (request.isPatch() && !request.undoesId && request.mayCorrect.value_or(false) &&
+        !given.has(secretOption) && mayMeanOtherMember(given, request, set))
+        confirmFirstMember(session, given, request, set);
+    return request;
 }
 
 Invocation withOwnNameAsValueKey(Session &session, Invocation given, const AccessRequest &member)

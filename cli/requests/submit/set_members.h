@@ -7,8 +7,11 @@
 namespace sb::cli {
 
 /// Returns the request to correct, which is usually `request` itself. A set keeps the ID of its
-/// first request, so if that one has been corrected, this returns its replacement.
-[[nodiscard]] api::AccessRequest memberToCorrect(Session &session, api::AccessRequest request);
+/// first request, so if that one has been corrected, this returns its replacement. With the set's
+/// ID, --secret selects the member. If the keys could also mean another member, this asks at a
+/// terminal, and ends the command otherwise.
+[[nodiscard]] api::AccessRequest memberToCorrect(Session &session, const Invocation &given,
+                                                 api::AccessRequest request);
 
 /// Lets the user refer to a member's value by its secret's name within the folder, since that's how
 /// they submitted it. Returns the options with that name replaced by the key `value`.

@@ -132,12 +132,14 @@ PatchValues valuesFrom(const Invocation &given)
     return values;
 }
 
-void addEntered(PatchValues &values, const Invocation &given, const QString &plainPrompt)
+void addEntered(PatchValues &values, const Invocation &given, const QString &plainPrompt,
+                const QString &secretName)
 {
+    const QString place = secretName.isEmpty() ? QString() : QString(u" in "_s + secretName);
     for (const QString &key : given.options.value(keyOption)) {
         const QString prompt = !plainPrompt.isEmpty() && key == api::valueKey
                                    ? plainPrompt
-                                   : QString(u"Value for "_s + key);
+                                   : QString(u"Value for "_s + key + place);
         addValue(values, given, key, promptTwice(prompt, valueFile));
     }
     for (const QString &pair : given.options.value(valueFile)) {

@@ -34,7 +34,9 @@ inline const QString askNoteOption = QStringLiteral("--ask-note");
                                              const PatchValues &outline);
 
 /// Reads the remaining values: first from prompts, then from files, then from standard input.
-/// `plainPrompt` replaces the usual prompt for the key `value`.
-void addEntered(PatchValues &values, const Invocation &given, const QString &plainPrompt = {});
+/// `plainPrompt` replaces the usual prompt for the key `value`. The usual prompt includes
+/// `secretName`, if given.
+void addEntered(PatchValues &values, const Invocation &given, const QString &plainPrompt = {},
+                const QString &secretName = {});
 
 } // namespace sb::cli

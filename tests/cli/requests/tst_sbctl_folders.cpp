@@ -170,6 +170,8 @@ private Q_SLOTS:
         row("change /shop/dev/ --generate A --generate B --due 2020-01-01", "^[12] ");
         row("change both-* --generate A --generate B", "^1 .*more than one store");
         row("change unknown-* --generate A", "^1 .*more than one store");
+        row("change files:app/ db api", "^2 .*one value per secret.*Decide together");
+        row("change files:app/ --generate A", "^1 .*one value per secret.*Decide together");
         row("read /shop/dev/", "^1 .*is a folder");
         row("read /shop/dev/ A", "^2 .*is a folder, and this command only takes a single");
         row("change params:/shop/dev A B", "^2 .*Did you mean the folder “params:/shop/dev/”");
@@ -341,6 +343,9 @@ private Q_SLOTS:
         // The set's ID still works after its first request has been replaced.
         for (const QByteArray &value : {"first"_ba, "second"_ba}) {
             const auto correct = m_site->open(u"request correct %1 --key value"_s.arg(id));
+            QVERIFY2(correct->hasNext("Correct params:/shop/prod/db-user? [y/N]"),
+                     correct->shown());
+            correct->type("y\n");
             QVERIFY2(enterTwice(*correct, "New value for params:/shop/prod/db-user", value) &&
                          correct->exitCode() == 0,
                      correct->shown());
@@ -350,6 +355,50 @@ private Q_SLOTS:
         VERIFY_MATCH(run(u"request watch "_s + id), u"^0 "_s);
         QCOMPARE(stored(u"/shop/prod/db-user"_s), "second"_ba);
         QCOMPARE(stored(u"/shop/prod/DB_PASSWORD"_s), "fixed"_ba);
+    }
+
+    void correctionBySetIdNeverGuessesBetweenSecretsWithSameKey()
+    {
+        const QString url = m_site->sbctl.programs.databaseUrl();
+        runSql(url, "UPDATE workflow_definitions SET min_approvers = min_approvers + 1");
+        const auto restore = qScopeGuard([&] {
+            runSql(url, "UPDATE workflow_definitions SET min_approvers = min_approvers - 1");
+        });
+        QString id;
+        for (const QString &name : {u"one"_s, u"two"_s}) {
+            QJsonObject body{{u"target_provider_type"_s, u"file"_s},
+                             {u"target_secret_ref"_s, name},
+                             {u"justification"_s, u"x"_s},
+                             {u"key_values"_s, QJsonObject{{u"PASSWORD"_s, u"g00d-v4lue"_s},
+                                                           {name, u"0ther-v4lue"_s}}}};
+            body.insert(id.isEmpty() ? u"set_size"_s : u"set_id"_s,
+                        id.isEmpty() ? QJsonValue(2) : QJsonValue(id));
+            id = m_site->sbctl.programs
+                     .call("POST", u"/api/v1/requests"_s, u"developer"_s,
+                           QJsonDocument(body).toJson())
+                     .object()
+                     .value(u"set_id")
+                     .toString();
+        }
+        const QStringList before = m_site->pending();
+        QCOMPARE(before.size(), 2);
+        const QString correct = u"request correct %1 "_s.arg(id);
+        for (const QString &key : {u"PASSWORD"_s, u"two"_s, u"NEW"_s})
+            VERIFY_MATCH(run(correct + u"--yes --value-stdin "_s + key, "n3w-v4lue"),
+                         u"(?s)^2 .*%1 +files:two.*add --secret one"_s.arg(before[1].first(8)));
+        QCOMPARE(m_site->pending(), before);
+
+        VERIFY_MATCH(run(correct + u"--secret two --value-stdin PASSWORD"_s, "n3w-v4lue"),
+                     u"^0 "_s);
+        QCOMPARE(m_site->pending().first(), id);
+        VERIFY_MATCH(run(correct + u"--value-stdin one"_s, "n3w-v4lue"), u"^0 "_s);
+        const auto terminal = m_site->open(correct + u"--key PASSWORD"_s);
+        QVERIFY2(terminal->hasNext("Correct files:one? [y/N]"), terminal->shown());
+        terminal->type("y\n");
+        QVERIFY2(enterTwice(*terminal, "Value for PASSWORD in files:one", "th1rd-v4lue") &&
+                     terminal->exitCode() == 0,
+                 terminal->shown());
+        VERIFY_MATCH(run(u"request cancel "_s + id), u"^0 "_s);
     }
 
     void correctionAcceptsKeyNameAsOriginallyTyped()

@@ -12,7 +12,7 @@ class TestSbctlObjections : public QObject
 {
     Q_OBJECT
 
-    static constexpr int parameterCount = 80;
+    static constexpr int parameterCount = 90;
     std::unique_ptr<ParameterSite> m_site;
     int m_usedNames = 0;
 
@@ -213,15 +213,64 @@ private Q_SLOTS:
         }
     }
 
-    void scriptedApprovalIgnoresCommentsAndValueProblems()
+    void scriptedApprovalPrintsCommentsAndValueProblemsWithoutAsking()
     {
         const QStringList ids{changeTo(u"changeme"_s), changeTo(u"changeme"_s)};
         for (const QString &id : ids)
             m_site->run("sam", u"request comment --text Stop "_s + id);
         const SbctlRun piped = m_site->run("approver", u"approve "_s + ids[0]);
-        QCOMPARE(piped.error, QByteArray());
+        VERIFY_MATCH(QString::fromUtf8(piped.error), u"(?s)“Stop”.*Value problem"_s);
+        QVERIFY(!piped.out.contains("Stop"));
         QCOMPARE(m_site->open("approver", u"approve --yes "_s + ids[1])->exitCode(), 0);
         QCOMPARE(m_site->states(ids), u"done done"_s);
+    }
+
+    void scriptedApprovalPrintsCommentsOnAnyMemberOfSet()
+    {
+        const QStringList ids = m_site->changeTogether({freshName(), freshName()});
+        m_site->run("sam", u"request comment --text Stop "_s + ids[1]);
+        for (const QString &command : {u"approve "_s, u"approve --set --yes "_s}) {
+            const SbctlRun piped = m_site->run("approver", command + ids[0]);
+            VERIFY_MATCH(QString::fromUtf8(piped.error), u"Comment from .*“Stop”"_s);
+            QVERIFY(!piped.out.contains("Stop"));
+        }
+        QCOMPARE(m_site->states(ids), u"done done"_s);
+    }
+
+    void emergencyAndItsReviewMentionObjections()
+    {
+        const QStringList names{freshName(), freshName(), freshName()};
+        const QStringList ids = m_site->changeTogether(names, {{names[1], u"changeme"_s}});
+        m_site->run("sam", u"request comment --text Stop "_s + ids[1]);
+        const QString despite = u" despite the comment and the value problem?"_s;
+        {
+            const auto usual = m_site->open("admin", u"approve "_s + ids[0]);
+            VERIFY_SHOWS(usual, names[1] + despite);
+        }
+        m_site->fixture.login(u"approver"_s);
+        const auto urgent =
+            m_site->open("approver", u"request emergency --reason down "_s + ids[0]);
+        VERIFY_SHOWS(urgent, u"written one by one"_s, u"Approve all 3 in an emergency"_s + despite,
+                     u"[y/N]"_s);
+        urgent->type("y\n");
+        VERIFY_SHOWS(urgent, u"sbctl request review "_s);
+        QCOMPARE(urgent->exitCode(), 0);
+
+        VERIFY_MATCH(m_site->fixture.shownBy(u"admin"_s, u"inbox"_s),
+                     uR"((?s)change 3 secrets.*\[comment\].*request review ID --set)"_s);
+        VERIFY_MATCH(m_site->fixture.shownBy(u"admin"_s, u"show "_s + ids[0]), u"“Stop”"_s);
+        const QString review = u"request review --comment needed "_s;
+        const auto single = m_site->open("admin", review + ids[1]);
+        VERIFY_SHOWS(single, u"“Stop”"_s, u"[y/N]"_s);
+        single->type("n\n");
+        QCOMPARE(single->exitCode(), 1);
+        const auto whole = m_site->open("admin", review + ids[0] + u" --set"_s);
+        VERIFY_SHOWS(whole, u"“Stop”"_s, u"Complete these 3 reviews? [y/N]"_s);
+        whole->type("y\n");
+        VERIFY_SHOWS(whole, u"You reviewed 3 of 3."_s);
+        QCOMPARE(whole->exitCode(), 0);
+        for (const QString &id : ids)
+            QVERIFY(m_site->request(id).value(u"emergency")[u"reviewed_at"].isString());
     }
 
     void valueProblemIsShownToApproversOnly()

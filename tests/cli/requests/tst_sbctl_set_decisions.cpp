@@ -65,7 +65,7 @@ private Q_SLOTS:
                 u"Change 2 secrets in shop/prod [Production]"_s,
                 u"  Requested by Developer (developer@secret-broker.dev): “OPS-1”"_s,
                 u"  /shop/prod/DB_USER      replaced"_s, u"  /shop/prod/DB_PASSWORD  replaced"_s,
-                u"  The value was checked for common mistakes only."_s,
+                u"  The values were checked for common mistakes only."_s,
                 u"Nothing is written until both secrets are approved. They are then written one by one."_s}));
         terminal->type("y\n");
         VERIFY_SHOWS(terminal, u"You approved 2 of 2."_s);
@@ -300,7 +300,7 @@ private Q_SLOTS:
         m_site->run("approver", emergency + ids[0] + u" --set --yes"_s);
         QCOMPARE(m_site->states(ids), u"done done done"_s);
         const QString reviews = shownTo("admin", u"inbox"_s);
-        QCOMPARE(reviews.count(u"emergency to review"_s), 2);
+        QCOMPARE(reviews.count(u"emergency to review"_s), 1);
 
         const QStringList reads = m_site->readTogether(freshNames(2));
         const auto terminal = m_site->open("approver", emergency + reads[0]);

@@ -9,7 +9,7 @@ class TestSbctlSetScope : public QObject
 {
     Q_OBJECT
 
-    static constexpr int parameterCount = 40;
+    static constexpr int parameterCount = 60;
     const QStringList m_teams{u"/shop/prod/web/A"_s, u"/shop/prod/pay/A"_s, u"/shop/prod/pay/B"_s};
     std::unique_ptr<ParameterSite> m_site;
     int m_usedNames = 0;
@@ -162,7 +162,7 @@ private Q_SLOTS:
         VERIFY_MATCH(shownTo("developer", u"request timeline "_s + ids[0]),
                      u"only covers "_s + names[0]);
         VERIFY_MATCH(shownTo("developer", u"request remind --emergency "_s + ids[0]),
-                     u"does not send email"_s);
+                     u"Approver.* can give emergency approval. .*does not send email"_s);
         VERIFY_MATCH(shownTo("developer", u"show "_s + ids[1]),
                      u"waiting for its set +replaced\n"_s);
         VERIFY_MATCH(shownTo("admin", u"approve --set --yes "_s + ids[0]),
@@ -219,6 +219,23 @@ private Q_SLOTS:
                      u"undo the original change: "_s + ids[1]);
     }
 
+    void undoneSetSaysSoAndItsUndoIsNotCalledAWarning()
+    {
+        const QStringList ids = m_site->changeTogether(freshNames(2));
+        approveAndWait(ids[0]);
+        const QString undo =
+            m_site->run("developer", u"request undo --set --reason x -o json "_s + ids[0])
+                .json()[u"id"]
+                .toString();
+        const auto terminal = m_site->open("approver", u"approve "_s + undo);
+        VERIFY_SHOWS(terminal, u"Approve both? [y/N]"_s);
+        terminal->type("y\n");
+        QCOMPARE(terminal->exitCode(), 0);
+        m_site->run("developer", u"request watch "_s + undo);
+        VERIFY_MATCH(shownTo("developer", u"show "_s + ids[0]),
+                     u"2 of 2 secrets were written. 2 changes were later undone."_s);
+    }
+
     void onCallEngineerIsPointedToTheEmergencyCommand()
     {
         m_site->run("admin", u"role create oncall"_s);
@@ -239,12 +256,45 @@ private Q_SLOTS:
         QCOMPARE(terminal->exitCode(), 4);
     }
 
+    void onCallEngineerCanUseIdOfCorrectedSet()
+    {
+        m_site->run("admin", u"role create night"_s);
+        m_site->run("admin", u"workflow update standard --emergency-role night"_s);
+        const QByteArray first = "a long enough password\n";
+        const QByteArray second = "another long passphrase\n";
+        m_site->run("admin", u"user add carl@example.org --password-stdin"_s, first);
+        m_site->run("admin", u"grant add carl@example.org night --yes"_s);
+        m_site->run("carl", u"login carl@example.org --password-stdin"_s, first);
+        m_site->run("carl", u"passwd --password-stdin"_s, first + second);
+        m_site->run("carl", u"login carl@example.org --password-stdin"_s, second);
+        for (const int idLength : {8, 36}) {
+            const QStringList names = freshNames(2);
+            const QStringList ids = m_site->changeTogether(names);
+            const QString corrected = m_site->change(names[0], {{u"corrects_id"_s, ids[0]}});
+            const QString setId = ids[0].first(idLength);
+            VERIFY_MATCH(shownTo("carl", u"show "_s + setId), u"(?s)^0 .*"_s + corrected.first(8));
+            const QString emergency = u"request emergency --reason down "_s + setId;
+            VERIFY_MATCH(m_site->tryRun("carl", emergency + u" --set --yes"_s).ending(),
+                         uR"(^6 .*at a terminal without --yes\.\s*$)"_s);
+            const auto terminal = m_site->open("carl", emergency);
+            VERIFY_SHOWS(terminal, u"Approve both in an emergency"_s, u"[y/N]"_s);
+            terminal->type("y\n");
+            QVERIFY2(terminal->exitCode() == 0, terminal->shown());
+            QCOMPARE(m_site->states({corrected, ids[1]}), u"done done"_s);
+        }
+    }
+
     void approveReportsThatAnotherApprovalIsNeeded()
     {
         m_site->run("admin", u"workflow update standard --min-approvers 2"_s);
-        const QStringList ids = m_site->changeTogether(freshNames(2));
-        VERIFY_MATCH(shownTo("approver", u"approve --set --yes "_s + ids[0]),
-                     u"You approved 2 of 2.\n2 also need someone else's approval."_s);
+        const QStringList ids = m_site->changeTogether(freshNames(3));
+        m_site->run("approver", u"approve --yes %1 %2"_s.arg(ids[0], ids[1]));
+        const QString shown = shownTo("approver", u"approve --set --yes "_s + ids[0]);
+        VERIFY_MATCH(shown, u"You already approved 2 other requests, which still need"_s);
+        QVERIFY2(!shown.contains(u"in this set need"), qPrintable(shown));
+        VERIFY_MATCH(
+            shown,
+            u"You approved 1 of 1.\n3 requests that you approved still need someone else's"_s);
     }
 };
 
