@@ -210,7 +210,7 @@ private Q_SLOTS:
         declineAfter("“Objection”", {u"approve"_s}, objected(u"a"_s));
         const SbctlRun scripted = tried(u"approver"_s, u"approve "_s + objected(u"b"_s));
         QCOMPARE(scripted.exitCode, 0);
-        QVERIFY(!QByteArray(scripted.out + scripted.error).contains("Objection"));
+        QVERIFY(scripted.error.contains("Objection") && !scripted.out.contains("Objection"));
     }
 
     void approveWithDeleteFlagStillPromptsIfRequestHasComment()
