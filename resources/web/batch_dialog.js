@@ -119,8 +119,9 @@ async function confirmVotes(requests, verb, leftOut) {
     setText(attention, attentionText(entries) && `${attentionText(entries)} Select only what you have reviewed.`);
     selectShared.hidden = onlySharedWarnings().length < 2;
     setText(selectShared, `Select the ${onlySharedWarnings().length} with these warnings`);
-    setText(buttons()[1], label());
-    buttons()[1].toggleAttribute('hidden', ticked().length === 0);
+    setText(buttons()[1], ticked().length > 0 ? label() : `Select a request to ${verb}`);
+    buttons()[1].toggleAttribute('disabled', ticked().length === 0);
+    buttons()[1].toggleAttribute('hidden', !entries.some((entry) => entry.isOpen));
   }
 
   /**

@@ -30,6 +30,12 @@ export const isUnseenComment = (error) => isProblem(error, 'precondition_failed'
  */
 export const setCommentIds = (entries) => entries.map(({request}) => request).filter(holdsBackSet).flatMap(commentIds);
 
+/**
+ * Removes the server's reminder that a member waits for its set, because the dialog says that once for all members.
+ * @param {string} text
+ */
+const withoutSetReminder = (text) => text.replace(/ (It's|This request is) part of a set\. Nothing is written[^.]*\./, '');
+
 export class Entry {
   /**
    * @param {AccessRequest} request
@@ -53,7 +59,10 @@ export class Entry {
     this.element = h('li', {}, choice, this.facts, this.result);
     this.show(request);
     // A member that the user can't decide is still listed, so that they see the whole set.
-    if (request.set && !canDecide(request, verb)) this.showResult(progressText(request), 'listed');
+    if (request.set && !canDecide(request, verb)) {
+      this.element.classList.add('listed');
+      this.showResult((request.hasOwnApproval ? 'You approved. ' : '') + withoutSetReminder(progressText(request)), 'listed');
+    }
   }
 
   get isOpen() {
@@ -95,7 +104,7 @@ export class Entry {
       ...this.isShort ? shortFacts(request) : keysToDecide(request),
       laterTag(request) && h('p', {}, laterTag(request)),
       firstRequestText(request) && h('p', {class: 'hint'}, firstRequestText(request)),
-      saysEffect && h('p', {class: 'hint'}, approvalEffect(request))].filter(Boolean));
+      saysEffect && h('p', {class: 'hint'}, withoutSetReminder(approvalEffect(request)))].filter(Boolean));
   }
 
   /** @param {Set<string>} shared The HTML of the notes that are shown once, above all requests. */
@@ -145,8 +154,8 @@ export class Entry {
     const before = this.request;
     const found = await load().catch(() => before);
     if (this.request !== before || !this.isOpen) return;
-    // Keep the `correction` that we already have, because lists omit it.
-    if (found) this.show(withSeenEffect(before, {correction: before.correction, ...found}));
+    // Keep the `correction` and `approvals` that we already have, because lists omit them.
+    if (found) this.show(withSeenEffect(before, {correction: before.correction, approvals: before.approvals, ...found}));
     else this.end(false, 'Skipped. It is not waiting for your vote.');
   }
 

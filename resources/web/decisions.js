@@ -111,8 +111,7 @@ export function callEmergency(request) {
 }
 
 export const noValue = 'Visible to anyone who can see this request. Don\'t include secrets.';
-export const emergencyEffect = 'Your approval will take effect immediately, in place of the remaining votes. ' +
-  'All approvers will be notified, and one of them must review it afterwards.';
+export const emergencyEffect = 'Your approval will take effect immediately, in place of the remaining votes. An approver must review it afterwards.';
 export const emergencyWords = {title: 'Give emergency approval?', submit: 'Approve without votes', isDangerous: true};
 
 /** @param {AccessRequest} request */
@@ -127,11 +126,16 @@ export function approveInEmergency(request) {
 }
 
 /** @param {AccessRequest} request */
+export function emergencyRemark({emergency}) {
+  const {user_name: name, user_email: email, reason} = emergency ?? {};
+  return h('p', {class: 'remark bad'}, `${personText(name, email)} gave emergency approval without a vote:`, prose(reason));
+}
+
+/** @param {AccessRequest} request */
 export function closeReview(request) {
   const comment = h('textarea', {name: 'comment', rows: 2, maxlength: 4000, required: true});
-  const {user_name: name, user_email: email, reason} = request.emergency ?? {};
-  const fields = [h('p', {class: 'remark bad'}, `${personText(name, email)} gave emergency approval without a vote:`, prose(reason)),
-    reasonBlock(request), ...warningsToDecide(request), ...keysToDecide(request),
+  const fields = [emergencyRemark(request), reasonBlock(request), ...warningsToDecide(request), ...keysToDecide(request),
+    request.set && h('p', {}, 'This request is part of a set. Any other reviews in the set stay open.'),
     h('p', {}, 'This closes the review for all approvers. Nothing will be undone.'), field('Comment', comment, noValue)];
   return confirm(request, {title: 'Close this emergency review?', submit: 'Close review', fields}, (post) => {
     if (!comment.value.trim()) throw new Slip(comment, 'Describe what you found.');

@@ -23,6 +23,12 @@ export function field(label, control, hint) {
 }
 
 /**
+ * Creates a field that stays in view below a dialog's long list.
+ * @param {Parameters<typeof field>} parts
+ */
+export const pinnedField = (...parts) => h('div', {class: 'pinned'}, field(...parts));
+
+/**
  * Creates a radio group. The first option is selected unless `first` names another.
  * @param {string} name The group's label for screen readers.
  * @param {Record<string, string>} labels The options' labels, keyed by value.

@@ -5,6 +5,7 @@ import {button, fill, h, heading, part, setText, update} from './dom.js';
 import {isStep, mayAddEmergency, mayChangeQueue} from './event_effects.js';
 import {verbatim} from './forms.js';
 import {batchRow, pathOf, setRow} from './group_rows.js';
+import {emptyText, tabLinks, views} from './inbox_views.js';
 import {findAwaited, findOpen, findPast, getOpen, mayHave, unlessEmpty, waitingCache} from './open_lists.js';
 import {maxListSize, row, section} from './request_rows.js';
 import {isOwn} from './request_text.js';
@@ -17,14 +18,6 @@ import {counted} from './words.js';
 const step = 50;
 /** Matches the breakpoint in style.css. */
 const wide = matchMedia('(min-width: 64rem)');
-
-/** @type {Record<View, {title: string, none: string}>} */
-const views = {
-  waiting: {title: 'Waiting', none: 'No requests are waiting for your decision.'},
-  emergency: {title: 'Emergency', none: 'There are no requests you can give emergency approval for.'},
-  mine: {title: 'Mine', none: 'You have no requests yet.'},
-  decided: {title: 'Decided', none: 'You have not approved or rejected any requests yet.'},
-};
 
 /** @type {View | undefined} */
 let chosenView;
@@ -64,6 +57,7 @@ const view = () => chosenView ?? (holds('secret.approve') ? 'waiting' : 'mine');
 const links = () => /** @type {HTMLAnchorElement[]} */ ([...part('inbox').querySelectorAll('a.row')]);
 const currentLink = () => links().find((link) => link.hasAttribute('aria-current'));
 const isListAlone = () => currentLayout() === 'list';
+const drawTabs = () => update(tabs, ...tabLinks(view(), {...counts, mine: awaited.size}));
 
 /**
  * @param {Record<'waiting' | 'emergency', ReturnType<typeof findOpen>>} all
@@ -161,18 +155,6 @@ function rowFor(members) {
   return batchRow(members, {place, isCurrent: isOnPage(members), different});
 }
 
-function drawTabs() {
-  const tab = (/** @type {string} */ path, /** @type {string} */ label, /** @type {boolean} */ isCurrent, count = 0) => ({path, label, isCurrent, count});
-  const ofView = (/** @type {View} */ name, count = 0) => tab(`?view=${name}`, views[name].title, Boolean(currentLayout()) && view() === name, count);
-  const all = [(holds('secret.approve') || counts.waiting > 0) && ofView('waiting', counts.waiting),
-    (counts.emergency > 0 || view() === 'emergency') && ofView('emergency', counts.emergency),
-    ofView('mine', awaited.size), holds('secret.approve') && ofView('decided'),
-    holds('secret.list') && tab('secrets', 'Secrets', currentPath().startsWith('secrets'))];
-  update(tabs, ...all.filter(Boolean).map((each, at) => each && h('a',
-    {'href': addressOf(each.path), 'data-key': each.label, 'aria-current': each.isCurrent && 'page', 'aria-keyshortcuts': at + 1},
-    h('span', {}, each.label), each.count > 0 && ' ', each.count > 0 && h('span', {class: 'count'}, String(each.count)))));
-}
-
 function showOlder() {
   limit = Math.min(limit + step, maxListSize);
   reloadData();
@@ -182,9 +164,7 @@ function noneText() {
   if (search.value.trim()) {
     return `${shown?.hasOlder ? 'None of the most recent requests' : 'No requests'} in “${views[view()].title}” match your search.`;
   }
-  if (holds('secret.request') || holds('secret.approve') || counts.emergency > 0) return views[view()].none;
-  return holds('request.read_all') ? 'You can view all requests in the console, with sbctl, or in each secret\'s history.'
-    : 'You do not have permission to create or approve requests. Ask an administrator for a role.';
+  return emptyText(view(), counts.emergency);
 }
 
 export function drawInbox() {

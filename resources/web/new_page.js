@@ -80,6 +80,8 @@ export function newPage() {
     return {title, content: [heading(title),
       h('p', {class: 'empty'}, 'You do not have permission to create requests. Ask an administrator for a role.')]};
   }
+  // A correction in a set must keep its secret, type and scheduled time, so the form has no fields for them.
+  const staysInSet = Boolean(first.corrects && first.isFromSet);
   const whole = h('input', {type: 'checkbox', name: 'whole', checked: Boolean(first.isWhole)});
   const wholeField = h('div', {class: 'for-values'},
     h('label', {class: 'choice'}, whole, 'Replace the whole secret with the contents of the “value” key'));
@@ -166,11 +168,14 @@ export function newPage() {
     picker.choose(knownSecretOf({...secret, secret_id: id}));
   }
 
+  /** @param {string} message */
+  const secretError = (message) => staysInSet ? new Error(message) : new Slip(picker.input, message);
+
   async function submit() {
     if (!picker.input.value.trim()) throw new Slip(picker.input, 'Enter the secret\'s path.');
     if (!place.hasProvider()) await picker.chooseTyped();
     const ref = picker.input.value.trim();
-    if (lock.isLocked()) throw new Slip(picker.input, lockedSecretText);
+    if (lock.isLocked()) throw secretError(lockedSecretText);
     followType();
     // In these stores, the right keys for a change depend on what the secret holds, so wait for the preview.
     if (write.checked && hasValueKey()) await preview.loadNow();
@@ -195,9 +200,9 @@ export function newPage() {
     if (!(error instanceof Problem)) throw error;
     if (error.names('/justification')) throw new Slip(justification, error.message);
     if (error.names('/access_seconds')) throw new Slip(access.input, error.message);
-    if (error.names('/not_before')) throw new Slip(later.input, error.message);
+    if (error.names('/not_before') && !staysInSet) throw new Slip(later.input, error.message);
     if (error.names('/due_at')) throw new Slip(due.input, error.message);
-    if (error.names('/target_secret_ref')) throw new Slip(picker.input, error.message);
+    if (error.names('/target_secret_ref')) throw secretError(error.message);
     if (['cluster_ambiguous', 'environment_mismatch', 'invalid_target'].includes(error.code)) place.element.open = true;
     throw error;
   }
@@ -207,16 +212,17 @@ export function newPage() {
     first.corrects && h('p', {class: 'note plain'}, 'A new request will replace the original and will need its own approvals.',
       first.isFromSet && ' It stays in the set, and the other requests keep their approvals.'),
     !first.corrects && first.isFromSet && h('p', {class: 'note warning'}, 'This request is for one secret only, without the rest of its set.'),
-    h('fieldset', {}, h('legend', {class: 'unseen'}, 'Action'), h('div', {class: 'switch'},
+    staysInSet && h('h2', {}, `${read.checked ? 'Read' : 'Change'} values in ${visible(first.ref)}`),
+    !staysInSet && h('fieldset', {}, h('legend', {class: 'unseen'}, 'Action'), h('div', {class: 'switch'},
       h('label', {class: 'choice'}, write, 'Change values'), h('label', {class: 'choice'}, read, 'Read values'))),
-    h('div', {}, picker.element, place.element),
+    !staysInSet && h('div', {}, picker.element, place.element),
     lock.element,
     keys.element,
     wholeField,
     valueKeyNote,
     field('Reason', justification, h('span', {}, demand, 'Shown to approvers and in the audit trail. Don\'t include secrets.')),
-    h('details', {class: 'for-values', open: Boolean(first.notBefore || first.dueAt)}, h('summary', {}, 'Schedule and due date'),
-      h('div', {class: 'fields'}, later.element, due.element)),
+    h('details', {class: 'for-values', open: Boolean(first.notBefore || first.dueAt)}, h('summary', {}, staysInSet ? 'Due date' : 'Schedule and due date'),
+      h('div', {class: 'fields'}, !staysInSet && later.element, due.element)),
     access.element,
     preview.element,
   ]});

@@ -2,10 +2,10 @@
 import {get, isProblem} from './api.js';
 import {button, h, part, update} from './dom.js';
 import {isOwnAction, isStep} from './event_effects.js';
-import {isOpen as isRequestOpen, progressText, resultTone, secretText, warningText, withLocalTimes} from './request_text.js';
+import {isOpen as isRequestOpen, progressText, resultTone, secretText, warningText} from './request_text.js';
 import {addressOf, currentPath} from './router.js';
 import {me} from './session.js';
-import {hasSetFailed, isSetOpen, setTone} from './sets.js';
+import {hasSetFailed, isSetOpen, setProgressText, setTone} from './sets.js';
 import {visible} from './words.js';
 
 /** @type {Map<string, AccessRequest>} By ID, the oldest first. */
@@ -99,7 +99,7 @@ function notice(request, from, tone, text) {
 /** @param {AccessRequest} request */
 function progressNotice(request) {
   const set = setOf(request);
-  return set ? notice(request, followed, setTone(set, [request]), withLocalTimes(set.progress_text))
+  return set ? notice(request, followed, setTone(set, [request]), setProgressText(set, [request]))
     : notice(request, followed, resultTone(request), `${progressText(request)} ${request.what_to_check ?? request.note ?? ''}`.trim());
 }
 

@@ -44,11 +44,20 @@ const commentHeader = (comment, verb = 'commented') => h('p', {class: 'hint'},
   h('strong', {}, personText(comment.author_name, comment.author_email)), ` ${verb} `, timeAgo(comment.created_at));
 
 /**
+ * True if the comment's author approved the request after writing it.
+ * @param {AccessRequest} request
+ * @param {RequestComment} comment
+ */
+const hasSinceApproved = ({approvals = []}, comment) => approvals.some((vote) =>
+  vote.approver_id === comment.author_id && vote.decision === 'approve' && Date.parse(vote.created_at) > Date.parse(comment.created_at));
+
+/**
  * Shows the latest comment from each colleague.
  * @param {AccessRequest} request
  */
-export const colleagueComments = ({id, colleague_comments: comments = []}) => comments.map((comment) => h('div', {class: 'remark warning comment'},
-  commentHeader(comment, comment.request_id === id ? 'commented' : 'commented on the previous request'), userText(prose(comment.text))));
+export const colleagueComments = (request) => (request.colleague_comments ?? []).map((comment) => h('div', {class: 'remark warning comment'},
+  commentHeader(comment, comment.request_id === request.id ? 'commented' : 'commented on the previous request'), userText(prose(comment.text)),
+  hasSinceApproved(request, comment) && h('p', {}, h('strong', {}, `${nameText(comment.author_name)} has since approved this request.`))));
 
 /**
  * Shows what a correction changed, and the comments on the previous request. The newest comment comes first, because the others may scroll out of

@@ -31,7 +31,8 @@ import {undo, undoAgain} from './undo.js';
  * @param {Request} request
  * @returns {Request}
  */
-const withoutDecisions = (request) => ({...request, may_decide: false, may_cancel: false, may_reject: false, may_correct: false, may_use_emergency: false});
+const withoutDecisions = (request) =>
+  ({...request, may_decide: false, may_cancel: false, may_reject: false, may_correct: false, may_use_emergency: false, may_review: false});
 
 /**
  * @param {string} id The ID from the URL.
@@ -152,7 +153,7 @@ export function requestPage(id) {
     const revealsAgain = request.may_reveal_again && !isOpen(request) && Boolean(accessLeft(request));
     const only = request.set ? ` only ${secretText(request)}` : '';
     const isWrittenMember = request.set && request.type === 'patch' && request.status === 'executed';
-    return [request.may_review && button('Review…', () => decide(closeReview), {'class': 'primary', 'aria-keyshortcuts': 'E'}),
+    return [request.may_review && button(`Review${only}…`, () => decide(closeReview), request.set ? {} : {'class': 'primary', 'aria-keyshortcuts': 'E'}),
       request.may_end_access && Boolean(accessLeft(request)) && button('End access…', () => run(() => endAccess(request).finally(reloadData))),
       revealsAgain && button(createsDatabaseUser(request) ? 'Get another user' : 'Reveal again', () => run(revealAgain), {class: 'primary'}),
       request.may_undo && button(`Undo${only}…`, () => undo(request)),
@@ -163,7 +164,7 @@ export function requestPage(id) {
   function drawActions() {
     update(batchLine, request.may_decide && batchOffer(request));
     const correct = request.may_correct && button('Correct…', again);
-    const onward = hasVoted && ![request, ...loaded.members].some((each) => each.may_decide) && onwardLink();
+    const onward = hasVoted && ![request, ...loaded.members].some((each) => each.may_decide || each.set && each.may_review) && onwardLink();
     if (request.set) update(memberActions, correct, ...followUpButtons());
     const repeatSet = canRepeatSet(loaded.members) && button('Request set again', () => openSetForm(loaded.members));
     update(actions, ...request.set ? setButtons(loaded.members, decideSet) : [correct, ...decisionButtons(), ...followUpButtons()], repeatSet, onward);

@@ -1,15 +1,17 @@
-// The dialogs that approve, reject and withdraw a set. Each returns whether the user decided anything.
-import {isProblem, poster} from './api.js';
+// The dialogs that approve, reject, withdraw and review a set. Each returns whether the user decided anything.
+import {get, isProblem, poster} from './api.js';
 import {attentionText, submitterLine, voteOnSet} from './batch_dialog.js';
 import {Entry, canDecide, drawSharedNotes, inListOrder, setCommentIds} from './batch_entry.js';
 import {newConcernText, seenMembers} from './confirmation.js';
-import {emergencyEffect, emergencyWords, noValue} from './decisions.js';
+import {emergencyEffect, emergencyRemark, emergencyWords, noValue} from './decisions.js';
 import {fill, h, setText} from './dom.js';
-import {NeedsReview, Slip, ask, field} from './forms.js';
+import {NeedsReview, Slip, ask, field, messageOf, pinnedField} from './forms.js';
 import {follow} from './notices.js';
+import {reasonBlock, shortKeys, warningsToDecide} from './request_facts.js';
 import {requesterName, secretText, withLocalTimes} from './request_text.js';
 import {me} from './session.js';
-import {loadMembers, loadMembersToDecide, sharedPlace} from './sets.js';
+import {loadMembers, loadMembersToDecide, setSentence, sharedPlace} from './sets.js';
+import {counted} from './words.js';
 
 /**
  * True for a set of changes, which the server ends as a whole. A set of reads only groups the decision.
@@ -129,9 +131,46 @@ export async function approveSetInEmergency(first) {
   show(first);
   const effect = h('p', {class: 'note bad'}, emergencyEffect, isChange(first) && ' The secrets will be written one by one.');
   // The reason field doesn't get the focus, because the dialog would then scroll past the requests.
-  const fields = [submitterLine(first[0], await sharedPlace(first[0])), effect, attention, shared, list, field('Reason', reason, noValue)];
+  const fields = [submitterLine(first[0], await sharedPlace(first[0])), effect, attention, shared, list, pinnedField('Reason', reason, noValue)];
   return ask({...emergencyWords, fields, action() {
     if (!reason.value.trim()) throw new Slip(reason, 'Explain why this cannot wait.');
     return send(reason.value.trim()).catch(explain);
+  }});
+}
+
+/**
+ * Closes every emergency review in the set that the user may close, with one call each.
+ * @param {SetMember[]} members
+ */
+export async function reviewSet(members) {
+  const hasComment = (/** @type {SetMember} */ each) => Number(Boolean(each.colleague_comments?.length));
+  const left = members.filter((each) => each.may_review).sort((one, other) => hasComment(other) - hasComment(one));
+  if (left.length === 0) return false;
+  const post = poster();
+  const comment = h('textarea', {name: 'comment', rows: 2, maxlength: 4000});
+  const notes = left.map((each) => /** @type {HTMLElement[]} */ ([emergencyRemark(each), reasonBlock(each), ...warningsToDecide(each)].filter(Boolean)));
+  const isShared = (/** @type {HTMLElement} */ note) => notes.every((some) => some.some((each) => each.isEqualNode(note)));
+  const items = left.map((each, at) => h('li', {}, h('p', {class: 'choice'}, h('span', {}, h('strong', {}, secretText(each)), ...shortKeys(each))),
+    h('div', {}, ...notes[at].filter((note) => !isShared(note)))));
+  const fields = [h('p', {}, setSentence(left[0], await sharedPlace(left[0]))),
+    h('p', {}, `This closes ${counted(left.length, 'review')} for all approvers. Nothing will be undone.`),
+    h('div', {class: 'alike remarks'}, ...notes[0].filter(isShared)), h('ul', {class: 'alike'}, ...items), pinnedField('Comment', comment, noValue)];
+  return ask({title: 'Review this set\'s emergency approval', submit: `Close ${counted(left.length, 'review')}`, fields, async action() {
+    if (!comment.value.trim()) throw new Slip(comment, 'Describe what you found.');
+    /** @type {string[]} */
+    const alreadyClosed = [];
+    for (; left.length > 0; left.shift()) {
+      const [member] = left;
+      try {
+        await post(`requests/${member.id}/review`, {comment: comment.value.trim()});
+      } catch (error) {
+        const isClosed = await get(`requests/${member.id}`).then(({emergency}) => emergency.reviewed_at, () => false);
+        if (!isClosed) throw new Error(`Could not close the review of ${secretText(member)}. ${messageOf(error)}`);
+        alreadyClosed.push(secretText(member));
+      }
+    }
+    if (alreadyClosed.length === 0) return;
+    await ask({title: 'Already reviewed', submit: 'OK', cancel: '',
+      fields: [h('p', {}, `Your comment may not have been saved for ${alreadyClosed.join(', ')}, because the review was already closed.`)]});
   }});
 }

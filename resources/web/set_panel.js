@@ -1,11 +1,12 @@
 // The top of a set member's page: the state of the whole set, each secret in it, and the buttons that decide it.
-import {needsAttention, otherApproversText} from './alike_requests.js';
-import {button, h, setText, update} from './dom.js';
+import {hasCommentOrProblem, needsAttention, otherApproversText} from './alike_requests.js';
+import {button, h, setText, tag, update} from './dom.js';
 import {reasonBlock, shortKeys} from './request_facts.js';
-import {isOwn, levelTags, progressText, secretText, statusTag, withLocalTimes} from './request_text.js';
+import {isOwn, levelTags, progressText, secretText, statusTag} from './request_text.js';
 import {addressOf} from './router.js';
-import {approveSet, approveSetInEmergency, emergencyMembers, rejectSet, withdrawSet} from './set_decisions.js';
-import {isSetOpen, setTone} from './sets.js';
+import {approveSet, approveSetInEmergency, emergencyMembers, rejectSet, reviewSet, withdrawSet} from './set_decisions.js';
+import {isSetOpen, setProgressText, setTone} from './sets.js';
+import {canUndoSet, undoSet} from './undo.js';
 import {counted} from './words.js';
 
 /** @typedef {(members: SetMember[]) => Promise<boolean>} SetDecision */
@@ -14,12 +15,13 @@ import {counted} from './words.js';
 const hasFailed = (member) => member.status === 'failed' || member.outcome === 'unknown' || Boolean(member.rollout_failure);
 
 /**
- * Sorts failures first, then the members that need attention, because a long list scrolls.
+ * Sorts failures first, then the members that need attention, then the open reviews, because a long list scrolls.
  * @template {AccessRequest} Member
  * @param {Member[]} members
  */
 export function inPageOrder(members) {
-  const rank = (/** @type {Member} */ each) => hasFailed(each) ? 0 : each.status === 'pending' && needsAttention(each) ? 1 : 2;
+  const rank = (/** @type {Member} */ each) =>
+    [hasFailed(each), each.status === 'pending' ? needsAttention(each) : hasCommentOrProblem(each), each.may_review, true].findIndex(Boolean);
   return [...members].sort((one, other) => rank(one) - rank(other));
 }
 
@@ -34,7 +36,7 @@ function memberItem(member, isCurrent) {
     : member.set.needs_approval < member.set.size && h('span', {class: 'hint'}, member.waits_for_set ? 'waiting for the rest' : 'needs approval');
   return h('li', {'aria-current': isCurrent && 'true'},
     h('span', {}, h('a', {'href': addressOf(`requests/${member.id}`), 'data-key': member.id}, secretText(member)), ...shortKeys(member)),
-    h('span', {class: 'tags'}, ...levelTags(tags), state),
+    h('span', {class: 'tags'}, ...levelTags(tags), member.hasOwnApproval && tag('you approved', 'accent'), state),
     hasFailed(member) && h('p', {class: 'fault'}, [progressText(member), member.what_to_check].filter(Boolean).join(' ')));
 }
 
@@ -47,6 +49,8 @@ export function setButtons(members, decide) {
   return [any((each) => each.may_cancel) && button('Withdraw set…', () => decide(withdrawSet)),
     any((each) => each.may_reject && !isOwn(each)) && button('Reject set…', () => decide(rejectSet), {'aria-keyshortcuts': 'R Shift+R'}),
     emergencyMembers(members).length > 0 && button('Emergency…', () => decide(approveSetInEmergency), {'aria-keyshortcuts': 'E'}),
+    canUndoSet(members) && button('Undo set…', () => decide(undoSet)),
+    any((each) => each.may_review) && button('Review set…', () => decide(reviewSet), {'class': 'primary', 'aria-keyshortcuts': 'E'}),
     any((each) => each.may_decide) && button('Approve set…', () => decide(approveSet), {'class': 'primary', 'aria-keyshortcuts': 'A Shift+A'})];
 }
 
@@ -69,7 +73,9 @@ export function setPanel() {
       const hidden = Object.values(set.counts).reduce((sum, count) => sum + count) - members.length;
       const decidable = members.filter((each) => each.may_decide).length;
       progress.className = `note ${setTone(set, members)}`;
-      setText(progress, withLocalTimes(set.progress_text));
+      // Reads aren't counted, because those that the user approved may no longer be pending.
+      const approved = members.filter((each) => each.hasOwnApproval && each.type === 'patch').length;
+      setText(progress, setProgressText(set, members) + (approved > 0 ? ` You approved ${approved} of the ${set.size} requests.` : ''));
       update(reason, reasonBlock(request));
       update(list, ...inPageOrder(members).map((each) => memberItem(each, each.id === request.id)));
       setText(others, [hidden > 0 && `This set has ${counted(hidden, 'more secret')} that you don't have permission to view.`,

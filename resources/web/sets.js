@@ -2,7 +2,7 @@
 import {get} from './api.js';
 import {tag} from './dom.js';
 import {projectName} from './project_names.js';
-import {hasFailedRollout, levelTags, requesterName, reviewText} from './request_text.js';
+import {hasFailedRollout, isOwn, levelTags, requesterName, reviewText, withLocalTimes} from './request_text.js';
 import {visible} from './words.js';
 
 /** From shared/api/request_set.h. This is also the maximum size of a batch. */
@@ -14,16 +14,26 @@ export const maxSetSize = 50;
  * @returns {Promise<SetMember[]>}
  */
 export async function loadMembers(id) {
-  return (await get('requests', {set_id: id, with_summary: 'true', limit: String(maxSetSize)})).reverse();
+  const query = {set_id: id, limit: String(maxSetSize)};
+  /** @type {SetMember[]} */
+  const members = (await get('requests', {...query, with_summary: 'true'})).reverse();
+  // Lists omit the votes, so finding the user's own takes a second call.
+  const mayHaveOwnVote = members.some((each) => each.status === 'pending' && !each.may_decide && !isOwn(each));
+  /** @type {AccessRequest[]} */
+  const voted = mayHaveOwnVote ? await get('requests', {...query, decided_by_me: 'true'}) : [];
+  return members.map((each) => ({...each, hasOwnApproval: each.status === 'pending' && voted.some((other) => other.id === each.id)}));
 }
 
 /**
- * Like `loadMembers`, but also loads what each pending correction changed, which lists omit.
+ * Like `loadMembers`, but also loads what lists omit: what a correction changed, and the votes on a member with comments.
  * @param {string} id The set's ID.
  */
 export async function loadMembersToDecide(id) {
-  return Promise.all((await loadMembers(id)).map(async (each) =>
-    each.corrects_id && each.status === 'pending' ? {...each, correction: (await get(`requests/${each.id}`)).correction} : each));
+  return Promise.all((await loadMembers(id)).map(async (each) => {
+    if (!(each.status === 'pending' || each.may_review) || !(each.corrects_id || each.colleague_comments?.length)) return each;
+    const {correction, approvals} = await get(`requests/${each.id}`);
+    return {...each, correction, approvals};
+  }));
 }
 
 /**
@@ -57,6 +67,14 @@ export function setTone(set, members) {
 }
 
 /**
+ * Describes the set's progress. Also mentions an open emergency review, which is why `setTone` can be red for a set that was written.
+ * @param {RequestSet} set
+ * @param {AccessRequest[]} members The members that are loaded.
+ */
+export const setProgressText = (set, members) =>
+  withLocalTimes(set.progress_text) + (members.some(reviewText) ? ' The emergency approval still needs to be reviewed.' : '');
+
+/**
  * Returns the set's status, or an empty string while it is waiting for votes.
  * @param {RequestSet} set
  */
@@ -82,8 +100,11 @@ export const memberTag = (set) => hasSetFailed(set) ? tag(`set: ${statusText(set
  * @param {AccessRequest[]} members
  */
 export function setTags(set, members) {
-  const tone = members.some(hasFailedRollout) && !hasSetFailed(set) ? 'plain' : setTone(set, members);
-  const tags = members.flatMap(({summary}) => summary.tags).filter(({text}) => text !== 'waiting for its set');
+  const awaitsReview = members.some(reviewText);
+  // A failed rollout and an open review have their own red tags.
+  const isPlain = (members.some(hasFailedRollout) || awaitsReview && set.counts.rejected === 0) && !hasSetFailed(set);
+  const tone = isPlain ? 'plain' : setTone(set, members);
+  const tags = members.flatMap(({summary}) => summary.tags).filter(({text}) => text !== 'waiting for its set' && !(awaitsReview && text === 'emergency'));
   return [...levelTags(tags), Boolean(statusText(set)) && tag(statusText(set), tone)];
 }
 

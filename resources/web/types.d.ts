@@ -99,6 +99,7 @@ interface TimelineEvent {
 interface RequestComment {
   id: string;
   request_id: string;
+  author_id: string;
   author_name: string;
   author_email: string;
   text: string;
@@ -234,7 +235,9 @@ interface AccessRequest extends Warned {
   approve_count: number;
   quorum?: {groups: GroupVotes[]; missing: number; waits_for?: string; warning?: string};
   possible_approvers?: {people: {display_name: string}[]};
-  approvals?: {approver_id: string}[];
+  approvals?: {approver_id: string; decision: string; created_at: string}[];
+  /** Not from the API. `loadMembers` sets it for a pending member that the user has approved. */
+  hasOwnApproval?: boolean;
   may_decide: boolean;
   may_cancel?: boolean;
   may_reject?: boolean;

@@ -6,7 +6,8 @@ sb_add_test(tst_web_inbox SOURCES company.cpp played_store.cpp visitor.cpp web_f
 sb_add_test(tst_web_approval SOURCES visitor.cpp web_fixture.cpp ../architecture/source_tree.cpp LIBS sb_test_broker LABELS long)
 sb_add_test(tst_web_secrets SOURCES played_store.cpp visitor.cpp web_fixture.cpp ../architecture/source_tree.cpp
     LIBS sb_test_broker LABELS long)
-sb_add_test(tst_web_sets SOURCES visitor.cpp web_fixture.cpp ../architecture/source_tree.cpp LIBS sb_test_broker LABELS long)
+sb_add_test(tst_web_sets SOURCES played_store.cpp visitor.cpp web_fixture.cpp ../architecture/source_tree.cpp
+    LIBS sb_test_broker LABELS long)
 sb_add_test(tst_web_checks SOURCES played_store.cpp visitor.cpp web_fixture.cpp ../architecture/source_tree.cpp
     LIBS sb_test_broker OpenSSL::Crypto LABELS long)
 sb_add_test(tst_web_locked SOURCES visitor.cpp web_fixture.cpp ../architecture/source_tree.cpp LIBS sb_test_broker LABELS long)

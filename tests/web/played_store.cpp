@@ -148,15 +148,16 @@ QJsonObject PlayedStore::perform(const QJsonObject &job, const QByteArray &claim
             {u"secret"_s, reportOfSecret(secret)}};
 }
 
-QString PlayedStore::submit(const QString &who, const QString &ref, const QJsonValue &keys)
+QString PlayedStore::submit(const QString &who, const QString &ref, const QJsonValue &keys,
+                            QJsonObject otherMembers)
 {
-    return call("POST", keys.isArray() ? u"requests/read"_s : u"requests"_s,
-                {{u"target_provider_type"_s, m_type},
-                 {u"target_secret_ref"_s, ref},
-                 {u"cluster_name"_s, m_name},
-                 {u"justification"_s, u"OPS-822: the database moves"_s},
-                 {keys.isArray() ? u"target_keys"_s : u"key_values"_s, keys}},
-                who)["id"_L1]
+    QJsonObject body = std::move(otherMembers);
+    body.insert(u"target_provider_type"_s, m_type);
+    body.insert(u"target_secret_ref"_s, ref);
+    body.insert(u"cluster_name"_s, m_name);
+    body.insert(u"justification"_s, u"OPS-822: the database moves"_s);
+    body.insert(keys.isArray() ? u"target_keys"_s : u"key_values"_s, keys);
+    return call("POST", keys.isArray() ? u"requests/read"_s : u"requests"_s, body, who)["id"_L1]
         .toString();
 }
 

@@ -28,7 +28,8 @@ public:
     void work();
     void discover();
     /// Submits a request, and returns its ID. A list of keys is a read, and an object is a patch.
-    QString submit(const QString &who, const QString &ref, const QJsonValue &keys);
+    QString submit(const QString &who, const QString &ref, const QJsonValue &keys,
+                   QJsonObject otherMembers = {});
     [[nodiscard]] QString idOf(const QString &ref) const;
 
     /// By their paths.

@@ -1,4 +1,5 @@
 // Sets in the browser: one row, one confirmation, and a page that shows the whole set.
+#include "tests/web/played_store.h"
 #include "tests/web/visitor.h"
 #include "tests/web/web_fixture.h"
 
@@ -267,6 +268,15 @@ private Q_SLOTS:
         }
         visit(u"/requests/"_s + correction, u"developer"_s).press(u"Correct…"_s);
         person.see(u"It stays in the set"_s);
+        person.see(u"Change values in shop/prod/amended-2"_s);
+        person.miss(u"Read values"_s);
+        person.miss(u"Store, project and environment"_s);
+        person.checkLayout(u"set-correction"_s);
+        person.type(u"Reason"_s, u"OPS-841"_s);
+        person.press(u"Submit correction"_s);
+        person.see(u"Withdraw set…"_s);
+        QCOMPARE(broker().count("access_requests WHERE justification = 'OPS-841' AND set_size = 2"),
+                 1);
     }
 
     void dialogShowsWhenVoteIsTheFinalApproval()
@@ -299,6 +309,50 @@ private Q_SLOTS:
         person.see(last);
         person.press(u"Approve 1 request"_s);
         person.see(u"2 of 2 secrets were written."_s);
+    }
+
+    void pageAndDialogShowWhichMembersTheUserApproved()
+    {
+        broker().sql("UPDATE workflow_definitions SET min_approvers = 2");
+        const QStringList ids =
+            m_fixture->submitSet(addSecrets(u"shop/prod/partly-"_s, 3), oneValue);
+        m_fixture->post(ids[2], u"comments"_s, u"carla"_s, {{u"text"_s, u"Not this one"_s}});
+        test::Visitor &person = visit(u"/requests/"_s + ids[0]);
+        person.press(u"Approve set…"_s);
+        person.press(u"Approve 2 requests"_s);
+        person.see(u"You approved 2 of the 3 requests."_s);
+        person.expect(u"all('.members li').map((each) => each.innerText.includes('you approved'))"
+                      u".join() === 'false,true,true'"_s);
+        person.checkLayout(u"set-own-votes"_s);
+        person.press(u"Approve set…"_s);
+        person.see(u"You approved. 1 more approval is needed."_s);
+        person.expect(u"front.innerText.split('Nothing is written until').length === 2"_s);
+        person.expect(u"all('button:disabled')[0].innerText === 'Select a request to approve'"_s);
+        person.expect(u"all('.alike input').filter((each) => "
+                      u"getComputedStyle(each).visibility === 'visible').length === 1"_s);
+    }
+
+    void dialogSaysWhenCommenterHasSinceApproved()
+    {
+        broker().sql("UPDATE workflow_definitions SET min_approvers = 2");
+        const QStringList refs = addSecrets(u"shop/prod/settled-"_s, 2);
+        const QStringList ids = m_fixture->submitSet(refs, oneValue);
+        for (const QString &name : {u"carla"_s, u"admin"_s})
+            m_fixture->post(ids[0], u"approve"_s, name);
+        m_fixture->post(ids[1], u"comments"_s, u"carla"_s, {{u"text"_s, u"Wrong value"_s}});
+        const QString correction = correct(ids[1], refs[1]);
+        m_fixture->post(correction, u"approve"_s, u"carla"_s);
+        test::Visitor &person = visit(u"/requests/"_s + ids[0]);
+        person.press(u"Approve set…"_s);
+        person.see(u"Select a request to approve"_s);
+        person.see(u"carla has since approved this request."_s);
+        person.checkLayout(u"set-since-approved"_s);
+        person.press(u"Cancel"_s);
+
+        m_fixture->post(correction, u"comments"_s, u"carla"_s, {{u"text"_s, u"Still wrong"_s}});
+        person.press(u"Approve set…"_s);
+        person.see(u"Still wrong"_s);
+        person.miss(u"has since approved"_s);
     }
 
     void newCommentOnApprovedMemberBlocksFinalVote()
@@ -520,6 +574,53 @@ private Q_SLOTS:
         person.expect(nothingIsGreen);
     }
 
+    void emergencyReviewShowsObjectionAndClosesWholeSet()
+    {
+        broker().sql("INSERT INTO roles (name, permissions) VALUES ('on call', '[]');"
+                     "UPDATE workflow_definitions SET emergency_role_id = "
+                     "(SELECT id FROM roles WHERE name = 'on call')");
+        broker().addUser(u"omar"_s, {u"on call"_s});
+        const QStringList ids =
+            m_fixture->submitSet(addSecrets(u"shop/prod/outage-"_s, 4), oneValue);
+        m_fixture->post(ids[2], u"comments"_s, u"carla"_s, {{u"text"_s, u"Do not approve"_s}});
+        test::Visitor &person = visit(u"/requests/"_s + ids[0], u"omar"_s);
+        person.press(u"Emergency…"_s);
+        person.see(u"An approver must review it afterwards."_s);
+        person.miss(u"notified"_s);
+        person.expect(u"all('[name=reason]')[0].getBoundingClientRect().bottom <= "
+                      u"all('.fields')[0].getBoundingClientRect().bottom"_s);
+        person.checkLayout(u"set-emergency-objection"_s);
+        person.type(u"Reason"_s, u"The shop is down"_s);
+        person.press(u"Approve without votes"_s);
+        person.expect(u"front === document.body"_s);
+        person.see(u"There are no requests you can give emergency approval for."_s);
+
+        visit(u"/requests/"_s + ids[0]);
+        person.see(
+            u"4 of 4 secrets were written. The emergency approval still needs to be reviewed."_s);
+        person.expect(u"/outage-3[^]*comment/.test(all('.members li')[0].innerText)"_s);
+        person.expect(u"all('.row .tag').some((each) => each.innerText === 'comment')"_s);
+        person.press(u"Review only shop/prod/outage-1…"_s);
+        person.see(u"Any other reviews in the set stay open."_s);
+        person.type(u"Comment"_s, u"Needed"_s);
+        person.press(u"Close review"_s);
+        person.see(u"reviewed the emergency approval"_s);
+        person.expect(u"!all('.tag').some((each) => each.innerText === 'emergency')"_s);
+        person.checkLayout(u"set-to-review"_s);
+
+        person.press(u"Review set…"_s);
+        person.expect(listedSecrets + u" === 'outage-3,outage-2,outage-4'"_s);
+        person.see(u"Do not approve"_s);
+        person.expect(u"front.innerText.split('The shop is down').length === 2"_s);
+        person.checkLayout(u"set-review"_s);
+        m_fixture->post(ids[1], u"review"_s, u"carla"_s, {{u"comment"_s, u"Fine"_s}});
+        person.type(u"Comment"_s, u"Needed"_s);
+        person.press(u"Close 3 reviews"_s);
+        person.see(u"may not have been saved for shop/prod/outage-2,"_s);
+        person.press(u"OK"_s);
+        person.expect(u"all('.whole-set > .note.good')[0].innerText.endsWith('were written.')"_s);
+    }
+
     void formChecksEverythingBeforeItSubmitsASet()
     {
         const QStringList refs = addSecrets(u"shop/prod/form-"_s, 3);
@@ -585,6 +686,52 @@ private Q_SLOTS:
         person.press(u"Leave out shop/prod/db"_s);
         person.press(u"Leave out"_s);
         person.see(u"Decide together"_s);
+    }
+
+    void actionStartsOnRequestersLineOnAPhone()
+    {
+        m_fixture->submitSet(addSecrets(u"shop/prod/narrow-"_s, 2), oneValue);
+        test::Visitor &person = visit(u"/"_s);
+        person.setScreen(391, 800);
+        person.press(u"Waiting"_s);
+        person.expect(u"all('.set .action')[0].getClientRects()[0].top < "
+                      u"all('.set .person')[0].getBoundingClientRect().bottom - 5"_s);
+        person.checkLayout(u"set-row"_s);
+    }
+
+    void writtenSetIsUndoneAsANewSet()
+    {
+        const test::PlayedStore::Secret secret{{u"PASSWORD"_s}};
+        test::PlayedStore store(broker(), u"pay"_s,
+                                {{u"pay/a"_s, secret}, {u"pay/b"_s, secret}, {u"pay/c"_s, secret}});
+        QStringList ids{store.submit(u"developer"_s, u"pay/a"_s, oneValue, {{u"set_size"_s, 3}})};
+        for (const QString &ref : {u"pay/b"_s, u"pay/c"_s})
+            ids.append(store.submit(u"developer"_s, ref, oneValue, {{u"set_id"_s, ids[0]}}));
+        for (const QString &id : ids)
+            broker().approve(id);
+        store.work();
+        test::Visitor &person = visit(u"/requests/"_s + ids[0], u"developer"_s);
+        person.press(u"Undo only pay:pay/a…"_s);
+        person.see(u"The others in its set keep their current values."_s);
+        person.type(u"Reason"_s, u"OPS-860"_s);
+        person.checkLayout(u"set-undo-member"_s);
+        person.press(u"Request undo"_s);
+        person.see(u"wants to undo a change in"_s);
+        QVERIFY(!QTest::currentTestFailed());
+        broker().approve(
+            broker().value("SELECT id FROM access_requests WHERE justification = 'OPS-860'"));
+        store.work();
+
+        person.press(u"Show original change"_s);
+        person.press(u"Undo set…"_s);
+        person.see(u"Can't undo pay:pay/a: It has already been undone."_s);
+        person.type(u"Reason"_s, u"OPS-861"_s);
+        person.checkLayout(u"set-undo"_s);
+        person.press(u"Request undo of 2 secrets"_s);
+        person.see(u"Withdraw set…"_s);
+        QCOMPARE(broker().count("access_requests WHERE justification = 'OPS-861' AND set_size = 2 "
+                                "AND status = 'pending' AND undoes_id IS NOT NULL"),
+                 2);
     }
 };
 
