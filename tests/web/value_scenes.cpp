@@ -106,7 +106,7 @@ void sendValuesOfAnyKind(Visitor &person, WebFixture &fixture, const QTemporaryD
     person.press(u"Cancel"_s);
     person.press(u"Create request"_s);
     person.press(u"Write empty values"_s);
-    person.see(u"BLANKS starts or ends with a space"_s);
+    person.see(u"BLANKS: starts or ends with a space"_s);
     person.press(u"Send anyway"_s);
     person.see(u"1 approval is needed."_s);
     QVERIFY(!QTest::currentTestFailed());
