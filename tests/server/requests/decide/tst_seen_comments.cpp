@@ -284,7 +284,7 @@ private Q_SLOTS:
         QCOMPARE(shown(id, u"text"_s), QStringList{u"Do not approve"_s});
         QVERIFY(eachOf(listed().value(u"summary")[u"tags"], u"text"_s).contains("comment"_L1));
 
-        QCOMPARE(step(id, u"review"_s, {}, reviewer).status, 200);
+        QCOMPARE(step(id, u"review"_s, {{u"comment"_s, u"Needed"_s}}, reviewer).status, 200);
         QCOMPARE(shown(id, u"text"_s), QStringList());
         QVERIFY(!listed().contains(u"colleague_comment"));
     }
