@@ -51,7 +51,7 @@ QString approvalEffect(const AccessRequest &request)
 QString emergencyApprovalEffect(const AccessRequest &request)
 {
     return tr("%1 Your approval will take effect immediately, without waiting for the remaining "
-              "votes. All approvers will be notified, and one of them must review it afterwards.")
+              "votes. An approver must review it afterwards.")
         .arg(progressOf(request));
 }
 
@@ -103,6 +103,28 @@ ProgressText progressText(const AccessRequest &request, bool isOwn)
                               request.status == Status::Rejected ||
                               request.status == Status::Expired;
     return {text, hasGoneWrong ? Tone::Bad : Tone::Info};
+}
+
+QString withdrawalEffectText(const api::AccessRequest &request)
+{
+    if (isInSetOfChanges(request))
+        return request.isPending()
+                   ? tr("The whole set with %1 will be closed and can no longer be approved. Its "
+                        "new values will be deleted from the server.")
+                   : tr("The set with %1 is already approved. If no agent has fetched any of its "
+                        "values yet, nothing will be written.");
+    if (request.isPending())
+        return request.isPatch()
+                   ? tr("The request for %1 will be closed and can no longer be approved. Its new "
+                        "values will be deleted from the server.")
+                   : tr("The request for %1 will be closed and can no longer be approved.");
+    if (api::createsDatabaseUser(request))
+        return tr("The request for %1 is already approved. If you have not revealed its database "
+                  "user yet, the user will be removed.");
+    return request.isPatch() ? tr("The request for %1 is already approved. If no agent has fetched "
+                                  "a value yet, nothing will be written.")
+                             : tr("The request for %1 is already approved. If you have not "
+                                  "revealed a value yet, the values will be deleted.");
 }
 
 } // namespace sb::console

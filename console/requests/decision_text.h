@@ -28,5 +28,7 @@ struct ProgressText
 
 /// States what has become of a request since the user sent or approved it.
 [[nodiscard]] ProgressText progressText(const api::AccessRequest &request, bool isOwn);
+/// States what withdrawing the request does. `%1` stands for the secret's name.
+[[nodiscard]] QString withdrawalEffectText(const api::AccessRequest &request);
 
 } // namespace sb::console

@@ -77,13 +77,8 @@ Tone toneOfTag(const AccessRequest &request, const api::RequestTag &tag)
 
 void addTags(const AccessRequest &request, std::vector<Chip> &chips)
 {
-    std::vector<api::RequestTag> tags = summaryOf(request).tags;
-    // Put comments and value problems first, because they are the amber tags that an approver must
-    // not miss.
-    std::ranges::stable_partition(tags, [](const api::RequestTag &tag) {
-        return tag.code == "comment"_L1 || tag.code == "value_problem"_L1;
-    });
-    for (const api::RequestTag &tag : tags) {
+    for (const api::RequestSummary summary = summaryOf(request);
+         const api::RequestTag &tag : summary.tags) {
         // Skip these two tags, which the row already shows in another way.
         if (tag.code != "production"_L1 && tag.text != "waiting for its set"_L1)
             addChip(chips, oneLine(tag.text), toneOfTag(request, tag));
@@ -136,17 +131,26 @@ std::vector<Chip> chipsOfRow(const AccessRequest &first, const RequestBatch &bat
         chips.push_back(chipOfMember(first));
     std::ranges::stable_sort(chips, std::greater(),
                              [](const Chip &chip) { return severityOf(chip.tone); });
-    // Put the status right after the red tags, which are the only ones that matter more.
-    if (const auto status = statusOfRow(first, !batch.requests.empty()))
-        chips.insert(
-            std::ranges::find_if(chips, [](const Chip &chip) { return chip.tone != Tone::Bad; }),
-            {status->text, status->tone});
-    // Next to a red tag, only one of the comment chip and “Production” fits, so the comment goes
-    // first.
-    const auto comment = std::ranges::find(chips, u"comment"_s, &Chip::text);
-    const bool isCrowded = comment != chips.end() && chips.front().tone == Tone::Bad;
+    // Red tags, comments and value problems go before the status, because an approver must not miss
+    // them.
+    const auto isVital = [](const Chip &chip) {
+        return chip.tone == Tone::Bad || chip.text == "comment"_L1 ||
+               chip.text == "value problem"_L1;
+    };
+    const auto vital = std::ranges::stable_partition(chips, isVital).begin() - chips.begin();
+    // Only two tags are sure to fit, so “Production” follows them if there are several.
+    const bool isCrowded = vital > 1 && chips.begin()[vital - 1].tone != Tone::Bad;
+    // Shorten this tag, so that the comment that an emergency approval overrode fits next to it.
+    const auto review = std::ranges::find(chips, u"emergency to review"_s, &Chip::text);
+    if (isCrowded && review != chips.end())
+        review->text = tr("needs review");
+    if (const auto status = statusOfRow(first, !batch.requests.empty())) {
+        std::erase_if(
+            chips, [&](const Chip &chip) { return chip.text == status->text && !isVital(chip); });
+        chips.insert(chips.begin() + vital, {status->text, status->tone});
+    }
     if (first.isProduction())
-        chips.insert(isCrowded ? comment + 1 : chips.begin(), {tr("Production"), Tone::Production});
+        chips.insert(chips.begin() + (isCrowded ? vital : 0), {tr("Production"), Tone::Production});
     return chips;
 }
 
@@ -174,7 +178,7 @@ QSet<QString> InboxModel::formBatches(Grouping grouping, const QSet<QUuid> &apar
 
 void InboxModel::groupSets(Grouping grouping, const QSet<QUuid> &apart, QSet<QString> &folded)
 {
-    QHash<QUuid, std::vector<int>> sets;
+    QHash<QUuid, Batch> sets;
     for (int row = 0; row < rowCount(); ++row) {
         const AccessRequest &request = at(row);
         // For voting, only group pending members. This leaves out emergency approvals, each of
@@ -182,12 +186,17 @@ void InboxModel::groupSets(Grouping grouping, const QSet<QUuid> &apart, QSet<QSt
         // set have nothing in common except their vote.
         const bool isGrouped =
             grouping == Grouping::ForVotes ? request.isPending() : request.isPatch();
-        if (request.set && isInSet(request) && isGrouped && !apart.contains(request.id))
-            sets[request.set->id].push_back(row);
+        if (!request.set || !isInSet(request) || !isGrouped)
+            continue;
+        Batch &set = sets[request.set->id];
+        (apart.contains(request.id) ? set.apart : set.rows).push_back(row);
     }
-    for (std::vector<int> &rows : sets) {
+    for (Batch &set : sets) {
+        std::vector<int> &rows = set.rows;
+        if (rows.empty())
+            continue;
         std::ranges::sort(rows, {}, [this](int row) { return at(row).createdAt.micros; });
-        m_batches[rows.front()].rows = rows;
+        m_batches[rows.front()] = set;
         for (std::size_t next = 1; next < rows.size(); ++next)
             folded.insert(rowId(rows[next]));
     }
@@ -250,7 +259,11 @@ ListRow InboxModel::describe(int row, bool isSpoken) const
     constexpr int maxShown = 400;
     const AccessRequest &first = at(row);
     const api::RequestSummary summary = summaryOf(first);
-    const RequestBatch batch = batchAt(row);
+    RequestBatch batch = batchAt(row);
+    // A set's row stands for the whole set, so its tags and votes also cover members with their own
+    // row.
+    for (const Batch set = m_batches.value(row); const int member : set.apart)
+        batch.requests.push_back(at(member));
     const bool isBatch = !batch.requests.empty();
     // Screen readers also get the email address, because some users can choose their own display
     // name.

@@ -44,6 +44,8 @@ private:
         /// Oldest first.
         std::vector<int> rows = {};
         int different = 0;
+        /// For a set: the members that currently have their own row.
+        std::vector<int> apart = {};
     };
 
     void groupSets(Grouping grouping, const QSet<QUuid> &apart, QSet<QString> &folded);

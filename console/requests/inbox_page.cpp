@@ -21,12 +21,13 @@ QString idOfView(InboxPage::View view)
     return QString::number(static_cast<int>(view));
 }
 
-/// Counts the decisions to be made. A set counts once, regardless of its size.
+/// Counts the decisions to be made. A pending set counts once, but each of its emergency
+/// reviews is a decision of its own.
 int countDecisions(const std::vector<api::AccessRequest> &requests)
 {
     QSet<QUuid> decisions;
     for (const api::AccessRequest &request : requests)
-        decisions.insert(request.setId.value_or(request.id));
+        decisions.insert(request.isPending() ? request.setId.value_or(request.id) : request.id);
     return static_cast<int>(decisions.size());
 }
 
@@ -171,6 +172,7 @@ void InboxPage::startView(View view)
     m_counting.cancel();
     m_selected.clear();
     m_apart.clear();
+    m_openedMember = {};
     m_detail->clear();
     m_detail->hide();
     m_model.clear();
@@ -185,11 +187,15 @@ void InboxPage::followView()
                              tr("You have no requests"), tr("You have not voted on any requests"),
                              tr("No requests")};
     const bool offersNew = m_view == View::Mine && m_maySubmit;
-    panel().setEmptyText({.icon = isQueue() ? u"done"_s : u"requests"_s,
-                          .title = titles.at(static_cast<int>(m_view)),
-                          .detail = offersNew ? tr("Create a request to change or read a secret.")
-                                              : tr("New requests will appear here automatically."),
-                          .action = offersNew ? tr("New request…") : QString()});
+    const QString hint =
+        m_hasEmergencies && m_view != View::Emergency
+            ? tr("See “Emergency” for requests that you can give emergency approval for.")
+            : tr("New requests will appear here automatically.");
+    panel().setEmptyText(
+        {.icon = isQueue() ? u"done"_s : u"requests"_s,
+         .title = titles.at(static_cast<int>(m_view)),
+         .detail = offersNew ? tr("Create a request to change or read a secret.") : hint,
+         .action = offersNew ? tr("New request…") : QString()});
     m_filters->setVisible(m_view == View::All);
     m_export->setVisible(m_view == View::All);
     showTabs();
@@ -260,7 +266,7 @@ void InboxPage::formBatches()
         grouping = view() == View::Waiting ? InboxModel::Grouping::ForVotes
                                            : InboxModel::Grouping::SetsOfChanges;
     m_model.dropBatches();
-    panel().filter().setFolded(m_model.formBatches(grouping, m_apart));
+    panel().filter().setFolded(m_model.formBatches(grouping, m_apart + QSet{m_openedMember}));
     list.viewport()->update();
     if (selected < 0)
         return;
@@ -280,6 +286,7 @@ void InboxPage::showEach()
 void InboxPage::foldAgain()
 {
     m_apart.clear();
+    m_openedMember = {};
     formBatches();
 }
 
@@ -311,9 +318,12 @@ void InboxPage::open(const QString &argument)
 
 void InboxPage::showRequest(const QUuid &id)
 {
-    m_apart.insert(id);
-    formBatches();
     const int row = m_model.rowOf(core::toText(id));
+    if (row >= 0 && isInSet(m_model.at(row)))
+        m_openedMember = id;
+    else
+        m_apart.insert(id);
+    formBatches();
     if (row >= 0 && !panel().filter().mapFromSource(m_model.index(row, 0)).isValid())
         clearFilters();
     if (row < 0) {
@@ -329,6 +339,14 @@ void InboxPage::showRequest(const QUuid &id)
 
 void InboxPage::rowChosen(int row)
 {
+    // Fold an opened member back into its set's row once the selection has settled elsewhere.
+    if (!m_openedMember.isNull())
+        QTimer::singleShot(0, this, [this] {
+            if (!m_openedMember.isNull() && m_detail->shownId() != m_openedMember) {
+                m_openedMember = {};
+                formBatches();
+            }
+        });
     // Keep showing a request that has left the list, but hide one that a filter excludes. The check
     // is deferred, because a row that is being removed is still in the model.
     if (row < 0)
@@ -511,7 +529,7 @@ void InboxPage::checkForEmergencies()
             m_mayHaveEmergencies = m_mayHaveEmergencies || !response || !response->items.empty();
             if (response) {
                 m_hasEmergencies = !response->items.empty();
-                showTabs();
+                followView();
             } else if (response.error().status == 400) {
                 m_asksForEmergencies = false;
             }

@@ -115,6 +115,8 @@ private:
     bool m_hasEmergencies = false;
     /// Requests that the user has taken out of their batch.
     QSet<QUuid> m_apart;
+    /// The member of a set that has its own row only while it is shown.
+    QUuid m_openedMember;
     /// The most recently selected request, and its display position.
     QString m_selected;
     int m_selectedRow = 0;

@@ -11,6 +11,7 @@
 #include "console/requests/decide/vote_rights.h"
 #include "console/requests/request_words.h"
 #include "console/requests/sets/set_again.h"
+#include "console/requests/sets/undo_set_dialog.h"
 #include "console/requests/sets/whole_set_dialog.h"
 #include "console/session/error_text.h"
 #include "console/session/session.h"
@@ -40,28 +41,6 @@ using client::ApiResult;
 namespace {
 
 const QString subjectOfSeveral = u"several"_s;
-
-QString withdrawalEffectText(const api::AccessRequest &request)
-{
-    if (isInSetOfChanges(request))
-        return request.isPending()
-                   ? tr("The whole set with %1 will be closed and can no longer be approved. Its "
-                        "new values will be deleted from the server.")
-                   : tr("The set with %1 is already approved. If no agent has fetched any of its "
-                        "values yet, nothing will be written.");
-    if (request.isPending())
-        return request.isPatch()
-                   ? tr("The request for %1 will be closed and can no longer be approved. Its new "
-                        "values will be deleted from the server.")
-                   : tr("The request for %1 will be closed and can no longer be approved.");
-    if (api::createsDatabaseUser(request))
-        return tr("The request for %1 is already approved. If you have not revealed its database "
-                  "user yet, the user will be removed.");
-    return request.isPatch() ? tr("The request for %1 is already approved. If no agent has fetched "
-                                  "a value yet, nothing will be written.")
-                             : tr("The request for %1 is already approved. If you have not "
-                                  "revealed a value yet, the values will be deleted.");
-}
 
 } // namespace
 
@@ -101,7 +80,7 @@ std::vector<RequestActions::Offer> RequestActions::links(const api::AccessReques
     const bool seesSecret = request.maySeeSecret.value_or(
         request.secretId && m_session.may(model::permissions::secretList));
     return {{.name = u"showEach"_s,
-             .text = tr("Ungroup"),
+             .text = m_detail.isSet() ? tr("List separately") : tr("Ungroup"),
              .what = tr("Show each request in its own row (Right arrow in the list)"),
              .run = [this](const auto &) { Q_EMIT eachWanted(); },
              .isShown = !isSingle,
@@ -171,6 +150,11 @@ std::vector<RequestActions::Offer> RequestActions::ownSteps(const api::AccessReq
              .what = tr("Request to revert the keys to their state before this change"),
              .run = std::bind_front(&RequestActions::undo, this),
              .isShown = !m_detail.isBatch() && request.mayUndo.value_or(false)},
+            {.name = u"undoSet"_s,
+             .text = tr("&Undo set…"),
+             .what = tr("Request to revert the secrets that this set changed"),
+             .run = [this](const auto &) { undoSet(m_detail.members()); },
+             .isShown = m_detail.isSet() && canUndoSet(m_detail.members())},
             {.name = u"again"_s,
              .text = corrects ? tr("Corr&ect…") : again,
              .what = corrects ? correction : repetition,
@@ -318,7 +302,22 @@ void RequestActions::copyLink(const api::AccessRequest &request)
 
 void RequestActions::undo(const api::AccessRequest &request)
 {
-    openUndo(new UndoDialog(m_session, request, UndoDialog::Start::FromChange, m_page.window()));
+    auto *dialog =
+        new UndoDialog(m_session, request, UndoDialog::Start::FromChange, m_page.window());
+    if (canUndoSet(m_detail.members())) {
+        dialog->offerWholeSet();
+        connect(dialog, &UndoDialog::wholeSetWanted, this,
+                [this, members = m_detail.members()] { undoSet(members); });
+    }
+    openUndo(dialog);
+}
+
+void RequestActions::undoSet(const SetMembers &members)
+{
+    auto *dialog = new UndoSetDialog(m_session, members, m_page.window());
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, &UndoSetDialog::submitted, this, &RequestActions::showSentSeveral);
+    dialog->open();
 }
 
 void RequestActions::endAccess(const api::AccessRequest &request)

@@ -88,6 +88,7 @@ private:
     void endAccess(const api::AccessRequest &request);
     void confirmRemoval(const api::AccessRequest &request);
     void undo(const api::AccessRequest &request);
+    void undoSet(const SetMembers &members);
     void requestAgain(const api::AccessRequest &request);
     void reveal(const api::AccessRequest &request);
     /// Asks the server to reveal the values again, and lists them once an agent has read them.

@@ -422,13 +422,18 @@ void RequestDetail::showOutcome(const QString &own)
         const QStringList failures = failureLines(m_members);
         Sentence text;
         text.add(progressOfSet(*m_request.set), Emphasis::Bold);
-        for (const QString &line : failures)
+        const QStringList followUps = followUpLines(m_members);
+        // A member's own outcome already describes its emergency approval.
+        for (const QString &line :
+             failures + (isSet() ? emergencyLines(m_members) : QStringList()) + followUps)
             text.add(u'\n' + line);
         if (!isSet())
             text.add(u'\n' + tr("This request: %1").arg(own));
-        const bool hasTrouble =
-            !failures.isEmpty() || std::ranges::any_of(m_members, &api::AccessRequest::isToReview);
-        m_outcome->showMessage(hasTrouble ? Tone::Bad : statusOfSet(*m_request.set).tone, text);
+        Tone tone = failures.isEmpty() ? statusOfSet(*m_request.set).tone : Tone::Bad;
+        if (tone != Tone::Bad && !followUps.isEmpty())
+            tone = std::ranges::any_of(m_members, &api::AccessRequest::isToReview) ? Tone::Warning
+                                                                                   : Tone::Info;
+        m_outcome->showMessage(tone, text);
     } else {
         m_outcome->showMessage(checkedStatusOf(m_request).tone, own);
     }
@@ -447,7 +452,8 @@ void RequestDetail::renderMembers()
                                Emphasis::Alarm)};
     if (isShown)
         m_setCard->setLines(linesOfMembers(m_members, isSet() ? QUuid() : m_request.id, open),
-                            {lineOfHiddenMembers(m_members), problem});
+                            {lineOfHiddenMembers(m_members),
+                             isSet() ? lineOfSetHint(m_members) : CardLine(), problem});
     else
         m_setCard->hide();
     m_setTitle->setVisible(!m_setCard->isHidden() && !isSet());
@@ -499,6 +505,11 @@ void RequestDetail::renderNext()
         next = approvalEffect(m_request);
     else if (m_request.isPending() && !m_request.progressText.isEmpty())
         next = progressOf(m_request);
+    // The set's page has no thread, which is where a request says if its approvers can't be
+    // reached.
+    if (isSet() && m_request.isPending() && m_request.reminders)
+        next = u"%1 %2"_s.arg(next, oneLine(api::withLocalTimes(m_request.reminders->remindText)))
+                   .trimmed();
     if (next.isEmpty())
         m_next->hide();
     else

@@ -215,9 +215,11 @@ CardLine lineOfCorrection(const AccessRequest &request)
 }
 
 /// Describes an undo. If the list of keys already shows what is restored or removed, the text only
-/// names the version.
+/// names the version. For a store without undo, says why there is none.
 QString undoRemark(const AccessRequest &request)
 {
+    if (lacksUndo(request))
+        return tr("Not available, because this store doesn't keep earlier versions");
     if (!request.undoesId || !request.keyChanges || request.keyChanges->keys.empty())
         return api::undoText(request);
     const QString version = request.undone.value(u"version_before").toString();
@@ -288,7 +290,9 @@ void showHeadline(Headline &headline, const AccessRequest &request, const NameOf
     if (request.isProduction())
         chips.push_back({tr("Production"), Tone::Production});
     if (const ShownStatus status = checkedStatusOf(request); !request.isPending())
-        chips.push_back({status.text, status.tone});
+        chips.push_back(
+            {request.isToReview() ? tr("%1, needs review").arg(status.text) : status.text,
+             status.tone});
     headline.title().setSentence(sentenceOf(request), false, openSecret);
     headline.showLine(chips, greyLineOf(request, projectName));
 }

@@ -125,6 +125,8 @@ ShownStatus statusWithoutReview(const AccessRequest &request)
         return {.text = tr("not confirmed"), .icon = u"warning"_s, .tone = Tone::Bad};
     if (request.undo)
         return {.text = tr("undone"), .icon = u"undo"_s, .tone = Tone::Info};
+    if (request.correctedById)
+        return {.text = tr("replaced"), .icon = u"cancel"_s, .tone = Tone::Muted};
     if (request.waitsForSet.value_or(false))
         return {.text = tr("waiting for the set"), .icon = u"clock"_s, .tone = Tone::Neutral};
     if (request.isPending() && request.lacksValues())
@@ -268,6 +270,13 @@ QString excerptOf(const QString &text)
     if (excerpt.back().isHighSurrogate())
         excerpt.chop(1);
     return excerpt + u" …"_s;
+}
+
+bool lacksUndo(const AccessRequest &request)
+{
+    return request.isPatch() && request.status == RequestStatus::Executed &&
+           !request.deletesOrRestores() && !request.mayUndo.value_or(true) && !request.undo &&
+           !api::factsOf(request.targetProviderType).keepsVersions;
 }
 
 bool isOutcomeUnknown(const AccessRequest &request)

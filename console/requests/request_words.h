@@ -72,6 +72,8 @@ struct ShownStatus
 [[nodiscard]] bool isLongQuote(const QString &text);
 /// Returns the text itself, or only its beginning if it is long.
 [[nodiscard]] QString excerptOf(const QString &text);
+/// True for an executed change that can't be undone because its store keeps no earlier versions.
+[[nodiscard]] bool lacksUndo(const api::AccessRequest &request);
 /// True if it's unknown whether an agent wrote the values, so that someone must check the store.
 [[nodiscard]] bool isOutcomeUnknown(const api::AccessRequest &request);
 /// These return the person's name and email address, or their ID if both are missing.

@@ -120,6 +120,31 @@ DecideBatchDialog::DecideBatchDialog(Session &session, const std::vector<AccessR
     showEffect();
     settle();
     fetchNext();
+    markOwnVotes();
+}
+
+void DecideBatchDialog::markOwnVotes()
+{
+    QHash<QUuid, RequestLine *> closed;
+    for (const Row &row : m_rows) {
+        if (row.state == State::Closed && needsApproval(row.request) &&
+            row.request.approveCount > 0)
+            closed.insert(row.request.id, row.line);
+    }
+    if (!m_set || closed.isEmpty())
+        return;
+    client::RequestFilter filter{.decidedByMe = true};
+    filter.setId = core::toText(m_set->id);
+    m_session.requests().list(
+        filter, {.limit = api::maxSetSize}, m_ownVotesCall, [closed](const auto &response) {
+            // Ignore an error, because the lines are still true without this detail.
+            if (!response)
+                return;
+            for (const AccessRequest &member : response->items) {
+                if (RequestLine *line = closed.value(member.id); line && member.isPending())
+                    line->showResult(tr("You approved this. It needs another approver."), {});
+            }
+        });
 }
 
 void DecideBatchDialog::addRequest(const AccessRequest &request)

@@ -61,6 +61,9 @@ private:
     [[nodiscard]] bool isApproval() const { return m_decision == api::Decision::Approve; }
 
     void addRequest(const api::AccessRequest &request);
+    /// Marks the members of a set that the user has already approved. Lists don't include votes,
+    /// so this takes a call of its own.
+    void markOwnVotes();
     void followChanges();
     [[nodiscard]] std::vector<api::AccessRequest> requestsIf(bool (*isWanted)(const Row &)) const;
     /// Returns the rows that are unselected only because of a shared warning above the list.
@@ -110,6 +113,7 @@ private:
     QPlainTextEdit *m_text;
     Banner *m_effect;
     client::CallSlot m_fetchCall{this};
+    client::CallSlot m_ownVotesCall{this};
     QTimer m_settling;
     /// Delays the next fetch while an agent is still looking up a secret's keys.
     QTimer m_keysPause;

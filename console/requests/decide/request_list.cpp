@@ -226,7 +226,11 @@ bool RequestLine::setRequest(const AccessRequest &request, const Shared &shared)
     Sentence comments;
     for (const api::Comment &comment : request.colleagueComments)
         comments.add(comments.text.isEmpty() ? QString() : u"\n"_s)
-            .add(console::tr("%1 commented: ").arg(oneLine(authorText(comment))), Emphasis::Bold)
+            .add((comment.requestId == request.id
+                      ? console::tr("%1 commented: ")
+                      : console::tr("%1 commented on the earlier request: "))
+                     .arg(oneLine(authorText(comment))),
+                 Emphasis::Bold)
             .add(oneLine(excerptOf(comment.text)));
     m_comments->setSentence(comments, true);
     m_comments->setVisible(!comments.text.isEmpty());

@@ -23,19 +23,25 @@ bool canRequestSetAgain(const SetMembers &members)
            std::ssize(members) == set.size && std::ranges::all_of(members, fitsForm);
 }
 
+client::RequestDraft draftForSecretOf(const api::AccessRequest &member)
+{
+    client::RequestDraft draft;
+    draft.targetProviderType = member.targetProviderType;
+    draft.targetProviderConfig = member.targetProviderConfig;
+    draft.targetSecretRef = member.targetSecretRef;
+    draft.clusterName = member.clusterName;
+    draft.unnamedStore = member.unnamedStore;
+    draft.project = member.projectId ? core::toText(*member.projectId) : QString();
+    draft.environment = member.environment;
+    return draft;
+}
+
 ChangeSeveralDialog *makeFormForSet(Session &session, SetMembers members, QWidget *parent)
 {
     std::ranges::stable_sort(members, {}, &api::AccessRequest::createdAt);
     std::vector<SecretToChange> secrets;
     for (const api::AccessRequest &member : members) {
-        client::RequestDraft draft;
-        draft.targetProviderType = member.targetProviderType;
-        draft.targetProviderConfig = member.targetProviderConfig;
-        draft.targetSecretRef = member.targetSecretRef;
-        draft.clusterName = member.clusterName;
-        draft.unnamedStore = member.unnamedStore;
-        draft.project = member.projectId ? core::toText(*member.projectId) : QString();
-        draft.environment = member.environment;
+        client::RequestDraft draft = draftForSecretOf(member);
         draft.targetKeys = member.targetKeys;
         draft.removedKeys = member.removedKeys;
         draft.generatedValues = member.generatedValues;

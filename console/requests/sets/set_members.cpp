@@ -17,6 +17,10 @@ namespace {
 Sentence keysOfMember(const AccessRequest &member)
 {
     Sentence keys(oneLine(keysText(member)));
+    if (member.correctsId)
+        keys.addItem(tr("corrected"));
+    if (member.colleagueComment)
+        keys.addItem(tr("has a comment"), Emphasis::Caution);
     if (!member.valueChecks)
         return keys;
     for (const api::ValueFinding &finding : member.valueChecks->findings)
@@ -25,6 +29,17 @@ Sentence keysOfMember(const AccessRequest &member)
                          : u"%1: %2"_s.arg(oneLine(finding.keyName), oneLine(finding.text)),
                      finding.isProblem() ? Emphasis::Caution : Emphasis::None);
     return keys;
+}
+
+/// Like statusOf(), but names an open review. A red “executed” would look like a failed write.
+ShownStatus statusOfMember(AccessRequest member)
+{
+    if (!member.isToReview())
+        return statusOf(member);
+    member.emergency.reset();
+    const ShownStatus status = statusOf(member);
+    return {.text = tr("%1, needs review").arg(status.text),
+            .tone = status.tone == Tone::Bad ? Tone::Bad : Tone::Warning};
 }
 
 } // namespace
@@ -47,7 +62,9 @@ Sentence commentsOnMembers(const SetMembers &members)
     for (const AccessRequest &member : members) {
         for (const api::Comment &comment : member.colleagueComments)
             comments.add(comments.text.isEmpty() ? QString() : u"\n"_s)
-                .add(tr("%1 commented on %2")
+                .add((comment.requestId == member.id
+                          ? tr("%1 commented on %2")
+                          : tr("%1 commented on the earlier request for %2"))
                          .arg(oneLine(authorText(comment)), oneLine(member.shownName())),
                      Emphasis::Bold)
                 .add(u'\n' + excerptOf(comment.text));
@@ -68,11 +85,11 @@ std::vector<CardLine> linesOfMembers(SetMembers members, const QUuid &shown,
                                      const std::function<void(const QUuid &)> &open)
 {
     std::ranges::stable_sort(members, {}, [](const AccessRequest &member) {
-        return statusOf(member).tone != Tone::Bad;
+        return statusOfMember(member).tone != Tone::Bad;
     });
     std::vector<CardLine> lines;
     for (const AccessRequest &member : members) {
-        const ShownStatus status = statusOf(member);
+        const ShownStatus status = statusOfMember(member);
         const QString name = oneLine(member.shownName());
         CardLine line{.name = tr("Secret"), .note = keysOfMember(member)};
         if (member.id == shown)
@@ -102,6 +119,21 @@ CardLine lineOfHiddenMembers(const SetMembers &members)
             .text = hidden > 0 ? counted(hidden, tr("more secret that you can't see."),
                                          tr("more secrets that you can't see."))
                                : QString()};
+}
+
+CardLine lineOfSetHint(const SetMembers &members)
+{
+    QString hint;
+    for (const AccessRequest &member : members) {
+        if (member.mayCorrect.value_or(false))
+            return {.name = tr("Hint"),
+                    .text = tr("Open a secret to correct it or comment on it.")};
+        if (member.isPending() && member.mayComment.value_or(false))
+            hint = tr("Open a secret to comment on it.");
+        else if (hint.isEmpty() && lacksUndo(member))
+            hint = tr("This store doesn't keep earlier versions, so the set can't be undone.");
+    }
+    return {.name = tr("Hint"), .text = hint};
 }
 
 } // namespace sb::console

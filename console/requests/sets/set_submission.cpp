@@ -42,6 +42,17 @@ QCheckBox *makeTogetherBox(QWidget *parent)
     return box;
 }
 
+void sendUndo(Session &session, const SetSubmission::Member &member, const client::KeyText &key,
+              QObject *context, const client::ResponseCallback<AccessRequest> &done)
+{
+    session.requests().undo(member.undoneId,
+                            {.justification = member.draft.justification,
+                             .overwriteNewer = member.overwriteNewer,
+                             .setId = member.draft.setId,
+                             .setSize = member.draft.setSize},
+                            key, context, withoutOrder(done));
+}
+
 void SetSubmission::start(std::vector<Member> members, Done done)
 {
     m_members = std::move(members);
@@ -68,7 +79,7 @@ QString SetSubmission::causeAt(std::size_t at, const client::ApiError &error) co
 
 void SetSubmission::checkFrom(std::size_t at)
 {
-    // The server can only check changes in advance, so reads skip this step.
+    // The server can only check new values in advance, so reads and undos skip this step.
     if (at == m_members.size() || !m_members[at].content.values)
         return submitNext();
     RequestDraft draft = m_members[at].draft;
@@ -95,10 +106,14 @@ void SetSubmission::submitNext()
     else
         member.draft.setId = m_created.front().id;
     QObject *context = m_call.start();
-    m_sender.send(
-        member.draft, member.content,
-        m_created.empty() ? m_firstKey.text() : client::makeIdempotencyKey(), context,
-        m_call.ending<AccessRequest>(std::bind_front(&SetSubmission::takeResponse, this)));
+    const client::KeyText key =
+        m_created.empty() ? m_firstKey.text() : client::makeIdempotencyKey();
+    const auto done =
+        m_call.ending<AccessRequest>(std::bind_front(&SetSubmission::takeResponse, this));
+    if (member.undoneId.isNull())
+        m_sender.send(member.draft, member.content, key, context, done);
+    else
+        sendUndo(m_session, member, key, context, done);
 }
 
 void SetSubmission::takeResponse(const ApiResult<AccessRequest> &response)

@@ -23,6 +23,9 @@ public:
     {
         client::RequestDraft draft = {};
         RequestContent content = {};
+        /// For an undo: the change to undo, and the value from the preview that the user saw.
+        QUuid undoneId = {};
+        std::optional<bool> overwriteNewer = {};
     };
 
     /// Receives either all created requests, or an empty list and an error message.
@@ -56,5 +59,9 @@ private:
     /// doesn't create that request again if its response was lost.
     client::IdempotencyKey m_firstKey;
 };
+
+/// Submits an unsigned undo for a member that has an `undoneId`.
+void sendUndo(Session &session, const SetSubmission::Member &member, const client::KeyText &key,
+              QObject *context, const client::ResponseCallback<api::AccessRequest> &done);
 
 } // namespace sb::console

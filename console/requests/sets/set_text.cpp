@@ -1,5 +1,6 @@
 #include "console/requests/sets/set_text.h"
 
+#include "console/requests/batch_text.h"
 #include "console/requests/decision_text.h"
 #include "console/style/text_style.h"
 #include "console/style/tr.h"
@@ -75,6 +76,35 @@ QStringList failureLines(const SetMembers &members)
     return lines;
 }
 
+QStringList followUpLines(const SetMembers &members)
+{
+    QStringList toReview;
+    QStringList undone;
+    for (const AccessRequest &member : members) {
+        if (member.isToReview())
+            toReview.append(member.shownName());
+        if (member.undo)
+            undone.append(member.shownName());
+    }
+    QStringList lines;
+    if (!toReview.isEmpty())
+        lines.append(tr("Emergency review still open: %1").arg(someSecretsText(toReview)));
+    if (!undone.isEmpty())
+        lines.append(tr("Undone since then: %1").arg(someSecretsText(undone)));
+    return lines;
+}
+
+QStringList emergencyLines(const SetMembers &members)
+{
+    QStringList lines;
+    for (const AccessRequest &member : members) {
+        if (member.emergency)
+            lines.append(oneLine(api::emergencyText(*member.emergency)));
+    }
+    lines.removeDuplicates();
+    return lines;
+}
+
 SetMembers decidableIn(const SetMembers &members)
 {
     SetMembers decidable;
@@ -101,8 +131,8 @@ QString effectOfSetVotes(const api::RequestSet &set, const SetMembers &selected,
     };
     if (last > 0 && last == set.needsApproval)
         sentences.append(tr("Yours is the last approval that this set needs."));
-    add(count - last, tr("will need more approvals after yours."),
-        tr("will need more approvals after yours."));
+    add(count - last, tr("secret will need more approvals after yours."),
+        tr("secrets will need more approvals after yours."));
     add(listed - count, tr("is not selected and will not get your vote."),
         tr("are not selected and will not get your vote."));
     add(decidable - listed,

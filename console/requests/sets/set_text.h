@@ -24,6 +24,10 @@ using SetMembers = std::vector<api::AccessRequest>;
 /// Returns a line for each member whose write or rollout failed or may have failed, and for any
 /// member that was rejected.
 [[nodiscard]] QStringList failureLines(const SetMembers &members);
+/// Returns lines about what the set's progress text omits: open reviews and undone members.
+[[nodiscard]] QStringList followUpLines(const SetMembers &members);
+/// Returns a line for each distinct emergency approval, with who gave it and why.
+[[nodiscard]] QStringList emergencyLines(const SetMembers &members);
 /// Returns the members on which the user can vote.
 [[nodiscard]] SetMembers decidableIn(const SetMembers &members);
 /// True if the member is pending and still lacks approvals of its own.

@@ -28,8 +28,7 @@ QString setRejectionEffect(const api::RequestSet &set)
 QString setEmergencyEffect(const api::RequestSet &set)
 {
     return tr("This approves the whole set immediately, without waiting for the remaining votes "
-              "on %1. The secrets are written one by one. All approvers will be notified, and each "
-              "request must be reviewed "
+              "on %1. The secrets are written one by one. An approver must review each request "
               "afterwards.")
         .arg(counted(set.needsApproval, tr("request"), tr("requests")));
 }

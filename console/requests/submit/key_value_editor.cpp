@@ -346,6 +346,15 @@ bool KeyValueEditor::focusMissingValue()
     return missing != m_rows.end();
 }
 
+bool KeyValueEditor::focusFirstValue()
+{
+    const auto first =
+        std::ranges::find_if(m_rows, [](const KeyRow *row) { return row->is(Kind::Value); });
+    if (first != m_rows.end())
+        (*first)->focusValue();
+    return first != m_rows.end();
+}
+
 bool KeyValueEditor::focusRefusedValue()
 {
     const auto refused = std::ranges::find_if(m_rows, &KeyRow::isRefused);

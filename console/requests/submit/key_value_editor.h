@@ -61,6 +61,8 @@ public:
     bool focusMissingValue();
     /// Like `focusMissingValue`, for a key whose pasted line couldn't be parsed.
     bool focusRefusedValue();
+    /// Like `focusMissingValue`, for any key whose value the user can type.
+    bool focusFirstValue();
     /// Returns the keys that the request changes.
     [[nodiscard]] QStringList keys() const;
     /// Returns copies of the values, skipping blank rows and unchanged keys. Fails with a message

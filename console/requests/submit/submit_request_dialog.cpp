@@ -2,6 +2,7 @@
 
 #include "console/locks/plain_question.h"
 #include "console/requests/batch_text.h"
+#include "console/requests/sets/set_text.h"
 #include "console/requests/submit/saved_draft.h"
 #include "console/requests/submit/value_question.h"
 #include "console/style/time_text.h"
@@ -68,21 +69,6 @@ protected:
         return true;
     }
 };
-
-/// Returns the value problems to confirm. It also warns if several secrets would get the same whole
-/// value, because a username and its password would end up identical.
-QStringList doubtsAbout(const std::vector<client::PatchValue> &values,
-                        const std::vector<client::RequestDraft> &secrets)
-{
-    QStringList doubts = valueProblems(values);
-    if (secrets.size() > 1 && api::factsOf(secrets.front().targetProviderType).hasValueKey &&
-        values.size() == 1 && values.front().keyName == api::valueKey && lock::carriesValue(values))
-        doubts.prepend(
-            tr("These %1 secrets will all get the same value. To enter a value for each, "
-               "select them together under “Secrets”.")
-                .arg(secrets.size()));
-    return doubts;
-}
 
 } // namespace
 
@@ -335,6 +321,8 @@ void SubmitRequestDialog::showPreview()
         {m_corrected
              ? tr("A new request will replace the original and will need its own approvals.")
              : QString(),
+         m_correctsMember ? tr("It will stay in the set, whose other secrets keep their approvals.")
+                          : QString(),
          isAlone ? oneLine(api::withLocalTimes(preview.approvalText)) : QString(),
          m_isRotation
              ? tr("“Random” does not update the password in the database or service it belongs to.")
@@ -406,7 +394,8 @@ void SubmitRequestDialog::startWith(const api::AccessRequest &earlier)
         makeCorrection(earlier);
     else
         m_later->setTime(api::waitsUntil(earlier, currentTime()));
-    if (!earlier.isPatch() || !m_values->focusMissingValue())
+    // Prefer a value field, because a value that is pasted into the reason is shown to approvers.
+    if (!earlier.isPatch() || !(m_values->focusMissingValue() || m_values->focusFirstValue()))
         reasonField().setFocus();
 }
 
@@ -418,6 +407,13 @@ void SubmitRequestDialog::makeCorrection(const api::AccessRequest &earlier)
     if (!earlier.isSigned())
         m_values->keepValues();
     m_another->hide();
+    // A member of a set must keep its secret, type and scheduled time.
+    m_correctsMember = isInSetOfChanges(earlier);
+    m_choiceFields->setDisabled(m_correctsMember);
+    m_later->setDisabled(m_correctsMember);
+    for (QRadioButton *kind : {m_patch, m_read})
+        kind->setHidden(m_correctsMember);
+    setFieldVisible(*m_advanced, !m_correctsMember);
     showFields();
     showPreview();
     reasonField().moveCursor(QTextCursor::End);

@@ -121,6 +121,8 @@ private:
     std::optional<api::SecretDetails> m_named;
     /// The request that this one replaces.
     std::optional<QUuid> m_corrected;
+    /// True if the corrected request is in a set of changes.
+    bool m_correctsMember = false;
     bool m_isRotation = false;
     /// True if the form was opened for a given secret. If it then goes unused, it must not
     /// overwrite the saved draft.

@@ -5,7 +5,9 @@
 #include "console/style/time_text.h"
 #include "console/style/tr.h"
 #include "console/texts/key_text.h"
+#include "shared/api/provider_types.h"
 #include "shared/checks/value_checks.h"
+#include "shared/lock/plain_values.h"
 
 namespace sb::console {
 
@@ -54,6 +56,19 @@ void confirmDoubts(const QStringList &doubts, QWidget *parent, const std::functi
     question->setAttribute(Qt::WA_DeleteOnClose);
     QObject::connect(question, &QDialog::accepted, parent, agreed);
     question->open();
+}
+
+QStringList doubtsAbout(const std::vector<client::PatchValue> &values,
+                        const std::vector<client::RequestDraft> &secrets)
+{
+    QStringList doubts = valueProblems(values);
+    if (secrets.size() > 1 && api::factsOf(secrets.front().targetProviderType).hasValueKey &&
+        values.size() == 1 && values.front().keyName == api::valueKey && lock::carriesValue(values))
+        doubts.prepend(
+            tr("These %1 secrets will all get the same value. To enter a value for each, "
+               "select them together under “Secrets”.")
+                .arg(secrets.size()));
+    return doubts;
 }
 
 } // namespace sb::console

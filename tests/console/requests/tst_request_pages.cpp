@@ -405,7 +405,7 @@ private Q_SLOTS:
 
         clickOn(page, u"again"_s);
         auto *dialog = fixture.dialog<SubmitRequestDialog>();
-        QTest::keyClick(dialog->focusWidget(), Qt::Key_E);
+        QTest::keyClick(dialog->findChild<QPlainTextEdit *>(u"justification"_s), Qt::Key_E);
         test::typeInto(dialog, u"notBefore"_s, u"tomorrow 22"_s);
         clickOn(dialog, u"send"_s);
         QCOMPARE(fixture.broker.statusOf(first), u"pending"_s);

@@ -29,6 +29,7 @@
 #include "console/requests/decide/decide_request_dialog.h"
 #include "console/requests/decide/emergency_dialog.h"
 #include "console/requests/decide/reveal_dialog.h"
+#include "console/requests/sets/undo_set_dialog.h"
 #include "console/requests/sets/whole_set_dialog.h"
 #include "console/requests/submit/asked_value_dialogs.h"
 #include "console/requests/submit/change_several_dialog.h"
@@ -94,6 +95,7 @@ void addOfPeople(std::vector<std::unique_ptr<QDialog>> &dialogs, ConsoleFixture 
     for (const Purpose purpose : {Purpose::Reject, Purpose::Emergency})
         add<console::WholeSetDialog>(dialogs, session, std::vector{member}, purpose,
                                      console::always(u"shop"_s));
+    add<console::UndoSetDialog>(dialogs, session, std::vector{member});
     add<console::CommentDialog>(dialogs, session, request);
     api::AccessRequest withUsers = request;
     for (const QString &name : {u"dora-96ce97ed-x4k2m9qa"_s, u"dora-96ce97ed-p7c3n5rw"_s})
