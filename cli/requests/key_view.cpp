@@ -63,8 +63,12 @@ QStringList alignedLines(const std::vector<QStringList> &rows)
 {
     if (rows.empty())
         return {};
+    // tableText() escapes every row except the head.
+    QStringList head;
+    for (const QString &cell : rows.front())
+        head.append(terminalSafe(cell));
     QStringList lines =
-        tableText(rows.front(), {rows.begin() + 1, rows.end()}).split(u'\n', Qt::SkipEmptyParts);
+        tableText(head, {rows.begin() + 1, rows.end()}).split(u'\n', Qt::SkipEmptyParts);
     for (QString &line : lines) {
         while (line.endsWith(u' '))
             line.chop(1);

@@ -155,7 +155,15 @@ RequestDraft correctionOf(Session &session, const Invocation &given, const Acces
         stop(u"This request's scheduled time has passed. Add %1 TIME or %2."_s.arg(notBeforeOption,
                                                                                    atOnceOption));
     if (given.has(secretOption)) {
-        draft.targetSecretRef = given.value(secretOption);
+        const QString secret = given.value(secretOption);
+        const bool isFullName =
+            earlier.setId && secret == earlier.shownName() && secret != earlier.targetSecretRef;
+        // Only the server knows which path a full name stands for, so the name can't confirm where
+        // a value goes.
+        if (isFullName && !ownLocks().empty())
+            stop(u"With a lock file, --secret needs the secret's path instead of its full name."_s);
+        if (!isFullName)
+            draft.targetSecretRef = secret;
         applyPlaceOptions(given, draft);
         // With a lock file, a script may pass --secret with the same secret, just to confirm where
         // the value goes. In a set, it selects the member. Neither counts as switching secrets.

@@ -274,15 +274,14 @@ int SetDecider::approveChangesInEmergency()
         showBeforeApproval();
         const QString which = shareOfSetText(m_listed.size(), m_set.state);
         if (m_asks &&
-            !askYesNo(u"Approve %1 in an emergency%2?"_s.arg(which, despiteText(m_listed)),
+            !askYesNo(u"Approve %1 in an emergency%2?"_s.arg(which, despiteText(m_set.members)),
                       Usual::No))
             stop(u"No vote was cast."_s, exit_codes::refused);
         const Response response = sendEmergency();
         if (response)
             return showResult(
                 *response,
-                u"Emergency approval recorded. One of the approvers must review it with: sbctl request review %1 --set --comment TEXT"_s
-                    .arg(shortenedId(core::toText(response->id))));
+                u"Emergency approval recorded. Each request must be reviewed by one of its approvers, who can find it with “sbctl inbox”."_s);
         // PreconditionFailed means that a member changed or has a new warning or comment, so show
         // the set again.
         if (!m_asks || response.error().error.code != core::ErrorCode::PreconditionFailed)

@@ -120,8 +120,12 @@ void noteOtherMembers(const Session &session, const AccessRequest &request, cons
         return;
     // The command itself has succeeded, so a failure here must not end it.
     const auto set = fetchSet(session, request);
-    if (!set)
-        return noteSingleMember(request);
+    if (!set) {
+        // A request without an ID stands for the whole set.
+        if (!request.id.isNull())
+            noteSingleMember(request);
+        return;
+    }
     QStringList lines;
     for (const AccessRequest &member : set->members) {
         if (member.id != request.id && isLeft(member))

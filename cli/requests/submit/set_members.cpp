@@ -147,8 +147,7 @@ bool mayMeanOtherMember(const Invocation &given, const AccessRequest &first, con
     });
 }
 
-void confirmFirstMember(Session &session, const Invocation &given, const AccessRequest &first,
-                        const VisibleSet &set)
+QStringList memberIdLines(const VisibleSet &set)
 {
     std::vector<QStringList> rows;
     for (const AccessRequest &member : set.members)
@@ -156,13 +155,38 @@ void confirmFirstMember(Session &session, const Invocation &given, const AccessR
     QStringList lines{u"This is the ID of a set, and each of its secrets has its own request:"_s};
     for (const QString &line : alignedLines(rows))
         lines.append(u"  "_s + line);
+    return lines;
+}
+
+/// Returns the ID of the member with this name or, if there is none, this path. Ends the command
+/// unless exactly one matches. Members in different mounts or stores can have the same path.
+QUuid idOfMemberNamed(const VisibleSet &set, const QString &secret)
+{
+    const bool isName = std::ranges::count(set.members, secret, &AccessRequest::shownName) > 0;
+    QList<QUuid> ids;
+    for (const AccessRequest &member : set.members) {
+        if ((isName ? member.shownName() : member.targetSecretRef) == secret)
+            ids.append(member.id);
+    }
+    if (ids.size() == 1)
+        return ids.first();
+    printConfirmation(memberIdLines(set), false);
+    stop((ids.isEmpty()
+              ? u"This set has no secret “%1”."_s
+              : u"“%1” matches more than one secret in this set. Pass its full name to --secret."_s)
+             .arg(terminalSafe(secret)));
+}
+
+void confirmFirstMember(Session &session, const Invocation &given, const AccessRequest &first,
+                        const VisibleSet &set)
+{
     const bool asks = asksAboutWarnings(session, given);
-    printConfirmation(lines, asks);
+    printConfirmation(memberIdLines(set), asks);
     const QString name = terminalSafe(first.shownName());
     if (!asks)
         stop(
             u"Nothing was corrected. To correct %1, add --secret %2. For another secret, use its ID."_s
-                .arg(name, terminalSafe(first.targetSecretRef)));
+                .arg(name, ownLocks().empty() ? name : terminalSafe(first.targetSecretRef)));
     if (!askYesNo(u"Correct %1?"_s.arg(name), Usual::No))
         stop(u"Nothing was corrected. To correct another secret, use its ID."_s,
              exit_codes::refused);
@@ -176,14 +200,15 @@ AccessRequest memberToCorrect(Session &session, const Invocation &given, AccessR
         return request;
     const VisibleSet set = session.orStop(fetchSet(session, request));
     const QString secretOption = u"--secret"_s;
-    auto current =
-        std::ranges::find(set.members, given.value(secretOption), &AccessRequest::targetSecretRef);
-    if (current == set.members.end())
-        current = std::ranges::find(set.members, request.shownName(), &AccessRequest::shownName);
+    if (given.has(secretOption))
+        return session.orStop(
+            fetchRequest(session, idOfMemberNamed(set, given.value(secretOption))));
+    const auto current =
+        std::ranges::find(set.members, request.shownName(), &AccessRequest::shownName);
     if (current != set.members.end() && current->id != request.id)
         request = session.orStop(fetchRequest(session, current->id));
     if (request.isPatch() && !request.undoesId && request.mayCorrect.value_or(false) &&
-        !given.has(secretOption) && mayMeanOtherMember(given, request, set))
+        mayMeanOtherMember(given, request, set))
         confirmFirstMember(session, given, request, set);
     return request;
 }

@@ -384,8 +384,9 @@ private Q_SLOTS:
         QCOMPARE(before.size(), 2);
         const QString correct = u"request correct %1 "_s.arg(id);
         for (const QString &key : {u"PASSWORD"_s, u"two"_s, u"NEW"_s})
-            VERIFY_MATCH(run(correct + u"--yes --value-stdin "_s + key, "n3w-v4lue"),
-                         u"(?s)^2 .*%1 +files:two.*add --secret one"_s.arg(before[1].first(8)));
+            VERIFY_MATCH(
+                run(correct + u"--yes --value-stdin "_s + key, "n3w-v4lue"),
+                u"(?s)^2 .*%1 +files:two.*add --secret files:one"_s.arg(before[1].first(8)));
         QCOMPARE(m_site->pending(), before);
 
         VERIFY_MATCH(run(correct + u"--secret two --value-stdin PASSWORD"_s, "n3w-v4lue"),

@@ -310,6 +310,20 @@ private Q_SLOTS:
         QCOMPARE(m_site->states(reads), u"done done"_s);
     }
 
+    void emergencyQuestionMentionsCommentOnApprovedMember()
+    {
+        m_site->fixture.login(u"approver"_s);
+        const QStringList ids = m_site->changeTogether(freshNames(2));
+        m_site->run("admin", u"approve "_s + ids[0]);
+        m_site->run("admin", u"request comment --text wait "_s + ids[0]);
+        const auto terminal =
+            m_site->open("approver", u"request emergency --reason down "_s + ids[1]);
+        VERIFY_SHOWS(terminal, u"in an emergency despite the comment? [y/N]"_s);
+        terminal->type("y\n");
+        VERIFY_SHOWS(terminal, u"Each request must be reviewed by one of its approvers"_s);
+        QCOMPARE(terminal->exitCode(), 0);
+    }
+
     void watchNamesTheWriteThatFailed()
     {
         const QStringList names = freshNames(3);

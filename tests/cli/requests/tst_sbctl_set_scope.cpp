@@ -1,4 +1,5 @@
 // Commands that take a request's ID either cover its whole set, or say what they have left out.
+#include "cli/requests/key_view.h"
 #include "tests/cli/requests/parameter_site.h"
 #include "tests/cli/text_checks.h"
 
@@ -150,6 +151,45 @@ private Q_SLOTS:
         m_site->run("approver", u"reject --reason Later "_s + ids[1]);
         VERIFY_MATCH(shownTo("developer", u"show "_s + ids[0]),
                      names[1] + u": Rejected by Approver .*Reason: Later"_s);
+    }
+
+    void correctionStopsAtSecretThatIsNotInTheSet()
+    {
+        const QStringList ids = m_site->changeTogether(freshNames(2));
+        const QString correct = u"request correct %1 --yes --reason x --secret "_s.arg(ids[0]);
+        VERIFY_MATCH(
+            m_site->tryRun("developer", correct + u"/shop/\u202eX"_s).ending(),
+            uR"((?s)^2 .*%1.*This set has no secret “/shop/\\u202eX”)"_s.arg(ids[1].first(8)));
+        QCOMPARE(m_site->states(ids), u"pending pending"_s);
+    }
+
+    void correctionNeedsFullNameIfMembersShareAPath()
+    {
+        const auto changeIn = [&](const QString &mount, QJsonObject more) {
+            more.insert(u"target_provider_type"_s, u"vault"_s);
+            more.insert(u"target_provider_config"_s, QJsonObject{{u"kvMount"_s, mount}});
+            return m_site->change(u"app/db"_s, more);
+        };
+        const QString first = changeIn(u"kv1"_s, {{u"set_size"_s, 2}});
+        const QString second = changeIn(u"kv2"_s, {{u"set_id"_s, first}});
+        const QString correct =
+            u"request correct %1 --yes --reason x -o json --secret "_s.arg(first);
+        VERIFY_MATCH(m_site->tryRun("developer", correct + u"app/db"_s).ending(),
+                     u"(?s)^2 .*%1 +\\S*kv2//app/db.*more than one secret"_s.arg(second.first(8)));
+        QCOMPARE(m_site->states({first, second}), u"pending pending"_s);
+
+        const QString name = m_site->request(second).value(u"secret_name").toString();
+        const QJsonObject made =
+            m_site->request(m_site->run("developer", correct + name).json()[u"id"].toString());
+        QCOMPARE(made[u"corrects_id"].toString(), second);
+        QCOMPARE(made[u"target_secret_ref"].toString(), u"app/db"_s);
+        QCOMPARE(made[u"secret_name"].toString(), name);
+    }
+
+    void everyAlignedLineIsEscapedOnce()
+    {
+        const QStringList row{u"a\x1b"_s, u"b\n"_s};
+        QCOMPARE(sb::cli::alignedLines({row, row}), QStringList(2, u"a\\u001b  b\\u000a"_s));
     }
 
     void explainFindsTheMemberThatNeedsApproval()
