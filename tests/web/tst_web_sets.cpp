@@ -1,7 +1,5 @@
 // Sets in the browser: one row, one confirmation, and a page that shows the whole set.
-#include "tests/web/played_store.h"
-#include "tests/web/visitor.h"
-#include "tests/web/web_fixture.h"
+#include "tests/web/set_fixture.h"
 
 #include <QJsonArray>
 #include <QTest>
@@ -11,47 +9,16 @@ using namespace sb;
 
 namespace {
 
-const QJsonObject oneValue{{u"PASSWORD"_s, u"tulip-4711"_s}};
 const QString nothingIsGreen = u"all('main .good').every((each) => !each.innerText)"_s;
 const QString listedSecrets =
     u"all('.alike > li .choice > span > strong').map((each) => each.innerText.split('/').pop()).join()"_s;
 const QString selection = u"all('.alike input').map((each) => Number(each.checked)).join('')"_s;
 
-/// `posts` has the last segment of each POST's path. If `intercept` returns a response, the call
-/// never reaches the server.
-const QString spy = uR"(
-    const real = fetch;
-    window.posts = [];
-    window.fetch = async (url, options) => {
-        const verb = url.pathname.split('/').pop();
-        if (options.method === 'POST' && verb !== 'preview') posts.push(verb);
-        return await window.intercept?.(verb, options.body ?? '') ?? real(url, options);
-    };)"_s;
-
 } // namespace
 
-class TestWebSets : public QObject
+class TestWebSets : public QObject, test::SetFixture
 {
     Q_OBJECT
-
-    test::BrokerFixture &broker() { return *m_fixture->broker; }
-
-    test::Visitor &visit(const QString &path, const QString &name = u"approver"_s)
-    {
-        m_person->signIn(m_fixture->directUrl + path, name);
-        m_person->browser.evaluate(spy);
-        return *m_person;
-    }
-
-    /// Creates secrets named `prefix` plus a number from 1.
-    QStringList addSecrets(const QString &prefix, int count)
-    {
-        QStringList refs;
-        for (int number = 1; number <= count; ++number)
-            refs.append(prefix + QString::number(number));
-        m_fixture->addSecrets(refs);
-        return refs;
-    }
 
     QString statusesOf(const QStringList &ids)
     {
@@ -72,65 +39,19 @@ class TestWebSets : public QObject
                                  {{u"corrects_id"_s, id}});
     }
 
-    /// Opens the form for these secrets, with a reason and a value for each.
-    test::Visitor &fillForm(const QStringList &refs, const QString &reason)
-    {
-        QString link = u"/new?"_s;
-        for (const QString &ref : refs)
-            link += u"&secret=%1&key=PASSWORD"_s.arg(
-                broker().value("SELECT id FROM secrets WHERE secret_ref = '" + ref.toUtf8() + "'"));
-        test::Visitor &person = visit(link, u"developer"_s);
-        person.type(u"Reason"_s, reason);
-        person.expect(
-            uR"(all('[name=value]').length === %1 && all('[name=value]').map((input, at) => {
-            input.value = `own-${at}`;
-            return input.dispatchEvent(new Event('input', {bubbles: true}));
-        }))"_s.arg(refs.size()));
-        return person;
-    }
-
     void allowEmergencies()
     {
         broker().sql("UPDATE workflow_definitions SET min_approvers = 2, emergency_role_id = "
                      "(SELECT id FROM roles WHERE name = 'approver')");
     }
 
-    std::unique_ptr<test::WebFixture> m_fixture;
-    std::unique_ptr<test::Visitor> m_person;
-
 private Q_SLOTS:
 
-    void initTestCase()
-    {
-        m_fixture = std::make_unique<test::WebFixture>();
-        broker().addUser(u"carla"_s, {u"approver"_s});
-        // The form leaves it to the server to find the environment.
-        for (const QString &name : {u"prod"_s, u"staging"_s}) {
-            const QByteArray id =
-                broker()
-                    .value("SELECT id FROM environments WHERE name = '" + name.toUtf8() + "'")
-                    .toLatin1();
-            const test::Reply reply = broker().call(
-                "PUT", u"/api/v1/environments/%1/targets"_s.arg(QLatin1StringView(id)), u"admin"_s,
-                R"({"targets":[{"provider_type":"file","secret_ref_prefix":"shop/)" +
-                    name.toUtf8() + R"(/"}]})");
-            QVERIFY2(reply.status < 300, reply.body.constData());
-        }
-        m_person = std::make_unique<test::Visitor>();
-    }
+    void initTestCase() { start(); }
 
-    void init()
-    {
-        broker().sql("UPDATE workflow_definitions SET min_approvers = 1, fresh_login_seconds = 0, "
-                     "emergency_role_id = NULL");
-        m_fixture->withdrawAll();
-    }
+    void init() { reset(); }
 
-    void cleanupTestCase()
-    {
-        m_person.reset();
-        m_fixture.reset();
-    }
+    void cleanupTestCase() { stop(); }
 
     void productionSetTakesOneRowAndOneConfirmation()
     {
@@ -439,28 +360,6 @@ private Q_SLOTS:
         person.see(u"This request is for one secret only"_s);
     }
 
-    void rejectedSetIsRequestedAgainAsASet()
-    {
-        const QStringList refs = addSecrets(u"shop/prod/again-"_s, 2);
-        const QJsonObject random{{u"generate"_s, QJsonObject{{u"length"_s, 40}}}};
-        const QStringList ids = m_fixture->submitSet(
-            refs,
-            QJsonObject{{u"TOKEN"_s, random}, {u"PASSWORD"_s, QJsonObject{{u"remove"_s, true}}}});
-        m_fixture->post(ids[0], u"reject"_s, u"carla"_s, {{u"reason"_s, u"Not today"_s}});
-        test::Visitor &person = visit(u"/requests/"_s + ids[1], u"developer"_s);
-        person.see(u"Nothing was written."_s);
-        person.expect(u"all('button').map((each) => each.innerText).filter((text) => "
-                      u"text.endsWith('again')).join() === 'Request set again'"_s);
-        person.press(u"Request set again"_s);
-        person.expect(u"all('[name=kind]').map((kind) => kind.value).join() === "
-                      u"'remove,random,remove,random'"_s);
-        person.press(u"Create a set of 2"_s);
-        person.see(u"Withdraw set…"_s);
-        QCOMPARE(broker().count("access_requests WHERE status = 'pending' AND set_size = 2 AND "
-                                "justification = 'OPS-840: release 4.2'"),
-                 2);
-    }
-
     void endAccessDialogOnRepeatRevealMentionsWholeSet()
     {
         broker().sql("UPDATE workflow_definitions SET max_access_seconds = 3600");
@@ -621,73 +520,6 @@ private Q_SLOTS:
         person.expect(u"all('.whole-set > .note.good')[0].innerText.endsWith('were written.')"_s);
     }
 
-    void formChecksEverythingBeforeItSubmitsASet()
-    {
-        const QStringList refs = addSecrets(u"shop/prod/form-"_s, 3);
-        test::Visitor &person = fillForm(refs, u"OPS-850"_s);
-        const QByteArray made = "access_requests WHERE justification = 'OPS-850'";
-        person.press(u"Decide together"_s);
-        person.select(u"Value source"_s, u"Ask"_s);
-        person.press(u"Create a set of 3"_s);
-        person.see(u"Nothing was submitted. Fix or leave out shop/prod/form-3."_s);
-        person.select(u"Value source"_s, u"Enter"_s);
-        person.type(u"Value"_s, u"changeme"_s);
-        person.checkLayout(u"set-form"_s);
-        person.press(u"Create a set of 3"_s);
-        person.see(u"shop/prod/form-3 PASSWORD: looks like a placeholder"_s);
-        QCOMPARE(broker().count(made), 0);
-        person.press(u"Send anyway"_s);
-        person.see(u"Sven Okafor wants to change 3 secrets in shop/prod."_s);
-        QCOMPARE(broker().count(made + " AND set_size = 3"), 3);
-    }
-
-    void secretsThatAreNotDueCanBeSelectedForASet()
-    {
-        const QStringList refs = addSecrets(u"shop/prod/picked-"_s, 3);
-        test::Visitor &person = visit(u"/secrets"_s, u"developer"_s);
-        person.press(u"Select "_s + refs[0]);
-        person.see(u"Change 1 secret…"_s);
-        person.type(u"Search by name or key"_s, u"picked"_s);
-        person.expect(u"all('.row').length === 3"_s);
-        person.press(u"Select "_s + refs[2]);
-        person.checkLayout(u"set-selection"_s);
-        person.press(u"Change 2 secrets…"_s);
-        person.press(u"Decide together"_s);
-        person.see(u"Create a set of 2"_s);
-        person.expect(u"all('.part h2').map((each) => each.innerText.at(-1)).join() === '1,3'"_s);
-    }
-
-    void formWithdrawsTheSetIfASubmissionFails()
-    {
-        const QStringList refs = addSecrets(u"shop/prod/dropped-"_s, 3);
-        test::Visitor &person = fillForm(refs, u"OPS-851"_s);
-        const QByteArray made = "access_requests WHERE justification = 'OPS-851' AND status = ";
-        person.browser.evaluate(uR"(window.intercept = (verb, body) =>
-            verb === 'requests' && body.includes('dropped-3') || verb === 'cancel' && !window.mayCancel ? new Response('', {status: 502}) : undefined)"_s);
-        person.press(u"Decide together"_s);
-        person.press(u"Create a set of 3"_s);
-        person.see(u"it could not be withdrawn"_s);
-        QCOMPARE(broker().count(made + "'pending'"), 2);
-        person.expect(u"window.mayCancel = true"_s);
-        person.press(u"Create a set of 3"_s);
-        person.see(u"The set was withdrawn, so nothing will be written."_s);
-        QCOMPARE(broker().count(made + "'cancelled'"), 4);
-        person.expect(u"delete window.intercept"_s);
-        person.press(u"Create a set of 3"_s);
-        person.see(u"wants to change 3 secrets"_s);
-        QCOMPARE(broker().count(made + "'pending'"), 3);
-    }
-
-    void formOffersNoSetAcrossEnvironments()
-    {
-        test::Visitor &person = fillForm(
-            {u"shop/staging/db"_s, u"shop/staging/mailer"_s, u"shop/prod/db"_s}, u"OPS-852"_s);
-        person.expect(u"all('[name=together]').length === 0"_s);
-        person.press(u"Leave out shop/prod/db"_s);
-        person.press(u"Leave out"_s);
-        person.see(u"Decide together"_s);
-    }
-
     void actionStartsOnRequestersLineOnAPhone()
     {
         m_fixture->submitSet(addSecrets(u"shop/prod/narrow-"_s, 2), oneValue);
@@ -697,41 +529,6 @@ private Q_SLOTS:
         person.expect(u"all('.set .action')[0].getClientRects()[0].top < "
                       u"all('.set .person')[0].getBoundingClientRect().bottom - 5"_s);
         person.checkLayout(u"set-row"_s);
-    }
-
-    void writtenSetIsUndoneAsANewSet()
-    {
-        const test::PlayedStore::Secret secret{{u"PASSWORD"_s}};
-        test::PlayedStore store(broker(), u"pay"_s,
-                                {{u"pay/a"_s, secret}, {u"pay/b"_s, secret}, {u"pay/c"_s, secret}});
-        QStringList ids{store.submit(u"developer"_s, u"pay/a"_s, oneValue, {{u"set_size"_s, 3}})};
-        for (const QString &ref : {u"pay/b"_s, u"pay/c"_s})
-            ids.append(store.submit(u"developer"_s, ref, oneValue, {{u"set_id"_s, ids[0]}}));
-        for (const QString &id : ids)
-            broker().approve(id);
-        store.work();
-        test::Visitor &person = visit(u"/requests/"_s + ids[0], u"developer"_s);
-        person.press(u"Undo only pay:pay/a…"_s);
-        person.see(u"The others in its set keep their current values."_s);
-        person.type(u"Reason"_s, u"OPS-860"_s);
-        person.checkLayout(u"set-undo-member"_s);
-        person.press(u"Request undo"_s);
-        person.see(u"wants to undo a change in"_s);
-        QVERIFY(!QTest::currentTestFailed());
-        broker().approve(
-            broker().value("SELECT id FROM access_requests WHERE justification = 'OPS-860'"));
-        store.work();
-
-        person.press(u"Show original change"_s);
-        person.press(u"Undo set…"_s);
-        person.see(u"Can't undo pay:pay/a: It has already been undone."_s);
-        person.type(u"Reason"_s, u"OPS-861"_s);
-        person.checkLayout(u"set-undo"_s);
-        person.press(u"Request undo of 2 secrets"_s);
-        person.see(u"Withdraw set…"_s);
-        QCOMPARE(broker().count("access_requests WHERE justification = 'OPS-861' AND set_size = 2 "
-                                "AND status = 'pending' AND undoes_id IS NOT NULL"),
-                 2);
     }
 };
 
