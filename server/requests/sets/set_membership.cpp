@@ -5,6 +5,7 @@
 #include "server/requests/sets/set_repository.h"
 #include "server/requests/sets/set_rules.h"
 #include "server/requests/values/open_ask_repository.h"
+#include "shared/api/later_text.h"
 #include "shared/core/clock.h"
 
 namespace sb::services {
@@ -66,7 +67,11 @@ Result<void> inheritSet(Transaction &tx, const AccessRequest &corrected, AccessR
                        u"/target_secret_ref"_s);
     correction.setId = corrected.setId;
     correction.setSize = corrected.setSize;
-    return domain::checkMatchesMember(correction, corrected, core::SystemClock().now());
+    const core::Timestamp now = core::SystemClock().now();
+    // Clients resend the set's scheduled time. Once it has passed, there is nothing to wait for.
+    if (correction.notBefore == corrected.notBefore && !api::waitsUntil(corrected, now))
+        correction.notBefore.reset();
+    return domain::checkMatchesMember(correction, corrected, now);
 }
 
 std::vector<AuditEvent> openSetIfFull(Transaction &tx, const AccessRequest &request)

@@ -15,7 +15,8 @@ namespace sb::services {
 [[nodiscard]] core::Result<void> joinSet(storage::Transaction &tx, domain::AccessRequest &request);
 
 /// Puts a correction into the set of the locked request that it replaces, even if the client knows
-/// nothing about sets. Returns InvalidValue or NotPending.
+/// nothing about sets. Drops the set's scheduled time from the correction if it has passed. Returns
+/// InvalidValue or NotPending.
 [[nodiscard]] core::Result<void> inheritSet(storage::Transaction &tx,
                                             const domain::AccessRequest &corrected,
                                             domain::AccessRequest &correction);

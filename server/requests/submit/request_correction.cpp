@@ -9,7 +9,9 @@
 #include "server/requests/request_transitions.h"
 #include "server/requests/sets/set_membership.h"
 #include "server/requests/submit/request_submission.h"
+#include "server/requests/submit/time_rules.h"
 #include "server/requests/values/secret_wrap_repository.h"
+#include "shared/core/clock.h"
 #include "shared/core/wording.h"
 #include "shared/lock/order_request.h"
 
@@ -132,6 +134,8 @@ Result<AuditEvent> RequestCorrection::withdraw(Transaction &tx, const domain::Ca
         return failure(corrected);
     if (const auto inherited = inheritSet(tx, *corrected, correction); !inherited)
         return failure(inherited);
+    if (const auto time = domain::checkNotBefore(correction, core::SystemClock().now()); !time)
+        return failure(time);
     QJsonArray keptKeys;
     for (const SubmittedValue &value : submission.values) {
         if (!value.isKept || waitsForKey(*corrected, value.keyName))

@@ -4,6 +4,7 @@
 #include "server/requests/decide/approval_rules.h"
 #include "server/requests/request_permissions.h"
 
+#include <algorithm>
 #include <vector>
 
 namespace sb::domain {
@@ -17,7 +18,7 @@ core::Result<void> checkDueAt(const api::AccessRequest &request, core::Timestamp
     if (request.dueAt && !request.isPatch())
         return failure(ErrorCode::InvalidValue, u"Only change requests can set a due date."_s,
                        u"/due_at"_s);
-    if (request.dueAt && *request.dueAt <= request.notBefore.value_or(now))
+    if (request.dueAt && *request.dueAt <= std::max(now, request.notBefore.value_or(now)))
         return failure(ErrorCode::InvalidValue,
                        u"The due date must be after the change takes effect. Choose a later date, "
                        u"or omit it."_s,

@@ -252,6 +252,31 @@ private Q_SLOTS:
         QVERIFY(correct(changeOf(twoSecrets[0], time)).contains("can no longer be corrected"));
     }
 
+    void memberCanBeCorrectedAfterItsScheduledTime()
+    {
+        const QJsonObject past{{u"not_before"_s, u"2020-01-01T22:00:00Z"_s}};
+        const QStringList ids = m_broker->submitSet(twoSecrets, tomorrow());
+        const QString single = m_broker->submitId(changeOf(u"app/x"_s, tomorrow()));
+        for (const QString &id : ids + QStringList{single})
+            m_broker->update(id, "not_before = '2020-01-01T22:00:00Z'");
+        const auto correction = [&](const QString &id, const QString &ref, QJsonObject more) {
+            more.insert(u"corrects_id"_s, id);
+            return changeOf(ref, more);
+        };
+        QVERIFY(
+            m_broker->trySubmit(correction(single, u"app/x"_s, past)).body.contains("in the past"));
+        QJsonObject overdue = past;
+        overdue.insert(u"due_at"_s, u"2021-01-01T00:00:00Z"_s);
+        QVERIFY(m_broker->trySubmit(correction(ids[0], twoSecrets[0], overdue))
+                    .body.contains("due date"));
+
+        const QStringList corrections{m_broker->submitId(correction(ids[0], twoSecrets[0], past)),
+                                      m_broker->submitId(correction(ids[1], twoSecrets[1], {}))};
+        for (const QString &id : corrections)
+            m_broker->approve(id);
+        QCOMPARE(m_broker->claimAll().size(), 2);
+    }
+
     void undoRequestsCanBeSubmittedAsNewSet()
     {
         const QStringList ids = m_broker->submitApprovedSet(twoSecrets);
