@@ -208,11 +208,9 @@ void ChangeSeveralDialog::showEffect()
         if (rule.isEmpty() || shared.size() == maxSharedRules || (names.size() == 1 && count > 1))
             continue;
         shared.append(rule);
-        lines.append(count == 1 ? rule
-                                : tr("For %1: %2")
-                                      .arg(names.size() == count ? tr("all %1").arg(count)
-                                                                 : someSecretsText(names),
-                                           rule));
+        const QString which =
+            names.size() == count ? tr("all %1").arg(count) : someSecretsText(names);
+        lines.append(count == 1 ? rule : tr("For %1: %2").arg(which, rule));
     }
     m_effect->showMessage(isProduction ? Tone::Production : Tone::Info, lines.join(u'\n'));
     for (const Entry &entry : m_entries) {
