@@ -122,14 +122,15 @@ bool hasOnlyCheckedValues(const AccessRequest &member)
 
 } // namespace
 
-QString despiteText(const std::vector<AccessRequest> &members)
+QString despiteText(const std::vector<AccessRequest> &members,
+                    const std::vector<AccessRequest> &listed)
 {
     qsizetype comments = 0;
-    QStringList warnings;
-    for (const AccessRequest &member : members) {
+    for (const AccessRequest &member : members)
         comments += std::ssize(member.colleagueComments);
+    QStringList warnings;
+    for (const AccessRequest &member : listed)
         warnings += warningsToConfirm(member);
-    }
     warnings.removeDuplicates();
     QStringList concerns;
     const auto add = [&](qsizetype count, const QString &noun) {
@@ -207,13 +208,13 @@ std::vector<AccessRequest> askWhichMembers(const api::RequestSet &set,
         const AccessRequest &first =
             *std::ranges::find(listed, group.ids.first(), &AccessRequest::id);
         const QString question =
-            u"Include %1%2?"_s.arg(group.names.join(u", "_s), despiteText({first}));
+            u"Include %1%2?"_s.arg(group.names.join(u", "_s), despiteText({first}, {first}));
         if (!askYesNo(question, Usual::No))
             std::erase_if(selected, [&](const auto &each) { return group.ids.contains(each.id); });
     }
     const QString question = u"Approve %1%2%3?"_s.arg(
         shareOfSetText(selected.size(), set), isEmergency ? u" in an emergency"_s : QString(),
-        isOneQuestion ? despiteText(listed) : QString());
+        isOneQuestion ? despiteText(listed, listed) : QString());
     if (selected.empty() || !askYesNo(question, Usual::No))
         stop(u"No vote was cast."_s, exit_codes::refused);
     return selected;

@@ -273,9 +273,9 @@ int SetDecider::approveChangesInEmergency()
                  exit_codes::forbidden);
         showBeforeApproval();
         const QString which = shareOfSetText(m_listed.size(), m_set.state);
-        if (m_asks &&
-            !askYesNo(u"Approve %1 in an emergency%2?"_s.arg(which, despiteText(m_set.members)),
-                      Usual::No))
+        if (m_asks && !askYesNo(u"Approve %1 in an emergency%2?"_s.arg(
+                                    which, despiteText(m_set.members, m_listed)),
+                                Usual::No))
             stop(u"No vote was cast."_s, exit_codes::refused);
         const Response response = sendEmergency();
         if (response)

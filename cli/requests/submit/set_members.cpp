@@ -150,6 +150,7 @@ bool mayMeanOtherMember(const Invocation &given, const AccessRequest &first, con
 QStringList memberIdLines(const VisibleSet &set)
 {
     std::vector<QStringList> rows;
+    rows.reserve(set.members.size());
     for (const AccessRequest &member : set.members)
         rows.push_back({shortenedId(core::toText(member.id)), member.shownName()});
     QStringList lines{u"This is the ID of a set, and each of its secrets has its own request:"_s};
@@ -159,21 +160,23 @@ QStringList memberIdLines(const VisibleSet &set)
 }
 
 /// Returns the ID of the member with this name or, if there is none, this path. Ends the command
-/// unless exactly one matches. Members in different mounts or stores can have the same path.
-QUuid idOfMemberNamed(const VisibleSet &set, const QString &secret)
+/// unless exactly one matches. Members in different mounts can have the same path.
+QUuid idOfMemberNamed(const Invocation &given, const VisibleSet &set, const QString &secret)
 {
+    const QString mountOption = u"--kv-mount"_s;
     const bool isName = std::ranges::count(set.members, secret, &AccessRequest::shownName) > 0;
     QList<QUuid> ids;
     for (const AccessRequest &member : set.members) {
-        if ((isName ? member.shownName() : member.targetSecretRef) == secret)
+        const bool isInMount =
+            !given.has(mountOption) || member.kvMount == given.value(mountOption);
+        if (isInMount && (isName ? member.shownName() : member.targetSecretRef) == secret)
             ids.append(member.id);
     }
     if (ids.size() == 1)
         return ids.first();
     printConfirmation(memberIdLines(set), false);
-    stop((ids.isEmpty()
-              ? u"This set has no secret “%1”."_s
-              : u"“%1” matches more than one secret in this set. Pass its full name to --secret."_s)
+    stop((ids.isEmpty() ? u"This set has no secret “%1”."_s
+                        : u"“%1” matches more than one secret in this set. Add --kv-mount."_s)
              .arg(terminalSafe(secret)));
 }
 
@@ -202,7 +205,7 @@ AccessRequest memberToCorrect(Session &session, const Invocation &given, AccessR
     const QString secretOption = u"--secret"_s;
     if (given.has(secretOption))
         return session.orStop(
-            fetchRequest(session, idOfMemberNamed(set, given.value(secretOption))));
+            fetchRequest(session, idOfMemberNamed(given, set, given.value(secretOption))));
     const auto current =
         std::ranges::find(set.members, request.shownName(), &AccessRequest::shownName);
     if (current != set.members.end() && current->id != request.id)

@@ -313,8 +313,11 @@ private Q_SLOTS:
     void emergencyQuestionMentionsCommentOnApprovedMember()
     {
         m_site->fixture.login(u"approver"_s);
-        const QStringList ids = m_site->changeTogether(freshNames(2));
+        const QStringList names = freshNames(2);
+        const QStringList ids = m_site->changeTogether(names);
         m_site->run("admin", u"approve "_s + ids[0]);
+        // This gives the approved member a warning, which the confirmation doesn't show.
+        m_site->change(names[0]);
         m_site->run("admin", u"request comment --text wait "_s + ids[0]);
         const auto terminal =
             m_site->open("approver", u"request emergency --reason down "_s + ids[1]);

@@ -163,7 +163,7 @@ private Q_SLOTS:
         QCOMPARE(m_site->states(ids), u"pending pending"_s);
     }
 
-    void correctionNeedsFullNameIfMembersShareAPath()
+    void correctionNeedsFullNameOrMountIfMembersShareAPath()
     {
         const auto changeIn = [&](const QString &mount, QJsonObject more) {
             more.insert(u"target_provider_type"_s, u"vault"_s);
@@ -184,6 +184,12 @@ private Q_SLOTS:
         QCOMPARE(made[u"corrects_id"].toString(), second);
         QCOMPARE(made[u"target_secret_ref"].toString(), u"app/db"_s);
         QCOMPARE(made[u"secret_name"].toString(), name);
+
+        const QJsonObject byMount =
+            m_site->request(m_site->run("developer", correct + u"app/db --kv-mount kv1"_s)
+                                .json()[u"id"]
+                                .toString());
+        QCOMPARE(byMount[u"corrects_id"].toString(), first);
     }
 
     void everyAlignedLineIsEscapedOnce()
