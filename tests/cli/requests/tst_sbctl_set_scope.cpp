@@ -165,6 +165,8 @@ private Q_SLOTS:
 
     void correctionNeedsFullNameOrMountIfMembersShareAPath()
     {
+        runSql(m_site->fixture.programs.databaseUrl(),
+               "INSERT INTO stores (provider_type, name) VALUES ('vault', 'us')");
         const auto changeIn = [&](const QString &mount, QJsonObject more) {
             more.insert(u"target_provider_type"_s, u"vault"_s);
             more.insert(u"target_provider_config"_s, QJsonObject{{u"kvMount"_s, mount}});
