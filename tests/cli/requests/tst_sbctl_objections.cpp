@@ -253,7 +253,7 @@ private Q_SLOTS:
         VERIFY_SHOWS(urgent, u"written one by one"_s, u"Approve all 3 in an emergency"_s + despite,
                      u"[y/N]"_s);
         urgent->type("y\n");
-        VERIFY_SHOWS(urgent, u"sbctl request review "_s);
+        VERIFY_SHOWS(urgent, u"must be reviewed by one of its approvers"_s);
         QCOMPARE(urgent->exitCode(), 0);
 
         VERIFY_MATCH(m_site->fixture.shownBy(u"admin"_s, u"inbox"_s),
