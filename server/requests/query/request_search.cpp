@@ -224,17 +224,20 @@ const QString viewerMayUseEmergency = uR"(
         AND (r.set_id IS NULL OR sb_member_needs_votes(r)) END)"_s;
 
 /// Returns the conditions that select which requests a search scans.
-Conditions candidatesOf(const RequestViewer &viewer, const Reach &reach)
+Conditions candidatesOf(const RequestViewer &viewer, const Reach &reach, bool isLaterPage)
 {
     const RequestFilter &filter = reach.filter;
     Conditions all = conditionsOf(reach);
     if (filter.decidedByMe)
         all.add(u"own.request_id = r.id AND own.approver_id = ?"_s, {viewer.userId});
     // PostgreSQL doesn't know the roles at planning time, and a role that all approvers share
-    // filters out little. For a narrow scope, IS TRUE makes PostgreSQL filter by the scope first.
+    // filters out little. IS TRUE keeps it from using the index on roles. For a narrow scope, it
+    // then filters by the scope first. An inbox that has filled a page is large, so for a later
+    // page it's cheaper to continue from the cursor than to sort all of the roles' requests.
     if (filter.mayDecide)
-        all.add((reach.isNarrow() ? u"(%1) IS TRUE"_s : u"%1"_s).arg(mayWaitForViewer),
-                {viewer.userId});
+        all.add(
+            (reach.isNarrow() || isLaterPage ? u"(%1) IS TRUE"_s : u"%1"_s).arg(mayWaitForViewer),
+            {viewer.userId});
     // Add the prefix's range explicitly for generic plans. PostgreSQL only derives it from
     // starts_with() if the prefix is known at planning time.
     if (QString end = reach.refPrefix.value_or(QString());
@@ -322,7 +325,7 @@ std::vector<Candidate> search(Transaction &tx, const RequestViewer &viewer, cons
         matches.sql =
             u"(SELECT %1 FROM access_requests r WHERE r.id = sorted_id)"_s.arg(matches.sql);
     }
-    Conditions candidates = candidatesOf(viewer, reach);
+    Conditions candidates = candidatesOf(viewer, reach, page.after.has_value());
     if (page.after)
         candidates.add(u"(%1) < (sb_ts(?), ?::uuid)"_s.arg(order),
                        {page.after->time, page.after->id});
