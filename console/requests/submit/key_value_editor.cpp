@@ -348,8 +348,8 @@ bool KeyValueEditor::focusMissingValue()
 
 bool KeyValueEditor::focusFirstValue()
 {
-    const auto first =
-        std::ranges::find_if(m_rows, [](const KeyRow *row) { return row->is(Kind::Value); });
+    const auto first = std::ranges::find_if(
+        m_rows, [](const KeyRow *row) { return row->is(Kind::Value) && !row->isBlank(); });
     if (first != m_rows.end())
         (*first)->focusValue();
     return first != m_rows.end();

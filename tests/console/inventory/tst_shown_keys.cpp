@@ -179,7 +179,7 @@ private Q_SLOTS:
                                  .value(u"id")
                                  .toString();
         page->open(undo);
-        QTRY_COMPARE(test::cardIn(page), u"DB_USER, restored\nPORT, removed"_s);
+        QTRY_COMPARE(test::cardIn(page), u"PORT, removed\nDB_USER, restored"_s);
         QCOMPARE(factIn(page, u"Undo"_s), u"Back to version 1"_s);
         page->open(change);
         QTRY_COMPARE(core::toText(page->detail().request().id), change);
