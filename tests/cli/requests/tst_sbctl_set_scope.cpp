@@ -165,32 +165,32 @@ private Q_SLOTS:
 
     void correctionNeedsFullNameOrMountIfMembersShareAPath()
     {
-        runSql(m_site->fixture.programs.databaseUrl(),
+        // A second store would change the names that the other tests expect.
+        ParameterSite site({nameAt(0)});
+        runSql(site.fixture.programs.databaseUrl(),
                "INSERT INTO stores (provider_type, name) VALUES ('vault', 'us')");
         const auto changeIn = [&](const QString &mount, QJsonObject more) {
             more.insert(u"target_provider_type"_s, u"vault"_s);
             more.insert(u"target_provider_config"_s, QJsonObject{{u"kvMount"_s, mount}});
-            return m_site->change(u"app/db"_s, more);
+            return site.change(u"app/db"_s, more);
         };
         const QString first = changeIn(u"kv1"_s, {{u"set_size"_s, 2}});
         const QString second = changeIn(u"kv2"_s, {{u"set_id"_s, first}});
         const QString correct =
             u"request correct %1 --yes --reason x -o json --secret "_s.arg(first);
-        VERIFY_MATCH(m_site->tryRun("developer", correct + u"app/db"_s).ending(),
+        VERIFY_MATCH(site.tryRun("developer", correct + u"app/db"_s).ending(),
                      u"(?s)^2 .*%1 +\\S*kv2//app/db.*more than one secret"_s.arg(second.first(8)));
-        QCOMPARE(m_site->states({first, second}), u"pending pending"_s);
+        QCOMPARE(site.states({first, second}), u"pending pending"_s);
 
-        const QString name = m_site->request(second).value(u"secret_name").toString();
+        const QString name = site.request(second).value(u"secret_name").toString();
         const QJsonObject made =
-            m_site->request(m_site->run("developer", correct + name).json()[u"id"].toString());
+            site.request(site.run("developer", correct + name).json()[u"id"].toString());
         QCOMPARE(made[u"corrects_id"].toString(), second);
         QCOMPARE(made[u"target_secret_ref"].toString(), u"app/db"_s);
         QCOMPARE(made[u"secret_name"].toString(), name);
 
-        const QJsonObject byMount =
-            m_site->request(m_site->run("developer", correct + u"app/db --kv-mount kv1"_s)
-                                .json()[u"id"]
-                                .toString());
+        const QJsonObject byMount = site.request(
+            site.run("developer", correct + u"app/db --kv-mount kv1"_s).json()[u"id"].toString());
         QCOMPARE(byMount[u"corrects_id"].toString(), first);
     }
 
