@@ -79,6 +79,11 @@ class Gate:
     def sessions(self, condition):
         return {row["pid"] for row in self.rows(f"SELECT pid FROM pg_stat_activity WHERE datname = current_database() AND {condition}")}
 
+    def transactions_of(self, sessions):
+        """Returns the process ID and start time of each transaction that is open in these sessions."""
+        rows = self.rows("SELECT pid, xact_start FROM pg_stat_activity WHERE xact_start IS NOT NULL")
+        return {(row["pid"], row["xact_start"]) for row in rows if row["pid"] in sessions}
+
     def waiting(self):
         """Returns the sessions that wait at the gate, or for a transaction that does."""
         return self.sessions("wait_event_type = 'Lock'")

@@ -146,13 +146,14 @@ class Race:
         try:
             futures, waits = zip(*map(self.begin, calls, servers))
             if plot.kill and waits[0]:
-                killed = waits[0]
+                killed = self.gate.transactions_of(waits[0])
                 self.scene.servers[servers[0]].kill()
         finally:
             self.gate.open()
         statuses = [future.result()[0] if future else 200 for future in futures]
         if killed:
-            wait_for(lambda: not killed & self.gate.sessions("true"), "the killed server's transaction has ended")
+            # Wait for transactions instead of sessions, because the other server's sweeper may have reached the gate at the same time.
+            wait_for(lambda: not killed & self.gate.transactions_of(waits[0]), "the killed server's transaction has ended")
             if len(calls) == 1:
                 self.reached.add(f"kill -9 in {plot.race[0]}: {'rolled back' if self.members() == before else 'committed'}")
             elif waits[1]:
