@@ -24,8 +24,13 @@ class Mistakes(unittest.TestCase):
             cls.bao.must("PUT", f"{space}sys/policies/acl/reader", {"policy": 'path "secret/*" { capabilities = ["read", "list"] }'})
             cls.bao.must("POST", f"{space}sys/auth/approle", {"type": "approle"})
             cls.bao.must("POST", f"{space}auth/approle/role/agent", {"token_policies": "reader"})
-        cls.broker = Broker(place.name, "vault")
-        cls.addClassCleanup(cls.broker.stop)
+
+    def setUp(self):
+        # Each test has its own server, because a store's default mount is no longer corrected automatically once any target names it.
+        place = tempfile.TemporaryDirectory(prefix="mistakes-")
+        self.addCleanup(place.cleanup)
+        self.broker = Broker(place.name, "vault")
+        self.addCleanup(self.broker.stop)
 
     def role(self, space=""):
         return {"SB_VAULT_APPROLE_ROLE_ID": self.bao.must("GET", f"{space}auth/approle/role/agent/role-id")["data"]["role_id"],
