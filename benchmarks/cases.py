@@ -437,7 +437,7 @@ CASES: list[Case[Any]] = [
     Case("large-grant", "a grant for a folder (the server's time)", 0.9, 2, large, grant_for_folder, counted=("server",)),
     Case("large-discovery", "20 new secrets in a watched environment (PostgreSQL's time)", 0.9, 1, middle, discover_new_secrets,
          counted=("database",)),
-    Case("large-project", "the tenth and later grants for a project", 0.9, 20, large, grant_for_project),
+    Case("large-project", "the tenth and later grants for a project", 0.9, 100, large, grant_for_project),
     Case("large-apply", "apply with 10 policies", 0.9, 1, large, apply_policies),
     Case("large-preview", "preview a folder's rule", 6, 4, large, preview_rule),
     Case("large-save", "save a folder's rule", 6, 4, large, save_rule),
