@@ -122,7 +122,9 @@ void noteOtherMembers(const Session &session, const AccessRequest &request, cons
     const auto set = fetchSet(session, request);
     if (!set) {
         // A request without an ID stands for the whole set.
-        if (!request.id.isNull())
+        if (request.id.isNull())
+            printNote(u"Could not check whether other requests in this set need attention."_s);
+        else
             noteSingleMember(request);
         return;
     }
