@@ -186,7 +186,10 @@ private Q_SLOTS:
             (void)crowd.replies();
             m_fixture->provider.comeBack();
         });
-        QTRY_VERIFY(metric(uR"(sb_http_queue_depth{lane="identity_provider"})"_s) > 0);
+        // A short queue proves nothing, because calls also pass through it to reach an idle worker.
+        QVERIFY(test::waitUntil([&] {
+            return metric(uR"(sb_http_queue_depth{lane="identity_provider"})"_s) > people / 2;
+        }));
         verifyThatOtherCallsWork();
 
         const auto send = [&](const Call &call) { return m_fixture->broker().http->send(call); };
