@@ -346,10 +346,13 @@ private Q_SLOTS:
             R"({"target_provider_type":"kubernetes","target_secret_ref":"shop/ca","justification":"j",
                 "key_values":{"K":{"ask":{"link":true}}}})");
         const QString path = u"/api/v1/requests/"_s + made.object()["id"_L1].toString();
-        person.open(broker()
-                        .post(path + u"/links"_s, u"developer"_s, R"({"key_name":"K"})")
-                        .object()["url"_L1]
-                        .toString());
+        const QUrl link(broker()
+                            .post(path + u"/links"_s, u"developer"_s, R"({"key_name":"K"})")
+                            .object()["url"_L1]
+                            .toString());
+        // Use a new server for each row, because together they exceed the rate limit for links.
+        const auto server = broker().startAnother();
+        person.open(server->url() + u"/enter#"_s + link.fragment());
         loadFile(value);
         expectQuestion(u"Send value"_s, text);
         person.press(u"Send value"_s);
