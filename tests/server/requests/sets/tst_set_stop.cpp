@@ -144,7 +144,10 @@ private Q_SLOTS:
     void expiryInPartlyWrittenSetAffectsOnlyThatMember()
     {
         const QStringList ids = m_broker->submitApprovedSet(threeSecrets);
-        const QJsonObject job = m_broker->agent.claim();
+        QJsonObject job = m_broker->agent.claim();
+        // A sweeper may have queued a discovery of the store first.
+        while (job.value(u"job_type") == u"discover"_s)
+            job = m_broker->agent.claim();
         m_broker->write(job);
         QStringList waiting = ids;
         waiting.removeAll(job.value(u"payload")[u"request_id"].toString());
