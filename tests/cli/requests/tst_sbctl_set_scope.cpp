@@ -3,6 +3,8 @@
 #include "tests/cli/requests/parameter_site.h"
 #include "tests/cli/text_checks.h"
 
+#include <QTemporaryFile>
+
 using namespace Qt::StringLiterals;
 using namespace sb::test;
 
@@ -194,6 +196,35 @@ private Q_SLOTS:
         QCOMPARE(byMount[u"corrects_id"].toString(), first);
     }
 
+    void correctionRefusesFullNameIfUserHasALockFile()
+    {
+        ParameterSite site({nameAt(0)});
+        runSql(site.fixture.programs.databaseUrl(),
+               "INSERT INTO stores (provider_type, name) VALUES ('vault', 'us')");
+        const QString first =
+            site.change(u"app/db"_s, {{u"target_provider_type"_s, u"vault"_s}, {u"set_size"_s, 2}});
+        const QString second = site.change(
+            u"app/mail"_s, {{u"target_provider_type"_s, u"vault"_s}, {u"set_id"_s, first}});
+
+        QTemporaryFile lock;
+        QVERIFY(lock.open());
+        lock.write("agent: " + QByteArray(32, 'k').toBase64() + "\npeople:\n  ana@example.org: [" +
+                   site.run("approver", u"key create"_s).out.trimmed() + R"(]
+places:
+- {provider_type: vault, kv_mount: kv, secret_ref_prefix: prod/, approvals: 0, request: [ana@example.org]}
+)");
+        lock.close();
+        site.run("developer", u"lock add "_s + lock.fileName());
+
+        const QString correct = u"request correct %1 --yes --reason x --secret "_s.arg(first);
+        const QString name = site.request(first).value(u"secret_name").toString();
+        VERIFY_MATCH(site.tryRun("developer", correct + name).ending(),
+                     u"^2 .*needs the secret's path instead of its full name"_s);
+        QCOMPARE(site.states({first, second}), u"pending pending"_s);
+        site.run("developer", correct + u"app/db"_s);
+        QCOMPARE(site.states({first, second}), u"cancelled pending"_s);
+    }
+
     void everyAlignedLineIsEscapedOnce()
     {
         const QStringList row{u"a\x1b"_s, u"b\n"_s};
@@ -233,6 +264,31 @@ private Q_SLOTS:
         VERIFY_MATCH(shownTo("admin", review + urgent[0]),
                      u"their own review:\nsbctl: +"_s + urgent[1].first(8));
         QVERIFY(!shownTo("admin", review + urgent[1]).contains(u"own review"));
+    }
+
+    void setReviewSaysIfRemainingMembersCannotBeChecked()
+    {
+        const QStringList ids = m_site->changeTogether(freshNames(2));
+        m_site->fixture.login(u"approver"_s);
+        m_site->run("approver", u"request emergency --set --yes --reason down "_s + ids[0]);
+        m_site->run("developer", u"request watch "_s + ids[0]);
+        m_site->run("admin", u"request review --comment needed "_s + ids[0]);
+
+        // End the reviewer's session as the last review commits, so that only the check fails.
+        const QString database = PostgresFixture::ownerUrl(m_site->fixture.programs.databaseUrl());
+        runSql(database, R"(
+            CREATE FUNCTION end_session() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+                UPDATE sessions SET revoked_at = now()
+                WHERE user_id = (SELECT id FROM users WHERE email LIKE 'admin@%');
+                RETURN NULL;
+            END $$;
+            CREATE CONSTRAINT TRIGGER end_session AFTER INSERT ON audit_events INITIALLY DEFERRED
+                FOR EACH ROW WHEN (NEW.action = 'request.review') EXECUTE FUNCTION end_session())");
+        const SbctlRun review =
+            m_site->tryRun("admin", u"request review --set --yes --comment needed "_s + ids[0]);
+        runSql(database, "DROP FUNCTION end_session CASCADE");
+        m_site->fixture.login(u"admin"_s);
+        VERIFY_MATCH(review.ending(), u"(?s)^0 .*Could not check whether other requests"_s);
     }
 
     void watchOutputForSetIncludesAgentNotes()
