@@ -50,6 +50,12 @@ class Commit(unittest.TestCase):
         shutil.copytree(f"{self.clone}/cmake", f"{self.clone}/copy/cmake")
         self.assertEqual(self.commit_of(f"{self.clone}/copy"), "")
 
+    def test_clone_without_its_borrowed_objects_reports_no_commit(self):
+        # This is what a container gets if it mounts a clone that was made with --shared or --reference.
+        self.git("clone", "--shared", ".", f"{self.directory}/shared")
+        shutil.rmtree(self.clone)
+        self.assertEqual(self.commit_of(f"{self.directory}/shared"), "")
+
     def test_programs_print_commit_with_version(self):
         version, commit = cached("CMAKE_PROJECT_VERSION"), built_commit()
         for program in ("sb-server", "sb-agent", "sbctl", "sb-console"):
