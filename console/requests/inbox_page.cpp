@@ -172,7 +172,7 @@ void InboxPage::startView(View view)
     m_counting.cancel();
     m_selected.clear();
     m_apart.clear();
-    m_openedMember = {};
+    m_openedMember = QUuid();
     m_detail->clear();
     m_detail->hide();
     m_model.clear();
@@ -286,7 +286,7 @@ void InboxPage::showEach()
 void InboxPage::foldAgain()
 {
     m_apart.clear();
-    m_openedMember = {};
+    m_openedMember = QUuid();
     formBatches();
 }
 
@@ -343,7 +343,7 @@ void InboxPage::rowChosen(int row)
     if (!m_openedMember.isNull())
         QTimer::singleShot(0, this, [this] {
             if (!m_openedMember.isNull() && m_detail->shownId() != m_openedMember) {
-                m_openedMember = {};
+                m_openedMember = QUuid();
                 formBatches();
             }
         });
