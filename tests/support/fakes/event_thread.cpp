@@ -28,7 +28,9 @@ EventThread::~EventThread()
 
 void EventThread::run(const std::function<void()> &task) const
 {
-    QMetaObject::invokeMethod(m_loop, task, Qt::BlockingQueuedConnection);
+    // The lambda puts this function's name in the thread's stack, for cmake/tsan_suppressions.txt.
+    const auto call = [&task] { task(); };
+    QMetaObject::invokeMethod(m_loop, call, Qt::BlockingQueuedConnection);
 }
 
 } // namespace sb::test
