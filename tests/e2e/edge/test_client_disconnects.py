@@ -180,13 +180,16 @@ class ClientDisconnects(WatchedServerTest):
 
     def test_server_survives_random_disconnects(self):
         """Gives TSan calls that end while a worker has them."""
-        count = 150 if "TSAN_OPTIONS" in os.environ else 10
+        # Each round stays below the server's limit of 1,000 connections, even if the server is slow to close them.
+        rounds, count = (2, 75) if "TSAN_OPTIONS" in os.environ else (1, 10)
+        seed = os.environ.get("SB_TEST_SEED")
         for has_tls, ways in ((False, PLAIN_WAYS), (True, TLS_WAYS)):
             self.serve_with(has_tls)
-            with concurrent.futures.ThreadPoolExecutor(12) as pool:
-                for client in [pool.submit(self.abandon_calls, f"{os.environ.get('SB_TEST_SEED')} {n}", ways, count) for n in range(12)]:
-                    client.result()
-            self.assert_forgets_all()
+            for number in range(rounds):
+                with concurrent.futures.ThreadPoolExecutor(12) as pool:
+                    for client in [pool.submit(self.abandon_calls, f"{seed} {number} {n}", ways, count) for n in range(12)]:
+                        client.result()
+                self.assert_forgets_all()
             self.stop_server()
 
 
