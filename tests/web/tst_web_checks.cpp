@@ -350,7 +350,7 @@ private Q_SLOTS:
                             .post(path + u"/links"_s, u"developer"_s, R"({"key_name":"K"})")
                             .object()["url"_L1]
                             .toString());
-        // Use a new server for each row, because together they exceed the rate limit for links.
+        // The rows together exceed one server's rate limit for links, so each gets its own.
         const auto server = broker().startAnother();
         person.open(server->url() + u"/enter#"_s + link.fragment());
         loadFile(value);

@@ -275,11 +275,12 @@ places:
         m_site->run("admin", u"request review --comment needed "_s + ids[0]);
 
         // End the reviewer's session as the last review commits, so that only the check fails.
+        m_site->fixture.login(u"admin"_s);
         const QString database = PostgresFixture::ownerUrl(m_site->fixture.programs.databaseUrl());
         runSql(database, R"(
             CREATE FUNCTION end_session() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
                 UPDATE sessions SET revoked_at = now()
-                WHERE user_id = (SELECT id FROM users WHERE email LIKE 'admin@%');
+                WHERE created_at = (SELECT max(created_at) FROM sessions);
                 RETURN NULL;
             END $$;
             CREATE CONSTRAINT TRIGGER end_session AFTER INSERT ON audit_events INITIALLY DEFERRED

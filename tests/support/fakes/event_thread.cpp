@@ -28,7 +28,7 @@ EventThread::~EventThread()
 
 void EventThread::run(const std::function<void()> &task) const
 {
-    // The lambda puts this function's name in the thread's stack, for cmake/tsan_suppressions.txt.
+    // The lambda puts this function's name in TSan's stack traces, for its suppression.
     const auto call = [&task] { task(); };
     QMetaObject::invokeMethod(m_loop, call, Qt::BlockingQueuedConnection);
 }

@@ -20,6 +20,7 @@ namespace {
 
 constexpr int people = 50;
 constexpr int defaultConnections = 16;
+constexpr int providerWorkers = 16;
 /// Leaves a single worker for ordinary calls.
 constexpr int minConnections = 10;
 
@@ -188,7 +189,7 @@ private Q_SLOTS:
         });
         // A short queue proves nothing, because calls also pass through it to reach an idle worker.
         QVERIFY(test::waitUntil([&] {
-            return metric(uR"(sb_http_queue_depth{lane="identity_provider"})"_s) > people / 2;
+            return metric(uR"(sb_http_queue_depth{lane="identity_provider"})"_s) > providerWorkers;
         }));
         verifyThatOtherCallsWork();
 
