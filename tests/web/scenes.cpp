@@ -233,6 +233,8 @@ static void askBackAndDecline(Visitor &person, WebFixture &fixture)
     QCOMPARE(comment(u"developer"_s), 201);
     QCOMPARE(broker.value("SELECT string_agg(channel, ' ') FROM " + replyNotifications),
              u"email:carla@example.org"_s);
+    // Until the list reloads, its button still belongs to the previous key.
+    person.see(u"asked you for the value of “TAN”"_s);
     person.press(u"Enter value…"_s);
     person.see(u"The requester has been granted timed access"_s);
     person.press(u"Cancel"_s);
