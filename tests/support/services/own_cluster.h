@@ -1,4 +1,5 @@
-// For tests that stop or crash PostgreSQL, or change its roles.
+// For tests that stop or crash PostgreSQL, change its roles, or expect exact events from a new
+// event stream.
 #pragma once
 
 namespace sb::test {

@@ -4,6 +4,7 @@
 #include "server/requests/submit/late_placement.h"
 #include "tests/server/requests/sets/set_broker.h"
 #include "tests/support/broker/event_reader.h"
+#include "tests/support/services/own_cluster.h"
 
 #include <QTemporaryDir>
 #include <QTest>
@@ -57,7 +58,13 @@ private:
 
 private Q_SLOTS:
 
-    void initTestCase() { m_broker = std::make_unique<SetBroker>(); }
+    void initTestCase()
+    {
+        // In a shared cluster, another test's open transaction would make a new event stream start
+        // with earlier events.
+        test::useOwnCluster();
+        m_broker = std::make_unique<SetBroker>();
+    }
 
     void cleanupTestCase() { m_broker.reset(); }
 
