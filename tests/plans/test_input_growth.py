@@ -48,8 +48,10 @@ def is_superlinear(small, large, fixed_seconds=0.0):
     # The smaller input may have been rejected before the costly part.
     if small.status != large.status and not is_accepted(small):
         return False
+    # The fixed cost varies between calls, so a smaller difference from it is noise.
+    noise = max(NOTABLE_SECONDS, fixed_seconds) / 2
     return (large.seconds > max(MAX_TIME_RATIO * small.seconds, NOTABLE_SECONDS)
-            or large.seconds - fixed_seconds > MAX_TIME_RATIO * max(small.seconds - fixed_seconds, NOTABLE_SECONDS / 2))
+            or large.seconds - fixed_seconds > MAX_TIME_RATIO * max(small.seconds - fixed_seconds, noise))
 
 
 def server_error(request, outcome):
@@ -253,8 +255,13 @@ class Trial:
         if cost.seconds <= NOTABLE_SECONDS or (not smaller and cost.seconds < 2 * self.valid.seconds):
             return
         smaller = smaller or self.cost_at(growth, size // 4)
-        if is_superlinear(smaller, cost, self.fixed_seconds) and persists(
-                lambda: is_superlinear(self.cost_at(growth, size // 4), self.cost_at(growth, size), self.fixed_seconds)):
+
+        def is_superlinear_again():
+            # An inflated fixed cost makes linear growth look steeper, so measure that again too.
+            self.fixed_seconds = min(self.fixed_seconds, self.measure_and_revert(self.document.value).seconds)
+            return is_superlinear(self.cost_at(growth, size // 4), self.cost_at(growth, size), self.fixed_seconds)
+
+        if is_superlinear(smaller, cost, self.fixed_seconds) and persists(is_superlinear_again):
             raise Excessive(f"{cost.size:,} bytes took {cost.seconds:.2f} s, but {smaller.size:,} bytes took {smaller.seconds:.3f} s")
 
     def combinable(self):
