@@ -34,7 +34,7 @@ const pause = (/** @type {number} */ ms) => new Promise((resolve) => setTimeout(
  * @param {Entry[]} entries
  * @param {() => void} changed
  */
-async function followReports(entries, changed) {
+export async function followReports(entries, changed) {
   const {set} = entries[0].request;
   while (entries.some((entry) => entry.isRefreshing)) {
     const waiting = entries.filter((entry) => entry.isRefreshing);

@@ -1,6 +1,6 @@
 // The dialogs that approve, reject, withdraw and review a set. Each returns whether the user decided anything.
 import {get, isProblem, poster} from './api.js';
-import {attentionText, submitterLine, voteOnSet} from './batch_dialog.js';
+import {attentionText, followReports, submitterLine, voteOnSet} from './batch_dialog.js';
 import {Entry, canDecide, drawSharedNotes, inListOrder, setCommentIds} from './batch_entry.js';
 import {newConcernText, seenMembers} from './confirmation.js';
 import {emergencyEffect, emergencyRemark, emergencyWords, noValue} from './decisions.js';
@@ -83,6 +83,7 @@ export function withdrawSet(members) {
 
 /** @param {SetMember[]} first */
 export async function approveSetInEmergency(first) {
+  const place = await sharedPlace(first[0]);
   const post = poster({isDecision: true});
   const reason = h('textarea', {name: 'reason', rows: 2, maxlength: 4000});
   const attention = h('p', {class: 'note warning total', role: 'status'});
@@ -99,8 +100,13 @@ export async function approveSetInEmergency(first) {
     seen = emergencyMembers(members);
     seenComments = setCommentIds(entries);
     fill(list, ...inListOrder(entries).map((entry) => entry.element));
-    drawSharedNotes(entries, shared);
-    setText(attention, attentionText(entries));
+    const drawNotes = () => {
+      drawSharedNotes(entries, shared);
+      setText(attention, attentionText(entries));
+    };
+    drawNotes();
+    // A warning from a later report doesn't count as seen, so the server asks for another confirmation.
+    followReports(entries, drawNotes);
   }
 
   /** @param {string} text */
@@ -131,7 +137,7 @@ export async function approveSetInEmergency(first) {
   show(first);
   const effect = h('p', {class: 'note bad'}, emergencyEffect, isChange(first) && ' The secrets will be written one by one.');
   // The reason field doesn't get the focus, because the dialog would then scroll past the requests.
-  const fields = [submitterLine(first[0], await sharedPlace(first[0])), effect, attention, shared, list, pinnedField('Reason', reason, noValue)];
+  const fields = [submitterLine(first[0], place), effect, attention, shared, list, pinnedField('Reason', reason, noValue)];
   return ask({...emergencyWords, fields, action() {
     if (!reason.value.trim()) throw new Slip(reason, 'Explain why this cannot wait.');
     return send(reason.value.trim()).catch(explain);

@@ -203,10 +203,10 @@ QString openStatement(RequestExtras extras, const QStringList &columns)
                .arg(request_warnings::sameIds(extras));
 }
 
-QString openManyStatement(const QStringList &columns)
+QString openManyStatement(const QStringList &columns, RequestExtras extras = RequestExtras::ForMany)
 {
-    return request_warnings::withServedStores() + openStatement(RequestExtras::ForMany, columns) +
-           u"WHERE "_s + isAmongIds.arg(u":ids"_s);
+    return request_warnings::withServedStores() + openStatement(extras, columns) + u"WHERE "_s +
+           isAmongIds.arg(u":ids"_s);
 }
 
 QString openOneStatement(RequestExtras extras)
@@ -367,14 +367,15 @@ QHash<QUuid, OpenedRequest> requests::openWithVotes(Transaction &tx, const QSet<
 {
     static const QString openRequests =
         openManyStatement({quorumColumn, u"r.key_results"_s, votesColumn, voteGroupsColumn,
-                           secret_names::column(u"r.store_id"_s)});
+                           secret_names::column(u"r.store_id"_s)},
+                          RequestExtras::ForSet);
 
     QHash<QUuid, OpenedRequest> found;
     const auto rows = tx.query(openRequests, {{"ids", arrayOf(ids)}});
     const RequestNames names(rows);
     for (const Row &row : rows) {
         domain::AccessRequest &request =
-            (found[row.uuid("id"_L1)] = openedFrom(tx, row, RequestExtras::ForMany)).request;
+            (found[row.uuid("id"_L1)] = openedFrom(tx, row, RequestExtras::ForSet)).request;
         names.addTo(request);
         addQuorum(row, request);
         readColumn(row, "key_results"_L1, request.keyChanges);

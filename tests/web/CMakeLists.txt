@@ -6,7 +6,7 @@ sb_add_test(tst_web_inbox SOURCES company.cpp played_store.cpp visitor.cpp web_f
 sb_add_test(tst_web_approval SOURCES visitor.cpp web_fixture.cpp ../architecture/source_tree.cpp LIBS sb_test_broker LABELS long)
 sb_add_test(tst_web_secrets SOURCES played_store.cpp visitor.cpp web_fixture.cpp ../architecture/source_tree.cpp
     LIBS sb_test_broker LABELS long)
-sb_add_test(tst_web_sets SOURCES set_fixture.cpp visitor.cpp web_fixture.cpp ../architecture/source_tree.cpp
+sb_add_test(tst_web_sets SOURCES played_store.cpp set_fixture.cpp visitor.cpp web_fixture.cpp ../architecture/source_tree.cpp
     LIBS sb_test_broker LABELS long)
 sb_add_test(tst_web_set_forms SOURCES played_store.cpp set_fixture.cpp visitor.cpp web_fixture.cpp ../architecture/source_tree.cpp
     LIBS sb_test_broker LABELS long)

@@ -1,4 +1,5 @@
 // Sets in the browser: one row, one confirmation, and a page that shows the whole set.
+#include "tests/web/played_store.h"
 #include "tests/web/set_fixture.h"
 
 #include <QJsonArray>
@@ -159,6 +160,8 @@ private Q_SLOTS:
         test::Visitor &person = visit(u"/requests/"_s + ids[0]);
         person.press(u"Approve set…"_s);
         person.see(u"Approve 2 requests"_s);
+        // While keys are being looked up, the dialog reloads and would notice the correction.
+        person.expect(u"!front.querySelector('[aria-busy=true]')"_s);
         const QString correction = correct(ids[0], refs[0]);
         person.press(u"Approve 2 requests"_s);
         person.see(u"A request in this set was corrected."_s);
@@ -471,6 +474,37 @@ private Q_SLOTS:
         person.expect(u"all('.title .tag')[0].innerText === 'emergency to review'"_s);
         person.expect(u"all('.members .tag.bad').every((tag) => tag.innerText !== 'executed')"_s);
         person.expect(nothingIsGreen);
+    }
+
+    void openConfirmationShowsKeysThatAreReportedLater_data()
+    {
+        QTest::addColumn<QString>("button");
+        QTest::newRow("approval") << u"Approve set…"_s;
+        QTest::newRow("emergency") << u"Emergency…"_s;
+    }
+
+    void openConfirmationShowsKeysThatAreReportedLater()
+    {
+        QFETCH(const QString, button);
+        allowEmergencies();
+        const QString name = QString::fromLatin1(QTest::currentDataTag());
+        const test::PlayedStore::Secret secret{.keys = {u"PASSWORD"_s}};
+        test::PlayedStore store(broker(), name,
+                                {{name + u"/a"_s, secret}, {name + u"/b"_s, secret}});
+        // Other tests may have used up the developer's lookups.
+        const QString requester = name + u"-requester"_s;
+        broker().addUser(requester, {u"developer"_s});
+        const QString id = store.submit(requester, name + u"/a"_s, oneValue, {{u"set_size"_s, 2}});
+        store.submit(requester, name + u"/b"_s, QJsonObject{{u"PASWORD"_s, u"tulip-4711"_s}},
+                     {{u"set_id"_s, id}});
+        test::Visitor &person = visit(u"/requests/"_s + id);
+        person.press(button);
+        person.expect(u"all('.alike [aria-busy=true]').length === 2"_s);
+        store.work();
+        person.see(u"A new key looks similar to an existing one."_s);
+        person.see(u"1 request at the top has a warning"_s);
+        person.expect(listedSecrets + u" === 'b,a' && !front.querySelector('[aria-busy=true]')"_s);
+        m_fixture->post(id, u"cancel"_s, requester);
     }
 
     void emergencyReviewShowsObjectionAndClosesWholeSet()

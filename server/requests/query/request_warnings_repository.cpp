@@ -168,6 +168,22 @@ std::optional<OtherRequest> otherRequestIn(const QJsonObject &other)
                         .requesterId = QUuid::fromString(other["requester_id"_L1].toString())};
 }
 
+bool isForList(RequestExtras extras)
+{
+    return extras == RequestExtras::ForMany || extras == RequestExtras::ForSet;
+}
+
+/// Returns the SQL for what is known about the secret. Lists use cheaper queries, because they
+/// don't show the keys' timestamps.
+QString secretFacts(RequestExtras extras)
+{
+    if (extras == RequestExtras::ForMany)
+        return u"(SELECT CASE WHEN s.merged_into IS NULL THEN sb_known_facts(s, same_ids, '[]') "
+               u"ELSE sb_secret_facts(s.id, '[]') END FROM secrets s WHERE s.id = r.secret_id)"_s;
+    return u"sb_secret_facts(r.secret_id, %1, same_ids)"_s.arg(
+        extras == RequestExtras::ForSet ? u"'[]'"_s : u"r.target_keys"_s);
+}
+
 QList<QUuid> signerIdsIn(const QJsonValue &list)
 {
     QList<QUuid> ids;
@@ -183,7 +199,7 @@ QString request_warnings::sameIds(RequestExtras extras)
     // For lists, query the `same_secrets` view directly, because sb_same_secrets would set up its
     // statement again for each row.
     return u"CASE WHEN r.status IN ('pending', 'approved') THEN %1 END AS same_ids"_s.arg(
-        extras == RequestExtras::ForMany
+        isForList(extras)
             ? u"ARRAY(SELECT same_id FROM same_secrets WHERE secret_id = r.secret_id)"_s
             : u"sb_same_secrets(r.secret_id)"_s);
 }
@@ -199,19 +215,12 @@ QString request_warnings::withServedStores()
 
 QString request_warnings::columns(RequestExtras extras)
 {
-    const bool isMany = extras == RequestExtras::ForMany;
     const QString agents =
-        isMany
+        isForList(extras)
             ? u"(SELECT agents FROM served WHERE (store, provider, name, in_detail) IS NOT DISTINCT FROM (%1))"_s
             : u"sb_agents_for(%1)"_s;
-    // Lists use a cheaper query, because they show neither the keys' timestamps nor whether an
-    // agent is being asked for the keys.
-    const QString facts = isMany
-                              ? u"(SELECT CASE WHEN s.merged_into IS NULL THEN sb_known_facts(s, "
-                                u"same_ids, '[]') ELSE sb_secret_facts(s.id, '[]') END "
-                                "FROM secrets s WHERE s.id = r.secret_id)"_s
-                              : u"sb_secret_facts(r.secret_id, r.target_keys, same_ids)"_s;
-    QStringList list{rival, conditionalCallColumns.arg(agents.arg(agentsWanted), facts)};
+    QStringList list{rival,
+                     conditionalCallColumns.arg(agents.arg(agentsWanted), secretFacts(extras))};
     if (extras == RequestExtras::ForRequester)
         list += {askedTwice, quorumReachable};
     else

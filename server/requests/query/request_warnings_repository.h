@@ -110,7 +110,10 @@ enum class RequestExtras {
     /// Adds the history, for an eligible voter.
     ForVoter,
     /// Only for requests::openMany and requests::openListed.
-    ForMany
+    ForMany,
+    /// Like ForMany, but also says whether an agent is being asked for the keys, because clients
+    /// wait for those before the user decides a set.
+    ForSet
 };
 
 namespace request_warnings {

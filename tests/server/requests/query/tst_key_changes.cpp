@@ -43,6 +43,7 @@ private Q_SLOTS:
     void keysAreUnknownWithoutCurrentAgentReport();
     void newVersionRefreshesKeysAndKeepsSimilarKeyWarning();
     void keysAreRefreshedWhenVoterWithListPermissionViewsRequest();
+    void setMembersShowThatKeysAreBeingLookedUp();
     void warnsThatAddingKeyToPlainValueSecretWillFail();
     void approversAreWarnedAboutMalformedJson();
     void warnsAboutBinaryValueForTextSecret();
@@ -247,6 +248,19 @@ void TestKeyChanges::newVersionRefreshesKeysAndKeepsSimilarKeyWarning()
     QCOMPARE(m_agent->claim(), QJsonObject());
     m_agent->complete(job, {{u"secret"_s, secretWith(2, knownKeys)}});
     QVERIFY(warningsOf(id).contains(u"similar_key"_s));
+}
+
+void TestKeyChanges::setMembersShowThatKeysAreBeingLookedUp()
+{
+    const QJsonObject first =
+        m_fixture->submit(SecretFixture::patchOf(u"shop/web"_s, {u"K"_s}, {{u"set_size"_s, 2}}));
+    const auto isRefreshing = [&] {
+        const QString members = u"/requests?with_summary=true&set_id="_s + first[u"id"].toString();
+        return m_fixture->read(members, u"approver"_s)[0][u"key_changes"][u"is_refreshing"];
+    };
+    QCOMPARE(isRefreshing(), QJsonValue(true));
+    m_agent->complete(m_agent->claim(), {{u"secret"_s, secretWith(1, knownKeys)}});
+    QCOMPARE(isRefreshing(), QJsonValue(false));
 }
 
 void TestKeyChanges::keysAreRefreshedWhenVoterWithListPermissionViewsRequest()
