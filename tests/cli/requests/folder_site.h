@@ -69,6 +69,15 @@ public:
         return sqlValue(sbctl.programs.databaseUrl(), query.toUtf8());
     }
 
+    /// Has the agent report a secret's keys now, because sbctl only waits a few seconds for them.
+    void lookUpKeys(const QString &name)
+    {
+        const QString row = u" FROM secrets WHERE secret_ref = '%1'"_s.arg(name);
+        const QString path = u"/api/v1/secrets/%1/refresh"_s.arg(sql(u"SELECT id"_s + row));
+        QCOMPARE(sbctl.programs.call("POST", path, u"developer"_s).status / 100, 2);
+        QTRY_COMPARE(sql(u"SELECT count(key_names)"_s + row), u"1"_s);
+    }
+
     int requestCount() { return sql(u"SELECT count(*) FROM access_requests"_s).toInt(); }
 
     /// Returns the IDs of the pending requests, oldest first.

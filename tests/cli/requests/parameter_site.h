@@ -113,7 +113,7 @@ public:
     }
 
     /// Requests a set of changes, and returns the members' IDs. `values` replaces the usual value
-    /// for some names.
+    /// for some names. Waits until the agent has looked up the keys, which affect the output.
     QStringList changeTogether(const QStringList &names, const QMap<QString, QString> &values = {})
     {
         using namespace Qt::StringLiterals;
@@ -125,6 +125,13 @@ public:
                 more.insert(u"key_values"_s, QJsonObject{{u"value"_s, values[name]}});
             ids.append(change(name, more));
         }
+        const auto isLookedUp = [&] {
+            return sqlValue(fixture.programs.databaseUrl(),
+                            "SELECT count(*) FROM sync_jobs WHERE discover_target LIKE 'secret:%' "
+                            "AND status IN ('queued', 'claimed')") == u"0";
+        };
+        if (!waitUntil(isLookedUp))
+            qFatal("The agent didn't look up the keys");
         return ids;
     }
 

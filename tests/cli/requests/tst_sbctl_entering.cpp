@@ -221,6 +221,7 @@ private Q_SLOTS:
 
     void replacingJsonGivesOneClearWarning()
     {
+        m_site->lookUpKeys(u"/shop/dev/json"_s);
         const auto change = m_site->open(u"change /shop/dev/json --key value --reason x"_s);
         QVERIFY2(change->hasNext("replaces the whole secret") && change->hasNext(m_question),
                  change->shown());

@@ -82,6 +82,8 @@ private Q_SLOTS:
 
     void nothingIsWrittenUntilEverySecretIsApproved()
     {
+        m_site->lookUpKeys(u"/shop/prod/db-user"_s);
+        m_site->lookUpKeys(u"/shop/prod/DB_PASSWORD"_s);
         const auto change = m_site->open(u"change /shop/prod/ DB_USER db_password --wait"_s);
         QVERIFY2(enterTwice(*change, "Value for DB_USER", "ada") &&
                      enterTwice(*change, "Value for db_password", "s3cret") &&
