@@ -444,6 +444,8 @@ private Q_SLOTS:
         person.open(m_fixture->directUrl +
                     u"/new?justification=j&action=rotate&key=PASSWORD&secret="_s +
                     store.idOf(u"/app/PLAIN"_s));
+        // The form is shown before the linked secret has loaded.
+        person.see(u"In AWS Parameter Store · app"_s);
         person.press(u"Create request"_s);
         person.expect(u"front.matches('dialog') && front.innerText.includes('will fail')"_s);
 

@@ -126,6 +126,7 @@ private Q_SLOTS:
         const QStringList ids = shop.submitSet(refs.mid(0, 3));
         const QStringList others = shop.submitSet(refs.mid(3));
         QTRY_COMPARE(test::rowsIn(inbox).filter(u"secrets"_s).size(), 2);
+        QTRY_VERIFY(notices.size() >= 2);
         test::settle(fixture.session());
         QCOMPARE(test::rowsIn(inbox).size(), 2);
         QCOMPARE(notices.size(), 2);
