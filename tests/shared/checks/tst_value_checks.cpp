@@ -244,14 +244,19 @@ private:
         return filled(shortest, longest, [this] { return alphabet[m_random.bounded(62)]; });
     }
 
-    /// Leaves out passwords that happen to be quoted or bracketed, which look like mistakes.
+    /// Leaves out passwords that happen to be quoted or bracketed, or to resemble truncated JSON,
+    /// because those look like mistakes.
     QByteArray password()
     {
         static const QByteArrayList edges{"\"\"", "''", "{}", "<>"};
+        const auto isTruncatedJson = [](const QByteArray &text) {
+            return (text.startsWith("{\"") || text.startsWith("{'")) &&
+                   (text.contains("\":") || text.contains("':"));
+        };
         QByteArray text;
         do {
             text = filled(8, 64, [this] { return m_random.bounded(33, 127); });
-        } while (edges.contains(text.left(1) + text.right(1)));
+        } while (edges.contains(text.left(1) + text.right(1)) || isTruncatedJson(text));
         return text;
     }
 
@@ -295,7 +300,6 @@ private:
                    : QByteArray(QJsonDocument(account).toJson(QJsonDocument::Compact) + '\n');
     }
 
-    /// The seed is fixed unless SB_TEST_SEED is set, because a random password can be anything.
     QRandomGenerator m_random{qEnvironmentVariable("SB_TEST_SEED", u"1"_s).toUInt()};
 };
 
