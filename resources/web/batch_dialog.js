@@ -172,6 +172,8 @@ async function confirmVotes(requests, verb, leftOut) {
     await vote(confirmed).finally(() => {
       list.removeAttribute('inert');
       recount();
+      // A refused vote reloads the entries, which may then be waiting for keys again.
+      followReports(entries, recount);
     });
     const missed = confirmed.filter((entry) => !entry.hasVote).map((entry) => secretText(entry.request));
     if (missed.length === 0) return;

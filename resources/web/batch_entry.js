@@ -154,6 +154,8 @@ export class Entry {
     const before = this.request;
     const found = await load().catch(() => before);
     if (this.request !== before || !this.isOpen) return;
+    // A member that has just closed stays where it is in the list, so a new comment on it doesn't count as seen.
+    if (found?.set && !canDecide(found, this.verb)) found.colleague_comments = before.colleague_comments;
     // Keep the `correction` and `approvals` that we already have, because lists omit them.
     if (found) this.show(withSeenEffect(before, {correction: before.correction, approvals: before.approvals, ...found}));
     else this.end(false, 'Skipped. It is not waiting for your vote.');

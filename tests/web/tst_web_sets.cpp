@@ -14,6 +14,35 @@ const QString nothingIsGreen = u"all('main .good').every((each) => !each.innerTe
 const QString listedSecrets =
     u"all('.alike > li .choice > span > strong').map((each) => each.innerText.split('/').pop()).join()"_s;
 const QString selection = u"all('.alike input').map((each) => Number(each.checked)).join('')"_s;
+const QJsonObject misspelledValue{{u"PASWORD"_s, u"tulip-4711"_s}};
+
+/// A set that changes the secrets `a` and `b` of a store that only reports keys when told to. It
+/// has its own requester, because other tests may have used up the developer's lookups.
+struct SlowSet
+{
+    SlowSet(test::BrokerFixture &broker, QString storeName, const QJsonObject &secondValue)
+        : name(std::move(storeName)), store(broker, name, {secret(u"a"_s), secret(u"b"_s)})
+    {
+        broker.addUser(name, {u"developer"_s});
+        ids.append(submit(u"a"_s, {{u"PASSWORD"_s, u"tulip-4711"_s}}, {{u"set_size"_s, 2}}));
+        ids.append(submit(u"b"_s, secondValue, {{u"set_id"_s, ids[0]}}));
+    }
+
+    [[nodiscard]] std::pair<QString, test::PlayedStore::Secret> secret(const QString &leaf) const
+    {
+        return {name + u'/' + leaf, {.keys = {u"PASSWORD"_s}}};
+    }
+
+    QString submit(const QString &leaf, const QJsonObject &values, const QJsonObject &more)
+    {
+        return store.submit(name, name + u'/' + leaf, values, more);
+    }
+
+    /// The name of both the store and the requester.
+    QString name;
+    test::PlayedStore store;
+    QStringList ids;
+};
 
 } // namespace
 
@@ -487,24 +516,58 @@ private Q_SLOTS:
     {
         QFETCH(const QString, button);
         allowEmergencies();
-        const QString name = QString::fromLatin1(QTest::currentDataTag());
-        const test::PlayedStore::Secret secret{.keys = {u"PASSWORD"_s}};
-        test::PlayedStore store(broker(), name,
-                                {{name + u"/a"_s, secret}, {name + u"/b"_s, secret}});
-        // Other tests may have used up the developer's lookups.
-        const QString requester = name + u"-requester"_s;
-        broker().addUser(requester, {u"developer"_s});
-        const QString id = store.submit(requester, name + u"/a"_s, oneValue, {{u"set_size"_s, 2}});
-        store.submit(requester, name + u"/b"_s, QJsonObject{{u"PASWORD"_s, u"tulip-4711"_s}},
-                     {{u"set_id"_s, id}});
-        test::Visitor &person = visit(u"/requests/"_s + id);
+        SlowSet set(broker(), QString::fromLatin1(QTest::currentDataTag()), misspelledValue);
+        test::Visitor &person = visit(u"/requests/"_s + set.ids[0]);
         person.press(button);
         person.expect(u"all('.alike [aria-busy=true]').length === 2"_s);
-        store.work();
+        set.store.work();
         person.see(u"A new key looks similar to an existing one."_s);
         person.see(u"1 request at the top has a warning"_s);
         person.expect(listedSecrets + u" === 'b,a' && !front.querySelector('[aria-busy=true]')"_s);
-        m_fixture->post(id, u"cancel"_s, requester);
+        m_fixture->post(set.ids[0], u"cancel"_s, set.name);
+    }
+
+    void openConfirmationShowsKeysThatAreReportedForACorrection()
+    {
+        SlowSet set(broker(), u"renamed"_s, oneValue);
+        set.store.work();
+        test::Visitor &person = visit(u"/requests/"_s + set.ids[0]);
+        person.press(u"Approve set…"_s);
+        person.see(u"Approve 2 requests"_s);
+        // Age the last lookup, so that the correction starts another one.
+        broker().sql("UPDATE secrets SET keys_known_at = keys_known_at - interval '1 hour' "
+                     "WHERE secret_ref = 'renamed/b';"
+                     "UPDATE sync_jobs SET created_at = created_at - interval '1 hour' WHERE "
+                     "discover_target = 'secret:" +
+                     set.store.idOf(u"renamed/b"_s).toLatin1() + "'");
+        set.store.secrets[u"renamed/b"_s] = {.keys = {u"PASSWORDS"_s}, .version = 2};
+        set.submit(u"b"_s, oneValue, {{u"corrects_id"_s, set.ids[1]}});
+        person.press(u"Approve 2 requests"_s);
+        person.see(u"A request in this set was corrected."_s);
+        set.store.work();
+        person.see(u"A new key looks similar to an existing one."_s);
+        m_fixture->post(set.ids[0], u"cancel"_s, set.name);
+    }
+
+    void commentThatArrivesWhileWaitingForKeysBlocksFinalVote()
+    {
+        SlowSet set(broker(), u"doubted"_s, oneValue);
+        test::Visitor &person = visit(u"/requests/"_s + set.ids[0]);
+        // Hold the dialog's reloads, so that the first one finds both the comment and the approval.
+        person.browser.evaluate(uR"(
+            const held = new Promise((resolve) => window.release = resolve);
+            window.intercept = (verb) => verb === 'requests' && document.querySelector('dialog[open]') ? held : undefined;)"_s);
+        person.press(u"Approve set…"_s);
+        person.see(u"Approve 2 requests"_s);
+        m_fixture->post(set.ids[1], u"comments"_s, u"carla"_s, {{u"text"_s, u"Do not approve"_s}});
+        m_fixture->post(set.ids[1], u"approve"_s, u"admin"_s);
+        set.store.work();
+        person.expect(u"!release()"_s);
+        person.press(u"Approve 1 request"_s);
+        person.see(u"This set has a new comment."_s);
+        person.see(u"Do not approve"_s);
+        QCOMPARE(votesOn(set.ids[0]), 0);
+        m_fixture->post(set.ids[0], u"cancel"_s, set.name);
     }
 
     void emergencyReviewShowsObjectionAndClosesWholeSet()

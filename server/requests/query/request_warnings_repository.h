@@ -111,8 +111,8 @@ enum class RequestExtras {
     ForVoter,
     /// Only for requests::openMany and requests::openListed.
     ForMany,
-    /// Like ForMany, but also says whether an agent is being asked for the keys, because clients
-    /// wait for those before the user decides a set.
+    /// Like ForMany, but also says whether an agent is looking up the keys, so that clients can
+    /// reload a set until they arrive.
     ForSet
 };
 
@@ -123,8 +123,8 @@ namespace request_warnings {
 /// warnings.
 [[nodiscard]] QString sameIds(RequestExtras extras);
 
-/// Returns the WITH clause that RequestExtras::ForMany needs. It looks up agents once per store for
-/// the requests in `:ids`.
+/// Returns the WITH clause that RequestExtras::ForMany and ForSet need. It looks up agents once per
+/// store for the requests in `:ids`.
 [[nodiscard]] QString withServedStores();
 /// Returns SQL columns about the request `r`.
 [[nodiscard]] QString columns(RequestExtras extras);
