@@ -48,7 +48,7 @@ def is_superlinear(small, large, fixed_seconds=0.0):
     # The smaller input may have been rejected before the costly part.
     if small.status != large.status and not is_accepted(small):
         return False
-    # The fixed cost varies between calls, so a smaller difference from it is noise.
+    # The fixed cost varies between calls, so treat differences of up to half of it as noise.
     noise = max(NOTABLE_SECONDS, fixed_seconds) / 2
     return (large.seconds > max(MAX_TIME_RATIO * small.seconds, NOTABLE_SECONDS)
             or large.seconds - fixed_seconds > MAX_TIME_RATIO * max(small.seconds - fixed_seconds, noise))
