@@ -92,6 +92,8 @@ class LockedSite(ProgramTest):
         for person in PEOPLE[:2]:
             self.sbctl(person, "lock", "add", self.lock)
         wait_for(lambda: any(call.name.endswith("/lock") for call in self.proxy.calls), "the agent reports its lock file")
+        # sbctl only asks about an unknown secret once the store has been discovered.
+        wait_for(lambda: any("last_discovery_at" in store for store in self.sbctl_json("admin", "store", "list")), "the store is discovered")
         # An order has whole seconds, and must be younger than the journal.
         time.sleep(1.1)
 

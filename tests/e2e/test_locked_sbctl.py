@@ -146,8 +146,9 @@ class Life(LockedTest):
         self.check_canary_is_unseen()
 
     def test_a_bad_value_is_caught_before_it_is_sealed(self):
-        run = site.at_terminal("developer", "request patch file prod/db --key PASSWORD --reason rotation",
-                               ("Value for PASSWORD:", "changeme\n"), ("again:", "changeme\n"), ("anyway?", "n\n"))
+        run = site.at_terminal("developer", "request patch file prod/placeholder --key PASSWORD --reason rotation",
+                               ("Submit the request anyway?", "y\n"), ("Value for PASSWORD:", "changeme\n"), ("again:", "changeme\n"),
+                               ("anyway?", "n\n"))
         self.check(run, 1, "Check the value of PASSWORD: looks like a placeholder")
         self.assertNotIn("Order", run.out)
 
