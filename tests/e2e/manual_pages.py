@@ -159,6 +159,10 @@ class PageTest(ProgramTest):
             "ada", "job", "list", "--agent-id", agent, "--job-type", "discover", "--status", "succeeded")), "the store is discovered")
         return process
 
+    def look_up_keys(self, secret):
+        """Waits until the server knows a secret's keys. Discovery doesn't report them, and sbctl only waits a few seconds."""
+        wait_for(lambda: self.sbctl_json("ada", "secret", "show", secret).get("keys"), f"the keys of {secret} are known")
+
     def order_vault(self, store, *order):
         print(json.dumps(order), file=self.vaults[store].stdin, flush=True)
         return json.loads(self.vaults[store].stdout.readline())[0]

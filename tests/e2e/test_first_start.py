@@ -10,6 +10,7 @@ import unittest
 
 import desktop
 import programs
+from harness import wait_for
 
 
 class FirstStart(programs.ProgramTest):
@@ -21,6 +22,9 @@ class FirstStart(programs.ProgramTest):
         self.start_agent()
         made = self.sbctl_json("developer", "request", "patch", "file", "shop/database", "--value-stdin", "PASSWORD",
                                "--justification", "first of all", typed="tulip")
+        # If this warning arrived while the dialog is open, the approver would have to confirm again.
+        wait_for(lambda: "unseen_secret" in self.sbctl_json("developer", "request", "show", made["id"]).get("warnings", []),
+                 "the agent has looked for the secret")
 
         screen = desktop.Desktop()
         self.addCleanup(screen.close)

@@ -63,10 +63,9 @@ class DatabaseUsers(DatabaseSite):
         session = self.database.connect(user, "BEGIN; ALTER ROLE CURRENT_USER PASSWORD 'keeps the role locked'")
         self.database.sql(f"CREATE TABLE notes (); ALTER TABLE notes OWNER TO \"{user['username']}\"")
         self.database.sql(f"CREATE FUNCTION answer() RETURNS int RETURN 42; ALTER FUNCTION answer OWNER TO \"{user['username']}\"")
-        started = time.monotonic()
         self.end(request)
         self.expect_removed(request, user)
-        self.assertLess(time.monotonic() - started, 10)
+        self.assertEqual(psql(self.broker.server.database_url, f"SELECT failed_removals FROM database_users WHERE request_id = '{request}'"), "0")
         self.assertNotEqual(session.wait(DEADLINE_SECONDS), 0)
         self.assertEqual(self.database.sql("SELECT tableowner FROM pg_tables WHERE tablename = 'notes'"), "former_users")
 
@@ -102,11 +101,11 @@ class DatabaseUsers(DatabaseSite):
         self.expect_removed(request, user)
 
     def test_a_user_expires_early_if_the_role_has_a_shorter_max_ttl(self):
-        self.add_role("shop-brief", "20s")
+        self.add_role("shop-brief", "40s")
         request = self.approved("shop-brief")
         user = self.reveal(request)
         ends_at = self.shown(request)["database_users"][0]["ends_at"]
-        self.assertEqual(self.database.sql(f"SELECT '{ends_at}' < now() + interval '25 seconds'"), "t")
+        self.assertEqual(self.database.sql(f"SELECT '{ends_at}' < now() + interval '45 seconds'"), "t")
         self.expect_removed(request, user)
 
     def test_an_unknown_or_forbidden_role_fails_the_request(self):
@@ -189,6 +188,7 @@ class DatabaseUsers(DatabaseSite):
             self.reveal(request)
             self.assertTrue(refused.is_set())
             self.end(request)
+            self.expect_removed(request)
 
         self.to_vault.close_after("/token/create/")
         request = self.approved()
@@ -199,6 +199,7 @@ class DatabaseUsers(DatabaseSite):
         self.assertEqual(self.shown(request)["status"], "approved")
         self.reveal(request)
         self.end(request)
+        self.expect_removed(request)
 
         for status in (500, 502):
             self.to_vault.refuse("^/v1/database/creds/", status)
@@ -284,7 +285,7 @@ class DatabaseUsers(DatabaseSite):
         self.end(request)
 
     def test_with_plain_drop_role_a_user_who_owns_a_table_works_until_expiry(self):
-        self.add_role("shop-plain", "15s", 'DROP ROLE \\"{{name}}\\";')
+        self.add_role("shop-plain", "40s", 'DROP ROLE \\"{{name}}\\";')
         request = self.approved("shop-plain")
         user = self.reveal(request)
         session = self.database.connect(user, "SET ROLE shop_read")

@@ -63,8 +63,9 @@ class Rotation:
         self.mail, self.chat = MailSink(), Chat(self.directory)
         self.addCleanup(self.mail.stop)
         self.addCleanup(self.chat.stop)
+        # The message about an approval is only dropped if an agent writes within three notification intervals.
         self.broker = Broker(self.directory, self.provider, **self.mail.settings, SB_OUTBOUND_ALLOW="127.0.0.1/32",
-                             SB_OUTBOUND_CA_FILE=self.chat.certificate)
+                             SB_OUTBOUND_CA_FILE=self.chat.certificate, SB_WORKER_NOTIFICATIONS_INTERVAL="5s")
         self.addCleanup(self.broker.stop)
         self.broker.agent("cloud", **agent_settings)
         wait_for(lambda: self.broker.call("admin", "GET /stores"), "the agent has reported its store")

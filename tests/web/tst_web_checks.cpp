@@ -273,6 +273,9 @@ private Q_SLOTS:
         const ObjectionCase scene{facts};
         const QStringList ids = submitCase(scene);
         comment(scene, ids, u"before");
+        // An emergency approval needs a recent login.
+        if (scene.isEmergency())
+            m_signedIn.clear();
         test::Visitor &person = visit(u"/requests/"_s + ids.front(), u"approver"_s);
         person.press(scene.opener());
         person.expect(

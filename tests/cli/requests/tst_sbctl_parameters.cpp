@@ -148,6 +148,8 @@ private Q_SLOTS:
                 .out,
             "fresh\n"_ba);
         QCOMPARE(admin(u"read /shop/dev/json --reason check"_s).out, "A=1\n"_ba);
+        // A read reports the keys, so the changes below don't depend on how long a lookup takes.
+        QCOMPARE(admin(u"read /shop/dev/broken --reason check"_s).exitCode, 0);
         for (const QString &name : {u"json"_s, u"broken"_s}) {
             const auto other = open(u"change params:/shop/dev/%1 --reason x"_s.arg(name));
             QVERIFY2(other->has("Key to change"), other->shown());

@@ -169,6 +169,8 @@ private Q_SLOTS:
     {
         QFETCH(const QJsonObject, given);
         m_case = given;
+        // All rows share one login, and an emergency approval needs a recent one.
+        m_fixture->broker.sql("UPDATE sessions SET proven_at = now()");
         submit();
         postComments(u"before");
         const QPointer<console::FormDialog> dialog = openConfirmation();

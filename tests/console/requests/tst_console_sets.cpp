@@ -122,6 +122,7 @@ private Q_SLOTS:
         SampleShop shop(fixture.broker);
         const QStringList refs = shop.addSecrets(u"shop/prod/db-"_s, 5);
         InboxPage *inbox = inboxOf(fixture, u"approver"_s);
+        QTRY_VERIFY(fixture.session().isLive());
         const QSignalSpy notices(&fixture.console().notifier(), &console::Notifier::noticeRaised);
         const QStringList ids = shop.submitSet(refs.mid(0, 3));
         const QStringList others = shop.submitSet(refs.mid(3));
@@ -498,8 +499,10 @@ private Q_SLOTS:
         test::ProxiedFixture fixture;
         SampleShop shop(fixture.broker);
         shop.submitSet(shop.addSecrets(u"shop/staging/db-"_s, 12));
-        InboxPage *inbox = inboxOf(fixture, u"approver"_s);
+        fixture.signIn(u"approver"_s);
         fixture.stopPolling();
+        auto *inbox = fixture.page<InboxPage>(u"inbox"_s);
+        test::settle(fixture.session());
         QPushButton *offer = awaitOffer(inbox, u"approve"_s, u"&Approve 12…"_s);
         const std::size_t before = fixture.proxy.requests("GET /api/v1/requests").size();
         ConsoleFixture::click(offer);

@@ -10,6 +10,7 @@ class Model(PageTest):
     def test_example_request_follows_documented_steps(self):
         self.open_site(ben="", carl="", dora="developer")
         self.add_store({"shop/prod/db": {"USER": "shop", "PASSWORD": "old"}}, provider="vault", name="eu")
+        self.look_up_keys("shop/prod/db")
         self.follow_section("model", "How Secret Broker works")
         change, explain, approve, watch = recipes_of("model", "One request, step by step")
         self.follow(change, "dora", typed_answers=[("PASSWORD: ", "the new value"), ("PASSWORD again: ", "the new value")])

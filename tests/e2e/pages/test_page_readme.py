@@ -10,6 +10,7 @@ class Readme(PageTest):
     def test_readme_example_changes_secret_value(self):
         self.open_site(ben="", carl="", dora="developer")
         self.add_store({"shop/prod/db": {"USER": "shop", "PASSWORD": "old"}}, provider="vault", name="eu")
+        self.look_up_keys("shop/prod/db")
         self.type("sbctl protect shop/prod/ --approver ben@example.org --approver carl@example.org --production", typed_answers=[(QUESTION, "y")])
         change, approve = recipes_of("../README", "From the command line")
         self.follow(change, "dora", typed_answers=[("PASSWORD: ", "the new value"), ("PASSWORD again: ", "the new value")])

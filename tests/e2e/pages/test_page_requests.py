@@ -19,6 +19,7 @@ class Requests(DailyUse):
 
     def change_and_read(self):
         change, approve, watch = recipes_of("requests", "Change a value")
+        self.look_up_keys("shop/db")
         self.follow(change, "dora", entering("PASSWORD"))
         self.follow(approve, "ben")
         self.follow(watch, "dora")
@@ -94,6 +95,7 @@ class Requests(DailyUse):
         allow, ask, reveal, end = recipes_of("requests", "Timed access")
         self.put("shop/prod/db", {"PASSWORD": VALUE})
         self.discover()
+        self.look_up_keys("shop/prod/db")
         self.protect_production()
         self.follow(allow)
         self.follow(ask, "dora", [self.approve_when_asked()])

@@ -19,6 +19,7 @@ class Sbctl(DailyUse):
         find, show, change, read, run = daily.commands.splitlines()
         reason = ("Reason (shown to approvers): ", "rotation")
         self.assertIn("shop/stripe", self.type(find, "dora"))
+        self.look_up_keys("shop/db")
         self.assertIn("PASSWORD", self.type(show, "dora"))
         self.type(change, "dora", [*entering("PASSWORD"), reason])
         self.carry_out()

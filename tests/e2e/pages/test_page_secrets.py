@@ -11,6 +11,7 @@ class Secrets(DailyUse):
     def test_documented_commands_work(self):
         self.open_shop()
         self.follow(recipes_of("secrets", "Discovery")[0])
+        self.look_up_keys("shop/db")
         self.follow_section("secrets", "Find a secret", "dora")
         self.follow(*recipes_of("secrets", "Keys"), "dora", exit_code=1)
         self.assertEqual(self.sbctl_json("ada", "request", "list"), [])
