@@ -387,6 +387,35 @@ private Q_SLOTS:
                  voted.error.constData());
     }
 
+    void approveWaitsForKeysOfSetMembers()
+    {
+        const auto memberWith = [](const QByteArray &isRefreshing, const QByteArray &warnings) {
+            const QByteArray set = R"("set":{"id":")" + workflowId + R"(","size":2,
+                "counts":{"pending":2,"approved":0,"executed":0,"failed":0,"rejected":0,
+                          "cancelled":0,"expired":0,"unknown":0},
+                "needs_approval":2,"is_corrected":false,"action":"x","progress_text":"x"})";
+            const QByteArray keys =
+                R"("key_changes":{"is_result":false,"summary_text":"x","keys":[],"is_refreshing":)" +
+                isRefreshing + '}';
+            return oldRequest().replace(R"("warnings":[],"may_decide":false)",
+                                        R"("may_decide":true,)" + set + ',' + keys + ',' +
+                                            warnings);
+        };
+        const QByteArray waiting = memberWith("true", R"("warnings":[])");
+        const QByteArray reported =
+            memberWith("false", R"("warnings":["similar_key"],"warning_texts":["Misspelled."])");
+        std::atomic<int> polls = 0;
+        const ScriptedHttpServer server([&](const ScriptedRequest &asked) {
+            if (asked.target.contains("set_id="))
+                return ScriptedResponse{.body = '[' + (++polls == 1 ? waiting : reported) + ']'};
+            return asked.target.contains("requests/" + workflowId)
+                       ? ScriptedResponse{.body = waiting}
+                       : oldResponse(asked);
+        });
+        const Run listed = run(server, wordsOf("request approve ID --set"));
+        QVERIFY2(listed.error.contains("Misspelled."), listed.error.constData());
+    }
+
     void anEmptyReasonIsNotSent()
     {
         const ScriptedHttpServer server(

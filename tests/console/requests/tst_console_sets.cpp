@@ -510,6 +510,28 @@ private Q_SLOTS:
         QCOMPARE(fixture.proxy.requests("GET /api/v1/requests").size(), before + 1);
     }
 
+    void openConfirmationDeselectsMemberOnceAgentReportsMisspelledKey()
+    {
+        test::ProxiedFixture fixture;
+        SampleShop shop(fixture.broker);
+        const QStringList refs = shop.addSecrets(u"shop/staging/db-"_s, 2);
+        const QString first = shop.submit(refs[0], u"k8Qz3mVw"_s, {{u"set_size"_s, 2}});
+        const QString misspelled = shop.submit(
+            refs[1], {},
+            {{u"set_id"_s, first}, {u"key_values"_s, QJsonObject{{u"PASWORD"_s, u"k8Qz3mVw"_s}}}});
+        fixture.signIn(u"approver"_s);
+        fixture.stopPolling();
+        press(fixture.page<InboxPage>(u"inbox"_s), u"approve"_s, u"&Approve 2…"_s);
+        auto *dialog = fixture.dialog<DecideBatchDialog>();
+        awaitOffer(dialog, u"send"_s, u"&Approve 2 requests"_s);
+        test::settle(fixture.session());
+
+        shop.vault.work();
+        expectText(dialog, u"Deselected because of a new warning."_s);
+        QVERIFY(!tickOf(dialog, misspelled)->isChecked());
+        QVERIFY(tickOf(dialog, first)->isChecked());
+    }
+
     void requestFormCanSubmitSeveralSecretsAsOneSet_data()
     {
         QTest::addColumn<bool>("isChange");
