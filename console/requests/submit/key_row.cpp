@@ -175,7 +175,9 @@ void KeyRow::placeFields()
 
 QString KeyRow::name() const
 {
-    return m_key->text() == m_givenName ? m_givenName : m_key->text().trimmed();
+    // Don't return m_givenName, which can be null. As a JSON key, that can crash Qt 6.8.2.
+    const QString text = m_key->text();
+    return text == m_givenName ? text : text.trimmed();
 }
 
 bool KeyRow::is(Kind kind) const

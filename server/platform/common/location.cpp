@@ -173,7 +173,8 @@ QString validateTags(const QJsonValue &value)
     constexpr qsizetype maxKeyCharacters = 128;
     constexpr qsizetype maxValueCharacters = 256;
     const QJsonObject tags = value.toObject();
-    if (!value.isObject() || tags.contains(QString()) ||
+    // Don't look up a null QString, which crashes Qt 6.8.2 if the first key isn't ASCII.
+    if (!value.isObject() || tags.contains(u""_s) ||
         !std::all_of(tags.begin(), tags.end(),
                      [](const QJsonValue &tag) { return tag.isString(); }))
         return u"must be an object with string values"_s;

@@ -446,6 +446,17 @@ private Q_SLOTS:
         QCOMPARE(kind->currentText(), u"Enter"_s);
     }
 
+    /// Qt 6.8.2 crashes if a null key is looked up in a JSON object with non-ASCII keys.
+    void nonAsciiKeyCanBeGeneratedNextToBlankRow()
+    {
+        console::KeyValueEditor keys;
+        const auto *blank = keys.findChild<console::KeyRow *>();
+        QVERIFY(blank->isBlank() && !blank->name().isNull());
+        keys.rowOf(u"CLÉ"_s);
+        keys.setGenerated({{u"CLÉ"_s, QJsonObject()}});
+        QCOMPARE(keys.generated().keys(), QStringList{u"CLÉ"_s});
+    }
+
     void hintForAmbiguousEnvLineDoesNotSuggestQuotes()
     {
         for (const QString &line : {u"API_SECRET=x7#kq2"_s, u"API_SECRET=`x`"_s}) {

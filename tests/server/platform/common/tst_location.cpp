@@ -147,6 +147,8 @@ private Q_SLOTS:
         row("aws, none", u"aws-sm"_s, {});
         row("aws, filter", u"aws-sm"_s,
             {{u"tagFilter"_s, QJsonObject{{u"team"_s, u"pay"_s}, {u"tier"_s, u""_s}}}});
+        row("aws, non-ASCII tag key", u"aws-sm"_s,
+            {{u"tagFilter"_s, QJsonObject{{u"équipe"_s, u"pay"_s}}}});
         row("kubernetes", u"kubernetes"_s, {});
         row("file", u"file"_s, {});
         row("vault, address", u"vault"_s, {{u"address"_s, u"https://x"_s}}, {u"address"_s});
