@@ -25,7 +25,7 @@ struct Extent
 };
 
 /// Each release replaces this with what `recordedLastReleaseMatchesChangelog` prints.
-const Extent lastRelease{.version = {0, 9, 1}, .migrations = 130, .routes = 214, .settings = 184};
+const Extent lastRelease{.version = {0, 10, 0}, .migrations = 133, .routes = 215, .settings = 185};
 
 qsizetype linesLike(const QString &page, const QString &pattern)
 {
