@@ -256,6 +256,18 @@ private Q_SLOTS:
         company.compareAddingAndRemoving("a/ provider_type=file cluster_name=eu", 2);
     }
 
+    void rewritingAnotherPolicyUnchangedDoesNotAffectAuditEvent()
+    {
+        Scenario company(m_fixture);
+        company.secret("eu", "a/db");
+        for (const char *folder : {"a/", "b/", "c/"})
+            company.policy(folder, 2);
+        company.compareChange([&] {
+            company.sql("UPDATE policy_rules SET priority = priority WHERE name = 'b/'");
+            company.policy("a/ type=read", 0);
+        });
+    }
+
     void theDefaultWorkflowAffectsAllFolders()
     {
         Scenario company(m_fixture);
