@@ -56,6 +56,12 @@ def compile_flags(entry):
     return flags
 
 
+def gcc_library_option():
+    """Returns the option that makes Clang use the standard library of the g++ on the PATH, as the build does."""
+    libgcc = subprocess.run(["g++", "-print-libgcc-file-name"], stdout=subprocess.PIPE, text=True, check=True).stdout
+    return f"--gcc-install-dir={os.path.dirname(libgcc)}"
+
+
 def config_for(directory):
     """Returns the combined .clang-tidy configuration for a directory."""
     asked = [CLANG_TIDY, "--dump-config", os.path.join(directory, "any.cpp"), "--"]
@@ -155,7 +161,7 @@ def faults_of_batch(flags, path, origin):
 
 class Linter:
     def __init__(self, build, root, options):
-        self.options = options
+        self.options = [*options, f"--extra-arg={gcc_library_option()}"]
         self.directory = os.path.join(build, "lint")
         self.root = root
         self.header_filter = "^" + re.escape(root) + "/(shared|server|agent|cli|console|tests|benchmarks)/"

@@ -83,7 +83,7 @@ client::ApiResult<void> readAuditExport(Session &session, const client::Query &f
     QObject::connect(stream.get(), &HttpStream::failed, &loop, end);
     loop.exec();
     if (fault)
-        return tl::unexpected(*fault);
+        return std::unexpected(*fault);
     return {};
 }
 

@@ -109,7 +109,7 @@ client::ApiResult<void> copyExport(Session &session, MirrorFile &file, core::Tim
         session, {{names::since, wholeSecondsOf(since)}, {names::cursor, u"0-0"_s}}, take);
     orStop(written, exit_codes::refused);
     if (exported && !hasOnlyEvents)
-        return tl::unexpected(noAuditEvent());
+        return std::unexpected(noAuditEvent());
     return exported;
 }
 

@@ -100,7 +100,7 @@ QString subjectOf(StepObject object, const QString &name)
     return nounOf(object) + u' ' + core::quoted(shownName(object, name));
 }
 
-tl::expected<ConfigSource, std::vector<ConfigFinding>>
+std::expected<ConfigSource, std::vector<ConfigFinding>>
 ConfigSource::from(const std::vector<ConfigFile> &files)
 {
     ConfigSource source;
@@ -127,7 +127,7 @@ ConfigSource::from(const std::vector<ConfigFile> &files)
     for (ConfigFinding &repeated : source.findObjects())
         errors.push_back(std::move(repeated));
     if (!errors.empty())
-        return tl::unexpected(std::move(errors));
+        return std::unexpected(std::move(errors));
     return source;
 }
 

@@ -32,7 +32,7 @@ bool takesValue(const QString &name, const QStringList &plain)
     return false;
 }
 
-tl::unexpected<core::Error> wrong(const QString &message)
+std::unexpected<core::Error> wrong(const QString &message)
 {
     return failure(ErrorCode::InvalidValue, message);
 }

@@ -9,7 +9,7 @@ namespace sb::cli {
 using namespace Qt::StringLiterals;
 using api::AccessRequest;
 
-tl::unexpected<client::ApiError> refusedHere(const core::Error &error)
+std::unexpected<client::ApiError> refusedHere(const core::Error &error)
 {
     return client::apiFailure({.kind = client::ApiError::Kind::Refused, .error = error});
 }

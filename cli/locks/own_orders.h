@@ -15,7 +15,7 @@ template <typename T> T orRefuse(core::Result<T> result)
 
 /// Wraps a local error as an API error, so that it fails a single call instead of ending the
 /// command.
-[[nodiscard]] tl::unexpected<client::ApiError> refusedHere(const core::Error &error);
+[[nodiscard]] std::unexpected<client::ApiError> refusedHere(const core::Error &error);
 
 /// Returns the user's lock files. They're read only once, so that a secret that was shown as locked
 /// stays locked.

@@ -78,7 +78,7 @@ Fact lockFact(const api::Location &secret, bool isLockedOnServer)
     return fact;
 }
 
-tl::unexpected<client::ApiError> notSent(const core::Error &why)
+std::unexpected<client::ApiError> notSent(const core::Error &why)
 {
     // Always use NotInLock, because problemText() replaces the message for other codes.
     return client::apiFailure(

@@ -58,6 +58,6 @@ struct CheckedExecution
 [[nodiscard]] Fact lockFact(const api::Location &secret, bool isLockedOnServer);
 
 /// Converts a local error into the result for a call that was never sent.
-[[nodiscard]] tl::unexpected<client::ApiError> notSent(const core::Error &why);
+[[nodiscard]] std::unexpected<client::ApiError> notSent(const core::Error &why);
 
 } // namespace sb::console

@@ -14,9 +14,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-tl::unexpected<FieldFault> faultAt(const QString &pointer, const QString &text)
+std::unexpected<FieldFault> faultAt(const QString &pointer, const QString &text)
 {
-    return tl::unexpected(FieldFault{pointer, text});
+    return std::unexpected(FieldFault{pointer, text});
 }
 
 void chooseFileFor(QLineEdit *field)
@@ -82,7 +82,7 @@ bool ConnectionFields::isInTheClear() const
     return server && server->scheme() == "http"_L1 && !client::isThisMachine(server->host());
 }
 
-tl::expected<ConnectionProfile, FieldFault>
+std::expected<ConnectionProfile, FieldFault>
 ConnectionFields::read(const ConnectionProfile &base) const
 {
     static const QRegularExpression fingerprint(u"^[0-9a-f]{64}$"_s);

@@ -4,7 +4,7 @@
 
 #include "console/session/connection_profile.h"
 
-#include <tl/expected.hpp>
+#include <expected>
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -26,7 +26,7 @@ struct ConnectionFields
 
     void fill(const ConnectionProfile &profile);
     /// Returns `base` with the typed values.
-    [[nodiscard]] tl::expected<ConnectionProfile, FieldFault>
+    [[nodiscard]] std::expected<ConnectionProfile, FieldFault>
     read(const ConnectionProfile &base) const;
 
     /// True if the address uses unencrypted HTTP to another machine, which the user must explicitly

@@ -16,14 +16,13 @@
 
 namespace sb::console {
 
-/// A column for rows of one type. Only `id`, `title` and `text` are required. Using `{}` instead of
-/// `= {}` avoids a g++ 12 crash in templates.
+/// A column for rows of one type. Only `id`, `title` and `text` are required.
 template <typename Row> struct Column
 {
     /// Must not change, because saved layouts and exported files refer to it.
     QString id = {};
     QString title = {};
-    std::function<QString(const Row &)> text{};
+    std::function<QString(const Row &)> text = {};
     /// The width when the table has no spare space. Columns with truncated text get more if there
     /// is room.
     int width = 140;
@@ -42,13 +41,13 @@ template <typename Row> struct Column
     bool isMono = false;
     Qt::Alignment alignment = Qt::AlignLeft | Qt::AlignVCenter;
     /// Order of two rows. Default: order of their texts.
-    std::function<bool(const Row &, const Row &)> less{};
+    std::function<bool(const Row &, const Row &)> less = {};
     /// The cell's tooltip. Defaults to its text.
-    std::function<QString(const Row &)> toolTip{};
+    std::function<QString(const Row &)> toolTip = {};
     /// The full text for exports and search, if `text` is abbreviated.
-    std::function<QString(const Row &)> exact{};
-    std::function<Tone(const Row &)> tone{};
-    std::function<QString(const Row &)> icon{};
+    std::function<QString(const Row &)> exact = {};
+    std::function<Tone(const Row &)> tone = {};
+    std::function<QString(const Row &)> icon = {};
 };
 
 /// The members of a Column that aren't functions.

@@ -24,7 +24,7 @@ LOADED = {
         "platformthemes/libqxdgdesktopportal", "wayland-decoration-client/libbradient", "wayland-shell-integration/libxdg-shell"))],
 }
 # Packages whose code is compiled into the programs.
-COMPILED_IN = {"cpp-expected", "rapidjson", "valijson"}
+COMPILED_IN = {"rapidjson", "valijson"}
 # These packages don't include their licence texts. The paths are absolute or relative to PREFIX.
 GCC = ("/usr/share/common-licenses/GPL-3", "share/licenses/gcc-libs/RUNTIME.LIBRARY.EXCEPTION")
 LICENCES = {"libgcc": GCC, "libstdcxx": GCC, "libfreetype6": ("/usr/share/doc/libfreetype6/copyright",)}

@@ -38,7 +38,7 @@ QByteArray bytesOf(const std::optional<core::SecretBytes> &bytes)
                  : QByteArray();
 }
 
-tl::unexpected<ApiError> malformedWithDetails(const HttpResponse &response, const core::Error &why)
+std::unexpected<ApiError> malformedWithDetails(const HttpResponse &response, const core::Error &why)
 {
     ApiError error = ApiError::malformed(
         u"The server's response is not valid: "_s + core::textOf(why), response.status);

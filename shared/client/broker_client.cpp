@@ -30,7 +30,7 @@ namespace {
 /// The server hashes only two passwords at a time, so a login may have to wait.
 constexpr std::chrono::seconds passwordTimeout(60);
 
-tl::unexpected<ApiError> malformed(const HttpResponse &response, const core::Error &why)
+std::unexpected<ApiError> malformed(const HttpResponse &response, const core::Error &why)
 {
     return apiFailure(ApiError::malformed(
         u"The server's response is not valid: "_s + core::textOf(why), response.status));

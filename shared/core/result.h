@@ -4,16 +4,16 @@
 
 #include "shared/core/error.h"
 
-#include <tl/expected.hpp>
+#include <expected>
 #include <type_traits>
 #include <utility>
 
 namespace sb::core {
 
-template <typename T> class [[nodiscard]] Result : public tl::expected<T, Error>
+template <typename T> class [[nodiscard]] Result : public std::expected<T, Error>
 {
 public:
-    using Base = tl::expected<T, Error>;
+    using Base = std::expected<T, Error>;
     using Base::Base;
 
     Result(Base base) : Base(std::move(base)) {}
@@ -23,21 +23,21 @@ public:
     auto andThen(Next &&next) const & -> std::invoke_result_t<Next, const T &>
     {
         if (!this->has_value())
-            return tl::unexpected<Error>(this->error());
+            return std::unexpected<Error>(this->error());
         return std::forward<Next>(next)(this->value());
     }
 };
 
-template <> class [[nodiscard]] Result<void> : public tl::expected<void, Error>
+template <> class [[nodiscard]] Result<void> : public std::expected<void, Error>
 {
 public:
-    using Base = tl::expected<void, Error>;
+    using Base = std::expected<void, Error>;
     using Base::Base;
 
     Result(Base base) : Base(std::move(base)) {}
 };
 
-using Failure = tl::unexpected<Error>;
+using Failure = std::unexpected<Error>;
 
 [[nodiscard]] inline Failure failure(ErrorCode code, QString message)
 {

@@ -1,0 +1,26 @@
+# Makes every Linux build use the standard library of GCC 16 or later, whichever compiler it uses.
+
+if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+    include(${CMAKE_CURRENT_LIST_DIR}/gcc_folder.cmake)
+    string(APPEND CMAKE_CXX_FLAGS " --gcc-install-dir=${SB_GCC_FOLDER}")
+endif()
+
+include(CheckSourceCompiles)
+check_source_compiles(CXX "#include <expected>\nstatic_assert(_GLIBCXX_RELEASE >= 16);\nint main() { return *std::expected<int, int>(); }"
+    SB_HAS_STANDARD_LIBRARY)
+if(NOT SB_HAS_STANDARD_LIBRARY)
+    unset(SB_HAS_STANDARD_LIBRARY CACHE)
+    message(FATAL_ERROR "${CMAKE_CXX_COMPILER} can't build with the standard library of GCC 16. Put g++ 16 or later first on your PATH, "
+        "and delete ${CMAKE_BINARY_DIR}. If you use Clang, it must be version 19 or later.")
+endif()
+
+if(SB_SANITIZE)
+    # The sanitizers intercept functions of the shared library. It may be in a folder that the loader doesn't search.
+    execute_process(COMMAND g++ -print-file-name=libstdc++.so OUTPUT_VARIABLE library OUTPUT_STRIP_TRAILING_WHITESPACE)
+    file(REAL_PATH ${library} library)
+    cmake_path(GET library PARENT_PATH CMAKE_BUILD_RPATH)
+elseif(NOT SB_BUNDLE)
+    # Debian 12 and 13 have an older libstdc++, so the programs carry their own. Qt and the other libraries still load Debian's. Hide our copy
+    # from them, or they would use parts of both. Each copy counts exceptions separately, so std::uncaught_exceptions() is unreliable.
+    add_link_options(-static-libstdc++ LINKER:--exclude-libs,libstdc++.a)
+endif()
