@@ -23,7 +23,7 @@ spec:
   initContainers:
     - name: scripts
       # The image of your servers. For a private registry, add imagePullSecrets to the pod.
-      image: &image registry.example.org/secret-broker:0.10.0
+      image: &image registry.example.org/secret-broker:0.11.0
       command: [cp, --recursive, /usr/lib/secret-broker/., /tmp]
       securityContext: &restricted
         allowPrivilegeEscalation: false

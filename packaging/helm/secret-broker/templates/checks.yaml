@@ -6,7 +6,7 @@
 {{- fail "Nothing to install. Set server.enabled or agent.enabled to true." }}
 {{- end }}
 {{- if or (not (regexMatch "(:[^/:@]+|@sha256:[0-9a-f]{64})$" $image)) (hasSuffix ":latest" $image) }}
-{{- fail "image must point to the scripts/image build in your registry, pinned to a version or digest. Use a reference such as registry.example.org/secret-broker:0.10.0, or set repository and tag. Without a pinned image, the database and its servers may end up on different versions." }}
+{{- fail "image must point to the scripts/image build in your registry, pinned to a version or digest. Use a reference such as registry.example.org/secret-broker:0.11.0, or set repository and tag. Without a pinned image, the database and its servers may end up on different versions." }}
 {{- end }}
 {{- range $name, $part := dict "server" .server "agent" .agent }}
 {{- if and $part.enabled (not (dig "serviceAccount" "create" true $part)) (not $part.serviceAccount.name) }}
