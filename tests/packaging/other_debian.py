@@ -8,10 +8,9 @@ import glob
 import os
 import shutil
 import sys
-import tempfile
 import unittest
 
-from debian_machine import CACHE, in_tree, release_here, start_no_services, tarball, output_of
+from debian_tree import in_tree, new_tree, release_here, start_no_services
 from harness import SOURCE
 from trial_steps import try_out
 
@@ -26,10 +25,8 @@ class OtherDebian(unittest.TestCase):
     tests = ""
 
     def setUp(self):
-        source = tarball(self.suite)
-        self.tree = tempfile.mkdtemp(prefix=f"{self.suite}-", dir=CACHE)
+        self.tree = new_tree(self.suite)
         self.addCleanup(shutil.rmtree, self.tree)
-        output_of("tar", "--extract", "--directory", self.tree, "--file", source)
         start_no_services(self.tree)
         shutil.copytree(SOURCE, f"{self.tree}{PLACE}", ignore=lambda path, names: {"build", ".git"} if path == SOURCE else set())
 

@@ -14,7 +14,7 @@ import tempfile
 import unittest
 import urllib.request
 
-from debian_machine import tarball, output_of
+from debian_tree import output_of, tarball
 from harness import DEADLINE_SECONDS, SOURCE, free_port, wait_for
 
 # With slirp4netns, the host gets no bridge and no firewall rule. podman's own limits can be above those of the host.

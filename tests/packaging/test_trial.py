@@ -9,7 +9,7 @@ import sys
 import tempfile
 import unittest
 
-from debian_machine import release_here
+from debian_tree import release_here
 from package_fixture import make_packages
 from trial_steps import try_out
 

@@ -3,7 +3,8 @@
 import os
 import re
 
-from debian_machine import DebianMachine, in_tree
+from debian_machine import DebianMachine
+from debian_tree import in_tree
 from package_fixture import commands_of
 
 PASSWORD = "a long enough password"
