@@ -25,11 +25,10 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import Any
 
-from cryptography.hazmat.primitives.ciphers.aead import AESGCM
-
 import company_rows as rows
 from company_rows import id_of
 from harness import JWT_SECRET, psql
+from harness.crypto import AESGCM
 from load import Caller, Headers, encode, post, send_all
 from mail_sink import MailSink
 from processes import MeasuredServer

@@ -93,11 +93,10 @@ endfunction()
 #   IMPORTS …            more folders for PYTHONPATH, relative to the repository's root
 #   ENVIRONMENT …        more variables, as NAME=VALUE
 #   POSTGRES             runs the script under tests/support/with_postgres
-#   DEBIAN_PYTHON        uses Debian's interpreter, which has the packages cryptography and gi
 #   MAY_SKIP             exit code 77 means that the test was skipped
 #   NO_SANITIZERS        leaves the test out of builds with sanitizers
 function(sb_add_python_test script)
-    cmake_parse_arguments(ARG "POSTGRES;DEBIAN_PYTHON;MAY_SKIP;NO_SANITIZERS" "NAME;TIMEOUT;COST" "ARGS;LABELS;IMPORTS;ENVIRONMENT" ${ARGN})
+    cmake_parse_arguments(ARG "POSTGRES;MAY_SKIP;NO_SANITIZERS" "NAME;TIMEOUT;COST" "ARGS;LABELS;IMPORTS;ENVIRONMENT" ${ARGN})
     if(ARG_NO_SANITIZERS AND SB_SANITIZE)
         return()
     endif()
@@ -105,9 +104,6 @@ function(sb_add_python_test script)
         cmake_path(GET script FILENAME ARG_NAME)
     endif()
     set(interpreter ${Python3_EXECUTABLE})
-    if(ARG_DEBIAN_PYTHON)
-        set(interpreter /usr/bin/python3)
-    endif()
     if(ARG_POSTGRES)
         list(PREPEND interpreter ${PROJECT_SOURCE_DIR}/tests/support/with_postgres)
     endif()

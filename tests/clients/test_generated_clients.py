@@ -13,13 +13,13 @@ import subprocess
 import sys
 import tempfile
 import unittest
-import venv
 
-from harness import BIN, PATIENT_SERVER, Server
+from harness import BIN, BUILD, PATIENT_SERVER, Server
+from harness.pypi import installed
 
 HERE = os.path.dirname(os.path.abspath(__file__))
-GENERATOR = "openapi-generator-cli==7.26.0"
-CLASSPATH = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath"
+GENERATOR = "openapi-generator-cli==7.29.0"
+CLASSPATH = "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath"
 
 
 def run(*command, **more):
@@ -45,10 +45,7 @@ class GeneratedClients(unittest.TestCase):
         cls.place = tempfile.mkdtemp(prefix="sb-clients-")
         cls.addClassCleanup(shutil.rmtree, cls.place, ignore_errors=True)
         os.chmod(cls.place, 0o755)
-        venv.create(f"{cls.place}/python", with_pip=True)
-        pip = subprocess.run([f"{cls.place}/python/bin/pip", "install", "--quiet", GENERATOR], capture_output=True, text=True, check=False)
-        if pip.returncode != 0:
-            raise unittest.SkipTest(f"{GENERATOR} cannot be had from PyPI: {pip.stderr.strip()[-500:]}")
+        cls.generator = installed(f"{BUILD}/tests", GENERATOR)
         with open(f"{cls.place}/openapi.json", "w", encoding="utf-8") as file:
             json.dump(of_an_older_server(json.loads(run(f"{BIN}/sb-server", "openapi"))), file)
         cls.start_server()
@@ -64,8 +61,8 @@ class GeneratedClients(unittest.TestCase):
 
     def generate(self, language, *options):
         client = f"{self.place}/{language}"
-        run(f"{self.place}/python/bin/openapi-generator-cli", "generate", "--input-spec", f"{self.place}/openapi.json",
-            "--generator-name", language, "--output", client, *options)
+        run(f"{self.generator}/bin/openapi-generator-cli", "generate", "--input-spec", f"{self.place}/openapi.json",
+            "--generator-name", language, "--output", client, *options, env={**os.environ, "PYTHONPATH": self.generator})
         return client
 
     def needs(self, *programs):

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The scene for access: random changes of grants, accounts, groups and rules, and four judges of what people can then do.
 
 Without options, it runs the fixed seeds, and the scenarios in access/scenarios.py. access/README.md explains it.

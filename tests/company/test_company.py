@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The simulated company: random steps of people, administrators and the world, and a judge of all that follows.
 
 Without options, it runs the fixed seeds, and the examples in known_failures.py. README.md explains how to read a failure.

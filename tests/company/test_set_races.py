@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Sets on two servers: concurrent votes, emergencies, rejections, withdrawals, corrections and expiry, and kill -9.
 
 Without options, it runs the fixed plots and a few random ones. README.md explains it.

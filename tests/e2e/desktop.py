@@ -12,7 +12,8 @@ import tempfile
 
 from harness import wait_for
 
-# Debian's python3-gi works only with this interpreter.
+# Debian's python3-gi only works with Debian's own interpreter. Tests that use this module, and everything they import, must therefore also
+# run on Python 3.11.
 PYTHON = "/usr/bin/python3"
 SCREEN = (1366, 768)
 TITLE_BAR = 16

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Everyday tasks in the console by keyboard alone.
 
 Each task checks its keys and its result. The order matters: one console does them all.

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Runs scripts/demo, and visits its company with nothing but what the script has printed."""
 
 import json

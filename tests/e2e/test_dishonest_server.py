@@ -1,4 +1,4 @@
-#!/usr/bin/python3 -B
+#!/usr/bin/env python3
 """Whoever owns the server can neither read nor change a locked secret. Each case checks the refusal, and the calls to the store."""
 
 import base64
@@ -13,10 +13,9 @@ import time
 import unittest
 import uuid
 
-from cryptography.hazmat.primitives.asymmetric.x25519 import X25519PrivateKey
-
 from dishonest_server import AGENT_KEY, AGENT_SECRET_KEY, Key, Order, Server, Vault, b64, time_text
 from harness import BIN, DEADLINE_SECONDS, call, start, wait_for
+from harness.crypto import X25519PrivateKey
 
 AGENT = f"{BIN}/sb-agent"
 CARL, ANA, ANA_TOO, BOB, OLLI, EVE = Key(), Key(), Key(), Key(flags=1), Key(), Key()

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """First start of the four programs, from an empty home directory and with default settings.
 
 An administrator starts the server and creates an agent. A developer requests a new value with

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """sbctl and locked secrets: with an honest server, and with one whose responses a proxy changes."""
 
 import base64

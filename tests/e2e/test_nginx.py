@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The real programs behind Debian's nginx, with its defaults and with packaging/examples/nginx.conf.
 
 Each case works, or fails with a message that names the cause.

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """A role that a workflow or an open request needs is not deleted, also if that use begins during the deletion."""
 
 import contextlib

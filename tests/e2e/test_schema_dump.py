@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """sql/schema.sql has the schema that the migrations create, with the comment of each function and view. With --renew, this writes the file."""
 
 import pathlib

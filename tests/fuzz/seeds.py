@@ -6,10 +6,7 @@ import hashlib
 import hmac
 import json
 
-from cryptography import x509
-from cryptography.hazmat.primitives import hashes, serialization
-from cryptography.hazmat.primitives.asymmetric import ec, ed25519, padding, rsa, utils
-from cryptography.hazmat.primitives.ciphers.aead import AESGCM
+from harness.crypto import AESGCM, ec, ed25519, hashes, padding, rsa, serialization, utils, x509
 
 SECRET = 32 * b"k"
 SHA256 = hashes.SHA256()

@@ -5,11 +5,9 @@ import hashlib
 import os
 import time
 
-from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
-from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
-
 from company_rows import KEYS, MOUNT, id_of
 from daily_calls import Scene, scenarios
+from harness.crypto import Ed25519PrivateKey, Encoding, PublicFormat
 from large_company import ABILITIES, approval
 from stage import once, repeated
 

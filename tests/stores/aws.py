@@ -5,9 +5,9 @@ import sys
 
 from broker import stopped_on_error
 from harness import call, free_port, home, start, stop, wait_for, wait_for_log
-from pypi import installed
+from harness.pypi import installed
 
-MOTO = "moto==5.2.5", "flask==3.1.3", "flask-cors==6.0.5"
+MOTO = "moto==5.2.7", "flask==3.1.3", "flask-cors==6.1.0"
 
 
 class Aws:
@@ -17,7 +17,7 @@ class Aws:
 
     def __init__(self, cache, directory):
         """`cache` is a directory for the packages."""
-        packages = installed(cache, "moto-5.2.5", *MOTO)
+        packages = installed(cache, *MOTO)
         port = free_port()
         self.url = f"http://127.0.0.1:{port}"
         self.process = start([sys.executable, "-m", "moto.server", "-H", "127.0.0.1", "-p", str(port)], home(directory, PYTHONPATH=packages),

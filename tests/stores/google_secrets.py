@@ -7,7 +7,7 @@ import sys
 import urllib.request
 
 from harness import BUILD, DEADLINE_SECONDS, free_port, home, start, stop, wait_for_log
-from pypi import installed
+from harness.pypi import installed
 
 
 class FakeClouds:
@@ -33,7 +33,7 @@ class Drongo:
     """It has no login, and accepts every token."""
 
     def __init__(self, directory):
-        packages = installed(f"{BUILD}/tests", "drongo-0.8.0", "drongo==0.8.0")
+        packages = installed(f"{BUILD}/tests", "drongo==0.8.0")
         port = free_port()
         self.url = f"http://127.0.0.1:{port}"
         self.process = start([sys.executable, "-u", "-m", "drongo.cli", "server", "--host", "127.0.0.1", "--port", str(port)],

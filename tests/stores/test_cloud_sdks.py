@@ -13,10 +13,10 @@ import urllib.parse
 from broker import Broker
 from google_secrets import FakeClouds
 from harness import BUILD, wait_for
-from pypi import make_importable
+from harness.pypi import make_importable
 
-make_importable(f"{BUILD}/tests", "cloud-sdks-1", "google-cloud-secret-manager==2.32.0", "google-auth==2.63.7",
-                "azure-keyvault-secrets==4.12.0", "azure-identity==1.27.0")
+make_importable(f"{BUILD}/tests", "google-cloud-secret-manager==2.34.0", "google-auth==2.63.9",
+                "azure-keyvault-secrets==4.12.1", "azure-identity==1.27.1")
 
 
 def stay_on_loopback(event, arguments):
@@ -164,7 +164,7 @@ class ByAzure(Judge, unittest.TestCase):
         self.addCleanup(self.sdk.close)
 
     def test_agent_and_sdk_read_each_others_writes(self):
-        end = datetime.datetime.now(datetime.timezone.utc) + datetime.timedelta(days=30)
+        end = datetime.datetime.now(datetime.UTC) + datetime.timedelta(days=30)
         old = self.sdk.set_secret("Both", '{"A":"old","B":1}', tags={"team": "shop"}, content_type="application/json", expires_on=end)
         self.patch("both", "A", "new")
         new = self.sdk.get_secret("BOTH")

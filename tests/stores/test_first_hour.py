@@ -6,7 +6,6 @@ Its pictures stay in tests/first-hour of the build.
 
 import os
 import subprocess
-import sys
 import tempfile
 import unittest
 
@@ -35,9 +34,4 @@ class FirstHour(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    try:
-        program(f"{BUILD}/tests")
-    except subprocess.CalledProcessError:
-        print("OpenBao cannot be fetched from PyPI")
-        sys.exit(77)
     unittest.main(verbosity=2)

@@ -5,9 +5,9 @@ import re
 import unittest
 
 from harness import BUILD, SOURCE
-from pypi import make_importable
+from harness.pypi import make_importable
 
-make_importable(f"{BUILD}/tests", "kubernetes-validate-1.37.0", "kubernetes-validate==1.37.0")
+make_importable(f"{BUILD}/tests", "kubernetes-validate==1.37.0")
 
 import kubernetes_validate  # noqa: E402
 import yaml  # noqa: E402

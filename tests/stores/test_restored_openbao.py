@@ -2,8 +2,6 @@
 """A restore of Secret Broker leaves the newer password in a real OpenBao. One agent runs all the time."""
 
 import json
-import subprocess
-import sys
 import tempfile
 import unittest
 
@@ -81,9 +79,4 @@ class Restored(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    try:
-        program(f"{BUILD}/tests")
-    except subprocess.CalledProcessError:
-        print("OpenBao cannot be fetched from PyPI")
-        sys.exit(77)
     unittest.main(verbosity=2)

@@ -73,8 +73,19 @@ QByteArray referenceAgent()
     return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
 }
 
-/// Debian's interpreter, because python3-cryptography is installed for it.
-const QString python = u"/usr/bin/python3 "_s;
+const QString python = u"python3 "_s;
+
+/// Installs the `cryptography` package, which the reference agent imports, and returns its folder.
+QByteArray installCryptography()
+{
+    QProcess process;
+    process.setProcessChannelMode(QProcess::ForwardedErrorChannel);
+    process.setWorkingDirectory(qEnvironmentVariable("SB_SOURCE_DIR") + u"/tests/support"_s);
+    process.start(u"python3"_s,
+                  {u"-B"_s, u"-c"_s, u"from harness.crypto import FOLDER; print(FOLDER)"_s});
+    process.waitForFinished(-1);
+    return process.readAllStandardOutput().trimmed();
+}
 
 /// The reference agent with one broken rule, and the check that must detect it.
 struct Fault
@@ -96,6 +107,9 @@ private Q_SLOTS:
 
     void initTestCase()
     {
+        const QByteArray packages = installCryptography();
+        QVERIFY2(!packages.isEmpty(), "could not install cryptography from PyPI");
+        qputenv("PYTHONPATH", packages);
         m_reference = std::make_unique<Examination>(python + qEnvironmentVariable("SB_SOURCE_DIR") +
                                                     u"/docs/reference-agent/agent.py"_s);
         m_own = std::make_unique<Examination>(test::programPath(u"sb-agent"_s));

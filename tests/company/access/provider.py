@@ -10,10 +10,8 @@ import time
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from urllib.parse import parse_qsl, urlencode, urlsplit
 
-from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
-from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
-
 from harness import DEADLINE_SECONDS, ProgramError, wait_for
+from harness.crypto import Ed25519PrivateKey, Encoding, PublicFormat
 
 CLIENT = "secret-broker"
 VERIFIER = "v" * 43

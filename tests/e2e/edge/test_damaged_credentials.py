@@ -12,10 +12,8 @@ import urllib.error
 import urllib.parse
 import urllib.request
 
-from cryptography.hazmat.primitives import hashes
-from cryptography.hazmat.primitives.asymmetric import ec, padding, rsa
-
 from harness import PASSWORD
+from harness.crypto import ec, hashes, padding, rsa
 from keys.authenticator import code_of
 from released_server import NEW
 from watched_server import WatchedServerTest

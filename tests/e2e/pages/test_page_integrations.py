@@ -13,10 +13,8 @@ import threading
 import time
 import unittest
 
-from cryptography.hazmat.primitives import hashes
-from cryptography.hazmat.primitives.asymmetric import padding, rsa
-
 from harness import SOURCE, wait_for
+from harness.crypto import hashes, padding, rsa
 from manual_pages import PageTest, Recipe, blocks_of, recipes_of
 
 AUDIENCE = "https://broker.example.org"
@@ -38,7 +36,7 @@ class ArgoCd(http.server.BaseHTTPRequestHandler):
                        "spec": {"project": "payments", "destination": {"name": "prod-eu", "namespace": "shop"}},
                        "status": {"health": {"status": "Healthy"}, "sync": {"status": "Synced", "revision": "4be1f07"}}}
         pod = {"kind": "Pod", "name": "checkout-1", "health": {"status": "Healthy"},
-               "createdAt": datetime.datetime.now(datetime.timezone.utc).isoformat()}
+               "createdAt": datetime.datetime.now(datetime.UTC).isoformat()}
         responses = {"applications": {"items": [application]}, "checkout": application, "resource-tree": {"nodes": [pod]}}
         body = json.dumps(responses[self.path.split("?")[0].split("/")[-1]]).encode()
         self.send_response(200 if self.headers["Authorization"] == "Bearer the-token" else 401)
