@@ -204,10 +204,11 @@ def main():
         client = Client(company)
         few = max(1, options.calls // 4)
         succeeded = []
-        for title, calls, cases in [
-                ("Lists", options.calls, [(*page, None) for page in pages(company)]),
-                ("Coverage", few, [(route, role, "/api/v1/" + route, None) for role, route in COVERAGE]),
-                ("Changes of rules", few, rule_changes(company))]:
+        groups: list[tuple[str, int, list[tuple]]] = [
+            ("Lists", options.calls, [(*page, None) for page in pages(company)]),
+            ("Coverage", few, [(route, role, "/api/v1/" + route, None) for role, route in COVERAGE]),
+            ("Changes of rules", few, rule_changes(company))]
+        for title, calls, cases in groups:
             if rows := measure_all(client, [case for case in cases if any(word in case[0] for word in options.only)], calls):
                 print(f"\n{title}\n\n{table(rows)}", flush=True)
                 succeeded += [math.inf not in times for _, _, times in rows]

@@ -14,7 +14,8 @@ KEY, STORES = X25519PrivateKey.generate(), [{"provider_type": TYPE}]  # a store 
 PUBLIC = KEY.public_key().public_bytes(serialization.Encoding.Raw, serialization.PublicFormat.Raw)
 class Moved(ValueError): pass  # nobody can tell whether an earlier claim has written
 class NoRedirect(urllib.request.HTTPRedirectHandler): redirect_request = lambda *_: None
-HTTP, stop, beat, lease_end = urllib.request.build_opener(NoRedirect), [], 0.0, time.monotonic() + 60
+HTTP, beat, lease_end = urllib.request.build_opener(NoRedirect), 0.0, time.monotonic() + 60
+stop: list[bool] = []
 
 def call(method, path, body=None, **headers):
     data = b"" if body is None else json.dumps(body).encode()

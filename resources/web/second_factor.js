@@ -28,7 +28,7 @@ async function codeOfSecurityKey() {
  * @param {{done: () => void, back: () => void}} then
  */
 export async function provePassword(path, body, {done, back}) {
-  let hasKey = false;
+  let hasKey;
   try {
     await call(path, {method: 'POST', body});
     done();

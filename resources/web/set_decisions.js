@@ -47,7 +47,7 @@ async function endSet(members, isAllowed, send) {
     if (!isProblem(error, 'not_pending')) throw error;
     const current = await loadMembers(members[0].set.id);
     const other = current.find(isAllowed);
-    if (!other) throw new Error(`This is no longer possible. ${withLocalTimes(current[0]?.set.progress_text ?? '')}`);
+    if (!other) throw new Error(`This is no longer possible. ${withLocalTimes(current[0]?.set.progress_text ?? '')}`, {cause: error});
     follow(await send(other.id));
   }
 }
@@ -171,7 +171,7 @@ export async function reviewSet(members) {
         await post(`requests/${member.id}/review`, {comment: comment.value.trim()});
       } catch (error) {
         const isClosed = await get(`requests/${member.id}`).then(({emergency}) => emergency.reviewed_at, () => false);
-        if (!isClosed) throw new Error(`Could not close the review of ${secretText(member)}. ${messageOf(error)}`);
+        if (!isClosed) throw new Error(`Could not close the review of ${secretText(member)}. ${messageOf(error)}`, {cause: error});
         alreadyClosed.push(secretText(member));
       }
     }

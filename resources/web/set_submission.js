@@ -51,7 +51,7 @@ export function setSubmitter(isAbandoned) {
       await withdrawLeftOver();
       const outcome = made.length > 0 ? 'The set was withdrawn, so nothing will be written.'
         : isUnclear(error) ? 'Nothing will be written. Resubmitting the form unchanged will not create a duplicate.' : 'Nothing was submitted.';
-      throw new Error(`Could not submit ${members[made.length].name}. ${messageOf(error)} ${outcome}`);
+      throw new Error(`Could not submit ${members[made.length].name}. ${messageOf(error)} ${outcome}`, {cause: error});
     }
   }
 
