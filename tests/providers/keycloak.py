@@ -1,4 +1,4 @@
-"""A private Keycloak, an identity provider, on loopback. Its distribution comes from Maven Central and needs Java 17."""
+"""A private Keycloak, an identity provider, on loopback. Its distribution comes from Maven Central and needs Java."""
 
 import html
 import http.cookiejar
@@ -15,7 +15,7 @@ import zipfile
 from broker import stopped_on_error
 from harness import DEADLINE_SECONDS, call, free_port, start, stop, wait_for
 
-VERSION = "26.7.3"
+VERSION = "26.8.4"
 PASSWORD = "a password of everybody"
 
 
@@ -25,7 +25,7 @@ def program(directory):
     if not os.path.exists(place):
         part = f"{place}.part"
         shutil.rmtree(part, ignore_errors=True)
-        subprocess.run(["mvn", "--batch-mode", "--quiet", "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy",
+        subprocess.run(["mvn", "--batch-mode", "--quiet", "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy",
                         f"-Dartifact=org.keycloak:keycloak-quarkus-dist:{VERSION}:zip", f"-DoutputDirectory={part}"], check=True)
         with zipfile.ZipFile(f"{part}/keycloak-quarkus-dist-{VERSION}.zip") as archive:
             archive.extractall(part)
@@ -52,7 +52,8 @@ class Browser:
             with self.opener.open(address, form and urllib.parse.urlencode(form).encode(), timeout=DEADLINE_SECONDS) as response:
                 return response.url, response.read().decode()
         except urllib.error.HTTPError as refusal:
-            return refusal.url, refusal.read().decode()
+            with refusal:
+                return refusal.url, refusal.read().decode()
 
     def visit(self, address):
         """Opens a page, and logs in if it asks for that. Returns the address of the last page."""

@@ -3,8 +3,8 @@
 # Without npm or its registry, the test counts as skipped.
 set -euo pipefail
 
-version=4.14.1
-sha512=FHfa+lmNjQZfJz1q8wKqIDwC6DExcHt/pkjNQb09a3NPjCKg2rhu5qb2S4r76ASyFNNtuFooJpZe37OgudVGtQ==
+version=4.14.2
+sha512=POyDiMUcBlYvKLxbdT37keTrHmXPypL5mdSbI3teL1D0hVD4WyRkz/qSZ8xgS+xnHf10W2cd1Ss6VzMWX7cVWA==
 
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
