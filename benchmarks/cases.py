@@ -10,7 +10,7 @@ import re
 import tempfile
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
-from typing import Any, Generic, Literal, TypeVar
+from typing import Any, Literal
 
 from company_rows import MOUNT, id_of
 from harness import psql
@@ -395,11 +395,8 @@ def save_rule(company: LargeCompany, total: int) -> Round:
     return stricter_and_weaker(company, [encode("PUT", path, headers, edit) for edit in edits])
 
 
-AnyCompany = TypeVar("AnyCompany", Company, LargeCompany)
-
-
 @dataclass(frozen=True)
-class Case(Generic[AnyCompany]):
+class Case[AnyCompany: (Company, LargeCompany)]:
     name: str
     title: str
     # The lowest accepted ratio of the baseline's CPU time to ours.

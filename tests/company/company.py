@@ -2,7 +2,7 @@
 
 import contextlib
 import tempfile
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta
 
 from harness import PASSWORD, Database
 from judge import Judge
@@ -22,7 +22,7 @@ JOBS_AT_ONCE = 4
 
 
 def in_days(days):
-    return (datetime.now(timezone.utc) + timedelta(days=days)).strftime("%Y-%m-%dT%H:%M:%SZ")
+    return (datetime.now(UTC) + timedelta(days=days)).strftime("%Y-%m-%dT%H:%M:%SZ")
 
 
 class Foundation:

@@ -51,7 +51,7 @@ class Violation:
 
 
 def days_until(text):
-    return round((datetime.fromisoformat(text[:19] + "+00:00").timestamp() - time.time()) / (24 * 3600))
+    return round((datetime.fromisoformat(text).timestamp() - time.time()) / (24 * 3600))
 
 
 class Judge:

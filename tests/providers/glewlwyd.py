@@ -50,7 +50,8 @@ class Browser:
             with self.opener.open(request, timeout=DEADLINE_SECONDS) as response:
                 return response.status, response.url, response.read().decode()
         except urllib.error.HTTPError as refusal:
-            return refusal.code, refusal.url, refusal.read().decode()
+            with refusal:
+                return refusal.code, refusal.url, refusal.read().decode()
 
     def visit(self, address):
         """Opens a page. Returns the address of the last one."""

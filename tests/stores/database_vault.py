@@ -139,7 +139,7 @@ class DatabaseVault:
         return {"auth": {"client_token": token, "lease_duration": ttl, "orphan": role["orphan"] == "true", "token_type": "service"}}
 
     def execute(self, statements, lease, status):
-        expiry = datetime.datetime.fromtimestamp(lease["end"] + 5, datetime.timezone.utc)
+        expiry = datetime.datetime.fromtimestamp(lease["end"] + 5, datetime.UTC)
         for name, value in (("name", lease["username"]), ("password", lease["password"]), ("expiration", str(expiry))):
             statements = statements.replace("{{" + name + "}}", value)
         self.run_sql(statements, self.written[f"database/config/{lease['role']['db_name']}"], status)
