@@ -15,7 +15,7 @@ import zipfile
 from broker import stopped_on_error
 from harness import DEADLINE_SECONDS, call, free_port, start, stop, wait_for
 
-VERSION = "26.8.4"
+VERSION = "26.7.3"
 PASSWORD = "a password of everybody"
 
 
