@@ -3,10 +3,11 @@
 
 suggest_container() {
     cat >&2 <<'TEXT'
-These scripts are designed for Debian 12 or later. On other systems, run the demo in Docker or Podman. From your clone, run:
+These scripts need Debian 12 or later, with GCC 16, CMake 4.4 and Python 3.15. On other systems, run the demo in Docker or Podman. From
+your clone, run:
 
-    docker run --rm -it -p 127.0.0.1:8080:8080 -e SB_DEMO_LISTEN=0.0.0.0:8080 -v "$PWD":/src:ro,z debian:13 \
-        sh -c 'cp -r /src /demo && rm -rf /demo/build && exec /demo/scripts/demo'
+    docker run --rm -it -p 127.0.0.1:8080:8080 -e SB_DEMO_LISTEN=0.0.0.0:8080 -v "$PWD":/src:ro,z debian:testing \
+        /src/scripts/demo-in-container
 
 TEXT
 }
@@ -23,10 +24,38 @@ is_installed() { # PACKAGE
 
 check_system() {
     [[ $OSTYPE == linux* ]] || refuse_system "it is not Linux"
-    if ! command -v apt-get >/dev/null; then
-        command -v cmake >/dev/null || refuse_system "it has neither apt nor cmake. See scripts/packages.txt for the dependencies"
     # Before its first update, apt doesn't know any packages, so only refuse if it knows ninja-build.
-    elif ! is_installed qt6-httpserver-dev && [[ $(apt-cache madison ninja-build) && ! $(apt-cache madison qt6-httpserver-dev) ]]; then
+    if command -v apt-get >/dev/null && ! is_installed qt6-httpserver-dev &&
+        [[ $(apt-cache madison ninja-build) && ! $(apt-cache madison qt6-httpserver-dev) ]]; then
         refuse_system "qt6-httpserver-dev is not available from apt"
     fi
+}
+
+# Succeeds if the command on the PATH is recent enough. Otherwise, prints what's wrong.
+has_tool() { # NAME COMMAND VERSION
+    local output problem pattern='(^|[ v])([0-9]+(\.[0-9]+)+)'
+    if ! command -v "$2" >/dev/null; then
+        problem="$2 is not on your PATH"
+    elif ! output=$("$2" --version 2>&1) || ! [[ $output =~ $pattern ]]; then
+        problem="$2 didn't report its version: ${output%%$'\n'*}"
+    elif printf '%s\n' "$3" "${BASH_REMATCH[2]}" | sort --version-sort --check=quiet; then
+        return
+    else
+        problem="$(command -v "$2") is version ${BASH_REMATCH[2]}"
+    fi
+    echo "$1 $3 or later is required, but $problem." >&2
+    return 1
+}
+
+require_tool() { # NAME COMMAND VERSION
+    has_tool "$@" || exit 1
+}
+
+# The scripts can't install these tools, because no Debian release has all of them. Every missing one is reported at once.
+check_toolchain() {
+    local is_complete=yes
+    has_tool GCC g++ 16 || is_complete=no
+    has_tool CMake cmake 4.4 || is_complete=no
+    has_tool Python python3 3.15 || is_complete=no
+    [ $is_complete = yes ] || { echo >&2 && suggest_container && exit 1; }
 }

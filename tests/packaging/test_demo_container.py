@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Types the container command of docs/try.md, with podman and a clean Debian 13. It builds the programs once more."""
+"""Types the container command of docs/try.md, with podman and a clean Debian testing. It builds the programs once more."""
 
 import json
 import os
@@ -14,11 +14,12 @@ import tempfile
 import unittest
 import urllib.request
 
-from debian_tree import output_of, tarball
+from debian_tree import LOCAL_CERTIFICATES, output_of, tarball
 from harness import DEADLINE_SECONDS, SOURCE, free_port, wait_for
 
 # With slirp4netns, the host gets no bridge and no firewall rule. podman's own limits can be above those of the host.
-OPTIONS = "--pull never --network slirp4netns --ulimit nofile=4096:4096 --ulimit nproc=1000:1000"
+OPTIONS = ("--pull never --network slirp4netns --ulimit nofile=4096:4096 --ulimit nproc=1000:1000 "
+           f"--volume {LOCAL_CERTIFICATES}:{LOCAL_CERTIFICATES}:ro")
 
 
 def call(url, body=None, token=None):
@@ -35,7 +36,7 @@ class DemoContainer(unittest.TestCase):
         self.addCleanup(shutil.rmtree, directory)
         shutil.copytree(SOURCE, f"{directory}/clone", symlinks=True, ignore=lambda path, names: {"build"} if path == SOURCE else set())
         podman = "podman", "--root", f"{directory}/storage", "--runroot", f"{directory}/run", "--runtime", "/usr/sbin/runc"
-        output_of(*podman, "import", tarball("trixie"), "debian:13")
+        output_of(*podman, "import", tarball("testing"), "debian:testing")
         self.addCleanup(output_of, *podman, "rm", "--force", "--ignore", "demo")
         with open(f"{SOURCE}/docs/try.md", encoding="utf-8") as page:
             line = re.search(r"(?s)\n    docker run (.*?)\n\n", page.read())[1].replace("8080", str(port))

@@ -17,16 +17,21 @@ CACHE = f"{SOURCE}/build/clean-tree"
 BASE_PACKAGES = ("systemd-sysv", "postgresql", "adduser", "python3")
 # The machine has no logins and no message bus.
 MASKED = ("console-getty.service", "getty@.service", "getty-static.service", "systemd-logind.service")
+# Downloads in a tree need the same root certificates as on this machine, for example those of a company's proxy.
+LOCAL_CERTIFICATES = "/usr/local/share/ca-certificates"
 PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 ENVIRONMENT = ("env", "-i", f"PATH={PATH}", "HOME=/root", "LC_ALL=C.UTF-8", "DEBIAN_FRONTEND=noninteractive")
 
 
+def sources_of_this_machine(template):
+    """Returns a line for each Debian archive in this machine's apt configuration, in the format of `apt-get indextargets`."""
+    return subprocess.run(["apt-get", "indextargets", "--format", template, "Created-By: Packages", "Origin: Debian", "Component: main"],
+                          check=True, capture_output=True, text=True).stdout
+
+
 def mirror_of_this_machine():
-    """Returns the URI of the main Debian archive in this machine's apt configuration."""
-    uris = subprocess.run(
-        ["apt-get", "indextargets", "--format", "$(REPO_URI)", "Created-By: Packages", "Origin: Debian", "Component: main"],
-        check=True, capture_output=True, text=True).stdout.split()
-    found = [uri for uri in uris if "security" not in uri]
+    """Returns the URI of the main Debian archive."""
+    found = [uri for uri in sources_of_this_machine("$(REPO_URI)").split() if "security" not in uri]
     return found[0] if found else "http://deb.debian.org/debian/"
 
 
@@ -95,4 +100,5 @@ def new_tree(suite):
     source = tarball(suite)
     tree = tempfile.mkdtemp(prefix=f"{suite}-", dir=CACHE)
     output_of("tar", "--extract", "--directory", tree, "--file", source)
+    shutil.copytree(LOCAL_CERTIFICATES, f"{tree}{LOCAL_CERTIFICATES}", dirs_exist_ok=True)
     return tree

@@ -6,11 +6,13 @@ root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 bin=$(mktemp -d)
 trap 'rm -rf "$bin"' EXIT
 cd "$bin"
-for program in awk cat cmake dirname env fold grep mkdir mktemp nice rm sed sort tail tee; do
+for program in awk cat cmake dirname env fold g++ grep mkdir mktemp nice rm sed sort tail tee; do
     ln -s "$(command -v "$program")" "$bin"
 done
 
 imitate() { # PROGRAM SCRIPT
+    # Don't write through a link to the real program.
+    rm -f "$bin/$1"
     printf '#!/bin/sh\n%s\n' "$2" >"$bin/$1"
     chmod +x "$bin/$1"
 }
@@ -39,12 +41,12 @@ says ': clang-21 libclang-rt-21-dev llvm-21$' "$root/scripts/install-clang" --sa
 imitate apt-cache 'echo clang-format'
 says 'or else g\+\+$' "$root/scripts/install-clang"
 
-echo "the presets take the newest installed Clang, and otherwise leave the choice to CMake"
+echo "the presets take the newest installed Clang, and otherwise the g++ on the PATH"
 # shellcheck disable=SC2016
 printf 'include(%s)\nmessage("<${CMAKE_CXX_COMPILER}>")\n' "$root/cmake/newest_clang.cmake" >"$bin/choose.cmake"
 unset CXX
-imitate clang++-14 ''
-says '<>' cmake -P "$bin/choose.cmake"
+imitate clang++-18 ''
+says '<g\+\+>' cmake -P "$bin/choose.cmake"
 imitate clang++-19 ''
 imitate clang++-21 ''
 says '/clang\+\+-21>' cmake -P "$bin/choose.cmake"
@@ -55,7 +57,13 @@ echo "a Clang that cannot link is not taken"
 imitate clang++-21 'echo "cannot find -lstdc++" >&2; exit 1'
 says 'cannot find -lstdc.*/clang\+\+-19>' cmake -P "$bin/choose.cmake"
 imitate clang++-19 'exit 1'
-says '<>' cmake -P "$bin/choose.cmake"
+says '<g\+\+>' cmake -P "$bin/choose.cmake"
+
+echo "Clang is tried with the standard library of the g++ on the PATH"
+imitate g++ 'echo /elsewhere/16/libgcc.a'
+# shellcheck disable=SC2016
+imitate clang++-19 '[ "$1" = --gcc-install-dir=/elsewhere/16 ]'
+says '/clang\+\+-19>' cmake -P "$bin/choose.cmake"
 
 fails() { # COMMAND…
     ! "$@"
@@ -80,14 +88,33 @@ all_refuse() { # CAUSE
     done
 }
 OSTYPE=darwin24 all_refuse 'not Linux'
+
+echo "every missing or old tool is named before anything is installed"
+imitate g++ 'echo "g++ (Debian 12.2.0-14) 12.2.0"'
+imitate cmake 'echo "cmake version 3.25.1"'
+for script in demo try test package tidy; do
+    says '^GCC 16 or later is required, but [^=]*/g\+\+ is version 12\.2\.0\..CMake 4\.4 [^=]* 3\.25\.1\..Python 3\.15 [^=]*not on your PATH[^=]*docker run' \
+        fails "clone/scripts/$script" out
+done
+imitate g++ 'echo "x86_64-linux-gnu-g++-16 (GCC) 16.1.0 20260430"'
+imitate cmake 'echo "cmake version 4.10.0"'
+imitate python3 'echo "Python 3.9.2"'
+says '^Python 3\.15 or later is required, but [^=]* is version 3\.9\.2\.' fails clone/scripts/demo
+imitate python3 'echo "pyenv: version 3.15 is not installed" >&2; exit 1'
+says '^Python 3\.15 [^=]*: pyenv: version 3\.15 is not installed' fails clone/scripts/demo
+imitate python3 'echo "Python 3.15.0"'
+imitate node 'echo v20.19.0'
+says '^Node\.js 26 or later is required, but [^=]* is version 20\.19\.0\.$' fails clone/scripts/test --full
+
+echo "a system whose apt lacks Qt HTTP Server is refused too"
 # shellcheck disable=SC2016
 imitate apt-cache '[ ! -d "$PATH/lists" ] || [ "$2" = qt6-httpserver-dev ] || echo "$2 | 1.0"'
 imitate apt-get "mkdir $bin/lists"
 says '^== installing.*is not available from apt.*docker run' fails clone/scripts/demo
 all_refuse 'qt6-httpserver-dev is not available from apt'
-rm "$bin/cmake" "$bin/apt-get"
-all_refuse 'neither apt nor cmake'
-imitate cmake 'echo "CMake Error: no Qt"; exit 1'
+rm "$bin/apt-get"
+# shellcheck disable=SC2016
+imitate cmake '[ "$1" != --version ] || { echo "cmake version 4.4.0" && exit; }; echo "CMake Error: no Qt"; exit 1'
 for script in demo test; do
     says 'no Qt.*the build failed; full log.*docker run' fails "clone/scripts/$script"
 done
