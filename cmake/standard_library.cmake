@@ -3,6 +3,9 @@
 if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
     include(${CMAKE_CURRENT_LIST_DIR}/gcc_folder.cmake)
     string(APPEND CMAKE_CXX_FLAGS " --gcc-install-dir=${SB_GCC_FOLDER}")
+    set(gcc g++)
+else()
+    set(gcc ${CMAKE_CXX_COMPILER})
 endif()
 
 include(CheckSourceCompiles)
@@ -14,9 +17,13 @@ if(NOT SB_HAS_STANDARD_LIBRARY)
         "and delete ${CMAKE_BINARY_DIR}. If you use Clang, it must be version 19 or later.")
 endif()
 
+# For the bills of materials.
+execute_process(COMMAND ${gcc} -dumpfullversion OUTPUT_VARIABLE SB_GCC_VERSION OUTPUT_STRIP_TRAILING_WHITESPACE COMMAND_ERROR_IS_FATAL ANY)
+
 if(SB_SANITIZE)
     # The sanitizers intercept functions of the shared library. It may be in a folder that the loader doesn't search.
-    execute_process(COMMAND g++ -print-file-name=libstdc++.so OUTPUT_VARIABLE library OUTPUT_STRIP_TRAILING_WHITESPACE)
+    execute_process(COMMAND ${gcc} -print-file-name=libstdc++.so OUTPUT_VARIABLE library OUTPUT_STRIP_TRAILING_WHITESPACE
+        COMMAND_ERROR_IS_FATAL ANY)
     file(REAL_PATH ${library} library)
     cmake_path(GET library PARENT_PATH CMAKE_BUILD_RPATH)
 elseif(NOT SB_BUNDLE)

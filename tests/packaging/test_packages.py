@@ -147,6 +147,7 @@ class Packages(unittest.TestCase):
         for name in self.packages:
             self.assertRegex(self.field(name, "Depends"), r"libc6 \(>= [0-9.]+\)")
             self.assertRegex(self.field(name, "Depends"), rf"libqt6core6{T64} \(>= 6\.")
+            self.assertIn("libgcc-s1", self.field(name, "Depends"))
         server = self.field("server", "Depends")
         for wanted in ("libqt6sql6-psql", "libqt6httpserver6", "libpq5", "libsodium23", "libssl3", "libfido2-1", "libzxcvbn0", "adduser"):
             self.assertRegex(server, rf"\b{wanted}{T64}\b")
@@ -154,6 +155,22 @@ class Packages(unittest.TestCase):
         self.assertIn("postgresql", self.field("server", "Suggests"))
         self.assertIn("adduser", self.field("agent", "Depends"))
         self.assertNotIn("libpq5", self.field("agent", "Depends"))
+
+    def test_programs_import_only_what_debian_provides(self):
+        """The build machine may have the runtime of a newer GCC, which would hide a program that can't start anywhere else."""
+        for name, program in PROGRAMS.items():
+            path = f"{self.trees[name]}/usr/bin/{program}"
+            self.assertNotRegex(run("readelf", "--dynamic", "--version-info", path), r"GLIBCXX|CXXABI|libstdc\+\+|RPATH|RUNPATH", program)
+            debian = os.path.dirname(re.search(r"(/\S+/libc\.so\.6) ", run("ldd", path))[1])
+            loaded = run("ldd", "--function-relocs", path, env={**os.environ, "LD_LIBRARY_PATH": debian})
+            self.assertNotRegex(loaded, "not found|undefined symbol", program)
+            self.assertEqual(set(re.findall(r"=> (/\S+)/[^/ ]+ ", loaded)), {debian}, program)
+
+    def test_programs_hide_their_standard_library(self):
+        """Otherwise Debian's libraries would use parts of it together with their own."""
+        for name, program in PROGRAMS.items():
+            exported = run("nm", "--dynamic", "--defined-only", f"{self.trees[name]}/usr/bin/{program}")
+            self.assertNotRegex(exported, "__cxa_throw|__gxx_personality|_ZNSt6locale", program)
 
     def test_systemd_units_are_valid_and_hardened(self):
         for name in DAEMONS:
@@ -247,6 +264,7 @@ class Packages(unittest.TestCase):
                 (library,) = (package for package in named if re.fullmatch(wanted + T64, package))
                 installed = run("dpkg-query", "--show", "--showformat", "${Version}", library)
                 self.assertEqual(named[library], installed)
+            self.assertEqual(named["libstdc++"], run("g++", "-dumpfullversion").strip())
             self.assertEqual("libqt6sql6-psql" in named, name == "server")
             sums = {sum["algorithm"]: sum["checksumValue"] for sum in bill["files"][0]["checksums"]}
             shipped = run("sha256sum", f"{self.trees[name]}/usr/bin/{program}").split()[0]
