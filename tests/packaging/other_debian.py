@@ -1,4 +1,4 @@
-"""Builds, tests and packs the sources on another release of Debian, with its own compilers, Qt and PostgreSQL.
+"""Builds, tests and packs the sources on another release of Debian, with its own Clang, Qt and PostgreSQL.
 
 In a clean tree they build without warnings and pass the tests. The resulting packages can be
 installed there, and lead to a first request on a clean machine.
@@ -12,6 +12,7 @@ import unittest
 
 from debian_tree import in_tree, new_tree, release_here, start_no_services
 from harness import SOURCE
+from toolchain import install_toolchain
 from trial_steps import try_out
 
 PLACE = "/usr/src/secret-broker"
@@ -28,6 +29,7 @@ class OtherDebian(unittest.TestCase):
         self.tree = new_tree(self.suite)
         self.addCleanup(shutil.rmtree, self.tree)
         start_no_services(self.tree)
+        install_toolchain(self.tree)
         shutil.copytree(SOURCE, f"{self.tree}{PLACE}", ignore=lambda path, names: {"build", ".git"} if path == SOURCE else set())
 
     def run_there(self, script):

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The sources work on Debian testing, which has the newest Qt, compilers and PostgreSQL."""
+"""The sources work on Debian testing, which has the newest Qt, Clang and PostgreSQL."""
 
 import other_debian
 
