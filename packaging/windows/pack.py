@@ -7,7 +7,7 @@ import shutil
 import sys
 from pathlib import Path, PureWindowsPath
 
-from libraries import COMPILER, HERE, HOST, output_of, run
+from libraries import COMPILER, HERE, HOST, output_of, run, use_compiler
 
 SOURCE = HERE.parent.parent
 PROGRAMS = ("sb-console.exe", "sbctl.exe")
@@ -32,7 +32,8 @@ def add_licences(folder: Path, prefix: Path) -> None:
     folder.mkdir()
     shutil.copy(SOURCE / "packaging/debian/copyright", folder / "secret-broker.txt")
     lines = ["These programs contain or load the libraries below. Each has a file with its licence in this folder.",
-             "Their sources are in Debian's source packages of these versions (https://snapshot.debian.org).",
+             "The sources of GCC and MinGW-w64 are at https://gcc.gnu.org and https://www.mingw-w64.org.",
+             "The others are in Debian's source packages of these versions (https://snapshot.debian.org).",
              "You may replace the DLLs by versions of your own.", ""]
     for path in sorted((prefix / "records").glob("*.json")):
         record = json.loads(path.read_text(encoding="utf-8"))
@@ -60,6 +61,7 @@ def macros_for(stage: Path) -> str:
 
 
 def main(build: Path, prefix: Path, version: str, installer: Path) -> None:
+    use_compiler(prefix)
     stage = build / "stage"
     if stage.exists():
         shutil.rmtree(stage)

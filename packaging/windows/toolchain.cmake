@@ -1,14 +1,17 @@
-# Builds for 64-bit Windows with Debian's MinGW-w64, and with the libraries that libraries.py has put into the directory SB_WINDOWS.
+# Builds for 64-bit Windows with the libraries that libraries.py has put into the directory SB_WINDOWS, and the compiler next to it.
 list(APPEND CMAKE_TRY_COMPILE_PLATFORM_VARIABLES SB_WINDOWS)
 set(CMAKE_SYSTEM_NAME Windows)
 set(CMAKE_SYSTEM_PROCESSOR x86_64)
-# Only the compiler with POSIX threads has std::mutex.
-set(CMAKE_C_COMPILER x86_64-w64-mingw32-gcc-posix)
-set(CMAKE_CXX_COMPILER x86_64-w64-mingw32-g++-posix)
-set(CMAKE_RC_COMPILER x86_64-w64-mingw32-windres)
+cmake_path(REPLACE_FILENAME SB_WINDOWS mingw OUTPUT_VARIABLE mingw)
+set(CMAKE_C_COMPILER ${mingw}/bin/x86_64-w64-mingw32-gcc)
+set(CMAKE_CXX_COMPILER ${mingw}/bin/x86_64-w64-mingw32-g++)
+set(CMAKE_RC_COMPILER ${mingw}/bin/x86_64-w64-mingw32-windres)
+# Qt 6 needs Windows 10, but the compiler's headers default to 8.1.
+set(CMAKE_C_FLAGS_INIT -D_WIN32_WINNT=0x0A00)
+set(CMAKE_CXX_FLAGS_INIT -D_WIN32_WINNT=0x0A00)
 
 set(CMAKE_PREFIX_PATH ${SB_WINDOWS})
-set(CMAKE_FIND_ROOT_PATH ${SB_WINDOWS} /usr/x86_64-w64-mingw32)
+set(CMAKE_FIND_ROOT_PATH ${SB_WINDOWS} ${mingw}/x86_64-w64-mingw32/sysroot)
 set(CMAKE_FIND_ROOT_PATH_MODE_PROGRAM NEVER)
 set(CMAKE_FIND_ROOT_PATH_MODE_INCLUDE ONLY)
 set(CMAKE_FIND_ROOT_PATH_MODE_LIBRARY ONLY)

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The installer of `scripts/package --windows` and its programs under Wine, for a user with umlauts and a blank in the name.
 
 The server and the agent are those for Linux. The order matters: one installation takes all steps. Pictures are left in tests/windows of
@@ -172,9 +172,9 @@ class Windows(programs.ProgramTest):
         self.assertTrue(os.path.exists(self.shortcut))
         self.assertIn(f'"{CONSOLE}"', self.wine.exported(AUTOSTART))
         self.assertIn('"DisplayName"="Secret Broker"', self.wine.exported(UNINSTALL))
-        for library in ("qt6-base", "qtkeychain", "openssl", "libsodium", "qrencode", "yaml-cpp", "gcc-mingw-w64-base"):
+        for library in ("qt6-base", "qtkeychain", "openssl", "libsodium", "qrencode", "yaml-cpp", "gcc_impl_win-64"):
             self.assertGreater(os.path.getsize(f"{self.files}/licenses/{library}.txt"), 500)
-            self.assertRegex(content_of(f"{self.files}/licenses/README.txt"), rf"(?m)^{library} \S+(-\S+| without Debian's patches): ")
+            self.assertRegex(content_of(f"{self.files}/licenses/README.txt"), rf"(?m)^{library} \d\S+( without Debian's patches)?: ")
         for program in (CONSOLE, SBCTL):
             self.assertRegex(self.wine.run(program, "--version").stdout.decode(), r"^sb\S+ \d+\.\d+\.\d+")
 
@@ -351,7 +351,7 @@ class Windows(programs.ProgramTest):
     def clear_a_held_clipboard(self):
         """Wine has no locked session. A program that keeps the clipboard open has the same effect."""
         holder = f"{self.folder}/hold_clipboard.exe"
-        run("x86_64-w64-mingw32-gcc-posix", f"{SOURCE}/tests/packaging/hold_clipboard.c", "-o", holder)
+        run(f"{SOURCE}/build/windows/libraries/mingw/bin/x86_64-w64-mingw32-gcc", f"{SOURCE}/tests/packaging/hold_clipboard.c", "-o", holder)
 
         def pasted(seconds=0):
             with self.wine.talk_to(holder) as holding:
