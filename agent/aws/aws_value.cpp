@@ -67,7 +67,7 @@ bool looksLikeReplacementFile(const SecretBytes &content, const SecretBytes &val
     const auto names = memberNamesIn(value);
     const auto own = std::ranges::find(*members, onlyKey, &ObjectMember::name);
     if (own == members->end())
-        return names || value.view().find('\n') != std::string_view::npos;
+        return names || value.view().contains('\n');
     // Detect an earlier attempt to replace the file, which left the file in the key `value` as a
     // string.
     return members->size() > 1 && names && own->text && memberNamesIn(*own->text) &&

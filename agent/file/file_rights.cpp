@@ -47,7 +47,7 @@ bool isUserInGroup(uid_t user, gid_t group)
     if (::getgrouplist(entry.pw_name, entry.pw_gid, groups.data(), &count) < 0)
         return false;
     groups.resize(static_cast<std::size_t>(count));
-    return std::ranges::find(groups, group) != groups.end();
+    return std::ranges::contains(groups, group);
 }
 
 bool refused()

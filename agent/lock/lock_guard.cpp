@@ -78,8 +78,7 @@ void LockGuard::runAlone(const api::Location &secret, const std::stop_token &sto
                          const std::function<void()> &work)
 {
     std::unique_lock held(m_mutex);
-    if (!m_freed.wait(held, stop,
-                      [&] { return std::ranges::find(m_busy, secret) == m_busy.end(); }))
+    if (!m_freed.wait(held, stop, [&] { return !std::ranges::contains(m_busy, secret); }))
         return;
     m_busy.push_back(secret);
     held.unlock();

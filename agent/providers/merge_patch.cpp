@@ -24,7 +24,7 @@ std::optional<SecretBytes> mergePatchFrom(const SecretBytes &before, const Secre
         if (old && old->json.equals(member.json))
             continue;
         const char first = member.json.view().front();
-        const bool mayHoldNull = member.json.view().find("null") != std::string_view::npos;
+        const bool mayHoldNull = member.json.view().contains("null");
         if (first == '{' || first == 'n' || (first == '[' && mayHoldNull))
             return std::nullopt;
         changed.push_back(std::move(member));

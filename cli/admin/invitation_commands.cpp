@@ -202,7 +202,7 @@ int inviteUsers(Session &session, const Invocation &given)
             const core::Error &error = response.error().error;
             isHopeless =
                 error.code != core::ErrorCode::Escalation &&
-                std::ranges::count(error.details, u"/email"_s, &core::ErrorDetail::pointer) == 0;
+                !std::ranges::contains(error.details, u"/email"_s, &core::ErrorDetail::pointer);
             if (response.error().isInDoubt || error.code == core::ErrorCode::AlreadyDone) {
                 printError(terminalSafe(u"Could not confirm whether %1 was invited. To check, run: "
                                         u"sbctl user invitations"_s.arg(core::quoted(address))));

@@ -5,7 +5,6 @@
 #include "shared/api/provider_types.h"
 
 #include <algorithm>
-#include <iterator>
 
 namespace sb::cli {
 
@@ -95,8 +94,7 @@ public:
         }
         Completion found = m_next.isEmpty() ? Completion() : named(m_next, m_last, {});
         if (m_command && m_command->acceptsName && m_positionals.isEmpty())
-            std::ranges::copy(named(u"provider"_s, m_last, {}).candidates,
-                              std::back_inserter(found.candidates));
+            found.candidates.append_range(named(u"provider"_s, m_last, {}).candidates);
         return found;
     }
 
@@ -111,10 +109,7 @@ private:
                     std::any_of(m_parts.options.begin(), m_parts.options.end(),
                                 [&](const auto &given) { return given.first == option.name; });
                 // A command can override a global option, so avoid listing it twice.
-                const bool isListed =
-                    std::any_of(found.begin(), found.end(), [&](const Candidate &listed) {
-                        return listed.value == option.name;
-                    });
+                const bool isListed = std::ranges::contains(found, option.name, &Candidate::value);
                 if ((!isGiven || option.isRepeatable) && !isListed)
                     found.push_back({option.name, option.help});
             }

@@ -177,7 +177,7 @@ void showLosses(const Proposal &proposal)
         for (const api::AccessLoss &loss : *review.losses)
             printLine(u"Warning: "_s + loss.text);
     } else if (review.errors.empty() &&
-               std::ranges::count(proposal.steps, StepKind::Delete, &ConfigStep::kind) > 0) {
+               std::ranges::contains(proposal.steps, StepKind::Delete, &ConfigStep::kind)) {
         printLine(
             u"Warning: The server did not check who would lose access because of these changes."_s);
     }

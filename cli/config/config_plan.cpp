@@ -137,7 +137,7 @@ QStringList workflowsWith(const ByName &workflows, const QString &role)
 {
     QStringList users;
     for (const auto &[name, workflow] : workflows) {
-        if (std::ranges::count(rolesOf(workflow), role, &RoleReference::role) > 0)
+        if (std::ranges::contains(rolesOf(workflow), role, &RoleReference::role))
             users.append(titleOf(StepObject::Workflow, name));
     }
     return users;
@@ -199,7 +199,7 @@ public:
             fault(StepObject::GroupRole, {}, {},
                   client::missingFeatureText(contract::pathOf(contract::routes::groupRoles)));
         // Add the changes that have to wait until no policy refers to their object anymore.
-        m_steps.insert(m_steps.end(), m_late.begin(), m_late.end());
+        m_steps.append_range(m_late);
         planDeletions();
         for (PlanFault &broken : brokenReferences(m_current, m_wanted, m_steps))
             m_faults.push_back(std::move(broken));
@@ -657,7 +657,7 @@ private:
         ByName held = withRoleIn(roles, *m_current.grants);
         // Leftover grants are only considered for deletion if no group role changes. If one does,
         // the server cleans them up itself.
-        if (std::ranges::count(m_steps, StepObject::GroupRole, &ConfigStep::object) == 0)
+        if (!std::ranges::contains(m_steps, StepObject::GroupRole, &ConfigStep::object))
             held.merge(withRoleIn(roles, m_rules.leftoverGrants));
         for (const auto &[name, grant] : held)
             (grant.value("user"_L1).toString() == m_rules.caller ? own : others)

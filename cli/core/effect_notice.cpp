@@ -133,8 +133,8 @@ void warnOfEffect(const api::Effect &effect, const QStringList &shown)
         if (line == effect.productionWarning)
             printIfNew(u"Warning: "_s, line);
         else if (line == effect.keptRules ||
-                 std::ranges::count(effect.gains, line, &api::GrantGain::text) > 0 ||
-                 std::ranges::count(effect.losses, line, &api::GrantGain::text) > 0)
+                 std::ranges::contains(effect.gains, line, &api::GrantGain::text) ||
+                 std::ranges::contains(effect.losses, line, &api::GrantGain::text))
             printIfNew({}, line);
         else if (isWeaker)
             printIfNew(isMixed ? QString() : u"Warning: "_s, line);

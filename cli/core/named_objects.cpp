@@ -169,7 +169,7 @@ QString idOfSecretName(Session &session, const QString &text, Objects withPath)
     QString id = secret[u"secret_id"].toString();
     if (id.isEmpty() || withPath.empty())
         return id;
-    if (std::ranges::any_of(withPath, [&](const QJsonValue &one) { return idOf(one) == id; }))
+    if (std::ranges::contains(withPath, id, idOf))
         return secret[u"secret_name"].toString() == text ? id : QString();
     // If the name's mount is unknown, it may come from a request that meant any of the secrets in
     // `withPath`.

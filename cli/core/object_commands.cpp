@@ -86,7 +86,7 @@ struct Selection
             path = contract::pathOf(filter.route, {value});
         else
             query.emplace_back(filter.parameter, value);
-        query.insert(query.end(), filter.implied.begin(), filter.implied.end());
+        query.append_range(filter.implied);
         std::erase_if(columns, [&](const Column &each) { return each.member == filter.repeated; });
     }
 };

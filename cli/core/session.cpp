@@ -176,9 +176,8 @@ client::DocumentResponse Session::exchange(client::ApiCall call)
     const auto start = [&](QObject *context, client::ResponseCallback<DocumentResponse> callback) {
         m_api.exchange(call, context, std::move(callback));
     };
-    const bool hasKey = std::any_of(call.headers.begin(), call.headers.end(), [](const auto &each) {
-        return each.first == "Idempotency-Key";
-    });
+    const bool hasKey = std::ranges::contains(call.headers, "Idempotency-Key"_ba,
+                                              &client::HttpHeaders::value_type::first);
     auto response = hasKey || call.method == "GET" ? waitWithRetry<DocumentResponse>(start)
                                                    : wait<DocumentResponse>(start);
     // The body may contain a secret.

@@ -244,7 +244,7 @@ void AwaitedRead::checkWraps()
 {
     m_wraps = wrapsOfKeys();
     for (const QString &key : m_keys) {
-        if (std::ranges::find(m_wraps, key, &WrapInfo::keyName) == m_wraps.end())
+        if (!std::ranges::contains(m_wraps, key, &WrapInfo::keyName))
             stop(u"The agent did not find the key %1 in the secret. Nothing was revealed."_s.arg(
                      core::quoted(key)),
                  exit_codes::notFound);

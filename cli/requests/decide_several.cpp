@@ -50,7 +50,7 @@ RequestBatch namedRequests(Session &session, const Invocation &given)
     RequestBatch named;
     for (const QString &name : names) {
         const QUuid id(lookUpId(session, requestRoutes, name));
-        if (std::none_of(named.begin(), named.end(), [&](auto &each) { return each.id == id; }))
+        if (!std::ranges::contains(named, id, &api::AccessRequest::id))
             named.push_back(readWhole(session, id));
     }
     return named;

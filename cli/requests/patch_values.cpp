@@ -30,8 +30,7 @@ PatchValues PatchValues::outline(const QStringList &further) const
 
 bool PatchValues::has(const QString &key) const
 {
-    return std::any_of(m_all.begin(), m_all.end(),
-                       [&](const client::PatchValue &value) { return value.keyName == key; });
+    return std::ranges::contains(m_all, key, &client::PatchValue::keyName);
 }
 
 QStringList PatchValues::keys() const

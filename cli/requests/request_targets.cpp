@@ -248,9 +248,8 @@ void askForReason(const Invocation &given, RequestTargets &targets, const QStrin
 
 bool isAboutReason(const client::ApiError &error)
 {
-    return std::ranges::any_of(error.error.details, [](const core::ErrorDetail &detail) {
-        return detail.pointer == "/justification"_L1;
-    });
+    return std::ranges::contains(error.error.details, u"/justification"_s,
+                                 &core::ErrorDetail::pointer);
 }
 
 bool asksForOtherReason(Session &session, const Invocation &given, const client::ApiError &refusal,

@@ -14,8 +14,8 @@
 #include "shared/core/wording.h"
 
 #include <algorithm>
-#include <iterator>
 #include <map>
+#include <ranges>
 
 #include <QFileInfo>
 #include <QStandardPaths>
@@ -97,9 +97,9 @@ int runWithValues(Session &session, const Invocation &given)
     AwaitedReads reads;
     awaitReads(reads, timeout, u"The command was not started."_s, [&] {
         for (const ReadGroup &group : groups) {
-            std::vector<QStringList> keys;
-            std::ranges::transform(group.variables, std::back_inserter(keys), keysIn);
-            std::ranges::copy(group.variables, std::back_inserter(variables));
+            const auto keys =
+                group.variables | std::views::transform(keysIn) | std::ranges::to<std::vector>();
+            variables.append_range(group.variables);
             if (group.targets.empty())
                 reads.emplace_back(session, keys.front()).takeExisting(given.value(runRequest));
             else

@@ -99,7 +99,7 @@ core::Result<void> addPart(SavedParts &parts, const QString &path)
         auto value = core::bytesFromBase64(text.utf8());
         if (!value)
             return unusable();
-        if (std::ranges::count(parts.values, key, &client::RevealedValue::keyName) == 0)
+        if (!std::ranges::contains(parts.values, key, &client::RevealedValue::keyName))
             parts.values.push_back({.keyName = key, .value = std::move(*value)});
     }
     return {};

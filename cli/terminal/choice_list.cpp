@@ -198,7 +198,7 @@ private:
         for (std::size_t at = m_first; at < end; ++at)
             shown.push_back(QStringList{QString::number(at + 1)} + m_found[at].cells);
         std::vector<TableColumn> columns{{.cut = Cut::Never}};
-        columns.insert(columns.end(), m_list.columns.begin(), m_list.columns.end());
+        columns.append_range(m_list.columns);
         constexpr int markWidth = 2;
         QStringList lines = fittedTable(std::move(columns), shown, width - markWidth).split(u'\n');
         lines.removeLast();

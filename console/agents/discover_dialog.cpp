@@ -42,10 +42,8 @@ void DiscoverDialog::chooseServedProvider()
             return std::any_of(agents->items.begin(), agents->items.end(),
                                [&](const api::Agent &agent) {
                                    return agent.status == api::AgentStatus::Active &&
-                                          std::any_of(agent.stores.begin(), agent.stores.end(),
-                                                      [&](const api::AgentStore &store) {
-                                                          return store.providerType == type.name;
-                                                      });
+                                          std::ranges::contains(agent.stores, type.name.toString(),
+                                                                &api::AgentStore::providerType);
                                });
         };
         const auto served =

@@ -108,9 +108,7 @@ void DesktopMessages::closed(uint id, uint /*reason*/)
 void DesktopMessages::activationCame(uint id, const QString &token)
 {
     // Wayland raises a window only with an activation token. Qt reads the token from this variable.
-    const bool isOurs = std::any_of(m_open.begin(), m_open.end(),
-                                    [id](const Message &open) { return open.id == id; });
-    if (isOurs)
+    if (std::ranges::contains(m_open, id, &Message::id))
         qputenv("XDG_ACTIVATION_TOKEN", token.toUtf8());
 }
 

@@ -585,7 +585,7 @@ void MainWindow::offerNewRequest()
     const QKeySequence key(QKeySequence::New);
     // If two objects claim the same shortcut, Qt triggers neither.
     const bool isTaken =
-        shown && std::ranges::count(shown->findChildren<QShortcut *>(), key, &QShortcut::key) > 0;
+        shown && std::ranges::contains(shown->findChildren<QShortcut *>(), key, &QShortcut::key);
     m_newRequestAction->setShortcut(isTaken ? QKeySequence() : key);
     m_newRequestAction->setVisible(m_session.may(model::permissions::secretRequest));
 }

@@ -173,7 +173,7 @@ void Notifier::consider(const client::ChangeNotice &notice)
         m_commenters.insert(*id, notice.content);
     else
         m_changed.insert(*id);
-    if (std::find(m_due.begin(), m_due.end(), *id) != m_due.end())
+    if (std::ranges::contains(m_due, *id))
         return;
     m_due.push_back(*id);
     fetchNext();

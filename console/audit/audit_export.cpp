@@ -92,7 +92,7 @@ std::vector<api::AuditEvent> AuditExport::matching(const client::Page<api::Audit
 {
     if (m_words.isEmpty())
         return page.items;
-    std::ranges::copy(page.items, std::back_inserter(m_openRow));
+    m_openRow.append_range(page.items);
     std::vector<AuditRow> rows = foldEvents(std::exchange(m_openRow, {}));
     if (!page.nextCursor.isEmpty() && !rows.empty()) {
         m_openRow = std::move(rows.back().events);
@@ -106,7 +106,7 @@ std::vector<api::AuditEvent> AuditExport::matching(const client::Page<api::Audit
     std::vector<api::AuditEvent> events;
     for (int row = 0; row < table.rowCount(); ++row) {
         if (list.matches(row))
-            std::ranges::copy(table.at(row).events, std::back_inserter(events));
+            events.append_range(table.at(row).events);
     }
     return events;
 }

@@ -215,7 +215,7 @@ Section ruleSection(Session &session, const Role &role, ObjectPage &page)
     // removed.
     for (const api::Workflow &workflow : workflows->items) {
         if (!namesRole(workflow, role.id) ||
-            std::ranges::count(policies->items, workflow.id, &api::Policy::workflowId) > 0)
+            std::ranges::contains(policies->items, workflow.id, &api::Policy::workflowId))
             continue;
         CardLine line{.name = tr("Workflow"),
                       .badge = {.icon = u"workflow"_s},
@@ -253,7 +253,7 @@ QString roleSummary(const Role &role, const Loaded<HolderPage> &grants)
 bool namesRole(const api::Workflow &workflow, const QUuid &roleId)
 {
     return workflow.emergencyRoleId == roleId ||
-           std::ranges::count(api::groupsOf(workflow), roleId, &api::ApproverGroup::roleId) > 0;
+           std::ranges::contains(api::groupsOf(workflow), roleId, &api::ApproverGroup::roleId);
 }
 
 DetailContent roleContent(Session &session, const Role &role, ObjectPage &page)

@@ -412,8 +412,7 @@ Record<User> users(const PageContext &context, NameDirectory &names)
                              return user.enabled && user.id != session.user().id;
                          },
                      .isDangerous = true}}};
-    const auto more = signInActions(session);
-    record.actions.insert(record.actions.end(), more.begin(), more.end());
+    record.actions.append_range(signInActions(session));
     record.actions.push_back({.name = u"eraseUserName"_s,
                               .text = tr("Erase name…"),
                               .what = tr("Replace the name and email address with a placeholder"),

@@ -17,6 +17,8 @@
 #include "shared/core/uuid_text.h"
 #include "shared/model/permission.h"
 
+#include <ranges>
+
 #include <QClipboard>
 #include <QGuiApplication>
 #include <QMenu>
@@ -396,8 +398,7 @@ void SecretDetail::requestNew()
 
 void SecretDetail::changeSeveral(const std::vector<api::DiscoveredSecret> &rows)
 {
-    std::vector<SecretToChange> secrets;
-    std::ranges::transform(rows, std::back_inserter(secrets), toChange);
+    auto secrets = rows | std::views::transform(toChange) | std::ranges::to<std::vector>();
     auto *dialog =
         new ChangeSeveralDialog(m_context.session, std::move(secrets), {}, m_page.window());
     dialog->setAttribute(Qt::WA_DeleteOnClose);

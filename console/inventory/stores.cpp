@@ -68,7 +68,7 @@ Chip healthOf(const StoreRow &store)
 
 bool serves(const Agent &agent, const Store &store)
 {
-    if (std::ranges::count(store.agents, agent.id, &api::StoreAgent::id) > 0)
+    if (std::ranges::contains(store.agents, agent.id, &api::StoreAgent::id))
         return true;
     // A store only lists its first few agents. If there are more, check the agent's own list of
     // stores.
@@ -241,7 +241,7 @@ bool isJobOf(const api::Job &job, const Store &store)
     const QString name = job.agentScope.value("cluster_name"_L1).toString();
     const QUuid agent = job.claimedBy.value_or(QUuid());
     return job.agentScope.value("provider"_L1).toString() == store.providerType &&
-           (name.isEmpty() ? std::ranges::count(store.agents, agent, &api::StoreAgent::id) > 0
+           (name.isEmpty() ? std::ranges::contains(store.agents, agent, &api::StoreAgent::id)
                            : name == store.name || store.aliases.contains(name));
 }
 
@@ -472,7 +472,7 @@ protected:
     {
         const std::vector<StoreRow> &rows = model().rows();
         const auto found = std::ranges::find_if(rows, [wanted = QUuid(id)](const StoreRow &row) {
-            return row.id == wanted || std::ranges::count(row.servedBy, wanted, &Agent::id) > 0;
+            return row.id == wanted || std::ranges::contains(row.servedBy, wanted, &Agent::id);
         });
         return found == rows.end() ? -1 : static_cast<int>(found - rows.begin());
     }

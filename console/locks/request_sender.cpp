@@ -93,10 +93,9 @@ void RequestSender::preview(const api::PlacedDraft &draft, QObject *context,
                                .clusterName = draft.clusterName}),
         draft.unnamedStore};
     const auto take = [this, place, done](const ApiResult<api::RequestPreview> &response) {
-        if (response && std::ranges::count(m_checkedPlaces, place) == 0)
+        if (response && !std::ranges::contains(m_checkedPlaces, place))
             m_checkedPlaces.push_back(place);
-        if (response && response->isLocked &&
-            std::ranges::count(m_lockedOnServer, place.first) == 0)
+        if (response && response->isLocked && !std::ranges::contains(m_lockedOnServer, place.first))
             m_lockedOnServer.push_back(place.first);
         done(response);
     };
@@ -111,7 +110,7 @@ bool RequestSender::mustAskFor(const client::RequestDraft &draft) const
     const FoundLock found = lockOf(draft);
     const AskedPlace place{lock::typedLocationOf(draft), draft.unnamedStore};
     return found && !*found && m_session.may(model::permissions::secretList) &&
-           std::ranges::count(m_checkedPlaces, place) == 0;
+           !std::ranges::contains(m_checkedPlaces, place);
 }
 
 bool RequestSender::mustAskForLocks(const std::vector<client::RequestDraft> &drafts) const
@@ -149,7 +148,7 @@ FoundLock RequestSender::lockOf(const AccessRequest &draft) const
 {
     auto locked = ownLockOf(draft);
     const bool needsFile =
-        draft.undoesId || std::ranges::count(m_lockedOnServer, lock::typedLocationOf(draft)) > 0;
+        draft.undoesId || std::ranges::contains(m_lockedOnServer, lock::typedLocationOf(draft));
     if (locked && !*locked && needsFile)
         return lock::notInLock(
             tr("Locked. You need the lock file for this secret. Get it from the operator who "
@@ -159,7 +158,7 @@ FoundLock RequestSender::lockOf(const AccessRequest &draft) const
 
 void RequestSender::noteIntended(const lock::Secrets &secrets)
 {
-    m_intended.insert(m_intended.end(), secrets.begin(), secrets.end());
+    m_intended.append_range(secrets);
 }
 
 Result<lock::Secrets>

@@ -105,7 +105,7 @@ private:
             some.resize(most - 1);
             some.push_back(std::move(rest));
         }
-        lines.insert(lines.end(), some.begin(), some.end());
+        lines.append_range(some);
     }
 
     /// Adds the setup steps for a new server. A server counts as new until it has a store and at

@@ -141,7 +141,7 @@ void DetailView::showContent()
     m_caption->setSentence(m_content.caption);
     m_caption->setVisible(!m_content.caption.isEmpty());
     QFont font = fontOf(TextRole::Title);
-    if (std::ranges::count(m_content.title.marks, Emphasis::Bold, &Sentence::Mark::emphasis) > 0)
+    if (std::ranges::contains(m_content.title.marks, Emphasis::Bold, &Sentence::Mark::emphasis))
         font.setWeight(QFont::Normal);
     headline().title().setFont(font);
     headline().title().setSentence(m_content.title);

@@ -54,7 +54,7 @@ std::vector<Chip> chipsThatFit(std::vector<Chip> chips, int width)
             {u"+%1"_s.arg(hidden), severity(*last) > severityOf(before) ? last->tone : before}};
         chips.erase(last);
     }
-    chips.insert(chips.end(), number.begin(), number.end());
+    chips.append_range(number);
     return chips;
 }
 

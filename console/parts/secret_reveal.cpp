@@ -78,7 +78,7 @@ void SecretReveal::arrange()
     auto *title = new TextBlock(tr("Name"), this);
     // Use a small font, because key names and paths can be long.
     if (m_item.isStep() ||
-        std::ranges::count(m_item.title.marks, Emphasis::Mono, &Sentence::Mark::emphasis) > 0)
+        std::ranges::contains(m_item.title.marks, Emphasis::Mono, &Sentence::Mark::emphasis))
         title->setFont(fontOf(TextRole::Small));
     title->setIsName(true);
     title->setContextMenuPolicy(Qt::NoContextMenu);

@@ -122,9 +122,7 @@ TargetsEditor::Line &TargetsEditor::addLine(const EnvironmentTarget &target)
                                                               : tr("Prefix, e.g. %1").arg(example));
         const auto options = api::providerOptions(type);
         made->mount->setEnabled(
-            std::any_of(options.begin(), options.end(), [](const api::ProviderOption &option) {
-                return option.form == api::OptionForm::Mount;
-            }));
+            std::ranges::contains(options, api::OptionForm::Mount, &api::ProviderOption::form));
         if (!made->mount->isEnabled())
             made->mount->clear();
     };

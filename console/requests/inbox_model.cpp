@@ -243,7 +243,7 @@ RequestBatch InboxModel::batchAt(int row) const
 int InboxModel::firstOfBatch(int row) const
 {
     for (const Batch &batch : m_batches) {
-        if (std::ranges::find(batch.rows, row) != batch.rows.end())
+        if (std::ranges::contains(batch.rows, row))
             return batch.rows.front();
     }
     return row;

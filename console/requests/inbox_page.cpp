@@ -7,6 +7,8 @@
 #include "shared/core/uuid_text.h"
 #include "shared/model/permission.h"
 
+#include <algorithm>
+
 #include <QMenu>
 #include <QScopedValueRollback>
 
@@ -473,8 +475,8 @@ void InboxPage::received()
     if (std::ranges::any_of(m_detail->batch().requests,
                             [&](const api::AccessRequest &each) {
                                 return each.id != chosen &&
-                                       std::ranges::find(before, each.id,
-                                                         &api::AccessRequest::id) == before.end();
+                                       !std::ranges::contains(before, each.id,
+                                                              &api::AccessRequest::id);
                             }) &&
         !chosen.isNull())
         m_actions.settle();

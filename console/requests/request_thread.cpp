@@ -203,7 +203,7 @@ void RequestThread::renderEvents()
         if (!entry.title.text.isEmpty())
             entries.push_back(entry);
     }
-    entries.insert(entries.end(), m_coming.begin(), m_coming.end());
+    entries.append_range(m_coming);
     m_entries->setEntries(entries);
 }
 

@@ -198,7 +198,7 @@ std::vector<CardLine> linesOfQuotes(const AccessRequest &request)
     if (!request.correction)
         return lines;
     for (const api::Comment &comment : request.correction->comments) {
-        if (std::ranges::count(request.colleagueComments, comment.id, &api::Comment::id) == 0)
+        if (!std::ranges::contains(request.colleagueComments, comment.id, &api::Comment::id))
             lines.push_back({.name = tr("Earlier comment"),
                              .text = comment.text,
                              .caption = captionOfComment(request, comment)});

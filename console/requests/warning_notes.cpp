@@ -86,7 +86,7 @@ void WarningNotes::setWarnings(const std::vector<ShownWarning> &warnings, qsizet
             note.showMessage(tone, lines.join(u'\n'),
                              &note == m_notes.front() ? action : QString());
     };
-    const bool hasDanger = std::ranges::count(warnings, Tone::Bad, &ShownWarning::tone) > 0;
+    const bool hasDanger = std::ranges::contains(warnings, Tone::Bad, &ShownWarning::tone);
     show(*m_notes[0], hasDanger ? Tone::Bad : Tone::Warning);
     if (hasDanger)
         show(*m_notes[1], Tone::Warning);

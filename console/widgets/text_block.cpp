@@ -4,6 +4,7 @@
 #include "console/style/text_style.h"
 #include "console/texts/link_text.h"
 
+#include <algorithm>
 #include <memory>
 #include <utility>
 
@@ -120,7 +121,7 @@ void TextBlock::applyMarks()
     m_links.clear();
     // If the text has bold ranges, reset the rest to normal weight, in case the block is a bold
     // title.
-    if (std::ranges::count(marks, Emphasis::Bold, &Sentence::Mark::emphasis) > 0) {
+    if (std::ranges::contains(marks, Emphasis::Bold, &Sentence::Mark::emphasis)) {
         QTextCharFormat plain;
         plain.setFontWeight(QFont::Normal);
         cursorAround(document(), {.size = m_sentence.text.size()}).setCharFormat(plain);

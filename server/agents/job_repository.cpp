@@ -281,8 +281,7 @@ bool jobs::insertScheduled(Transaction &tx, const api::Job &job, const Schedule 
 std::optional<api::Job> jobs::find(Transaction &tx, const QUuid &id)
 {
     static const QString findJob = selectJob + u"WHERE j.id = ?"_s;
-    const auto row = tx.queryRow(findJob, {id});
-    return row ? std::optional(jobWithResultFrom(*row)) : std::nullopt;
+    return tx.queryRow(findJob, {id}).transform(jobWithResultFrom);
 }
 
 std::optional<api::Job> jobs::findForUpdate(Transaction &tx, const QUuid &id)

@@ -120,7 +120,7 @@ QStringList storesLeftOut(const ReportingAgent &agent, const QString &type,
         // first report is allowed to omit that store.
         const bool isCertain = agent.hasSentStores || (agent.sendsStores && !store.name.isEmpty());
         if (isCertain && store.providerType == type && serverOf(store, agent.id) &&
-            std::ranges::count(wanted, &store, &WantedLink::store) == 0)
+            !std::ranges::contains(wanted, &store, &WantedLink::store))
             names.append(store.name);
     }
     return names;

@@ -220,8 +220,7 @@ std::optional<StoreRow> stores::find(Transaction &tx, const QUuid &id)
 {
     static const QString findStore = selectStore + u"WHERE s.id = ?"_s;
 
-    const auto row = tx.queryRow(findStore, {id});
-    return row ? std::optional(storeFrom(*row)) : std::nullopt;
+    return tx.queryRow(findStore, {id}).transform(storeFrom);
 }
 
 domain::Page<StoreRow> stores::list(Transaction &tx, const domain::PageRequest &page,

@@ -29,8 +29,7 @@ bool isRoutine(const http::AccessRecord &record)
     static const std::vector<QByteArray> probes{contract::routes::healthz, contract::routes::readyz,
                                                 contract::routes::routez, contract::routes::metrics,
                                                 contract::routes::agentHeartbeat};
-    return (record.status < 300 &&
-            std::find(probes.begin(), probes.end(), record.route) != probes.end()) ||
+    return (record.status < 300 && std::ranges::contains(probes, record.route)) ||
            (record.status == 204 && record.route == contract::routes::agentClaim);
 }
 

@@ -168,7 +168,7 @@ void checkStoreNames(CheckReport &report, const storage::Database &database)
     domain::PageRequest wanted{.limit = 1000};
     do {
         const auto page = storage::agents::list(tx, wanted);
-        agents.insert(agents.end(), page.items.begin(), page.items.end());
+        agents.append_range(page.items);
         wanted.after = page.next;
     } while (wanted.after);
     tx.commit();

@@ -64,7 +64,7 @@ private:
     void takeEscaped(char byte)
     {
         m_isPlain = m_quote == '\0';
-        if (!m_isPlain && byte != '\n' && specials.find(byte) == std::string_view::npos)
+        if (!m_isPlain && byte != '\n' && !specials.contains(byte))
             m_bytes += '\\';
         if (m_isPlain ? !isLineBreak(byte) : byte != '\n')
             m_bytes += byte;

@@ -75,7 +75,7 @@ bool EventFeed::readPage()
 {
     const EventBatch page =
         m_unitOfWork.read([&](Transaction &tx) { return readEvents(tx, m_end, pageOfRefresh); });
-    m_events.insert(m_events.end(), page.events.begin(), page.events.end());
+    m_events.append_range(page.events);
     m_end = page.upTo;
     while (m_events.size() > maxInMemory) {
         m_begin = m_events.front()->position;

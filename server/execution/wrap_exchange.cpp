@@ -14,6 +14,8 @@
 #include "server/requests/values/secret_wrap_repository.h"
 #include "shared/crypto/sha256.h"
 
+#include <algorithm>
+
 namespace sb::services {
 
 using namespace Qt::StringLiterals;
@@ -210,8 +212,7 @@ Result<void> WrapExchange::checkKey(Transaction &tx, const domain::AccessRequest
                        u"/key_name"_s);
     }
     const auto wraps = storage::wraps::listByRequest(tx, request.id);
-    const bool known = std::any_of(wraps.begin(), wraps.end(),
-                                   [&](const auto &wrap) { return wrap.keyName == keyName; });
+    const bool known = std::ranges::contains(wraps, keyName, &domain::SecretWrap::keyName);
     if (!known && wraps.size() >= maxKeysOfOpenRead)
         return failure(ErrorCode::InvalidField, u"A read request can return at most 1,000 keys."_s,
                        u"/key_name"_s);

@@ -28,8 +28,7 @@ Result<ArgocdEndpoint> endpointFrom(const ArgocdEndpoint &wanted, const core::Se
     core::Error error{.code = ErrorCode::InvalidValue};
     const auto note = [&](const auto &checked) {
         if (!checked)
-            error.details.insert(error.details.end(), checked.error().details.begin(),
-                                 checked.error().details.end());
+            error.details.append_range(checked.error().details);
     };
     const auto name = domain::checkName(wanted.name, u"/name"_s);
     note(name);

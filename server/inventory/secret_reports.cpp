@@ -62,7 +62,7 @@ Result<storage::ServedStore> listedStore(Transaction &tx, const domain::Caller &
                           .cluster = name.isEmpty() ? std::nullopt : std::optional(name)});
     auto served = storage::store_links::listServed(tx, agent.id, report.providerType);
     if (isInScope && !name.isEmpty() &&
-        std::ranges::count(served, name, &ServedStore::reportedName) == 0) {
+        !std::ranges::contains(served, name, &ServedStore::reportedName)) {
         events = takeReportedStores(
             tx, agent.id, std::nullopt,
             domain::ReportedStore{.providerType = report.providerType, .name = name});
@@ -111,11 +111,6 @@ AuditEvent listingEvent(const domain::DiscoveryReport &report, qint64 oversizedL
     return {.action = u"discovery.upsert"_s,
             .resource = u"cluster:"_s + report.clusterName,
             .metadata = metadata};
-}
-
-void append(AuditEvents &events, const AuditEvents &more)
-{
-    events.insert(events.end(), more.begin(), more.end());
 }
 
 AuditEvents noticeOutsideChanges(Transaction &tx, const std::vector<SecretDifference> &differences,
@@ -264,9 +259,9 @@ storeListing(Transaction &tx, const domain::CallContext &call, domain::Discovery
     auto taken = storage::secret_states::takeListing(tx, store->id, report, sightings,
                                                      startOf(running, claimId));
     storage::secret_states::excuse(tx, store->id, report);
-    append(events, askForNewKeys(tx, store->id, changedAmong(taken.differences)));
+    events.append_range(askForNewKeys(tx, store->id, changedAmong(taken.differences)));
     if (!running.empty())
-        append(events, noticeOutsideChanges(tx, taken.differences, running.front().id));
+        events.append_range(noticeOutsideChanges(tx, taken.differences, running.front().id));
     if (job) {
         const auto added =
             addToJob(tx, job->id,

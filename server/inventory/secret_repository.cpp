@@ -196,7 +196,7 @@ struct SecretLists
     void append(const QString &more, const std::vector<SqlValue> &itsValues = {})
     {
         sql += more;
-        values.insert(values.end(), itsValues.begin(), itsValues.end());
+        values.append_range(itsValues);
     }
 };
 

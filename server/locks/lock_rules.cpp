@@ -14,7 +14,7 @@ QStringList peopleWithOtherKeys(const lock::LockFile &file, const lock::LockFile
     names.removeIf([&](const QString &name) {
         const std::vector<lock::SshKey> known = other.people.value(name);
         return std::ranges::all_of(file.people.value(name), [&](const lock::SshKey &key) {
-            return std::ranges::find(known, key) != known.end();
+            return std::ranges::contains(known, key);
         });
     });
     return names;

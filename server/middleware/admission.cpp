@@ -217,7 +217,7 @@ Result<domain::Caller> Admission::identifyUser(const http::Request &request) con
 {
     if (!request.header("authorization") && m_rules.allowUserId && request.route->takesUserId) {
         const auto claimed = request.queryText(contract::query_names::userId);
-        if (const auto userId = claimed ? core::uuidFromText(*claimed) : std::nullopt)
+        if (const auto userId = claimed.and_then(core::uuidFromText))
             return m_authentication.byUserId(*userId);
     }
     const auto token = http::bearerTokenOf(request);

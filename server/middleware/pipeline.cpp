@@ -134,8 +134,7 @@ Response Pipeline::runStep(const http::Request &request, http::WorkerPool worker
             return runStep(request, next.workerPool,
                            [&](const http::Request &) { return next.work(); });
         };
-    response.headers.insert(response.headers.end(), request.responseHeaders.begin(),
-                            request.responseHeaders.end());
+    response.headers.append_range(request.responseHeaders);
     return response;
 }
 

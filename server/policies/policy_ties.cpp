@@ -84,7 +84,7 @@ public:
                     break;
                 const Policy *earlier = tier.policies[at];
                 if (earlier->workflowId != policy.workflowId &&
-                    std::ranges::count(winners, earlier) == 0 &&
+                    !std::ranges::contains(winners, earlier) &&
                     isDecidedBy(policy, {area.kind, area.bounds.intersection(tier.areas.at(at))},
                                 [&](const Policy &other) { return &other == earlier; }))
                     winners.push_back(earlier);

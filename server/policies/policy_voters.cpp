@@ -39,7 +39,7 @@ void addParts(const PlaceSearch &places, const Bounds &whole, const VoterGrant &
         return;
     const Bounds withRole = whole.intersection(held.bounds);
     const auto add = [&](const Bounds &part) {
-        if (std::ranges::find(parts, part) == parts.end())
+        if (!std::ranges::contains(parts, part))
             parts.push_back(part);
     };
     if (held.canApprove)
@@ -185,7 +185,7 @@ bool PolicyVoters::holdsEverywhere(const PossibleVoter &voter, const QList<QUuid
         if (roles.contains(grant.roleId) || (roles.contains(QUuid()) && canApprove(grant)))
             scopes.push_back(grant.scope);
     }
-    if (std::ranges::count(scopes, Scope()) > 0)
+    if (std::ranges::contains(scopes, Scope()))
         return true;
     const PlaceTest isMissed = [&](const ScopeTarget &place) {
         return std::ranges::none_of(

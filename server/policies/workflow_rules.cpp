@@ -82,8 +82,7 @@ core::Result<Workflow> checkWorkflow(const Workflow &workflow, const QString &ke
         if (result)
             keep(*result);
         else
-            error.details.insert(error.details.end(), result.error().details.begin(),
-                                 result.error().details.end());
+            error.details.append_range(result.error().details);
     };
     const auto judge = [&](const QString &pointer, bool isRight, const QString &fault) {
         if (!isRight)

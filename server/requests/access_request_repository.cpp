@@ -247,8 +247,7 @@ template <api::HasFields Object, typename Visit> void forEachInserted(Visit visi
             static constexpr std::array setAtTheEnd{"reject_reason"_L1, "failure_reason"_L1,
                                                     "outcome"_L1,       "version_before"_L1,
                                                     "version_after"_L1, "version_read"_L1};
-            if (field.name != "pipeline_run"_L1 &&
-                std::find(setAtTheEnd.begin(), setAtTheEnd.end(), field.name) == setAtTheEnd.end())
+            if (field.name != "pipeline_run"_L1 && !std::ranges::contains(setAtTheEnd, field.name))
                 visit(field);
         }
     });

@@ -123,7 +123,7 @@ EndedRequests endRequestsOfDisabled(Transaction &tx, const QUuid &userId)
     // requester first.
     endAccesses();
     ended.stopped = static_cast<int>(ended.events.size());
-    ended.events.insert(ended.events.end(), accessEvents.begin(), accessEvents.end());
+    ended.events.append_range(accessEvents);
     // End the links after locking the requests, so that this also catches a link that was being
     // created. A link that was made with a stolen login must not work again when the account is
     // re-enabled.

@@ -42,7 +42,7 @@ template <typename Rules> ApproverGroups groupsOf(const Rules &rules)
     ApproverGroups groups{{.roleId = rules.approverRoleId.value_or(QUuid()),
                            .roleName = rules.approverRoleName,
                            .minApprovers = rules.minApprovers}};
-    groups.insert(groups.end(), rules.furtherGroups.begin(), rules.furtherGroups.end());
+    groups.append_range(rules.furtherGroups);
     return groups;
 }
 

@@ -170,7 +170,7 @@ SecretNames::Stores SecretNames::calledBy(const NameParts &parts) const
         for (const std::size_t at : m_byName.values(name)) {
             const NamedStore *store = &m_stores[at];
             if ((type.isEmpty() || store->providerType == type) &&
-                std::ranges::find(found, store) == found.end())
+                !std::ranges::contains(found, store))
                 found.push_back(store);
         }
     };
@@ -251,7 +251,7 @@ core::Result<std::vector<NamedStore>> SecretNames::storesOf(const NameParts &par
                            calledBy({.providerType = *parts.store, .store = QString()}).empty();
     const bool isOnlyType = mayBeType && found.empty();
     for (const NamedStore *store : mayBeType ? ofType(*parts.store) : Stores()) {
-        if (std::ranges::find(found, store) == found.end())
+        if (!std::ranges::contains(found, store))
             found.push_back(store);
     }
     if (parts.store && !isOnlyType && found.size() > 1) {
@@ -303,7 +303,7 @@ NameSearch SecretNames::searchFor(const QStringList &words) const
         // Only treat leading segments as a mount if they are some store's default mount. Otherwise
         // they, and a `data` after them, are more likely folders.
         for (const NameParts &reading : readTypedPath(*parts).withMount) {
-            if (std::ranges::count(m_stores, *reading.mount, &NamedStore::defaultMount) > 0)
+            if (std::ranges::contains(m_stores, *reading.mount, &NamedStore::defaultMount))
                 resolved = reading;
         }
         word = resolved.mount ? QString(*resolved.mount + u'/' + resolved.path) : resolved.path;

@@ -37,9 +37,9 @@ void inspectLine(std::string_view line, CheckResult &result)
     line = withoutLeading(line, " \t\"'");
     // Detects two blocks on one line. `cat` joins them like this if the first file has no final
     // line break.
-    if (line.starts_with("-----END ") && line.find("----------BEGIN ") != notFound)
+    if (line.starts_with("-----END ") && line.contains("----------BEGIN "))
         result.set(Trait::PemWithoutLineBreaks);
-    if (!line.starts_with(beginOfBlock) || line.find("-----END ") == notFound)
+    if (!line.starts_with(beginOfBlock) || !line.contains("-----END "))
         return;
     const std::size_t endOfLabel = line.find(dashes, beginOfBlock.size());
     if (endOfLabel == notFound)

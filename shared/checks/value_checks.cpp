@@ -24,11 +24,6 @@ constexpr std::size_t notBeforeOffset = 4;
 constexpr std::size_t notAfterOffset = 12;
 constexpr std::size_t resultBytes = 20;
 
-bool contains(std::string_view text, std::string_view part)
-{
-    return text.find(part) != std::string_view::npos;
-}
-
 QByteArrayView bytesOf(std::string_view text)
 {
     return {text.data(), static_cast<qsizetype>(text.size())};
@@ -80,8 +75,8 @@ bool isJsonDocument(std::string_view text)
 bool isIntendedAsJson(std::string_view text)
 {
     return codec::looksLikeJsonObject(bytesOf(text)) &&
-           (trimmed(text, " \t\r\n").ends_with('}') || contains(text, "\":") ||
-            contains(text, "\" :") || contains(text, "':"));
+           (trimmed(text, " \t\r\n").ends_with('}') || text.contains("\":") ||
+            text.contains("\" :") || text.contains("':"));
 }
 
 /// Recognizes an SSH public key. It's exempt from the line break checks, because ssh-keygen ends
@@ -90,7 +85,7 @@ bool isSshPublicKey(std::string_view line)
 {
     return (line.starts_with("ssh-") || line.starts_with("ecdsa-sha2-") ||
             line.starts_with("sk-")) &&
-           contains(line, " AAAA");
+           line.contains(" AAAA");
 }
 
 /// Runs the checks that don't apply to valid JSON, where white space has no meaning and line breaks
@@ -122,7 +117,7 @@ void inspectText(std::string_view text, CheckResult &result)
         text.remove_prefix(byteOrderMark.size());
     }
     result.set(Trait::InvisibleCharacters, codec::hasInvisibleCharacters(text));
-    result.set(Trait::WindowsLineEndings, contains(trimmed(text, lineBreaks), "\r\n"));
+    result.set(Trait::WindowsLineEndings, trimmed(text, lineBreaks).contains("\r\n"));
     result.set(Trait::Placeholder, isPlaceholder(trimmed(text, " \t\r\n")));
     if (!isJsonDocument(text))
         inspectLayout(text, result);

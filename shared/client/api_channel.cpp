@@ -19,8 +19,8 @@ namespace {
 bool isChangingCall(const ApiCall &call)
 {
     return (call.method != "GET" && call.method != "POST") ||
-           std::ranges::count(call.headers, "Idempotency-Key"_ba, &HttpHeaders::value_type::first) >
-               0;
+           std::ranges::contains(call.headers, "Idempotency-Key"_ba,
+                                 &HttpHeaders::value_type::first);
 }
 
 /// Adds the URL to a “no such path” error, because people often enter the URL of the API or of a

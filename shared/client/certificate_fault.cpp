@@ -63,8 +63,7 @@ QString certificateFault(const QSslCertificate &shown, const QList<QSslError> &e
                          const TlsSettingNames &settings)
 {
     const auto has = [&errors](QSslError::SslError wanted) {
-        return std::any_of(errors.begin(), errors.end(),
-                           [wanted](const QSslError &error) { return error.error() == wanted; });
+        return std::ranges::contains(errors, wanted, &QSslError::error);
     };
     for (const QSslError &error : errors) {
         if (const QString fault = validateTime(shown, error); !fault.isEmpty())

@@ -59,8 +59,8 @@ std::string_view withoutExport(std::string_view line)
 {
     constexpr std::string_view word = "export";
     const std::string_view rest = line.substr(line.starts_with(word) ? word.size() : 0);
-    const bool isApart = rest.size() < line.size() && !rest.empty() &&
-                         blanks.find(rest.front()) != std::string_view::npos;
+    const bool isApart =
+        rest.size() < line.size() && !rest.empty() && blanks.contains(rest.front());
     return isApart && !trimmed(rest).starts_with('=') ? trimmed(rest) : line;
 }
 
@@ -74,7 +74,7 @@ std::optional<core::SecretBytes> unescaped(std::string_view quoted, char quote)
     for (std::size_t at = 0; at < quoted.size(); ++at) {
         char character = quoted[at];
         const char next = at + 1 < quoted.size() ? quoted[at + 1] : '\0';
-        if (character == '\\' && next != '\0' && disputed.find(next) != std::string_view::npos)
+        if (character == '\\' && next != '\0' && disputed.contains(next))
             return std::nullopt;
         if (character == '\\' && quote == '"' && (next == 'n' || next == 'r')) {
             character = next == 'n' ? '\n' : '\r';
@@ -161,8 +161,7 @@ private:
     [[nodiscard]] bool isQuoteNext() const
     {
         const auto next = m_text.find_first_not_of(" \t\v\f\n", m_at);
-        return next != std::string_view::npos &&
-               std::string_view("'\"`").find(m_text[next]) != std::string_view::npos;
+        return next != std::string_view::npos && std::string_view("'\"`").contains(m_text[next]);
     }
 
     /// Reads an unquoted value. `rest` is the part of `line` after the `=`, and `above` is all text
@@ -171,8 +170,7 @@ private:
                    std::string_view above)
     {
         const auto hash = rest.find('#');
-        if (hash == 0 || (hash != std::string_view::npos &&
-                          blanks.find(rest[hash - 1]) == std::string_view::npos))
+        if (hash == 0 || (hash != std::string_view::npos && !blanks.contains(rest[hash - 1])))
             return refuse(key, u"The # could start a comment or be part of the value."_s,
                           u"Put the value in quotes."_s);
         const std::string_view value = trimmed(rest.substr(0, hash));

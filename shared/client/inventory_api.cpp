@@ -17,10 +17,8 @@ namespace {
 /// True if the server rejected the call because it does not know this parameter.
 bool isUnknownQuery(const ApiError &error, const QString &name)
 {
-    const auto &details = error.error.details;
     return error.error.code == core::ErrorCode::InvalidQuery &&
-           std::any_of(details.begin(), details.end(),
-                       [&name](const core::ErrorDetail &detail) { return detail.pointer == name; });
+           std::ranges::contains(error.error.details, name, &core::ErrorDetail::pointer);
 }
 
 SecretFilter withoutKeys(SecretFilter filter)

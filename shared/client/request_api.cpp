@@ -4,6 +4,7 @@
 #include "shared/client/typed_method.h"
 
 #include <algorithm>
+#include <ranges>
 
 #include <QStringDecoder>
 
@@ -53,8 +54,8 @@ template <typename Vote> void writeSeen(JsonWriter &json, const Vote &vote)
 
 bool pointsAtMember(const ApiError &error, QStringView member)
 {
-    return std::ranges::count(error.error.details, QString(u'/' + member.toString()),
-                              &core::ErrorDetail::pointer) > 0;
+    return std::ranges::contains(error.error.details, QString(u'/' + member.toString()),
+                                 &core::ErrorDetail::pointer);
 }
 
 /// True if the server rejected the body because it does not know this member.
@@ -255,8 +256,8 @@ auto callWithText(const char *route, QStringView member)
 
 bool lacksSummaries(const ApiError &error)
 {
-    return std::ranges::count(error.error.details, names::withSummary,
-                              &core::ErrorDetail::pointer) > 0;
+    return std::ranges::contains(error.error.details, names::withSummary,
+                                 &core::ErrorDetail::pointer);
 }
 
 bool isUnseenWarning(const ApiError &error)
@@ -356,8 +357,7 @@ void RequestApi::fetchRestOfTimeline(const QUuid &id, Page<api::TimelineEvent> s
                  callback = std::move(callback)](ApiResult<Page<api::TimelineEvent>> page) mutable {
         if (!page)
             return callback(std::move(page));
-        soFar.items.insert(soFar.items.end(), std::make_move_iterator(page->items.begin()),
-                           std::make_move_iterator(page->items.end()));
+        soFar.items.append_range(page->items | std::views::as_rvalue);
         soFar.nextCursor = page->nextCursor;
         if (soFar.nextCursor.isEmpty())
             return callback(std::move(soFar));

@@ -103,7 +103,7 @@ Result<void> checkUtf8(std::string_view text)
         const std::string_view whole = text.substr(begin, end - begin);
         std::size_t at = 0;
         int column = 1;
-        const bool isGood = whole.find('\0') == std::string_view::npos && isValid(whole);
+        const bool isGood = !whole.contains('\0') && isValid(whole);
         while (!isGood && at < whole.size() && whole[at] != '\0') {
             const std::size_t size = firstCharacter(whole.substr(at));
             if (size == 0)

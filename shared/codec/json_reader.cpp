@@ -95,7 +95,7 @@ QString qtextOf(const Value &value)
 /// rapidjson decodes the latter to the bytes ED B0..BF, which are invalid UTF-8.
 const char *faultIn(std::string_view text)
 {
-    if (text.find('\0') != std::string_view::npos)
+    if (text.contains('\0'))
         return "A string contains U+0000.";
     for (std::size_t at = text.find('\xED'); at != std::string_view::npos;
          at = text.find('\xED', at + 1)) {

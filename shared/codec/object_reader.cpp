@@ -80,7 +80,7 @@ template <typename T> T ObjectReader::orMissing(QStringView name, const std::opt
 std::optional<QString> ObjectReader::text(QStringView name)
 {
     const auto node = takeIf(name, &JsonNode::isString, u"must be a string"_s);
-    return node ? std::optional(node->toText()) : std::nullopt;
+    return node.transform(&JsonNode::toText);
 }
 
 QString ObjectReader::requiredText(QStringView name)
@@ -107,7 +107,7 @@ QUuid ObjectReader::requiredUuid(QStringView name)
 std::optional<std::int64_t> ObjectReader::integer(QStringView name)
 {
     const auto node = takeIf(name, &JsonNode::isInteger, u"must be a whole number"_s);
-    return node ? std::optional(node->toInteger()) : std::nullopt;
+    return node.transform(&JsonNode::toInteger);
 }
 
 std::int64_t ObjectReader::requiredInteger(QStringView name)
@@ -118,7 +118,7 @@ std::int64_t ObjectReader::requiredInteger(QStringView name)
 std::optional<bool> ObjectReader::boolean(QStringView name)
 {
     const auto node = takeIf(name, &JsonNode::isBool, u"must be true or false"_s);
-    return node ? std::optional(node->toBool()) : std::nullopt;
+    return node.transform(&JsonNode::toBool);
 }
 
 bool ObjectReader::requiredBoolean(QStringView name)
@@ -167,7 +167,7 @@ std::optional<core::SecretBytes> ObjectReader::base64(QStringView name)
 std::optional<core::SecretBytes> ObjectReader::secret(QStringView name)
 {
     const auto node = takeIf(name, &JsonNode::isString, u"must be a string"_s);
-    return node ? std::optional(node->toSecret()) : std::nullopt;
+    return node.transform(&JsonNode::toSecret);
 }
 
 std::optional<JsonNode> ObjectReader::object(QStringView name)

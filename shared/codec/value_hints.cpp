@@ -30,7 +30,7 @@ bool isPlainText(std::string_view bytes)
 {
     QStringDecoder decoder(QStringDecoder::Utf8, QStringDecoder::Flag::Stateless);
     QString text = decoder(QByteArrayView(bytes.data(), static_cast<qsizetype>(bytes.size())));
-    const bool isText = !decoder.hasError() && bytes.find('\0') == std::string_view::npos;
+    const bool isText = !decoder.hasError() && !bytes.contains('\0');
     core::wipe(text);
     return isText;
 }

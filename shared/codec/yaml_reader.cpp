@@ -161,8 +161,7 @@ private:
         if (tag.empty() || tag == "!" || tag == "?" || m_reading == YamlReading::Literal)
             return true;
         return tag.starts_with(standardTag) &&
-               (m_tree.isLenient() ||
-                std::ranges::count(types, tag.substr(standardTag.size())) > 0);
+               (m_tree.isLenient() || std::ranges::contains(types, tag.substr(standardTag.size())));
     }
 
     [[nodiscard]] YamlTree::Start startAt(const YAML::Mark &mark, const std::string &tag,

@@ -244,7 +244,7 @@ const Place *LockFile::placeOf(const api::Location &secret) const
 QString LockFile::nameOf(const SshKey &key) const
 {
     for (auto person = people.begin(); person != people.end(); ++person) {
-        if (std::ranges::find(*person, key) != person->end())
+        if (std::ranges::contains(*person, key))
             return person.key();
     }
     return {};

@@ -39,7 +39,7 @@ bool showsAnyValue(const QString &justification, const std::vector<client::Patch
     constexpr std::size_t minBytes = 8;
     const std::string text = justification.toStdString();
     return std::ranges::any_of(values, [&](const client::PatchValue &each) {
-        return each.value.size() >= minBytes && text.find(each.value.view()) != std::string::npos;
+        return each.value.size() >= minBytes && text.contains(each.value.view());
     });
 }
 

@@ -159,8 +159,7 @@ QStringList setConfirmationLines(Session &session, const VisibleSet &set,
     });
     // A vote can also let the set's other members go ahead, so show the objections to those too.
     for (const AccessRequest &member : set.members) {
-        const bool isListed =
-            std::ranges::find(listed, member.id, &AccessRequest::id) != listed.end();
+        const bool isListed = std::ranges::contains(listed, member.id, &AccessRequest::id);
         const QStringList objections = objectionLines(member);
         if (isListed || objections.isEmpty())
             continue;

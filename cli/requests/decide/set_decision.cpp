@@ -311,7 +311,7 @@ int SetDecider::decideEach(const Members &selected, const QString &done,
     for (const AccessRequest &member : m_listed) {
         const QString id = core::toText(member.id);
         const QString secret = secretInSeries(m_session, member);
-        if (std::ranges::find(selected, member.id, &AccessRequest::id) == selected.end()) {
+        if (!std::ranges::contains(selected, member.id, &AccessRequest::id)) {
             series.leaveOut(id, secret, u"You didn't include it."_s);
             continue;
         }

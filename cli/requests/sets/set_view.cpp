@@ -141,9 +141,9 @@ QString setAction(const VisibleSet &set)
 
 QString setTitle(const VisibleSet &set)
 {
-    const bool seesFirst =
-        set.members.empty() || std::cmp_equal(set.members.size(), set.state.counts.total()) ||
-        std::ranges::find(set.members, set.state.id, &AccessRequest::id) != set.members.end();
+    const bool seesFirst = set.members.empty() ||
+                           std::cmp_equal(set.members.size(), set.state.counts.total()) ||
+                           std::ranges::contains(set.members, set.state.id, &AccessRequest::id);
     const QUuid id = seesFirst ? set.state.id : set.members.front().id;
     return u"%1: %2"_s.arg(shortenedId(core::toText(id)), setAction(set));
 }

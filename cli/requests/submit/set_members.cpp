@@ -164,7 +164,7 @@ QStringList memberIdLines(const VisibleSet &set)
 QUuid idOfMemberNamed(const Invocation &given, const VisibleSet &set, const QString &secret)
 {
     const QString mountOption = u"--kv-mount"_s;
-    const bool isName = std::ranges::count(set.members, secret, &AccessRequest::shownName) > 0;
+    const bool isName = std::ranges::contains(set.members, secret, &AccessRequest::shownName);
     QList<QUuid> ids;
     for (const AccessRequest &member : set.members) {
         const bool isInMount =

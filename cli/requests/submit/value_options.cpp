@@ -159,7 +159,7 @@ lock::Secrets prepareForValues(Session &session, const RequestTargets &targets,
     lock::Secrets typed;
     for (const RequestTarget &target : targets) {
         announceLocks(target.draft, {target.draft.targetSecretRef}, outline.all());
-        typed.insert(typed.end(), target.typed.begin(), target.typed.end());
+        typed.append_range(target.typed);
     }
     if (!lock::carriesValue(outline.all()))
         return typed;

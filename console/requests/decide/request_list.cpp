@@ -285,7 +285,7 @@ bool RequestList::hasOwnWarning(std::size_t at) const
 {
     return std::ranges::any_of(warningsOf(m_requests.at(at)), [this](const ShownWarning &warning) {
         return warning.tone != Tone::Info &&
-               std::ranges::count(m_shared.warnings, warning.text, &ShownWarning::text) == 0;
+               !std::ranges::contains(m_shared.warnings, warning.text, &ShownWarning::text);
     });
 }
 

@@ -40,7 +40,7 @@ bool hasNewWarning(const api::AccessRequest &before, const api::AccessRequest &n
 bool hasNewComment(const api::AccessRequest &before, const api::AccessRequest &now)
 {
     return std::ranges::any_of(now.colleagueComments, [&](const api::Comment &comment) {
-        return std::ranges::count(before.colleagueComments, comment.id, &api::Comment::id) == 0;
+        return !std::ranges::contains(before.colleagueComments, comment.id, &api::Comment::id);
     });
 }
 
@@ -49,7 +49,7 @@ bool hasNewValueProblem(const api::AccessRequest &before, const api::AccessReque
     const api::ValueChecks known = before.valueChecks.value_or(api::ValueChecks());
     return now.valueChecks &&
            std::ranges::any_of(now.valueChecks->findings, [&](const api::ValueFinding &finding) {
-               return finding.isProblem() && std::ranges::count(known.findings, finding) == 0;
+               return finding.isProblem() && !std::ranges::contains(known.findings, finding);
            });
 }
 

@@ -7,6 +7,7 @@
 #include "shared/client/call_series.h"
 
 #include <algorithm>
+#include <ranges>
 #include <tuple>
 
 namespace sb::console {
@@ -57,8 +58,8 @@ void SetSubmission::start(std::vector<Member> members, Done done)
 {
     m_members = std::move(members);
     m_done = std::move(done);
-    std::vector<RequestDraft> secrets;
-    std::ranges::transform(m_members, std::back_inserter(secrets), &Member::draft);
+    const auto secrets =
+        m_members | std::views::transform(&Member::draft) | std::ranges::to<std::vector>();
     const bool asksOthers = std::ranges::any_of(m_members, [](const Member &member) {
         return member.content.values &&
                std::ranges::any_of(*member.content.values, [](const client::PatchValue &value) {

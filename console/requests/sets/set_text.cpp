@@ -8,6 +8,7 @@
 #include "shared/api/request_text.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace sb::console {
 
@@ -107,11 +108,10 @@ QStringList emergencyLines(const SetMembers &members)
 
 SetMembers decidableIn(const SetMembers &members)
 {
-    SetMembers decidable;
-    std::ranges::copy_if(members, std::back_inserter(decidable), [](const AccessRequest &member) {
+    const auto isDecidable = [](const AccessRequest &member) {
         return member.isPending() && member.mayDecide;
-    });
-    return decidable;
+    };
+    return members | std::views::filter(isDecidable) | std::ranges::to<std::vector>();
 }
 
 bool needsApproval(const AccessRequest &member)

@@ -287,7 +287,7 @@ RequestContent ChangeSeveralDialog::contentOf(const Entry &entry, lock::Secrets 
     if (!open)
         return refuse(open.error().message);
     if (lock::carriesValue(*values))
-        unconfirmed.insert(unconfirmed.end(), open->begin(), open->end());
+        unconfirmed.append_range(*open);
     showEntryResult(*entry.result, {}, {});
     return {.values = std::make_shared<std::vector<client::PatchValue>>(std::move(*values))};
 }

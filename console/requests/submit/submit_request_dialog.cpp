@@ -500,7 +500,7 @@ std::vector<RequestDraft> SubmitRequestDialog::allDrafts() const
     std::vector<RequestDraft> all;
     for (const RequestDraft &secret : m_several->secrets())
         all.push_back(draftFor(secret, form));
-    if (!form.targetSecretRef.isEmpty() && std::ranges::count(all, form) == 0)
+    if (!form.targetSecretRef.isEmpty() && !std::ranges::contains(all, form))
         all.push_back(form);
     for (RequestDraft &each : all) {
         if (isWholeValue())

@@ -62,8 +62,7 @@ std::optional<api::Invitation> invitations::find(Transaction &tx, const QUuid &i
 {
     static const QString findInvitation = selectInvitation + u"WHERE i.id = ?"_s;
 
-    const auto row = tx.queryRow(findInvitation, {id});
-    return row ? std::optional(invitationFrom(*row)) : std::nullopt;
+    return tx.queryRow(findInvitation, {id}).transform(invitationFrom);
 }
 
 domain::Page<api::Invitation> invitations::list(Transaction &tx, const domain::PageRequest &page)

@@ -204,7 +204,7 @@ void ExternalAccounts::mergeAccounts(Transaction &tx, storage::ProvisionedUser p
     events->front().metadata.insert(u"cause"_s, u"same person as "_s + userResource(found.userId));
     for (AuditEvent &event : *events)
         event.actor = u"system"_s;
-    found.events.insert(found.events.end(), events->begin(), events->end());
+    found.events.append_range(*events);
 }
 
 FoundAccount ExternalAccounts::sameAddress(Transaction &tx, const storage::UserWithPassword &user,

@@ -273,12 +273,9 @@ std::optional<LoginFault> OidcLogin::admit(const domain::CallContext &call,
                 stored.subject = person.subject;
             } else {
                 m_parts.throttle.refund(tx, call.peerAddress);
-                const auto events = followGroups(tx, stored, lastAdmin);
-                account.events.insert(account.events.end(), events.begin(), events.end());
-                if (account.closed && lastAdmin) {
-                    const auto lost = m_groupRoles.apply(tx, account.closed, *lastAdmin);
-                    account.events.insert(account.events.end(), lost.begin(), lost.end());
-                }
+                account.events.append_range(followGroups(tx, stored, lastAdmin));
+                if (account.closed && lastAdmin)
+                    account.events.append_range(m_groupRoles.apply(tx, account.closed, *lastAdmin));
             }
             const bool isTyped = !program.port || account.needsPassword;
             storage::oidc_logins::insertCode(tx, crypto::sha256(code), stored,
@@ -390,8 +387,7 @@ std::vector<AuditEvent> OidcLogin::followGroups(Transaction &tx, const storage::
         return events;
     // This login may have attached the account to a SCIM user who is in different groups, so always
     // reapply the group roles.
-    const auto ofRoles = m_groupRoles.apply(tx, login.userId, *lastAdmin);
-    events.insert(events.end(), ofRoles.begin(), ofRoles.end());
+    events.append_range(m_groupRoles.apply(tx, login.userId, *lastAdmin));
     return events;
 }
 

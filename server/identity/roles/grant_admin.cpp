@@ -42,7 +42,7 @@ void addRevocations(Transaction &tx, const storage::user_roles::Same &same,
         if (!other || other->id == stored.id || storage::user_roles::find(tx, other->id))
             continue;
         const AuditEvent event = revokeEvent(*other, roleName);
-        if (std::ranges::count(events, event.resource, &AuditEvent::resource) == 0)
+        if (!std::ranges::contains(events, event.resource, &AuditEvent::resource))
             events.push_back(event);
     }
 }

@@ -31,7 +31,7 @@ QStringList shortageWarnings(const domain::Caller &caller, const RemovalFacts &b
 {
     QStringList warnings;
     for (const api::LintFinding &finding : after.shortages) {
-        if (std::ranges::count(before.shortages, finding) > 0)
+        if (std::ranges::contains(before.shortages, finding))
             continue;
         // Lint findings require policy.edit, so other callers only get a generic warning.
         warnings.append(

@@ -72,8 +72,7 @@ std::optional<ScimGroup> scim_groups::find(Transaction &tx, const QUuid &id)
 {
     static const QString findScimGroup = selectScimGroup + u"WHERE id = ?"_s;
 
-    const auto row = tx.queryRow(findScimGroup, {id});
-    return row ? std::optional(groupFrom(*row)) : std::nullopt;
+    return tx.queryRow(findScimGroup, {id}).transform(groupFrom);
 }
 
 bool scim_groups::isTaken(Transaction &tx, const ScimGroup &group)

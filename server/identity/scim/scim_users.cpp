@@ -89,7 +89,7 @@ Result<ScimUser> ScimUsers::create(const domain::CallContext &call,
         const auto settled = settle(tx, *known, after, lastAdmin);
         if (!settled)
             return failure(settled);
-        events.insert(events.end(), settled->begin(), settled->end());
+        events.append_range(*settled);
         return Audited<ScimUser>(storage::scim_users::find(tx, after.id).value().scim,
                                  std::move(events));
     });
@@ -170,10 +170,8 @@ Result<ScimUsers::Events> ScimUsers::settle(Transaction &tx, const ProvisionedUs
     }
     const domain::ExternalPerson was = personOf(before.scim);
     const domain::ExternalPerson now = personOf(after);
-    if (was.email != now.email || was.displayName != now.displayName) {
-        const Events followed = m_accounts.follow(tx, user, now, u"SCIM"_s);
-        events.insert(events.end(), followed.begin(), followed.end());
-    }
+    if (was.email != now.email || was.displayName != now.displayName)
+        events.append_range(m_accounts.follow(tx, user, now, u"SCIM"_s));
     if (was.email != now.email) {
         if (const auto fit = checkAddress(tx, user.id, after); !fit)
             return failure(fit);
@@ -184,7 +182,7 @@ Result<ScimUsers::Events> ScimUsers::settle(Transaction &tx, const ProvisionedUs
         const auto switched = m_switch.turn(tx, user, shouldEnable, lastAdmin, SwitchedBy::Scim);
         if (!switched)
             return failure(switched);
-        events.insert(events.end(), switched->begin(), switched->end());
+        events.append_range(*switched);
     }
     if (before.isDeleted || (after.active == before.scim.active && !shouldDisable))
         return events;
@@ -196,8 +194,7 @@ Result<ScimUsers::Events> ScimUsers::settle(Transaction &tx, const ProvisionedUs
     }
     // This also runs on reactivation, to remove a role that the person only kept because they were
     // the last administrator.
-    const Events roles = m_groupRoles.apply(tx, user.id, lastAdmin, GroupSource::Scim);
-    events.insert(events.end(), roles.begin(), roles.end());
+    events.append_range(m_groupRoles.apply(tx, user.id, lastAdmin, GroupSource::Scim));
     return events;
 }
 
@@ -258,8 +255,7 @@ Result<void> ScimUsers::remove(const domain::CallContext &call, const QUuid &id)
                                          .resource = userResource(before->userId),
                                          .metadata = {{u"cause"_s, u"SCIM"_s},
                                                       {u"before"_s, recordOf(before->scim)}}});
-        const Events roles = leaveGroups(tx, *before, lastAdmin);
-        events->insert(events->end(), roles.begin(), roles.end());
+        events->append_range(leaveGroups(tx, *before, lastAdmin));
         return Audited<bool>(true, std::move(*events));
     });
     return removed ? Result<void>() : Result<void>(failure(removed));

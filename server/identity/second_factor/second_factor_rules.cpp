@@ -26,7 +26,7 @@ char codeLetter(QChar typed)
         return '0';
     if (letter == 'I' || letter == 'L')
         return '1';
-    return recoveryLetters.find(letter) == std::string_view::npos ? '\0' : letter;
+    return recoveryLetters.contains(letter) ? letter : '\0';
 }
 
 bool isSeparator(QChar typed)

@@ -44,7 +44,7 @@ Result<std::vector<AuditEvent>> AccountSwitch::turn(storage::Transaction &tx, co
     std::vector<AuditEvent> events{{.action = enabled ? u"user.enable"_s : u"user.disable"_s,
                                     .resource = userResource(user.id),
                                     .metadata = std::move(metadata)}};
-    events.insert(events.end(), ended.events.begin(), ended.events.end());
+    events.append_range(ended.events);
     return events;
 }
 

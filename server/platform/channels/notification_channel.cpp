@@ -103,9 +103,8 @@ core::Result<std::vector<NotificationChannel>> notificationChannelsFrom(const QS
             pasted.isEmpty() ? notificationChannelFrom(texts[at], place)
                              : core::failure(core::ErrorCode::InvalidValue, pasted, place);
         if (!channel) {
-            const auto &details = channel.error().details;
-            error.details.insert(error.details.end(), details.begin(), details.end());
-        } else if (std::find(channels.begin(), channels.end(), *channel) != channels.end()) {
+            error.details.append_range(channel.error().details);
+        } else if (std::ranges::contains(channels, *channel)) {
             error.details.push_back({place, u"is listed twice"_s});
         } else {
             channels.push_back(*channel);

@@ -8,8 +8,7 @@ namespace sb::domain {
 
 core::Result<void> checkRevision(const RevisionMatch &match, qint64 revision)
 {
-    if (!match.wanted ||
-        std::find(match.wanted->begin(), match.wanted->end(), revision) != match.wanted->end())
+    if (!match.wanted || std::ranges::contains(*match.wanted, revision))
         return {};
     return core::failure(core::ErrorCode::PreconditionFailed,
                          u"This object has changed since you fetched it. Fetch it again and "

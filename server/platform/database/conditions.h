@@ -20,7 +20,7 @@ struct Conditions
     void add(const QString &condition, const std::vector<SqlValue> &itsValues = {})
     {
         sql += QStringLiteral(" AND (") + condition + u')';
-        values.insert(values.end(), itsValues.begin(), itsValues.end());
+        values.append_range(itsValues);
     }
 
     template <typename T> void addIfSet(const QString &condition, const std::optional<T> &value)

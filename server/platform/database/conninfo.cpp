@@ -243,8 +243,7 @@ QString conninfoWith(const QString &url,
     for (const PQconninfoOption *option = parsed.get(); option->keyword; ++option) {
         const QString keyword = QString::fromLatin1(option->keyword);
         const bool isReplaced =
-            std::any_of(replacements.begin(), replacements.end(),
-                        [&](const auto &replacement) { return replacement.first == keyword; });
+            std::ranges::contains(replacements, keyword, &std::pair<QString, QString>::first);
         if (option->val && !isReplaced)
             parts.append(keyword + u'=' + quoted(QString::fromUtf8(option->val)));
     }

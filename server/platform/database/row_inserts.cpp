@@ -63,7 +63,7 @@ std::vector<Row> RowInserts::runWith(Transaction &tx, std::span<const SqlValue> 
     const std::size_t rows = rowsTogether(values);
     const auto first = values.first(rows * m_columns);
     std::vector<SqlValue> all(first.begin(), first.end());
-    all.insert(all.end(), statementValues.begin(), statementValues.end());
+    all.append_range(statementValues);
     auto result =
         tx.query(u"WITH inserted AS ("_s + m_statements.at(rows - 1) + u") "_s + statement, all);
     run(tx, values.subspan(first.size()));

@@ -55,7 +55,7 @@ void ApiServer::write(QHttpServerResponder &responder, QIODevice &socket, int st
     // Write `Connection: close` responses ourselves, because newer Qt versions decide whether to
     // keep the connection based only on the request. They would contradict this header with
     // `Connection: keep-alive`, or close the socket before the client has stopped sending.
-    if (std::ranges::count(headers, Headers::value_type("Connection", "close")) > 0) {
+    if (std::ranges::contains(headers, Headers::value_type("Connection", "close"))) {
         headers.emplace_back("Content-Length", QByteArray::number(body.size()));
         socket.write(headBytes(status, headers));
         socket.write(body);

@@ -53,12 +53,12 @@ Headers headersOf(const Response &response, const Request &request, bool keepAli
     if (request.path.startsWith("/api/v1") ||
         (request.route && !request.route->cacheControl.isEmpty()))
         headers.emplace_back("Cache-Control", cacheControlOf(response, request));
-    headers.insert(headers.end(), response.headers.begin(), response.headers.end());
+    headers.append_range(response.headers);
     headers.emplace_back("X-Content-Type-Options", "nosniff");
     // Pages set their own policy. Don't send the default with a 304, because it would replace the
     // page's policy in the browser's cache.
     if (response.status != 304 &&
-        std::ranges::count(headers, "Content-Security-Policy"_ba, &Headers::value_type::first) == 0)
+        !std::ranges::contains(headers, "Content-Security-Policy"_ba, &Headers::value_type::first))
         headers.emplace_back("Content-Security-Policy", "frame-ancestors 'none'");
     if (isTls)
         headers.emplace_back("Strict-Transport-Security", "max-age=31536000");

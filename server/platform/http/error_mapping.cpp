@@ -74,11 +74,10 @@ KnownStatus findStatus(const std::function<bool(const KnownStatus &)> &isWanted)
 
 int statusOf(ErrorCode code)
 {
-    return findStatus([&](const KnownStatus &status) {
-               return std::find(status.codes.begin(), status.codes.end(), code) !=
-                      status.codes.end();
-           })
-        .number;
+    const auto hasCode = [&](const KnownStatus &status) {
+        return std::ranges::contains(status.codes, code);
+    };
+    return findStatus(hasCode).number;
 }
 
 QByteArray reasonPhrase(int number)

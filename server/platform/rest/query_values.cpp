@@ -42,7 +42,7 @@ Result<std::optional<core::Timestamp>> timeQuery(const http::Request &request, c
     // An unescaped `+` arrives as a space. No timestamp contains a space, so convert it back.
     if (text)
         text->replace(u' ', u'+');
-    const auto time = text ? core::timestampFromText(*text) : std::nullopt;
+    const auto time = text.and_then(core::timestampFromText);
     if (text && !time)
         return failure(ErrorCode::InvalidQuery,
                        u"must be a timestamp such as 2026-01-31T08:00:00Z"_s, name);

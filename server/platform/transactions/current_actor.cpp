@@ -48,7 +48,7 @@ Result<void> checkRightsKept(const domain::Caller &before,
     if (!now)
         return loginEnded();
     const auto isKept = [&](const domain::Grant &grant) {
-        return std::find(now->grants.begin(), now->grants.end(), grant) != now->grants.end();
+        return std::ranges::contains(now->grants, grant);
     };
     if (now->tokenPermissions == before.tokenPermissions &&
         std::all_of(before.grants.begin(), before.grants.end(), isKept))

@@ -61,7 +61,7 @@ public:
         for (const NamedHolding &held : after.holdings)
             m_remaining[{held.isGroup, held.holder, held.role}].push_back(&held);
         for (const api::Environment &environment : before.environments) {
-            if (std::ranges::count(after.environments, environment.id, &api::Environment::id) == 0)
+            if (!std::ranges::contains(after.environments, environment.id, &api::Environment::id))
                 m_deleted.push_back(&environment);
         }
         for (const api::Project &project : before.projects) {
@@ -210,7 +210,7 @@ private:
         return !deleted.targets.empty() &&
                std::ranges::any_of(m_after.environments, [&](const api::Environment &other) {
                    const auto hasIt = [&](const api::EnvironmentTarget &target) {
-                       return std::ranges::count(other.targets, target) > 0;
+                       return std::ranges::contains(other.targets, target);
                    };
                    return std::ranges::all_of(deleted.targets, hasIt) &&
                           appliesIn(m_placesAfter, scope, other);

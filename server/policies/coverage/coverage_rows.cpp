@@ -302,7 +302,7 @@ std::vector<SecretArea> secretsListedBy(const Caller &caller, const RuleSet &rul
             if (!one.paths.empty() &&
                 holdsFor(caller, model::permissions::secretList,
                          index.withOwner(placeWithoutOwner(*store, area.mount, one.prefix))))
-                area.paths.insert(area.paths.end(), one.paths.begin(), one.paths.end());
+                area.paths.append_range(one.paths);
         }
         sortPaths(area.paths);
     }

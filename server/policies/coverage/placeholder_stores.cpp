@@ -5,6 +5,7 @@
 #include "shared/api/provider_types.h"
 
 #include <algorithm>
+#include <ranges>
 #include <set>
 
 namespace sb::domain {
@@ -73,9 +74,7 @@ std::vector<RuleStore> placeholderStoresOf(const RuleSet &before, const RuleSet 
         for (const QString &type : mention.first.isEmpty() ? types : std::set{mention.first})
             missing.emplace(type, mention.second);
     }
-    std::vector<RuleStore> stores;
-    std::ranges::transform(missing, std::back_inserter(stores), placeholderFor);
-    return stores;
+    return missing | std::views::transform(placeholderFor) | std::ranges::to<std::vector>();
 }
 
 } // namespace sb::domain

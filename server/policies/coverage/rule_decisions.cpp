@@ -91,8 +91,8 @@ DecisionCounts writtenPolicies(const RuleSet &before, const RuleSet &after)
         const auto workflow =
             std::ranges::find(after.workflows, policy.workflowId, &api::Workflow::id);
         if (policy.enabled && workflow != after.workflows.end() && workflow->enabled &&
-            (std::ranges::count(before.policies, policy) == 0 ||
-             std::ranges::count(before.workflows, *workflow) == 0))
+            (!std::ranges::contains(before.policies, policy) ||
+             !std::ranges::contains(before.workflows, *workflow)))
             counts.try_emplace(&policy);
     }
     return counts;

@@ -62,7 +62,7 @@ void explainSingleSecret(ProtectedFolder &folder, const std::vector<SecretArea> 
     const QString &prefix = folder.target.secretRefPrefix;
     const auto hasIt = [&](const SecretArea &area) {
         return area.storeId == folder.store.id && area.mount == folder.target.kvMount &&
-               std::ranges::count(area.paths, prefix.chopped(1)) > 0;
+               std::ranges::contains(area.paths, prefix.chopped(1));
     };
     if (folder.check.secrets == 0 && prefix.endsWith(u'/') && std::ranges::any_of(secrets, hasIt))
         folder.check.text = folder.check.advice =
@@ -90,7 +90,7 @@ api::NameParts withLeadingMountParsed(const api::NameParts &typed, const RuleSet
         return typed;
     const auto isKnown = [&](const api::NameParts &folder) {
         return std::ranges::any_of(secrets, [&](const SecretArea &area) {
-            return std::ranges::count(*stores, area.storeId, &api::NamedStore::id) > 0 &&
+            return std::ranges::contains(*stores, area.storeId, &api::NamedStore::id) &&
                    (!folder.mount || area.mount == folder.mount) &&
                    !pathsBelow(area.paths, folder.path).empty();
         });
@@ -216,7 +216,7 @@ std::vector<FolderDecider> decidersIn(const ProtectedFolder &folder, const RuleS
     std::vector<std::optional<QString>> mounts{widestPlaceOf(folder).location.kvMount};
     for (const QString &named :
          folder.hasAllMounts ? index.mountsIn(folder.store) : QStringList()) {
-        if (std::ranges::count(mounts, named) == 0)
+        if (!std::ranges::contains(mounts, named))
             mounts.emplace_back(named);
     }
     std::vector<FolderDecider> deciders;
@@ -303,7 +303,7 @@ RivalPolicies rivalsIn(const ProtectedFolder &folder, const RuleSet &rules,
                        const api::Workflow &workflow, const QUuid &ownId)
 {
     const auto add = [](std::vector<const api::Policy *> &list, const api::Policy *policy) {
-        if (std::ranges::count(list, policy) == 0)
+        if (!std::ranges::contains(list, policy))
             list.push_back(policy);
     };
     RivalPolicies rivals;
@@ -317,13 +317,13 @@ RivalPolicies rivalsIn(const ProtectedFolder &folder, const RuleSet &rules,
             scopeValue(policy->selector, refPrefixKey) == folder.target.secretRefPrefix;
         if (decider.isForWholeFolder && !isForOneType)
             add(wide, policy);
-        const bool stays = std::ranges::count(wide, policy) == 0 &&
+        const bool stays = !std::ranges::contains(wide, policy) &&
                            !lossesOf(*decider.choice.workflow, workflow, decider.type).isEmpty();
         add(stays ? rivals.kept : rivals.outranked, policy);
     }
     // A policy that is only stricter for reads is kept for changes too.
     std::erase_if(rivals.outranked, [&](const api::Policy *policy) {
-        return std::ranges::count(rivals.kept, policy) > 0;
+        return std::ranges::contains(rivals.kept, policy);
     });
     return rivals;
 }
@@ -333,14 +333,14 @@ RivalPolicies rivalsIn(const ProtectedFolder &folder, const RuleSet &rules,
 bool canAvoidTie(const ProtectedFolder &folder, RuleSet rules, const RivalPolicies &rivals,
                  const QUuid &ownId, int priority)
 {
-    if (std::ranges::count(rivals.kept, priority, &api::Policy::priority) == 0)
+    if (!std::ranges::contains(rivals.kept, priority, &api::Policy::priority))
         return false;
     // Remove the folder's own policy, because it hides the rules that it already outranks.
     std::erase_if(rules.policies, [&](const api::Policy &policy) { return policy.id == ownId; });
     return std::ranges::all_of(decidersIn(folder, rules), [&](const FolderDecider &decider) {
         const api::Policy *policy = decider.choice.policy;
         return !policy || policy->priority < priority - 1 ||
-               std::ranges::count(rivals.kept, policy->id, &api::Policy::id) > 0;
+               std::ranges::contains(rivals.kept, policy->id, &api::Policy::id);
     });
 }
 

@@ -33,7 +33,7 @@ const Object *ruleObjectWith(const std::vector<Object> &objects, const QUuid &id
 bool workflowNamesRole(const api::Workflow &workflow, const QUuid &roleId)
 {
     return workflow.approverRoleId == roleId || workflow.emergencyRoleId == roleId ||
-           std::ranges::count(workflow.furtherGroups, roleId, &api::ApproverGroup::roleId) > 0;
+           std::ranges::contains(workflow.furtherGroups, roleId, &api::ApproverGroup::roleId);
 }
 
 core::Failure refusalOfEditedPolicy(const api::Policy &policy, qint64 recordedRevision)

@@ -139,7 +139,7 @@ private:
         const auto grants = storage::user_roles::listOfRole(m_tx, role.id);
         for (const FolderGrant &former : m_outcome.formerGrants) {
             if (!former.hasHolderAmong(m_outcome.holders) &&
-                std::ranges::count(grants, former.userId, &api::UserRole::userId) > 0)
+                std::ranges::contains(grants, former.userId, &api::UserRole::userId))
                 addProtectionWarning(
                     m_response,
                     api::withGrantEnds(

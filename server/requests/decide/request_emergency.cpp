@@ -162,7 +162,7 @@ Result<AccessRequest> RequestEmergency::approve(const domain::CallContext &call,
             events.push_back(emergencyEvent(one, one.id == id ? details->approveCount
                                                               : approvalsOf(tx, one.id)));
         }
-        events.insert(events.end(), enqueued.begin(), enqueued.end());
+        events.append_range(enqueued);
         return Audited<AccessRequest>(std::move(*details), std::move(events));
     });
 }

@@ -56,9 +56,7 @@ bool isOpen(const api::AccessRequest &request)
 bool mayDecide(const domain::Caller &caller, const storage::OpenedRequest &opened)
 {
     const std::vector<Approval> &votes = *opened.request.approvals;
-    const bool hasVoted = std::any_of(votes.begin(), votes.end(), [&](const Approval &vote) {
-        return vote.approverId == caller.id;
-    });
+    const bool hasVoted = std::ranges::contains(votes, caller.id, &Approval::approverId);
     const auto &signers = opened.warnings.signers;
     return !opened.isOverdue && !hasVoted && domain::needsVotes(opened.request) &&
            domain::checkMayVote(caller, opened.request) &&

@@ -331,7 +331,7 @@ std::vector<Candidate> search(Transaction &tx, const RequestViewer &viewer, cons
                        {page.after->time, page.after->id});
 
     std::vector<SqlValue> values = matches.values;
-    values.insert(values.end(), candidates.values.begin(), candidates.values.end());
+    values.append_range(candidates.values);
     values.insert(values.end(), {most, most, page.limit + 1});
     std::vector<Candidate> found;
     for (const Row &row :
@@ -416,8 +416,7 @@ domain::Page<QUuid> searchRequests(Transaction &tx, const RequestViewer &viewer,
         // limit, because released clients assume that a short inbox page is the last one.
         const int most = reach.filter.mayDecide ? std::numeric_limits<int>::max()
                                                 : std::max(share, page.limit + 1);
-        const auto more = search(tx, viewer, reach, page, most);
-        found.insert(found.end(), more.begin(), more.end());
+        found.append_range(search(tx, viewer, reach, page, most));
     }
     // Reuse plans from here on: planning the statements that read the rows would take as long as
     // running them.
@@ -450,7 +449,7 @@ std::vector<RequestCount> countRequests(Transaction &tx, const RequestViewer &vi
     for (const Reach &reach : reachesOf(viewer, filter)) {
         const Conditions conditions = conditionsOf(reach);
         reaches.append(conditions.sql);
-        values.insert(values.end(), conditions.values.begin(), conditions.values.end());
+        values.append_range(conditions.values);
     }
     if (reaches.isEmpty())
         return {};

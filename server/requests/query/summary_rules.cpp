@@ -81,7 +81,7 @@ std::vector<api::RequestTag> tagsOf(const api::AccessRequest &request, core::Tim
     std::vector<api::RequestTag> tags;
     const auto add = [&](bool holds, const QString &text, const QString &level,
                          const QString &code = {}) {
-        if (holds && std::ranges::find(tags, text, &api::RequestTag::text) == tags.end())
+        if (holds && !std::ranges::contains(tags, text, &api::RequestTag::text))
             tags.push_back({.text = text, .level = level, .code = code});
     };
     add(request.isToReview(), u"emergency to review"_s, dangerLevel);

@@ -38,8 +38,7 @@ std::vector<PlacedSecret> listableAmong(Transaction &tx, const domain::Caller &c
 
 bool isAmongStores(const std::vector<api::NamedStore> &stores, const domain::ScopeTarget &place)
 {
-    return std::ranges::find(stores, place.storeId.value_or(QUuid()), &api::NamedStore::id) !=
-           stores.end();
+    return std::ranges::contains(stores, place.storeId.value_or(QUuid()), &api::NamedStore::id);
 }
 
 /// Returns the other secrets whose name, or whose name in Vault, is the path of `target`.

@@ -53,8 +53,7 @@ qint64 countedBytes(const api::AccessRequest &request, const QString &keyName, q
 {
     constexpr qint64 kiB = 1024;
     const bool isAsked =
-        std::ranges::any_of(request.askedValues,
-                            [&](const api::AskedValue &value) { return value.keyName == keyName; });
+        std::ranges::contains(request.askedValues, keyName, &api::AskedValue::keyName);
     return isAsked ? bytes - bytes % kiB : bytes;
 }
 

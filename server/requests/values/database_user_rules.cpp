@@ -204,7 +204,7 @@ core::Result<std::vector<DatabaseUser>> selectUsersToConfirm(const std::vector<D
                                                              const QStringList &usernames)
 {
     for (const QString &name : usernames) {
-        if (std::ranges::find(users, name, &DatabaseUser::username) == users.end())
+        if (!std::ranges::contains(users, name, &DatabaseUser::username))
             return core::failure(core::ErrorCode::InvalidValue,
                                  u"This request has no database user %1."_s.arg(core::quoted(name)),
                                  u"/usernames"_s);

@@ -50,11 +50,6 @@ domain::SecretWrap wrapFrom(const Row &row)
     return wrap;
 }
 
-std::optional<domain::SecretWrap> maybeWrap(const std::optional<Row> &row)
-{
-    return row ? std::optional(wrapFrom(*row)) : std::nullopt;
-}
-
 const RowInserts insertWraps(u"INSERT INTO secret_wraps (id, request_id, key_name, "
                              u"encrypted_value, nonce, data_key_ciphertext, kms_key_id, "
                              "byte_length, is_binary, check_result, expires_at) VALUES "_s,
@@ -105,13 +100,13 @@ qint64 wraps::bytesStoredFor(Transaction &tx, const QUuid &requesterId)
 std::optional<domain::SecretWrap> wraps::find(Transaction &tx, const QUuid &id)
 {
     static const QString findWrap = selectWrap + u"WHERE w.id = ?"_s;
-    return maybeWrap(tx.queryRow(findWrap, {id}));
+    return tx.queryRow(findWrap, {id}).transform(wrapFrom);
 }
 
 std::optional<domain::SecretWrap> wraps::findForUpdate(Transaction &tx, const QUuid &id)
 {
     static const QString lockWrap = selectWrap + u"WHERE w.id = ? FOR UPDATE"_s;
-    return maybeWrap(tx.queryRow(lockWrap, {id}));
+    return tx.queryRow(lockWrap, {id}).transform(wrapFrom);
 }
 
 domain::ValueTraces wraps::lockTraces(Transaction &tx, const QUuid &requestId)

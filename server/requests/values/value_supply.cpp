@@ -228,7 +228,7 @@ std::vector<AuditEvent> ValueSupply::store(Transaction &tx, const domain::CallCo
         storage::open_asks::notifyApprovers(tx, request.id);
     } else if (const auto enqueued = m_dispatch.dispatchAtQuorum(tx, request); !enqueued.empty()) {
         events.push_back(approvedWithoutVotes(request));
-        events.insert(events.end(), enqueued.begin(), enqueued.end());
+        events.append_range(enqueued);
     }
     return events;
 }

@@ -448,7 +448,7 @@ Result<Credentials> CredentialSource::ofRole(const QString &name, const Profile 
                      .body = form},
                     *base, {.region = m_settings.region.toLatin1(), .service = "sts"},
                     QDateTime::currentDateTimeUtc());
-    request.headers.insert(request.headers.end(), signature.begin(), signature.end());
+    request.headers.append_range(signature);
     return fromSts(m_client.post(request, form), base->sessionToken);
 }
 

@@ -83,7 +83,7 @@ Result<HttpsResponse> JsonClient::sendOnce(const Call &call, const Credentials &
          .headers = request.headers,
          .body = call.body},
         credentials, {.region = region.toLatin1(), .service = m_service.name.toLatin1()}, m_now());
-    request.headers.insert(request.headers.end(), signature.begin(), signature.end());
+    request.headers.append_range(signature);
     if (call.mustNotRepeat)
         return outbound::HttpsClient(outbound::everyNetwork()).post(request, call.body);
     return m_client.post(request, call.body);

@@ -60,7 +60,7 @@ void readSection(std::string_view content, const QString &section, Profile &prof
             isInBlock = false;
             continue;
         }
-        const bool isIndented = blanks.find(raw.front()) != std::string_view::npos;
+        const bool isIndented = blanks.contains(raw.front());
         const std::size_t equals = line.find('=');
         if (!isInSection || equals == std::string_view::npos || (isIndented && isInBlock))
             continue;
