@@ -14,7 +14,7 @@ import time
 import unittest
 
 from harness import SOURCE, wait_for
-from harness.crypto import hashes, padding, rsa
+from harness.crypto import FOLDER, hashes, padding, rsa
 from manual_pages import PageTest, Recipe, blocks_of, recipes_of
 
 AUDIENCE = "https://broker.example.org"
@@ -166,6 +166,8 @@ class OtherPages(Site):
         self.follow_section("errors", "Error codes")
         self.follow(*recipes_of("configuration", "Settings"), exit_code=2)
         self.type(f"ln -s {SOURCE}/docs")
+        # The reference agent imports cryptography.
+        self.replaced["python3 docs/"] = f"PYTHONPATH={FOLDER} python3 docs/"
         self.follow_section("agent-protocol", "The agent protocol")
 
         self.start_argocd()
