@@ -75,7 +75,9 @@ class DamagedTokens(WatchedServerTest):
         parts = self.token_parts({"iss": url, "aud": "broker", "sub": "ada", "iat": now, "exp": now + 300, "jti": "1",
                                   "events": {"http://schemas.openid.net/event/backchannel-logout": {}}})
         for token in self.damaged(parts):
-            self.assertRaisesRegex(urllib.error.HTTPError, "400", log_out, token)
+            with self.assertRaisesRegex(urllib.error.HTTPError, "400") as refusal:
+                log_out(token)
+            refusal.exception.close()
         log_out(".".join(parts))
         self.stop_server()
 
