@@ -1,4 +1,4 @@
-"""Fills the tables of the current version or of 0.9.0 with a company. See "The large company" in benchmarks/README.md.
+"""Fills the tables of the current version or of 0.10.0 with a company. See "The large company" in benchmarks/README.md.
 
 Every object has a number from which its ID is derived, so IDs never have to be looked up.
 """

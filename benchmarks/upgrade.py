@@ -1,4 +1,4 @@
-"""Measures the migration of a large database of version 0.9.0.
+"""Measures the migration of a large database of version 0.10.0.
 
 It fills that database with the large company, runs `sb-server migrate`, and prints the seconds of each slow migration.
 """
@@ -13,7 +13,7 @@ from harness import psql, run
 from processes import MeasuredServer
 
 AIM_SECONDS = 60
-RELEASED = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../tests/e2e/released/0.9.0.sql")
+RELEASED = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../tests/e2e/released/0.10.0.sql")
 
 
 def migrate(server, database):

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Released programs beside today's: a server from before the last pause is shut out, and the other programs keep working."""
 
 import collections
@@ -304,7 +304,7 @@ class SetsWithReleasedPrograms(ReleasedTest):
 
     def setUp(self):
         super().setUp()
-        self.released = built_release() if LAST_RELEASE == BEFORE_SETS else programs_of(BEFORE_SETS)
+        self.released = programs_of(BEFORE_SETS)
         self.install(self.released)
         self.migrate(NEW)
         self.new = self.start(NEW)

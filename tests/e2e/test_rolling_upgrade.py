@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Rolls out a release without downtime, as docs/operations.md describes it, while clients call two servers behind haproxy.
 
 No call may be refused, although no client repeats one.

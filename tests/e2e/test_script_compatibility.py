@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Scripts keep working, as docs/compatibility.md promises: the last release and today's programs play released/commands.txt alike."""
 
 import collections

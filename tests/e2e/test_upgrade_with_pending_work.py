@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Work that waits in the database of a released server is done after the upgrade: jobs run, messages arrive and grants end."""
 
 import email
@@ -114,6 +114,17 @@ class UpgradeWithPendingWork(DatabaseTest):
 
     def test_pending_work_survives_upgrade_from_0_9_0(self):
         self.assert_groups_and_deletes_go_on(self.assert_work_of_all_kinds_goes_on("0.9.0"))
+
+    def test_pending_work_survives_upgrade_from_0_10_0(self):
+        facts = self.assert_work_of_all_kinds_goes_on("0.10.0")
+        self.assert_set_waits_for_its_last_vote(*facts["set"])
+        self.assert_groups_and_deletes_go_on(facts)
+
+    def assert_set_waits_for_its_last_vote(self, approved, pending):
+        self.assertEqual(self.sql(f"SELECT count(*) FROM sync_jobs WHERE request_id = '{approved}'"), "0")
+        self.assertIn("placeholder", json.dumps(self.ask(200, "approver", f"GET /requests/{pending}")))
+        self.wait_until_executed(approved, self.approve(pending))
+        self.assertEqual([self.secret("set/user"), self.secret("set/password")], [{"K": "shop"}, {"K": "changeme"}])
 
     def assert_groups_and_deletes_go_on(self, facts):
         self.assert_protections_and_invitations_hold(facts)

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The databases of all releases, with their stores in three shapes: each request belongs to the right store after the upgrade."""
 
 import contextlib
@@ -273,7 +273,7 @@ class Version5(Shapes, DatabaseTest):
 
 class ProtectedFolder(DatabaseTest):
     def test_protection_created_by_each_release_can_be_removed(self):
-        for version in ("0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0"):
+        for version in ("0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0"):
             self.database = self.create_database()
             self.sql(released_file(f"{version}.sql"))
             is_edited = version == "0.6.0"
@@ -281,7 +281,7 @@ class ProtectedFolder(DatabaseTest):
             self.move_times("now() - (SELECT max(occurred_at) FROM audit_events)")
             self.migrate(NEW)
             # `protect` has added a watch since 0.8.0. An upgrade adds none.
-            self.assertEqual(self.sql("SELECT count(*) FROM environment_watches"), "1" if version in ("0.8.0", "0.9.0") else "0")
+            self.assertEqual(self.sql("SELECT count(*) FROM environment_watches"), "0" if version in ("0.5.0", "0.6.0", "0.7.0") else "1")
             port = self.start(NEW)
             self.log_in("admin")
             for request in self.sql("SELECT id FROM access_requests JOIN protections ON role_id = approver_role_id WHERE status = 'pending'").split():

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Writes VERSION.sql and VERSION.json into this folder: a database that a released server has left with work that waits.
 
     export PYTHONPATH=tests/support:tests/e2e SB_SOURCE_DIR=$PWD SB_BINARY_DIR=RELEASED_PROGRAMS
@@ -84,6 +84,12 @@ class MakeDump(DatabaseTest):
         facts["member"] = self.ask(201, "scim", "POST /scim/v2/Users", {"userName": "kim@example.org"})["id"]
         self.ask(201, "scim", "POST /scim/v2/Groups", {"displayName": "audit", "members": [{"value": facts["member"]}]})
 
+    def add_work_since_0_10(self, facts):
+        first = self.submit("set/user", key_values={"K": "shop"}, set_size=2)
+        facts["set"] = [first, self.submit("set/password", key_values={"K": "changeme"}, set_id=first)]
+        self.approve(first)
+        facts["incomplete_set"] = self.submit("incomplete", key_values={"K": "v"}, set_size=2)
+
     def test_make_dump(self):
         self.install(PROGRAMS)
         self.start(PROGRAMS, SB_WORKER_NOTIFICATIONS_INTERVAL="1h")
@@ -93,7 +99,7 @@ class MakeDump(DatabaseTest):
                  "pending": self.submit("pending", key_values={"K": "typed"}),
                  "approved": self.approve(self.submit("approved", key_values={"K": "typed", "RANDOM": {"generate": {}}}))}
         for minor, add_work in ((3, self.add_work_since_0_3), (4, self.add_work_since_0_4), (5, self.add_work_since_0_5),
-                                (6, self.add_work_since_0_6)):
+                                (6, self.add_work_since_0_6), (10, self.add_work_since_0_10)):
             if int(VERSION.split(".")[1]) >= minor:
                 add_work(facts)
         self.stop(self.port)
