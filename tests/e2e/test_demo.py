@@ -4,6 +4,7 @@
 import json
 import os
 import re
+import shutil
 import signal
 import socket
 import subprocess
@@ -18,7 +19,8 @@ from harness import BIN, DEADLINE_SECONDS, SOURCE, free_port
 DEMO = f"{SOURCE}/scripts/demo"
 # After any edit, a real build would replace the programs that other tests are using. So this cmake only checks the targets.
 # The test demo_once really builds.
-CMAKE = r"""#!/bin/sh
+CMAKE = rf"""#!/bin/sh
+[ "$1" != --version ] || exec '{shutil.which("cmake")}' --version
 for target in $(echo "$*" | sed -n 's/.* --target //p'); do
     ls "$SB_BINARY_DIR/$target" || exit
 done
