@@ -599,7 +599,7 @@ class Chart(unittest.TestCase):
 
     def end_migration(self, condition):
         """Reports the end of the Job, as Kubernetes does after its pod has ended."""
-        now = datetime.datetime.now(datetime.timezone.utc).strftime("%Y-%m-%dT%H:%M:%SZ")
+        now = datetime.datetime.now(datetime.UTC).strftime("%Y-%m-%dT%H:%M:%SZ")
         first = {"Complete": "SuccessCriteriaMet", "Failed": "FailureTarget"}[condition]
         status = {"startTime": now, "conditions": [{"type": name, "status": "True", "lastTransitionTime": now, "reason": "Test", "message": "ended"}
                                                    for name in (first, condition)]}
