@@ -18,12 +18,14 @@ COMMON_LICENCES = ("Apache-2.0", "CC0-1.0", "GPL-2", "GPL-3", "LGPL-2.1", "LGPL-
 
 
 def add_binary(path: Path, target: Path, stage: Path, prefix: Path) -> None:
-    """Adds the file and the DLLs that it needs. A DLL that neither PREFIX nor the compiler provides is part of Windows."""
+    """Adds the file and the DLLs that it needs. Those that are part of Windows are left out."""
     target.parent.mkdir(parents=True, exist_ok=True)
     run(f"{HOST}-strip", "-o", target, path)
     for name in re.findall(r"DLL Name: (\S+)", output_of(f"{HOST}-objdump", "--private-headers", target)):
         places = (prefix / "bin" / name, prefix / "lib" / name, Path(output_of(COMPILER, f"-print-file-name={name}").strip()))
         found = next((place for place in places if place.is_absolute() and place.exists()), None)
+        if not found and name.startswith(("lib", "Qt")):
+            sys.exit(f"{path.name} needs {name}, which is missing.")
         if found and not (stage / name).exists():
             add_binary(found, stage / name, stage, prefix)
 
