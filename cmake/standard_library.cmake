@@ -1,9 +1,11 @@
 # Makes every Linux build use the standard library of GCC 16 or later, whichever compiler it uses.
 
 if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
-    include(${CMAKE_CURRENT_LIST_DIR}/gcc_folder.cmake)
-    string(APPEND CMAKE_CXX_FLAGS " --gcc-install-dir=${SB_GCC_FOLDER}")
+    # Clang only looks for a GCC under /usr, so point it to the one on the PATH.
     set(gcc g++)
+    execute_process(COMMAND ${gcc} -print-libgcc-file-name OUTPUT_VARIABLE libgcc COMMAND_ERROR_IS_FATAL ANY)
+    cmake_path(GET libgcc PARENT_PATH gcc_folder)
+    string(APPEND CMAKE_CXX_FLAGS " --gcc-install-dir=${gcc_folder}")
 else()
     set(gcc ${CMAKE_CXX_COMPILER})
 endif()

@@ -4,7 +4,6 @@
 source "$(dirname "${BASH_SOURCE[0]}")/system.sh"
 # Check now, before the script reaches anything that an old Bash doesn't support.
 check_system
-check_toolchain
 
 # Prints the available memory in KiB, taking a container's limit into account.
 available_memory() {

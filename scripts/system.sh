@@ -3,8 +3,7 @@
 
 suggest_container() {
     cat >&2 <<'TEXT'
-These scripts need Debian 12 or later, with GCC 16, CMake 4.4 and Python 3.15. On other systems, run the demo in Docker or Podman. From
-your clone, run:
+These scripts are designed for Debian 12 or later. On other systems, run the demo in Docker or Podman. From your clone, run:
 
     docker run --rm -it -p 127.0.0.1:8080:8080 -e SB_DEMO_LISTEN=0.0.0.0:8080 -v "$PWD":/src:ro,z debian:testing \
         /src/scripts/demo-in-container
@@ -47,15 +46,38 @@ has_tool() { # NAME COMMAND VERSION
     return 1
 }
 
-require_tool() { # NAME COMMAND VERSION
-    has_tool "$@" || exit 1
-}
-
-# The scripts can't install these tools, because no Debian release has all of them. Every missing one is reported at once.
+# Debian 12 and 13 don't have these versions, so apt can't install them. Every missing tool is reported at once.
 check_toolchain() {
     local is_complete=yes
     has_tool GCC g++ 16 || is_complete=no
     has_tool CMake cmake 4.4 || is_complete=no
     has_tool Python python3 3.15 || is_complete=no
-    [ $is_complete = yes ] || { echo >&2 && suggest_container && exit 1; }
+    [ $is_complete = yes ] || refuse_tools
+}
+
+refuse_tools() {
+    echo "See docs/reference/trial.md#build-requirements for how to install what's missing." >&2
+    exit 1
+}
+
+require_node() {
+    has_tool Node.js node 26 || refuse_tools
+    has_tool npm npm 11 || refuse_tools
+}
+
+require_pip() {
+    python3 -c 'import ensurepip, pip' 2>/dev/null && return
+    echo "Python's pip and venv modules are required, but $(command -v python3) lacks one of them." >&2
+    refuse_tools
+}
+
+require_micromamba() { # COMMAND
+    if [ "$(uname -m)" != x86_64 ]; then
+        echo "$1 requires an x86-64 machine." >&2
+        exit 1
+    elif ! command -v micromamba >/dev/null; then
+        echo "$1 requires micromamba, which fetches the compiler from conda-forge." >&2
+        echo "Install it on your PATH: https://mamba.readthedocs.io/en/latest/installation/micromamba-installation.html" >&2
+        exit 1
+    fi
 }

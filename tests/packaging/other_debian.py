@@ -9,13 +9,26 @@ import os
 import shutil
 import sys
 import unittest
+from pathlib import Path
 
-from debian_tree import in_tree, new_tree, release_here, start_no_services
-from harness import SOURCE
-from toolchain import install_toolchain
+from debian_tree import in_tree, new_tree, output_of, release_here, start_no_services
+from harness import BUILD, SOURCE
 from trial_steps import try_out
 
 PLACE = "/usr/src/secret-broker"
+
+
+def install_toolchain(tree):
+    tools = Path(BUILD, "tests", os.path.basename(tree))
+    try:
+        output_of(f"{SOURCE}/scripts/install-toolchain", tools)
+        # The tools record their location, so they need the same path in the tree.
+        output_of("cp", "--archive", "--parents", tools, tree)
+        output_of("ln", "--symbolic", *tools.glob("bin/*"), f"{tree}/usr/local/bin")
+    finally:
+        shutil.rmtree(tools, ignore_errors=True)
+    # That Python has its own root certificates, which lack those of a company's proxy.
+    Path(tree, "etc/pip.conf").write_text("[global]\ncert = /etc/ssl/certs/ca-certificates.crt\n", encoding="utf-8")
 
 
 class OtherDebian(unittest.TestCase):

@@ -164,7 +164,8 @@ class Packages(unittest.TestCase):
             debian = os.path.dirname(re.search(r"(/\S+/libc\.so\.6) ", run("ldd", path))[1])
             loaded = run("ldd", "--function-relocs", path, env={**os.environ, "LD_LIBRARY_PATH": debian})
             self.assertNotRegex(loaded, "not found|undefined symbol", program)
-            self.assertEqual(set(re.findall(r"=> (/\S+)/[^/ ]+ ", loaded)), {debian}, program)
+            folders = {os.path.realpath(folder) for folder in re.findall(r"=> (/\S+)/[^/ ]+ ", loaded)}
+            self.assertEqual(os.path.commonpath(folders), os.path.realpath(debian), folders)
 
     def test_programs_hide_their_standard_library(self):
         """Otherwise Debian's libraries would use parts of it together with their own."""

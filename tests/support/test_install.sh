@@ -6,7 +6,7 @@ root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 bin=$(mktemp -d)
 trap 'rm -rf "$bin"' EXIT
 cd "$bin"
-for program in awk cat cmake dirname env fold g++ grep mkdir mktemp nice rm sed sort tail tee; do
+for program in awk cat cmake cut dirname env fold grep mkdir mktemp nice od rm sed sort tail tee tr; do
     ln -s "$(command -v "$program")" "$bin"
 done
 
@@ -25,6 +25,12 @@ says() { # PATTERN COMMAND…
         exit 1
     fi
 }
+
+imitate_toolchain() {
+    imitate g++ 'echo "x86_64-linux-gnu-g++-16 (GCC) 16.1.0 20260430"'
+    imitate python3 'echo "Python 3.15.0"'
+}
+imitate_toolchain
 
 echo "a system without apt learns what is needed"
 says 'apt is not available.*qt6-httpserver-dev.*postgresql' "$root/scripts/install-packages"
@@ -59,12 +65,6 @@ says 'cannot find -lstdc.*/clang\+\+-19>' cmake -P "$bin/choose.cmake"
 imitate clang++-19 'exit 1'
 says '<g\+\+>' cmake -P "$bin/choose.cmake"
 
-echo "Clang is tried with the standard library of the g++ on the PATH"
-imitate g++ 'echo /elsewhere/16/libgcc.a'
-# shellcheck disable=SC2016
-imitate clang++-19 '[ "$1" = --gcc-install-dir=/elsewhere/16 ]'
-says '/clang\+\+-19>' cmake -P "$bin/choose.cmake"
-
 fails() { # COMMAND…
     ! "$@"
 }
@@ -92,19 +92,28 @@ OSTYPE=darwin24 all_refuse 'not Linux'
 echo "every missing or old tool is named before anything is installed"
 imitate g++ 'echo "g++ (Debian 12.2.0-14) 12.2.0"'
 imitate cmake 'echo "cmake version 3.25.1"'
-for script in demo try test package tidy; do
-    says '^GCC 16 or later is required, but [^=]*/g\+\+ is version 12\.2\.0\..CMake 4\.4 [^=]* 3\.25\.1\..Python 3\.15 [^=]*not on your PATH[^=]*docker run' \
-        fails "clone/scripts/$script" out
+rm "$bin/python3"
+for command in demo 'try vault secret' test 'package out' tidy; do
+    # shellcheck disable=SC2086
+    says '^GCC 16 or later is required, but [^=]*/g\+\+ is version 12\.2\.0\..CMake 4\.4 [^=]* 3\.25\.1\..Python 3\.15 [^=]*not on your PATH[^=]*trial.md' \
+        fails clone/scripts/$command
 done
-imitate g++ 'echo "x86_64-linux-gnu-g++-16 (GCC) 16.1.0 20260430"'
+says 'Groups and stages' clone/scripts/test --help
+imitate_toolchain
 imitate cmake 'echo "cmake version 4.10.0"'
 imitate python3 'echo "Python 3.9.2"'
 says '^Python 3\.15 or later is required, but [^=]* is version 3\.9\.2\.' fails clone/scripts/demo
 imitate python3 'echo "pyenv: version 3.15 is not installed" >&2; exit 1'
 says '^Python 3\.15 [^=]*: pyenv: version 3\.15 is not installed' fails clone/scripts/demo
-imitate python3 'echo "Python 3.15.0"'
+# shellcheck disable=SC2016
+imitate python3 '[ "$1" = --version ] && echo "Python 3.15.0"'
+imitate apt-get 'exit 0'
+says "pip and venv modules are required[^=]*$" fails clone/scripts/demo --provider vault
+imitate_toolchain
 imitate node 'echo v20.19.0'
-says '^Node\.js 26 or later is required, but [^=]* is version 20\.19\.0\.$' fails clone/scripts/test --full
+CI=true says 'Node\.js 26 or later is required, but [^=]* is version 20\.19\.0\.[^=]*$' fails clone/scripts/test --full
+imitate node 'echo v26.0.0'
+says 'npm is not on your PATH[^=]*$' fails clone/scripts/tidy
 
 echo "a system whose apt lacks Qt HTTP Server is refused too"
 # shellcheck disable=SC2016

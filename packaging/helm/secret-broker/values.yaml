@@ -1,6 +1,6 @@
 # docs/containers.md shows how to prepare the Secrets and the database.
 
-# Image from scripts/image in your registry. One text works, too: image: registry.example.org/secret-broker:0.11.0
+# Image from scripts/image in your registry. A single string also works: image: registry.example.org/secret-broker:0.11.0
 image:
   repository: ""
   # Empty: the version of the chart.
