@@ -261,12 +261,14 @@ private Q_SLOTS:
             const QString key = u"key%1"_s.arg(job);
             const QString &ref = refs[job % refs.size()];
             const QJsonObject wanted{{u"length"_s, 20}, {u"alphabet"_s, u"0123456789abcdef"_s}};
-            jobOfKey[key] =
-                job % 2 == 0 ? fixture.plane.addPatch(provider, ref, {{.key = key, .value = "new"}})
-                             : fixture.plane.addJob(u"patch"_s,
-                                                    {{u"target_provider_type"_s, provider},
-                                                     {u"target_secret_ref"_s, ref},
-                                                     {u"generate"_s, QJsonObject{{key, wanted}}}});
+            const QJsonObject generating{{u"target_provider_type"_s, provider},
+                                         {u"target_secret_ref"_s, ref},
+                                         {u"generate"_s, QJsonObject{{key, wanted}}}};
+            if (job % 2 == 0)
+                jobOfKey[key] =
+                    fixture.plane.addPatch(provider, ref, {{.key = key, .value = "new"}});
+            else
+                jobOfKey[key] = fixture.plane.addJob(u"patch"_s, generating);
         }
         std::mt19937 random(seed);
         QSet<QString> killedInWrite;
