@@ -23,7 +23,7 @@ def install_toolchain(tree):
     try:
         output_of(f"{SOURCE}/scripts/install-toolchain", tools)
         # The tools record their location, so they need the same path in the tree.
-        output_of("cp", "--archive", "--parents", tools, tree)
+        shutil.copytree(tools, f"{tree}{tools}", symlinks=True)
         output_of("ln", "--symbolic", *tools.glob("bin/*"), f"{tree}/usr/local/bin")
     finally:
         shutil.rmtree(tools, ignore_errors=True)
