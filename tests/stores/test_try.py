@@ -11,6 +11,7 @@ import shutil
 import socket
 import ssl
 import subprocess
+import sys
 import tempfile
 import time
 import unittest
@@ -48,7 +49,9 @@ class Promises:
         self.shell = {"PATH": f"{self.directory}/bin:/usr/bin:/bin", "HOME": f"{self.directory}/home", "TMPDIR": f"{self.directory}/tmp",
                       "LC_ALL": "C.UTF-8", "SB_DEMO_PRESET": os.path.relpath(BUILD, f"{SOURCE}/build"), **FOREIGN}
         # A real build would replace the programs that other tests are using.
-        self.imitate("cmake", {"*": "true"})
+        self.imitate("cmake", {"--version": f"{shutil.which('cmake')} --version", "*": "true"})
+        self.imitate("g++", {"--version": f"{shutil.which('g++')} --version"})
+        os.symlink(sys.executable, f"{self.directory}/bin/python3")
         self.imitate("apt-cache", {"*": "true"})
         self.prepare()
         self.earlier_calls = len(self.all_calls())
@@ -215,7 +218,7 @@ class InFakeVault(VaultPromises, unittest.TestCase):
         del self.shell["VAULT_ADDR"]
         self.ends_with("Export VAULT_ADDR")
         os.remove(f"{self.directory}/bin/vault")
-        for name in ("apt-get", "cut", "dirname", "dpkg-query", "env", "grep", "jq", "od", "setsid", "tr"):
+        for name in ("apt-get", "cut", "dirname", "dpkg-query", "env", "grep", "jq", "od", "setsid", "sort", "tr"):
             if shutil.which(name):
                 os.symlink(shutil.which(name), f"{self.directory}/bin/{name}")
         self.shell["PATH"] = f"{self.directory}/bin"
