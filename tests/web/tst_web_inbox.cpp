@@ -606,7 +606,7 @@ private Q_SLOTS:
     {
         test::addApprovedRead(*m_fixture);
         test::Visitor &person = visit(u"li"_s, u"/?view=mine"_s, true);
-        person.press(u"shop/staging/mail"_s);
+        // A wide screen opens the first request, where the secret's name links to another page.
         person.press(u"Reveal PASSWORD"_s);
         person.see(u"kT7vQ2mXw9LpR4zHc8Nd"_s);
         checkWithScreen(u"reveal"_s, {1360, 960});
