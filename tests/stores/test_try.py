@@ -49,7 +49,7 @@ class Promises:
         self.shell = {"PATH": f"{self.directory}/bin:/usr/bin:/bin", "HOME": f"{self.directory}/home", "TMPDIR": f"{self.directory}/tmp",
                       "LC_ALL": "C.UTF-8", "SB_DEMO_PRESET": os.path.relpath(BUILD, f"{SOURCE}/build"), **FOREIGN}
         # A real build would replace the programs that other tests are using.
-        self.imitate("cmake", {"--version": f"{shutil.which('cmake')} --version", "*": "true"})
+        self.imitate_build("true")
         self.imitate("g++", {"--version": f"{shutil.which('g++')} --version"})
         os.symlink(sys.executable, f"{self.directory}/bin/python3")
         self.imitate("apt-cache", {"*": "true"})
@@ -62,6 +62,9 @@ class Promises:
         cases = "".join(pattern.replace(" ", r"\ ") + f") {command} ;;\n" for pattern, command in commands.items())
         path.write_text(f'#!/bin/sh\necho "$*" >>{self.directory}/commands\ncase "$*" in\n{cases}*) exit 1 ;;\nesac\n', encoding="utf-8")
         path.chmod(0o755)
+
+    def imitate_build(self, command):
+        self.imitate("cmake", {"--version": f"{shutil.which('cmake')} --version", "*": command})
 
     def record(self, *target):
         self.recorder = Recorder(*target)
@@ -244,7 +247,7 @@ class InFakeVault(VaultPromises, unittest.TestCase):
 
     def test_a_script_killed_during_build_leaves_no_files(self):
         building = Path(f"{self.directory}/building")
-        self.imitate("cmake", {"*": f"trap '' HUP; touch {building}; while [ -e {building} ]; do sleep 0.1; done"})
+        self.imitate_build(f"trap '' HUP; touch {building}; while [ -e {building} ]; do sleep 0.1; done")
         trial = self.start("--yes", *self.arguments)
         wait_for(building.exists, "the build runs")
         self.addCleanup(building.unlink)
