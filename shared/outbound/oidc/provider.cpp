@@ -196,7 +196,9 @@ Result<T> Provider::renewed(Kept<T> &kept, std::chrono::seconds freshFor,
     if (!fetched)
         return fetched;
     const std::lock_guard lock(m_mutex);
-    kept.value = *fetched;
+    // An assignment would release the old value inside Qt, where TSan can't see the reference
+    // count.
+    kept.value.emplace(*fetched);
     kept.fetched = started;
     return fetched;
 }
