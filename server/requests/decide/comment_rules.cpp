@@ -54,14 +54,6 @@ std::vector<api::Comment> commentsForSupplier(std::vector<api::Comment> comments
     return comments;
 }
 
-bool showsValue(const QString &text, const core::SecretBytes &value)
-{
-    // Shorter values are often ordinary words, such as a user name.
-    constexpr qsizetype minSecretLength = 8;
-    const QByteArrayView typed = QByteArrayView(value.view()).trimmed();
-    return typed.size() >= minSecretLength && text.toUtf8().contains(typed);
-}
-
 core::Result<void> checkMayCorrect(const AccessRequest &request, bool isOverdue,
                                    const Caller &actor)
 {

@@ -41,9 +41,6 @@ std::vector<api::Comment> commentsForSupplier(std::vector<api::Comment> comments
                                               const AccessRequest &request,
                                               const QUuid &supplierId);
 
-/// Whether the text contains the value. Values under 8 bytes never match.
-bool showsValue(const QString &text, const core::SecretBytes &value);
-
 /// Only the requester can correct a request, and only while it is pending or approved. Fails with
 /// 403 or 409 not_pending. Does not check whether an agent has started on it (see checkCanBeEnded).
 core::Result<void> checkMayCorrect(const AccessRequest &request, bool isOverdue,

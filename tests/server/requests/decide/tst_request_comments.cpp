@@ -119,21 +119,36 @@ private Q_SLOTS:
         QVERIFY(postComment(u"approver"_s).object()[u"nobody_is_told"].toBool());
     }
 
-    void warnsIfJustificationContainsSecretValue()
+    void reasonWithNewValueIsRefused_data()
     {
-        const auto warns = [&](const QByteArray &value) {
-            const Reply made =
-                m_fixture->post(u"/api/v1/requests"_s, u"developer"_s,
-                                R"({"target_provider_type":"file","target_secret_ref":"app/db",
-                           "justification":"set it to tulip-4711 in prod","key_values":{"K":")" +
-                                    value + "\"}}");
-            return std::pair(made.body.contains("value_in_justification"),
-                             made.body.contains("The reason contains one of the new values"));
-        };
-        QCOMPARE(warns("tulip-4711"), std::pair(true, true));
-        QCOMPARE(warns("tulip-4711\\n"), std::pair(true, true));
-        QCOMPARE(warns("tulip-4712"), std::pair(false, false));
-        QCOMPARE(warns("prod"), std::pair(false, false));
+        QTest::addColumn<QByteArray>("value");
+        QTest::addColumn<bool>("isRefused");
+        QTest::newRow("the value") << "tulip-4711"_ba << true;
+        QTest::newRow("the value with a line break") << "tulip-4711\\n"_ba << true;
+        QTest::newRow("several words") << "set it to"_ba << true;
+        QTest::newRow("a word of 16 letters") << "correcthorsefoal"_ba << true;
+        QTest::newRow("a word of 15 letters") << "correcthorsefoa"_ba << false;
+        QTest::newRow("an ordinary word") << "production"_ba << false;
+        QTest::newRow("a word with an umlaut") << "Schlüssel"_ba << false;
+        QTest::newRow("a short value") << "ip-4711"_ba << false;
+        QTest::newRow("another value") << "tulip-4712"_ba << false;
+    }
+
+    void reasonWithNewValueIsRefused()
+    {
+        QFETCH(QByteArray, value);
+        QFETCH(bool, isRefused);
+        const Reply made = m_fixture->post(
+            u"/api/v1/requests"_s, u"developer"_s,
+            R"({"target_provider_type":"file","target_secret_ref":"app/db","justification":
+                "Schlüssel correcthorsefoal: set it to tulip-4711 in production",
+                "key_values":{"A":"unrelated-1","K":")" +
+                value + "\"}}");
+        QCOMPARE(made.status, isRefused ? 422 : 201);
+        QCOMPARE(made.body.contains("/justification"), isRefused);
+        QCOMPARE(
+            m_fixture->value("SELECT count(*) FROM access_requests WHERE justification ~ 'tulip'"),
+            isRefused ? u"0"_s : u"1"_s);
     }
 
     void adminCanRedactCommentsAndReasons()
