@@ -40,6 +40,52 @@ struct UndonePatch
     }
 };
 
+/// The version of a secret that the server last heard about. It tells an agent when a replica
+/// returns an outdated one.
+struct LatestVersion
+{
+    QString version = {};
+    /// By the store's clock. Unset if the store doesn't provide it.
+    std::optional<core::Timestamp> versionCreatedAt = {};
+    /// When an agent reported writing this version. Unset if someone else wrote it.
+    std::optional<core::Timestamp> writtenAt = {};
+
+    static constexpr auto fields()
+    {
+        using L = LatestVersion;
+        return FieldList{field("version", &L::version).readable(),
+                         field("version_created_at", &L::versionCreatedAt).readableIfSet(),
+                         field("written_at", &L::writtenAt).readableIfSet()};
+    }
+};
+
+/// A version whose values a patch may overwrite. If one of the keys has changed since, someone set
+/// it in the store after the request was submitted.
+struct BaseVersion
+{
+    QStringList keys = {};
+    /// False if the secret didn't exist. Unset if the server has never seen it.
+    std::optional<bool> exists = {};
+    /// Empty if it's unknown.
+    QString version = {};
+    std::optional<core::Timestamp> versionCreatedAt = {};
+    /// Set if the server last saw this version before the submission at this time. Any version that
+    /// the store created until then may be overwritten too.
+    std::optional<core::Timestamp> submittedAt = {};
+
+    bool operator==(const BaseVersion &) const = default;
+
+    static constexpr auto fields()
+    {
+        using B = BaseVersion;
+        return FieldList{field("keys", &B::keys).readable(),
+                         field("exists", &B::exists).readableIfSet(),
+                         field("version", &B::version).readableIfSet(),
+                         field("version_created_at", &B::versionCreatedAt).readableIfSet(),
+                         field("submitted_at", &B::submittedAt).readableIfSet()};
+    }
+};
+
 /// An agent with this ability can run deletes and restores. It builds on the `versions` ability.
 inline constexpr QStringView deleteAbility = u"delete";
 
@@ -111,6 +157,8 @@ struct JobPayload
     std::optional<ProjectEnvironment> projectEnvironment = {};
     QString order = {};
     QStringList signatures = {};
+    /// Present only in the response to a claim, where an inspection has it too.
+    std::optional<LatestVersion> latestVersion = {};
 
     // Set for a patch.
     std::optional<std::vector<WrapOfKey>> wraps = {};
@@ -120,6 +168,8 @@ struct JobPayload
     std::optional<UndonePatch> undo = {};
     /// True if the undo must not overwrite values that are newer than the undone patch.
     std::optional<bool> keepsNewer = {};
+    /// Covers each of the patch's keys once. Present only in the response to a claim.
+    std::optional<std::vector<BaseVersion>> bases = {};
     /// The secret's due date once the patch is written.
     std::optional<core::Timestamp> dueAt = {};
 
@@ -160,11 +210,13 @@ struct JobPayload
                          field("target_scope", &P::projectEnvironment).readableIfSet(),
                          field("order", &P::order).readableIfSet(),
                          field("signatures", &P::signatures).readableIfSet(),
+                         field("latest_version", &P::latestVersion).readableIfSet(),
                          field("wraps", &P::wraps).readableIfSet(),
                          field("generate", &P::generatedValues).readableIfSet(),
                          field("remove", &P::removedKeys).readableIfSet(),
                          field("undo", &P::undo).readableIfSet(),
                          field("keep_newer", &P::keepsNewer).readableIfSet(),
+                         field("bases", &P::bases).readableIfSet(),
                          field("due_at", &P::dueAt).readableIfSet(),
                          field("delete", &P::toDelete).readableIfSet(),
                          field("restore", &P::toRestore).readableIfSet(),

@@ -91,6 +91,8 @@ struct ProviderType
     /// Version names are never reused, even if a secret is recreated. In other stores, two versions
     /// with the same name can only be distinguished by their creation time.
     bool hasUniqueVersions = false;
+    /// Versions are numbered from 1 in the order they were written.
+    bool hasNumberedVersions = false;
     /// How much a version's creation time can vary between responses from the store.
     std::int64_t versionTimeSlackSeconds = 0;
     /// The store deletes a secret when it expires, so the expiry date doesn't indicate how long the
@@ -141,6 +143,7 @@ inline constexpr std::array providerTypes{
                                   .beginning = u"https://"},
                  .options = vaultOptions,
                  .keepsVersions = true,
+                 .hasNumberedVersions = true,
                  .canDelete = true,
                  .afterDelete = u"Earlier versions remain readable in Vault."},
     ProviderType{
@@ -220,6 +223,7 @@ inline constexpr std::array providerTypes{
                  .allowsBinarySecrets = true,
                  .listsSecretsWithoutValue = true,
                  .keepsVersions = true,
+                 .hasNumberedVersions = true,
                  // Google doesn't promise the same time in every response.
                  .versionTimeSlackSeconds = 1,
                  .deletesAtExpiry = true,
@@ -243,6 +247,7 @@ inline constexpr std::array providerTypes{
         .impliesValueKey = true,
         .rejectsEmptyAndTemplates = true,
         .keepsVersions = true,
+        .hasNumberedVersions = true,
         // AWS doesn't promise the same precision in every response.
         .versionTimeSlackSeconds = 1,
         // This is the advanced tier's limit. The agent checks the limit of the parameter's own

@@ -297,6 +297,11 @@ struct RequestPreview
     /// The display name (shared/api/secret_name.h). Not sent by servers up to version 0.4.0.
     QString secretName = {};
     KeyChanges keyChanges = {};
+    /// The draft's keys that someone else has changed since the caller last revealed or changed
+    /// them. Importing a file would probably bring back their old values.
+    QStringList outdatedKeys = {};
+    /// Explains `outdatedKeys`, if there are any. Contains a time placeholder.
+    QString outdatedText = {};
     /// Like a request's warnings, but limited to those about the secret and its keys.
     QStringList warnings = {};
     QStringList warningTexts = {};
@@ -321,6 +326,8 @@ struct RequestPreview
                          field("secret_id", &P::secretId).readableIfSet(),
                          field("secret_name", &P::secretName).readableIfSet(),
                          field("key_changes", &P::keyChanges).readable(),
+                         field("outdated_keys", &P::outdatedKeys).readableIfSet(),
+                         field("outdated_text", &P::outdatedText).readableIfSet(),
                          field("warnings", &P::warnings).readable(),
                          field("warning_texts", &P::warningTexts).readable(),
                          field("warning_levels", &P::warningLevels).readableIfSet(),

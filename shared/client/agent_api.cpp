@@ -216,6 +216,7 @@ void writeState(JsonWriter &json, QStringView member, const std::optional<Secret
         .field(u"exists", state->exists)
         .fieldIfPresent(u"version", state->version)
         .fieldIfPresent(u"version_created_at", state->versionCreatedAt, codec::TimeFormat::Tn)
+        .fieldIfPresent(u"updated_at_source", state->updatedAt, codec::TimeFormat::Tn)
         .fieldIfPresent(u"expires_at_source", state->expiresAt, codec::TimeFormat::Tn)
         .fieldIfPresent(u"form", state->form)
         .fieldIfPresent(u"json_error", state->jsonError);

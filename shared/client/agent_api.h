@@ -108,6 +108,8 @@ struct SecretState
     /// The key names that a read would return. Unset if the agent doesn't report them.
     std::optional<QStringList> keys = {};
     std::optional<core::Timestamp> versionCreatedAt = {};
+    /// For a store without `versionCreatedAt`: when the secret was last modified.
+    std::optional<core::Timestamp> updatedAt = {};
     std::optional<core::Timestamp> expiresAt = {};
 };
 

@@ -60,7 +60,21 @@ inline constexpr auto knownWarnings = std::to_array<KnownWarning>({
     {u"project_archived", u"danger", u"The project was archived after this request was created."},
     {u"environment_gone", u"danger", u"This environment no longer exists in the project."},
     {u"newer_change", u"danger",
-     u"Another request has since changed the same key. This request would overwrite that change."},
+     u"A later request has changed the same key. This request would overwrite that change."},
+    {u"changed_in_store", u"danger",
+     u"Someone changed the secret directly in the store after this request was created. If they "
+     u"changed the same keys, this request would overwrite their values."},
+    {u"newer_value_in_set", u"danger",
+     u"Another request in this set would overwrite a value that is newer than that request."},
+    {u"newer_order", u"danger",
+     u"A later request has changed the same key. A change to a locked secret never overwrites a "
+     u"later one, so this request will fail."},
+    {u"partial_undo", u"warning",
+     u"This undoes only part of a set of changes. The other secrets keep their new values, which "
+     u"may no longer match."},
+    {u"stricter_rule", u"danger",
+     u"The rule for this secret is now stricter, so this request can't be approved. The requester "
+     u"needs to correct it, which keeps its values and applies the current rule."},
     {u"other_request_waits", u"danger", u"Another open request also changes the same key."},
     {u"asked_twice", u"warning", u"The requester has another request to read the same keys."},
     {u"allows_repeated_reveals", u"warning",
@@ -116,9 +130,6 @@ inline constexpr auto knownWarnings = std::to_array<KnownWarning>({
     {u"requester_has_access", u"warning",
      u"The requester has been granted timed access to this secret and can see the new values "
      u"without another approval."},
-    {u"value_in_justification", u"danger",
-     u"The reason contains one of the new values, so others can read it. Withdraw the "
-     u"request, choose another value, and ask an administrator to redact the text."},
     {u"rules_changed", u"warning",
      u"Policies have changed since this request was created. Different rules would apply to a new "
      u"request."},
