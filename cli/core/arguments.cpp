@@ -203,15 +203,26 @@ Result<void> addPositionals(Invocation &invocation, const Command &command,
             return wrong(unknownCommand({command.words.first(), words.first()}));
         return wrong(u"Too many arguments."_s + usage);
     }
-    // Reject an empty required request ID, such as from an unset variable, because it would select
-    // the caller's most recent request. An optional ID may still be empty, since scripts may rely
-    // on that behavior.
-    if (const qsizetype at = command.positionals.indexOf(u"request"_s);
-        at >= 0 && words[at].isEmpty())
-        return wrong(u"The <request> argument is empty. Specify a request ID."_s);
     for (qsizetype at = 0; at < std::min(words.size(), names.size()); ++at)
         invocation.positionals.insert(names[at], words[at]);
     invocation.further = words.mid(names.size());
+    return {};
+}
+
+/// Rejects an empty ID, which usually comes from a script whose earlier command failed. The command
+/// would otherwise act as if there were no ID, for example on the caller's most recent request.
+Result<void> checkIds(const Invocation &invocation, const Command &command)
+{
+    const auto isEmpty = [](const QString &id) { return id.trimmed().isEmpty(); };
+    const QString request = u"request"_s;
+    if (invocation.positionals.contains(request) &&
+        (isEmpty(invocation.argument(request)) || std::ranges::any_of(invocation.further, isEmpty)))
+        return wrong(u"The <request> argument is empty. Specify a request ID."_s);
+    for (const Option &option : command.options) {
+        const bool takesId = option.valueName == "REQUEST"_L1 || option.valueName == "ID"_L1;
+        if (takesId && std::ranges::any_of(invocation.options.value(option.name), isEmpty))
+            return wrong(option.name + u" is empty. Specify an ID."_s);
+    }
     return {};
 }
 
@@ -367,6 +378,8 @@ Result<Parsed> parseArguments(const QStringList &words)
     const auto added = addPositionals(parsed.invocation, formFor(*command, arguments), arguments);
     if (!added)
         return failure(added);
+    if (const auto checked = checkIds(parsed.invocation, *command); !checked)
+        return failure(checked);
     parsed.invocation.further += *program;
     parsed.command = command;
     return parsed;

@@ -311,10 +311,6 @@ bool hasFoundNoSource(Session &session, const Copy &copy, const api::AccessReque
 
 int copyValues(Session &session, const Invocation &given)
 {
-    // Reject an empty ID, which would select the most recent request. An unset variable could
-    // otherwise consume that request's values.
-    if (given.has(copyRequest) && given.value(copyRequest).isEmpty())
-        stop(copyRequest + u" is empty. Specify a request ID."_s);
     const auto timeout = timeoutOf(given);
     if (const auto folder = findFolder(session, {}, given.argument(u"source"_s)))
         return copyFolder(session, given, *folder);

@@ -278,6 +278,11 @@ int timeline(Session &session, const Invocation &given)
 
 int watch(Session &session, const Invocation &given)
 {
+    // In a script, the ID may be missing because its request was refused. An earlier request would
+    // then be reported as a success.
+    if (!given.positionals.contains(requestWord) && !canAsk())
+        stop(
+            u"Specify a request ID. To submit a change and wait for it in one step, use --wait."_s);
     return watchRequest(session, namedRequestId(session, given));
 }
 
@@ -449,10 +454,11 @@ std::vector<Command> requestCommands()
         onAnyRequest(u"timeline"_s, timeline,
                      u"Show a request's timeline\n\nIn a terminal, events are shown as sentences. "
                      u"Piped and JSON output also include the technical steps."_s),
-        onAnyRequest(u"watch"_s, watch,
-                     u"Wait for a request to finish\n\nThe exit code is 0 only if the request was "
-                     u"executed. If the request is in a set, sbctl waits for the whole set, and "
-                     u"the exit code is 0 only if all of its requests were executed."_s),
+        onAnyRequest(
+            u"watch"_s, watch,
+            u"Wait for a request to finish\n\nThe exit code is 0 only if the request was "
+            u"executed. If the request is in a set, sbctl waits for the whole set, and "
+            u"the exit code is 0 only if all of its requests were executed. A script must specify the request."_s),
     };
 }
 

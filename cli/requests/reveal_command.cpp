@@ -412,10 +412,6 @@ int revealRest(Session &session, const Invocation &given, ValueOpener &opener,
 int revealValues(Session &session, const Invocation &given, const api::AccessRequest &known)
 {
     const bool isNamed = given.positionals.contains(requestArgument);
-    // Reject an empty ID, so that an unset variable can't consume the values of the most recent
-    // request.
-    if (isNamed && given.argument(requestArgument).isEmpty())
-        stop(u"The <request> argument is empty. Specify a request ID."_s);
     if (isNamed)
         session.requireLogin();
     const QString requestId =

@@ -49,10 +49,6 @@ void checkSecretOrRequest(const Invocation &given)
                  u"existing request with --request."_s);
         return;
     }
-    // Reject an empty ID, so that an unset variable can't consume the values of the most recent
-    // request.
-    if (given.value(runRequest).isEmpty())
-        stop(runRequest + u" is empty. Specify a request ID."_s);
     const auto isGiven = [&](const Option &option) { return given.has(option.name); };
     if (!given.positionals.isEmpty() || given.has(runSecret) || given.has(runTogether) ||
         std::ranges::any_of(optionsOfAwaitedRead(), isGiven))

@@ -148,7 +148,7 @@ private Q_SLOTS:
         VERIFY_MATCH(endOf(open(m_approver, u"show "_s + newestId())),
                      u"wants to change 1 key in shop/db\\."_s);
         VERIFY_MATCH(endOf(open(m_approver, u"approve "_s + newestId())), u"exit 0$"_s);
-        QCOMPARE(m_fixture->runLine(m_developer, u"request watch"_s).exitCode, 0);
+        VERIFY_MATCH(endOf(open(m_developer, u"request watch"_s)), u"exit 0$"_s);
 
         const auto read = open(m_developer, u"read shop/db PASSWORD"_s);
         QVERIFY2(typeAtPrompt(*read, "Reason (shown to approvers): ", "check") &&

@@ -303,19 +303,25 @@ private Q_SLOTS:
     }
 
     /// An unset variable must not stand for the caller's newest request.
-    void emptyRequestIdIsRejectedExceptByShow()
+    void emptyRequestIdIsRejected()
     {
         const QString id = submit(u"patch file unset --generate KEY"_s);
-        for (const QString &words : {u"request correct  --justification x"_s, u"request undo "_s,
-                                     u"request end-access "_s, u"request comment  --text x"_s,
-                                     u"value link "_s, u"value enter  --stdin"_s, u"reveal "_s}) {
+        for (const QString &words :
+             {u"request correct  --justification x"_s, u"request undo "_s, u"request end-access "_s,
+              u"request comment  --text x"_s, u"value link "_s, u"value enter  --stdin"_s,
+              u"reveal "_s, u"request watch "_s, u"request show "_s, u"request explain "_s,
+              u"request timeline "_s, u"approve %1 "_s.arg(id), u"copy a b --request="_s,
+              u"job list --request-id="_s, u"request redact %1 --comment="_s.arg(id)}) {
             const SbctlRun refused = m_fixture->run(u"developer"_s, words.split(u' '), "v");
-            QVERIFY2(refused.exitCode == 2 && refused.error.contains("<request> argument is empty"),
+            QVERIFY2(refused.exitCode == 2 && refused.error.contains(" is empty. Specify a"),
                      qPrintable(words));
         }
         QCOMPARE(statusOf(id), u"pending"_s);
-        // Commands that only show keep the meaning that version 0.2.0 gave it.
-        const SbctlRun shown = m_fixture->run(u"developer"_s, {u"request"_s, u"show"_s, QString()});
+        // Without quotes, an empty variable leaves no argument at all.
+        const SbctlRun watched = m_fixture->runLine(u"developer"_s, u"request watch"_s);
+        QVERIFY2(watched.exitCode == 2 && watched.error.contains("Specify a request ID"),
+                 watched.error.constData());
+        const SbctlRun shown = m_fixture->runLine(u"developer"_s, u"request show"_s);
         QCOMPARE(shown.exitCode, 0);
     }
 
