@@ -13,7 +13,7 @@ inline constexpr int usage = 2;
 inline constexpr int notLoggedIn = 3;
 inline constexpr int forbidden = 4;
 inline constexpr int notFound = 5;
-/// Wrong state or no longer available: 409, 410, 412.
+/// Wrong state or no longer available: 409, 410, 412. Also a likely mistake that nobody confirmed.
 inline constexpr int conflict = 6;
 /// A retry may help: network error, 429, 5xx.
 inline constexpr int unavailable = 7;

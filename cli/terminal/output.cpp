@@ -124,7 +124,7 @@ bool canAskAside()
 
 void writeQuestion(const QString &text)
 {
-    (void)(canAsk() || !canAskAside() ? writeOutput(text.toUtf8()) : write(stderr, text.toUtf8()));
+    (void)(canAsk() ? writeOutput(text.toUtf8()) : write(stderr, text.toUtf8()));
 }
 
 } // namespace sb::cli

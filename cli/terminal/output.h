@@ -34,7 +34,7 @@ void printOnceOnly();
 /// Returns whether a command can prompt even if its output is redirected, meaning that standard
 /// input and error are both terminals.
 [[nodiscard]] bool canAskAside();
-/// Writes a prompt to standard output, or to standard error if only that is a terminal.
+/// Writes a prompt to standard output if canAsk() returns true, and to standard error otherwise.
 void writeQuestion(const QString &text);
 
 } // namespace sb::cli

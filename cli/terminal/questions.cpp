@@ -11,25 +11,40 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+/// Returns the descriptor that the user types into, or -1 if there is none. Standard input may be
+/// carrying a value instead.
+int keyboard()
+{
+    static const int terminal = process::isTerminal(process::standardInput)
+                                    ? process::standardInput
+                                    : process::openTerminal();
+    return terminal;
+}
+
 /// Waits for input, and returns false after an Interruption. Except on Windows, an interruption
 /// doesn't end a blocking read, so this has to poll.
 bool waitForInput()
 {
     constexpr int pollMilliseconds = 200;
     for (bool isReady = core::isWindows; !isReady && !Interruption::hasCome();)
-        isReady = process::isKeyWaiting(process::standardInput, pollMilliseconds);
+        isReady = process::isKeyWaiting(keyboard(), pollMilliseconds);
     return !Interruption::hasCome();
 }
 
 } // namespace
 
+bool canReachUser()
+{
+    return canAsk() || (process::isTerminal(process::errorOutput) && keyboard() >= 0);
+}
+
 std::optional<QString> askLine(const QString &question)
 {
-    process::discardInput(process::standardInput);
+    process::discardInput(keyboard());
     writeQuestion(question + u' ');
     QByteArray line;
     for (char byte = 0; byte != '\n';) {
-        if (!waitForInput() || !process::readByte(process::standardInput, byte)) {
+        if (!waitForInput() || !process::readByte(keyboard(), byte)) {
             writeQuestion(u"\n"_s);
             return std::nullopt;
         }
@@ -53,7 +68,7 @@ bool askYesNo(const QString &question, Usual usual)
                 typedAnswer->compare(word.first(1), Qt::CaseInsensitive) == 0)
                 return isYes;
         }
-        print(u"Enter y or n."_s);
+        writeQuestion(u"Enter y or n.\n"_s);
     }
 }
 

@@ -85,11 +85,6 @@ client::ApiResult<AccessRequest> sendWithSetComments(const Session &session,
 
 } // namespace
 
-Option withoutQuestionOption()
-{
-    return {u"--yes"_s, {}, u"Skip the confirmation prompt"_s};
-}
-
 bool mayAskBeforeVote(const Invocation &given)
 {
     return !given.has(withoutQuestionOption().name) && canAsk();

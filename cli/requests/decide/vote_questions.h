@@ -3,14 +3,13 @@
 #pragma once
 
 #include "cli/core/command_table.h"
+#include "cli/core/confirmation.h"
 #include "cli/core/session.h"
 #include "shared/api/access_request.h"
 
 #include <functional>
 
 namespace sb::cli {
-
-[[nodiscard]] Option withoutQuestionOption();
 
 /// Returns whether sbctl may prompt before a vote, which requires a terminal and no --yes.
 [[nodiscard]] bool mayAskBeforeVote(const Invocation &given);
