@@ -430,8 +430,9 @@ void checkCoverage(Report &report, Session &session, const QJsonValue &me)
 }
 
 /// Checks that every rule has enough approvers. People can leave and grants can expire without any
-/// rule being edited, so nothing else would trigger the lint in those cases.
-void checkApprovers(Report &report, Session &session, const QJsonValue &me)
+/// rule being edited, so nothing else would trigger the lint in those cases. Also reports the
+/// environments that are in use but have no targets.
+void checkLint(Report &report, Session &session, const QJsonValue &me)
 {
     const QString what = u"approvers"_s;
     if (!mayList(routes::policiesLint, [&] { return me; })) {
@@ -451,6 +452,8 @@ void checkApprovers(Report &report, Session &session, const QJsonValue &me)
         }
         for (const QJsonValue &each : response->value.toArray()) {
             const auto finding = parsed<api::LintFinding>(each.toObject());
+            if (finding.code == api::LintCode::NoTargets)
+                report.warn(u"targets"_s, finding.detail);
             if (finding.code != api::LintCode::QuorumTooLarge)
                 continue;
             areEnough = false;
@@ -502,7 +505,7 @@ void checkAsUser(Report &report, Session &session)
     if (!me)
         return report.miss(u"agents"_s, me.error());
     for (const auto check :
-         {checkAgents, checkAccounts, checkTrusts, checkCoverage, checkApprovers, checkTokens}) {
+         {checkAgents, checkAccounts, checkTrusts, checkCoverage, checkLint, checkTokens}) {
         if (!report.isServerAway())
             check(report, session, me->value);
     }

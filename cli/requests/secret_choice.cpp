@@ -143,35 +143,6 @@ bool fillFromName(Session &session, const QString &name, RequestDraft &draft, lo
     return true;
 }
 
-/// Lets the user choose an environment for a secret that doesn't belong to one. Only offers
-/// environments without targets, which accept any secret.
-bool askForEnvironment(Session &session, RequestDraft &draft)
-{
-    const auto environments =
-        session.tryGet(contract::pathOf(routes::environments), {{u"limit"_s, u"1000"_s}});
-    if (!environments)
-        return true;
-    ObjectNames projects(session);
-    ChoiceList list{.question = u"Environment:"_s, .columns = {{}}, .rows = {{u"none"_s}}};
-    std::vector<QJsonValue> offered(1);
-    for (const QJsonValue &environment : environments->value.toArray()) {
-        if (!environment[u"targets"].toArray().isEmpty())
-            continue;
-        offered.push_back(environment);
-        list.rows.push_back({projects.nameOf(u"project"_s, environment[u"project_id"].toString()) +
-                             u'/' + environment[u"name"].toString()});
-    }
-    if (offered.size() == 1)
-        return true;
-    const auto chosen = choose(list);
-    if (!chosen)
-        return false;
-    const QJsonValue &environment = offered[chosen->row.value_or(0)];
-    draft.project = environment[u"project_id"].toString();
-    draft.environment = environment[u"name"].toString();
-    return true;
-}
-
 } // namespace
 
 void setStoreName(const Session &session, RequestDraft &draft, const QString &name)
@@ -221,7 +192,7 @@ bool askForSecret(Session &session, RequestDraft &draft, lock::Secrets &typed)
         if (!askForPlace(draft))
             return false;
     }
-    return !draft.project.isEmpty() || askForEnvironment(session, draft);
+    return true;
 }
 
 } // namespace sb::cli

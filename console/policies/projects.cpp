@@ -355,11 +355,6 @@ QDialog *newEnvironment(Session &session, const Project &project, QWidget *paren
             tr("Rules and roles for the “%1” type will apply to this environment's requests.")
                 .arg(stageOf(typed))};
     });
-    // Preview the effect, because requesters could get a weaker policy by naming the new
-    // environment.
-    form->preview(session, [](const Environment &typed) {
-        return typed.name.isEmpty() ? DryRunCalls() : DryRunCalls{client::dry_run::creating(typed)};
-    });
     return form->start(
         {.create = callOf(session, &BrokerApis::projects, &client::ProjectApi::createEnvironment)});
 }

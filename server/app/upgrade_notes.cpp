@@ -2,7 +2,10 @@
 
 #include "server/agents/store_upgrade_repository.h"
 #include "server/identity/roles/widened_grants.h"
+#include "server/policies/policy_rule_repository.h"
 #include "server/policies/reach_gain_repository.h"
+#include "server/projects/environment_repository.h"
+#include "server/projects/project_repository.h"
 #include "shared/core/wording.h"
 
 namespace sb::app {
@@ -97,6 +100,18 @@ QStringList rulesThatGainByDefaultMounts(const storage::Database &database)
     QStringList lines;
     for (const domain::ReachGain &gain : storage::reach_gains::listBeforeUpgrade(tx))
         lines.append(domain::reachGainText(gain));
+    tx.commit();
+    return lines;
+}
+
+QStringList environmentsWithoutTargets(const storage::Database &database)
+{
+    storage::Transaction tx(database.connection(), storage::Access::ReadOnly);
+    QStringList lines;
+    for (const api::LintFinding &finding : domain::findMissingTargets(
+             storage::projects::listAll(tx), storage::environments::listAll(tx),
+             storage::policies::environmentUses(tx)))
+        lines.append(finding.detail);
     tx.commit();
     return lines;
 }

@@ -20,5 +20,8 @@ namespace sb::app {
 [[nodiscard]] QStringList storeDecisions(const storage::Database &database);
 /// Returns one line for each agent that lost a store in a migration.
 [[nodiscard]] QStringList agentsThatLostStores(const storage::Database &database);
+/// Returns one line for each project or environment without targets that a rule or grant uses. The
+/// database must be migrated.
+[[nodiscard]] QStringList environmentsWithoutTargets(const storage::Database &database);
 
 } // namespace sb::app

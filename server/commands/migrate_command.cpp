@@ -52,6 +52,16 @@ void printWhoGainsReach(const Database &database)
               rules.join(u"\n  "_s));
 }
 
+void printMissingTargets(const Database &database)
+{
+    const QStringList lines = environmentsWithoutTargets(database);
+    if (!lines.isEmpty())
+        print(u"Only targets place a secret in a project and environment. Requests that specify "
+              u"one of the following will be refused until you run “sbctl environment "
+              u"set-targets”:\n  "_s +
+              lines.join(u"\n  "_s));
+}
+
 /// Returns whether the service's role is sufficient: either it's allowed to migrate, or there is
 /// nothing to do.
 bool mayServiceMigrate(const QString &url)
@@ -129,6 +139,8 @@ int migrateDatabase(const QString &url, const QString &appRole)
         print(note);
     for (const QString &note : applied > 0 ? agentsThatLostStores(database) : QStringList())
         print(note);
+    if (applied > 0)
+        printMissingTargets(database);
     finishRestore(database);
     grantPrivileges(migrator, appRole);
     return exit_codes::done;

@@ -35,8 +35,7 @@ struct LiveRule
     const Workflow *workflow = nullptr;
     Bounds bounds = {};
     std::vector<Area> areas = {};
-    /// Cached, because computing it scans every environment and each pair of rules may need it.
-    mutable std::optional<bool> coversOnlyClaimedLocations = {};
+};
 };
 
 Selector withoutOwner(Selector selector)
@@ -101,9 +100,7 @@ public:
             checkLaxerInProduction(at);
             checkApprovers(rule);
             checkDatabaseUsers(rule);
-            checkStricter(rule);
             checkMountBypass(at);
-            checkMissingTargets(at);
         }
         checkBareProduction();
         checkDeadTargets();
@@ -250,6 +247,8 @@ private:
         if (QString fault = validateSelector(selector, m_input.projects, m_input.environments);
             !fault.isEmpty())
             return fault;
+        if (namesOwner(selector) && !matchesAnyTarget(selector, m_input.environments))
+            return u"None of the environments that it applies to has targets."_s;
         const Selector anywhere = withoutOwner(selector);
         // The rule is also reachable if part of its location is unclaimed, because a matching
         // environment could still claim that part later.
@@ -359,52 +358,12 @@ private:
                    usual.policy);
     }
 
-    /// Returns whether a requester can avoid the strict rule by naming another environment or
-    /// project.
-    [[nodiscard]] bool isEscapable(const LiveRule &lax, const LiveRule &strict) const
-    {
-        const Selector &selector = strict.policy->selector;
-        if (!strict.coversOnlyClaimedLocations)
-            strict.coversOnlyClaimedLocations =
-                namesOwner(selector) && claimsLocations(selector, m_input.environments);
-        // A claimed location always belongs to its own environment, so a requester can't name a
-        // different one.
-        if (*strict.coversOnlyClaimedLocations)
-            return false;
-        const Policy anywhere{.selector = withoutOwner(selector)};
-        return m_places.anyPlace(
-            {.bounds = lax.bounds}, m_places.boundsOf(anywhere.selector),
-            [&](const ScopeTarget &place) { return takes(lax.policy, place, anywhere, place); });
-    }
-
-    void checkStricter(const LiveRule &rule)
-    {
-        const Selector &selector = rule.policy->selector;
-        if (!namesOwner(selector) || selector.contains(refPrefixKey) || selector.contains(mountKey))
-            return;
-        for (const LiveRule &other : m_rules) {
-            if (other.policy == rule.policy || !other.workflow ||
-                !isLaxer(*rule.workflow, *other.workflow) || !isEscapable(rule, other))
-                continue;
-            report(
-                LintCode::LaxByEnvironment, rule,
-                u"Requesters choose the project and environment themselves, so they can use this "
-                u"rule instead of the stricter rule %1. Add secret_ref_prefix to its selector, or "
-                u"add targets to the environments."_s.arg(core::quoted(other.policy->name)),
-                other.policy)
-                .summary = u"Requesters can choose this rule instead of the stricter rule %1. "
-                           u"Limit it to a folder, or assign paths to each environment."_s.arg(
-                               core::quoted(other.policy->name));
-            return;
-        }
-    }
-
     /// Checks whether a request can get weaker requirements than those of the rule at index `at` by
     /// omitting something. Returns the first weaker rule of lower rank that would then apply, or
     /// else the default workflow if that would apply and is weaker. `leaveOut` performs the
     /// omission, and returns nullopt if the server wouldn't allow it.
     [[nodiscard]] std::optional<PolicyChoice>
-    weakerRuleWithout(std::size_t at, const std::vector<Area> &areas,
+    weakerRuleWithout(std::size_t at,
                       const std::function<std::optional<ScopeTarget>(ScopeTarget)> &leaveOut) const
     {
         const LiveRule &rule = m_rules[at];
@@ -414,10 +373,7 @@ private:
                 return sent && takes(other.policy, *sent, *rule.policy, place);
             };
             return other.workflow && !bounds.isDisjointFrom(rule.bounds) &&
-                   isLaxer(*other.workflow, *rule.workflow) &&
-                   std::ranges::any_of(areas, [&](const Area &area) {
-                       return m_places.anyPlace(area, bounds, isTaken);
-                   });
+                   isLaxer(*other.workflow, *rule.workflow) && anyPlace(rule, bounds, isTaken);
         };
         for (const LiveRule &later : std::span(m_rules).subspan(at + 1)) {
             if (const PolicyChoice choice{later.policy, later.workflow};
@@ -443,11 +399,11 @@ private:
                 std::ranges::any_of(m_input.stores, [&](const RuleStore &store) {
                     return store.defaultMount && place.storeId.value_or(store.id) == store.id;
                 });
-            if (isFilledIn || !completeProjectEnvironment({}, place.location, m_input.claims))
+            if (isFilledIn || !checkUnambiguous(place.location, m_input.claims))
                 return std::nullopt;
             return place;
         };
-        if (const auto softer = weakerRuleWithout(at, rule.areas, withoutMount))
+        if (const auto softer = weakerRuleWithout(at, withoutMount))
             report(
                 LintCode::LaxWhenLeftOut, rule,
                 u"Requests that omit kv_mount fall under %1, which is less strict. Add these "
@@ -473,36 +429,6 @@ private:
                 keys.emplace(environment.projectId, environment.name);
         }
         return environmentNames(m_input, keys);
-    }
-
-    /// Reports a rule that a request can avoid by omitting the environment. A rule for an
-    /// environment type appears to cover all environments of that type, but a request only belongs
-    /// to an environment without targets if it names that environment.
-    void checkMissingTargets(std::size_t at)
-    {
-        const LiveRule &rule = m_rules[at];
-        if (!rule.policy->selector.contains(environmentTypeKey))
-            return;
-        const auto softer = weakerRuleWithout(at, {{.bounds = rule.bounds}}, [](ScopeTarget place) {
-            place.projectId.reset();
-            place.environment.reset();
-            place.environmentType.reset();
-            return place;
-        });
-        if (!softer)
-            return;
-        const QString listed = listEnvironments([&](const api::Environment &environment) {
-            return environment.targets.empty() &&
-                   !rule.bounds.isDisjointFrom(boundsOfEnvironment(environment));
-        });
-        if (listed.isEmpty())
-            return;
-        report(LintCode::LaxWhenLeftOut, rule,
-               u"Requests for secrets in %1 that omit the environment fall under %2, which is less "
-               u"strict. Add each environment's locations to its targets."_s.arg(
-                   listed,
-                   core::quoted(softer->policy ? softer->policy->name : softer->workflow->name)),
-               softer->policy);
     }
 
     void checkBareProduction()

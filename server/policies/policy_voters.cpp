@@ -120,8 +120,7 @@ std::vector<const VoterGrant *> PolicyVoters::grantsIn(std::span<const Area> are
 
 bool PolicyVoters::appliesAt(const ScopeTarget &place) const
 {
-    if (m_isTypicalOnly && (!m_decides || place.location.kvMount == anyOtherMount ||
-                            (place.projectId && !place.isOwned && !namesOwner(m_policy.selector))))
+    if (m_isTypicalOnly && (!m_decides || place.location.kvMount == anyOtherMount))
         return false;
     return !m_places.index().isArchived(place) &&
            (m_decides ? m_places.decides(m_policy, place) : matchesPlace(m_policy.selector, place));
@@ -137,14 +136,6 @@ void PolicyVoters::dropEmptyAreas()
 void PolicyVoters::restrictToTypicalRequests()
 {
     m_isTypicalOnly = true;
-    if (m_decides && namesOwner(m_policy.selector)) {
-        std::erase_if(m_areas, [](const Area &area) { return area.kind == Area::Kind::Unclaimed; });
-        const Bounds bounds = m_places.boundsOf(m_policy.selector);
-        for (const Bounds &environment : m_places.openEnvironments()) {
-            if (!environment.isDisjointFrom(bounds))
-                m_areas.push_back({.bounds = environment.intersection(bounds)});
-        }
-    }
     dropEmptyAreas();
 }
 

@@ -55,8 +55,8 @@ public:
     /// The areas that contain any of the policy's requests.
     [[nodiscard]] const std::vector<Area> &areas() const { return m_areas; }
 
-    /// Makes later calls ignore mounts that no rule names, and requests that name a project
-    /// unnecessarily. Each area then has at most one environment.
+    /// Makes later calls ignore mounts that no rule names, and requests for which the policy
+    /// doesn't win.
     void restrictToTypicalRequests();
 
     /// Returns people who can approve at least some requests in the areas, each with the groups

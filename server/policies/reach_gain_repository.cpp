@@ -9,8 +9,8 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// %1 selects the default mounts, where NULL matches any store or mount. %2 adds more grants. A
-/// grant without a mount gains nothing if its environments have targets, because it already covered
-/// those targets, and such environments accept no other requests.
+/// grant for a project or environment gains nothing unless it names a mount, because it already
+/// covered their targets in every mount.
 const QString listGainsByDefaults = uR"(
     WITH defaults (store, mount, since) AS (%1),
     grants (holder, role_id, scope, created_at) AS (
@@ -26,11 +26,7 @@ const QString listGainsByDefaults = uR"(
         WHERE t.kv_mount IS NOT NULL
         UNION ALL
         SELECT 'grant', r.name, g.holder, g.scope, g.created_at FROM grants g JOIN roles r ON r.id = g.role_id
-        WHERE g.scope <> '{}' AND (jsonb_exists(g.scope, 'kv_mount') OR NOT jsonb_exists_any(g.scope, '{environment,environment_type}') OR EXISTS (
-            SELECT FROM environments e
-            WHERE (g.scope ->> 'project_id' = e.project_id::text AND g.scope ->> 'environment' = e.name
-                   AND g.scope ->> 'environment_type' = e.type) IS NOT FALSE
-              AND NOT EXISTS (SELECT FROM environment_targets t WHERE t.environment_id = e.id))))
+        WHERE g.scope <> '{}' AND (jsonb_exists(g.scope, 'kv_mount') OR NOT jsonb_exists_any(g.scope, '{project_id,environment,environment_type}')))
     SELECT r.kind, r.name, CASE WHEN p.name IS NULL THEN r.scope ELSE r.scope - 'project_id' || jsonb_build_object('project', p.name) END AS scope,
            jsonb_agg(DISTINCT r.holder) FILTER (WHERE r.holder IS NOT NULL) AS holders,
            jsonb_agg(DISTINCT d.mount) FILTER (WHERE d.mount IS NOT NULL) AS mounts

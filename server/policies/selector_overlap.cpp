@@ -180,18 +180,12 @@ QString validateSelector(const Selector &selector, const std::vector<Project> &p
     return validateProjectEnvironment(selector, projects, environments);
 }
 
-bool claimsLocations(const Selector &selector, const std::vector<Environment> &environments)
+bool matchesAnyTarget(const Selector &selector, const std::vector<Environment> &environments)
 {
     const Rules rules(selector);
-    bool isAny = false;
-    for (const Environment &environment : environments) {
-        if (!rules.match(environment))
-            continue;
-        if (environment.targets.empty())
-            return false;
-        isAny = true;
-    }
-    return isAny;
+    return std::ranges::any_of(environments, [&](const Environment &environment) {
+        return !environment.targets.empty() && rules.match(environment);
+    });
 }
 
 } // namespace sb::domain

@@ -24,9 +24,9 @@ api::Selector withImpliedType(api::Selector selector,
 QString validateSelector(const api::Selector &selector, const std::vector<api::Project> &projects,
                          const std::vector<api::Environment> &environments);
 
-/// Returns whether the selector matches at least one environment (by name, project or type), and
-/// all matching environments claim locations.
-bool claimsLocations(const api::Selector &selector,
-                     const std::vector<api::Environment> &environments);
+/// Returns whether the selector's conditions on project and environment match an environment that
+/// has targets.
+bool matchesAnyTarget(const api::Selector &selector,
+                      const std::vector<api::Environment> &environments);
 
 } // namespace sb::domain

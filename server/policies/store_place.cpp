@@ -34,7 +34,7 @@ bool missesTarget(const ScopeTarget &bare, const std::vector<EnvironmentClaim> &
 {
     if (unknownNames.isEmpty())
         return false;
-    const auto places = candidatePlaces({}, bare.location, claims);
+    const auto places = candidatePlaces(bare.location, claims);
     return std::ranges::any_of(places, [&](const ScopeTarget &place) {
         return unknownNames.contains(place.location.clusterName.value_or(QString()));
     });

@@ -109,18 +109,17 @@ Environment shownTo(const domain::CallContext &call, Environment environment)
 
 } // namespace
 
-Result<ChangedEnvironment> EnvironmentAdmin::create(const domain::CallContext &call,
-                                                    const Environment &draft) const
+Result<api::WrittenEnvironment> EnvironmentAdmin::create(const domain::CallContext &call,
+                                                         const Environment &draft) const
 {
     const auto name = domain::checkName(draft.name, u"/name"_s);
     if (!name)
         return failure(name);
     const Environment environment{
         .id = QUuid::createUuid(), .projectId = draft.projectId, .name = *name, .type = draft.type};
-    using Created = Audited<ChangedEnvironment>;
-    // This counts as a rule change, because requesters can name an environment without targets to
-    // get its policies.
-    return m_unitOfWork.writeRules(call, [&](Transaction &tx) -> Result<Created> {
+    using Written = MaybeAudited<api::WrittenEnvironment>;
+    return m_unitOfWork.writeRules(call, [&](Transaction &tx) -> Result<Written> {
+        storage::environments::lockClaims(tx);
         const auto scopes = domain::scopesOf(call.actor);
         if (!domain::maySeeProject(scopes, draft.projectId) ||
             !storage::projects::holdForUse(tx, draft.projectId))
@@ -136,9 +135,14 @@ Result<ChangedEnvironment> EnvironmentAdmin::create(const domain::CallContext &c
                 ErrorCode::Conflict,
                 u"This project already has an environment named %1."_s.arg(core::quoted(*name)),
                 u"/name"_s);
-        return Created(ChangedEnvironment{storage::environments::find(tx, environment.id).value()},
-                       changeEvent(u"environment.create"_s, environmentResource(environment.id), {},
-                                   recordOf(environment)));
+        auto written = writeTargets(
+            tx, call, storage::environments::find(tx, environment.id).value(), draft.targets);
+        if (written)
+            written->events.insert(written->events.begin(),
+                                   changeEvent(u"environment.create"_s,
+                                               environmentResource(environment.id), {},
+                                               recordOf(environment)));
+        return written;
     });
 }
 
@@ -200,6 +204,8 @@ Result<void> EnvironmentAdmin::checkClaims(Transaction &tx, const domain::CallCo
                                            const Environment &environment,
                                            const std::vector<EnvironmentTarget> &targets) const
 {
+    if (targets.empty())
+        return {};
     const auto claims = storage::environments::listAllClaims(tx);
     for (std::size_t at = 0; at < targets.size(); ++at) {
         // An existing claim of this environment may stay, under any name of its store.
@@ -225,6 +231,30 @@ Result<void> EnvironmentAdmin::checkClaims(Transaction &tx, const domain::CallCo
     return {};
 }
 
+Result<MaybeAudited<api::WrittenEnvironment>>
+EnvironmentAdmin::writeTargets(Transaction &tx, const domain::CallContext &call,
+                               const Environment &current,
+                               const std::vector<EnvironmentTarget> &targets) const
+{
+    using Written = MaybeAudited<api::WrittenEnvironment>;
+    if (const auto sound = domain::checkTargets(targets, targetsPointer); !sound)
+        return failure(sound);
+    if (const auto may = checkClaims(tx, call, current, targets); !may)
+        return failure(may);
+    const bool isSame = std::is_permutation(targets.begin(), targets.end(), current.targets.begin(),
+                                            current.targets.end());
+    const auto warnings = domain::lintPrefixes(targets);
+    if (isSame)
+        return Written{.value = api::WrittenEnvironment{current, warnings}};
+    storage::environments::replaceTargets(tx, current.id, targets);
+    const Environment after = storage::environments::find(tx, current.id).value();
+    if (storage::environments::differOnlyInStoreNames(tx, current.targets, after.targets))
+        storage::environments::advanceProtectedRevision(tx, after);
+    AuditEvent event = changeEvent(u"environment.update"_s, environmentResource(current.id),
+                                   recordOf(current), recordOf(after));
+    return Written{.value = api::WrittenEnvironment{after, warnings}, .events = {std::move(event)}};
+}
+
 Result<api::WrittenEnvironment>
 EnvironmentAdmin::setTargets(const domain::CallContext &call, const QUuid &id,
                              const std::vector<EnvironmentTarget> &targets,
@@ -236,23 +266,7 @@ EnvironmentAdmin::setTargets(const domain::CallContext &call, const QUuid &id,
         auto current = toEdit(tx, call, id, match);
         if (!current)
             return failure(current);
-        if (const auto sound = domain::checkTargets(targets, targetsPointer); !sound)
-            return failure(sound);
-        if (const auto may = checkClaims(tx, call, *current, targets); !may)
-            return failure(may);
-        const bool isSame = std::is_permutation(targets.begin(), targets.end(),
-                                                current->targets.begin(), current->targets.end());
-        const auto warnings = domain::lintPrefixes(targets);
-        if (isSame)
-            return Written{.value = api::WrittenEnvironment{*current, warnings}};
-        storage::environments::replaceTargets(tx, id, targets);
-        const Environment after = storage::environments::find(tx, id).value();
-        if (storage::environments::differOnlyInStoreNames(tx, current->targets, after.targets))
-            storage::environments::advanceProtectedRevision(tx, after);
-        AuditEvent event = changeEvent(u"environment.update"_s, environmentResource(id),
-                                       recordOf(*current), recordOf(after));
-        return Written{.value = api::WrittenEnvironment{after, warnings},
-                       .events = {std::move(event)}};
+        return writeTargets(tx, call, *current, targets);
     });
 }
 

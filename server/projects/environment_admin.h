@@ -20,9 +20,9 @@ public:
 
     /// Returns InvalidValue for an invalid name or an unknown project, and Conflict when the
     /// project already has this name. Returns MissingPermission unless a `project.edit` grant
-    /// covers the environment.
-    [[nodiscard]] core::Result<api::WithEffect<api::Environment>>
-    create(const domain::CallContext &call, const api::Environment &draft) const;
+    /// covers the environment. The draft's targets can cause the same errors as in `setTargets`.
+    [[nodiscard]] core::Result<api::WrittenEnvironment> create(const domain::CallContext &call,
+                                                               const api::Environment &draft) const;
     /// Lists environments by project and name, or those of one project. The list is empty for an
     /// unknown project.
     [[nodiscard]] core::Result<domain::KeyPage<api::Environment>>
@@ -62,6 +62,12 @@ private:
                                                         const domain::CallContext &call,
                                                         const QUuid &id,
                                                         const domain::RevisionMatch &match) const;
+    /// Checks and saves the targets. The caller must hold `lockClaims`, and must have checked that
+    /// the actor may edit the environment.
+    [[nodiscard]] core::Result<MaybeAudited<api::WrittenEnvironment>>
+    writeTargets(storage::Transaction &tx, const domain::CallContext &call,
+                 const api::Environment &current,
+                 const std::vector<api::EnvironmentTarget> &targets) const;
     /// Checks the new claims against those of other environments.
     [[nodiscard]] core::Result<void>
     checkClaims(storage::Transaction &tx, const domain::CallContext &call,

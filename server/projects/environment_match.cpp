@@ -1,7 +1,5 @@
 #include "server/projects/environment_match.h"
 
-#include "shared/core/wording.h"
-
 #include <algorithm>
 #include <tuple>
 
@@ -63,6 +61,16 @@ core::Failure notNamed(const std::vector<const EnvironmentClaim *> &open, const 
     return core::failure(std::move(error));
 }
 
+bool isSameName(const QString &sent, const QString &stored)
+{
+    // Normalization takes quadratic time on combining marks, so skip text that is too long to
+    // match. A canonical decomposition is at most four times as long as the original.
+    constexpr qsizetype maxExpansion = 4;
+    return sent == stored || (sent.size() <= maxExpansion * stored.size() &&
+                              sent.normalized(QString::NormalizationForm_C) ==
+                                  stored.normalized(QString::NormalizationForm_C));
+}
+
 } // namespace
 
 bool targetMatches(const EnvironmentTarget &target, const Location &location)
@@ -105,90 +113,55 @@ ScopeTarget claimedPlace(ScopeTarget place, const std::vector<EnvironmentClaim> 
     return place;
 }
 
-core::Result<ProjectEnvironment>
-completeProjectEnvironment(const ProjectEnvironment &sent, const Location &location,
-                           const std::vector<EnvironmentClaim> &claims)
+core::Result<void> checkUnambiguous(const Location &location,
+                                    const std::vector<EnvironmentClaim> &claims)
 {
     if (const auto open = claimsLeftOpen(claims, location); !open.empty())
         return notNamed(open, location);
-    const EnvironmentClaim *claim = winningClaim(claims, location);
-    if (!claim)
-        return sent;
+    return {};
+}
+
+std::vector<ScopeTarget> candidatePlaces(const Location &location,
+                                         const std::vector<EnvironmentClaim> &claims)
+{
+    std::vector<ScopeTarget> places{claimedPlace({.location = location}, claims)};
+    for (const EnvironmentClaim *claim : claimsLeftOpen(claims, location))
+        places.push_back(claimedPlace({.location = namedAs(claim->target, location)}, {*claim}));
+    return places;
+}
+
+core::Result<void> checkExpectedOwner(const ProjectEnvironment &expected, const ScopeTarget &place)
+{
+    if (!expected.projectId && !expected.environment)
+        return {};
+    if (!place.isOwned)
+        return notInTargets(expected);
     core::Error error{.code = core::ErrorCode::EnvironmentMismatch};
-    if (sent.projectId && *sent.projectId != claim->projectId)
+    if (expected.projectId && expected.projectId != place.projectId)
         error.details.push_back({projectPointer,
                                  u"This secret belongs to a different project. Omit the project to "
                                  u"select it automatically."_s});
-    if (sent.environment &&
-        spelledAsStored(*sent.environment, {claim->environment}) != claim->environment)
+    if (expected.environment && !isSameName(*expected.environment, place.environment.value()))
         error.details.push_back({environmentPointer,
                                  u"This secret belongs to a different environment. Omit the "
                                  u"environment to select it automatically."_s});
     if (!error.details.empty())
         return core::failure(std::move(error));
-    return ProjectEnvironment{.projectId = claim->projectId, .environment = claim->environment};
-}
-
-std::vector<ScopeTarget> candidatePlaces(const ProjectEnvironment &sent, const Location &location,
-                                         const std::vector<EnvironmentClaim> &claims)
-{
-    const auto placeOf = [](const EnvironmentClaim &claim, const Location &where) {
-        return ScopeTarget{.projectId = claim.projectId,
-                           .environment = claim.environment,
-                           .location = where,
-                           .isOwned = true,
-                           .environmentType = claim.environmentType};
-    };
-    const EnvironmentClaim *winner = winningClaim(claims, location);
-    std::vector<ScopeTarget> places{winner ? placeOf(*winner, location)
-                                           : ScopeTarget{.projectId = sent.projectId,
-                                                         .environment = sent.environment,
-                                                         .location = location,
-                                                         .environmentType = sent.environmentType}};
-    for (const EnvironmentClaim *claim : claimsLeftOpen(claims, location))
-        places.push_back(placeOf(*claim, namedAs(claim->target, location)));
-    return places;
-}
-
-QString spelledAsStored(const QString &sent, const QStringList &environments)
-{
-    // Normalization takes quadratic time on combining marks, so skip text that is too long to
-    // match. A canonical decomposition is at most four times as long as the original.
-    constexpr qsizetype maxExpansion = 4;
-    const auto couldMatch = [&](const QString &name) {
-        return sent.size() <= maxExpansion * name.size();
-    };
-    if (environments.contains(sent) || std::ranges::none_of(environments, couldMatch))
-        return sent;
-    const QString composed = sent.normalized(QString::NormalizationForm_C);
-    for (const QString &name : environments) {
-        if (name.normalized(QString::NormalizationForm_C) == composed)
-            return name;
-    }
-    return sent;
-}
-
-core::Result<void> checkProjectEnvironment(const ProjectEnvironment &belonging,
-                                           const std::optional<api::Project> &project,
-                                           const QStringList &environments)
-{
-    const auto refuse = [](const QString &why, const QString &pointer) {
-        return core::failure(core::ErrorCode::InvalidValue, why, pointer);
-    };
-    if (belonging.environment && !belonging.projectId)
-        return refuse(u"If you specify an environment, you must also specify its project."_s,
-                      environmentPointer);
-    if (!belonging.projectId)
-        return {};
-    if (!project || project->id != *belonging.projectId)
-        return refuse(u"There is no project with this ID."_s, projectPointer);
-    if (!project->isActive())
-        return refuse(u"This project is archived. Choose an active one."_s, projectPointer);
-    if (belonging.environment && !environments.contains(*belonging.environment))
-        return refuse(u"This project has no environment named %1."_s.arg(
-                          core::quoted(*belonging.environment)),
-                      environmentPointer);
     return {};
+}
+
+core::Failure notInTargets(const ProjectEnvironment &expected)
+{
+    if (expected.environment)
+        return core::failure(core::ErrorCode::EnvironmentMismatch,
+                             u"This secret is not in this environment. If it should be, ask an "
+                             u"administrator to add it to the environment's targets."_s,
+                             environmentPointer);
+    return core::failure(core::ErrorCode::EnvironmentMismatch,
+                         u"This secret is not in this project. If it should be, ask an "
+                         u"administrator to add it to the targets of one of the project's "
+                         u"environments."_s,
+                         projectPointer);
 }
 
 } // namespace sb::domain

@@ -1,6 +1,5 @@
-// Determines the project and environment of a request. A claimed location belongs to the
-// environment that claims it, regardless of what the request says, so a requester can't get a
-// weaker rule by omitting the environment.
+// Determines the project and environment of a secret. Only targets decide this, so a requester
+// can't choose which rules and approvers apply.
 #pragma once
 
 #include "server/platform/common/location.h"
@@ -12,7 +11,6 @@
 #include <vector>
 
 #include <QString>
-#include <QStringList>
 #include <QUuid>
 
 namespace sb::domain {
@@ -49,32 +47,24 @@ const EnvironmentClaim *winningClaim(const std::vector<EnvironmentClaim> &claims
 /// Returns the place with the project and environment of its winning claim, if it has one.
 ScopeTarget claimedPlace(ScopeTarget place, const std::vector<EnvironmentClaim> &claims);
 
-/// Fills in `sent` from the winning claim. Fails with 422 environment_mismatch if the two disagree.
-///
 /// Fails with 422 cluster_ambiguous if another claim would win had the request named that claim's
 /// cluster or mount. An agent fills in a missing cluster or mount, so omitting one must not lead to
 /// a weaker rule.
-core::Result<ProjectEnvironment>
-completeProjectEnvironment(const ProjectEnvironment &sent, const Location &location,
-                           const std::vector<EnvironmentClaim> &claims);
+core::Result<void> checkUnambiguous(const Location &location,
+                                    const std::vector<EnvironmentClaim> &claims);
 
 /// Returns every place that the request could refer to. There can be several if the request omits
 /// the cluster or mount, and some claims specify one. Never empty.
-std::vector<ScopeTarget> candidatePlaces(const ProjectEnvironment &sent, const Location &location,
+std::vector<ScopeTarget> candidatePlaces(const Location &location,
                                          const std::vector<EnvironmentClaim> &claims);
 
-/// Returns the stored spelling of the environment's name. Composed and decomposed accents are
-/// treated as equal. Returns `sent` if no name matches.
-QString spelledAsStored(const QString &sent, const QStringList &environments);
+/// Checks the project and environment that a request specifies, if any, against those of its
+/// secret. Fails with 422 environment_mismatch if they differ. In an environment's name, composed
+/// and decomposed accents are treated as equal.
+core::Result<void> checkExpectedOwner(const ProjectEnvironment &expected, const ScopeTarget &place);
 
-/// Checks a completed project and environment against the stored data. `project` is the project
-/// with the ID `belonging.projectId`, and `environments` lists the names of its environments. Fails
-/// with 422 invalid_value for:
-/// - an unknown or archived project
-/// - an environment that the project doesn't have
-/// - an environment without a project
-core::Result<void> checkProjectEnvironment(const ProjectEnvironment &belonging,
-                                           const std::optional<api::Project> &project,
-                                           const QStringList &environments);
+/// Returns an environment_mismatch error that doesn't say whether the secret belongs to another
+/// environment or to none.
+core::Failure notInTargets(const ProjectEnvironment &expected);
 
 } // namespace sb::domain

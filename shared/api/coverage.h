@@ -71,12 +71,6 @@ struct Requirement
     /// The policy's name. Empty if no policy matches and the default workflow applies.
     QString policy = {};
     int approvals = 0;
-    /// True if a requester can get a different workflow by naming a different project or
-    /// environment.
-    bool dependsOnEnvironment = false;
-    /// The project or environment that a requester must name to get this requirement, such as
-    /// `shop/dev` or `shop`. Empty if none is needed.
-    QString namedEnvironment = {};
 
     bool operator==(const Requirement &) const = default;
 
@@ -88,9 +82,7 @@ struct Requirement
                          field("workflow_id", &R::workflowId).readableIfSet(),
                          field("workflow", &R::workflow).readableIfSet(),
                          field("policy", &R::policy).readableIfSet(),
-                         field("approvals", &R::approvals).readable(),
-                         field("depends_on_environment", &R::dependsOnEnvironment).readable(),
-                         field("named_environment", &R::namedEnvironment).readableIfSet()};
+                         field("approvals", &R::approvals).readable()};
     }
 };
 

@@ -71,19 +71,21 @@ enum class LintCode {
     QuorumTooLarge,
     /// The prefix has no trailing slash, so it also matches other names that start with it.
     PrefixWithoutSlash,
-    /// The rule is weaker than another one and is limited only by environment or project, which
-    /// requesters can choose themselves.
+    /// A production environment has no rule of its own, or one that lacks a requirement of the
+    /// default rule.
     LaxByEnvironment,
-    /// A request that omits the mount or the environment would match a weaker rule.
+    /// A request that omits the mount would match a weaker rule.
     LaxWhenLeftOut,
     /// The server isn't configured for one of a workflow's notification channels. This finding is
     /// about a workflow, not a policy.
     ChannelNotServed,
     /// A rule for `shop/` misses known secrets under `/shop/`.
     MissingLeadingSlash,
+    /// A rule, grant or GitOps mapping uses a project or environment that has no targets.
+    NoTargets,
 };
 
-constexpr EnumNames<LintCode, 8> enumNames(LintCode)
+constexpr EnumNames<LintCode, 9> enumNames(LintCode)
 {
     return {{{LintCode::NeverMatches, u"never_matches"},
              {LintCode::Shadowed, u"shadowed"},
@@ -92,7 +94,8 @@ constexpr EnumNames<LintCode, 8> enumNames(LintCode)
              {LintCode::LaxByEnvironment, u"lax_by_environment"},
              {LintCode::LaxWhenLeftOut, u"lax_when_left_out"},
              {LintCode::ChannelNotServed, u"channel_not_served"},
-             {LintCode::MissingLeadingSlash, u"missing_leading_slash"}}};
+             {LintCode::MissingLeadingSlash, u"missing_leading_slash"},
+             {LintCode::NoTargets, u"no_targets"}}};
 }
 
 struct LintFinding

@@ -117,7 +117,7 @@ struct Environment
             field("project_id", &Environment::projectId).readable().requiredToCreate(),
             field("name", &Environment::name).readable().requiredToCreate().ofLength(1, 200),
             field("type", &Environment::type).readable().creatable(),
-            field("targets", &Environment::targets).readable().refusedToCreate().changeable(),
+            field("targets", &Environment::targets).readable().creatable().changeable(),
             field("watch", &Environment::watch).readableIfSet().computed(),
             field("revision", &Environment::revision),
             field("created_at", &Environment::createdAt).readable(),
@@ -136,7 +136,7 @@ struct EnvironmentTypeEdit
     }
 };
 
-/// The response to replacing an environment's targets.
+/// The response to creating an environment or replacing its targets.
 struct WrittenEnvironment : Environment
 {
     /// Lint findings about the targets.

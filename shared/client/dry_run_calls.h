@@ -15,7 +15,6 @@ namespace sb::client::dry_run {
 [[nodiscard]] api::DryRunCall saving(const api::Workflow &workflow);
 [[nodiscard]] api::DryRunCall creating(const api::UserRole &grant);
 [[nodiscard]] api::DryRunCall creating(const api::GroupRole &grant);
-[[nodiscard]] api::DryRunCall creating(const api::Environment &environment);
 [[nodiscard]] api::DryRunCall settingTargets(const api::Environment &environment);
 [[nodiscard]] api::DryRunCall settingType(const api::Environment &environment);
 [[nodiscard]] api::DryRunCall restoringProject(const QUuid &id);

@@ -139,11 +139,6 @@ api::DryRunCall dry_run::creating(const api::GroupRole &grant)
     return dryRunPost(routes::groupRoles, api::creationBody(grant));
 }
 
-api::DryRunCall dry_run::creating(const api::Environment &environment)
-{
-    return dryRunPost(routes::environments, api::creationBody(environment));
-}
-
 api::DryRunCall dry_run::settingTargets(const api::Environment &environment)
 {
     return dryRunPut(routes::environmentTargets, environment.id,

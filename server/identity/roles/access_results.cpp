@@ -140,8 +140,7 @@ api::AccessResult AccessResults::review(GivenRole given,
                                         std::vector<api::LintFinding> &findings) const
 {
     const api::Role &role = given.role;
-    findings = domain::lintGrant(
-        {.roleName = role.name, .permissions = role.permissions, .scope = given.scope});
+    findings = domain::lintPrefix(given.scope);
     api::AccessResult result;
     storage::workflowAbilitiesOf(m_tx, {role.id}).value(role.id).copyTo(result);
     const api::Scope folder = storage::holdings::folderOf(m_tx, role.id);

@@ -1,9 +1,7 @@
 #include "server/platform/common/prefix_lint.h"
 
-#include "server/platform/common/selector_keys.h"
 #include "shared/api/name_prefix.h"
 #include "shared/core/wording.h"
-#include "shared/model/permission.h"
 
 using namespace Qt::StringLiterals;
 
@@ -31,24 +29,6 @@ std::vector<api::LintFinding> lintPrefix(const api::Scope &scope)
 {
     std::vector<api::LintFinding> findings;
     lint(api::namePrefixOf(scope), findings);
-    return findings;
-}
-
-std::vector<api::LintFinding> lintGrant(const Grant &grant)
-{
-    const api::Scope &scope = grant.scope;
-    std::vector<api::LintFinding> findings = lintPrefix(scope);
-    // An environment with targets only accepts its own secrets, but a project on its own accepts
-    // any secret.
-    if (grant.permissions.contains(model::permissions::secretRequest) &&
-        scope.contains(projectKey) && !scope.contains(environmentKey) &&
-        !scope.contains(environmentTypeKey) && !scope.contains(refPrefixKey))
-        findings.push_back(
-            {.code = api::LintCode::LaxByEnvironment,
-             .detail = u"A grant of %1 specifies a project but no prefix. Requesters can specify "
-                       u"that project for any secret that is not in an environment, including "
-                       u"other teams' secrets. Add secret_ref_prefix to the scope."_s.arg(
-                           core::quoted(grant.roleName))});
     return findings;
 }
 

@@ -2,7 +2,6 @@
 // `shopping/cards`.
 #pragma once
 
-#include "server/platform/common/caller.h"
 #include "shared/api/project.h"
 
 #include <vector>
@@ -12,10 +11,6 @@ namespace sb::domain {
 /// Returns a finding if no secret name can start with the scope's or selector's prefix, or if the
 /// prefix lacks a trailing slash even though the store type allows one.
 std::vector<api::LintFinding> lintPrefix(const api::Scope &scope);
-
-/// Like lintPrefix(), but for a grant. Also reports a grant that lets people request secrets within
-/// a project but has no prefix.
-std::vector<api::LintFinding> lintGrant(const Grant &grant);
 
 /// Like lintPrefix(), but returns one finding for each affected target.
 std::vector<api::LintFinding> lintPrefixes(const std::vector<api::EnvironmentTarget> &targets);

@@ -25,8 +25,9 @@ struct ScopeTarget
     std::optional<QUuid> projectId = {};
     std::optional<QString> environment = {};
     Location location = {};
-    /// True if one of the environment's targets covers the location. Otherwise, the project and
-    /// environment are only what the requester named, and prove nothing about the location.
+    /// True if one of the environment's targets covers the location. Otherwise, the place has no
+    /// project or environment, unless it comes from a request of version 0.10.0 or earlier. Those
+    /// could name any, which proves nothing about the location.
     bool isOwned = false;
     std::optional<api::OpenEnum<api::EnvironmentType>> environmentType = {};
     /// True if the location's mount is its store's default mount.

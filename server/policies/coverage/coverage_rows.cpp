@@ -25,19 +25,18 @@ using api::RequestType;
 
 namespace {
 
-bool hasOnlyPolicyForAll(const std::vector<RequestVariant> &variants)
+bool hasOnlyPolicyForAll(const RequestVariant &variant)
 {
-    const RequestVariant &variant = variants.front();
     return variant.refusal == RefusalReason::None &&
            (!variant.choice.policy || variant.choice.policy->selector.empty());
 }
 
 /// Returns the note for a place whose name looks like production. Empty if both changes and reads
 /// have a policy of their own.
-QString productionHint(const PlaceVariants &variants)
+QString productionHint(const PlaceRules &rules)
 {
-    const bool forChanges = hasOnlyPolicyForAll(variants.change);
-    if (forChanges == hasOnlyPolicyForAll(variants.read))
+    const bool forChanges = hasOnlyPolicyForAll(rules.change);
+    if (forChanges == hasOnlyPolicyForAll(rules.read))
         return forChanges ? u"This appears to be production."_s : QString();
     return u"This appears to be production. %1 have no rule of their own."_s.arg(
         forChanges ? u"Changes"_s : u"Reads"_s);
@@ -76,28 +75,17 @@ QStringList shortcutsOf(const RequestVariant &variant, const QString &requests)
     return notes;
 }
 
-/// Returns notes about the ways to bypass the required approvals. They cover all variants, because
-/// a requester can choose any of them.
-QStringList shortcutNotes(const PlaceVariants &variants)
+/// Returns notes about the ways to bypass the required approvals.
+QStringList shortcutNotes(const PlaceRules &rules)
 {
-    const auto notesOf = [](const std::vector<RequestVariant> &some, const QString &requests) {
-        QStringList notes;
-        for (const RequestVariant &variant : some)
-            notes += shortcutsOf(variant, requests);
-        return notes;
-    };
-    QStringList notes = notesOf(variants.change, u"requests"_s);
-    if (notes != notesOf(variants.read, u"requests"_s))
-        notes = notesOf(variants.change, u"changes"_s) + notesOf(variants.read, u"reads"_s);
-    std::int64_t longest = 0;
-    for (const RequestVariant &variant : variants.read) {
-        if (variant.refusal == RefusalReason::None &&
-            api::approvalsNeeded(*variant.choice.workflow) > 0)
-            longest = std::max(longest, variant.choice.workflow->maxAccessSeconds);
-    }
-    if (longest > 0)
+    QStringList notes = shortcutsOf(rules.change, u"requests"_s);
+    if (notes != shortcutsOf(rules.read, u"requests"_s))
+        notes = shortcutsOf(rules.change, u"changes"_s) + shortcutsOf(rules.read, u"reads"_s);
+    const api::Workflow *workflow = rules.read.choice.workflow;
+    if (rules.read.refusal == RefusalReason::None && api::approvalsNeeded(*workflow) > 0 &&
+        workflow->maxAccessSeconds > 0)
         notes.append(u"An approved read can grant access for up to %1."_s.arg(
-            api::accessLengthText(longest)));
+            api::accessLengthText(workflow->maxAccessSeconds)));
     return notes;
 }
 
@@ -116,16 +104,6 @@ QString refusalReasonText(RefusalReason refusal)
     return {};
 }
 
-QString choiceText(const api::Requirement &needed)
-{
-    if (!needed.dependsOnEnvironment)
-        return {};
-    return u"Depends on which environment the request specifies. The weakest case is shown "
-           u"(environment: %1)."_s.arg(needed.namedEnvironment.isEmpty()
-                                           ? u"none"_s
-                                           : core::quoted(needed.namedEnvironment));
-}
-
 QString mountText(const RequestVariant &variant)
 {
     const QString mount =
@@ -134,23 +112,18 @@ QString mountText(const RequestVariant &variant)
 }
 
 /// Builds a row, except for its folder.
-CoverageRow coverageRowOf(const RuleIndex &index, const PlaceVariants &variants)
+CoverageRow coverageRowOf(const RuleIndex &index, const PlaceRules &rules)
 {
-    const RequestVariant &change = weakestOf(variants.change, RequestType::Patch);
-    const RequestVariant &read = weakestOf(variants.read, RequestType::Read);
+    const auto &[place, change, read] = rules;
     CoverageRow row;
-    row.rules = index.rulesOf(variants, change, read);
-    QStringList notes{refusalReasonText(change.refusal),
-                      refusalReasonText(read.refusal),
-                      choiceText(row.rules.change),
-                      choiceText(row.rules.read),
-                      mountText(change),
-                      mountText(read)};
-    notes += shortcutNotes(variants);
-    if (index.isArchived(variants.place))
+    row.rules = index.describe(rules);
+    QStringList notes{refusalReasonText(change.refusal), refusalReasonText(read.refusal),
+                      mountText(change), mountText(read)};
+    notes += shortcutNotes(rules);
+    if (index.isArchived(place))
         notes.append(u"Its project is archived, so the server refuses requests."_s);
-    if (api::factsOf(variants.place.location.providerType).createsDatabaseUsers &&
-        read.choice.workflow && read.choice.workflow->maxAccessSeconds == 0)
+    if (api::factsOf(place.location.providerType).createsDatabaseUsers && read.choice.workflow &&
+        read.choice.workflow->maxAccessSeconds == 0)
         notes.append(read.choice.workflow->isDefault
                          ? protectionAdvice(row.folder)
                          : timedAccessAdvice(read.choice.workflow->name));
@@ -176,15 +149,15 @@ std::map<QString, CoverageRow> rowsByPrefix(const RuleIndex &index, const RuleSt
     std::vector<CoverageRow> outcomes;
     std::vector<QString> rowOfClass;
     for (const PathClass &one : classes) {
-        const PlaceVariants variants =
-            index.variantsAt(store, placeWithoutOwner(store, area.mount, one.prefix));
-        outcomes.push_back(coverageRowOf(index, variants));
+        const PlaceRules rules =
+            index.rulesAt(store, placeWithoutOwner(store, area.mount, one.prefix));
+        outcomes.push_back(coverageRowOf(index, rules));
         const CoverageRow &outcome = outcomes.back();
         const bool isAsParent = !one.prefix.isEmpty() && outcome == outcomes[one.parent];
         const QString prefix = isAsParent ? rowOfClass[one.parent] : one.prefix;
         rowOfClass.push_back(prefix);
-        const QString hint = productionHint(variants);
-        const bool isSuspect = !hint.isEmpty() || mayBelongInProduction(variants.place);
+        const QString hint = productionHint(rules);
+        const bool isSuspect = !hint.isEmpty() || mayBelongInProduction(rules.place);
         for (const QString &path : one.paths) {
             const qsizetype end = isSuspect && !isProduction ? api::endOfProduction(path) : 0;
             const bool hasOwnRow = end > prefix.size() && rows.size() < maxRowsForHints;
@@ -229,10 +202,9 @@ QString otherMountsGap(const RuleSet &rules, const RuleIndex &index, const RuleS
 {
     if (!store.defaultMount)
         return {};
-    const RequestVariant inside =
-        index.variantsAt(store, placeWithoutOwner(store, std::nullopt)).read.front();
+    const RequestVariant inside = index.rulesAt(store, placeWithoutOwner(store, std::nullopt)).read;
     const RequestVariant outside =
-        index.variantsAt(store, placeWithoutOwner(store, anyOtherMount)).read.front();
+        index.rulesAt(store, placeWithoutOwner(store, anyOtherMount)).read;
     if (mountText(inside).isEmpty() || lossesOf(inside, outside, RequestType::Read).isEmpty())
         return {};
     const QString name = core::quoted(
@@ -288,7 +260,7 @@ std::vector<SecretArea> secretsListedBy(const Caller &caller, const RuleSet &rul
 {
     if (listsAllSecrets(caller))
         return secrets;
-    const RuleIndex index(rules, rules, caller);
+    const RuleIndex index(rules, caller);
     for (SecretArea &area : secrets) {
         const std::vector<QString> paths = std::exchange(area.paths, {});
         const auto store = std::ranges::find(rules.stores, area.storeId, &RuleStore::id);
@@ -336,7 +308,7 @@ std::vector<api::PathCheck> withoutRepeats(const std::vector<api::PathCheck> &ch
 api::Coverage coverageOf(const RuleSet &rules, const std::vector<SecretArea> &secrets,
                          const Caller &caller)
 {
-    const RuleIndex index(rules, rules, caller);
+    const RuleIndex index(rules, caller);
     api::Coverage coverage{.isPartial = !listsAllSecrets(caller)};
     for (const RuleStore &store : rules.stores) {
         for (const SecretArea &area : secrets) {
@@ -360,7 +332,7 @@ api::Coverage coverageOf(const RuleSet &rules, const std::vector<SecretArea> &se
 api::FolderList foldersOf(const RuleSet &rules, const std::vector<SecretArea> &secrets,
                           const Caller &caller, const QString &search, std::size_t limit)
 {
-    const RuleIndex index(rules, rules, caller);
+    const RuleIndex index(rules, caller);
     // The first part of the key is false for folders that look like production, so these folders
     // come first.
     std::map<std::pair<bool, QString>, api::SecretFolder> sorted;

@@ -4,16 +4,13 @@
 
 #include "server/policies/coverage/rule_index.h"
 
-#include <map>
-
 namespace sb::domain {
 
 class EmergencyReach
 {
 public:
-    /// All arguments must outlive this object.
-    EmergencyReach(const RuleSet &before, const RuleSet &after, const RuleIndex &beforeIndex,
-                   const RuleIndex &afterIndex);
+    /// `after` must outlive this object.
+    EmergencyReach(const RuleSet &before, const RuleSet &after);
 
     /// The scoped grants of emergency roles. Empty if the change doesn't touch any project,
     /// environment, claim or store.
@@ -22,29 +19,10 @@ public:
     /// Returns the values of `key` in the scopes of the grants that can apply in this store.
     [[nodiscard]] QStringList valuesIn(const RuleStore &store, const QString &key) const;
     /// Returns the emergency roles with a grant that newly covers the place.
-    [[nodiscard]] QStringList rolesGaining(const PlaceVariants &then,
-                                           const PlaceVariants &now) const;
+    [[nodiscard]] QStringList rolesGaining(const PlaceRules &then, const PlaceRules &now) const;
 
 private:
-    /// A project or environment that a requester can name for a secret that no target claims.
-    struct Owner
-    {
-        NamedOwner after = {};
-        /// Unset if requesters couldn't name it before.
-        std::optional<NamedOwner> before = {};
-
-        [[nodiscard]] bool isChanged() const;
-    };
-
-    [[nodiscard]] bool gains(const GrantGroup &grant, const PlaceVariants &then,
-                             const PlaceVariants &now, const Owner *owner) const;
-
-    const RuleIndex &m_before;
-    const RuleIndex &m_after;
     std::vector<const GrantGroup *> m_grants;
-    /// Keyed by project ID.
-    std::multimap<QUuid, Owner> m_owners;
-    bool m_hasChangedOwner = false;
 };
 
 } // namespace sb::domain

@@ -52,15 +52,11 @@ QSet<QUuid> changedIds(const std::vector<Object> &before, const std::vector<Obje
     return changed + QSet<QUuid>(remaining.keyBegin(), remaining.keyEnd());
 }
 
-/// Adds the owners, store and mount that the policy mentions to `mentions`. Comparing two rule sets
+/// Adds the store and mount that the policy mentions to `mentions`. Comparing two rule sets
 /// takes these into account regardless of the policy's prefix.
 void addMentions(const Policy &policy, QSet<QStringList> &mentions)
 {
     const api::Selector &selector = policy.selector;
-    for (const QString &key : {projectKey, environmentKey, environmentTypeKey}) {
-        if (selector.contains(key))
-            mentions.insert({key, selector.at(key)});
-    }
     if (policy.enabled)
         mentions.insert({scopeValue(selector, mountKey), scopeValue(selector, providerKey),
                          scopeValue(selector, clusterKey)});

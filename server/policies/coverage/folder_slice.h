@@ -21,8 +21,8 @@ namespace sb::domain {
 /// differ. Only compares policies, workflows and stores.
 [[nodiscard]] std::optional<QString> changedFolder(const RuleSet &before, const RuleSet &after);
 
-/// Removes the policies that don't overlap the changed folder. An effect covers every mount and
-/// owner that any policy mentions, so one policy is kept for each such mount and owner.
+/// Removes the policies that don't overlap the changed folder. An effect covers every store and
+/// mount that any policy mentions, so one policy is kept for each of them.
 void sliceForEffect(RuleSet &before, RuleSet &after, const QString &folder);
 
 /// Removes all policies and claims that don't overlap the folder. The lint then only visits paths

@@ -20,14 +20,6 @@ ScopeTarget placeUnder(const RuleSet &rules, const RuleIndex &index, const Scope
         std::ranges::find(rules.stores, submitted.storeId.value_or(QUuid()), &RuleStore::id);
     ScopeTarget place = store == rules.stores.end() ? ScopeTarget{.location = submitted.location}
                                                     : placeIn(*store, submitted.location);
-    if (!submitted.isOwned) {
-        place.projectId = submitted.projectId;
-        place.environment = submitted.environment;
-        for (const api::Environment &named : rules.environments) {
-            if (named.projectId == place.projectId && named.name == place.environment)
-                place.environmentType = named.type;
-        }
-    }
     return index.withOwner(std::move(place));
 }
 
@@ -48,8 +40,8 @@ QString keptRulesSentence(const RuleSet &before, const RuleSet &after,
     constexpr qsizetype idLength = 8;
     if (requests.empty())
         return {};
-    const RuleIndex was(before, after, Caller());
-    const RuleIndex is(after, before, Caller());
+    const RuleIndex was(before, Caller());
+    const RuleIndex is(after, Caller());
     QStringList ids;
     qsizetype accesses = 0;
     for (const OpenRequest &request : requests) {

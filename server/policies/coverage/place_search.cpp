@@ -148,7 +148,7 @@ std::vector<std::size_t> BoundsIndex::find(const Bounds &bounds) const
     return found;
 }
 
-PlaceSearch::PlaceSearch(const RuleSet &rules) : m_rules(rules), m_index(rules, rules, Caller())
+PlaceSearch::PlaceSearch(const RuleSet &rules) : m_rules(rules), m_index(rules, Caller())
 {
     for (const RuleStore &store : rules.stores) {
         for (const QString &name : store.names)
@@ -169,11 +169,6 @@ PlaceSearch::PlaceSearch(const RuleSet &rules) : m_rules(rules), m_index(rules, 
         m_claimedTypes.append(target.providerType);
     }
     m_claimedTypes.removeDuplicates();
-    for (const api::Environment &environment : rules.environments) {
-        if (environment.targets.empty() &&
-            !m_index.isArchived({.projectId = environment.projectId}))
-            m_openEnvironments.push_back(boundsOfEnvironment(environment));
-    }
 }
 
 Bounds PlaceSearch::boundsOf(const Scope &scope) const
@@ -230,39 +225,26 @@ std::vector<ScopeTarget> PlaceSearch::rootsOf(const Area &area, const Bounds &bo
     return roots;
 }
 
-std::vector<const Bounds *> PlaceSearch::ownersOf(const Area &area, const Bounds &bounds) const
-{
-    if (area.kind != Area::Kind::Unclaimed ||
-        (bounds.environment.isEmpty() && bounds.environmentType.isEmpty()))
-        return {&bounds};
-    std::vector<const Bounds *> owners;
-    for (const Bounds &environment : m_openEnvironments) {
-        if (!environment.isDisjointFrom(bounds))
-            owners.push_back(&environment);
-    }
-    return owners;
-}
-
 bool PlaceSearch::anyPlace(const Area &area, const Bounds &narrower,
                            const PlaceTest &isWanted) const
 {
     if (area.bounds.isDisjointFrom(narrower))
         return false;
     const Bounds bounds = area.bounds.intersection(narrower);
-    const std::vector<const Bounds *> owners = ownersOf(area, bounds);
+    const bool needsOwner = !bounds.projectId.isNull() || !bounds.environment.isEmpty() ||
+                            !bounds.environmentType.isEmpty();
+    if (area.kind == Area::Kind::Unclaimed && needsOwner)
+        return false;
     const auto isFound = [&](const ScopeTarget &bare) {
-        const ScopeTarget place = area.kind == Area::Kind::Future ? bare : m_index.withOwner(bare);
-        if (area.kind == Area::Kind::Claimed)
-            return place.projectId == bounds.projectId && place.environment == bounds.environment &&
-                   isWanted(place);
-        return !place.isOwned && std::ranges::any_of(owners, [&](const Bounds *owner) {
-            return isWanted(placeOfOwner(place, *owner));
-        });
+        if (area.kind == Area::Kind::Future)
+            return isWanted(placeOfOwner(bare, bounds));
+        const ScopeTarget place = m_index.withOwner(bare);
+        return place.projectId.value_or(QUuid()) == bounds.projectId &&
+               place.environment.value_or(QString()) == bounds.environment && isWanted(place);
     };
-    return !owners.empty() &&
-           std::ranges::any_of(rootsOf(area, bounds), [&](const ScopeTarget &root) {
-               return std::ranges::any_of(barePlacesIn(root, bounds), isFound);
-           });
+    return std::ranges::any_of(rootsOf(area, bounds), [&](const ScopeTarget &root) {
+        return std::ranges::any_of(barePlacesIn(root, bounds), isFound);
+    });
 }
 
 bool PlaceSearch::isReached(const std::vector<Area> &areas, const Scope &scope) const
@@ -321,13 +303,7 @@ std::vector<Scope> scopesOutsideProject(const RuleSet &rules, const QUuid &proje
 {
     const PlaceSearch places(rules);
     const QString project = core::toText(projectId);
-    std::vector<Area> areas;
-    for (const api::Environment &environment : rules.environments) {
-        if (environment.projectId == projectId)
-            std::ranges::move(places.areasOf(environment), std::back_inserter(areas));
-    }
-    if (areas.empty())
-        areas = places.areasOf(api::Selector{{projectKey, project}});
+    const std::vector<Area> areas = places.areasOf(api::Selector{{projectKey, project}});
     std::vector<Scope> scopes;
     for (const GrantGroup &grants : rules.grants) {
         if (scopeValue(grants.scope, projectKey) != project &&

@@ -59,7 +59,7 @@ struct Area
 {
     enum class Kind {
         Claimed,
-        /// Requesters can name any project here, and any environment without targets.
+        /// Places that no target covers, which have no project or environment.
         Unclaimed,
         /// Places that the selector would match once a matching environment claims them.
         Future,
@@ -88,9 +88,6 @@ public:
 
     [[nodiscard]] const RuleIndex &index() const { return m_index; }
 
-    /// The environments that have no targets and belong to an active project.
-    [[nodiscard]] const std::vector<Bounds> &openEnvironments() const { return m_openEnvironments; }
-
     [[nodiscard]] Bounds boundsOf(const Scope &scope) const;
     /// Returns the areas in which the selector can currently match. Some may turn out to be empty.
     [[nodiscard]] std::vector<Area> areasOf(const api::Selector &selector) const;
@@ -115,8 +112,6 @@ public:
 
 private:
     [[nodiscard]] std::vector<ScopeTarget> rootsOf(const Area &area, const Bounds &bounds) const;
-    [[nodiscard]] std::vector<const Bounds *> ownersOf(const Area &area,
-                                                       const Bounds &bounds) const;
 
     const RuleSet &m_rules;
     RuleIndex m_index;
@@ -124,13 +119,11 @@ private:
     /// refers to stores with different names.
     QHash<QString, QString> m_currentStoreNames;
     BoundsIndex m_targets;
-    std::vector<Bounds> m_openEnvironments;
     QStringList m_claimedTypes;
 };
 
 /// Returns the granted scopes that neither name the project nor cover any place in its
-/// environments. A project without environments is treated as having every place that no target
-/// claims.
+/// environments.
 [[nodiscard]] std::vector<Scope> scopesOutsideProject(const RuleSet &rules, const QUuid &projectId);
 
 } // namespace sb::domain

@@ -21,17 +21,11 @@ namespace {
 struct DecisionCount
 {
     int decided = 0;
-    /// True if the policy can win for some secret, even if only for an unclaimed one whose request
-    /// names the policy's project.
-    bool isChoosable = false;
     /// The number of secrets that the policy matches, but for which another policy wins reads or
     /// changes.
     int taken = 0;
     std::set<const Policy *> takers = {};
     std::set<RequestType> takenTypes = {};
-    /// The policy that wins instead if a request for an unclaimed secret names a project or
-    /// environment.
-    const Policy *takerByName = nullptr;
 
     /// Records `winner` and returns true if it takes a request that `own` also matches.
     bool noteWinner(const Policy &own, const ScopeTarget &place, RequestType type,
@@ -46,39 +40,15 @@ struct DecisionCount
         return true;
     }
 
-    void add(const Policy &own, const PlaceVariants &variants, int secrets)
+    void add(const Policy &own, const PlaceRules &rules, int secrets)
     {
-        // A request can name any project for any unclaimed secret. That doesn't make the secret
-        // part of the project, so variants that only name a project don't count.
-        const auto isOwn = [&](const RequestVariant &variant) {
-            return variant.choice.policy == &own && (!variant.named || variant.named->environment);
-        };
-        if (std::ranges::any_of(variants.change, isOwn) ||
-            std::ranges::any_of(variants.read, isOwn))
+        const Policy *forChanges = rules.change.choice.policy;
+        const Policy *forReads = rules.read.choice.policy;
+        if (forChanges == &own || forReads == &own)
             decided += secrets;
-        const bool losesChanges = noteWinner(own, variants.place, RequestType::Patch,
-                                             variants.change.front().choice.policy);
-        if (noteWinner(own, variants.place, RequestType::Read,
-                       variants.read.front().choice.policy) ||
-            losesChanges)
+        const bool losesChanges = noteWinner(own, rules.place, RequestType::Patch, forChanges);
+        if (noteWinner(own, rules.place, RequestType::Read, forReads) || losesChanges)
             taken += secrets;
-        noteNamedVariants(own, variants.change);
-        noteNamedVariants(own, variants.read);
-    }
-
-    void noteNamedVariants(const Policy &own, const std::vector<RequestVariant> &variants)
-    {
-        isChoosable =
-            isChoosable || std::ranges::any_of(variants, [&](const RequestVariant &variant) {
-                return variant.choice.policy == &own;
-            });
-        if (own.selector.empty() || variants.front().choice.policy != &own)
-            return;
-        for (const RequestVariant &variant : variants) {
-            if (variant.choice.policy &&
-                ranksBefore(*variant.choice.policy, takerByName ? *takerByName : own))
-                takerByName = variant.choice.policy;
-        }
     }
 };
 
@@ -114,10 +84,10 @@ void countDecisions(const RuleIndex &index, const RuleStore &store, const Secret
          classesOf(index.prefixesIn(placeWithoutOwner(store, area.mount)), area.paths)) {
         if (one.paths.empty())
             continue;
-        const PlaceVariants variants =
-            index.variantsAt(store, placeWithoutOwner(store, area.mount, one.prefix));
+        const PlaceRules rules =
+            index.rulesAt(store, placeWithoutOwner(store, area.mount, one.prefix));
         for (const Policy *policy : nearby)
-            counts[policy].add(*policy, variants, static_cast<int>(one.paths.size()));
+            counts[policy].add(*policy, rules, static_cast<int>(one.paths.size()));
     }
 }
 
@@ -137,8 +107,6 @@ void findTakersOfNewSecrets(const PlaceSearch &places, const Policy &policy, Dec
 
 QString decidedText(const DecisionCount &count, bool isPartial)
 {
-    if (count.decided == 0 && count.isChoosable)
-        return u"only if a request specifies its project for a secret that has no environment"_s;
     return u"to %1%2"_s.arg(count.decided == 0 ? u"no known secrets"_s
                                                : countText(count.decided, u"secret"_s),
                             isPartial ? u" that you can list"_s : QString());
@@ -171,18 +139,13 @@ api::RuleDecision decisionOfCount(const PlaceSearch &places, const Policy &polic
         decision.text = u"The rule %1 applies %2."_s.arg(name, decidedText(count, isPartial));
         if (count.decided == 0 && count.taken == 0)
             findTakersOfNewSecrets(places, policy, count);
-        if (!count.takers.empty()) {
-            first = *std::ranges::min_element(
-                count.takers,
-                [](const Policy *left, const Policy *right) { return ranksBefore(*left, *right); });
-            decision.text += u' ' + takersSentence(*first, count);
-        } else if (count.takerByName) {
-            first = count.takerByName;
-            decision.text += u" The rule %1 takes precedence if a request specifies its project or "
-                             u"environment."_s.arg(core::quoted(first->name));
-        } else {
+        if (count.takers.empty())
             return decision;
-        }
+        first =
+            *std::ranges::min_element(count.takers, [](const Policy *left, const Policy *right) {
+                return ranksBefore(*left, *right);
+            });
+        decision.text += u' ' + takersSentence(*first, count);
     }
     decision.otherPolicyId = first->id;
     decision.otherPriority = first->priority;

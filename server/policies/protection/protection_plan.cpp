@@ -211,7 +211,7 @@ struct FolderDecider
 /// the folder itself. They point into `rules`.
 std::vector<FolderDecider> decidersIn(const ProtectedFolder &folder, const RuleSet &rules)
 {
-    const RuleIndex index(rules, rules, Caller());
+    const RuleIndex index(rules, Caller());
     const QString &path = folder.target.secretRefPrefix;
     std::vector<std::optional<QString>> mounts{widestPlaceOf(folder).location.kvMount};
     for (const QString &named :
@@ -227,11 +227,11 @@ std::vector<FolderDecider> decidersIn(const ProtectedFolder &folder, const RuleS
         for (const QString &prefix : std::as_const(prefixes)) {
             if (!prefix.startsWith(path))
                 continue;
-            const PlaceVariants variants =
-                index.variantsAt(folder.store, placeWithoutOwner(folder.store, mount, prefix));
+            const PlaceRules here =
+                index.rulesAt(folder.store, placeWithoutOwner(folder.store, mount, prefix));
             const bool isWhole = prefix == path && mount == mounts.front();
-            deciders.push_back({variants.change.front().choice, RequestType::Patch, isWhole});
-            deciders.push_back({variants.read.front().choice, RequestType::Read, isWhole});
+            deciders.push_back({here.change.choice, RequestType::Patch, isWhole});
+            deciders.push_back({here.read.choice, RequestType::Read, isWhole});
         }
     }
     return deciders;

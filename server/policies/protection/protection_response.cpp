@@ -74,7 +74,7 @@ private:
 
     void checkTimedAccess()
     {
-        const domain::RuleIndex index(m_rules, m_rules, domain::Caller());
+        const domain::RuleIndex index(m_rules, domain::Caller());
         const api::Workflow *workflow =
             index.choiceAt(index.withOwner(m_folder.place), api::RequestType::Read).workflow;
         if (!workflow || workflow->maxAccessSeconds != 0)

@@ -101,19 +101,16 @@ Result<ScopeTarget> latePlaceOf(Transaction &tx, const AccessRequest &request,
             request, u"This request does not specify a store, and there is now more than one."_s);
     ScopeTarget place = domain::placeIn(
         context.resolvedStore ? *context.resolvedStore : context.stores.front(), seen.location);
-    const NamedSecret named{.location = seen.location,
-                            .owner = {.projectId = seen.projectId, .environment = seen.environment},
-                            .type = request.type};
-    if (missesStoreNameOfRule(tx, named, place, context))
+    place.projectId = seen.projectId;
+    place.environment = seen.environment;
+    place.environmentType = seen.environmentType;
+    place.isOwned = seen.isOwned;
+    if (missesStoreNameOfRule(tx, place, request.type, context))
         return failure(core::ErrorCode::ClusterAmbiguous,
                        u"No action was taken because this request's store turned out to be "
                        u"unnamed, and a policy or target for the secret refers to a store that "
                        u"does not exist. Ask an administrator to give the store that name with "
                        u"“sbctl store rename” or correct the rule, then create a new request."_s);
-    place.projectId = seen.projectId;
-    place.environment = seen.environment;
-    place.environmentType = seen.environmentType;
-    place.isOwned = seen.isOwned;
     place.isDefaultMount = place.isDefaultMount || seen.isDefaultMount;
     if (!hasSameOwner(request, place, context))
         return unplaceable(request, u"This request's store has now been identified, and in that "
@@ -164,7 +161,7 @@ std::vector<AuditEvent> placeOrFail(Transaction &tx, const QUuid &id)
         return {};
     const auto storeOfSecret = storage::placements::findStoreOfSecret(tx, *request);
     const auto context = storage::findSecretContext(tx, domain::placeOf(*request).location,
-                                                    storeOfSecret, request->projectId);
+                                                    storeOfSecret, std::nullopt);
     if (!context.resolvedStore && (request->clusterName || context.stores.empty()))
         return {};
     const auto place = latePlaceOf(tx, *request, context, storeOfSecret.has_value());

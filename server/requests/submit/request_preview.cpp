@@ -138,17 +138,6 @@ NamedSecret secretOfDraft(const domain::Location &sent, const api::PlacedDraft &
             .type = draft.type};
 }
 
-/// Returns the place of a request that names its project or environment.
-Result<SecretPlace> namedPlace(Transaction &tx, const domain::Caller &caller,
-                               const domain::Location &sent, const api::PlacedDraft &draft)
-{
-    NamedSecret named = secretOfDraft(sent, draft);
-    named.owner = {.projectId = draft.projectId, .environment = draft.environment};
-    return findPlace(tx, named, [&](const domain::ScopeTarget &place) {
-        return domain::checkMayRequest(caller, place).has_value();
-    });
-}
-
 Result<void> checkTypeOfDraft(const api::RequestDraft &draft)
 {
     if (!draft.type.isKnown())
@@ -218,12 +207,11 @@ Result<api::RequestPreview> previewRequest(const UnitOfWork &unitOfWork,
         preview.value.secretName =
             storage::secret_names::load(tx, found->place.storeId).nameOf(found->place.location);
         preview.value.isLocked = found->isLocked;
-        const auto named =
-            draft.projectId || draft.environment ? namedPlace(tx, call.actor, *sent, draft) : found;
         // A request with a wrong project or environment would be refused, so the preview shows no
         // workflow. The preview still shows the keys.
-        if (named)
-            addRules(tx, named->place, draft.type, preview.value);
+        if (domain::checkExpectedOwner(
+                {.projectId = draft.projectId, .environment = draft.environment}, found->place))
+            addRules(tx, found->place, draft.type, preview.value);
         return preview;
     });
 }

@@ -82,14 +82,14 @@ Result<Submission> RequestUndo::submissionFor(const domain::CallContext &call, c
         undo.targetSecretRef = undone->targetSecretRef;
         undo.targetKeys = undone->targetKeys;
         undo.clusterName = undone->clusterName;
-        undo.projectId = undone->projectId;
-        undo.environment = undone->environment;
-        // The undone request's environment may be gone, or another environment may have claimed the
-        // secret. In that case, drop the project and environment, so that the undo gets the same
-        // rules as any new request for the secret.
-        if (!m_submission.resolve(tx, undo)) {
-            undo.projectId.reset();
-            undo.environment.reset();
+        // An undo gets the rules of the secret's current environment. But if the undone request got
+        // its rules by naming a project, as older versions allowed, the undo must not fall back to
+        // the default rule. Naming the project again refuses it until a target covers the secret.
+        if (undone->projectId && !undone->isOwned) {
+            if (const auto now = m_submission.resolve(tx, undo); now && !now->place.isOwned) {
+                undo.projectId = undone->projectId;
+                undo.environment = undone->environment;
+            }
         }
         return undo;
     });

@@ -96,9 +96,8 @@ SecretContext findSecretContext(Transaction &tx, const domain::Location &locatio
     // LATERAL subqueries because with plain joins, PostgreSQL would read up to several thousand
     // projects, environments and targets.
     static const QString findContext =
-        selectStores + u"SELECT stores_meant.*, "_s + columnsOf<api::Project>(u"p"_s) +
-        uR"(, e.name AS environment, e.type,
-               (SELECT true FROM environment_targets t WHERE t.environment_id = e.id LIMIT 1) AS has_targets, )"_s +
+        selectStores +
+        u"SELECT stores_meant.*, p.id, p.status = 'active' AS is_active, e.name AS environment, e.type, "_s +
         columnsOf<api::EnvironmentTarget>(u"t"_s) + uR"(
         FROM stores_meant
         LEFT JOIN (
@@ -121,15 +120,14 @@ SecretContext findSecretContext(Transaction &tx, const domain::Location &locatio
         if (row.isNull("id"_L1))
             continue;
         ProjectFacts &owner = context.projects[row.uuid("id"_L1)];
-        if (!owner.project)
-            owner.project = objectFrom<api::Project>(row);
+        owner.isActive = row.flag("is_active"_L1);
         if (row.isNull("environment"_L1))
             continue;
         const QString name = row.text("environment"_L1);
         const auto type = api::fromName<api::EnvironmentType>(row.text("type"_L1)).value();
-        owner.environments.insert(name, {.type = type, .hasTargets = row.flag("has_targets"_L1)});
+        owner.environmentTypes.insert(name, type);
         if (!row.isNull("provider_type"_L1))
-            context.claims.push_back({.projectId = owner.project->id,
+            context.claims.push_back({.projectId = row.uuid("id"_L1),
                                       .environment = name,
                                       .target = objectFrom<api::EnvironmentTarget>(row),
                                       .environmentType = type});

@@ -15,18 +15,11 @@
 
 namespace sb::storage {
 
-struct EnvironmentFacts
-{
-    api::OpenEnum<api::EnvironmentType> type = api::EnvironmentType::Prod;
-    /// The environment has at least one target, for any secret.
-    bool hasTargets = false;
-};
-
 struct ProjectFacts
 {
-    std::optional<api::Project> project = {};
-    /// Keyed by name.
-    QMap<QString, EnvironmentFacts> environments = {};
+    bool isActive = false;
+    /// Keyed by the environment's name.
+    QMap<QString, api::EnvironmentType> environmentTypes = {};
 };
 
 using domain::StoreFacts;

@@ -31,48 +31,21 @@ std::vector<domain::EnvironmentClaim> claimsAt(const ScopeTarget &bare,
     return domain::claimsForStore(bare, context.claims, context.unknownNames);
 }
 
-Result<ScopeTarget> withOwner(const NamedSecret &named, ScopeTarget place,
-                              const SecretContext &context)
+/// Returns the place with the project and environment whose target covers it, if any.
+Result<ScopeTarget> withOwner(const ScopeTarget &bare, const SecretContext &context)
 {
-    const auto claims = claimsAt(place, context);
-    place.isOwned = domain::winningClaim(claims, place.location) != nullptr;
-    auto owner = domain::completeProjectEnvironment(named.owner, place.location, claims);
-    if (!owner)
-        return failure(owner);
-    const auto [project, environments] = context.projects.value(owner->projectId.value_or(QUuid()));
-    if (owner->environment)
-        owner->environment = domain::spelledAsStored(*owner->environment, environments.keys());
-    if (const auto exists = domain::checkProjectEnvironment(*owner, project, environments.keys());
-        !exists)
-        return failure(exists);
-    if (owner->environment) {
-        const storage::EnvironmentFacts environment = environments.value(*owner->environment);
-        owner->environmentType = environment.type;
-        // An environment with targets accepts only the secrets that its targets claim. Otherwise a
-        // requester could use the environment's grants and rules for any other secret.
-        if (!place.isOwned && environment.hasTargets)
-            return failure(ErrorCode::EnvironmentMismatch,
-                           u"This secret does not belong to this environment."_s,
-                           u"/environment"_s);
-    }
-    place.projectId = owner->projectId;
-    place.environment = owner->environment;
-    place.environmentType = owner->environmentType;
-    return place;
+    const auto claims = claimsAt(bare, context);
+    if (const auto clear = domain::checkUnambiguous(bare.location, claims); !clear)
+        return failure(clear);
+    return domain::claimedPlace(bare, claims);
 }
 
 /// Returns the places that a request for `bare` could refer to, and for which `isCovered` returns
 /// true.
-std::vector<ScopeTarget> coveredAt(const NamedSecret &named, const ScopeTarget &bare,
-                                   const SecretContext &context, const Coverage &isCovered)
+std::vector<ScopeTarget> coveredAt(const ScopeTarget &bare, const SecretContext &context,
+                                   const Coverage &isCovered)
 {
-    domain::ProjectEnvironment owner = named.owner;
-    if (owner.projectId && owner.environment) {
-        const auto environments = context.projects.value(*owner.projectId).environments;
-        if (environments.contains(*owner.environment))
-            owner.environmentType = environments.value(*owner.environment).type;
-    }
-    auto places = domain::candidatePlaces(owner, bare.location, claimsAt(bare, context));
+    auto places = domain::candidatePlaces(bare.location, claimsAt(bare, context));
     for (ScopeTarget &place : places) {
         place.isDefaultMount = bare.isDefaultMount;
         if (place.location.clusterName == bare.location.clusterName) {
@@ -84,24 +57,41 @@ std::vector<ScopeTarget> coveredAt(const NamedSecret &named, const ScopeTarget &
     return places;
 }
 
-/// Like coveredAt, but ignores the request's project and environment if `withOwner` rejects them
-/// for `bare`.
-std::vector<ScopeTarget> requestableAt(const NamedSecret &named, const ScopeTarget &bare,
-                                       const SecretContext &context, const Coverage &isCovered)
+/// Returns the error for a caller who may not request the secret. If their grants would cover it in
+/// the project and environment that they expect, it's probably missing from the targets. The result
+/// doesn't depend on where the secret really belongs.
+core::Failure notCovered(const domain::ProjectEnvironment &expected, const Location &sent,
+                         const SecretContext &context, const Coverage &isCovered)
 {
-    if (withOwner(named, bare, context).has_value())
-        return coveredAt(named, bare, context, isCovered);
-    return coveredAt({}, bare, context, isCovered);
+    const auto types =
+        context.projects.value(expected.projectId.value_or(QUuid())).environmentTypes;
+    const auto wouldBeCovered = [&](ScopeTarget place) {
+        place.projectId = expected.projectId;
+        place.environment = expected.environment;
+        place.isOwned = true;
+        if (expected.environment && types.contains(*expected.environment))
+            place.environmentType = types.value(*expected.environment);
+        return isCovered(place);
+    };
+    const auto isInStore = [&](const StoreFacts &store) {
+        return wouldBeCovered(placeIn(store, sent));
+    };
+    const bool isExpectedCovered = (expected.projectId || expected.environment) &&
+                                   (context.resolvedStore ? isInStore(*context.resolvedStore)
+                                    : sent.clusterName || context.stores.empty()
+                                        ? wouldBeCovered({.location = sent})
+                                        : std::ranges::any_of(context.stores, isInStore));
+    return isExpectedCovered ? domain::notInTargets(expected)
+                             : failure(core::Error{.code = ErrorCode::MissingPermission});
 }
 
 /// Returns the stores of the context in which the caller may request the secret.
-std::vector<const StoreFacts *> coveredStores(const NamedSecret &named, const Location &sent,
-                                              const SecretContext &context,
+std::vector<const StoreFacts *> coveredStores(const Location &sent, const SecretContext &context,
                                               const Coverage &isCovered)
 {
     std::vector<const StoreFacts *> covered;
     for (const StoreFacts &store : context.stores) {
-        if (!requestableAt(named, placeIn(store, sent), context, isCovered).empty())
+        if (!coveredAt(placeIn(store, sent), context, isCovered).empty())
             covered.push_back(&store);
     }
     return covered;
@@ -151,9 +141,9 @@ Result<ScopeTarget> chosenPlace(const NamedSecret &named, const Location &sent,
     const StoreFacts &oldest = context.stores.front();
     if (context.stores.size() == 1)
         return placeIn(oldest, sent);
-    const auto covered = coveredStores(named, sent, context, isCovered);
+    const auto covered = coveredStores(sent, context, isCovered);
     if (covered.empty())
-        return failure(core::Error{.code = ErrorCode::MissingPermission});
+        return notCovered(named.owner, sent, context, isCovered);
     std::vector<domain::StoreCandidate> candidates;
     candidates.reserve(covered.size());
     for (const StoreFacts *store : covered) {
@@ -162,7 +152,7 @@ Result<ScopeTarget> chosenPlace(const NamedSecret &named, const Location &sent,
         // lacks. In that case, treat the holding as unknown, so that the choice doesn't reveal
         // whether this store has the secret.
         const ScopeTarget bare = placeIn(*store, sent);
-        if (requestableAt(named, bare, context, isCovered).front().location != bare.location)
+        if (coveredAt(bare, context, isCovered).front().location != bare.location)
             candidates.back().holding = domain::Holding::NotKnown;
     }
     if (const auto chosen = domain::chooseStore(candidates))
@@ -308,7 +298,7 @@ std::vector<PlaceInStore> placesInStores(storage::Transaction &tx, const Locatio
     places.reserve(context.stores.size());
     for (const StoreFacts &store : context.stores) {
         const Coverage isAny = [](const ScopeTarget &) { return true; };
-        SecretPlace found{.place = coveredAt({}, placeIn(store, sent), context, isAny).front()};
+        SecretPlace found{.place = coveredAt(placeIn(store, sent), context, isAny).front()};
         addRow(found, context);
         places.push_back({.place = std::move(found.place),
                           .candidate = candidateOf(store, sent, context),
@@ -319,21 +309,20 @@ std::vector<PlaceInStore> placesInStores(storage::Transaction &tx, const Locatio
     return places;
 }
 
-bool missesStoreNameOfRule(storage::Transaction &tx, const NamedSecret &named,
-                           const ScopeTarget &bare, const SecretContext &context)
+bool missesStoreNameOfRule(storage::Transaction &tx, const ScopeTarget &place,
+                           api::RequestType type, const SecretContext &context)
 {
-    if (!bare.storeId || bare.location.clusterName || context.unknownNames.isEmpty())
+    if (!place.storeId || place.location.clusterName || context.unknownNames.isEmpty())
         return false;
-    if (domain::missesTarget(bare, claimsAt(bare, context), context.unknownNames))
+    if (domain::missesTarget(place, claimsAt(place, context), context.unknownNames))
         return true;
-    auto place = withOwner(named, bare, context);
-    if (!place)
+    auto named = withOwner(place, context);
+    if (!named)
         return false;
-    place->storeNames += context.unknownNames;
-    auto [policies, workflows] = storage::workflows::listWithPoliciesFor(tx, *place);
-    const auto policy =
-        domain::resolvePolicy(std::move(policies), workflows, *place, named.type).policy;
-    return policy && domain::missesStoreNameOfPolicy(bare, *policy);
+    named->storeNames += context.unknownNames;
+    auto [policies, workflows] = storage::workflows::listWithPoliciesFor(tx, *named);
+    const auto policy = domain::resolvePolicy(std::move(policies), workflows, *named, type).policy;
+    return policy && domain::missesStoreNameOfPolicy(place, *policy);
 }
 
 Result<SecretPlace> findPlace(storage::Transaction &tx, const NamedSecret &named,
@@ -350,16 +339,15 @@ Result<SecretPlace> findPlace(storage::Transaction &tx, const NamedSecret &named
     const auto bare = barePlace(named, *given, context, isCovered);
     if (!bare)
         return failure(bare);
-    auto target = withOwner(named, *bare, context);
-    const auto places =
-        target ? std::vector<ScopeTarget>() : coveredAt(named, *bare, context, isCovered);
+    auto target = withOwner(*bare, context);
+    const auto places = target ? std::vector<ScopeTarget>() : coveredAt(*bare, context, isCovered);
     if (target ? !isCovered(*target) : places.empty())
-        return failure(core::Error{.code = ErrorCode::MissingPermission});
+        return notCovered(named.owner, given->sent, context, isCovered);
     if (missesUnnamedStore(tx, named, context))
         return failure(ErrorCode::ClusterAmbiguous,
                        u"There is no unnamed store of this type. Specify the store."_s,
                        u"/cluster_name"_s);
-    if (missesStoreNameOfRule(tx, named, *bare, context))
+    if (missesStoreNameOfRule(tx, *bare, named.type, context))
         return failure(ErrorCode::ClusterAmbiguous,
                        u"A policy or target for this secret refers to a store that does not exist, "
                        u"and this request's store has no name. An administrator must give the "
@@ -367,6 +355,12 @@ Result<SecretPlace> findPlace(storage::Transaction &tx, const NamedSecret &named
                        u"/cluster_name"_s);
     if (!target)
         return withCandidates(target.error(), places);
+    if (const auto expected = domain::checkExpectedOwner(named.owner, *target); !expected)
+        return failure(expected);
+    if (target->isOwned && !context.projects.value(target->projectId.value()).isActive)
+        return failure(ErrorCode::InvalidValue,
+                       u"This secret's project is archived. Ask an administrator to restore it."_s,
+                       u"/project_id"_s);
     SecretPlace found{.place = std::move(*target),
                       .hasInspector = context.hasInspector,
                       .isNameOutdated = given->isNameOutdated};
@@ -374,7 +368,7 @@ Result<SecretPlace> findPlace(storage::Transaction &tx, const NamedSecret &named
         found.locks = storage::locks::listAt(tx, found.place.storeId, found.place.location);
     found.isLocked = domain::lockingAgentOf(found.locks).has_value();
     if (!found.place.storeId)
-        found.otherStores = quotedNames(coveredStores(named, given->sent, context, isCovered));
+        found.otherStores = quotedNames(coveredStores(given->sent, context, isCovered));
     addRow(found, context);
     return found;
 }

@@ -40,6 +40,8 @@ struct NamedSecret
 {
     /// As submitted.
     domain::Location location = {};
+    /// The project and environment that the requester expects. They're only checked, and never
+    /// determine the place.
     domain::ProjectEnvironment owner = {};
     /// The earlier request behind an undo, a repeat reveal, or a correction that keeps values. The
     /// new request inherits its store and mount unless it specifies its own.
@@ -59,7 +61,9 @@ struct NamedSecret
 ///
 /// These errors reveal which secrets exist and who owns them, so the function returns
 /// MissingPermission with no message unless `isCovered` is true for a place that the request could
-/// refer to. Errors only mention places for which `isCovered` is true.
+/// refer to. Errors only mention places for which `isCovered` is true. If it's only true for the
+/// project and environment that the request specifies, the error is EnvironmentMismatch, wherever
+/// the secret really belongs.
 [[nodiscard]] core::Result<SecretPlace>
 findPlace(storage::Transaction &tx, const NamedSecret &named,
           const std::function<bool(const domain::ScopeTarget &)> &isCovered);
@@ -83,11 +87,11 @@ struct PlaceInStore
                                                        const domain::Location &sent,
                                                        const std::optional<QUuid> &onlyStore);
 
-/// Returns true if the store of `bare` is unnamed, and a policy or target would apply to the secret
-/// if the store had one of `context.unknownNames`. The rule's author may have meant this store, so
-/// the request must not fall back to other rules.
-[[nodiscard]] bool missesStoreNameOfRule(storage::Transaction &tx, const NamedSecret &named,
-                                         const domain::ScopeTarget &bare,
+/// Returns true if the store of `place` is unnamed, and a policy or target would apply to the
+/// secret if the store had one of `context.unknownNames`. The rule's author may have meant this
+/// store, so the request must not fall back to other rules.
+[[nodiscard]] bool missesStoreNameOfRule(storage::Transaction &tx, const domain::ScopeTarget &place,
+                                         api::RequestType type,
                                          const storage::SecretContext &context);
 
 /// Returns the ID of the secret, and adds its row if there is none.

@@ -9,22 +9,16 @@ namespace sb::services {
 
 namespace {
 
-/// Returns whether the caller may request the undo. Resolves the place like
-/// RequestUndo::submissionFor: with the undone request's environment if that is still valid, and
-/// without it otherwise.
+/// Returns whether the caller may request the undo in the secret's current environment.
 bool maySubmitUndo(storage::Transaction &tx, const domain::Caller &caller,
                    const domain::AccessRequest &undone)
 {
     const auto isAny = [](const domain::ScopeTarget &) { return true; };
-    NamedSecret named{.location = domain::placeOf(undone).location,
-                      .owner = {.projectId = undone.projectId, .environment = undone.environment},
-                      .firstRequestId = undone.id,
-                      .needsFirstStore = true};
-    auto found = findPlace(tx, named, isAny);
-    if (!found) {
-        named.owner = {};
-        found = findPlace(tx, named, isAny);
-    }
+    const auto found = findPlace(tx,
+                                 {.location = domain::placeOf(undone).location,
+                                  .firstRequestId = undone.id,
+                                  .needsFirstStore = true},
+                                 isAny);
     return found && domain::checkMayRequest(caller, found->place);
 }
 
