@@ -10,16 +10,6 @@ void SetFixture::start()
 {
     m_fixture = std::make_unique<WebFixture>();
     broker().addUser(u"carla"_s, {u"approver"_s});
-    // The form leaves it to the server to find the environment.
-    for (const QString &name : {u"prod"_s, u"staging"_s}) {
-        const QString id =
-            broker().value("SELECT id FROM environments WHERE name = '" + name.toUtf8() + "'");
-        const Reply reply =
-            broker().call("PUT", u"/api/v1/environments/%1/targets"_s.arg(id), u"admin"_s,
-                          R"({"targets":[{"provider_type":"file","secret_ref_prefix":"shop/)" +
-                              name.toUtf8() + R"(/"}]})");
-        QVERIFY2(reply.status < 300, reply.body.constData());
-    }
     m_person = std::make_unique<Visitor>();
 }
 

@@ -84,9 +84,6 @@ private Q_SLOTS:
                 files.append(u"shop/staging/service-%1"_s.arg(number));
         }
         m_fixture->addSecrets(files);
-        broker().sql(
-            "INSERT INTO environment_targets (environment_id, provider_type, secret_ref_prefix) "
-            "SELECT id, 'file', 'shop/' || name || '/' FROM environments");
         m_vault = std::make_unique<test::PlayedStore>(broker(), u"billing"_s, inVault);
         for (const QString &ref : {u"billing/service-11"_s, u"billing/service-12"_s})
             ++m_vault->secrets.at(ref).version;

@@ -106,7 +106,12 @@ void WebFixture::addProject()
     m_project = idOfNew(broker->post(u"/api/v1/projects"_s, u"admin"_s, R"({"name":"shop"})"));
     for (const QString &name : {u"prod"_s, u"staging"_s}) {
         const QJsonObject environment{
-            {u"name"_s, name}, {u"type"_s, name}, {u"project_id"_s, m_project}};
+            {u"name"_s, name},
+            {u"type"_s, name},
+            {u"project_id"_s, m_project},
+            {u"targets"_s,
+             QJsonArray{QJsonObject{{u"provider_type"_s, u"file"_s},
+                                    {u"secret_ref_prefix"_s, u"shop/%1/"_s.arg(name)}}}}};
         idOfNew(broker->post(u"/api/v1/environments"_s, u"admin"_s,
                              QJsonDocument(environment).toJson()));
     }
@@ -156,8 +161,6 @@ QString WebFixture::submit(const QString &who, const QString &ref, const QJsonVa
     QJsonObject body{{u"target_provider_type"_s, u"file"_s},
                      {u"target_secret_ref"_s, ref},
                      {u"cluster_name"_s, u"eu-1"_s},
-                     {u"project_id"_s, m_project},
-                     {u"environment"_s, ref.section(u'/', 1, 1)},
                      {u"justification"_s, justification},
                      {keys.isArray() ? u"target_keys"_s : u"key_values"_s, keys}};
     for (const QString &name : otherMembers.keys())

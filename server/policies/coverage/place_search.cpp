@@ -32,6 +32,12 @@ bool isStoreWithin(const RuleStore &store, const Bounds &bounds)
            (bounds.providerType.isEmpty() || bounds.providerType == store.providerType);
 }
 
+bool needsOwner(const Bounds &bounds)
+{
+    return !bounds.projectId.isNull() || !bounds.environment.isEmpty() ||
+           !bounds.environmentType.isEmpty();
+}
+
 ScopeTarget placeOfOwner(ScopeTarget place, const Bounds &owner)
 {
     if (!owner.projectId.isNull())
@@ -39,6 +45,7 @@ ScopeTarget placeOfOwner(ScopeTarget place, const Bounds &owner)
     place.environment = ifNamed(owner.environment);
     if (const auto type = api::fromName<api::EnvironmentType>(owner.environmentType))
         place.environmentType = *type;
+    place.isOwned = needsOwner(owner);
     return place;
 }
 
@@ -231,9 +238,7 @@ bool PlaceSearch::anyPlace(const Area &area, const Bounds &narrower,
     if (area.bounds.isDisjointFrom(narrower))
         return false;
     const Bounds bounds = area.bounds.intersection(narrower);
-    const bool needsOwner = !bounds.projectId.isNull() || !bounds.environment.isEmpty() ||
-                            !bounds.environmentType.isEmpty();
-    if (area.kind == Area::Kind::Unclaimed && needsOwner)
+    if (area.kind == Area::Kind::Unclaimed && needsOwner(bounds))
         return false;
     const auto isFound = [&](const ScopeTarget &bare) {
         if (area.kind == Area::Kind::Future)

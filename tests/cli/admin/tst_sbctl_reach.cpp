@@ -61,12 +61,15 @@ private Q_SLOTS:
         expect(u"policy lint"_s, "The rule “production” applies to no known secrets.");
     }
 
-    void ruleThatRequestersCanBypassIsReported()
+    void lintAndDoctorNameEnvironmentsWithoutTargets()
     {
+        const QByteArray finding = "The environment “shop/prod” has no targets, so it contains no "
+                                   "secrets, but it's used by "
+                                   "the rule “production” and a grant of the role “security”.";
+        QVERIFY(!outputOf(u"doctor"_s).contains("has no targets"));
         sql("DELETE FROM environment_targets");
-        expect(
-            createForCrm(u"late"_s),
-            "applies to 4 secrets. The rule “production” takes precedence if a request specifies");
+        expect(u"policy lint"_s, finding, 1);
+        QVERIFY(outputOf(u"doctor"_s).contains(finding));
     }
 
     void anApproverOfAnotherProjectDoesNotCount()

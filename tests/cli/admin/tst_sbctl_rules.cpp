@@ -199,6 +199,8 @@ void TestSbctlRules::projectsCanBeReferencedByName()
 {
     const QString id = shown({u"project"_s, u"create"_s, u"bank"_s}).value("id"_L1).toString();
     shown({u"environment"_s, u"create"_s, u"bank"_s, u"live"_s});
+    shown({u"environment"_s, u"set-targets"_s, u"bank/live"_s, u"--target"_s,
+           u"provider_type=file,secret_ref_prefix=bank/"_s});
     for (const QString &rule : {u"project=bank"_s, u"project_id=bank"_s, u"project_id="_s + id}) {
         const SbctlRun made = admin({u"policy"_s, u"create"_s, u"bank"_s, u"--workflow"_s,
                                      u"standard"_s, u"--match"_s, rule, u"-o"_s, u"json"_s});
@@ -206,7 +208,7 @@ void TestSbctlRules::projectsCanBeReferencedByName()
         QCOMPARE(made.json()[u"selector"][u"project_id"].toString(), id);
         QCOMPARE(admin({u"policy"_s, u"delete"_s, u"bank"_s}).exitCode, 0);
     }
-    const SbctlRun simulated = admin({u"policy"_s, u"simulate"_s, u"file"_s, u"db"_s,
+    const SbctlRun simulated = admin({u"policy"_s, u"simulate"_s, u"file"_s, u"bank/db"_s,
                                       u"--project"_s, u"bank"_s, u"--environment"_s, u"live"_s});
     QVERIFY2(simulated.exitCode == 0, simulated.error.constData());
     QCOMPARE(admin({u"environment"_s, u"delete"_s, u"bank/live"_s}).exitCode, 0);

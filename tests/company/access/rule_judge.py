@@ -70,19 +70,16 @@ def coverage_is_true(trials, rows):
     require(all(homes) and all(row["secrets"] == homes.count(row) for row in rows), "coverage", f"The rows count other secrets: {rows}")
     for secret, row in zip(KNOWN_SECRETS, homes):
         for kind in (READ, CHANGE):
-            plain, reported = Way(secret, kind), row["rules"][kind]
-            found = [trial for way, trial in trials.results.items() if way[:2] == plain[:2]]
-            seen = f"For {plain}, it has {reported}. Requests get {[(each.rule, each.approvals) for each in found]}."
-            require(bool(found) != ("refuses requests" in row.get("note", "")), "coverage", f"{seen} The note is: {row.get('note')}")
-            if not found:
+            way, reported = Way(secret, kind), row["rules"][kind]
+            trial = trials.results.get(way)
+            seen = f"For {way}, it has {reported}. The request gets {trial and (trial.rule, trial.approvals)}."
+            require(bool(trial) != ("refuses requests" in row.get("note", "")), "coverage", f"{seen} The note is: {row.get('note')}")
+            if not trial:
                 continue
-            require((reported.get("policy"), reported["approvals"]) in [(each.rule, each.approvals) for each in found]
-                    and reported["approvals"] == min(each.approvals for each in found)
-                    and reported["depends_on_environment"] == any(each.workflow != found[0].workflow for each in found), "coverage", seen)
-            environment = trials.results[plain].environment
-            require(row["rules"].get("environment") == environment, "coverage", f"{secret} is in {environment}, but its row is {row}.")
-            require("In an emergency" in row.get("note", "") or not any(each.in_emergency for each in found), "coverage",
-                    f"No note says that {plain} can be approved in an emergency.")
+            require((reported.get("policy"), reported["approvals"]) == (trial.rule, trial.approvals), "coverage", seen)
+            require(row["rules"].get("environment") == trial.environment, "coverage", f"{secret} is in {trial.environment}, but its row is {row}.")
+            require("In an emergency" in row.get("note", "") or not trial.in_emergency, "coverage",
+                    f"No note says that {way} can be approved in an emergency.")
 
 
 def is_useless(scene, rule):
@@ -128,7 +125,7 @@ def lint_knows_shortages(name, decided, shortages):
 def notes_know_shortages(name, decided, notes):
     """A rule can have enough approvers in one environment, and too few in another."""
     places = "".join(each["detail"].split(", where the rule ")[0] for each in notes if each["detail"].startswith("Too few people"))
-    for environment in sorted({trial.environment for way, trial in decided.items() if trial.environment and not way.project}):
+    for environment in sorted({trial.environment for trial in decided.values() if trial.environment}):
         approved = {trial.is_approved for trial in decided.values() if trial.environment == environment}
         is_named = f"“{environment}”" in places
         require(approved != {is_named}, "local", f"In {environment}, " + (f"each request of “{name}” is approved, despite the note." if is_named
@@ -158,8 +155,7 @@ def report_is_true(scene, rows, project):
     trials = scene.trials
     report = scene.admin(f"GET /reports/access?limit=1000&project_id={trials.projects[project]}")
     listed = {rows[each["id"]] for each in report["items"] if each["id"] in rows}
-    # A project without environments has only the requests that name it.
-    inside = [trial for trial in trials.results.values() if trial.project == project and (trial.environment or project in trials.bare_projects)]
+    inside = [trial for trial in trials.results.values() if trial.project == project]
     for name in trials.logins:
         own = [row for row in listed if row.person == name]
         can_request, can_vote = any(name in trial.requesters for trial in inside), any(name in trial.voters for trial in inside)

@@ -49,7 +49,7 @@ SCENARIOS = [
     # A new rule never decided, without a warning, behind a rule for production. The last one decides only for new secrets.
     ("no provider", [CreateRule("production"), CreateRule("billing folder", approvals=2, role="security"), MoveRule("billing folder", 200),
                      RemoveRule("production"), CreateRule("billing")]),
-    # A rule “decided for no known secret”, although a requester could get it by naming its project.
+    # A rule for a project must not decide for a folder that no target covers.
     ("no provider", [Protect("ben"), MoveBilling(None), CreateRule("project shop")]),
     # People of another project counted for a further group and for emergencies.
     ("no provider", [Protect("ben", approvals=1), Appoint("ana", "security", scope="project billing"),

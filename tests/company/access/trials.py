@@ -11,14 +11,12 @@ READ, CHANGE = "read", "change"
 
 
 class Way(NamedTuple):
-    """A request, with the project and the environment that its requester names."""
+    """A request that a requester can make."""
     secret: str
     kind: str
-    project: str = None
-    environment: str = None
 
     def __str__(self):
-        return f"a {self.kind} of {self.secret}" + (f" that names {self.project}" if self.project else "")
+        return f"a {self.kind} of {self.secret}"
 
 
 @dataclass
@@ -54,16 +52,10 @@ class Trials:
         self.absent = {person.name for person in holders if not person.login}
 
         environments = scene.admin("GET /environments")
-        self.bare_projects = self.projects.keys() - {self.project_with(each["project_id"]) for each in environments}
-        choices = [(project, None) for project in self.projects]
-        choices += [(project, each["name"]) for each in environments if not each["targets"] and (project := self.project_with(each["project_id"]))]
         targets = {target["secret_ref_prefix"] for each in environments for target in each["targets"]}
         secrets = [*KNOWN_SECRETS, *NEW_SECRETS, *([f"{ELSEWHERE}new"] if ELSEWHERE in targets else [])]
-        for plain in [*(Way(secret, READ) for secret in secrets), *(Way(secret, CHANGE) for secret in KNOWN_SECRETS)]:
-            self.attempt(plain)
-            if plain in self.results and not self.results[plain].environment:
-                for choice in choices:
-                    self.attempt(Way(plain.secret, plain.kind, *choice))
+        for way in [*(Way(secret, READ) for secret in secrets), *(Way(secret, CHANGE) for secret in KNOWN_SECRETS)]:
+            self.attempt(way)
 
     def project_with(self, project_id):
         return next((name for name, each in self.projects.items() if each == project_id), None)
@@ -76,8 +68,7 @@ class Trials:
 
     def submit(self, way, token=None):
         """Returns None for a refusal."""
-        body = {"target_provider_type": "file", "target_secret_ref": way.secret, "justification": "a try",
-                "project_id": self.projects.get(way.project, ""), "environment": way.environment or ""}
+        body = {"target_provider_type": "file", "target_secret_ref": way.secret, "justification": "a try"}
         route, values = ("POST /requests/read", {}) if way.kind == READ else ("POST /requests", {"key_values": {"KEY": "new value"}})
         status, response = self.scene.server.call(bearer(token or self.scene.server.tokens[REQUESTER]), route, body | values)
         if status >= 300 and not (token and status == 403) and "is archived" not in str(response):
@@ -92,7 +83,7 @@ class Trials:
                                           request["required_approvals"], project, f"{project}/{environment}" if environment else None)
         if self.absent:
             self.ask_for_absent(request, trial)
-        if way.kind == READ and (environment or project in self.bare_projects or way.secret in KNOWN_SECRETS):
+        if way.kind == READ and (environment or way.secret in KNOWN_SECRETS):
             trial.requesters = {name for name, login in self.logins.items() if self.submit(way, login)}
         self.let_vote(way, request, trial)
 

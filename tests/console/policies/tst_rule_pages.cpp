@@ -360,8 +360,11 @@ private Q_SLOTS:
     void laxPolicyOverridingStrictOneNeedsConfirmation()
     {
         ConsoleFixture fixture;
-        fixture.broker.sql("INSERT INTO projects (name) VALUES ('shop'); INSERT INTO environments "
-                           "(project_id, name, type) SELECT id, 'live', 'prod' FROM projects");
+        fixture.broker.sql(
+            "INSERT INTO projects (name) VALUES ('shop'); INSERT INTO environments "
+            "(project_id, name, type) SELECT id, 'live', 'prod' FROM projects;"
+            "INSERT INTO environment_targets (environment_id, provider_type, secret_ref_prefix) "
+            "SELECT id, 'file', 'billing/live/' FROM environments");
         policyOf(fixture.broker, "strict", workflowOf(fixture.broker, "careful", 2),
                  R"({"environment_type":"prod"})", 50);
         workflowOf(fixture.broker, "lax", 1);

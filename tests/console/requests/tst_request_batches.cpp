@@ -9,6 +9,7 @@
 
 #include <algorithm>
 
+#include <QJsonArray>
 #include <QJsonDocument>
 #include <QTest>
 
@@ -29,7 +30,12 @@ public:
     {
         for (const QString &name : {u"staging"_s, u"prod"_s})
             make(u"environments"_s, u"admin"_s,
-                 {{u"name"_s, name}, {u"type"_s, name}, {u"project_id"_s, m_id}});
+                 {{u"name"_s, name},
+                  {u"type"_s, name},
+                  {u"project_id"_s, m_id},
+                  {u"targets"_s,
+                   QJsonArray{QJsonObject{{u"provider_type"_s, u"file"_s},
+                                          {u"secret_ref_prefix"_s, QString(name + u'/')}}}}});
     }
 
     /// `ref` begins with the environment.
@@ -44,8 +50,6 @@ public:
     {
         body.insert(u"target_provider_type"_s, u"file"_s);
         body.insert(u"target_secret_ref"_s, ref);
-        body.insert(u"project_id"_s, m_id);
-        body.insert(u"environment"_s, ref.section(u'/', 0, 0));
         if (!body.contains(u"justification"))
             body.insert(u"justification"_s, u"rotation"_s);
         return make(body.contains(u"key_values") ? u"requests"_s : u"requests/read"_s, who, body);

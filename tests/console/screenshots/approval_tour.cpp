@@ -28,6 +28,8 @@ const QByteArray payments = R"(
     FROM roles WHERE name = 'security';
     INSERT INTO policy_rules (name, priority, selector, workflow_id)
     SELECT 'payments', 900, '{"secret_ref_prefix": "pay/"}', id FROM workflow_definitions WHERE name = 'team and security';
+    INSERT INTO environment_targets (environment_id, provider_type, secret_ref_prefix)
+    SELECT e.id, 'vault', 'pay/' || e.name || '/' FROM environments e JOIN projects p ON p.id = e.project_id WHERE p.name = 'shop';
     UPDATE sync_jobs SET not_before = now() + interval '1 day' WHERE status = 'queued';
 )";
 
@@ -186,16 +188,12 @@ private:
         return reply.body.isEmpty() ? QJsonObject() : reply.object();
     }
 
-    /// `ref` has the environment in its middle.
     QString submit(const QString &ref, const QByteArray &what)
     {
         QJsonObject body = QJsonDocument::fromJson(what).object();
         body.insert(u"target_provider_type"_s, u"vault"_s);
         body.insert(u"target_secret_ref"_s, ref);
         body.insert(u"cluster_name"_s, u"pay-1"_s);
-        body.insert(u"project_id"_s,
-                    m_fixture.broker.value("SELECT id FROM projects WHERE name = 'shop'"));
-        body.insert(u"environment"_s, ref.section(u'/', 1, 1));
         body.insert(u"justification"_s, u"We move to the new gateway, see change 318."_s);
         const QString path = body.contains(u"target_keys") ? u"requests/read"_s : u"requests"_s;
         return post(path, u"li"_s, QJsonDocument(body).toJson())[u"id"].toString();

@@ -85,9 +85,9 @@ class Access(PageTest):
         self.sbctl("carl", "request", "cancel", inside["id"])
         outside = f"sbctl request patch vault other/db --project billing {change}"
         self.type(outside, "carl", exit_code=4)
-        # The reason why the page asks for a prefix.
+        # Naming a project doesn't bring a secret under that project's grants.
         self.sbctl("ada", "grant", "add", "carl@example.org", "developer", "--scope", "project=billing")
-        self.type(outside, "carl")
+        self.assertIn("targets", self.type(f"! {outside} 2>&1", "carl"))
 
     def policies(self):
         for heading in ("Policies and workflows", "Check your rules", "Use your production rule", "No approval for development",

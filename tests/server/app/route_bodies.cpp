@@ -246,7 +246,7 @@ const std::map<QByteArray, BodyOf> &bodies()
         {"PUT /api/v1/projects/{id}/status",
          {{{"status", K::Text, true}}, {{u"status"_s, u"active"_s}}, true}},
         {"POST /api/v1/environments",
-         {{{"project_id", K::Uuid, true}, {"name", K::Text, true}, {"type"}},
+         {{{"project_id", K::Uuid, true}, {"name", K::Text, true}, {"type"}, {"targets", K::List}},
           {{u"project_id"_s, uuid}, {u"name"_s, u"dev"_s}}}},
         {"PUT /api/v1/environments/{id}/targets",
          {{{"targets", K::List, true}}, {{u"targets"_s, QJsonArray{}}}, true}},

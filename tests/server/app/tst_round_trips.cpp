@@ -162,6 +162,9 @@ void TestRoundTrips::initTestCase()
     m_ids["environment"] =
         fixture.value("INSERT INTO environments (project_id, name, type) SELECT id, 'prod', 'prod' "
                       "FROM projects RETURNING id");
+    fixture.sql(
+        "INSERT INTO environment_targets (environment_id, provider_type, secret_ref_prefix) "
+        "SELECT id, 'file', 'app/' FROM environments");
     m_ids["workflow"] = fixture.value("SELECT id FROM workflow_definitions LIMIT 1");
     m_ids["policy"] = fixture.value(
         "INSERT INTO policy_rules (name, selector, workflow_id, priority) SELECT 'all', "

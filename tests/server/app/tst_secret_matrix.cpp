@@ -30,7 +30,6 @@ private Q_SLOTS:
 private:
     std::unique_ptr<BrokerFixture> m_fixture;
     QString m_secret;
-    QByteArray m_project;
 };
 
 /// The secret app/db has two keys, and belongs to no environment.
@@ -40,17 +39,17 @@ void TestSecretMatrix::init()
     BrokerFixture &fixture = *m_fixture;
     fixture.sql(test::listedSecret("eu", "file", "app/db") + R"(
         UPDATE secrets SET form = 'keys', key_names = E'DB_PASSWORD\nHIDDEN', key_count = 2, keys_known_at = now();
-        INSERT INTO roles (name, permissions) VALUES ('voter', '["secret.approve"]');
+        INSERT INTO roles (name, permissions) VALUES ('voter', '["secret.approve"]'), ('asker', '["secret.request"]');
         INSERT INTO projects (name) VALUES ('shop');
         INSERT INTO environments (project_id, name) SELECT id, 'dev' FROM projects)");
     m_secret = fixture.value("SELECT id FROM secrets");
-    m_project = fixture.value("SELECT id FROM projects").toLatin1();
     const QByteArray app = R"({"secret_ref_prefix":"app/"})";
     fixture.grant(fixture.addUser(u"inside"_s), u"developer"_s, app);
     fixture.grant(fixture.addUser(u"owner"_s), u"admin"_s, app);
     fixture.grant(fixture.addUser(u"outside"_s), u"admin"_s, R"({"secret_ref_prefix":"bank/"})");
-    // May request any secret that nobody owns, by naming this environment.
-    fixture.grant(fixture.addUser(u"namer"_s), u"developer"_s, R"({"environment":"dev"})");
+    // May request any secret, but only list those of an environment without targets.
+    fixture.grant(fixture.addUser(u"asker"_s, {u"asker"_s}), u"developer"_s,
+                  R"({"environment":"dev"})");
     fixture.addUser(u"voter"_s, {u"voter"_s});
 }
 
@@ -65,7 +64,7 @@ void TestSecretMatrix::secretAccessDependsOnScopeAndPermission()
     };
 
     const QStringList people{u"inside"_s, u"owner"_s, u"outside"_s,
-                             u"namer"_s,  u"voter"_s, u"auditor"_s};
+                             u"asker"_s,  u"voter"_s, u"auditor"_s};
     const QList<int> listers{200, 200, 404, 404, 403, 200};
     const QList<int> editors{403, 200, 404, 403, 403, 403};
     const QString secret = u"/api/v1/secrets/"_s + m_secret;
@@ -108,21 +107,20 @@ void TestSecretMatrix::keySearchRequiresListPermissionOnSecret()
     };
     QCOMPARE(foundBy(u"inside"_s)[u"items"][0][u"matching_keys"],
              QJsonValue(QJsonArray{u"HIDDEN"_s}));
-    for (const QString &who : {u"outside"_s, u"namer"_s})
+    for (const QString &who : {u"outside"_s, u"asker"_s})
         QCOMPARE(foundBy(who)[u"total"], QJsonValue(0));
 }
 
 void TestSecretMatrix::requestHidesExistingKeysUnlessUserMaySeeSecret()
 {
     const Reply made = m_fixture->post(
-        u"/api/v1/requests"_s, u"namer"_s,
+        u"/api/v1/requests"_s, u"asker"_s,
         R"({"target_provider_type":"file","target_secret_ref":"app/db","justification":"test",
-            "key_values":{"DB_PASWORD":"v"},"environment":"dev","project_id":")" +
-            m_project + "\"}");
+            "key_values":{"DB_PASWORD":"v"}})");
     QVERIFY2(made.status == 201, made.body.constData());
     const QString path = u"/api/v1/requests/"_s + made.object().value("id"_L1).toString();
 
-    for (const Reply &own : {made, m_fixture->get(path, u"namer"_s)}) {
+    for (const Reply &own : {made, m_fixture->get(path, u"asker"_s)}) {
         QVERIFY2(!own.body.contains("key_changes") && !own.body.contains("similar_key"),
                  own.body.constData());
         QVERIFY(!own.json()[u"may_see_secret"].toBool());
@@ -134,7 +132,7 @@ void TestSecretMatrix::requestHidesExistingKeysUnlessUserMaySeeSecret()
     QVERIFY(voted[u"key_changes"][u"other_key_count"].isUndefined());
     QVERIFY(!voted[u"may_see_secret"].toBool());
 
-    for (const QString &who : {u"namer"_s, u"voter"_s}) {
+    for (const QString &who : {u"asker"_s, u"voter"_s}) {
         for (const QString &part : {QString(), u"/explain"_s, u"/timeline"_s}) {
             const Reply reply = m_fixture->get(path + part, who);
             QVERIFY2(reply.status == 200 && !reply.body.contains("DB_PASSWORD") &&
@@ -142,7 +140,7 @@ void TestSecretMatrix::requestHidesExistingKeysUnlessUserMaySeeSecret()
                      reply.body.constData());
         }
     }
-    QVERIFY(!m_fixture->get(path + u"/explain"_s, u"namer"_s).body.contains("similar_key"));
+    QVERIFY(!m_fixture->get(path + u"/explain"_s, u"asker"_s).body.contains("similar_key"));
 
     for (const QString &who : {u"owner"_s, u"approver"_s, u"auditor"_s}) {
         const QJsonValue seen = m_fixture->get(path, who).json();

@@ -122,10 +122,16 @@ private Q_SLOTS:
     {
         BrokerFixture fixture;
         addProjects(fixture);
+        fixture.sql(
+            "INSERT INTO environments (project_id, name) VALUES ('" + shop +
+            "', 'prod');"
+            "INSERT INTO environment_targets (environment_id, provider_type, secret_ref_prefix) "
+            "SELECT id, 'file', 'a/' FROM environments");
         const QUuid ada = fixture.addUser(u"ada"_s, {u"developer"_s});
-        for (const QByteArray &scope : QByteArrayList{
-                 R"({"project_id":")" + shop + "\"}", R"({"project_id":")" + portal + "\"}",
-                 R"({"secret_ref_prefix":"a/"})", R"({"environment":"ended"})"})
+        for (const QByteArray &scope :
+             QByteArrayList{R"({"project_id":")" + shop + "\"}",
+                            R"({"project_id":")" + portal + "\"}", R"({"secret_ref_prefix":"a/"})",
+                            R"({"secret_ref_prefix":"b/"})", R"({"environment":"ended"})"})
             fixture.grant(ada, u"approver"_s, scope);
         fixture.sql(
             "UPDATE user_roles SET ends_at = now() WHERE scope ->> 'environment' = 'ended'");

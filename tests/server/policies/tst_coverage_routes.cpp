@@ -83,13 +83,12 @@ private Q_SLOTS:
 
     void coverageGroupsSecretsWithSameRulesIntoOneRow();
     void aTargetWithoutAPathCoversItsMount();
-    void weakestCaseIsShownWhenRuleDependsOnEnvironment();
+    void ruleForEnvironmentWithoutTargetsCoversNothing();
     void folderListIncludesSecretCounts();
     void everyKindOfRuleWeakeningIsReportedAndAudited_data();
     void everyKindOfRuleWeakeningIsReportedAndAudited();
     void stricterRuleIsNotReportedAsWeakening();
     void weakeningIsReportedForEmptyFolder();
-    void weakeningIsReportedForRequestsThatSpecifyAnEnvironment();
     void ruleWeakeningCausedByInitialDefaultMountIsAudited();
     void effectListsGrantsThatWouldCoverMoreSecrets();
     void effectOfGrantListsCoveredSecretsButNoRuleChanges();
@@ -224,7 +223,7 @@ void TestCoverageRoutes::aTargetWithoutAPathCoversItsMount()
     QCOMPARE(dryRun("PUT", path, R"({"targets":[]})")[u"effect"][u"weaker_secrets"].toInt(), 5);
 }
 
-void TestCoverageRoutes::weakestCaseIsShownWhenRuleDependsOnEnvironment()
+void TestCoverageRoutes::ruleForEnvironmentWithoutTargetsCoversNothing()
 {
     m_fixture->sql(freePolicy(R"('{"environment_type": "dev", "type": "read"}')") +
                    "INSERT INTO environments (project_id, name, type) SELECT id, 'dev', 'dev' FROM "
@@ -234,10 +233,7 @@ void TestCoverageRoutes::weakestCaseIsShownWhenRuleDependsOnEnvironment()
         rowsOf(coverage).mid(1),
         (QStringList{
             u"eu:shop/prod/ | 2 | shop/prod | 2 approvals from leads | 2 approvals from leads"_s,
-            u"eu:(everything else) | 2 |  | 1 approver | no approval"_s}));
-    QCOMPARE(coverage[u"rows"][2][u"note"].toString(),
-             u"Depends on which environment the request specifies. The weakest case is shown "
-             u"(environment: “shop/dev”)."_s);
+            u"eu:(everything else) | 2 |  | 1 approver | 1 approver"_s}));
 }
 
 void TestCoverageRoutes::folderListIncludesSecretCounts()
@@ -285,14 +281,9 @@ void TestCoverageRoutes::everyKindOfRuleWeakeningIsReportedAndAudited_data()
         "environment.update", 1);
     row("a type", "PUT" + environment + "/type", R"({"type":"staging"})", "environment.update", 2);
     row("a deleted environment", "DELETE" + environment, "", "environment.delete", 2);
-    row("an environment without targets", "POST /environments",
-        R"({"project_id":"{projects:shop}","name":"dev","type":"dev"})", "environment.create", 3,
-        freePolicy(R"('{"environment_type": "dev"}')"));
-    row("a restored project", "PUT /projects/{projects:lab}/status", R"({"status":"active"})",
-        "project.update", 3,
-        "INSERT INTO projects (name, status) VALUES ('lab', 'archived');" +
-            freePolicy("(SELECT jsonb_build_object('project_id', p.id) FROM projects p WHERE "
-                       "p.name = 'lab')"));
+    row("a new environment", "POST /environments",
+        R"({"project_id":"{projects:shop}","name":"dev","type":"dev","targets":[{"provider_type":"vault","secret_ref_prefix":"shop/prod/db"}]})",
+        "environment.create", 1, freePolicy(R"('{"environment_type": "dev"}')"));
     row("a store's name", "PUT /stores/{stores:eu}/name", R"({"name":"sandbox"})", "store.rename",
         5, freePolicy(R"('{"cluster_name": "sandbox"}')"));
     row("a merge", "PUT /stores/{stores:eu}/name", R"({"name":"us","merge":true})", "store.rename",
@@ -379,19 +370,6 @@ void TestCoverageRoutes::weakeningIsReportedForEmptyFolder()
         u"A folder without known secrets gets WEAKER: eu:shop/prod/ needs 1 approver instead of "
         "2 approvals from leads"_s));
     QCOMPARE(weakenings(), 1);
-}
-
-/// Without targets, the weakest way stays as it is. But those who name production lose its rule.
-void TestCoverageRoutes::weakeningIsReportedForRequestsThatSpecifyAnEnvironment()
-{
-    m_fixture->sql("DELETE FROM environment_targets");
-    for (const QJsonValue &tried :
-         {dryRun("DELETE", "/policies/{policy_rules:production}", {}),
-          dryRun("PUT", "/environments/{environments:prod}/type", R"({"type":"dev"})")}) {
-        QCOMPARE(tried[u"effect"][u"weaker_secrets"].toInt(), 5);
-        QVERIFY(tried[u"effect"][u"lines"][0].toString().contains(
-            u"instead of 2 approvals from leads if a request names “shop/prod”"));
-    }
 }
 
 void TestCoverageRoutes::ruleWeakeningCausedByInitialDefaultMountIsAudited()

@@ -56,10 +56,7 @@ QString outcomeOf(const QJsonValue &rules)
 /// Otherwise a change can touch a workflow that the coverage does not show.
 bool hasOneWorkflow(const QJsonValue &rules)
 {
-    const auto isPlain = [](const QJsonValue &needed) {
-        return needed[u"workflow_id"].isString() && !needed[u"depends_on_environment"].toBool();
-    };
-    return isPlain(rules[u"change"]) && isPlain(rules[u"read"]);
+    return rules[u"change"][u"workflow_id"].isString() && rules[u"read"][u"workflow_id"].isString();
 }
 
 bool needsFewer(const QJsonValue &before, const QJsonValue &after)
@@ -75,7 +72,6 @@ struct Probe
 {
     QString store = {};
     QString path = {};
-    QString owner = {};
     QString person = {};
 
     [[nodiscard]] bool isWeakerIn(const QJsonValue &effect) const
@@ -229,9 +225,8 @@ public:
             "UPDATE stores SET is_forgotten = false; UPDATE sessions SET proven_at = now()");
         std::vector<std::optional<Trial>> trials;
         for (const Probe &probe : probes) {
-            const Reply read =
-                request({.type = u"vault"_s, .mount = u"kv"_s, .path = probe.path},
-                        QJsonObject{{u"cluster_name"_s, probe.store}}, true, probe.owner);
+            const Reply read = request({.type = u"vault"_s, .mount = u"kv"_s, .path = probe.path},
+                                       QJsonObject{{u"cluster_name"_s, probe.store}}, true, {});
             auto &trial = trials.emplace_back();
             if (read.status != 201)
                 continue;
@@ -321,24 +316,19 @@ void TestCoverageSeeded::compareWithRequests(SeededSite &site, const QJsonValue 
         QVERIFY2(row.isObject(), qPrintable(secret.path));
         for (const bool isRead : {false, true}) {
             const QJsonValue needed = row[u"rules"][isRead ? u"read"_s : u"change"_s];
-            const Reply real =
-                site.request(secret, row, isRead, needed[u"named_environment"].toString());
+            const Reply real = site.request(secret, row, isRead, {});
             const QByteArray failureText = test::jsonText(row.toObject()) + real.body;
             QVERIFY2(real.status == (needed[u"workflow_id"].isString() ? 201 : 422),
                      failureText.constData());
             QVERIFY2(real.json()[u"workflow_id"] == needed[u"workflow_id"],
                      failureText.constData());
 
-            // No other choice needs less, and the coverage says if one differs.
+            // Naming a project or environment never gets another rule.
             const Reply other = site.request(
                 secret, row, isRead, site.pick({u""_s, u"crm"_s, u"shop/dev"_s, u"crm/prod"_s}));
             if (other.status != 201)
                 continue;
-            const bool isSame = other.json()[u"workflow_id"] == needed[u"workflow_id"];
-            const bool isNoWeaker =
-                needed[u"workflow_id"].isString() &&
-                other.json()[u"required_approvals"].toInt() >= needed[u"approvals"].toInt();
-            QVERIFY2(isSame || (isNoWeaker && needed[u"depends_on_environment"].toBool()),
+            QVERIFY2(other.json()[u"workflow_id"] == needed[u"workflow_id"],
                      (failureText + other.body).constData());
         }
     }
@@ -416,9 +406,8 @@ void TestCoverageSeeded::editsThatMakeApprovalEasierAreReportedAsWeaker()
     std::vector<Probe> probes;
     for (const QString &store : {u"eu"_s, u"later"_s}) {
         for (const QString &path : {u"a/prod/db"_s, u"ab/db"_s, u"b/x/db"_s}) {
-            probes.push_back({store, path, {}, onCall[0]});
-            probes.push_back({store, path, {}, onCall[1]});
-            probes.push_back({store, path, u"shop"_s, onCall[0]});
+            probes.push_back({store, path, onCall[0]});
+            probes.push_back({store, path, onCall[1]});
         }
     }
     int widerEmergencies = 0;

@@ -61,9 +61,8 @@ public:
         for (const RuleStore &store : rules.stores) {
             for (const QString &mount : mounts + QStringList{u"spare"_s}) {
                 for (const QString &folder : folders + QStringList{QString()})
-                    addWithOwners(
-                        claimedPlace(placeWithoutOwner(store, mount, folder + u'x'), rules.claims),
-                        all);
+                    all.push_back(
+                        claimedPlace(placeWithoutOwner(store, mount, folder + u'x'), rules.claims));
             }
         }
         return all;
@@ -91,22 +90,6 @@ private:
                  .clusterName = maybe({u"eu"_s, u"us"_s}),
                  .kvMount = maybe(mounts),
                  .secretRefPrefix = folders.value(m_random.bounded(5))});
-    }
-
-    void addWithOwners(const ScopeTarget &place, std::vector<ScopeTarget> &all) const
-    {
-        all.push_back(place);
-        if (place.isOwned)
-            return;
-        for (const api::Environment &environment : rules.environments) {
-            ScopeTarget named = place;
-            named.projectId = environment.projectId;
-            all.push_back(named);
-            named.environment = environment.name;
-            named.environmentType = environment.type;
-            if (environment.targets.empty())
-                all.push_back(named);
-        }
     }
 
     QRandomGenerator m_random;

@@ -43,6 +43,15 @@ PossibleVoter voter(int number, const Scope &scope = {}, const QUuid &role = idO
             .grants = {{.roleId = role, .permissions = permissions, .scope = scope}}};
 }
 
+/// Its target is the folder with its name.
+Environment environmentFor(const QString &name, EnvironmentType type = EnvironmentType::Other)
+{
+    return {.projectId = project,
+            .name = name,
+            .type = type,
+            .targets = {{.providerType = u"vault"_s, .secretRefPrefix = name + u'/'}}};
+}
+
 LintInput world(std::vector<Policy> policies)
 {
     return {{.policies = std::move(policies),
@@ -54,19 +63,17 @@ LintInput world(std::vector<Policy> policies)
                            {.id = fresh, .freshLoginSeconds = 900},
                            {.id = lessFresh, .freshLoginSeconds = 86400}},
              .projects = {{.id = project, .name = u"shop"_s}},
-             .environments = {{.projectId = project, .name = u"dev"_s},
-                              {.projectId = project, .name = u"prod"_s}}},
+             .environments = {environmentFor(u"dev"_s), environmentFor(u"prod"_s)}},
             {voter(1), voter(2), voter(3)}};
 }
 
-/// Its environments have types, production has a target, and `lax` is the default workflow.
+/// Its environments have types, and `lax` is the default workflow.
 LintInput typedWorld(std::vector<Policy> policies)
 {
     LintInput input = world(std::move(policies));
     input.workflows[1].isDefault = true;
     input.environments[0].type = EnvironmentType::Dev;
     input.environments[1].type = EnvironmentType::Prod;
-    input.environments[1].targets = {{.providerType = u"vault"_s, .secretRefPrefix = u"prod/"_s}};
     return input;
 }
 
@@ -123,7 +130,6 @@ private Q_SLOTS:
         row("subfolder last", {rule(1, app, lax), rule(2, folder(u"app/a/"_s), strict)}, "1>2");
         row("inside a target", {rule(1, prod, strict), rule(2, folder(u"prod/a/"_s), lax)}, "1>2");
         row("outside a target", {rule(1, prod, strict), rule(2, app, lax)}, "");
-        row("environment without targets", {rule(1, dev, strict), rule(2, app, lax)}, "1>2");
         row("alias", {rule(1, store(u"eu"_s), strict), rule(2, store(u"europe"_s), lax)}, "1>2");
         row("different stores", {rule(1, store(u"eu"_s), strict), rule(2, store(u"us"_s), lax)},
             "");
@@ -156,8 +162,8 @@ private Q_SLOTS:
         for (int at = 0; at < count; ++at) {
             input.policies.push_back(
                 rule(at, {{u"secret_ref_prefix"_s, u"f%1/"_s.arg(at)}}, strict));
-            input.policies.push_back(rule(
-                count + at, {{u"project_id"_s, idOf(at + 1).toString(QUuid::WithoutBraces)}}, lax));
+            input.policies.push_back(
+                rule(count + at, {{u"cluster_name"_s, u"store%1"_s.arg(at)}}, lax));
         }
         QCOMPARE(std::ssize(findTieNotes(input)), count);
         QVERIFY(!findTies(input));
@@ -234,7 +240,7 @@ private Q_SLOTS:
         row("voters for a part", elsewhere, {});
         elsewhere.voters[0] = voter(1, {{u"secret_ref_prefix"_s, u"app/web/"_s}});
         row("voters for different parts", elsewhere, {u"quorum_too_large:1"_s});
-        elsewhere.voters[0] = voter(1, dev);
+        elsewhere.voters[0] = voter(1, vault);
         row("voters whose parts cross", elsewhere, {});
         for (int number = 3; number < 1000; ++number)
             elsewhere.voters.push_back(
@@ -260,73 +266,56 @@ private Q_SLOTS:
         row("open prefix", world({rule(1, {{u"secret_ref_prefix"_s, u"app"_s}}, strict)}),
             {u"prefix_without_slash:1"_s});
 
-        row("lax by environment", world({rule(1, dev, lax), rule(2, {}, strict, 0)}),
-            {u"lax_by_environment:1>2"_s});
-        row("lax by environment and type",
-            world({rule(1, {{u"environment"_s, u"dev"_s}, {u"type"_s, u"read"_s}}, lax),
-                   rule(2, {}, strict, 0)}),
-            {u"lax_by_environment:1>2"_s});
-        row("not of the same kind",
-            world({rule(1, {{u"environment"_s, u"dev"_s}, {u"type"_s, u"read"_s}}, lax),
-                   rule(2, patches, strict, 0)}),
-            {});
-        row("lax against another environment",
-            world({rule(1, prod, strict, 200), rule(2, dev, lax)}), {u"lax_by_environment:2>1"_s});
-        LintInput claimed = world({rule(1, prod, strict, 200), rule(2, dev, lax)});
-        claimed.environments[1].targets = {
-            {.providerType = u"vault"_s, .secretRefPrefix = u"prod/"_s}};
-        row("the other environment claims its locations", claimed, {});
-        row("bound by prefix too",
-            world(
-                {rule(1, {{u"environment"_s, u"dev"_s}, {u"secret_ref_prefix"_s, u"dev/"_s}}, lax),
-                 rule(2, {}, strict, 0)}),
-            {});
-        row("caught before by a stricter one",
-            world({rule(1, app, strict, 200), rule(2, dev, lax)}), {});
-        row("stricter by environment", world({rule(1, prod, strict), rule(2, {}, lax, 0)}), {});
+        // Requesters can't choose an environment, so a weaker rule for one is no way around others.
+        row("lax by environment", world({rule(1, dev, lax), rule(2, {}, strict, 0)}), {});
         const Selector ofShop{{u"project_id"_s, project.toString(QUuid::WithoutBraces)}};
-        row("lax by project", world({rule(1, ofShop, lax), rule(2, {}, strict, 0)}),
-            {u"lax_by_environment:1>2"_s});
-        LintInput allClaimed = world({rule(1, ofShop, strict, 200), rule(2, dev, lax)});
-        row("the project comes first", allClaimed, {});
-        allClaimed.policies[0].priority = 50;
-        row("strict by project", allClaimed, {u"lax_by_environment:2>1"_s});
-        for (Environment &environment : allClaimed.environments)
-            environment.targets = {
-                {.providerType = u"vault"_s, .secretRefPrefix = environment.name + u'/'}};
-        row("the project's environments claim their locations", allClaimed, {});
-        row("lax by environment against a mount",
-            world({rule(1, {{u"environment"_s, u"dev"_s}, {u"provider_type"_s, u"vault"_s}}, lax),
-                   rule(2, {{u"kv_mount"_s, u"kv"_s}}, strict, 0)}),
-            {u"lax_by_environment:1>2"_s});
-        row("laxer for want of a role", world({rule(1, dev, lax), rule(2, {}, ofRole, 0)}),
-            {u"lax_by_environment:1>2"_s, u"quorum_too_large:2"_s});
-        const QStringList laxer{u"lax_by_environment:1>2"_s};
-        row("any login", world({rule(1, dev, lax), rule(2, {}, fresh, 0)}), laxer);
-        row("older logins", world({rule(1, dev, lessFresh), rule(2, {}, fresh, 0)}), laxer);
-        row("later logins", world({rule(1, dev, fresh), rule(2, {}, lessFresh, 0)}), {});
-        LintInput alike = world({rule(1, dev, lax), rule(2, {}, strict, 0)});
-        Workflow &ofAll = alike.workflows[0];
-        Workflow &ofDev = alike.workflows[1];
-        ofAll.minApprovers = 1;
-        ofDev.maxAccessSeconds = 7200;
+        row("lax by project", world({rule(1, ofShop, lax), rule(2, {}, strict, 0)}), {});
+        LintInput labels = world({rule(1, dev, strict), rule(2, ofShop, strict)});
+        labels.environments[0].targets.clear();
+        row("environment without targets", labels, {u"never_matches:1"_s});
+        labels.environments[1].targets.clear();
+        row("project without targets", labels, {u"never_matches:1"_s, u"never_matches:2"_s});
+    }
+
+    void weakerRuleIsRecognizedByEachRequirement_data()
+    {
+        QTest::addColumn<LintInput>("input");
+        QTest::addColumn<QStringList>("expected");
+        const auto row = [](const char *what, const LintInput &input, const QStringList &expected) {
+            QTest::newRow(what) << input << expected;
+        };
+        const auto overriding = [](const QUuid &forReads, const QUuid &forProduction) {
+            return typedWorld({rule(1, reads, forReads), rule(2, prod, forProduction)});
+        };
+        const QStringList laxer{u"shadowed:2>1"_s};
+        row("no role", overriding(lax, ofRole), laxer + QStringList{u"quorum_too_large:2"_s});
+        row("any login", overriding(lax, fresh), laxer);
+        row("older logins", overriding(lessFresh, fresh), laxer);
+        row("later logins", overriding(fresh, lessFresh), {});
+        LintInput alike = overriding(lax, strict);
+        Workflow &ofProduction = alike.workflows[0];
+        Workflow &ofReads = alike.workflows[1];
+        ofProduction.minApprovers = 1;
+        ofReads.maxAccessSeconds = 7200;
         row("longer access", alike, laxer);
-        ofAll.maxAccessSeconds = 7200;
+        ofProduction.maxAccessSeconds = 7200;
         row("access as long", alike, {});
         alike.voters.push_back(voter(4, {}, leadRole, {}));
-        ofDev.emergencyRoleId = leadRole;
+        ofReads.emergencyRoleId = leadRole;
         row("an emergency role", alike, laxer);
-        ofAll.emergencyRoleId = leadRole;
+        ofProduction.emergencyRoleId = leadRole;
         row("the same emergency role", alike, {});
-        ofAll.justificationPattern = u"OPS-[0-9]+"_s;
+        ofProduction.justificationPattern = u"OPS-[0-9]+"_s;
         row("no ticket", alike, laxer);
-        ofDev.justificationPattern = u"DEV-[0-9]+"_s;
-        ofDev.requireJustification = false;
+        ofReads.justificationPattern = u"DEV-[0-9]+"_s;
+        ofReads.requireJustification = false;
         row("another ticket, which needs a justification too", alike, {});
-        ofDev.requireJustification = true;
-        ofAll = {.id = strict, .minApprovers = 0};
+        ofReads.requireJustification = true;
+        ofProduction = {.id = strict, .minApprovers = 0};
         row("nobody approves the others", alike, {});
     }
+
+    void weakerRuleIsRecognizedByEachRequirement() { reportsExpectedFindings(); }
 
     /// Rules for a mount do not match a request that leaves it out. Each request gets its store.
     void reportsWeakerRuleReachableByOmittingMount_data()
@@ -409,11 +398,13 @@ private Q_SLOTS:
         QCOMPARE(found(inEu({rule(1, vault, strict), rule(2, {}, lax)})), QStringList());
     }
 
-    void reportsApproverShortageInEnvironmentWithoutTargets()
+    void reportsApproverShortageInOneEnvironment()
     {
         LintInput input = world({rule(1, {{u"environment_type"_s, u"other"_s}}, lax)});
         input.voters = {voter(1, dev)};
-        QVERIFY(findLocalShortages(input).at(0).detail.contains(u"in “shop/prod”, where"));
+        QVERIFY(findLocalShortages(sb::test::withClaims(input))
+                    .at(0)
+                    .detail.contains(u"in “shop/prod”, where"));
     }
 
     void approversOfDifferentEnvironmentsAreNotCombinedForQuorum()
@@ -446,8 +437,7 @@ private Q_SLOTS:
         row("the default on purpose", typedWorld({rule(1, production, lax), all}), {});
         row("all get another workflow", typedWorld({rule(9, {}, strict, 0)}), {});
         row("for other secrets", typedWorld({rule(1, app, strict), all}), bare);
-        row("for other environments", typedWorld({rule(1, development, strict), all}),
-            QStringList{u"lax_when_left_out:1>9"_s} + bare);
+        row("for other environments", typedWorld({rule(1, development, strict), all}), bare);
         row("behind the default", typedWorld({rule(1, production, strict, -1), all}),
             QStringList{u"shadowed:1>9"_s} + bare);
         LintInput longer = typedWorld({rule(1, production, strict), all});
@@ -485,12 +475,7 @@ private Q_SLOTS:
         LintInput unclaimed = typedWorld({rule(1, production, strict), rule(2, development, lax)});
         row("production has targets", unclaimed, {});
         unclaimed.environments[1].targets.clear();
-        row("requesters choose the type", unclaimed,
-            {u"lax_when_left_out:1"_s, u"lax_by_environment:2>1"_s});
-        unclaimed.policies = {rule(1, production, strict), all};
-        row("requesters leave out the environment", unclaimed, {u"lax_when_left_out:1>9"_s});
-        unclaimed.policies = {rule(1, production, strict), rule(9, {}, strict, 0)};
-        row("and gain nothing", unclaimed, {});
+        row("production has no targets", unclaimed, {u"never_matches:1"_s});
         LintInput voters = typedWorld({rule(1, prod, strict)});
         voters.voters = {voter(1), voter(2, production)};
         row("a voter for the type", voters, {});
@@ -507,22 +492,11 @@ private Q_SLOTS:
     {
         LintInput input = typedWorld({});
         for (int number = 10; number < 31; ++number)
-            input.environments.push_back({.projectId = project,
-                                          .name = u"live%1"_s.arg(number),
-                                          .type = EnvironmentType::Prod});
+            input.environments.push_back(
+                environmentFor(u"live%1"_s.arg(number), EnvironmentType::Prod));
         const QString detail = lintPolicies(sb::test::withClaims(input)).at(0).detail;
         QVERIFY2(detail.contains(u"in “shop/live10”, “shop/live11”, "_s), qPrintable(detail));
         QVERIFY2(detail.contains(u"“shop/live29” and 2 more,"_s), qPrintable(detail));
-    }
-
-    void findingNamesProductionEnvironmentWithoutTargets()
-    {
-        LintInput input = typedWorld({rule(1, {{u"environment_type"_s, u"prod"_s}}, strict)});
-        input.environments.push_back(
-            {.projectId = project, .name = u"eu"_s, .type = EnvironmentType::Prod});
-        const QString detail = lintPolicies(sb::test::withClaims(input)).at(0).detail;
-        QVERIFY2(detail.contains(u"secrets in “shop/eu” that omit the environment"_s),
-                 qPrintable(detail));
     }
 
     void reportsProductionRuleOverriddenByWeakerPolicy()

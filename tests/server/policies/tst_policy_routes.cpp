@@ -34,7 +34,9 @@ QStringList codesOf(const QJsonArray &findings)
 
 const QByteArray environmentProd =
     "INSERT INTO projects (name) VALUES ('shop'); INSERT INTO environments (project_id, name) "
-    "SELECT id, 'prod' FROM projects";
+    "SELECT id, 'prod' FROM projects;"
+    "INSERT INTO environment_targets (environment_id, provider_type, secret_ref_prefix) "
+    "SELECT id, unnest('{file,vault}'::text[]), 'prod/' FROM environments";
 
 } // namespace
 
@@ -68,6 +70,7 @@ private Q_SLOTS:
     void enabledPolicyAppliesToNewRequests();
     void createAndUpdateReturnLintWarnings();
     void lintRouteReportsCurrentFindings();
+    void lintNamesUsedEnvironmentsWithoutTargets();
     void listsApproversOfPolicy();
     void listsEmergencyApproversOfPolicy();
     void responsesIncludeReadableRuleDescriptions();
@@ -330,6 +333,32 @@ void TestPolicyRoutes::lintRouteReportsCurrentFindings()
     m_fixture->sql("UPDATE users SET enabled = false WHERE email LIKE 'third@%'");
     QCOMPARE(codesOf(m_fixture->get(path, u"admin"_s).json().toArray()),
              QStringList{u"quorum_too_large"_s});
+}
+
+void TestPolicyRoutes::lintNamesUsedEnvironmentsWithoutTargets()
+{
+    m_fixture->sql(environmentProd + R"(;
+        INSERT INTO environments (project_id, name) SELECT id, unnest('{dev,unused}'::text[]) FROM projects;
+        INSERT INTO projects (name) VALUES ('crm');
+        INSERT INTO roles (name, permissions) VALUES ('owner', '["project.edit"]'))");
+    const QUuid eva = m_fixture->addUser(u"eva"_s);
+    m_fixture->grant(eva, u"approver"_s, R"({"environment":"dev"})");
+    m_fixture->grant(eva, u"approver"_s, R"({"environment":"prod"})");
+    m_fixture->grant(eva, u"owner"_s, R"({"environment":"unused"})");
+    m_fixture->grant(eva, u"developer"_s,
+                     R"({"project_id":")" +
+                         m_fixture->value("SELECT id FROM projects WHERE name = 'crm'").toLatin1() +
+                         "\"}");
+    const QJsonObject rule = m_policies->create(policy(u"dev"_s, {{u"environment"_s, u"dev"_s}}));
+    QCOMPARE(codesOf(rule.value("warnings"_L1).toArray()), QStringList{u"never_matches"_s});
+    const QJsonArray findings = m_fixture->get(all + u"/lint"_s, u"admin"_s).json().toArray();
+    QCOMPARE(codesOf(findings),
+             (QStringList{u"never_matches"_s, u"no_targets"_s, u"no_targets"_s}));
+    QCOMPARE(
+        findings[1][u"detail"].toString(),
+        u"The environment “shop/dev” has no targets, so it contains no secrets, but it's used by "
+        u"the rule “dev” and a grant of the role “approver”. Add targets to it."_s);
+    QVERIFY(findings[2][u"detail"].toString().startsWith(u"The project “crm” has no environments"));
 }
 
 void TestPolicyRoutes::listsApproversOfPolicy()

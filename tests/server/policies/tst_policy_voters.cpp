@@ -24,6 +24,13 @@ Grant lead(const Scope &scope = {})
     return {.roleId = leadRole, .roleName = u"lead"_s, .scope = scope};
 }
 
+Environment production()
+{
+    return {.projectId = QUuid::createUuid(),
+            .name = u"prod"_s,
+            .targets = {{.providerType = u"vault"_s, .secretRefPrefix = u"prod/"_s}}};
+}
+
 enum class VoterReach { None, Some, All };
 
 VoterReach reachOf(const PossibleVoter &voter, const Selector &selector,
@@ -109,19 +116,21 @@ private Q_SLOTS:
                     .contains(u"2 approvals from “lead”, but only Zoe can approve"));
     }
 
-    /// A grant for an environment covers requests that name a mount only for secrets that the
-    /// environment claims. If it claims any, it takes no other requests.
-    void grantCoversWholeEnvironmentOnlyIfEnvironmentHasTargets()
+    void grantForEnvironmentCoversItsTargetsInEveryMount()
     {
         const Scope prod{{u"environment"_s, u"prod"_s}};
-        const PossibleVoter voter{.grants = {approver(prod)}};
-        std::vector<Environment> environments{{.name = u"prod"_s}};
-        QCOMPARE(reachOf(voter, prod, std::nullopt, environments), VoterReach::Some);
-        environments[0].targets = {{.providerType = u"vault"_s, .secretRefPrefix = u"prod/"_s}};
-        QCOMPARE(reachOf(voter, prod, std::nullopt, environments), VoterReach::All);
+        const std::vector<Environment> environments{production()};
+        QCOMPARE(reachOf({.grants = {approver(prod)}}, prod, std::nullopt, environments),
+                 VoterReach::All);
         const PossibleVoter vaults{.grants = {approver({{u"provider_type"_s, u"vault"_s}})}};
         const Selector both{{u"environment"_s, u"prod"_s}, {u"provider_type"_s, u"vault"_s}};
         QCOMPARE(reachOf(vaults, both, std::nullopt, environments), VoterReach::Some);
+    }
+
+    void grantForEnvironmentWithoutTargetsApprovesNothing()
+    {
+        const PossibleVoter voter{.grants = {approver({{u"environment"_s, u"prod"_s}})}};
+        QCOMPARE(reachOf(voter, {}, std::nullopt, {{.name = u"prod"_s}}), VoterReach::None);
     }
 
     void approversAreSortedByNameAndShowApprovingRole()
@@ -133,7 +142,7 @@ private Q_SLOTS:
              .name = u"Abe"_s,
              .grants = {approver({{u"environment"_s, u"prod"_s}})}}};
         const std::vector<PolicyApprover> found =
-            approversOf({.environments = {{.name = u"prod"_s}}}, voters, {}, {});
+            approversOf(sb::test::withClaims({{.environments = {production()}}}), voters, {}, {});
         QCOMPARE(found.size(), std::size_t{2});
         QCOMPARE(found[0], (PolicyApprover{voters[2].userId, u"Abe"_s, u"approver"_s, false}));
         QCOMPARE(found[1], (PolicyApprover{voters[0].userId, u"Zoe"_s, u"approver"_s, true}));

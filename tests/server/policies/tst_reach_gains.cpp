@@ -130,12 +130,14 @@ void TestReachGains::migrateListsRulesAndGrantsThatMayNowCoverMoreSecrets()
         u"  policy “kv” (kv_mount “kv”)\n"
         "  policy “team” (kv_mount “team”)\n"
         "  target of the environment “shop/live” (kv_mount “kv”, secret_ref_prefix “live/”)\n"
-        "  grant of the role “developer” to “ada@example.org” (environment “dev”, project “shop”)\n"
         "  grant of the role “developer” to “ada@example.org” (cluster_name “us”)\n"
         "  grant of the role “developer” to “ada@example.org”%1 (kv_mount “kv”)\n"
         "  grant of the role “developer” to “ada@example.org” and “bob@example.org” "
         "(secret_ref_prefix “web/”)\n"_s.arg(hasGroups ? u" and “group leads”"_s : QString());
     QCOMPARE(named, hasVault ? expected : QString());
+    QVERIFY2(ended.out.contains("The environment “shop/dev” has no targets") &&
+                 !ended.out.contains("“shop/live” has no targets"),
+             ended.out.constData());
     QVERIFY(!test::runServer({u"migrate"_s}, {{u"DATABASE_URL"_s, url}})
                  .out.contains("may cover more"));
 }
@@ -157,13 +159,12 @@ void TestReachGains::lintListsRulesAndGrantsWidenedByDefaultMount()
                           u"The target of the environment “shop/live” (kv_mount “kv”, "
                           "secret_ref_prefix “live/”)"_s +
                               without,
-                          grant + u"(environment “dev”, project “shop”)"_s + with,
                           grant + u"(kv_mount “kv”)"_s + without,
                           grant + u"and “bob@example.org” (secret_ref_prefix “web/”)"_s + with}));
     QCOMPARE(detailsAt(fixture, lintPath), findings);
 
     addEditor(fixture);
-    QCOMPARE(notesOf(fixture, u"editor"_s).size(), 5);
+    QCOMPARE(notesOf(fixture, u"editor"_s).size(), 4);
     QVERIFY(!notesOf(fixture, u"editor"_s).join(u' ').contains(u'@'));
     QCOMPARE(fixture.get(lintPath + u"?notes=true"_s, u"approver"_s).status, 403);
     QCOMPARE(fixture.get(lintPath + u"?notes=maybe"_s, u"admin"_s).status, 400);

@@ -227,18 +227,12 @@ private Q_SLOTS:
         QCOMPARE(validateSelector(selector, projects(), environments()).isEmpty(), reaches);
     }
 
-    void selectorImpliesLocationsOnlyIfAllItsEnvironmentsHaveTargets()
+    void selectorMatchesTargetsIfAnyOfItsEnvironmentsHasThem()
     {
-        QVERIFY(claimsLocations({{u"environment"_s, u"prod"_s}}, environments()));
-        QVERIFY(!claimsLocations({{u"environment"_s, u"dev"_s}}, environments()));
-        QVERIFY(!claimsLocations({{u"environment"_s, u"nowhere"_s}}, environments()));
-        std::vector<Environment> two = environments();
-        two.push_back({.projectId = archived, .name = u"prod"_s});
-        QVERIFY(!claimsLocations({{u"environment"_s, u"prod"_s}}, two));
-        QVERIFY(claimsLocations({{u"environment"_s, u"prod"_s}, {u"project_id"_s, activeId}}, two));
-        QVERIFY(!claimsLocations({{u"project_id"_s, activeId}}, two));
-        two[0].targets = {{.providerType = u"vault"_s, .secretRefPrefix = u"dev/"_s}};
-        QVERIFY(claimsLocations({{u"project_id"_s, activeId}}, two));
+        QVERIFY(matchesAnyTarget({{u"environment"_s, u"prod"_s}}, environments()));
+        QVERIFY(matchesAnyTarget({{u"project_id"_s, activeId}}, environments()));
+        QVERIFY(!matchesAnyTarget({{u"environment"_s, u"dev"_s}}, environments()));
+        QVERIFY(!matchesAnyTarget({{u"environment"_s, u"nowhere"_s}}, environments()));
     }
 };
 

@@ -23,6 +23,12 @@ EnvironmentTarget target(const QString &prefix, const QString &cluster = {},
     return {u"vault"_s, given(cluster), given(mount), prefix};
 }
 
+bool isCalled(const QString &sent, const QString &stored)
+{
+    return checkExpectedOwner({.environment = sent}, {.environment = stored, .isOwned = true})
+        .has_value();
+}
+
 Location location(const QString &ref, const QString &cluster = {}, const QString &mount = {})
 {
     return {u"vault"_s, given(cluster), given(mount), ref};
@@ -93,7 +99,7 @@ private Q_SLOTS:
         QVERIFY(!winningClaim({}, location(u"pay/x"_s)));
     }
 
-    void fillsInProjectAndEnvironmentOrRejectsMismatch_data()
+    void specifiedProjectAndEnvironmentMustMatchTargets_data()
     {
         QTest::addColumn<QUuid>("project");
         QTest::addColumn<QString>("environment");
@@ -114,31 +120,36 @@ private Q_SLOTS:
             << shop << u"dev"_s << QStringList{u"/project_id"_s, u"/environment"_s};
     }
 
-    void fillsInProjectAndEnvironmentOrRejectsMismatch()
+    void specifiedProjectAndEnvironmentMustMatchTargets()
     {
         QFETCH(QUuid, project);
         QFETCH(QString, environment);
         QFETCH(QStringList, pointers);
         const ProjectEnvironment sent{project.isNull() ? std::nullopt : std::optional(project),
                                       given(environment)};
-        const auto completed = completeProjectEnvironment(sent, location(u"pay/prod/db"_s), claims);
-        QCOMPARE(completed.has_value(), pointers.isEmpty());
-        if (completed) {
-            QCOMPARE(*completed, (ProjectEnvironment{pay, u"prod"_s}));
+        const auto checked = checkExpectedOwner(
+            sent, claimedPlace({.location = location(u"pay/prod/db"_s)}, claims));
+        QCOMPARE(checked.has_value(), pointers.isEmpty());
+        if (checked)
             return;
-        }
-        QCOMPARE(completed.error().code, sb::core::ErrorCode::EnvironmentMismatch);
+        QCOMPARE(checked.error().code, sb::core::ErrorCode::EnvironmentMismatch);
         QStringList reported;
-        for (const auto &detail : completed.error().details)
+        for (const auto &detail : checked.error().details)
             reported += detail.pointer;
         QCOMPARE(reported, pointers);
     }
 
-    void keepsSubmittedEnvironmentIfNoTargetMatches()
+    void rejectsAnyProjectOrEnvironmentIfNoTargetMatches()
     {
-        const ProjectEnvironment sent{shop, u"x"_s};
-        QCOMPARE(*completeProjectEnvironment(sent, location(u"a"_s), {}), sent);
-        QCOMPARE(*completeProjectEnvironment({}, location(u"a"_s), {}), ProjectEnvironment{});
+        const ScopeTarget unclaimed{.location = location(u"a"_s)};
+        QVERIFY(checkExpectedOwner({}, unclaimed));
+        for (const ProjectEnvironment &sent :
+             {ProjectEnvironment{shop}, ProjectEnvironment{shop, u"x"_s},
+              ProjectEnvironment{.environment = u"x"_s}}) {
+            const auto checked = checkExpectedOwner(sent, unclaimed);
+            QVERIFY(!checked);
+            QCOMPARE(checked.error().code, sb::core::ErrorCode::EnvironmentMismatch);
+        }
     }
 
     void requiresClusterOrMountWhenEnvironmentIsAmbiguous_data()
@@ -176,22 +187,15 @@ private Q_SLOTS:
         QFETCH(const std::vector<EnvironmentClaim>, given);
         QFETCH(const Location, where);
         QFETCH(const QStringList, pointers);
-        // A given project and environment do not help, because policies may match the cluster.
-        for (const ProjectEnvironment &sent :
-             {ProjectEnvironment{}, ProjectEnvironment{shop, u"dev"_s},
-              ProjectEnvironment{shop, u"prod"_s}}) {
-            const auto completed = completeProjectEnvironment(sent, where, given);
-            if (pointers.isEmpty()) {
-                QVERIFY(completed ||
-                        completed.error().code == sb::core::ErrorCode::EnvironmentMismatch);
-                continue;
-            }
-            QCOMPARE(completed.error().code, sb::core::ErrorCode::ClusterAmbiguous);
-            QStringList reported;
-            for (const auto &detail : completed.error().details)
-                reported += detail.pointer;
-            QCOMPARE(reported, pointers);
-        }
+        const auto checked = checkUnambiguous(where, given);
+        QCOMPARE(checked.has_value(), pointers.isEmpty());
+        if (checked)
+            return;
+        QCOMPARE(checked.error().code, sb::core::ErrorCode::ClusterAmbiguous);
+        QStringList reported;
+        for (const auto &detail : checked.error().details)
+            reported += detail.pointer;
+        QCOMPARE(reported, pointers);
     }
 
     void listsEveryEnvironmentThatLocationCouldBelongTo()
@@ -201,66 +205,27 @@ private Q_SLOTS:
             {shop, u"dev"_s, target(u"shop/"_s), Dev},
             {shop, u"prod"_s, target(u"shop/"_s, u"eu"_s), Prod}};
         const Location open = location(u"shop/new"_s);
-        QCOMPARE(candidatePlaces({pay, u"x"_s}, open, all),
+        QCOMPARE(candidatePlaces(open, all),
                  (std::vector<ScopeTarget>{
                      {shop, u"dev"_s, open, true, Dev},
                      {shop, u"prod"_s, location(u"shop/new"_s, u"eu"_s), true, Prod}}));
         const Location named = location(u"shop/new"_s, u"eu"_s);
-        QCOMPARE(candidatePlaces({}, named, all),
+        QCOMPARE(candidatePlaces(named, all),
                  (std::vector<ScopeTarget>{{shop, u"prod"_s, named, true, Prod}}));
-        QCOMPARE(candidatePlaces({pay, u"x"_s, Uat}, open, {}),
-                 (std::vector<ScopeTarget>{{pay, u"x"_s, open, false, Uat}}));
-    }
-
-    void validatesAgainstStoredProjectAndEnvironments_data()
-    {
-        QTest::addColumn<bool>("hasProject");
-        QTest::addColumn<QString>("environment");
-        QTest::addColumn<QString>("stored");
-        QTest::addColumn<QString>("pointer");
-        const QString none;
-        QTest::newRow("nothing") << false << none << u"none"_s << none;
-        QTest::newRow("project") << true << none << u"active"_s << none;
-        QTest::newRow("both") << true << u"prod"_s << u"active"_s << none;
-        QTest::newRow("environment alone") << false << u"prod"_s << u"none"_s << u"/environment"_s;
-        QTest::newRow("unknown project") << true << none << u"none"_s << u"/project_id"_s;
-        QTest::newRow("another's row") << true << none << u"other"_s << u"/project_id"_s;
-        QTest::newRow("archived project") << true << u"prod"_s << u"archived"_s << u"/project_id"_s;
-        QTest::newRow("foreign environment")
-            << true << u"stage"_s << u"active"_s << u"/environment"_s;
-        QTest::newRow("empty environment") << true << u""_s << u"active"_s << u"/environment"_s;
-    }
-
-    void validatesAgainstStoredProjectAndEnvironments()
-    {
-        QFETCH(bool, hasProject);
-        QFETCH(QString, environment);
-        QFETCH(QString, stored);
-        QFETCH(QString, pointer);
-        std::optional<Project> project;
-        if (stored != u"none"_s)
-            project = Project{.id = stored == u"other"_s ? shop : pay,
-                              .status = stored == u"archived"_s ? ProjectStatus::Archived
-                                                                : ProjectStatus::Active};
-        const auto checked = checkProjectEnvironment(
-            {hasProject ? std::optional(pay) : std::nullopt, given(environment)}, project,
-            {u"dev"_s, u"prod"_s});
-        QCOMPARE(checked.has_value(), pointer.isNull());
-        if (!checked)
-            QCOMPARE(checked.error().details.at(0).pointer, pointer);
+        QCOMPARE(candidatePlaces(open, {}), (std::vector<ScopeTarget>{{.location = open}}));
     }
 
     void manyCombiningMarksDoNotSlowDownMatching()
     {
         const QString marks = u'a' + QString(4000, u'\u0301') + QString(4000, u'\u0316');
-        const auto match = [](const QString &sent) { return spelledAsStored(sent, {u"prod"_s}); };
-        QCOMPARE(match(marks), marks);
+        const auto match = [](const QString &sent) { return isCalled(sent, u"prod"_s); };
+        QVERIFY(!match(marks));
         QCOMPARE_LT(sb::test::relativeCost(marks, match), 20);
     }
 
     void nameMatchesEvenWithLongestUnicodeDecomposition()
     {
-        QCOMPARE(spelledAsStored(u"\u03b1\u0313\u0300\u0345"_s, {u"\u1f82"_s}), u"\u1f82"_s);
+        QVERIFY(isCalled(u"\u03b1\u0313\u0300\u0345"_s, u"\u1f82"_s));
     }
 };
 

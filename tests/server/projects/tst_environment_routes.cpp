@@ -55,6 +55,8 @@ private Q_SLOTS:
     void createRejectsDuplicateNameAndInvalidFields();
     void listIsPagedByProjectAndName();
     void deleteRemovesEnvironmentAndFreesTargets();
+    void createSetsTargets();
+    void createSavesNothingIfTargetIsRefused();
     void setsTargets();
     void rejectsInvalidTargets();
     void duplicateTargetReturns409();
@@ -180,6 +182,46 @@ void TestEnvironmentRoutes::deleteRemovesEnvironmentAndFreesTargets()
     QCOMPARE(m_fixture->get(m_environments->pathOf(dev), u"admin"_s).status, 404);
     // The locations of a deleted environment are free for others.
     QCOMPARE(setTargets(create(m_bank, u"dev"_s), targetsBody({target(u"dev/"_s)})).status, 204);
+}
+
+void TestEnvironmentRoutes::createSetsTargets()
+{
+    const QJsonArray targets{target(u"app"_s)};
+    const Reply made = m_environments->post(
+        {{u"project_id"_s, m_shop}, {u"name"_s, u"dev"_s}, {u"targets"_s, targets}});
+    QVERIFY2(made.status == 201, made.body.constData());
+    QCOMPARE(made.json()[u"warnings"][0][u"code"].toString(), u"prefix_without_slash"_s);
+    QCOMPARE(m_environments->read(made.object()).value("targets"_L1).toArray(), targets);
+    QCOMPARE(m_fixture->count("audit_events WHERE action = 'environment.create'"), 1);
+    QCOMPARE(m_fixture->value("SELECT metadata->'after'->'targets'->0->>'secret_ref_prefix' "
+                              "FROM audit_events WHERE action = 'environment.update'"),
+             u"app"_s);
+    QCOMPARE(
+        setTargets(made.object(), targetsBody({}), u"admin"_s, {{"If-Match", made.header("etag")}})
+            .status,
+        204);
+}
+
+void TestEnvironmentRoutes::createSavesNothingIfTargetIsRefused()
+{
+    QCOMPARE(setTargets(create(m_bank, u"prod"_s), targetsBody({target(u"bank/"_s)})).status, 204);
+    addTenant(jsonText({{u"project_id"_s, m_shop}}));
+    const auto statusFor = [&](const QJsonObject &wanted, const QString &who) {
+        return m_fixture
+            ->post(all, who,
+                   jsonText({{u"project_id"_s, m_shop},
+                             {u"name"_s, u"dev"_s},
+                             {u"targets"_s, QJsonArray{wanted}}}))
+            .status;
+    };
+    QCOMPARE(statusFor(target(u"a/"_s, u"floppy"_s), u"admin"_s), 422);
+    QCOMPARE(statusFor(target(u"bank/"_s), u"admin"_s), 409);
+    QCOMPARE(statusFor(target(u"bank/cards/"_s), u"tenant"_s), 403);
+    QCOMPARE(statusFor(target(u"hr/"_s), u"tenant"_s), 403);
+    QCOMPARE(m_fixture->count("environments"), 1);
+    QCOMPARE(
+        m_fixture->count("audit_events WHERE action = 'environment.create' AND status = 'success'"),
+        1);
 }
 
 void TestEnvironmentRoutes::setsTargets()

@@ -293,6 +293,7 @@ void TestRequestRoutes::listSupportsFiltersAndPagination()
     const QUuid shop = fixture.addProject(u"shop"_s, {u"prod"_s});
     for (int number = 0; number < 5; ++number)
         (void)fixture.submitted(fixture.dora, RequestFixture::aRead());
+    fixture.addTarget(u"prod"_s);
     auto inShop = RequestFixture::aPatch();
     inShop.projectId = shop;
     inShop.environment = u"prod"_s;

@@ -104,6 +104,13 @@ QUuid RequestFixture::addProject(const QString &name, const QStringList &environ
     return id;
 }
 
+void RequestFixture::addTarget(const QString &environment, const QString &prefix)
+{
+    sql("INSERT INTO environment_targets (environment_id, provider_type, secret_ref_prefix) "
+        "SELECT id, 'file', " +
+        text(prefix) + " FROM environments WHERE name = " + text(environment));
+}
+
 void RequestFixture::setWorkflow(const QByteArray &assignments)
 {
     sql("UPDATE workflow_definitions SET " + assignments + " WHERE is_default");

@@ -28,6 +28,8 @@ public:
     void grant(const QUuid &user, const QString &role, const QByteArray &scope = "{}");
     void revokeGrants(const QUuid &user);
     QUuid addProject(const QString &name, const QStringList &environments);
+    /// Puts the files under `prefix` into the environment. The default covers `aPatch` and `aRead`.
+    void addTarget(const QString &environment, const QString &prefix = QStringLiteral("app/"));
     /// Changes columns of the default workflow, e.g. "min_approvers = 2".
     void setWorkflow(const QByteArray &assignments);
 

@@ -50,7 +50,7 @@ public:
         for (const QString &name : {u"shop"_s, u"bank"_s})
             m_projects.append(
                 fixture.addProject(name, {u"prod"_s, u"dev"_s}).toString(QUuid::WithoutBraces));
-        // One environment claims nothing, so that requests can name it for any other place.
+        // One environment claims nothing, so its grants must cover nothing.
         for (int each = 0; each < 8; ++each)
             fixture.sql(
                 "INSERT INTO environment_targets (environment_id, provider_type, kv_mount, "
@@ -117,7 +117,7 @@ QByteArray described(const domain::Caller &person, const domain::AccessRequest &
 {
     QStringList parts{request.effectiveRef, u"mount "_s + request.kvMount.value_or(u"-"_s),
                       u"environment "_s + request.environment.value_or(u"-"_s),
-                      request.isOwned ? u"owned"_s : u"named"_s};
+                      request.isOwned ? u"owned"_s : u"unowned"_s};
     for (const domain::Grant &grant : person.grants) {
         for (const auto &[key, value] : grant.scope)
             parts.append(key + u'=' + value);
@@ -166,11 +166,13 @@ void TestGrantReach::projectGrantCoversOnlySecretsInProjectTargets()
     QCOMPARE(fixture.statusOf(request), u"approved"_s);
 
     submission.targetSecretRef = u"payroll/db"_s;
+    QCOMPARE(fixture.submission.submit(fixture.as(nina), submission).error().code,
+             ErrorCode::MissingPermission);
     submission.projectId = shop;
     for (const auto &environment : {std::optional<QString>(), std::optional(u"dev"_s)}) {
         submission.environment = environment;
         QCOMPARE(fixture.submission.submit(fixture.as(nina), submission).error().code,
-                 ErrorCode::MissingPermission);
+                 ErrorCode::EnvironmentMismatch);
     }
 }
 
@@ -188,7 +190,7 @@ void TestGrantReach::scopeChecksInCodeAndSqlAgree()
         calls.push_back(fixture.as(person));
     int covered = 0;
     int hidden = 0;
-    for (int each = 0; each < 60; ++each) {
+    for (int each = 0; each < 80; ++each) {
         const Submission submission = world.randomSubmission();
         const auto made = fixture.submission.submit(fixture.as(admin), submission);
         // The place is ambiguous, or belongs to another environment than the submission says.

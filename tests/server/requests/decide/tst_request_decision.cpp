@@ -41,6 +41,7 @@ void TestRequestDecision::oneVoteApprovesAndQueuesTheJob()
     const QUuid dora = fixture.addUser(u"Dora"_s, {u"developer"_s});
     const QUuid abe = fixture.addUser(u"Abe"_s, {u"approver"_s});
     const QUuid shop = fixture.addProject(u"shop"_s, {u"prod"_s});
+    fixture.addTarget(u"prod"_s);
     auto submission = RequestFixture::aPatch({{u"A"_s, "1"}, {u"B"_s, "2"}});
     submission.projectId = shop;
     submission.environment = u"prod"_s;

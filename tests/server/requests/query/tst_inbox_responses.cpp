@@ -446,27 +446,28 @@ private Q_SLOTS:
         QCOMPARE(tag[u"code"], u"production"_s);
     }
 
-    void previewUsesSpecifiedEnvironment()
+    void previewShowsNoRuleForWrongEnvironment()
     {
         m_fixture->sql(R"(INSERT INTO projects (name) VALUES ('lab');
-            INSERT INTO environments (project_id, name, type) SELECT id, 'live', 'prod' FROM projects;
-            INSERT INTO roles (name, permissions) VALUES ('lister', '["secret.list"]'))");
-        m_fixture->addUser(u"lis"_s, {u"lister"_s});
-        const auto preview = [&](const QString &environment, const QString &who) {
+            INSERT INTO environments (project_id, name, type) SELECT id, 'live', 'prod' FROM projects)");
+        const auto preview = [&](const QString &environment) {
             return m_fixture
                 ->send("POST", u"/requests/preview"_s,
                        {{u"target_provider_type"_s, u"vault"_s},
                         {u"target_secret_ref"_s, u"shop/db"_s},
                         {u"project_id"_s, m_fixture->value("SELECT id FROM projects")},
                         {u"environment"_s, environment}},
-                       who)
+                       m_developer)
                 .object();
         };
-        const QJsonObject live = preview(u"live"_s, m_developer);
+        const QJsonObject withoutTargets = preview(u"live"_s);
+        m_fixture->sql(
+            "INSERT INTO environment_targets (environment_id, provider_type, secret_ref_prefix) "
+            "SELECT id, 'vault', 'shop/' FROM environments");
+        const QJsonObject live = preview(u"live"_s);
         QVERIFY(live[u"approval_text"].toString().contains(u"belongs to “lab/live”"_s));
         QVERIFY(live[u"is_production"].toBool());
-        for (const QJsonObject &refused :
-             {preview(u"liv"_s, m_developer), preview(u"live"_s, u"lis"_s)}) {
+        for (const QJsonObject &refused : {withoutTargets, preview(u"liv"_s)}) {
             QCOMPARE(test::textsOf(refused[u"secret_keys"]), keysOfDb);
             QVERIFY(!refused.contains(u"approval_text"));
         }

@@ -181,8 +181,11 @@ void TestKeyChanges::viewingOtherKeysRequiresListPermission()
                      test::jsonText({{u"project_id"_s, project}}));
     m_fixture->addUser(u"voter"_s, {u"voter"_s});
 
-    // The project is only the word of the requester.
-    const QString id = submit({u"DB_PASWORD"_s}, {{u"project_id"_s, project}}, u"asker"_s);
+    // Older versions let a requester name any project, which proves nothing about the secret.
+    const QString id = submit({u"DB_PASWORD"_s}, {}, u"asker"_s);
+    m_fixture->sql("UPDATE access_requests SET is_owned = false, environment = NULL, "
+                   "environment_type = NULL, project_id = '" +
+                   project.toString().toLatin1() + "'");
     QVERIFY(changesOf(id, u"asker"_s).isUndefined());
     QVERIFY(!warningsOf(id, u"asker"_s).contains(u"similar_key"_s));
     QCOMPARE(preview(u"shop/db"_s, {u"A"_s}, u"asker"_s).status, 403);

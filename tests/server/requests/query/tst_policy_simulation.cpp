@@ -133,7 +133,7 @@ void TestPolicySimulation::simulationMatchesRealSubmission_data()
     QTest::newRow("read") << target(u"app/db"_s, u"read"_s);
     QTest::newRow("claimed") << target(u"prod/db"_s);
     QTest::newRow("environment given")
-        << with(with(target(u"web/db"_s), u"project_id"_s, shopId), u"environment"_s, u"dev"_s);
+        << with(with(target(u"prod/db"_s), u"project_id"_s, shopId), u"environment"_s, u"prod"_s);
     QTest::newRow("vault with mount") << with(
         with(target(u"db"_s), u"target_provider_type"_s, u"vault"_s), u"target_provider_config"_s,
         QJsonObject{{u"kvMount"_s, u"kv"_s}, {u"kvPrefix"_s, u"app"_s}});

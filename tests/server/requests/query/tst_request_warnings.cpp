@@ -99,6 +99,7 @@ void TestRequestWarnings::warnsIfRequesterProjectOrEnvironmentIsNoLongerActive()
 {
     JobFixture fixture;
     const QUuid shop = fixture.addProject(u"shop"_s, {u"prod"_s});
+    fixture.addTarget(u"prod"_s);
     auto patch = JobFixture::aPatch();
     patch.projectId = shop;
     patch.environment = u"prod"_s;

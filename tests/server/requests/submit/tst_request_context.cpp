@@ -28,15 +28,14 @@ private Q_SLOTS:
     void possibleApproversAreListedOnlyWithPreferHeader();
 
 private:
-    /// Submits a patch in the project and returns the answer.
-    QJsonObject submit(const QString &who, const QByteArray &ref, bool namesProject = true)
+    /// Submits a patch and returns the response.
+    QJsonObject submit(const QString &who, const QByteArray &name, bool isInProject = true)
     {
-        const QByteArray place =
-            namesProject ? R"("environment":"live","project_id":")" + m_project + "\"," : "";
+        const QByteArray ref = (isInProject ? "live/" : "other/") + name;
         const Reply reply =
             m_fixture->post(u"/api/v1/requests"_s, who,
-                            "{" + place + R"("target_provider_type":"file","target_secret_ref":")" +
-                                ref + R"(","justification":"test","key_values":{"K":"v"}})");
+                            R"({"target_provider_type":"file","target_secret_ref":")" + ref +
+                                R"(","justification":"test","key_values":{"K":"v"}})");
         if (reply.status != 201)
             qFatal("submit: %s", reply.body.constData());
         return reply.object();
@@ -83,9 +82,10 @@ void TestRequestContext::initTestCase()
         [](config::ServerConfig &config) { config.pagesUrl = u"https://sb.example.org/x"_s; });
     const Reply project = m_fixture->post(u"/api/v1/projects"_s, u"admin"_s, R"({"name":"shop"})");
     m_project = idOf(project.object());
-    const Reply environment =
-        m_fixture->post(u"/api/v1/environments"_s, u"admin"_s,
-                        R"({"name":"live","type":"prod","project_id":")" + m_project + "\"}");
+    const Reply environment = m_fixture->post(
+        u"/api/v1/environments"_s, u"admin"_s,
+        R"({"name":"live","type":"prod","project_id":")" + m_project +
+            R"(","targets":[{"provider_type":"file","secret_ref_prefix":"live/"}]})");
     QCOMPARE(environment.status, 201);
 }
 

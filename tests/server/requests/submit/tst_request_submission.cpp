@@ -103,6 +103,7 @@ void TestRequestSubmission::submitResponseMatchesLaterGet()
     patch.values.push_back({.keyName = u"made"_s, .generate = api::GeneratedValue{}});
     patch.justification = u"a \"reason\"\nin two lines"_s;
     patch.projectId = fixture.addProject(u"shop"_s, {u"prod"_s});
+    fixture.addTarget(u"prod"_s);
     patch.environment = u"prod"_s;
     patch.clusterName = u"eu"_s;
     auto read = RequestFixture::aRead({u"A"_s});
@@ -213,11 +214,6 @@ void TestRequestSubmission::invalidSubmissionIsNotStored_data()
     row(
         "no justification", [](Submission &s) { s.justification = u"  "_s; },
         ErrorCode::InvalidValue, u"/justification"_s);
-    row(
-        "unknown project", [](Submission &s) { s.projectId = QUuid::createUuid(); },
-        ErrorCode::InvalidValue, u"/project_id"_s);
-    row("environment without project", [](Submission &s) { s.environment = u"prod"_s; },
-        ErrorCode::InvalidValue, {});
 }
 
 void TestRequestSubmission::invalidSubmissionIsNotStored()
@@ -279,13 +275,14 @@ void TestRequestSubmission::projectAndEnvironmentMustBelongTogether()
     RequestFixture fixture;
     const QUuid user = fixture.addUser(u"Dora"_s, {u"developer"_s});
     const QUuid shop = fixture.addProject(u"shop"_s, {u"prod"_s});
+    fixture.addTarget(u"prod"_s);
     Submission submission = RequestFixture::aPatch();
     submission.projectId = shop;
     submission.environment = u"prod"_s;
     QVERIFY(fixture.submission.submit(fixture.as(user), submission));
     submission.environment = u"Prod"_s;
     QCOMPARE(fixture.submission.submit(fixture.as(user), submission).error().code,
-             ErrorCode::InvalidValue);
+             ErrorCode::EnvironmentMismatch);
     submission.environment = u"prod"_s;
     fixture.sql("UPDATE projects SET status = 'archived'");
     QCOMPARE(fixture.submission.submit(fixture.as(user), submission).error().code,

@@ -363,17 +363,13 @@ private Q_SLOTS:
              u"conflict"_s},
             {"UPDATE workflow_definitions SET approver_role_id = NULL, enabled = false",
              u"no_workflow"_s},
-            // As if the environment got its target between the server's first look and its write.
+            // As if an older version had let the request name an environment for its rules.
             {"INSERT INTO projects (name) VALUES ('shop');"
              "INSERT INTO environments (project_id, name) SELECT id, 'prod' FROM projects;"
              "INSERT INTO environment_targets (environment_id, provider_type, secret_ref_prefix) "
              "SELECT id, 'vault', 'shop/' FROM environments;"
              "UPDATE access_requests SET project_id = (SELECT id FROM projects), environment = "
-             "'prod';"
-             "ALTER VIEW store_targets SET (security_invoker);"
-             "ALTER TABLE environment_targets ENABLE ROW LEVEL SECURITY;"
-             "CREATE POLICY late ON environment_targets USING "
-             "(current_setting('transaction_read_only') = 'off')",
+             "'prod'",
              u"environment_mismatch"_s},
             {"UPDATE secrets SET store_id = NULL", u"cluster_ambiguous"_s},
             {"UPDATE access_requests SET target_secret_ref = '../app'", u"invalid_target"_s}};

@@ -114,8 +114,11 @@ void TestSubmissionLimits::invalidInputReturns422AndIsNotStored_data()
     value("long key", with(u"key_values"_s, QJsonObject{{QString(254, u'k'), u"v"_s}}));
     value("1 MiB and one byte",
           with(u"key_values"_s, QJsonObject{{u"K"_s, QString(1024 * 1024 + 1, u'v')}}));
-    value("no such project", with(u"project_id"_s, u"00000000-0000-4000-8000-00000000000a"_s));
-    value("environment without a project", with(u"environment"_s, u"dev"_s));
+    QTest::newRow("no such project")
+        << with(u"project_id"_s, u"00000000-0000-4000-8000-00000000000a"_s)
+        << u"environment_mismatch"_s;
+    QTest::newRow("no such environment")
+        << with(u"environment"_s, u"dev"_s) << u"environment_mismatch"_s;
 }
 
 void TestSubmissionLimits::invalidInputReturns422AndIsNotStored()
@@ -244,18 +247,16 @@ void TestSubmissionLimits::secretLocationDeterminesEnvironment()
           QJsonObject{{u"project_id"_s, shop}, {u"environment"_s, u"prod "_s}},
           QJsonObject{{u"project_id"_s, toys}, {u"environment"_s, u"dev"_s}}})
         QCOMPARE(submit(madeUp).status, 422);
-    // No environment claims this location, so the policy of the named environment applies.
+    // No environment claims this location, so naming one must not select its policy.
     const Reply lax = submit({{u"target_secret_ref"_s, u"other/db"_s},
                               {u"project_id"_s, shop},
                               {u"environment"_s, u"dev"_s}});
-    QCOMPARE(lax.status, 201);
-    QCOMPARE(lax.object().value("status"_L1).toString(), u"approved"_s);
+    QCOMPARE(lax.status, 422);
+    QCOMPARE(lax.error(), u"environment_mismatch"_s);
+    QVERIFY2(lax.body.contains("add it to the environment's targets"), lax.body.constData());
+    QCOMPARE(fixture.count("access_requests WHERE effective_ref = 'other/db'"), 0);
     fixture.sql("UPDATE projects SET status = 'archived'");
-    QCOMPARE(submit({{u"target_secret_ref"_s, u"other/db"_s},
-                     {u"project_id"_s, shop},
-                     {u"environment"_s, u"dev"_s}})
-                 .status,
-             422);
+    QCOMPARE(submit({}).error(), u"invalid_value"_s);
 }
 
 QTEST_GUILESS_MAIN(TestSubmissionLimits)

@@ -1,5 +1,6 @@
 // Project, environment and cluster of a request that leaves some of them out. Only callers with
 // permission for the secret learn why a submission is ambiguous.
+#include "shared/core/wording.h"
 #include "tests/support/services/request_fixture.h"
 #include "tests/support/services/secret_rows.h"
 
@@ -21,6 +22,9 @@ private Q_SLOTS:
     void environmentNamesAreUnicodeNormalized();
     void namingEnvironmentDoesNotGrantAccessOutsideItsTargets();
     void errorsDoNotLeakSecretsOutsideCallersScope();
+    void namingProjectDoesNotPlaceSecretInIt_data();
+    void namingProjectDoesNotPlaceSecretInIt();
+    void storedRequestKeepsProjectThatItNamed();
 };
 
 /// Without a cluster, an agent of another cluster could claim the job.
@@ -74,12 +78,7 @@ void TestSubmissionPlace::environmentNamesAreUnicodeNormalized()
     auto submission = RequestFixture::aPatch();
     submission.projectId = shop;
     submission.environment = u"cafe\u0301"_s;
-    const auto loose = fixture.submission.submit(fixture.as(user), submission);
-    QVERIFY2(loose, qPrintable(loose ? QString() : loose.error().message));
-    QCOMPARE(loose->environment, stored);
-    fixture.sql(
-        "INSERT INTO environment_targets (environment_id, provider_type, secret_ref_prefix) "
-        "SELECT id, 'file', 'app/' FROM environments");
+    fixture.addTarget(stored);
     const auto claimed = fixture.submission.submit(fixture.as(user), submission);
     QVERIFY2(claimed, qPrintable(claimed ? QString() : claimed.error().message));
     QCOMPARE(claimed->environment, stored);
@@ -137,13 +136,77 @@ void TestSubmissionPlace::errorsDoNotLeakSecretsOutsideCallersScope()
     const domain::ProjectEnvironment dev{.projectId = shop, .environment = u"dev"_s};
     for (const QString &ref : {u"prod/none"_s, u"prod/one"_s, u"prod/two"_s}) {
         QCOMPARE(codeFor(narrow, ref), ErrorCode::MissingPermission);
-        QCOMPARE(codeFor(narrow, ref, dev), ErrorCode::MissingPermission);
+        QCOMPARE(codeFor(narrow, ref, {.projectId = shop, .environment = u"prod"_s}),
+                 ErrorCode::MissingPermission);
     }
     QCOMPARE(fixture.count("audit_events WHERE action = 'request.submit' AND status = 'denied'"),
              6);
     QCOMPARE(codeFor(narrow, u"dev/two"_s), ErrorCode::ClusterAmbiguous);
     QCOMPARE(codeFor(global, u"prod/two"_s), ErrorCode::ClusterAmbiguous);
     QCOMPARE(codeFor(global, u"prod/one"_s, dev), ErrorCode::EnvironmentMismatch);
+}
+
+void TestSubmissionPlace::namingProjectDoesNotPlaceSecretInIt_data()
+{
+    QTest::addColumn<QByteArray>("scope");
+    QTest::addColumn<bool>("namesEnvironment");
+    const QByteArray project = R"({"project_id": "SHOP"})";
+    QTest::newRow("project") << project << false;
+    QTest::newRow("project and environment") << project << true;
+    QTest::newRow("environment type") << R"({"environment_type": "other"})"_ba << true;
+}
+
+/// The error says to add targets, and is the same whether or not another team has the secret.
+void TestSubmissionPlace::namingProjectDoesNotPlaceSecretInIt()
+{
+    QFETCH(QByteArray, scope);
+    QFETCH(const bool, namesEnvironment);
+    RequestFixture fixture;
+    const QUuid shop = fixture.addProject(u"shop"_s, {u"dev"_s});
+    const QUuid eva = fixture.addUser(u"Eva"_s);
+    fixture.grant(eva, u"developer"_s,
+                  scope.replace("SHOP", shop.toByteArray(QUuid::WithoutBraces)));
+    Submission read = RequestFixture::aRead();
+    read.targetSecretRef = u"hr/payroll"_s;
+    read.projectId = shop;
+    if (namesEnvironment)
+        read.environment = u"dev"_s;
+    const auto untargeted = fixture.submission.submit(fixture.as(eva), read);
+    QVERIFY(!untargeted);
+    QCOMPARE(untargeted.error().code, ErrorCode::EnvironmentMismatch);
+    const QString text = core::textOf(untargeted.error());
+    QVERIFY2(text.contains(u"targets"), qPrintable(text));
+
+    fixture.addProject(u"hr"_s, {u"live"_s});
+    fixture.sql("UPDATE environments SET type = 'prod' WHERE name = 'live'");
+    fixture.addTarget(u"live"_s, u"hr/"_s);
+    for (const char *store : {"eu", "us"}) {
+        fixture.sql(test::listedSecret(store, "file", "hr/payroll"));
+        const auto foreign = fixture.submission.submit(fixture.as(eva), read);
+        QVERIFY(!foreign);
+        QCOMPARE(foreign.error().code, ErrorCode::EnvironmentMismatch);
+        QCOMPARE(core::textOf(foreign.error()), text);
+    }
+    QCOMPARE(fixture.count("access_requests"), 0);
+    QCOMPARE(
+        fixture.count(
+            "audit_events WHERE action = 'request.submit' AND metadata::text LIKE '%hr/payroll%'"),
+        3);
+}
+
+/// Older versions accepted a project and environment for a secret that no target covers.
+void TestSubmissionPlace::storedRequestKeepsProjectThatItNamed()
+{
+    RequestFixture fixture;
+    const QUuid shop = fixture.addProject(u"shop"_s, {u"prod"_s});
+    const QUuid dora = fixture.addUser(u"Dora"_s, {u"developer"_s});
+    const QUuid id = fixture.submitted(dora, RequestFixture::aRead());
+    fixture.sql(
+        "UPDATE access_requests SET project_id = (SELECT id FROM projects), environment = 'prod'");
+    const auto opened = fixture.query.get(fixture.as(dora), id);
+    QVERIFY(opened);
+    QCOMPARE(opened->projectId, shop);
+    QCOMPARE(opened->environment, u"prod"_s);
 }
 
 QTEST_GUILESS_MAIN(TestSubmissionPlace)
