@@ -279,12 +279,10 @@ RuleEffect grantEffect(const QString &who, const std::optional<api::Role> &role,
 RuleEffect targetsEffect(const api::Environment &environment)
 {
     if (environment.targets.empty())
-        return {tr("“%1” has no secrets. A request only belongs to this environment if the "
-                   "requester specifies it, so its rules can be bypassed.")
+        return {tr("“%1” has no secrets. Its rules and roles won't apply until you add a path.")
                     .arg(oneLine(environment.name)),
                 Tone::Warning};
-    QStringList parts{tr("All requests for these secrets will be assigned to “%1”, even if the "
-                         "requester does not specify it.")
+    QStringList parts{tr("All requests for these secrets will be assigned to “%1”.")
                           .arg(oneLine(environment.name))};
     for (const api::EnvironmentTarget &target : environment.targets)
         parts.append(

@@ -36,7 +36,6 @@ struct LiveRule
     Bounds bounds = {};
     std::vector<Area> areas = {};
 };
-};
 
 Selector withoutOwner(Selector selector)
 {

@@ -51,5 +51,5 @@ COMMANDS_NOT_PLAYED = {
 
 # For test_input_growth.py, in MiB: the memory that a call may use regardless of its size, and the size of the rows that it may create.
 # An environment can have 1,000 targets. Computing the effect takes about 20 kB for each, and each can have almost 2 kB of text.
-MEMORY_EXCUSES = {"PUT /api/v1/environments/{id}/targets: body": 32}
-ROW_EXCUSES = {"PUT /api/v1/environments/{id}/targets: body": 4}
+MEMORY_EXCUSES = {"PUT /api/v1/environments/{id}/targets: body": 32, "POST /api/v1/environments: body": 32}
+ROW_EXCUSES = {"PUT /api/v1/environments/{id}/targets: body": 4, "POST /api/v1/environments: body": 4}

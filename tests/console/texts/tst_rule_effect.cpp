@@ -243,8 +243,7 @@ private Q_SLOTS:
         environment.targets = {{.providerType = u"vault"_s, .secretRefPrefix = u"shop/"_s}};
         const RuleEffect effect = targetsEffect(environment);
         QCOMPARE(effect.tone, Tone::Info);
-        QCOMPARE(effect.text, u"All requests for these secrets will be assigned to “prod”, even if "
-                              u"the requester does not specify it."_s);
+        QCOMPARE(effect.text, u"All requests for these secrets will be assigned to “prod”."_s);
     }
 };
 

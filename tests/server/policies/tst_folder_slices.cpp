@@ -288,6 +288,15 @@ private Q_SLOTS:
         company.compareAddingAndRemoving("a/ project_id=shop", 0);
     }
 
+    void sliceKnowsThatSomeEnvironmentHasTargets()
+    {
+        Scenario company(m_fixture);
+        company.environment("lab", {});
+        company.environment("shop", {"b/"});
+        company.environment("zoo", {});
+        company.compareAddingAndRemoving("a/ environment=live", 3);
+    }
+
     void sliceConsidersProjectOfRemovedPolicy()
     {
         Scenario company(m_fixture);

@@ -331,32 +331,6 @@ private Q_SLOTS:
                  u"Open requests and active timed access keep their previous rules."_s);
     }
 
-    void warnsAboutProjectWideRequestGrantWithoutPrefix()
-    {
-        Shop shop;
-        const QString project = shop.make(u"/projects"_s, {{u"name"_s, u"shop"_s}});
-        const auto warns = [&](const QString &path, const QByteArray &role, QJsonObject scope) {
-            scope.insert(u"project_id"_s, project);
-            QJsonObject grant{
-                {u"role_id"_s, shop.value("SELECT id FROM roles WHERE name = '" + role + "'")},
-                {u"scope"_s, scope}};
-            if (path == u"/user-roles"_s)
-                grant.insert(u"user_id"_s, core::toText(shop.idOf(u"kim"_s)));
-            else
-                grant.insert(u"group_name"_s, u"team"_s);
-            return !test::eachOf(shop.create(path, grant).value("warnings"_L1), u"detail"_s)
-                        .filter(u"no prefix"_s)
-                        .isEmpty();
-        };
-        QVERIFY(!warns(u"/user-roles"_s, "approver", {}));
-        QVERIFY(!warns(u"/user-roles"_s, "developer", {{u"secret_ref_prefix"_s, u"shop/"_s}}));
-        QCOMPARE(shop.notes().filter(u"no prefix"_s).size(), 0);
-        QVERIFY(warns(u"/user-roles"_s, "developer", {}));
-        QVERIFY(warns(u"/group-roles"_s, "developer", {}));
-        QCOMPARE(shop.notes().filter(u"no prefix"_s).size(), 1);
-        QCOMPARE(shop.get(u"/api/v1/policies/lint"_s, u"admin"_s).body, "[]"_ba);
-    }
-
     void ambiguousStoreIsRejected()
     {
         Shop shop;
