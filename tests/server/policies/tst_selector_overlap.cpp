@@ -88,8 +88,10 @@ private Q_SLOTS:
         const auto row = [](const char *what, const Selector &scope, const Selector &selector,
                             bool meets) { QTest::newRow(what) << scope << selector << meets; };
         row("global", {}, {{u"kv_mount"_s, u"kv"_s}}, true);
-        row("unrelated keys", {{u"environment"_s, u"dev"_s}}, {{u"type"_s, u"read"_s}}, true);
-        row("same", {{u"environment"_s, u"dev"_s}}, {{u"environment"_s, u"dev"_s}}, true);
+        row("unrelated keys", {{u"environment"_s, u"prod"_s}}, {{u"type"_s, u"read"_s}}, true);
+        row("same", {{u"environment"_s, u"prod"_s}}, {{u"environment"_s, u"prod"_s}}, true);
+        row("same, without targets", {{u"environment"_s, u"dev"_s}}, {{u"environment"_s, u"dev"_s}},
+            false);
         row("other", {{u"environment"_s, u"dev"_s}}, {{u"environment"_s, u"prod"_s}}, false);
         row("wider prefix", {{u"secret_ref_prefix"_s, u"a/"_s}},
             {{u"secret_ref_prefix"_s, u"a/b/"_s}}, true);
@@ -176,29 +178,32 @@ private Q_SLOTS:
         const auto with = [](const QString &environment, const QString &prefix) {
             return Selector{{u"environment"_s, environment}, {u"secret_ref_prefix"_s, prefix}};
         };
+        std::vector<Environment> both = environments();
+        both[0].targets = {{.providerType = u"vault"_s, .secretRefPrefix = u"sandbox/"_s}};
         const Selector below = with(u"dev"_s, u"prod/db/"_s);
-        row("another's prefix", with(u"dev"_s, u"prod/"_s), environments(), false);
-        row("below it", below, environments(), false);
-        row("around it", with(u"dev"_s, u"pro"_s), environments(), true);
-        row("beside it", with(u"dev"_s, u"dev/"_s), environments(), true);
-        row("its own", with(u"prod"_s, u"prod/"_s), environments(), true);
-        row("no environment named", {{u"secret_ref_prefix"_s, u"prod/"_s}}, environments(), true);
+        row("another's prefix", with(u"dev"_s, u"prod/"_s), both, false);
+        row("below it", below, both, false);
+        row("around it", with(u"dev"_s, u"pro"_s), both, true);
+        row("beside it", with(u"dev"_s, u"dev/"_s), both, true);
+        row("its own", with(u"prod"_s, u"prod/"_s), both, true);
+        row("no environment named", {{u"secret_ref_prefix"_s, u"prod/"_s}}, both, true);
         Selector file = below;
         file.emplace(u"provider_type"_s, u"file"_s);
-        row("provider that nobody claims", file, environments(), true);
-        std::vector<Environment> all = environments();
+        row("provider that nobody claims", file, both, true);
+        std::vector<Environment> all = both;
         all[0].targets = {{.providerType = u"vault"_s, .secretRefPrefix = u"prod/db/dev/"_s}};
         row("a part is its own", below, all, true);
         all[0].targets = {{.providerType = u"file"_s, .secretRefPrefix = u"x/"_s}};
         row("another provider in use", below, all, true);
-        all = environments();
+        all = both;
         all[1].targets[0].clusterName = u"eu"_s;
         row("claimed in one cluster", below, all, true);
         Selector inEu = below;
         inEu.emplace(u"cluster_name"_s, u"eu"_s);
         row("and asked for in it", inEu, all, false);
         row("by project", {{u"project_id"_s, activeId}, {u"secret_ref_prefix"_s, u"old/"_s}},
-            {{.projectId = archived,
+            {both[0],
+             {.projectId = archived,
               .name = u"uat"_s,
               .targets = {{.providerType = u"vault"_s, .secretRefPrefix = u"old/"_s}}}},
             false);

@@ -80,7 +80,8 @@ private:
 
 QJsonObject TestEnvironmentRoutes::create(const QString &project, const QString &name)
 {
-    return m_environments->create({{u"project_id"_s, project}, {u"name"_s, name}});
+    return without(m_environments->create({{u"project_id"_s, project}, {u"name"_s, name}}),
+                   u"warnings"_s);
 }
 
 Reply TestEnvironmentRoutes::setTargets(const QJsonObject &environment, const QByteArray &body,
@@ -116,7 +117,7 @@ void TestEnvironmentRoutes::createsAndReturnsEnvironment()
     const Reply one = m_fixture->get(m_environments->pathOf(dev), u"auditor"_s);
     QCOMPARE(one.status, 200);
     QCOMPARE(one.header("etag"), "\"1\""_ba);
-    QCOMPARE(one.object(), dev);
+    QCOMPARE(one.object(), without(dev, u"warnings"_s));
     QCOMPARE(m_fixture->get(nowhere, u"admin"_s).status, 404);
 }
 
