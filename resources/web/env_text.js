@@ -3,6 +3,16 @@
 
 const entry = /^[ \t]*(?:export[ \t]+(?!=))?([\w.-]+)[ \t]*=/;
 
+/** python-dotenv expands this even in single quotes. */
+const reference = /\$\{[^]*\}/;
+
+/**
+ * Shells, Compose and godotenv expand `$NAME` outside single quotes, and each has its own escape for a literal `$`.
+ * @param {string} text
+ */
+const dollarFault = (text) =>
+  ({fault: reference.test(text) ? 'The value references another value with ${…}.' : 'The “$” could start a variable or be part of the value.'});
+
 /**
  * True if the line is just a base64 value. Its length and mixed case distinguish it from lines such as `SEPARATOR==`.
  * @param {string} line
@@ -24,7 +34,7 @@ function plainValue(rest, following) {
   if (value.startsWith('`')) return {fault: 'Programs interpret backticks inconsistently.'};
   if (!value && hash < 0 && /^\s*['"`]/.test(following)) return {fault: 'The value seems to be on the next line.'};
   if (/^[\s\p{Cf}]|[\s\p{Cf}]$/u.test(value)) return {fault: 'The value starts or ends with an invisible space.'};
-  return {value};
+  return value.includes('$') ? dollarFault(value) : {value};
 }
 
 /**
@@ -34,10 +44,23 @@ function plainValue(rest, following) {
  */
 function quotedValue(quote, inner, behind) {
   if (!/^[ \t]*(#|$)/.test(behind)) return {fault: 'There is text after the closing quote.'};
-  if ((quote === '"' ? /\\[\\'"$`abftuv]/ : /\\[\\']/).test(inner)) {
+  if (quote === '"' && inner.includes('$')) return dollarFault(inner);
+  if ((quote === '"' ? /\\[\\'"`abftuv]/ : /\\[\\']/).test(inner)) {
     return {fault: 'Programs interpret backslashes inside these quotes inconsistently.'};
   }
+  if (reference.test(inner)) return dollarFault(inner);
   return {value: quote === '"' ? inner.replaceAll('\\n', '\n').replaceAll('\\r', '\r') : inner};
+}
+
+/**
+ * True if the quote that seems to close a multiline value probably belongs to a later line, as in `B="def"` after `A="abc`.
+ * @param {string} quote
+ * @param {string} inner
+ * @param {string} behind
+ */
+function isQuoteOfLaterLine(quote, inner, behind) {
+  if (!inner.includes('\n') || /^[ \t]*$/.test(behind)) return false;
+  return !/^[ \t]*#/.test(behind) || /=[ \t]*$/.test(inner) && behind.includes(quote);
 }
 
 /**
@@ -46,10 +69,14 @@ function quotedValue(quote, inner, behind) {
  */
 function valueAt(text) {
   const quoted = /^[ \t]*(?:"((?:\\[^]|[^"\\])*)"|'((?:\\[^]|[^'\\])*)')([^\n]*)/.exec(text);
-  if (quoted) return {...quotedValue(quoted[1] === undefined ? '\'' : '"', quoted[1] ?? quoted[2], quoted[3]), length: quoted[0].length};
   const [line] = text.split('\n', 1);
-  const read = /^[ \t]*['"]/.test(line) ? {fault: 'The closing quote is missing.'} : plainValue(line, text.slice(line.length));
-  return {...read, length: line.length};
+  if (!quoted) {
+    return {.../^[ \t]*['"]/.test(line) ? {fault: 'The closing quote is missing.'} : plainValue(line, text.slice(line.length)), length: line.length};
+  }
+  const [quote, inner, behind] = [quoted[1] === undefined ? '\'' : '"', quoted[1] ?? quoted[2], quoted[3]];
+  // Continue with the next line, so that the keys below aren't lost.
+  if (isQuoteOfLaterLine(quote, inner, behind)) return {fault: 'The closing quote is missing, or there is text after it.', length: line.length};
+  return {...quotedValue(quote, inner, behind), length: quoted[0].length};
 }
 
 /**
@@ -63,7 +90,7 @@ export function readEnv(text) {
   const unread = [];
   const wrapped = [];
   let previous = '';
-  let rest = text.replace(/^\ufeff/, '');
+  let rest = text.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n');
   for (let number = 1; rest;) {
     let length = rest.split('\n', 1)[0].length;
     const start = entry.exec(rest);
@@ -74,9 +101,8 @@ export function readEnv(text) {
       wrapped.push(number);
     } else if (start && !isBareBase64(rest.slice(0, length).trim())) {
       const read = valueAt(rest.slice(start[0].length));
-      const fault = /\$\{[^]*\}/.test(read.value ?? '') ? 'The value references another value with ${…}.' : read.fault;
-      keys.set(start[1], fault ? {key: start[1], fault: `Line ${number}: ${fault} Enter the value manually.`}
-        : {key: start[1], value: read.value});
+      keys.set(start[1], read.fault ? {key: start[1], fault: `Line ${number}: ${read.fault} Enter the value manually.`}
+        : {key: start[1], value: read.value, isImported: true});
       length = start[0].length + read.length;
     } else if (!/^\s*(#|$)/.test(rest.slice(0, length))) {
       unread.push(number);

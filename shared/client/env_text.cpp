@@ -68,7 +68,7 @@ std::string_view withoutExport(std::string_view line)
 /// The buffer is allocated at full size up front, because growing it would leave a copy in memory.
 std::optional<core::SecretBytes> unescaped(std::string_view quoted, char quote)
 {
-    const std::string_view disputed = quote == '"' ? "\\'\"$`abftuv" : "\\'";
+    const std::string_view disputed = quote == '"' ? "\\'\"`abftuv" : "\\'";
     core::SecretBytes plain(quoted.size());
     std::size_t size = 0;
     for (std::size_t at = 0; at < quoted.size(); ++at) {
@@ -83,6 +83,35 @@ std::optional<core::SecretBytes> unescaped(std::string_view quoted, char quote)
         plain.data()[size++] = static_cast<unsigned char>(character);
     }
     return core::SecretBytes::copyOf(plain.span().first(size));
+}
+
+/// True if the text contains `${…}`, which python-dotenv expands even in single quotes.
+bool hasReference(std::string_view text)
+{
+    return text.find('}', text.find("${")) != std::string_view::npos;
+}
+
+/// Says how to write `text` so that it's accepted. Some texts can't be written in any quotes, such
+/// as one with both a `$` and a single quote.
+QString quotingAdvice(std::string_view text)
+{
+    const bool fitsSingleQuotes =
+        !text.contains('\'') && !text.contains("\\\\") && !text.ends_with('\\');
+    if (fitsSingleQuotes && !hasReference(text))
+        return u"Put the exact value in single quotes."_s;
+    return text.find_first_of("\"$`\\") == std::string_view::npos
+               ? u"Put the exact value in double quotes."_s
+               : u"Enter the value manually."_s;
+}
+
+/// True if the quote that seems to close a multiline value probably belongs to a later line, as in
+/// `B="def"` after `A="abc`. `inner` is the text before that quote, and `behind` the rest of its
+/// line.
+bool isQuoteOfLaterLine(std::string_view inner, std::string_view behind, char quote)
+{
+    if (!inner.contains('\n') || behind.empty())
+        return false;
+    return behind.front() != '#' || (trimmed(inner).ends_with('=') && behind.contains(quote));
 }
 
 class EnvReader
@@ -171,8 +200,8 @@ private:
     {
         const auto hash = rest.find('#');
         if (hash == 0 || (hash != std::string_view::npos && !blanks.contains(rest[hash - 1])))
-            return refuse(key, u"The # could start a comment or be part of the value."_s,
-                          u"Put the value in quotes."_s);
+            return refuse(key, u"The “#” could start a comment or be part of the value."_s,
+                          quotingAdvice(trimmed(rest)));
         const std::string_view value = trimmed(rest.substr(0, hash));
         // In these cases, the “key” may be part of a secret, so it must not be listed among the
         // refused keys.
@@ -185,11 +214,13 @@ private:
                 u"This looks like a base64 value without a key. Write KEY=value, or quote the value if the line already starts with a key."_s);
         if (value.starts_with('`'))
             return refuse(key, u"Programs interpret backticks inconsistently."_s,
-                          u"Use single or double quotes."_s);
+                          quotingAdvice(value));
         if (value.empty() && hash == std::string_view::npos && isQuoteNext())
             return refuse(key, u"The value seems to be on the next line."_s);
         if (codec::hasBlankEdge(value))
             return refuse(key, u"The value starts or ends with an invisible space."_s);
+        if (value.contains('$'))
+            return refuseDollar(key, value);
         add(key, core::SecretBytes::copyOf(value));
     }
 
@@ -205,25 +236,38 @@ private:
         if (close >= m_text.size())
             return refuse(key, u"The closing quote is missing."_s);
         const std::size_t end = lineEnd(close);
+        const std::string_view inner = m_text.substr(open + 1, close - open - 1);
+        const std::string_view behind = trimmed(m_text.substr(close + 1, end - close - 1));
+        // Continue with the next line, so that the keys below aren't lost.
+        if (isQuoteOfLaterLine(inner, behind, quote))
+            return refuse(key, u"The closing quote is missing, or there is text after it."_s);
         if (end >= m_at)
             skipTo(std::min(end + 1, m_text.size()));
-        const std::string_view behind = trimmed(m_text.substr(close + 1, end - close - 1));
         if (!behind.empty() && behind.front() != '#')
             return refuse(key, u"There is text after the closing quote."_s);
-        auto value = unescaped(m_text.substr(open + 1, close - open - 1), quote);
+        if (quote == '"' && inner.contains('$'))
+            return refuseDollar(key, inner);
+        auto value = unescaped(inner, quote);
         if (!value)
             return refuse(key, u"Programs interpret backslashes inside these quotes "
                                u"inconsistently. Enter the value manually."_s);
+        if (hasReference(inner))
+            return refuseDollar(key, inner);
         add(key, std::move(*value));
+    }
+
+    /// Shells, Compose and godotenv expand `$NAME` outside single quotes, and each has its own
+    /// escape for a literal `$`.
+    void refuseDollar(const QString &key, std::string_view text)
+    {
+        refuse(key,
+               hasReference(text) ? u"The value references another value with ${…}."_s
+                                  : u"The “$” could start a variable or be part of the value."_s,
+               quotingAdvice(text));
     }
 
     void add(const QString &key, core::SecretBytes value)
     {
-        const auto reference = value.view().find("${");
-        if (reference != std::string_view::npos &&
-            value.view().find('}', reference) != std::string_view::npos)
-            return refuse(
-                key, u"The value references another value with ${…}. Enter the value manually."_s);
         std::erase_if(m_result.refused, [&](const RefusedKey &each) { return each.key == key; });
         const auto same = std::find_if(m_result.values.begin(), m_result.values.end(),
                                        [&](const auto &each) { return each.keyName == key; });

@@ -27,12 +27,13 @@ struct EnvText
     std::vector<RefusedKey> refused = {};
 };
 
-/// Parses `KEY=value` and `export KEY=value` lines, as far as dotenv for Node and python-dotenv
-/// agree on their meaning.
+/// Parses `KEY=value` and `export KEY=value` lines, as far as common .env parsers agree on their
+/// meaning.
 /// Values may have single or double quotes and span several lines. Double quotes support `\n` and
-/// `\r`. A `#` after a space starts a comment.
-/// A line that the two parsers would read differently is reported and yields no value, because a
-/// wrong password would go unnoticed. If a key is repeated, its last value wins.
+/// `\r`. A `$` needs single quotes. A `#` after a space starts a comment.
+/// A line that parsers would read differently is reported and yields no value, because a wrong
+/// password would go unnoticed. If a key is repeated, its last value wins.
+/// tests/contract/env_cases.json keeps this parser and the browser's in step.
 [[nodiscard]] EnvText envTextFrom(std::string_view text);
 
 } // namespace sb::client

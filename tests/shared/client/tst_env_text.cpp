@@ -1,6 +1,10 @@
 #include "shared/client/env_text.h"
 #include "tests/support/saved_forms.h"
 
+#include <QFile>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -37,73 +41,67 @@ private Q_SLOTS:
         }
     }
 
-    void envLinesAreParsedIntoValuesOrReportedAsProblems_data()
+    void sharedCasesAreParsed_data()
     {
-        QTest::addColumn<QByteArray>("text");
-        QTest::addColumn<QString>("values");
-        QTest::addColumn<int>("problems");
-        const auto row = [](const char *name, const QByteArray &text, const QString &values,
-                            int problems = 0) {
-            QTest::newRow(name) << text << values << problems;
-        };
-        row("plain", "A=1\nB=2", u"A=1|B=2"_s);
-        row("export, blanks, carriage returns", "export A = 1\r\n\r\n  B=2  \r\nexport\tC=3",
-            u"A=1|B=2|C=3"_s);
-        row("a key called export", "export=1", u"export=1"_s);
-        row("comments", "# no\nA=1 # why\nB=2\t#why", u"A=1|B=2"_s);
-        row("a comment for a value", "A= # fill in", u"A="_s);
-        row("# may be either", "A=a#b\nB=#b\nC=1", u"C=1"_s, 2);
-        row("single quotes keep all", "A=' #x\\n '", u"A= #x\\n "_s);
-        row("a comment behind quotes", "A='abc' # note\nB=\"d#\"#note", u"A=abc|B=d#"_s);
-        row("text behind quotes", "A='abc'def\nB=\"x\" 'y'\nC='a'\\''b'", {}, 3);
-        row("quotes within", "A=it's\nB='\"'\nC={\"a\": \"b\"}", u"A=it's|B=\"|C={\"a\": \"b\"}"_s);
-        row("line breaks as escapes", "A=\"a\\r\\nb\"", u"A=a\r\nb"_s);
-        row("other backslashes stay", "A=\"abc\\xyz\"\nB=a\\\\b\\n\nC='a\\b'",
-            u"A=abc\\xyz|B=a\\\\b\\n|C=a\\b"_s);
-        row("disputed escapes",
-            "A=\"C:\\temp\"\nB=\"a\\\"b\"\nC=\"a\\\\b\"\nD='a\\'b'\nE='a\\\\b'\n"
-            "F=\"\\$5\"\nG=\"\\u0024\"",
-            {}, 7);
-        row("several lines", "A=\"1\n2\"\nB=3\nC='4\n# 5\n' # six\nD=7",
-            u"A=1\n2|B=3|C=4\n# 5\n|D=7"_s);
-        row("several lines from Windows", "A=\"1\r\n2\"\r\nB=3\r\n", u"A=1\n2|B=3"_s);
-        row("backquotes", "A=`a`", {}, 1);
-        row("other variables", "A=${HOME}/x\nB='${X}'\nC=$HOME\nD=a${b", u"C=$HOME|D=a${b"_s, 2);
-        row("a blank that nobody sees",
-            "A=a\xc2\xa0\nB=\xe3\x80\x80"
-            "b",
-            {}, 2);
-        row("empty value", "A=\nB=\"\"", u"A=|B="_s);
-        row("the value in the next line", "A=\n'x'\nB=1", u"B=1"_s, 2);
-        row("the last one counts", "A=1\nA=2", u"A=2"_s);
-        row("and not the one before it", "A=1\nB=2\nA=`3`", u"B=2"_s, 1);
-        row("an equals sign within", "A=b=c==", u"A=b=c=="_s);
-        row("only an equals sign", "SEPARATOR==", u"SEPARATOR=="_s);
-        const QByteArray almostFull = "A=" + QByteArray(63, 'x');
-        row("= after 63 characters", almostFull + "\nB==\nA=1", u"A=1|B=="_s);
-        row("= after a blank line", almostFull + "x\n\nB==\nA=1", u"A=1|B=="_s);
-        row("quoted = after base64", almostFull + "x\nB='='\nA=1", u"A=1|B=="_s);
-        row("no equals sign", "hello\nA=1", u"A=1"_s, 1);
-        row("no key", "=x\na b=y", {}, 2);
-        row("quotes never closed", "A=\"x\nB=1", u"B=1"_s, 1);
-        row("a backslash at the end", "A=\"x\\", {}, 1);
-        row("nothing", "", {});
-        row("any script", "A=\xd7\xa9\xd7\x9c", u"A=\u05e9\u05dc"_s);
-        row("a byte order mark",
-            "\xef\xbb\xbf"
-            "A=1",
-            u"A=1"_s);
-        row("another encoding", "A=z\xfcrich", {}, 1);
+        QTest::addColumn<QJsonObject>("expected");
+        QFile table(qEnvironmentVariable("SB_SOURCE_DIR") + u"/tests/contract/env_cases.json"_s);
+        QVERIFY(table.open(QIODevice::ReadOnly));
+        const QJsonArray cases = QJsonDocument::fromJson(table.readAll())[u"cases"].toArray();
+        for (const QJsonValue each : cases)
+            QTest::newRow(qUtf8Printable(each[u"name"].toString())) << each.toObject();
     }
 
-    void envLinesAreParsedIntoValuesOrReportedAsProblems()
+    void sharedCasesAreParsed()
     {
-        QFETCH(QByteArray, text);
-        QFETCH(QString, values);
-        QFETCH(int, problems);
-        const EnvText read = envTextFrom({text.constData(), static_cast<std::size_t>(text.size())});
-        QCOMPARE(shown(read), values);
-        QCOMPARE(read.problems.size(), problems);
+        QFETCH(const QJsonObject, expected);
+        EnvText read = envTextFrom(expected[u"text"].toString().toStdString());
+        QJsonObject values;
+        for (const PatchValue &each : read.values)
+            values.insert(each.keyName, QString::fromStdString(std::string(each.value.view())));
+        QCOMPARE(values, expected[u"values"].toObject());
+        const QJsonObject refused = expected[u"refused"].toObject();
+        QCOMPARE(std::ssize(read.refused), refused.size());
+        for (const RefusedKey &each : read.refused) {
+            QVERIFY2(refused.contains(each.key) &&
+                         each.problem.contains(refused[each.key].toString()),
+                     qUtf8Printable(each.problem));
+            read.problems.removeOne(each.problem);
+        }
+        QJsonArray unread;
+        for (const QString &problem : read.problems)
+            unread.append(problem.section(u':', 0, 0).section(u' ', 1).toInt());
+        QCOMPARE(unread, expected[u"unread"].toArray());
+    }
+
+    void otherEncodingsAreRefused()
+    {
+        const EnvText read = envTextFrom("A=z\xfcrich");
+        QVERIFY(read.values.empty());
+        QCOMPARE(read.problems.size(), 1);
+    }
+
+    void adviceNamesQuotesThatWork_data()
+    {
+        QTest::addColumn<QString>("value");
+        for (const char *value : {"pa$sw0rd", "pa\\$sw0rd", "a#b", "a#$b", "a#\"b", "it's#1", "`a`",
+                                  "it's $5", "$a\\\\b", "$a\\", "${A}", "a#${A}", "it's#\"1\""})
+            QTest::newRow(value) << QString::fromUtf8(value);
+    }
+
+    void adviceNamesQuotesThatWork()
+    {
+        QFETCH(const QString, value);
+        const auto works = [&value](QChar quote) {
+            return shown(envTextFrom(u"A=%1%2%1"_s.arg(quote, value).toStdString())) ==
+                   u"A=%1"_s.arg(value);
+        };
+        const QString advice = works(u'\'')  ? u"Put the exact value in single quotes."_s
+                               : works(u'"') ? u"Put the exact value in double quotes."_s
+                                             : u"Enter the value manually."_s;
+        const EnvText read = envTextFrom("A=" + value.toStdString());
+        QCOMPARE(read.refused.size(), 1U);
+        QVERIFY2(read.refused[0].problem.endsWith(advice), qUtf8Printable(read.refused[0].problem));
+        QVERIFY(!read.refused[0].fieldHint.contains("quotes"_L1));
     }
 
     void wrappedBase64DoesNotBecomeAKey()
@@ -134,8 +132,9 @@ private Q_SLOTS:
 
     void errorsReportFirstLineOfEntry()
     {
-        QCOMPARE(envTextFrom("A='1\n2'\nB='3\n4' x\nC\n").problems,
-                 QStringList({u"Line 3: There is text after the closing quote."_s,
+        QCOMPARE(envTextFrom("A='1\n2'\nB='3\n4\\\\'\nC\n").problems,
+                 QStringList({u"Line 3: Programs interpret backslashes inside these quotes "
+                              u"inconsistently. Enter the value manually."_s,
                               u"Line 5: Missing “=”."_s}));
     }
 };
