@@ -127,7 +127,11 @@ Response problemDocument(const core::Error &error, const ShownError &shown)
         .field(u"correlation_id", requestId);
     if (!error.details.empty() && status < 500) {
         json.key(u"errors").beginArray();
-        const std::size_t count = std::min(error.details.size(), core::maxValidationErrors);
+        // List every failed precondition, such as a value problem, because a user confirms them all
+        // at once. Their number is limited by the number of keys.
+        const std::size_t count = status == 412
+                                      ? error.details.size()
+                                      : std::min(error.details.size(), core::maxValidationErrors);
         for (const core::ErrorDetail &detail : std::span(error.details).first(count))
             json.beginObject()
                 .field(u"pointer", detail.pointer)
