@@ -42,7 +42,12 @@ export function alikePage() {
     // Discard any load that started during the voting, because it only reflects some of the votes.
     ++lastLoad;
     voted.push(...now);
-    if (now.length > 0) setText(statusLine, `You ${verb === 'approve' ? 'approved' : 'rejected'} ${counted(now.length, 'request')}.`);
+    const failed = now.filter(({status}) => status === 'failed').length;
+    if (now.length > 0) {
+      statusLine.className = `note ${failed > 0 ? 'bad' : 'plain'}`;
+      const failures = failed > 0 ? `, but ${failed} failed` : '';
+      setText(statusLine, `You ${verb === 'approve' ? 'approved' : 'rejected'} ${counted(now.length, 'request')}${failures}.`);
+    }
     reloadData();
   });
 

@@ -51,7 +51,6 @@ const fieldNames = {
   '/comment': 'The comment',
   '/cluster_name': 'The store',
   '/due_at': 'The due date',
-  '/environment': 'The environment',
   '/justification': 'The reason',
   '/new_password': 'The new password',
   '/password': 'The password',

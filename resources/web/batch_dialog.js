@@ -51,7 +51,7 @@ export async function followReports(entries, changed) {
 
 /** @param {Entry[]} entries */
 export function attentionText(entries) {
-  const marked = entries.filter((entry) => entry.needsAttention && entry.isOpen || entry.hasOnlyComments);
+  const marked = entries.filter((entry) => entry.needsAttention && entry.isOpen || entry.affectsOtherVotes);
   if (marked.length === 0) return '';
   const concerns = marked.some(({request}) => problemsOf(request).length > 0) ? 'a warning, comment or value problem' : 'a warning or comment';
   return `${counted(marked.length, 'request')} at the top ${marked.length === 1 ? 'has' : 'have'} ${concerns}.`;
@@ -125,12 +125,10 @@ async function confirmVotes(requests, verb, leftOut) {
   }
 
   /**
-   * Shows the current state of the whole set, and asks the user to review it.
+   * Shows the current state of the whole set.
    * @param {string} id The set's ID.
-   * @param {string} message The reason to show, unless there is a new comment.
    */
-  async function reviewSet(id, message) {
-    const comments = setCommentIds(entries);
+  async function showSet(id) {
     const members = await loadMembersToDecide(id);
     set = members[0]?.set;
     for (const entry of entries) entry.showInSet(members.find((each) => each.id === entry.request.id));
@@ -140,6 +138,16 @@ async function confirmVotes(requests, verb, leftOut) {
       entries.push(correction);
       list.prepend(correction.element);
     }
+  }
+
+  /**
+   * Like `showSet`, but also asks the user to review the set.
+   * @param {string} id The set's ID.
+   * @param {string} message The reason to show, unless there is a new comment.
+   */
+  async function reviewSet(id, message) {
+    const comments = setCommentIds(entries);
+    await showSet(id);
     if (entries.some((entry) => entry.hasVote)) setText(buttons()[0], 'Close');
     throw new NeedsReview(setCommentIds(entries).every((each) => comments.includes(each)) ? message : newCommentText);
   }
@@ -157,8 +165,13 @@ async function confirmVotes(requests, verb, leftOut) {
     if (missed.some(({request}) => request.corrected_by_id)) {
       await reviewSet(first.set.id, 'A request in this set was corrected. Review and select the correction, then approve again.');
     }
+    // A new warning may be about a member that is already approved, whose entry doesn't reload by itself.
+    if (confirmed.some(({request}, at) => newConcernText(seen[at], request))) {
+      await showSet(first.set.id);
+      return;
+    }
     const hasOnlyNewVotes = confirmed.every(({hasVote, isOpen, request}, at) =>
-      hasVote || isOpen && request.approve_count > seen[at].approve_count && !newConcernText(seen[at], request));
+      hasVote || isOpen && request.approve_count > seen[at].approve_count);
     if (!hasOnlyNewVotes) return;
     for (const entry of missed) entry.showResult('', 'listed');
     await reviewSet(first.set.id, 'Someone else approved in the meantime. Review the set, then approve again.');
@@ -175,12 +188,15 @@ async function confirmVotes(requests, verb, leftOut) {
       // A refused vote reloads the entries, which may then be waiting for keys again.
       followReports(entries, recount);
     });
-    const missed = confirmed.filter((entry) => !entry.hasVote).map((entry) => secretText(entry.request));
+    // A set's own page explains its failure, so only a batch keeps the dialog open for one.
+    const failed = first.set ? [] : confirmed.filter((entry) => entry.hasFailed);
+    const missed = [...failed, ...confirmed.filter((entry) => !entry.hasVote)].map((entry) => secretText(entry.request));
     if (missed.length === 0) return;
     setText(buttons()[0], 'Close');
     const named = missed.slice(0, 3).join(', ') + (missed.length > 3 ? ` and ${missed.length - 3} more` : '');
-    throw new NeedsReview(`You ${isApproval ? 'approved' : 'rejected'} ${counted(entries.filter((entry) => entry.hasVote).length, 'request')}. ` +
-      `See the list for what happened to ${named}.`);
+    const voted = `You ${isApproval ? 'approved' : 'rejected'} ${counted(entries.filter((entry) => entry.hasVote).length, 'request')}`;
+    const next = `See the list for what happened to ${named}.`;
+    throw failed.length > 0 ? new Error(`${voted}, but ${failed.length} failed. ${next}`) : new NeedsReview(`${voted}. ${next}`);
   }
 
   list.addEventListener('change', recount);
@@ -197,7 +213,7 @@ async function confirmVotes(requests, verb, leftOut) {
   recount();
   followReports(entries, recount);
   await closed;
-  return entries.filter((entry) => entry.hasVote).map((entry) => entry.request);
+  return entries.filter((entry) => entry.hasVote).map(({request, hasFailed}) => hasFailed ? {...request, status: 'failed'} : request);
 }
 
 /**

@@ -6,7 +6,8 @@ import {h, setText, update} from './dom.js';
 import {Cancelled, messageOf} from './forms.js';
 import {follow} from './notices.js';
 import {colleagueComments, keysToDecide, reasonBlock, shortFacts, shortKeys, warningsToDecide} from './request_facts.js';
-import {actionText, approvalEffect, firstRequestText, laterTag, levelTags, progressText, secretText} from './request_text.js';
+import {actionText, approvalEffect, firstRequestText, laterTag, levelTags, progressText, secretText, warningLevel, warningRemarks,
+  whyNoVote} from './request_text.js';
 import {me} from './session.js';
 import {holdsBackSet} from './sets.js';
 
@@ -48,6 +49,8 @@ export class Entry {
     this.hasVote = false;
     /** A vote was sent, but its response was lost. */
     this.mayHaveVote = false;
+    /** The vote was recorded, but the request then failed. */
+    this.hasFailed = false;
     this.needsAttention = false;
     this.tick = h('input', {type: 'checkbox', checked: true});
     this.keys = h('span');
@@ -83,9 +86,15 @@ export class Entry {
     return given + 1 === needed && (!quorum || quorum.groups.some((group) => group.is_open && group.includes_caller));
   }
 
-  /** True if the user can't vote on this entry, but it has a comment that is relevant to voting on the other members. */
-  get hasOnlyComments() {
-    return !this.isOpen && this.verb !== 'reject' && holdsBackSet(this.request) && commentIds(this.request).length > 0;
+  /** If the user can't vote on this entry, returns its warnings and comments, because a vote on another member can get it written too. */
+  notesForSet() {
+    const {request} = this;
+    if (this.isOpen || this.verb === 'reject' || !holdsBackSet(request)) return [];
+    return [...warningRemarks(request, request.warnings.filter((code) => warningLevel(request, code) !== 'info')), ...colleagueComments(request)];
+  }
+
+  get affectsOtherVotes() {
+    return this.notesForSet().length > 0;
   }
 
   /** True if the request's keys are shown inline, next to its name. */
@@ -110,7 +119,7 @@ export class Entry {
   /** @param {Set<string>} shared The HTML of the notes that are shown once, above all requests. */
   drawNotes(shared) {
     if (this.isOpen) update(this.facts, ...this.notes().filter((note) => !shared.has(note.outerHTML)));
-    else update(this.facts, ...this.hasOnlyComments ? colleagueComments(this.request) : []);
+    else update(this.facts, ...this.notesForSet());
   }
 
   /** @param {AccessRequest} request Must include its warnings. */
@@ -122,7 +131,7 @@ export class Entry {
     update(this.keys, ...this.isShort ? shortKeys(request) : [], ...dangers.map((each) => h('span', {}, ' ', each)));
     this.drawNotes(new Set());
     if (!canDecide(request, this.verb)) {
-      this.end(false, `Skipped. ${request.status === 'pending' ? 'It is not waiting for your vote.' : progressText(request)}`);
+      this.end(false, `Skipped. ${whyNoVote(request)}`);
     } else if (this.verb !== 'reject' && (hasNewConcern || needsAttention(request) && !this.needsAttention)) {
       // Do this only once per concern, because the user may select the request again.
       this.needsAttention = true;
@@ -135,14 +144,14 @@ export class Entry {
   /** @param {AccessRequest | undefined} request The member's current state, or undefined if a correction has replaced it. */
   showInSet(request) {
     if (!request) {
-      this.request = {...this.request, colleague_comments: []};
+      this.request = {...this.request, colleague_comments: [], warnings: []};
       this.end(false, 'Skipped. It is no longer part of the set.');
     } else if (this.isOpen) {
       this.show(request);
     } else {
       this.request = request;
       this.drawNotes(new Set());
-      if (this.hasOnlyComments) this.element.parentElement?.prepend(this.element);
+      if (this.affectsOtherVotes) this.element.parentElement?.prepend(this.element);
     }
   }
 
@@ -180,7 +189,7 @@ export class Entry {
     this.drawNotes(new Set());
     this.facts.removeAttribute('aria-busy');
     // Don't show a set member as a success, because one vote doesn't complete the set.
-    this.showResult(text, !hasVote ? 'bad' : this.request.set ? 'plain' : 'good');
+    this.showResult(text, !hasVote || this.hasFailed ? 'bad' : this.request.set ? 'plain' : 'good');
   }
 
   /**
@@ -206,7 +215,9 @@ export class Entry {
       /** @type {AccessRequest} */
       const decided = await this.post(`requests/${seen.id}/${this.verb}`, {approver_id: me().id, ...body});
       follow(decided, true);
-      this.end(true, decided.set && this.verb === 'approve' ? 'Approved.' : (decided.status === 'pending' ? 'Approved. ' : '') + progressText(decided));
+      this.hasFailed = decided.status === 'failed';
+      const isApprovedMember = decided.set && this.verb === 'approve' && !this.hasFailed;
+      this.end(true, isApprovedMember ? 'Approved.' : (decided.status === 'pending' ? 'Approved. ' : '') + progressText(decided));
       return true;
     } catch (error) {
       this.mayHaveVote = this.mayHaveVote || isSent && isUnclear(error);
@@ -244,7 +255,7 @@ export class Entry {
  */
 export function inListOrder(entries) {
   const rank = (/** @type {Entry} */ entry) =>
-    [entry.hasOnlyComments || entry.isOpen && entry.needsAttention, entry.isOpen && entry.request.set && entry.request.corrects_id, entry.isOpen, true]
+    [entry.affectsOtherVotes || entry.isOpen && entry.needsAttention, entry.isOpen && entry.request.set && entry.request.corrects_id, entry.isOpen, true]
       .findIndex(Boolean);
   return [...entries].sort((one, other) => rank(one) - rank(other));
 }

@@ -15,7 +15,7 @@ let handedOverSet;
  * @returns {Draft}
  */
 export function draftOf(request) {
-  const {location: where, target_scope: scope} = request;
+  const {location: where} = request;
   const generated = new Map(Object.entries(request.generated_values ?? {}));
   // A correction keeps the values that others have already entered, so don't ask for those again.
   const asked = new Map((request.asked_values ?? []).filter((each) => !each.entered_at || !request.may_correct).map((each) => [each.key_name, each]));
@@ -23,7 +23,7 @@ export function draftOf(request) {
     type: request.type,
     ref: where.effective_ref,
     place: {provider: where.provider_type, cluster: where.cluster_name ?? '', isStoreUnnamed: request.unnamed_store, mount: where.kv_mount ?? '',
-      tags: request.target_provider_config?.tagFilter, project: scope.project_id, environment: scope.environment},
+      tags: request.target_provider_config?.tagFilter},
     keys: request.target_keys.map((key) => ({key, random: generated.get(key)?.length, alphabet: generated.get(key)?.alphabet,
       ask: asked.get(key),
       isRemoved: request.removed_keys?.includes(key),
@@ -93,7 +93,7 @@ export function firstDraft() {
     type: text('action') === 'read' ? 'read' : 'patch',
     secretId: text('secret'),
     ref: text('secret') ? '' : text('ref'),
-    place: {provider: text('provider'), cluster: text('cluster'), mount: text('mount'), project: '', environment: ''},
+    place: {provider: text('provider'), cluster: text('cluster'), mount: text('mount')},
     keys: (query.has('key') ? query.getAll('key') : ['']).map((key) => ({key, random})),
     justification: text('justification'),
   };

@@ -143,6 +143,39 @@ export function form({fields = [], submit, isDangerous = false, others = [], act
 }
 
 /**
+ * Makes a dialog ignore taps and confirming keys for a moment after it opens, and again whenever its text changes. Otherwise, the second half of a
+ * double tap would confirm something that nobody has read. The dialog has the class `settled` while it accepts them.
+ * @param {HTMLDialogElement} dialog
+ */
+function pauseAfterChanges(dialog) {
+  let text = dialog.textContent;
+  let timer = 0;
+  /** @type {Event | undefined} */
+  let lastInput;
+  function pause() {
+    dialog.classList.remove('settled');
+    clearTimeout(timer);
+    timer = setTimeout(() => dialog.classList.add('settled'), 600);
+  }
+  new MutationObserver(() => {
+    // A change made while the user's own input is being handled is no surprise, such as a new count after they select a request.
+    const isExpected = lastInput && lastInput.eventPhase !== Event.NONE;
+    if (dialog.textContent !== text && !isExpected) pause();
+    text = dialog.textContent;
+  }).observe(dialog, {subtree: true, childList: true, characterData: true});
+  for (const type of ['click', 'input', 'change']) dialog.addEventListener(type, (event) => lastInput = event, true);
+  // Enter and Space on a button also arrive as a click.
+  for (const type of ['click', 'submit']) {
+    dialog.addEventListener(type, (event) => {
+      if (dialog.classList.contains('settled')) return;
+      event.preventDefault();
+      event.stopPropagation();
+    }, true);
+  }
+  pause();
+}
+
+/**
  * Shows a form in a dialog, which stays open if the action fails. If `cancel` is empty, the dialog has only one button.
  * @param {Omit<FormParts, 'others' | 'action'> & {title: string, cancel?: string, action?: () => unknown}} parts
  * @returns {Promise<boolean>} Whether the action succeeded.
@@ -165,17 +198,10 @@ export function ask({title, cancel = 'Cancel', action, ...parts}) {
     }}));
     dialog.addEventListener('cancel', (event) => dialog.querySelector('.busy') && event.preventDefault());
     dialog.addEventListener('close', () => end(false));
-    // Briefly ignore double clicks and Enter, so that the dialog isn't confirmed by the rest of the double click that opened it, or by a key pressed
-    // blindly.
-    setTimeout(() => dialog.classList.add('settled'), 600);
-    dialog.addEventListener('click', (event) => {
-      if (event.detail < 2 || dialog.classList.contains('settled')) return;
-      event.preventDefault();
-      event.stopPropagation();
-    }, true);
+    pauseAfterChanges(dialog);
     top.addEventListener('keydown', (event) => {
       const confirms = event.key === 'Enter' && !event.repeat && (!parts.isDangerous || event.ctrlKey || event.metaKey);
-      if (confirms && dialog.classList.contains('settled')) dialog.querySelector('form')?.requestSubmit();
+      if (confirms) dialog.querySelector('form')?.requestSubmit();
     });
     document.body.append(dialog);
     dialog.showModal();

@@ -63,10 +63,11 @@ function keyRow(first, known, impliedKey, drop) {
     // If the request for this value is unchanged, send “keep”, so that the server keeps any value that arrived while the form was open.
     const isSameAsk = first.isKept && first.ask && [key, email, note].every((input) => input.value === input.defaultValue);
     if (kind.value === 'ask') return isSameAsk ? {key: first.key, isKept: true} : {key: name, ask: {email: email.value.trim(), note: note.value.trim()}};
-    if (!value.isEmpty()) return {key: name, ...value.read()};
+    const isImported = first.isImported && value.read().value === first.value;
+    if (!value.isEmpty()) return {key: name, ...value.read(), isImported};
     if (isKept() && !value.isFromFile()) return {key: first.key, isKept: true};
     if (value.hasFault()) throw new Slip(value.input, `The key “${visible(name)}” has no value. Enter one, or leave the key out.`);
-    return {key: name, value: ''};
+    return {key: name, value: '', isImported};
   }
 
   return {

@@ -4,6 +4,7 @@ import {Problem, poster, sizeOf} from './api.js';
 import {h, heading, setText} from './dom.js';
 import {firstDraft} from './drafts.js';
 import {Slip, faultLine, field, form} from './forms.js';
+import {confirmImports} from './imported_values.js';
 import {confirmEmpty, keyRows} from './key_rows.js';
 import {dueField, laterField} from './later_field.js';
 import {formLock, lockedSecretText} from './locked.js';
@@ -34,8 +35,6 @@ export function targetOf({ref, place, isWhole}) {
     target_secret_ref: ref,
     cluster_name: place.cluster || undefined,
     unnamed_store: place.isStoreUnnamed || undefined,
-    project_id: place.project || undefined,
-    environment: place.environment || undefined,
   };
 }
 
@@ -184,6 +183,7 @@ export function newPage() {
       accessSeconds: read.checked ? access.read() : undefined,
       justification: justification.value.trim(), notBefore: write.checked ? later.read() : undefined, corrects: first.corrects};
     const body = bodyOf(draft);
+    await confirmImports([{name: visible(ref), target: targetOf(draft), keys: draft.keys}]);
     if (!await confirmEmpty(draft.keys)) return;
     if (write.checked) await confirmKeys([{name: visible(ref), text: keyDoubt(draft.keys, preview.latest())}]);
     const request = await (read.checked ? post('requests/read', body) : postChecked('requests', body, draft.keys)).catch(explain);
@@ -203,7 +203,7 @@ export function newPage() {
     if (error.names('/not_before') && !staysInSet) throw new Slip(later.input, error.message);
     if (error.names('/due_at')) throw new Slip(due.input, error.message);
     if (error.names('/target_secret_ref')) throw secretError(error.message);
-    if (['cluster_ambiguous', 'environment_mismatch', 'invalid_target'].includes(error.code)) place.element.open = true;
+    if (['cluster_ambiguous', 'invalid_target'].includes(error.code)) place.element.open = true;
     throw error;
   }
 
@@ -244,7 +244,6 @@ export function newPage() {
       if (isFirstLoad && !place.hasProvider()) await picker.chooseTyped().catch((error) => error instanceof Slip || Promise.reject(error));
       isFirstLoad = false;
       preview.check();
-      await place.loadProjects();
     },
     loss: () => !isSent && keys.hasValues() ? 'The values you entered will be lost.' : '',
     conceal: keys.hide,

@@ -2,7 +2,7 @@
 import {get, isProblem} from './api.js';
 import {button, h, part, update} from './dom.js';
 import {isOwnAction, isStep} from './event_effects.js';
-import {isOpen as isRequestOpen, progressText, resultTone, secretText, warningText} from './request_text.js';
+import {isOpen as isRequestOpen, progressText, resultTone, secretText} from './request_text.js';
 import {addressOf, currentPath} from './router.js';
 import {me} from './session.js';
 import {hasSetFailed, isSetOpen, setProgressText, setTone} from './sets.js';
@@ -10,8 +10,6 @@ import {visible} from './words.js';
 
 /** @type {Map<string, AccessRequest>} By ID, the oldest first. */
 const followed = new Map();
-/** @type {Map<string, AccessRequest>} Requests whose justification contains a value. Only the response to a submission reports that. */
-const exposed = new Map();
 /** @type {Set<string>} IDs of batch and set members. Their own page shows them, so they only get a notice if they fail. */
 const quiet = new Set();
 /** @type {Set<string>} IDs of the `followed` requests that may have changed since they were last loaded. */
@@ -50,7 +48,6 @@ const isOnPage = (request) => currentPath() === `requests/${request.id}`;
 /** @param {AccessRequest} request */
 export function follow(request, isQuiet = false) {
   if (isQuiet) quiet.add(request.id);
-  if (request.warnings.includes('value_in_justification')) exposed.set(request.id, request);
   for (const each of followed.values()) {
     if (!isOpen(each) && !hasGoneWrong(each)) followed.delete(each.id);
   }
@@ -78,38 +75,35 @@ export function seen(request) {
 
 /**
  * @param {AccessRequest} request
- * @param {Map<string, AccessRequest>} from
  * @param {Tone} tone
  * @param {string} text
  */
-function notice(request, from, tone, text) {
+function notice(request, tone, text) {
   const {id} = request;
-  const isAboutSet = from === followed && setOf(request);
+  const isAboutSet = setOf(request);
   const place = request.target_scope.environment || request.location.cluster_name || 'the unnamed store';
   const name = isAboutSet ? `Set in ${visible(place)}` : secretText(request);
   const dismiss = () => {
-    from.delete(id);
+    followed.delete(id);
     draw();
   };
   return h('div', {class: `notice ${tone}`},
-    h('p', {}, h('a', {'href': addressOf(`requests/${id}`), 'data-key': from === exposed ? `exposed ${id}` : id}, name), isAboutSet ? ': ' : ' ', text),
+    h('p', {}, h('a', {'href': addressOf(`requests/${id}`), 'data-key': id}, name), isAboutSet ? ': ' : ' ', text),
     button('×', dismiss, {'class': 'quiet', 'aria-label': `Dismiss the notice about ${name}`}));
 }
 
 /** @param {AccessRequest} request */
 function progressNotice(request) {
   const set = setOf(request);
-  return set ? notice(request, followed, setTone(set, [request]), setProgressText(set, [request]))
-    : notice(request, followed, resultTone(request), `${progressText(request)} ${request.what_to_check ?? request.note ?? ''}`.trim());
+  return set ? notice(request, setTone(set, [request]), setProgressText(set, [request]))
+    : notice(request, resultTone(request), `${progressText(request)} ${request.what_to_check ?? request.note ?? ''}`.trim());
 }
 
 function draw() {
   // Show failures even on the request's own page, because on a phone the result may be out of view.
   const others = [...followed.values()].filter((each) => hasGoneWrong(each) || !quiet.has(each.id) && !isOnPage(each));
   others.sort((one, other) => Number(hasGoneWrong(one)) - Number(hasGoneWrong(other)));
-  update(part('notices'),
-    ...others.slice(-maxShown).map(progressNotice),
-    ...[...exposed.values()].map((each) => notice(each, exposed, 'bad', warningText(each, 'value_in_justification'))));
+  update(part('notices'), ...others.slice(-maxShown).map(progressNotice));
 }
 
 /**

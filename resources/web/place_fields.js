@@ -1,11 +1,10 @@
 // The fields that say where a secret is. Choosing a known secret fills them in, so most users never open them.
-import {get} from './api.js';
 import {h, setText} from './dom.js';
 import {Slip, field, verbatim} from './forms.js';
 import {storeTypeNames, visible} from './words.js';
 
 /** @type {Place} */
-export const nowhere = {provider: '', cluster: '', mount: '', project: '', environment: ''};
+export const nowhere = {provider: '', cluster: '', mount: ''};
 
 /**
  * @param {Place} first
@@ -14,8 +13,7 @@ export const nowhere = {provider: '', cluster: '', mount: '', project: '', envir
 export function placeFields(first, providerChosen) {
   const provider = h('select', {name: 'provider'}, h('option', {value: ''}, 'Choose…'),
     ...[...storeTypeNames].map(([value, name]) => h('option', {value}, name)));
-  const project = h('select', {name: 'project'}, h('option', {value: ''}, 'Automatic'), first.project && h('option', {}, first.project));
-  const [cluster, mount, environment] = ['cluster', 'mount', 'environment'].map((name) => h('input', {...verbatim, name, placeholder: 'Automatic'}));
+  const [cluster, mount] = ['cluster', 'mount'].map((name) => h('input', {...verbatim, name, placeholder: 'Automatic'}));
   const mountField = field('KV mount', mount);
   const tagNote = h('p', {class: 'hint'});
   let {tags} = first;
@@ -24,8 +22,8 @@ export function placeFields(first, providerChosen) {
   const hasUnnamedStore = () => unnamedStoreType !== '' && unnamedStoreType === provider.value;
   // Expand the fields if they are prefilled. A link's author may have chosen the store, so the user must see it before typing a value.
   const open = Boolean(first.provider || first.cluster || first.mount);
-  const element = h('details', {open}, h('summary', {}, 'Store, project and environment'), h('div', {class: 'pairs'},
-    field('Provider', provider), field('Store', cluster), mountField, field('Project', project), field('Environment', environment)), tagNote);
+  const element = h('details', {open}, h('summary', {}, 'Provider and store'),
+    h('div', {class: 'pairs'}, field('Provider', provider), field('Store', cluster), mountField), tagNote);
   const tagsToSend = () => provider.value === 'aws-sm' ? tags : undefined;
   function followProvider() {
     mountField.hidden = provider.value !== 'vault';
@@ -35,7 +33,6 @@ export function placeFields(first, providerChosen) {
     setText(tagNote, pairs.length > 0 ? `The secret must have the ${pairs.length > 1 ? 'tags' : 'tag'} ${pairs.join(', ')}.` : '');
   }
   provider.addEventListener('change', followProvider);
-  let hasProjects = false;
 
   /** @param {Place} place */
   function set(place) {
@@ -44,8 +41,6 @@ export function placeFields(first, providerChosen) {
     unnamedStoreType = place.isStoreUnnamed ? place.provider : '';
     mount.value = place.mount;
     tags = place.tags;
-    project.value = place.project;
-    environment.value = place.environment;
     followProvider();
   }
   set(first);
@@ -55,21 +50,12 @@ export function placeFields(first, providerChosen) {
    * @returns {Place}
    */
   const peek = () => ({provider: provider.value, cluster: cluster.value.trim(), mount: mountField.hidden ? '' : mount.value.trim(),
-    isStoreUnnamed: hasUnnamedStore() && !cluster.value.trim(), tags: tagsToSend(), project: project.value, environment: environment.value.trim()});
+    isStoreUnnamed: hasUnnamedStore() && !cluster.value.trim(), tags: tagsToSend()});
 
   return {
     element,
     set,
     hasProvider: () => provider.value !== '',
-    async loadProjects() {
-      if (hasProjects) return;
-      /** @type {{id: string, name: string}[]} */
-      const projects = await get('projects', {limit: '1000'});
-      const chosen = project.value;
-      project.length = 1;
-      project.append(...projects.map(({id, name}) => h('option', {value: id, selected: id === chosen}, name)));
-      hasProjects = true;
-    },
     peek,
     read() {
       if (!provider.value) {

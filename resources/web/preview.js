@@ -9,6 +9,14 @@ import {holds} from './session.js';
 const refusals = ['missing_permission', 'invalid_field', 'invalid_value', 'invalid_target', 'cluster_ambiguous'];
 
 /**
+ * Loads one preview. Returns undefined if the server refuses it.
+ * @param {object} body
+ * @returns {Promise<RequestPreview | undefined>}
+ */
+export const previewOnce = (body) =>
+  poster()('requests/preview', body).catch((error) => isProblem(error, ...refusals) ? undefined : Promise.reject(error));
+
+/**
  * @param {() => {target?: object, keys: object}} read Returns the fields of the request body. `target` is unset until a secret is entered.
  * @param {(preview?: RequestPreview) => void} show
  * @param {number} [pause] Milliseconds between polls while an agent is being asked for the keys.
@@ -64,9 +72,7 @@ export function previewer(read, show, pause = 1000) {
     check();
     const {target, keys} = read();
     for (let attempt = 1; ; ++attempt) {
-      /** @type {RequestPreview | undefined} */
-      const found = await poster()('requests/preview', {...target, ...keys})
-        .catch((error) => isProblem(error, ...refusals) ? undefined : Promise.reject(error));
+      const found = await previewOnce({...target, ...keys});
       if (found?.secret_form || !found?.key_changes.is_refreshing || attempt === 4) {
         if (JSON.stringify(target) === asked.target) preview = found;
         draw();

@@ -24,7 +24,7 @@ import {setButtons, setPanel} from './set_panel.js';
 import {isSetOpen, loadMembers, loadMembersToDecide, setSentence, setTags, sharedPlace} from './sets.js';
 import {threadItems} from './thread.js';
 import {setTitle} from './title.js';
-import {undo, undoAgain} from './undo.js';
+import {undoAgain, undoOnly} from './undo.js';
 
 /**
  * @template {AccessRequest} Request
@@ -156,7 +156,7 @@ export function requestPage(id) {
     return [request.may_review && button(`Review${only}…`, () => decide(closeReview), request.set ? {} : {'class': 'primary', 'aria-keyshortcuts': 'E'}),
       request.may_end_access && Boolean(accessLeft(request)) && button('End access…', () => run(() => endAccess(request).finally(reloadData))),
       revealsAgain && button(createsDatabaseUser(request) ? 'Get another user' : 'Reveal again', () => run(revealAgain), {class: 'primary'}),
-      request.may_undo && button(`Undo${only}…`, () => undo(request)),
+      request.may_undo && button(`Undo${only}…`, () => undoOnly(request), {class: request.set && 'quiet'}),
       isOwn(request) && !isOpen(request) && !revealsAgain && !request.corrected_by_id && !request.order && !deletesOrRestores(request) &&
         !isWrittenMember && !canRepeatSet(loaded.members) && button(`Request${only} again`, again)];
   }

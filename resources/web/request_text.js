@@ -180,6 +180,15 @@ export function warningRemarks(request, codes = request.warnings) {
   return codes.filter((code) => code !== 'undoes_a_change').map((code) => h('p', {class: `remark ${toneOfCode(code)}`}, warningText(request, code)));
 }
 
+/**
+ * Explains why the user can't vote on the request.
+ * @param {AccessRequest} request
+ */
+export function whyNoVote(request) {
+  if (request.status !== 'pending') return progressText(request);
+  return request.warnings.includes('stricter_rule') ? warningText(request, 'stricter_rule') : 'It is not waiting for your vote.';
+}
+
 /** @param {AskedValue} value */
 export const supplierText = (value) => value.email ? personText(value.name, value.email) : 'someone with a link';
 

@@ -34,6 +34,7 @@ export function secretPart({secret_name: secretName, location: where, project_na
   let demand = '';
   // True once a response was lost, so the request may exist. A later error says nothing about that earlier call.
   let mayExist = false;
+  let hasFailed = false;
   let hasBegun = firstKeys.length > 0;
   const keys = keyRows(firstKeys, () => preview.check());
   const preview = previewer(() => ({target: targetOf(target), keys: {type: 'patch', ...keysToCheck(keys.peek(), true)}}), showPreview, pause);
@@ -101,7 +102,9 @@ export function secretPart({secret_name: secretName, location: where, project_na
   /** @param {AccessRequest} request */
   function showSent(request) {
     follow(request, !request.set);
-    end('sent', h('p', {}, h('a', {href: addressOf(`requests/${request.id}`)}, 'Request created.'), ' ', progressText(request)),
+    hasFailed = request.status === 'failed';
+    const link = h('a', {href: addressOf(`requests/${request.id}`)}, hasFailed ? 'Show request' : 'Request created.');
+    end('sent', hasFailed ? h('p', {class: 'remark bad'}, progressText(request), ' ', link) : h('p', {}, link, ' ', progressText(request)),
       ...warningRemarks(request));
   }
 
@@ -112,11 +115,14 @@ export function secretPart({secret_name: secretName, location: where, project_na
     /** Identifies the secret's store and environment, which all members of a set must share. */
     home: JSON.stringify([where.provider_type, where.cluster_name, project, environment]),
     element: h('div', {'class': 'part', 'role': 'group', 'aria-labelledby': title.id}, h('div', {class: 'title'}, title, leave), body),
+    target: targetOf(target),
     keys,
     preview,
     state: () => state,
     demand: () => demand,
     mayExist: () => mayExist,
+    /** True if the request was created, but failed immediately. */
+    hasFailed: () => hasFailed,
     /** In some stores, the right keys for a change depend on what the secret holds, so load a fresh preview. */
     updatePreview: () => typesWithValueKey.includes(where.provider_type) && preview.loadNow(),
     showSent,

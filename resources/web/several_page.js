@@ -3,6 +3,7 @@ import {Problem} from './api.js';
 import {fill, h, heading, setText} from './dom.js';
 import {severalDraft} from './drafts.js';
 import {Slip, field, form} from './forms.js';
+import {confirmImports} from './imported_values.js';
 import {confirmEmpty} from './key_rows.js';
 import {lockedSecretText} from './locked.js';
 import {confirmKeys, keyDoubt} from './plain_values.js';
@@ -60,7 +61,8 @@ export function severalPage() {
   // Don't submit on Enter, because most people expect it to mean “next field” on a phone.
   element.addEventListener('keydown', (event) => event.key === 'Enter' && event.target instanceof HTMLInputElement && event.preventDefault());
 
-  const createdText = () => `You created ${counted(inState('sent').length, 'request')}.`;
+  const failedNames = () => parts.filter((part) => part.hasFailed()).map((part) => part.name).join(', ');
+  const createdText = () => `You created ${counted(inState('sent').length, 'request')}${failedNames() && `, but ${failedNames()} could not be changed`}.`;
 
   /**
    * True if the form offers to submit the secrets as a set. Asking someone else for a value normally hides the option. If it is already selected, it
@@ -79,6 +81,7 @@ export function severalPage() {
     togetherField.hidden = !offersSet();
     // Clear the error once no secret is left, because the last one may have been left out after it was refused.
     if (open.length === 0) setText(fault, '');
+    statusLine.className = `note ${failedNames() ? 'bad' : 'good'}`;
     setText(statusLine, open.length === 0 && inState('sent').length > 0 ? createdText() : '');
     setText(send, isSet() ? `Create a set of ${open.length}` : `Create ${counted(open.length, 'request')}`);
     send.hidden = shared.hidden = open.length === 0;
@@ -98,19 +101,19 @@ export function severalPage() {
   }
 
   /**
-   * Returns the changes that the server would accept, and the problems with their values.
+   * Returns the secrets whose change the server would refuse, and the problems with the values of the others.
    * @param {Change[]} changes
    * @param {number} [setSize]
    */
   async function checkEach(changes, setSize) {
-    const accepted = [];
+    const refused = [];
     const problems = [];
     for (const change of changes) {
       const found = !isClosed && await change.part.check(change.entered, setSize).catch((error) => Promise.reject(stopAt(change.part, error)));
-      if (found) accepted.push(change);
+      if (!found) refused.push(change.part);
       problems.push(...found || []);
     }
-    return {accepted, problems};
+    return {refused, problems};
   }
 
   /** @param {Change[]} changes */
@@ -129,14 +132,13 @@ export function severalPage() {
   async function checkAndSend(changes) {
     const asSet = isSet();
     await sets.withdrawLeftOver();
-    const {accepted, problems} = await checkEach(changes, asSet ? changes.length : undefined);
+    const {refused, problems} = await checkEach(changes, asSet ? changes.length : undefined);
     if (isClosed) return;
-    if (asSet && accepted.length < changes.length) {
-      throw new Error(`Nothing was submitted. ${refusalText(changes.filter((each) => !accepted.includes(each)).map(({part}) => part))}`);
-    }
+    // One refusal stops separate requests too. They would publish the reason, which the server hasn't yet checked against the refused values.
+    if (refused.length > 0) throw new Error(`${inState('sent').length > 0 ? createdText() : 'Nothing was submitted.'} ${refusalText(refused)}`);
     await confirmProblems(problems);
     if (asSet) await sendSet(changes);
-    for (const {part, entered} of accepted) {
+    for (const {part, entered} of changes) {
       if (!isClosed && part.state() === 'open') await part.send(entered).catch((error) => Promise.reject(stopAt(part, error)));
     }
   }
@@ -155,6 +157,7 @@ export function severalPage() {
   async function submit() {
     await whileFrozen(() => Promise.all(inState('open').map((part) => part.updatePreview())));
     const changes = inState('open').map((part) => ({part, entered: {keys: part.keys.read(true), justification: justification.value.trim()}}));
+    await whileFrozen(() => confirmImports(changes.map(({part, entered}) => ({name: part.name, target: part.target, keys: entered.keys}))));
     if (!await confirmEmpty(changes.flatMap(({entered}) => entered.keys))) return;
     await confirmKeys(changes.map(({part, entered}) => ({name: part.name, text: keyDoubt(entered.keys, part.preview.latest())})));
     await whileFrozen(() => checkAndSend(changes)).finally(changed);

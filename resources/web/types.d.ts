@@ -381,6 +381,9 @@ interface RequestPreview extends Warned {
   /** `keys`, or `text` or `binary` for a single value. Absent unless an agent has seen the secret. */
   secret_form?: string;
   key_changes: KeyChanges;
+  /** The keys that someone else has changed since the user last revealed or changed them, and a sentence about that. */
+  outdated_keys?: string[];
+  outdated_text?: string;
   approval_text?: string;
   is_production: boolean;
   is_locked: boolean;
@@ -398,8 +401,6 @@ interface Place {
   mount: string;
   /** The AWS tags that an earlier request required of its secret. The form has no field for them. */
   tags?: Record<string, string>;
-  project: string;
-  environment: string;
 }
 
 /** A value that a person has entered. At most one member is set. */
@@ -417,6 +418,8 @@ interface DraftKey extends Entered {
   alphabet?: string;
   /** True if the server already has a value for this key, from the request being corrected. */
   isKept?: boolean;
+  /** True if the value is from a .env file, and the user hasn't edited it. */
+  isImported?: boolean;
   /** The key is removed from the secret. */
   isRemoved?: boolean;
   /** Who is asked to enter the value. Without an email address, it is anyone with a link. */

@@ -1,15 +1,15 @@
 // The dialogs for requesting an undo, which reverts the keys of an executed change or set, or restores a deleted secret.
 import {Problem, get, isProblem, poster} from './api.js';
 import {restoreEffect, undoEffect} from './change_text.js';
-import {h} from './dom.js';
-import {Slip, ask, field, messageOf, pinnedField} from './forms.js';
+import {button, h} from './dom.js';
+import {Slip, ask, closeDialogs, field, messageOf, pinnedField} from './forms.js';
 import {laterField} from './later_field.js';
 import {follow} from './notices.js';
 import {productionTag, secretText} from './request_text.js';
 import {navigate} from './router.js';
 import {me} from './session.js';
 import {setSubmitter} from './set_submission.js';
-import {isSetOpen, sharedPlace} from './sets.js';
+import {isSetOpen, loadMembers, sharedPlace} from './sets.js';
 import {counted, visible} from './words.js';
 
 const changedSince = 'Someone has changed the secret since then. The undo may overwrite newer values for these keys.';
@@ -34,6 +34,7 @@ async function askForUndo(request, isAgain) {
   }
   const justification = h('textarea', {name: 'justification', rows: 2, maxlength: 4000}, isAgain ? request.justification : '');
   const isRestore = request.deletes_secret;
+  const isPartial = Boolean(request.set) && !corrects;
   const later = laterField(corrects && request.not_before);
   const post = poster();
   let madeId = '';
@@ -42,9 +43,9 @@ async function askForUndo(request, isAgain) {
       h('strong', {}, secretText(request)), ' ', productionTag(request)),
     h('p', {class: 'note plain'}, isRestore ? restoreEffect : undoEffect(isAgain ? request.undone?.version_before : request.version_before),
       ' This needs the same approvals as any other change to this secret.'),
-    request.set && !corrects && h('p', {class: 'remark warning'}, 'Only this secret will be reverted. The others in its set keep their current values.'),
+    isPartial && h('p', {class: 'remark warning'}, 'Only this secret will be reverted. The others in its set keep their current values.'),
     ...undoWarnings(warnings), field('Reason', justification, reasonHint), !isRestore && later.element];
-  const title = corrects ? 'Correct your request' : `Undo this ${isRestore ? 'deletion' : 'change'}?`;
+  const title = corrects ? 'Correct your request' : isPartial ? 'Undo only this secret?' : `Undo this ${isRestore ? 'deletion' : 'change'}?`;
   await ask({title, submit: corrects ? 'Submit correction' : 'Request undo', fields, action: async () => {
     try {
       const made = await post(path, {requester_id: me().id, justification: justification.value.trim(), not_before: later.read(),
@@ -60,8 +61,11 @@ async function askForUndo(request, isAgain) {
   if (madeId) await navigate(`requests/${madeId}`);
 }
 
-/** @param {AccessRequest} change */
-export const undo = (change) => askForUndo(change, false);
+/**
+ * Requests an undo of this change alone, even if it is part of a set.
+ * @param {AccessRequest} change
+ */
+export const undoOnly = (change) => askForUndo(change, false);
 /** @param {AccessRequest} earlier An undo. */
 export const undoAgain = (earlier) => askForUndo(earlier, true);
 
@@ -85,16 +89,22 @@ async function previewUndo(member) {
 /**
  * Requests an undo of every member that can be undone, as a new set.
  * @param {SetMember[]} members
+ * @param {AccessRequest} [chosen] The member that the user started from. The dialog offers to undo only that one instead.
  */
-export async function undoSet(members) {
+export async function undoSet(members, chosen) {
   const previews = await Promise.all(members.map(previewUndo));
   const undoable = previews.filter(({refusal}) => !refusal).sort((one, other) => other.warnings.length - one.warnings.length);
   const hidden = members[0].set.size - members.length;
   const leftOut = [...previews.filter(({refusal}) => refusal).map(({member, refusal}) => `Can't undo ${secretText(member)}: ${refusal}`),
     ...hidden > 0 ? [`Can't undo ${counted(hidden, 'more secret')} that you don't have permission to view.`] : []]
     .map((text) => h('p', {class: 'remark warning'}, text));
+  const alternative = chosen && h('p', {}, button(`Undo only ${secretText(chosen)}…`, () => {
+    if (alternative?.closest('.busy')) return;
+    closeDialogs();
+    undoOnly(chosen);
+  }, {class: 'quiet'}));
   if (undoable.length < 2) {
-    await ask({title: 'Cannot undo this set right now', submit: 'OK', cancel: '', fields: leftOut});
+    await ask({title: 'Cannot undo this set right now', submit: 'OK', cancel: '', fields: [...leftOut, alternative]});
     return false;
   }
   const justification = h('textarea', {name: 'justification', rows: 2, maxlength: 4000});
@@ -110,7 +120,7 @@ export async function undoSet(members) {
     h('ul', {class: 'alike'}, ...undoable.map(({member, warnings}) => h('li', {},
       h('p', {class: 'choice'}, h('span', {}, h('strong', {}, secretText(member)), ' ', h('code', {}, member.target_keys.map(visible).join(', ')))),
       h('div', {}, ...undoWarnings(warnings))))),
-    pinnedField('Reason', justification, reasonHint)];
+    alternative, pinnedField('Reason', justification, reasonHint)];
   let madeId = '';
   await ask({title: 'Undo this set?', submit: `Request undo of ${counted(undoable.length, 'secret')}`, fields, async action() {
     await submitter.withdrawLeftOver();
@@ -120,4 +130,13 @@ export async function undoSet(members) {
   }});
   if (madeId) await navigate(`requests/${madeId}`);
   return Boolean(madeId);
+}
+
+/**
+ * Requests an undo of a change. For a member of a set, that means the whole set, because its secrets may only work together.
+ * @param {AccessRequest} change
+ */
+export async function undo(change) {
+  const members = change.set ? await loadMembers(change.set.id) : [];
+  await (canUndoSet(members) ? undoSet(members, change) : undoOnly(change));
 }

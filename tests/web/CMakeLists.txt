@@ -10,6 +10,8 @@ sb_add_test(tst_web_sets SOURCES played_store.cpp set_fixture.cpp visitor.cpp we
     LIBS sb_test_broker LABELS long)
 sb_add_test(tst_web_set_forms SOURCES played_store.cpp set_fixture.cpp visitor.cpp web_fixture.cpp ../architecture/source_tree.cpp
     LIBS sb_test_broker LABELS long)
+sb_add_test(tst_web_newer_values SOURCES set_fixture.cpp visitor.cpp web_fixture.cpp ../architecture/source_tree.cpp
+    LIBS sb_test_broker LABELS long)
 sb_add_test(tst_web_checks SOURCES played_store.cpp visitor.cpp web_fixture.cpp ../architecture/source_tree.cpp
     LIBS sb_test_broker OpenSSL::Crypto LABELS long)
 sb_add_test(tst_web_locked SOURCES visitor.cpp web_fixture.cpp ../architecture/source_tree.cpp LIBS sb_test_broker LABELS long)

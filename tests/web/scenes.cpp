@@ -1,5 +1,6 @@
 #include "tests/web/scenes.h"
 
+#include "tests/architecture/source_tree.h"
 #include "tests/support/broker/executed_change.h"
 
 #include <QDateTime>
@@ -256,14 +257,16 @@ static void readWarningsOfARequest(Visitor &person, WebFixture &fixture, const V
           u"/new?ref=shop/staging/db&provider=file&key=K&justification=tulip-4711"_s);
     person.type(u"Value"_s, u"tulip-4711"_s);
     person.press(u"Create request"_s);
+    person.expect(u"document.activeElement.name === 'justification' && document.activeElement"
+                  u".closest('.field').innerText.includes('contains one of the new values')"_s);
+    person.checkLayout(u"value-in-justification"_s);
+    QCOMPARE(broker.count("access_requests WHERE justification = 'tulip-4711'"), 0);
+    person.type(u"Reason"_s, u"OPS-812"_s);
+    person.press(u"Create request"_s);
     person.see(u"1 approval is needed."_s);
     QVERIFY(!QTest::currentTestFailed());
     broker.approve(person.browser.evaluate(u"return location.pathname.slice(-36)"_s).toString());
     person.see(u"An agent wrote 1 value."_s);
-    person.see(u"The reason contains one of the new values"_s);
-    person.checkLayout(u"value-in-justification"_s);
-    person.press(u"Dismiss the notice about shop/staging/db"_s);
-    person.miss(u"The reason contains"_s);
 
     const QString held =
         fixture.submit(u"developer"_s, u"shop/staging/held"_s, QJsonObject{{u"K"_s, u"v"_s}});
@@ -530,23 +533,23 @@ void correctWithAlphabetAndTags(Visitor &person, WebFixture &fixture, const Visi
 void readEnvFiles(Visitor &person, const QString &url)
 {
     person.open(url);
-    // `!` marks a key without a value, and `?` the number of a line without a key.
-    const std::vector<std::pair<QString, QString>> rows{
-        {u"\ufeff# note\n\nexport A = 1 # one\nexport=2"_s, u"A=1,export=2"_s},
-        {u"A='x\\ny'\nB=\"x\\ny\" # two"_s, u"A=x\\ny,B=x\ny"_s},
-        {u"A=\"x\nB=y\"\nnonsense\nC="_s, u"A=x\nB=y,C=,?3"_s},
-        {u"A=1\nA=2\nB=1\nB=x#y"_s, u"A=2,B!"_s},
-        {u"A=\"x\\\"y\"\nB='x' y\nC=`x`\nD=x\u00a0\nE=${A}\nF=\"open"_s, u"A!,B!,C!,D!,E!,F!"_s},
-        {u"A=%1 \nOQ==\nB==\nA=1"_s.arg(QString(64, u'/')), u"A=1,B==,?2"_s},
-        {u"A=%1\nB==\nA=%1x\nC='='\nA=%1x\n\nD==\nA=1"_s.arg(QString(63, u'x')),
-         u"A=1,B==,C==,D=="_s},
-        {u"A=\n'x'"_s, u"A!,?2"_s}};
-    for (const auto &[text, expected] : rows) {
+    const QJsonArray cases =
+        QJsonDocument::fromJson(sourceText(u"tests/contract/env_cases.json"_s).toUtf8())[u"cases"]
+            .toArray();
+    QVERIFY(!cases.isEmpty());
+    for (const QJsonValue expected : cases) {
         const QJsonValue read = person.browser.evaluate(uR"(
-            return import('/web/env_text.js').then(({readEnv}) => readEnv(arguments[0])).then(({keys, unread}) =>
-                String([...keys.map(({key, value, fault}) => fault ? `${key}!` : `${key}=${value}`), ...unread.map((line) => `?${line}`)])))"_s,
-                                                        {text});
-        QCOMPARE(read.toString(), expected);
+            return import('/web/env_text.js').then(({readEnv}) => readEnv(arguments[0])).then(({keys, unread}) => ({unread,
+                values: Object.fromEntries(keys.filter(({fault}) => !fault).map(({key, value}) => [key, value])),
+                refused: Object.fromEntries(keys.filter(({fault}) => fault).map(({key, fault}) => [key, fault]))})))"_s,
+                                                        {expected[u"text"]});
+        QCOMPARE(read[u"values"].toObject(), expected[u"values"].toObject());
+        QCOMPARE(read[u"unread"].toArray(), expected[u"unread"].toArray());
+        const QJsonObject refused = expected[u"refused"].toObject();
+        QCOMPARE(read[u"refused"].toObject().keys(), refused.keys());
+        for (const QString &key : refused.keys())
+            QVERIFY2(read[u"refused"][key].toString().contains(refused[key].toString()),
+                     qUtf8Printable(expected[u"name"].toString()));
     }
 }
 

@@ -289,7 +289,7 @@ private Q_SLOTS:
         person.browser.evaluate(
             holdVote,
             {hasVotePerRequest && !refused.isEmpty() ? ids[refused[0].toInt()] : QString()});
-        person.expect(u"!front.querySelector('form').requestSubmit()"_s);
+        person.expect(u"!isPaused && !front.querySelector('form').requestSubmit()"_s);
         person.expect(u"window.sendVote"_s);
         comment(scene, ids, u"during");
         person.expect(u"!sendVote()"_s);
@@ -302,6 +302,64 @@ private Q_SLOTS:
                      !refused.contains(at) && !scene.list(u"held_back").contains(at));
         // A change that is still being written would cause a warning in the next case.
         QTRY_COMPARE(broker().count("access_requests WHERE status = 'approved'"), 0);
+    }
+
+    void secondTapDoesNotApprovePastANewComment_data()
+    {
+        QTest::addColumn<QString>("kind");
+        QTest::addColumn<int>("requests");
+        for (const auto &[kind, requests] :
+             {std::pair("single", 1), std::pair("emergency", 1), std::pair("batch", 2),
+              std::pair("set", 2), std::pair("set_emergency", 2)})
+            QTest::newRow(kind) << QString::fromUtf8(kind) << requests;
+    }
+
+    void secondTapDoesNotApprovePastANewComment()
+    {
+        QFETCH(const QString, kind);
+        QFETCH(const int, requests);
+        const ObjectionCase scene{{{u"kind"_s, kind}, {u"requests"_s, requests}}};
+        const QStringList ids = submitCase(scene);
+        if (scene.isEmergency())
+            m_signedIn.clear();
+        test::Visitor &person = visit(u"/requests/"_s + ids.front(), u"approver"_s);
+        person.press(scene.opener());
+        if (scene.isEmergency())
+            person.type(u"Reason"_s, u"Agreed by phone"_s);
+        person.expect(u"front.matches('.settled') && !front.querySelector('[aria-busy=true]')"_s);
+        m_fixture->post(ids.front(), u"comments"_s, u"carla"_s, {{u"text"_s, u"Do not approve"_s}});
+        // The page itself taps again, because a step of the test could arrive after the pause.
+        person.browser.evaluate(uR"(
+            const form = document.querySelector('dialog.question form');
+            const button = form.querySelector('.buttons').lastChild;
+            button.click();
+            const timer = setInterval(() => {
+                if (form.matches('.busy') || !form.textContent.includes('Do not approve')) return;
+                clearInterval(timer);
+                button.click();
+                form.dispatchEvent(new KeyboardEvent('keydown', {key: 'Enter', ctrlKey: true, bubbles: true}));
+                window.secondTap = form.matches('.busy') ? 'accepted' : 'ignored';
+            }, 10);)"_s);
+        person.expect(u"window.secondTap && !isPaused"_s);
+        QCOMPARE(person.browser.evaluate(u"return window.secondTap"_s).toString(), u"ignored"_s);
+        QVERIFY(!isDecided(ids.front()));
+        QTRY_COMPARE(broker().count("access_requests WHERE status = 'approved'"), 0);
+    }
+
+    void manyEmptyValuesDoNotHideAPlaceholder()
+    {
+        QString lines;
+        for (int number = 0; number < 21; ++number)
+            lines += u"SETTING_%1=\n"_s.arg(number);
+        test::Visitor &person = visit(u"/new?justification=j&ref="_s + m_refs[0], u"developer"_s);
+        person.press(u"Paste .env…"_s);
+        person.type(u"Lines"_s, lines + u"Z_PASS=changeme"_s);
+        person.press(u"Add keys"_s);
+        person.press(u"Create request"_s);
+        person.press(u"Write empty values"_s);
+        person.see(u"Z_PASS: looks like a placeholder"_s);
+        person.press(u"Go back"_s);
+        QCOMPARE(broker().count("access_requests WHERE status = 'pending'"), 0);
     }
 
     void badValueIsCaughtInTheFormAndThroughALink_data()

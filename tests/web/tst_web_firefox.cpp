@@ -57,7 +57,8 @@ class TestWebFirefox : public QObject
 
     void press(const QString &label)
     {
-        actOn(u"!front.querySelector('[aria-busy=true]') && named('button, a, summary, label')"_s,
+        actOn(u"!front.matches('.question:not(.settled)') && "
+              u"!front.querySelector('[aria-busy=true]') && named('button, a, summary, label')"_s,
               label, u"WebDriver:ElementClick"_s);
     }
 

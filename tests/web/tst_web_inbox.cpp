@@ -366,16 +366,6 @@ private Q_SLOTS:
         QCOMPARE(broker().post(u"/api/v1/requests/%1/cancel"_s.arg(id), u"bo"_s).status, 200);
     }
 
-    void formPreviewUpdatesWhenEnvironmentIsTyped()
-    {
-        test::Visitor &person = visit(u"developer"_s, u"/new?ref=shop/staging/db"_s);
-        person.see(u"This request needs 1 approval"_s);
-        person.press(u"Store, project and environment"_s);
-        person.select(u"Project"_s, u"shop"_s);
-        person.type(u"Environment"_s, u"staging"_s);
-        person.see(u"This request belongs to “shop/staging” and needs 1 approval"_s);
-    }
-
     void ticketAndPipelineAreShown()
     {
         const QString id = change(u"shop/prod/db"_s);
@@ -451,7 +441,7 @@ private Q_SLOTS:
             const QString name = provider == "aws-params"_L1 ? u"/db-password"_s : u"db-password"_s;
             test::Visitor &person =
                 visit(u"developer"_s, u"/new?ref=%1&key=value&justification=j"_s.arg(name));
-            person.press(u"Store, project and environment"_s);
+            person.press(u"Provider and store"_s);
             person.select(u"Provider"_s, api::factsOf(provider).label.toString());
             person.see(u"are stored as fields in a JSON object"_s);
             person.select(u"Value source"_s, u"Random"_s);
@@ -654,7 +644,7 @@ private Q_SLOTS:
         broker().sql(
             "UPDATE workflow_definitions SET max_access_seconds = 7200, further_groups = '[]'");
         test::Visitor &person = visit(u"developer"_s, u"/new?ref=shop-read&justification=j"_s);
-        person.press(u"Store, project and environment"_s);
+        person.press(u"Provider and store"_s);
         person.select(u"Provider"_s, u"Vault database users"_s);
         person.expect(u"document.querySelector('[name=type][value=patch]').disabled"_s);
         person.press(u"Create request"_s);

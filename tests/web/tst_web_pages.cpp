@@ -143,6 +143,7 @@ void TestWebPages::approveShown()
 
 void TestWebPages::submitTwice()
 {
+    m_person->expect(u"!isPaused"_s);
     m_person->browser.evaluate(uR"(
         const form = document.querySelector('dialog.question form') ?? document.querySelector('main form');
         form?.requestSubmit();

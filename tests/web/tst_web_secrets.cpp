@@ -175,7 +175,7 @@ private Q_SLOTS:
                      u"own-%1"_s.arg(at));
     }
 
-    void retryAfterPartialRefusalCreatesNoDuplicates()
+    void oneRefusalStopsAllRequests()
     {
         test::Visitor &person =
             visit(u"developer"_s, u"/new?secret=%1&key=PASSWORD&secret=%2&key=PIN&secret=%3"_s.arg(
@@ -189,10 +189,10 @@ private Q_SLOTS:
         person.select(u"Value source"_s, u"Ask"_s);
         person.type(u"Colleague"_s, u"unknown@example.org"_s);
         person.press(u"Create 2 requests"_s);
-        person.see(u"You created 1 request. Fix or leave out eu-1:shop/staging/service-11."_s);
+        person.see(u"Nothing was submitted. Fix or leave out eu-1:shop/staging/service-11."_s);
         person.checkLayout(u"work-form-refused"_s);
         person.select(u"Value source"_s, u"Enter"_s);
-        person.press(u"Create 1 request"_s);
+        person.press(u"Create 2 requests"_s);
         person.see(u"You created 2 requests."_s);
         QCOMPARE(broker().count("access_requests WHERE justification = 'OPS-901'"), 2);
     }

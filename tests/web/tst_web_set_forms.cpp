@@ -93,6 +93,23 @@ private Q_SLOTS:
         QCOMPARE(broker().count(made + "'pending'"), 3);
     }
 
+    void reasonWithAnyValueStopsEveryRequest()
+    {
+        const QStringList refs = addSecrets(u"shop/prod/reason-"_s, 2);
+        test::Visitor &person = fillForm(refs, u"The vendor sent tulip-4711"_s);
+        person.type(u"Value"_s, u"tulip-4711"_s);
+        // The server refuses this key before it compares the value with the reason.
+        person.type(u"Key"_s, QString(300, u'K'));
+        person.press(u"Create 2 requests"_s);
+        person.see(u"Nothing was submitted. Fix or leave out shop/prod/reason-2."_s);
+        person.type(u"Key"_s, u"PASSWORD"_s);
+        person.press(u"Create 2 requests"_s);
+        person.expect(u"document.activeElement.name === 'justification' && document.activeElement"
+                      u".closest('.field').innerText.includes('contains one of the new values')"_s);
+        person.checkLayout(u"several-reason"_s);
+        QCOMPARE(broker().count("access_requests WHERE justification LIKE '%tulip-4711'"), 0);
+    }
+
     void formOffersNoSetAcrossEnvironments()
     {
         test::Visitor &person = fillForm(
@@ -137,6 +154,13 @@ private Q_SLOTS:
             broker().approve(id);
         store.work();
         test::Visitor &person = visit(u"/requests/"_s + ids[0], u"developer"_s);
+        person.see(u"Undo only pay:pay/a…"_s);
+        person.checkLayout(u"set-written"_s);
+        // The secret's history offers the whole set first, too.
+        person.open(m_fixture->directUrl + u"/secrets/"_s + store.idOf(u"pay/a"_s));
+        person.press(u"Undo…"_s);
+        person.see(u"Request undo of 3 secrets"_s);
+        person.checkLayout(u"set-undo-from-history"_s);
         person.press(u"Undo only pay:pay/a…"_s);
         person.see(u"The others in its set keep their current values."_s);
         person.type(u"Reason"_s, u"OPS-860"_s);

@@ -223,7 +223,7 @@ private Q_SLOTS:
         person.see(u"It stays in the set"_s);
         person.see(u"Change values in shop/prod/amended-2"_s);
         person.miss(u"Read values"_s);
-        person.miss(u"Store, project and environment"_s);
+        person.miss(u"Provider and store"_s);
         person.checkLayout(u"set-correction"_s);
         person.type(u"Reason"_s, u"OPS-841"_s);
         person.press(u"Submit correction"_s);
@@ -324,7 +324,7 @@ private Q_SLOTS:
         person.checkLayout(u"set-objection"_s);
         QCOMPARE(statusesOf(ids), u"pending pending pending"_s);
         person.expect(
-            u"String(posts) === 'approve' && !front.querySelector('form').requestSubmit()"_s);
+            u"String(posts) === 'approve' && !isPaused && !front.querySelector('form').requestSubmit()"_s);
         person.see(u"3 of 3 secrets were written."_s);
     }
 

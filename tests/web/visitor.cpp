@@ -20,6 +20,7 @@ constexpr int maxClickTries = 4;
 const QString prelude = uR"(
     const front = [...document.querySelectorAll('dialog[open]')].pop() ?? document.body;
     const wanted = arguments[0];
+    const isPaused = front.matches('.question:not(.settled)');
     const all = (selector) => [...front.querySelectorAll(selector)].filter((each) => each.checkVisibility());
     const reach = (element) => {
         element?.scrollIntoView({block: 'nearest'});
@@ -40,7 +41,7 @@ const QString aimAtElement = uR"(
     window.aim?.abort();
     window.aim = new AbortController();
     addEventListener('click', (event) => {
-        if (element.contains(event.target)) return aim.abort();
+        if (element.contains(event.target) && !element.closest('.question:not(.settled)')) return aim.abort();
         event.preventDefault();
         event.stopImmediatePropagation();
     }, {capture: true, signal: aim.signal});)"_s;
@@ -155,7 +156,7 @@ bool Visitor::click(const QJsonValue &element, int clicks)
 void Visitor::press(const QString &label, int clicks, Where where)
 {
     const QString find = uR"(
-        return !front.querySelector('[aria-busy=true]') && reach(all('button, a, summary, label, [role=option]').findLast((each) => !each.closest('.busy') &&
+        return !isPaused && !front.querySelector('[aria-busy=true]') && reach(all('button, a, summary, label, [role=option]').findLast((each) => !each.closest('.busy') &&
             [each.ariaLabel, each.innerText, each.querySelector('strong, [role=option] span, nav span')?.innerText]
                 .some((text) => text === wanted || text?.startsWith(`${wanted} (`)))))"_s;
     inputs += clicks;
@@ -207,8 +208,10 @@ void Visitor::saveDownloadsIn(const QString &folder)
              {{u"behavior"_s, u"allow"_s}, {u"downloadPath"_s, folder}});
 }
 
-void Visitor::pressKey(const QString &keys)
+void Visitor::pressKey(const QString &keys, Where where)
 {
+    if (keys.contains(u'\uE007'))
+        expect(u"!isPaused"_s, where);
     QJsonArray steps;
     for (const QString &step : {u"keyDown"_s, u"keyUp"_s}) {
         for (const QChar key : keys)

@@ -23,7 +23,8 @@ public:
     /// Starts afresh on a laptop, and signs in at this address as a user of BrokerFixture.
     void signIn(const QString &address, const QString &name);
     /// Clicks the button, link or label in the foremost dialog, or on the page. Waits while
-    /// a part is still loading, which would move it. Clicks again if a live update has moved it.
+    /// a part is still loading, which would move it, or while a dialog ignores clicks. Clicks
+    /// again if a live update has moved it.
     void press(const QString &label, int clicks = 1, Where where = Where::current());
     /// Replaces the text of the last field with this label. Without one, that has the focus.
     void type(const QString &label, const QString &text, Where where = Where::current());
@@ -32,7 +33,8 @@ public:
     void chooseFile(const QString &label, const QString &path, Where where = Where::current());
     void saveDownloadsIn(const QString &folder);
     /// Presses a key, or several together. WebDriver has characters for those without one.
-    void pressKey(const QString &keys);
+    /// Enter waits until a dialog accepts it.
+    void pressKey(const QString &keys, Where where = Where::current());
     void see(const QString &text, Where where = Where::current());
     void miss(const QString &text, Where where = Where::current());
     /// Waits until an expression in JavaScript is true.
