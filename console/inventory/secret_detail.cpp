@@ -5,6 +5,7 @@
 #include "console/pages/records.h"
 #include "console/requests/decision_text.h"
 #include "console/requests/inbox_page.h"
+#include "console/requests/sets/set_members.h"
 #include "console/requests/submit/change_several_dialog.h"
 #include "console/requests/submit/delete_dialog.h"
 #include "console/requests/submit/submit_request_dialog.h"
@@ -448,8 +449,7 @@ void SecretDetail::undoDelete()
     done.id = deleted->requestId;
     done.effectiveRef = m_secret.location.effectiveRef;
     done.deletesSecret = true;
-    inboxBeside(m_page).openUndo(
-        new UndoDialog(m_context.session, done, UndoDialog::Start::FromChange, m_page.window()));
+    inboxBeside(m_page).undo(done);
 }
 
 void SecretDetail::undo(const QUuid &requestId)
@@ -457,8 +457,16 @@ void SecretDetail::undo(const QUuid &requestId)
     m_context.session.requests().get(requestId, m_undoCall, [this](const auto &change) {
         if (!change)
             return m_page.showNotice({.text = problemText(change.error()), .tone = Tone::Bad});
-        inboxBeside(m_page).openUndo(new UndoDialog(
-            m_context.session, *change, UndoDialog::Start::FromChange, m_page.window()));
+        if (!change->setId)
+            return inboxBeside(m_page).undo(*change);
+        fetchSetMembers(m_context.session, *change->setId, m_undoCall,
+                        [this, change = *change](const client::ApiResult<SetMembers> &members) {
+                            if (members)
+                                inboxBeside(m_page).undo(change, *members);
+                            else
+                                m_page.showNotice(
+                                    {.text = problemText(members.error()), .tone = Tone::Bad});
+                        });
     });
 }
 

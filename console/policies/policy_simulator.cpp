@@ -6,7 +6,6 @@
 #include "console/texts/secret_text.h"
 #include "shared/api/secret_name.h"
 #include "shared/client/server_features.h"
-#include "shared/core/uuid_text.h"
 #include "shared/model/permission.h"
 #include "shared/model/request_warning.h"
 
@@ -64,7 +63,7 @@ QString triedText(const api::ConsideredPolicy &tried, const NameOf &nameOf)
 PolicySimulator::PolicySimulator(Session &session, NameDirectory &names, QWidget *parent)
     : FormDialog(tr("Test a request"), tr("&Test request"), Enter::Sends, parent),
       m_session(session), m_names(names), m_secret(new SecretPicker(this)),
-      m_action(new QComboBox(this)), m_place(session, names, this), m_verdict(new Banner(this)),
+      m_action(new QComboBox(this)), m_place(session, this), m_verdict(new Banner(this)),
       m_facts(new FactList(this)), m_tried(new Card(this))
 {
     setObjectName(u"simulator"_s);
@@ -78,7 +77,7 @@ PolicySimulator::PolicySimulator(Session &session, NameDirectory &names, QWidget
     setSubheading(tr("See which rule would apply. No request is created, and no one is notified."));
     addField(u"/target_secret_ref"_s, tr("&Secret"), m_secret);
     addRow(tr("&Action"), m_action);
-    Fold *place = &fold(tr("Show provider, store, project and environment"), tr("Location"));
+    Fold *place = &fold(tr("Show provider, mount and store"), tr("Location"));
     for (const PlaceFields::Row &row : m_place.rows())
         addField(row.pointer, row.label, row.field);
     const auto sumUp = [this, place] {
@@ -126,13 +125,9 @@ void PolicySimulator::findSecrets(const QString &words)
 
 void PolicySimulator::fillFrom(const api::DiscoveredSecret &secret)
 {
-    PlaceFields::Place place =
-        testedPlace(secret.providerType, secret.clusterName, mountOf(secret));
-    place.project = secret.projectId ? core::toText(*secret.projectId) : QString();
-    place.environment = secret.environment.value_or(QString());
     m_isPlaceFromName = true;
     m_place.forgetTyped();
-    m_place.fill(place);
+    m_place.fill(testedPlace(secret.providerType, secret.clusterName, mountOf(secret)));
     // The suggestion can arrive after the user has started the test, so run it again.
     if (call().isRunning() || !m_verdict->isHidden())
         simulate();
@@ -166,14 +161,9 @@ void PolicySimulator::takeResolved(const api::Location &where)
     }
     m_secret->setText(where.effectiveRef);
     m_isPlaceFromName = true;
-    PlaceFields::Place place =
-        testedPlace(where.providerType, where.clusterName.value_or(QString()),
-                    where.kvMount.value_or(QString()));
-    // The name doesn't determine the project or environment, so keep what was entered.
-    place.project = m_place.texts().project;
-    place.environment = m_place.texts().environment;
     m_place.forgetTyped();
-    m_place.fill(place);
+    m_place.fill(testedPlace(where.providerType, where.clusterName.value_or(QString()),
+                             where.kvMount.value_or(QString())));
 }
 
 void PolicySimulator::simulate()

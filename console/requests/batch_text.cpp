@@ -58,6 +58,13 @@ QString nextStepsText(const std::vector<AccessRequest> &requests)
     return sentences.join(u' ');
 }
 
+/// Appends the reason for the first failure, if there is one.
+QString withFailure(const QString &text, const std::vector<AccessRequest> &requests)
+{
+    const auto failed = std::ranges::find_if(requests, hasFailed);
+    return failed == requests.end() ? text : u"%1 %2"_s.arg(text, failureNotice(*failed));
+}
+
 } // namespace
 
 QString effectOfVotes(const std::vector<AccessRequest> &requests, api::Decision decision)
@@ -90,12 +97,14 @@ QString noticeOfVotes(const std::vector<AccessRequest> &requests)
     };
     return std::all_of(requests.begin(), requests.end(), isRejected)
                ? tr("Rejected %1. The requester will see your reason.").arg(count)
-               : tr("Approved %1. %2").arg(count, nextStepsText(requests));
+               : withFailure(tr("Approved %1. %2").arg(count, nextStepsText(requests)), requests);
 }
 
 QString noticeOfSubmissions(const std::vector<AccessRequest> &requests)
 {
-    return tr("Created %1. %2").arg(requestCountText(requests.size()), nextStepsText(requests));
+    return withFailure(
+        tr("Created %1. %2").arg(requestCountText(requests.size()), nextStepsText(requests)),
+        requests);
 }
 
 QString actionOfBatch(const std::vector<AccessRequest> &requests)

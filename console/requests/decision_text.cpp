@@ -55,8 +55,21 @@ QString emergencyApprovalEffect(const AccessRequest &request)
         .arg(progressOf(request));
 }
 
+bool hasFailed(const AccessRequest &request)
+{
+    return request.status == api::RequestStatus::Failed;
+}
+
+QString failureNotice(const AccessRequest &request)
+{
+    return (isInSetOfChanges(request) ? tr("Set with %1: %2") : tr("Request for %1: %2"))
+        .arg(oneLine(request.shownName().left(160)), progressOf(request));
+}
+
 QString decisionNotice(const AccessRequest &request)
 {
+    if (hasFailed(request))
+        return failureNotice(request);
     const QString secret = oneLine(request.shownName().left(160));
     if (request.status == api::RequestStatus::Rejected)
         return tr("Rejected the request for %1. The requester will see your reason.").arg(secret);
@@ -65,6 +78,8 @@ QString decisionNotice(const AccessRequest &request)
 
 QString submissionNotice(const AccessRequest &request)
 {
+    if (hasFailed(request))
+        return failureNotice(request);
     const QString done = request.correctsId ? tr("Request corrected") : tr("Request created");
     return (request.isPending() ? u"%1. %2"_s : tr("%1 and approved automatically. %2"))
         .arg(done, progressOf(request));

@@ -15,6 +15,11 @@ namespace sb::console {
 [[nodiscard]] QString approvalEffect(const api::AccessRequest &request);
 /// Like approvalEffect(), for an emergency approval.
 [[nodiscard]] QString emergencyApprovalEffect(const api::AccessRequest &request);
+/// Even the response to a vote or submission can be a failure, if the change would have overwritten
+/// a newer value.
+[[nodiscard]] bool hasFailed(const api::AccessRequest &request);
+/// Says why a request failed.
+[[nodiscard]] QString failureNotice(const api::AccessRequest &request);
 /// Describes the user's decision and what happens next. `request` is the server's response.
 [[nodiscard]] QString decisionNotice(const api::AccessRequest &request);
 /// States what happens with a request that the user has just sent.

@@ -45,7 +45,10 @@ public:
     /// Opens the dialog. It reports its result on this page.
     void openSubmit(SubmitRequestDialog *dialog) { m_actions.openSubmit(dialog); }
 
-    void openUndo(UndoDialog *dialog) { m_actions.openUndo(dialog); }
+    void undo(const api::AccessRequest &change, const SetMembers &members = {})
+    {
+        m_actions.undo(change, members);
+    }
 
 protected:
     void fetch(const client::PageRequest &page) override;

@@ -25,7 +25,6 @@
 #include "shared/core/uuid_text.h"
 #include "shared/lock/order_request.h"
 #include "shared/model/permission.h"
-#include "shared/model/request_warning.h"
 
 #include <algorithm>
 
@@ -100,6 +99,12 @@ std::vector<RequestActions::Offer> RequestActions::links(const api::AccessReques
              .isShown = isSingle || m_detail.isSet(),
              .needs = Needs::Nothing,
              .placement = Placement::Link},
+            {.name = u"undoOnly"_s,
+             .text = tr("Undo only this secret…"),
+             .what = tr("Request to revert this secret, but not the others in its set"),
+             .run = std::bind_front(&RequestActions::undoOnly, this),
+             .isShown = isSingle && isInSetOfChanges(request) && request.mayUndo.value_or(false),
+             .placement = Placement::Link},
             {.name = u"showSecret"_s,
              .text = tr("Show secret"),
              .key = Qt::Key_S,
@@ -146,15 +151,15 @@ std::vector<RequestActions::Offer> RequestActions::ownSteps(const api::AccessReq
              .run = std::bind_front(&RequestActions::confirmRemoval, this),
              .isShown = !api::usersToConfirm(request).isEmpty()},
             {.name = u"undo"_s,
-             .text = isMember ? tr("&Undo this secret…") : tr("&Undo…"),
+             .text = tr("&Undo…"),
              .what = tr("Request to revert the keys to their state before this change"),
-             .run = std::bind_front(&RequestActions::undo, this),
-             .isShown = !m_detail.isBatch() && request.mayUndo.value_or(false)},
+             .run = std::bind_front(&RequestActions::undoOnly, this),
+             .isShown = !m_detail.isBatch() && !isMember && request.mayUndo.value_or(false)},
             {.name = u"undoSet"_s,
              .text = tr("&Undo set…"),
              .what = tr("Request to revert the secrets that this set changed"),
              .run = [this](const auto &) { undoSet(m_detail.members()); },
-             .isShown = m_detail.isSet() && canUndoSet(m_detail.members())},
+             .isShown = isMember && canUndoSet(m_detail.members())},
             {.name = u"again"_s,
              .text = corrects ? tr("Corr&ect…") : again,
              .what = corrects ? correction : repetition,
@@ -300,24 +305,25 @@ void RequestActions::copyLink(const api::AccessRequest &request)
     showFooter();
 }
 
-void RequestActions::undo(const api::AccessRequest &request)
+void RequestActions::undo(const api::AccessRequest &change, const SetMembers &members)
 {
-    auto *dialog =
-        new UndoDialog(m_session, request, UndoDialog::Start::FromChange, m_page.window());
-    if (canUndoSet(m_detail.members())) {
-        dialog->offerWholeSet();
-        connect(dialog, &UndoDialog::wholeSetWanted, this,
-                [this, members = m_detail.members()] { undoSet(members); });
-    }
-    openUndo(dialog);
+    if (!canUndoSet(members))
+        return undoOnly(change);
+    undoSet(members)->offerOnly(change.shownName(), [this, change] { undoOnly(change); });
 }
 
-void RequestActions::undoSet(const SetMembers &members)
+void RequestActions::undoOnly(const api::AccessRequest &change)
+{
+    openUndo(new UndoDialog(m_session, change, UndoDialog::Start::FromChange, m_page.window()));
+}
+
+UndoSetDialog *RequestActions::undoSet(const SetMembers &members)
 {
     auto *dialog = new UndoSetDialog(m_session, members, m_page.window());
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(dialog, &UndoSetDialog::submitted, this, &RequestActions::showSentSeveral);
     dialog->open();
+    return dialog;
 }
 
 void RequestActions::endAccess(const api::AccessRequest &request)
@@ -516,26 +522,13 @@ void RequestActions::showSentSeveral(const std::vector<api::AccessRequest> &requ
 {
     showSent(requests.back());
     showAndFollow(requests, noticeOfSubmissions);
-    for (const api::AccessRequest &request : requests)
-        warnOfValueInReason(request);
 }
 
 void RequestActions::showSent(const api::AccessRequest &request)
 {
     Q_EMIT sent(request);
     showAndFollow(request, submissionNotice(request));
-    warnOfValueInReason(request);
     Q_EMIT changed();
-}
-
-void RequestActions::warnOfValueInReason(const api::AccessRequest &request)
-{
-    const QString code = u"value_in_justification"_s;
-    if (request.warnings.contains(code))
-        m_page.showNotice({.text = model::warningText(code),
-                           .tone = Tone::Bad,
-                           .subject = code,
-                           .stay = Notice::Stay::UntilClosed});
 }
 
 void RequestActions::openEmergency(const api::AccessRequest &request)
@@ -543,9 +536,14 @@ void RequestActions::openEmergency(const api::AccessRequest &request)
     if (isInSetOfChanges(request) && request.isPending())
         return actOnSet(true);
     auto *dialog = new EmergencyDialog(m_session, request, m_page.window(), m_projectName);
+    connect(dialog, &EmergencyDialog::approved, this, [this, request](const auto &updated) {
+        if (hasFailed(updated))
+            return showAndFollow(updated, {});
+        m_watch.follow(request);
+    });
     connect(dialog, &QDialog::accepted, this, [this, request] {
         if (!request.emergency)
-            return m_watch.follow(request);
+            return;
         Q_EMIT decided(request);
         m_page.showNotice({.text = tr("Review closed."), .stay = Notice::Stay::UntilReplaced});
     });
@@ -569,6 +567,9 @@ void RequestActions::showAndFollow(const api::AccessRequest &request, const QStr
     m_watch.follow(request);
     // Remove the previous notice, which would seem to be about this request.
     m_page.notices().removeLatest();
+    if (hasFailed(request))
+        return showNoticeFor(request, {failureNotice(request), Tone::Bad},
+                             Notice::Stay::UntilClosed);
     // Only use green once nothing can fail anymore.
     const bool isGood =
         !m_watch.isGoingOn(request) && !lacksReceipt(request) && !isPartOfUnwrittenSet(request);
@@ -596,8 +597,9 @@ void RequestActions::showNoticeForSeveral()
         isGood = isGood && request.status == api::RequestStatus::Executed && request.note.isEmpty();
         isGood = isGood && !lacksReceipt(request);
     }
+    const Tone tone = isGood && !isGoingOn ? Tone::Good : Tone::Info;
     m_page.showNotice({.text = m_textOfSeveral(m_several),
-                       .tone = isGood && !isGoingOn ? Tone::Good : Tone::Info,
+                       .tone = std::ranges::any_of(m_several, hasFailed) ? Tone::Bad : tone,
                        .subject = subjectOfSeveral,
                        .stay = Notice::Stay::UntilReplaced});
 }

@@ -12,6 +12,8 @@
 
 namespace sb::console {
 
+class UndoSetDialog;
+
 class RequestActions final : public QObject
 {
     Q_OBJECT
@@ -35,7 +37,9 @@ public:
 
     void decideSeveral(const std::vector<api::AccessRequest> &requests, api::Decision decision);
     void openSubmit(SubmitRequestDialog *dialog);
-    void openUndo(UndoDialog *dialog);
+    /// Opens the form for undoing a change. If it's one of a set's `members`, the form covers the
+    /// whole set, because its secrets may only work together.
+    void undo(const api::AccessRequest &change, const SetMembers &members = {});
 
 Q_SIGNALS:
     /// The list may have changed. Also emitted after each of the next three signals.
@@ -87,8 +91,9 @@ private:
     void withdraw(const api::AccessRequest &request);
     void endAccess(const api::AccessRequest &request);
     void confirmRemoval(const api::AccessRequest &request);
-    void undo(const api::AccessRequest &request);
-    void undoSet(const SetMembers &members);
+    void undoOnly(const api::AccessRequest &change);
+    UndoSetDialog *undoSet(const SetMembers &members);
+    void openUndo(UndoDialog *dialog);
     void requestAgain(const api::AccessRequest &request);
     void reveal(const api::AccessRequest &request);
     /// Asks the server to reveal the values again, and lists them once an agent has read them.
@@ -102,9 +107,6 @@ private:
     void showAndFollow(const std::vector<api::AccessRequest> &requests, TextOfSeveral textOf);
     /// Shows what the user did, and then follows the request's progress.
     void showAndFollow(const api::AccessRequest &request, const QString &text);
-    /// Warns that the reason contains a value. Only the response to a submission has this warning,
-    /// so the notice stays until the user closes it.
-    void warnOfValueInReason(const api::AccessRequest &request);
     void showNoticeForSeveral();
     void showProgress(const api::AccessRequest &before, const api::AccessRequest &now);
     void showSent(const api::AccessRequest &request);

@@ -57,6 +57,16 @@ bool takeComments(AccessRequest &shown, const AccessRequest &update)
     return isNew;
 }
 
+/// Copies the warnings from `update` to `shown`. Returns true if any is new.
+bool takeWarnings(AccessRequest &shown, const AccessRequest &update)
+{
+    const bool isNew = hasNewWarning(shown, update);
+    shown.warnings = update.warnings;
+    shown.warningTexts = update.warningTexts;
+    shown.warningLevels = update.warningLevels;
+    return isNew;
+}
+
 QString titleOfBatch(const AccessRequest &first, api::Decision decision)
 {
     if (decision == api::Decision::Reject)
@@ -77,9 +87,9 @@ QString whyNoVoteText(const AccessRequest &member)
 DecideBatchDialog::DecideBatchDialog(Session &session, const std::vector<AccessRequest> &requests,
                                      api::Decision decision, const NameOf &projectName,
                                      QWidget *parent)
-    : FormDialog(titleOfBatch(requests.front(), decision), {}, Enter::DoesNothing, parent),
-      m_session(session), m_decision(decision), m_projectName(projectName),
-      m_set(requests.front().set), m_headline(new Headline(tr("Requests"), TextRole::Strong, this)),
+    : DecisionDialog(titleOfBatch(requests.front(), decision), {}, parent), m_session(session),
+      m_decision(decision), m_projectName(projectName), m_set(requests.front().set),
+      m_headline(new Headline(tr("Requests"), TextRole::Strong, this)),
       m_list(new RequestList(requests, isApproval() && !m_set, this)),
       m_text(new QPlainTextEdit(this)), m_effect(new Banner(this))
 {
@@ -93,7 +103,7 @@ DecideBatchDialog::DecideBatchDialog(Session &session, const std::vector<AccessR
     connect(&m_list->sharedWarnings(), &WarningNotes::actionTriggered, this, [this] {
         for (Row *row : unselectedForSharedWarnings())
             row->line->tick().setChecked(true);
-        showEffect();
+        followSelection();
     });
     m_text->setObjectName(isApproval() ? u"comment"_s : u"reason"_s);
     m_text->setTabChangesFocus(true);
@@ -107,18 +117,14 @@ DecideBatchDialog::DecideBatchDialog(Session &session, const std::vector<AccessR
     m_effect->setObjectName(u"effect"_s);
     addBelowForm(*m_effect);
     if (isApproval()) {
-        setFocus();
+        focusButtonWhenEnabled();
     } else {
         setTone(sendButton(), u"danger"_s);
         m_text->setFocus();
     }
-    m_settling.setSingleShot(true);
-    connect(&m_settling, &QTimer::timeout, this, &DecideBatchDialog::offerButton);
-    connect(&call(), &client::CallSlot::runningChanged, this, &DecideBatchDialog::offerButton);
     followChanges();
     showCommon();
     showEffect();
-    settle();
     fetchNext();
     markOwnVotes();
 }
@@ -136,7 +142,7 @@ void DecideBatchDialog::markOwnVotes()
     client::RequestFilter filter{.decidedByMe = true};
     filter.setId = core::toText(m_set->id);
     m_session.requests().list(
-        filter, {.limit = api::maxSetSize}, m_ownVotesCall, [closed](const auto &response) {
+        filter, {.limit = api::maxSetSize}, m_ownVotesCall, [this, closed](const auto &response) {
             // Ignore an error, because the lines are still true without this detail.
             if (!response)
                 return;
@@ -144,6 +150,7 @@ void DecideBatchDialog::markOwnVotes()
                 if (RequestLine *line = closed.value(member.id); line && member.isPending())
                     line->showResult(tr("You approved this. It needs another approver."), {});
             }
+            offerButton();
         });
 }
 
@@ -152,7 +159,7 @@ void DecideBatchDialog::addRequest(const AccessRequest &request)
     Row &row = m_rows.emplace_back(
         Row{.request = request, .line = &m_list->line(m_rows.size()), .isDue = !m_set});
     row.line->tick().setChecked(!(m_set && isApproval() && api::startsUnselected(request)));
-    connect(&row.line->tick(), &QCheckBox::clicked, this, &DecideBatchDialog::showEffect);
+    connect(&row.line->tick(), &QCheckBox::clicked, this, &DecideBatchDialog::followSelection);
     if (!m_set)
         return;
     if (request.isPending() && request.mayDecide) {
@@ -216,8 +223,7 @@ void DecideBatchDialog::showCommon()
 {
     const RequestBatch batch{.requests = requestsIf([](const Row &) { return true; })};
     const AccessRequest &first = batch.requests.front();
-    if (m_list->setRequests(batch.requests))
-        settle();
+    m_list->setRequests(batch.requests);
     showHeadlineOfBatch(*m_headline, batch, m_projectName);
     // Include the email address, because some users can choose their own display name.
     m_headline->showLine({}, oneLine(requesterText(first)));
@@ -246,34 +252,18 @@ void DecideBatchDialog::showEffect()
     sendButton().setAccessibleDescription(m_effect->text());
     const std::size_t held = unselectedForSharedWarnings().size();
     m_list->setAction(held > 0 ? tr("Select %1 anyway").arg(held) : QString());
-    offerButton();
 }
 
-void DecideBatchDialog::settle()
+void DecideBatchDialog::followSelection()
 {
-    m_settling.start(settlingTime);
-    offerButton();
+    showEffect();
+    offerButtonAfterOwnChange();
 }
 
-void DecideBatchDialog::offerButton()
+bool DecideBatchDialog::isReady() const
 {
-    const auto any = [this](auto isSo) { return std::any_of(m_rows.begin(), m_rows.end(), isSo); };
-    const bool isPossible = !m_settling.isActive() && !call().isRunning() &&
-                            any([](const Row &row) { return row.isTicked(); }) &&
-                            !any([](const Row &row) { return row.state == State::Loading; });
-    // Focus the dialog first, because disabling the button would move the focus to Cancel.
-    if (!isPossible && focusWidget() == &sendButton())
-        setFocus();
-    sendButton().setEnabled(isPossible);
-    if (isPossible && isApproval() && (!focusWidget() || focusWidget() == this))
-        sendButton().setFocus();
-}
-
-void DecideBatchDialog::showEvent(QShowEvent *event)
-{
-    FormDialog::showEvent(event);
-    if (!event->spontaneous())
-        settle();
+    return std::ranges::any_of(m_rows, &Row::isTicked) &&
+           !std::ranges::contains(m_rows, State::Loading, &Row::state);
 }
 
 void DecideBatchDialog::fetchNext()
@@ -336,8 +326,11 @@ DecideBatchDialog::Row *DecideBatchDialog::followSet(const std::vector<AccessReq
         const auto member = std::ranges::find(members, row.request.id, &AccessRequest::id);
         if (row.state > State::Open) {
             // The set's final approval also lets the requests in these closed rows run, so a
-            // comment on one of them matters too.
-            if (member != members.end() && takeComments(row.request, *member) && !changed)
+            // comment or warning on one of them matters too.
+            if (member == members.end())
+                continue;
+            const bool isWarned = takeWarnings(row.request, *member);
+            if ((takeComments(row.request, *member) || isWarned) && !changed)
                 changed = &row;
             continue;
         }
@@ -365,7 +358,6 @@ void DecideBatchDialog::showUnlisted(std::vector<AccessRequest> members)
         return;
     m_unlistedComments->showMessage(Tone::Warning, commentsOnMembers(members));
     m_unlistedComments->setVisible(!m_unlistedComments->text().isEmpty());
-    settle();
     bringIntoView(*m_unlistedComments);
 }
 
@@ -389,10 +381,7 @@ void DecideBatchDialog::showUpdate(const Row *changed)
     // Update the headline too, because the project's name may have arrived in the meantime.
     showCommon();
     showEffect();
-    // After a colleague's vote, the user's vote may be the set's final approval. Give the user time
-    // to read the new effect.
-    if (m_set && m_effect->text() != effect)
-        settle();
+    offerButton();
     if (changed || m_effect->text() != effect) {
         makeRoom();
         bringIntoView(changed ? static_cast<QWidget &>(*changed->line) : *m_effect);
@@ -439,10 +428,14 @@ void DecideBatchDialog::follow(Row &row, const AccessRequest &request)
         row.request = request;
         endRow(row, State::Voted, decisionNotice(request));
     } else {
-        endRow(row, State::Closed,
-               tr("Skipped. %1").arg(request.isPending() ? why : oneLine(outcomeText(request))));
+        const QString rule = stricterRuleText(request);
+        const QString cause = !request.isPending() ? oneLine(outcomeText(request))
+                              : rule.isEmpty()     ? why
+                                                   : rule;
+        row.request.status = request.status;
+        takeWarnings(row.request, request);
+        endRow(row, State::Closed, tr("Skipped. %1").arg(cause));
     }
-    settle();
     if (m_hasSent)
         showResults();
 }
@@ -450,10 +443,10 @@ void DecideBatchDialog::follow(Row &row, const AccessRequest &request)
 void DecideBatchDialog::endRow(Row &row, State state, const QString &text)
 {
     row.state = state;
-    row.line->end(state == State::Voted);
+    row.line->end(state == State::Voted, isInSetOfChanges(row.request) && row.request.isPending());
     // Don't use green for a set's member, because one vote doesn't complete the set.
     const QString voted = m_set ? QString() : u"good"_s;
-    row.line->showResult(text, state == State::Voted ? voted : u"bad"_s);
+    row.line->showResult(text, state == State::Voted && !hasFailed(row.request) ? voted : u"bad"_s);
 }
 
 void DecideBatchDialog::send()
@@ -480,8 +473,8 @@ void DecideBatchDialog::voteFrom(std::size_t at)
         m_text->setReadOnly(false);
         for (const Row &row : m_rows)
             row.line->tick().setEnabled(row.state == State::Open);
-        settle();
         showResults();
+        pause();
         return fetchNext();
     }
     const Row &row = m_rows[at];
@@ -566,7 +559,7 @@ std::vector<AccessRequest> DecideBatchDialog::decided() const
 void DecideBatchDialog::reject()
 {
     if (!asksToWait())
-        FormDialog::reject();
+        DecisionDialog::reject();
 }
 
 } // namespace sb::console

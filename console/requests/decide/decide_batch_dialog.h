@@ -3,8 +3,8 @@
 // open and shows each request's result.
 #pragma once
 
-#include "console/forms/form_dialog.h"
 #include "console/parts/headline.h"
+#include "console/requests/decide/decision_dialog.h"
 #include "console/requests/decide/request_list.h"
 #include "console/session/session.h"
 #include "console/texts/scope_text.h"
@@ -15,7 +15,7 @@
 
 namespace sb::console {
 
-class DecideBatchDialog final : public FormDialog
+class DecideBatchDialog final : public DecisionDialog
 {
     Q_OBJECT
 
@@ -32,8 +32,8 @@ public:
     void reject() override;
 
 protected:
+    [[nodiscard]] bool isReady() const override;
     void send() override;
-    void showEvent(QShowEvent *event) override;
 
 private:
     /// A request is `Loading` until the dialog itself has fetched it.
@@ -70,9 +70,7 @@ private:
     [[nodiscard]] std::vector<Row *> unselectedForSharedWarnings();
     void showCommon();
     void showEffect();
-    /// Briefly disables the button, to give the user time to read the dialog.
-    void settle();
-    void offerButton();
+    void followSelection();
     /// Fetches the requests that are due, one after the other.
     void fetchNext();
     void fetchRow(Row &row);
@@ -114,7 +112,6 @@ private:
     Banner *m_effect;
     client::CallSlot m_fetchCall{this};
     client::CallSlot m_ownVotesCall{this};
-    QTimer m_settling;
     /// Delays the next fetch while an agent is still looking up a secret's keys.
     QTimer m_keysPause;
     bool m_hasSent = false;

@@ -69,8 +69,7 @@ QString rejectionEffect(const api::AccessRequest &request)
 DecideRequestDialog::DecideRequestDialog(Session &session, const api::AccessRequest &request,
                                          Decision decision, QWidget *parent,
                                          const NameOf &projectName)
-    : FormDialog(titleOf(request, decision), buttonOf(request, decision), Enter::DoesNothing,
-                 parent),
+    : DecisionDialog(titleOf(request, decision), buttonOf(request, decision), parent),
       m_session(session), m_request(request), m_decision(decision),
       m_brief(new RequestBrief(projectName, this)), m_effect(new Banner(this)),
       m_text(new QPlainTextEdit(this))
@@ -89,21 +88,12 @@ DecideRequestDialog::DecideRequestDialog(Session &session, const api::AccessRequ
     else
         makeReject();
     showFacts();
-    m_settling.setSingleShot(true);
-    connect(&m_settling, &QTimer::timeout, this, &DecideRequestDialog::settled);
     m_fetchPause.setSingleShot(true);
     connect(&m_fetchPause, &QTimer::timeout, this, &DecideRequestDialog::fetchRequest);
     connect(&m_session, &Session::refreshDue, this, [this](const ReceivedEvents &events) {
         if (mayChangeRequest(events, m_request))
             fetchRequest();
     });
-    // FormDialog re-enables the button after each call, so disable it again if the reading pause is
-    // still running.
-    connect(&call(), &client::CallSlot::runningChanged, this, [this] {
-        if (m_settling.isActive())
-            sendButton().setEnabled(false);
-    });
-    settle();
     fetchRequest();
 }
 
@@ -129,8 +119,7 @@ void DecideRequestDialog::makeApprove()
     addBesideLabel(
         *m_text, {hintAbove(*m_text, tr("Optional. Visible to anyone who can see this request."))});
     sendButton().setToolTip(tr("Or press Enter (Ctrl+Enter in the comment field)"));
-    // Focus the dialog for now. The button takes the focus once it's enabled.
-    setFocus();
+    focusButtonWhenEnabled();
 }
 
 void DecideRequestDialog::makeReject()
@@ -161,39 +150,19 @@ bool DecideRequestDialog::isStop() const
     return m_decision == Decision::Reject && !m_request.isPending();
 }
 
-void DecideRequestDialog::settle()
-{
-    // Move the focus first, because disabling the button would move it to Cancel, where Enter
-    // discards the comment.
-    if (focusWidget() == &sendButton())
-        m_text->setFocus();
-    sendButton().setEnabled(false);
-    m_settling.start(settlingTime);
-}
-
 void DecideRequestDialog::pointOut(QWidget &unread)
 {
-    settle();
+    // Keep the focus off the button, so that a later Enter doesn't approve either.
+    if (m_hasFetched && (focusWidget() == &sendButton() || focusWidget() == this))
+        m_text->setFocus();
+    pause();
     makeRoom();
     bringIntoView(unread);
 }
 
-void DecideRequestDialog::settled()
+bool DecideRequestDialog::isReady() const
 {
-    if (m_isOver || !m_hasFetched || m_settling.isActive() || call().isRunning())
-        return;
-    sendButton().setEnabled(true);
-    // Don't take the focus from another widget, because the user may have started a comment.
-    if (m_decision == Decision::Approve && (!focusWidget() || focusWidget() == this))
-        sendButton().setFocus();
-}
-
-void DecideRequestDialog::showEvent(QShowEvent *event)
-{
-    FormDialog::showEvent(event);
-    // Restart the reading pause when the dialog actually becomes visible.
-    if (!event->spontaneous())
-        settle();
+    return m_hasFetched && !m_isOver;
 }
 
 void DecideRequestDialog::send()
@@ -209,8 +178,6 @@ void DecideRequestDialog::send()
         }
         key().follow(response.error());
         const bool hasChanged = isStaleApproval(response.error());
-        if (hasChanged)
-            settle();
         showProblem(hasChanged ? staleApprovalText(response.error())
                                : problemText(response.error()));
         if (isStop() && response.error().status == 409)
@@ -247,12 +214,12 @@ void DecideRequestDialog::fetchRequest()
         // the reading pause.
         if (!m_hasFetched && !problem().isEmpty()) {
             clearProblem();
-            settle();
+            pause();
         }
         if (response && !call().isRunning())
             follow(*response);
         m_hasFetched = true;
-        settled();
+        offerButton();
     });
 }
 
@@ -267,6 +234,8 @@ void DecideRequestDialog::follow(const api::AccessRequest &request)
 {
     const bool mayVote = request.isPending() && request.mayDecide;
     if (!mayVote && !(m_decision == Decision::Reject && request.mayReject.value_or(false))) {
+        if (const QString why = stricterRuleText(request); !why.isEmpty())
+            m_refusal = why;
         const QString outcome = outcomeText(request);
         return showOutcome(outcome.isEmpty() ? tr("You can no longer vote on this request.")
                                              : outcome);

@@ -2,8 +2,8 @@
 // current while others vote. Input intended for another window can never trigger the decision.
 #pragma once
 
-#include "console/forms/form_dialog.h"
 #include "console/locks/order_view.h"
+#include "console/requests/decide/decision_dialog.h"
 #include "console/requests/request_view.h"
 #include "console/session/session.h"
 
@@ -12,7 +12,7 @@
 
 namespace sb::console {
 
-class DecideRequestDialog final : public FormDialog
+class DecideRequestDialog final : public DecisionDialog
 {
     Q_OBJECT
 
@@ -28,16 +28,13 @@ Q_SIGNALS:
     void decided(const sb::api::AccessRequest &request);
 
 protected:
+    [[nodiscard]] bool isReady() const override;
     void send() override;
-    void showEvent(QShowEvent *event) override;
 
 private:
     void showFacts();
     void makeApprove();
     void makeReject();
-    /// Briefly disables the button, to give the user time to read the dialog.
-    void settle();
-    void settled();
     /// Disables the button briefly again, and scrolls the unread part into view.
     void pointOut(QWidget &unread);
     /// Fetches the request. If it was decided elsewhere, the user can no longer vote in this
@@ -56,14 +53,13 @@ private:
     Banner *m_effect;
     QPlainTextEdit *m_text;
     client::CallSlot m_fetchCall{this};
-    QTimer m_settling;
     /// Delays the next fetch while an agent is still looking up the secret's keys, or after the
     /// first fetch has failed.
     QTimer m_fetchPause;
     /// True once the request's current state has been fetched. For a rejection, a failed attempt is
     /// enough.
     bool m_hasFetched = false;
-    /// The server's reason for refusing to stop the request.
+    /// The server's reason for refusing to stop or approve the request.
     QString m_refusal;
     bool m_isOver = false;
     OrderToApprove *m_order =

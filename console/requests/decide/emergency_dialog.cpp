@@ -14,10 +14,9 @@ using namespace Qt::StringLiterals;
 
 EmergencyDialog::EmergencyDialog(Session &session, const api::AccessRequest &request,
                                  QWidget *parent, const NameOf &projectName)
-    : FormDialog(request.emergency ? tr("Close this emergency review?")
-                                   : tr("Give emergency approval?"),
-                 request.emergency ? tr("Close re&view") : tr("&Approve without votes"),
-                 Enter::DoesNothing, parent),
+    : DecisionDialog(
+          request.emergency ? tr("Close this emergency review?") : tr("Give emergency approval?"),
+          request.emergency ? tr("Close re&view") : tr("&Approve without votes"), parent),
       m_session(session), m_request(request), m_isReview(request.emergency.has_value()),
       m_pointer(m_isReview ? u"/comment"_s : u"/reason"_s),
       m_brief(new RequestBrief(projectName, this)), m_effect(new Banner(this)),
@@ -38,18 +37,13 @@ EmergencyDialog::EmergencyDialog(Session &session, const api::AccessRequest &req
         {hintAbove(*m_text,
                    tr("Visible to anyone who can see this request. Don't include secrets."))});
     connect(m_order, &OrderView::grown, this, [this] {
-        m_settling.start(settlingTime);
         offerButton();
         makeRoom();
     });
-    m_settling.setSingleShot(true);
-    m_settling.callOnTimeout(this, &EmergencyDialog::offerButton);
-    connect(&call(), &client::CallSlot::runningChanged, this, &EmergencyDialog::offerButton);
     m_fetchPause.setSingleShot(true);
     m_fetchPause.callOnTimeout(this, &EmergencyDialog::fetchRequest);
     showRequest(request);
     m_text->setFocus();
-    offerButton();
     connect(&m_session, &Session::refreshDue, this, [this, request](const ReceivedEvents &events) {
         if (mayChangeRequest(events, request))
             fetchRequest();
@@ -93,8 +87,6 @@ void EmergencyDialog::take(const client::ApiResult<api::AccessRequest> &response
             makeRoom();
             bringIntoView(changed ? *changed : *m_effect);
         }
-        if (changed && !m_isReview)
-            m_settling.start(settlingTime);
         if (std::exchange(m_awaitsRequest, false))
             clearProblem();
         offerButton();
@@ -106,12 +98,9 @@ void EmergencyDialog::take(const client::ApiResult<api::AccessRequest> &response
     }
 }
 
-void EmergencyDialog::offerButton()
+bool EmergencyDialog::isReady() const
 {
-    // Focus the dialog first, because disabling the button would move the focus to Cancel.
-    if (m_settling.isActive() && focusWidget() == &sendButton())
-        setFocus();
-    sendButton().setEnabled(!m_awaitsRequest && !m_settling.isActive() && !call().isRunning());
+    return !m_awaitsRequest;
 }
 
 void EmergencyDialog::send()
@@ -126,12 +115,12 @@ void EmergencyDialog::send()
                                                 closing<api::AccessRequest>());
     const auto done = call().ending<api::AccessRequest>(
         [this](const client::ApiResult<api::AccessRequest> &response) {
-            if (response)
+            if (response) {
+                Q_EMIT approved(*response);
                 return accept();
+            }
             if (!isStaleApproval(response.error()))
                 return fail(response.error());
-            m_settling.start(settlingTime);
-            offerButton();
             showProblem(staleApprovalText(response.error()));
             fetchRequest();
         });

@@ -1,8 +1,8 @@
 // A dialog for approving a request without votes, or for completing the review of such an approval.
 #pragma once
 
-#include "console/forms/form_dialog.h"
 #include "console/locks/order_view.h"
+#include "console/requests/decide/decision_dialog.h"
 #include "console/requests/request_view.h"
 #include "console/session/session.h"
 
@@ -11,7 +11,7 @@
 
 namespace sb::console {
 
-class EmergencyDialog final : public FormDialog
+class EmergencyDialog final : public DecisionDialog
 {
     Q_OBJECT
 
@@ -21,7 +21,12 @@ public:
     EmergencyDialog(Session &session, const api::AccessRequest &request, QWidget *parent = nullptr,
                     const NameOf &projectName = {});
 
+Q_SIGNALS:
+    /// Carries the request as the server returned it.
+    void approved(const sb::api::AccessRequest &request);
+
 protected:
+    [[nodiscard]] bool isReady() const override;
     void send() override;
 
 private:
@@ -29,7 +34,6 @@ private:
     /// Fetches the request, because lists lack its warnings and new ones can arise.
     void fetchRequest();
     void take(const client::ApiResult<api::AccessRequest> &response);
-    void offerButton();
 
     Session &m_session;
     api::AccessRequest m_request;
@@ -42,8 +46,6 @@ private:
     /// Delays the next fetch while an agent is still looking up the secret's keys, or after the
     /// first fetch has failed.
     QTimer m_fetchPause;
-    /// Briefly keeps the button disabled after a new warning or order appears.
-    QTimer m_settling;
     /// An approval waits for the first fetch, because the page's data can be five minutes old.
     bool m_awaitsRequest = !m_isReview;
     OrderToApprove *m_order =

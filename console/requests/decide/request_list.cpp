@@ -210,7 +210,7 @@ QStringList RequestLine::showWarnings(const AccessRequest &request, const Shared
     for (const Tone tone : {Tone::Bad, Tone::Warning, Tone::Info}) {
         lines[tone].removeDuplicates();
         all += lines[tone];
-        if (!lines[tone].isEmpty() && !m_hasEnded)
+        if (!lines[tone].isEmpty() && !m_hidesWarnings)
             showRemark(*m_warnings.at(used++), lines[tone].join(u'\n'), toneName(tone));
     }
     while (used < m_warnings.size())
@@ -245,11 +245,13 @@ void RequestLine::showResult(const QString &text, const QString &tone)
     showRemark(*m_result, text, tone);
 }
 
-void RequestLine::end(bool hasVote)
+void RequestLine::end(bool hasVote, bool affectsSet)
 {
-    m_hasEnded = true;
+    m_hidesWarnings = !affectsSet;
     m_tick->setChecked(hasVote);
     m_tick->setEnabled(false);
+    if (affectsSet)
+        return;
     for (QLabel *label : m_warnings)
         label->hide();
 }

@@ -29,15 +29,15 @@ public:
     /// Shows the result in the given label tone. An empty `text` hides it.
     void showResult(const QString &text, const QString &tone);
     /// Marks the line as finished. It can't be voted on anymore, so its warnings are permanently
-    /// hidden.
-    void end(bool hasVote);
+    /// hidden, unless `affectsSet` says that a vote on another line can get this request written.
+    void end(bool hasVote, bool affectsSet);
 
 private:
     /// Shows the request's warnings, and returns their texts.
     QStringList showWarnings(const api::AccessRequest &request, const Shared &shared);
 
     bool m_showsEffect;
-    bool m_hasEnded = false;
+    bool m_hidesWarnings = false;
     QCheckBox *m_tick;
     TextBlock *m_facts;
     /// One label for each warning level, most serious first.

@@ -2,6 +2,7 @@
 
 #include "console/style/text_style.h"
 #include "console/style/tr.h"
+#include "shared/api/request_warnings.h"
 #include "shared/client/request_api.h"
 
 #include <algorithm>
@@ -51,6 +52,11 @@ bool hasNewValueProblem(const api::AccessRequest &before, const api::AccessReque
            std::ranges::any_of(now.valueChecks->findings, [&](const api::ValueFinding &finding) {
                return finding.isProblem() && !std::ranges::contains(known.findings, finding);
            });
+}
+
+QString stricterRuleText(const api::AccessRequest &request)
+{
+    return oneLine(api::findWarning(request, u"stricter_rule").value_or(QString()));
 }
 
 bool isStaleApproval(const client::ApiError &error)

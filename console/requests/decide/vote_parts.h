@@ -4,15 +4,9 @@
 #include "shared/api/access_request.h"
 #include "shared/client/api_error.h"
 
-#include <chrono>
-
 #include <QWidget>
 
 namespace sb::console {
-
-/// How long a dialog keeps its button disabled, because keystrokes and clicks intended for another
-/// window may still arrive.
-constexpr std::chrono::milliseconds settlingTime(500);
 
 /// Returns a grey hint to put next to the field's label. Screen readers announce it with the field.
 [[nodiscard]] QWidget *hintAbove(QWidget &field, const QString &text);
@@ -21,6 +15,10 @@ constexpr std::chrono::milliseconds settlingTime(500);
 [[nodiscard]] bool hasNewComment(const api::AccessRequest &before, const api::AccessRequest &now);
 [[nodiscard]] bool hasNewValueProblem(const api::AccessRequest &before,
                                       const api::AccessRequest &now);
+
+/// Returns the server's explanation if the request can't be approved until it's corrected, and an
+/// empty string otherwise.
+[[nodiscard]] QString stricterRuleText(const api::AccessRequest &request);
 
 /// True if the server refused an approval because the request changed after the user saw it.
 [[nodiscard]] bool isStaleApproval(const client::ApiError &error);

@@ -4,7 +4,6 @@
 #include "shared/api/later_text.h"
 #include "shared/api/provider_types.h"
 #include "shared/api/store_rules.h"
-#include "shared/core/uuid_text.h"
 
 #include <algorithm>
 
@@ -31,8 +30,6 @@ client::RequestDraft draftForSecretOf(const api::AccessRequest &member)
     draft.targetSecretRef = member.targetSecretRef;
     draft.clusterName = member.clusterName;
     draft.unnamedStore = member.unnamedStore;
-    draft.project = member.projectId ? core::toText(*member.projectId) : QString();
-    draft.environment = member.environment;
     return draft;
 }
 

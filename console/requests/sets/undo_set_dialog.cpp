@@ -3,7 +3,9 @@
 #include "console/requests/batch_text.h"
 #include "console/requests/sets/set_again.h"
 #include "console/requests/sets/set_members.h"
+#include "console/requests/submit/key_card.h"
 #include "console/session/error_text.h"
+#include "console/style/text_style.h"
 #include "console/widgets/fact_area.h"
 #include "shared/model/request_warning.h"
 
@@ -48,6 +50,23 @@ UndoSetDialog::UndoSetDialog(Session &session, SetMembers members, QWidget *pare
     addReason();
     reasonField().setFocus();
     checkNext();
+}
+
+void UndoSetDialog::offerOnly(const QString &secret, const std::function<void()> &undoOnly)
+{
+    const auto run = [this, undoOnly] {
+        if (asksToWait())
+            return;
+        reject();
+        undoOnly();
+    };
+    QString name = fontMetrics().elidedText(oneLine(secret), Qt::ElideLeft, scaled(180));
+    addToFooter(*linkWithMnemonic(
+        {.name = u"undoOnly"_s,
+         .text = tr("Undo only %1…").arg(name.replace(u'&', u"&&"_s)),
+         .run = run,
+         .what = tr("Request to revert this secret, but not the others in its set")},
+        this));
 }
 
 void UndoSetDialog::reject()

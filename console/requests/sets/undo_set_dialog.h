@@ -19,6 +19,8 @@ public:
     /// `session` must outlive the dialog. `members` is not empty.
     UndoSetDialog(Session &session, SetMembers members, QWidget *parent = nullptr);
 
+    /// Adds a link that closes the dialog and calls `undoOnly`, for undoing just the named secret.
+    void offerOnly(const QString &secret, const std::function<void()> &undoOnly);
     void reject() override;
 
 Q_SIGNALS:

@@ -37,13 +37,13 @@ QString setEmergencyEffect(const api::RequestSet &set)
 
 WholeSetDialog::WholeSetDialog(Session &session, SetMembers members, Purpose purpose,
                                NameOf projectName, QWidget *parent)
-    : FormDialog(purpose == Purpose::Emergency ? tr("Give this set emergency approval?")
-                 : members.front().isPending() ? tr("Reject this set?")
-                                               : tr("Stop this set?"),
-                 purpose == Purpose::Emergency ? tr("&Approve without votes")
-                 : members.front().isPending() ? tr("&Reject set")
-                                               : tr("&Stop set"),
-                 Enter::DoesNothing, parent),
+    : DecisionDialog(purpose == Purpose::Emergency ? tr("Give this set emergency approval?")
+                     : members.front().isPending() ? tr("Reject this set?")
+                                                   : tr("Stop this set?"),
+                     purpose == Purpose::Emergency ? tr("&Approve without votes")
+                     : members.front().isPending() ? tr("&Reject set")
+                                                   : tr("&Stop set"),
+                     parent),
       m_session(session), m_members(std::move(members)), m_purpose(purpose),
       m_projectName(std::move(projectName)),
       m_headline(new Headline(tr("Requests"), TextRole::Strong, this)),
@@ -63,17 +63,13 @@ WholeSetDialog::WholeSetDialog(Session &session, SetMembers members, Purpose pur
     if (!isEmergency())
         setTone(sendButton(), u"danger"_s);
     m_text->setFocus();
-    m_settling.setSingleShot(true);
-    m_settling.callOnTimeout(this, &WholeSetDialog::offerButton);
     m_fetchPause.setSingleShot(true);
     m_fetchPause.callOnTimeout(this, &WholeSetDialog::fetch);
-    connect(&call(), &client::CallSlot::runningChanged, this, &WholeSetDialog::offerButton);
     connect(&m_session, &Session::refreshDue, this, [this](const ReceivedEvents &events) {
         if (std::ranges::any_of(m_members, std::bind_front(mayChangeRequest, std::cref(events))))
             fetch();
     });
     showSet();
-    settle();
     fetch();
 }
 
@@ -147,7 +143,6 @@ void WholeSetDialog::follow(const SetMembers &members)
         showProblem(tr("You can no longer decide this set. %1")
                         .arg(progressOfSet(members.front().set.value_or(api::RequestSet()))));
     } else if (hasChanged || m_effect->text() != effect) {
-        settle();
         makeRoom();
         // Scroll to the first line, because members that need attention are at the top.
         bringIntoView(hasChanged ? static_cast<QWidget &>(m_list->line(0)) : *m_effect);
@@ -155,27 +150,9 @@ void WholeSetDialog::follow(const SetMembers &members)
     offerButton();
 }
 
-void WholeSetDialog::settle()
+bool WholeSetDialog::isReady() const
 {
-    m_settling.start(settlingTime);
-    offerButton();
-}
-
-void WholeSetDialog::offerButton()
-{
-    const bool isPossible =
-        !m_awaitsMembers && !m_settling.isActive() && !call().isRunning() && usableMember();
-    // Focus the dialog first, because disabling the button would move the focus to Cancel.
-    if (!isPossible && focusWidget() == &sendButton())
-        setFocus();
-    sendButton().setEnabled(isPossible);
-}
-
-void WholeSetDialog::showEvent(QShowEvent *event)
-{
-    FormDialog::showEvent(event);
-    if (!event->spontaneous())
-        settle();
+    return !m_awaitsMembers && usableMember();
 }
 
 void WholeSetDialog::send()
@@ -206,7 +183,6 @@ void WholeSetDialog::takeResponse(const client::ApiResult<AccessRequest> &respon
         Q_EMIT decided(*response);
         return accept();
     }
-    settle();
     const client::ApiError &error = response.error();
     if (client::isUnseenComment(error) || client::isUnseenWarning(error))
         showProblem(staleApprovalText(error));

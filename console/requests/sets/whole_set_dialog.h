@@ -1,8 +1,8 @@
 // Rejects a set of changes, or gives it emergency approval. One call covers all members.
 #pragma once
 
-#include "console/forms/form_dialog.h"
 #include "console/parts/headline.h"
+#include "console/requests/decide/decision_dialog.h"
 #include "console/requests/decide/request_list.h"
 #include "console/requests/sets/set_members.h"
 
@@ -11,7 +11,7 @@
 
 namespace sb::console {
 
-class WholeSetDialog final : public FormDialog
+class WholeSetDialog final : public DecisionDialog
 {
     Q_OBJECT
 
@@ -27,8 +27,8 @@ Q_SIGNALS:
     void decided(const sb::api::AccessRequest &member);
 
 protected:
+    [[nodiscard]] bool isReady() const override;
     void send() override;
-    void showEvent(QShowEvent *event) override;
 
 private:
     [[nodiscard]] bool isEmergency() const { return m_purpose == Purpose::Emergency; }
@@ -39,9 +39,6 @@ private:
     void showSet();
     void fetch();
     void follow(const SetMembers &members);
-    /// Briefly disables the button, to give the user time to read the dialog.
-    void settle();
-    void offerButton();
     void takeResponse(const client::ApiResult<api::AccessRequest> &response);
 
     Session &m_session;
@@ -54,7 +51,6 @@ private:
     QPlainTextEdit *m_text;
     Banner *m_effect;
     client::CallSlot m_fetchCall{this};
-    QTimer m_settling;
     /// Delays the next fetch while an agent is still looking up a secret's keys, or after the first
     /// fetch has failed.
     QTimer m_fetchPause;

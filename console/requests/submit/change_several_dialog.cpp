@@ -2,6 +2,7 @@
 
 #include "console/locks/plain_question.h"
 #include "console/requests/batch_text.h"
+#include "console/requests/decision_text.h"
 #include "console/requests/submit/draft_preview.h"
 #include "console/requests/submit/secret_list.h"
 #include "console/requests/submit/value_question.h"
@@ -15,7 +16,6 @@
 #include "shared/api/request_text.h"
 #include "shared/client/call_series.h"
 #include "shared/model/permission.h"
-#include "shared/model/request_warning.h"
 
 #include <algorithm>
 #include <map>
@@ -304,6 +304,8 @@ void ChangeSeveralDialog::send()
         // sendConfirmed() will reject this input, so don't ask for confirmation first.
         if (!values || values->empty())
             return sendConfirmed();
+        if (refusesReason(*values))
+            return;
         changes.push_back({placedDraftOf(entry.draft, api::RequestType::Patch,
                                          keysWithValue(*entry.values), entry.values->removed()),
                            entry.values->usesImpliedKey()});
@@ -373,7 +375,8 @@ void ChangeSeveralDialog::sendFrom(std::size_t at, const Contents &contents, con
     const auto take = [this, at, contents,
                        reason](const client::ApiResult<api::AccessRequest> &response) {
         Entry &entry = m_entries[at];
-        showEntryResult(*entry.result, submissionResult(response), response ? u"good"_s : u"bad"_s);
+        showEntryResult(*entry.result, submissionResult(response),
+                        response && !hasFailed(*response) ? u"good"_s : u"bad"_s);
         if (response) {
             entry.isCreated = true;
             entry.values->wipe();
@@ -394,15 +397,10 @@ void ChangeSeveralDialog::sendFrom(std::size_t at, const Contents &contents, con
 void ChangeSeveralDialog::endAttempt()
 {
     showEffect();
-    if (const auto created = std::exchange(m_created, {}); !created.empty()) {
-        const QString code = u"value_in_justification"_s;
-        const bool isShown = std::ranges::any_of(
-            created, [&](const api::AccessRequest &each) { return each.warnings.contains(code); });
-        const QString text = noticeOfSubmissions(created);
+    if (const auto created = std::exchange(m_created, {}); !created.empty())
         Q_EMIT noticeRaised(
-            {.text = isShown ? u"%1 %2"_s.arg(text, model::warningText(code)) : text,
-             .tone = isShown ? Tone::Bad : Tone::Info});
-    }
+            {.text = noticeOfSubmissions(created),
+             .tone = std::ranges::any_of(created, hasFailed) ? Tone::Bad : Tone::Info});
     QStringList missing;
     for (const Entry &entry : m_entries) {
         if (entry.isWanted())

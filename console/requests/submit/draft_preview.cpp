@@ -7,7 +7,6 @@
 #include "shared/api/provider_types.h"
 #include "shared/api/request_text.h"
 #include "shared/api/store_rules.h"
-#include "shared/core/uuid_text.h"
 #include "shared/core/wording.h"
 #include "shared/model/permission.h"
 
@@ -39,9 +38,7 @@ api::PlacedDraft placedDraftOf(const client::RequestDraft &draft, api::RequestTy
                              .clusterName = draft.clusterName,
                              .unnamedStore = draft.unnamedStore,
                              .targetKeys = keys,
-                             .removedKeys = removed},
-                            core::uuidFromText(draft.project),
-                            draft.environment};
+                             .removedKeys = removed}};
     for (QStringList *names : {&wanted.targetKeys, &wanted.removedKeys}) {
         names->removeAll(QString());
         names->removeDuplicates();
@@ -134,8 +131,7 @@ void DraftPreview::follow(api::PlacedDraft draft)
     m_call.cancel();
     if (placeIn(before) != placeIn(m_draft))
         take({});
-    else if (before.type != m_draft.type || before.projectId != m_draft.projectId ||
-             before.environment != m_draft.environment)
+    else if (before.type != m_draft.type)
         take({.secretKeys = m_latest.secretKeys});
     m_pause.start(previewPause);
 }

@@ -278,6 +278,7 @@ void KeyRow::hold(core::SecretBytes value, const QString &origin)
     m_typed->conceal();
     m_held = std::move(value);
     m_origin = origin;
+    m_isImported = false;
     m_problem.clear();
     followValue();
 }
@@ -361,6 +362,7 @@ void KeyRow::followKind()
     if (!is(Kind::Value) && !m_typed->text().isEmpty()) {
         m_held = m_typed->take();
         m_origin = tr("typed");
+        m_isImported = false;
     }
     followValue();
 }

@@ -56,6 +56,13 @@ public:
 
     /// Stores a pasted or loaded value.
     void hold(core::SecretBytes value, const QString &origin);
+
+    /// Marks the stored value as one from a .env file.
+    void markImported() { m_isImported = true; }
+
+    /// True if the row would write a value from a .env file.
+    [[nodiscard]] bool isImported() const { return m_isImported && usesHeld(); }
+
     /// Clears the value, and shows why a pasted line didn't provide a new one.
     void askForValue(const QString &problem);
     /// For a correction: keeps the original request's value on the server, unless the user enters a
@@ -114,6 +121,7 @@ private:
     /// doesn't lose it.
     std::optional<core::SecretBytes> m_held;
     QString m_origin;
+    bool m_isImported = false;
     QString m_problem;
     /// The key whose value the server still has from the request being corrected.
     QString m_requestedKey;

@@ -307,7 +307,11 @@ void KeyValueEditor::takeEnv(std::string_view text, EnvSource source)
             tr("%1 pasted. Other programs can still read the clipboard.")
                 .arg(counted(static_cast<int>(read.values.size()), tr("value"), tr("values"))),
             tr("C&lear clipboard"));
+    QStringList imported;
+    std::ranges::transform(read.values, std::back_inserter(imported), &client::PatchValue::keyName);
     take(std::move(read.values), isPasted ? tr("pasted") : tr("from a file"));
+    for (const QString &key : imported)
+        rowOf(key).markImported();
     for (const client::RefusedKey &each : read.refused) {
         rowOf(each.key).askForValue(each.fieldHint);
         read.problems.removeOne(each.problem);
@@ -368,6 +372,16 @@ QStringList KeyValueEditor::keys() const
     QStringList names;
     for (KeyRow *row : m_rows) {
         if (!row->is(Kind::Unchanged) && !keyOf(*row).isEmpty())
+            names.append(keyOf(*row));
+    }
+    return names;
+}
+
+QStringList KeyValueEditor::importedKeys() const
+{
+    QStringList names;
+    for (KeyRow *row : m_rows) {
+        if (row->isImported())
             names.append(keyOf(*row));
     }
     return names;

@@ -65,6 +65,8 @@ public:
     bool focusFirstValue();
     /// Returns the keys that the request changes.
     [[nodiscard]] QStringList keys() const;
+    /// Returns the keys whose values are from `pasteEnv` or `loadEnv`.
+    [[nodiscard]] QStringList importedKeys() const;
     /// Returns copies of the values, skipping blank rows and unchanged keys. Fails with a message
     /// for the user if a row is invalid or nothing is changed.
     [[nodiscard]] core::Result<std::vector<client::PatchValue>> values() const;

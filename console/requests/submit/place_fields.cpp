@@ -3,8 +3,9 @@
 #include "console/forms/chosen_value.h"
 #include "console/style/text_style.h"
 #include "console/texts/store_type.h"
-#include "shared/core/uuid_text.h"
 #include "shared/model/permission.h"
+
+#include <algorithm>
 
 #include <QSet>
 
@@ -38,14 +39,20 @@ QSet<QString> servedProviders(const std::vector<api::Agent> &agents)
 
 } // namespace
 
-PlaceFields::PlaceFields(Session &session, const NameDirectory &directory, QWidget *form)
-    : m_session(session), m_directory(directory), m_provider(new QComboBox(form)),
-      m_options(makeOptionFields(form)), m_cluster(new QLineEdit(form)),
-      m_project(new QComboBox(form)), m_environment(new QComboBox(form))
+bool isAboutPlace(const client::ApiError &error)
+{
+    return std::ranges::any_of(error.error.details, [](const core::ErrorDetail &detail) {
+        return detail.pointer.startsWith("/target_provider"_L1) ||
+               detail.pointer == "/target_secret_ref"_L1 || detail.pointer == "/cluster_name"_L1;
+    });
+}
+
+PlaceFields::PlaceFields(Session &session, QWidget *form)
+    : m_session(session), m_provider(new QComboBox(form)), m_options(makeOptionFields(form)),
+      m_cluster(new QLineEdit(form))
 {
     describeFields();
     followFields();
-    fillProjects();
     followProvider();
 }
 
@@ -68,8 +75,6 @@ std::vector<PlaceFields::Row> PlaceFields::rows() const
         all.push_back({u"/target_provider_config/"_s + option->name.toString(),
                        option->label.toString(), field});
     all.push_back({u"/cluster_name"_s, tr("St&ore"), m_cluster});
-    all.push_back({u"/project_id"_s, tr("P&roject"), m_project});
-    all.push_back({u"/environment"_s, tr("En&vironment"), m_environment});
     return all;
 }
 
@@ -84,12 +89,6 @@ void PlaceFields::describeFields()
         field->setObjectName(option->name.toString());
     m_cluster->setObjectName(u"cluster"_s);
     m_cluster->setToolTip(tr("Name of the store that holds the secret"));
-    m_project->setObjectName(u"project"_s);
-    m_project->setToolTip(tr("Project the secret belongs to"));
-    m_environment->setObjectName(u"environment"_s);
-    m_environment->setEditable(true);
-    m_environment->lineEdit()->setPlaceholderText(tr("Automatic"));
-    m_environment->setToolTip(tr("Environment within the project"));
 }
 
 void PlaceFields::followFields()
@@ -98,20 +97,15 @@ void PlaceFields::followFields()
         m_isTyped = true;
         Q_EMIT typed();
     };
-    for (const QLineEdit *field : {m_provider->lineEdit(), m_cluster, m_environment->lineEdit()})
+    for (const QLineEdit *field : {m_provider->lineEdit(), m_cluster})
         connect(field, &QLineEdit::textEdited, this, noteTyped);
     for (const OptionField &option : m_options) {
         connect(option.field, &QLineEdit::textEdited, this, noteTyped);
         connect(option.field, &QLineEdit::textChanged, this, &PlaceFields::noteChange);
     }
-    for (const QComboBox *list : {m_provider, m_project, m_environment})
-        connect(list, &QComboBox::activated, this, noteTyped);
+    connect(m_provider, &QComboBox::activated, this, noteTyped);
     connect(m_provider, &QComboBox::currentTextChanged, this, &PlaceFields::followProvider);
     connect(m_cluster, &QLineEdit::textChanged, this, &PlaceFields::noteChange);
-    connect(m_project, &QComboBox::currentIndexChanged, this, &PlaceFields::followProject);
-    connect(m_project, &QComboBox::currentIndexChanged, this, &PlaceFields::noteChange);
-    connect(m_environment, &QComboBox::currentTextChanged, this, &PlaceFields::noteChange);
-    connect(&m_directory, &NameDirectory::changed, this, &PlaceFields::fillProjects);
 }
 
 void PlaceFields::noteChange()
@@ -129,49 +123,6 @@ void PlaceFields::followProvider()
                                            : tr("Only for %1").arg(storeTypeName(type->name)));
     }
     noteChange();
-}
-
-void PlaceFields::fillProjects()
-{
-    const QString chosen = m_project->currentData().toString();
-    {
-        const QSignalBlocker quiet(m_project);
-        m_project->clear();
-        m_project->addItem(tr("Automatic"));
-        for (const auto &[id, name] : m_directory.entries(NameDirectory::Kind::Projects))
-            m_project->addItem(oneLine(name), core::toText(id));
-    }
-    chooseProject(chosen);
-}
-
-void PlaceFields::chooseProject(const QString &id)
-{
-    int at = id.isEmpty() ? 0 : m_project->findData(id);
-    if (at < 0) {
-        // Show the ID until the project's name arrives.
-        m_project->addItem(id, id);
-        at = m_project->count() - 1;
-    }
-    m_project->setCurrentIndex(at);
-}
-
-void PlaceFields::followProject()
-{
-    const QString typed = m_environment->currentText();
-    m_environment->clear();
-    m_environment->setEditText(typed);
-    const auto project = core::uuidFromText(m_project->currentData().toString());
-    if (!project)
-        return m_environments.cancel();
-    m_session.apis().projects.environments(*project, m_environments, [this](const auto &response) {
-        // Ignore errors, because the user can still type a name.
-        if (!response)
-            return;
-        const QString kept = m_environment->currentText();
-        for (const api::Environment &environment : response->items)
-            m_environment->addItem(environment.name);
-        m_environment->setEditText(kept);
-    });
 }
 
 void PlaceFields::offerServedProviders(const std::function<bool()> &hasPath)
@@ -205,8 +156,6 @@ void PlaceFields::fill(const Place &place)
     m_keptOptions = place.options;
     m_cluster->setText(place.cluster);
     m_unnamedStoreType = place.isStoreUnnamed ? place.provider : QString();
-    chooseProject(place.project);
-    m_environment->setEditText(place.environment);
     noteChange();
     if (!place.isStoreUnnamed)
         return;
@@ -228,9 +177,7 @@ PlaceFields::Texts PlaceFields::texts() const
             .options = options,
             .keptOptions = m_keptOptions,
             .cluster = m_cluster->text(),
-            .unnamedStoreType = m_unnamedStoreType,
-            .project = m_project->currentData().toString(),
-            .environment = m_environment->currentText()};
+            .unnamedStoreType = m_unnamedStoreType};
 }
 
 void PlaceFields::restore(const Texts &texts)
@@ -242,10 +189,6 @@ void PlaceFields::restore(const Texts &texts)
     m_keptOptions = texts.keptOptions;
     m_cluster->setText(texts.cluster);
     m_unnamedStoreType = texts.unnamedStoreType;
-    // Only restore a valid ID, because drafts from earlier versions can have any text here.
-    if (core::uuidFromText(texts.project))
-        chooseProject(texts.project);
-    m_environment->setEditText(texts.environment);
     noteChange();
 }
 
@@ -273,9 +216,6 @@ QStringList PlaceFields::parts() const
     const QJsonObject tags = keptOptions().value("tagFilter"_L1).toObject();
     for (auto tag = tags.begin(); tag != tags.end(); ++tag)
         words.append(oneLine(tr("tag %1=%2").arg(tag.key(), tag.value().toString())));
-    if (!m_project->currentData().toString().isEmpty())
-        words.append(m_project->currentText());
-    words.append(m_environment->currentText().trimmed());
     words.removeAll(QString());
     return words;
 }
@@ -294,16 +234,11 @@ bool PlaceFields::hasPlace() const
 
 void PlaceFields::writeTo(client::RequestDraft &draft) const
 {
-    const auto ifGiven = [](const QString &text) {
-        const QString trimmed = text.trimmed();
-        return trimmed.isEmpty() ? std::nullopt : std::optional(trimmed);
-    };
     draft.targetProviderType = provider();
-    draft.clusterName = ifGiven(m_cluster->text());
+    if (const QString cluster = m_cluster->text().trimmed(); !cluster.isEmpty())
+        draft.clusterName = cluster;
     if (isStoreUnnamed())
         draft.unnamedStore = true;
-    draft.environment = ifGiven(m_environment->currentText());
-    draft.project = m_project->currentData().toString();
     draft.targetProviderConfig = keptOptions();
     for (const auto &[type, option, field] : m_options) {
         if (field->isEnabled() && !field->text().isEmpty())

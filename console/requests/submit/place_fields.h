@@ -1,8 +1,6 @@
-// The fields that locate a request's secret: the provider and its options, the store, the project
-// and the environment.
+// The fields that locate a request's secret: the provider and its options, and the store.
 #pragma once
 
-#include "console/session/name_directory.h"
 #include "console/session/session.h"
 #include "shared/api/provider_types.h"
 #include "shared/client/call_slot.h"
@@ -14,6 +12,9 @@
 #include <QLineEdit>
 
 namespace sb::console {
+
+/// True if the error is about the path or the place.
+[[nodiscard]] bool isAboutPlace(const client::ApiError &error);
 
 class PlaceFields final : public QObject
 {
@@ -29,8 +30,6 @@ public:
         /// Selects the unnamed store. Otherwise, an empty `cluster` lets the server choose the
         /// store.
         bool isStoreUnnamed = false;
-        QString project = {};
-        QString environment = {};
     };
 
     /// The raw field contents, for saving a draft.
@@ -42,8 +41,6 @@ public:
         QJsonObject keptOptions = {};
         QString cluster = {};
         QString unnamedStoreType = {};
-        QString project = {};
-        QString environment = {};
     };
 
     struct Row
@@ -55,7 +52,7 @@ public:
     };
 
     /// The fields become children of `form`, which lays out their `rows`.
-    PlaceFields(Session &session, const NameDirectory &directory, QWidget *form);
+    PlaceFields(Session &session, QWidget *form);
 
     [[nodiscard]] std::vector<Row> rows() const;
 
@@ -96,16 +93,12 @@ private:
     void describeFields();
     void followFields();
     void followProvider();
-    void followProject();
     void noteChange();
-    void fillProjects();
-    void chooseProject(const QString &id);
     [[nodiscard]] bool isStoreUnnamed() const;
     /// Returns the entries of `m_keptOptions` that the chosen provider supports.
     [[nodiscard]] QJsonObject keptOptions() const;
 
     Session &m_session;
-    const NameDirectory &m_directory;
     QComboBox *m_provider;
     std::vector<OptionField> m_options;
     /// Options of an earlier request that have no field, such as the tags of a secret in AWS.
@@ -114,9 +107,6 @@ private:
     /// If the chosen secret is in a store without a name, this is that store's provider type.
     /// Otherwise, it's empty.
     QString m_unnamedStoreType;
-    QComboBox *m_project;
-    QComboBox *m_environment;
-    client::CallSlot m_environments{this};
     client::CallSlot m_agents{this};
     bool m_isTyped = false;
 };

@@ -5,7 +5,9 @@
 #include "console/requests/submit/value_question.h"
 #include "console/style/text_style.h"
 #include "shared/api/provider_types.h"
+#include "shared/api/request_text.h"
 #include "shared/api/request_warnings.h"
+#include "shared/checks/reason_check.h"
 #include "shared/client/call_series.h"
 
 namespace sb::console {
@@ -52,6 +54,18 @@ void RequestForm::addReason()
     m_hint->setWordWrap(true);
     form().addRow(m_hint);
     showReasonHint({});
+    connect(m_reason, &QPlainTextEdit::textChanged, this, &RequestForm::noteEdit);
+}
+
+bool RequestForm::refusesReason(const std::vector<client::PatchValue> &values)
+{
+    for (const client::PatchValue &each : values) {
+        if (const auto checked = checks::checkReason(reason(), each.value); !checked) {
+            showFault(u"/justification"_s, checked.error().message);
+            return true;
+        }
+    }
+    return false;
 }
 
 void RequestForm::showReasonHint(const QString &hint)
@@ -134,7 +148,7 @@ void RequestForm::confirmChanges(std::vector<PlannedChange> changes, const QStri
 {
     std::erase_if(changes, [](const PlannedChange &each) {
         const bool namesValueKey = each.draft.targetKeys == QStringList{api::valueKey.toString()};
-        return !each.isKeyImplied &&
+        return !each.isKeyImplied && !each.isImport &&
                (namesValueKey || !api::factsOf(each.draft.targetProviderType).impliesValueKey);
     });
     m_isEdited = false;
@@ -172,6 +186,12 @@ bool RequestForm::checkPlannedChange(const PlannedChange &change,
 {
     const api::PlacedDraft &draft = change.draft;
     const QString name = oneLine(draft.targetSecretRef);
+    if (change.isImport) {
+        if (preview && !preview->outdatedKeys.isEmpty())
+            doubts.prepend(tr("%1: %2 To keep a newer value, cancel and leave its key out.")
+                               .arg(name, oneLine(api::withLocalTimes(preview->outdatedText))));
+        return true;
+    }
     if (change.isKeyImplied) {
         const bool isPlain =
             impliesPlainValue(draft.targetProviderType, preview ? *preview : api::RequestPreview());

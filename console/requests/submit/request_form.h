@@ -21,6 +21,8 @@ protected:
         api::PlacedDraft draft = {};
         /// The user has named no key, so the change is for the plain value.
         bool isKeyImplied = false;
+        /// The draft has only the keys whose values are from a .env file, which may be outdated.
+        bool isImport = false;
     };
 
     /// `session` must outlive the form.
@@ -36,6 +38,9 @@ protected:
 
     [[nodiscard]] QString reason() const { return m_reason->toPlainText().trimmed(); }
 
+    /// If the reason contains one of the values, shows an error and returns true. The server can't
+    /// check this for a locked secret, or for the values of another request with the same reason.
+    [[nodiscard]] bool refusesReason(const std::vector<client::PatchValue> &values);
     /// Shows the rule's hint about what the reason should contain.
     void showReasonHint(const QString &hint);
     /// Adds a hidden note above the buttons.
@@ -59,9 +64,9 @@ protected:
 
     void noteEdit() { m_isEdited = true; }
 
-    /// Asks the user to confirm the warnings in `doubts` and each change that would create a JSON
-    /// object, and then calls `agreed`. A change that names no key is refused if its secret
-    /// contains JSON.
+    /// Asks the user to confirm the warnings in `doubts`, any outdated imports and each change that
+    /// would create a JSON object, and then calls `agreed`. A change that names no key is refused
+    /// if its secret contains JSON.
     void confirmChanges(std::vector<PlannedChange> changes, const QStringList &doubts,
                         const std::function<void()> &agreed);
 

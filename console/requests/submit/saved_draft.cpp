@@ -6,7 +6,8 @@ namespace sb::console {
 
 QByteArray SavedDraft::toBytes() const
 {
-    const QStringList middle{place.cluster, place.project, place.environment, notBefore,
+    // The two empty texts keep the positions that earlier drafts use.
+    const QStringList middle{place.cluster, QString(), QString(), notBefore,
                              place.unnamedStoreType};
     QStringList texts{place.provider, path};
     texts << place.options << middle << reason << keysToRead.join(u'\n');
@@ -44,8 +45,6 @@ std::optional<SavedDraft> SavedDraft::fromBytes(const QByteArray &bytes)
     draft.place.options = texts.first(texts.size() - textCount);
     const QStringList middle = texts.last(textCount);
     draft.place.cluster = middle.value(0);
-    draft.place.project = middle.value(1);
-    draft.place.environment = middle.value(2);
     draft.notBefore = middle.value(3);
     draft.place.unnamedStoreType = middle.value(4);
     return draft;

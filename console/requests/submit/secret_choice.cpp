@@ -5,7 +5,6 @@
 #include "console/texts/secret_text.h"
 #include "shared/api/secret_name.h"
 #include "shared/client/server_features.h"
-#include "shared/core/uuid_text.h"
 #include "shared/model/permission.h"
 
 namespace sb::console {
@@ -14,7 +13,7 @@ using namespace Qt::StringLiterals;
 
 SecretChoice::SecretChoice(Session &session, RequestSender &sender, QWidget *form)
     : m_session(session), m_sender(sender), m_secret(new SecretPicker(form)),
-      m_placeText(makeLabel(TextRole::Muted, {}, form)), m_place(session, m_directory, form)
+      m_placeText(makeLabel(TextRole::Muted, {}, form)), m_place(session, form)
 {
     m_secret->setObjectName(u"secret"_s);
     m_secret->setToolTip(tr("Path in the secret store, such as shop/database"));
@@ -23,7 +22,10 @@ SecretChoice::SecretChoice(Session &session, RequestSender &sender, QWidget *for
     m_placeText->setObjectName(u"place"_s);
     m_placeText->setWordWrap(true);
     connect(&m_place, &PlaceFields::changed, this, &SecretChoice::changed);
-    connect(&m_place, &PlaceFields::typed, this, [this] { m_isPlaceOfPath = false; });
+    connect(&m_place, &PlaceFields::typed, this, [this] {
+        m_isPlaceOfPath = false;
+        m_environment = {};
+    });
     connect(m_secret, &SecretPicker::searchWanted, this, &SecretChoice::search);
     connect(m_secret, &SecretPicker::secretChosen, this, &SecretChoice::choose);
     connect(m_secret, &QLineEdit::textEdited, this, &SecretChoice::forgetChoice);
@@ -48,13 +50,12 @@ void SecretChoice::fill(const api::AccessRequest &request)
 {
     m_isPlaceOfPath = true;
     m_unknownPath.clear();
+    m_environment = {};
     m_secret->setText(request.targetSecretRef);
     m_place.fill({.provider = request.targetProviderType,
                   .options = request.targetProviderConfig,
                   .cluster = request.clusterName.value_or(QString()),
-                  .isStoreUnnamed = request.unnamedStore.value_or(false),
-                  .project = request.projectId ? core::toText(*request.projectId) : QString(),
-                  .environment = request.environment.value_or(QString())});
+                  .isStoreUnnamed = request.unnamedStore.value_or(false)});
 }
 
 void SecretChoice::restore(const QString &text, const PlaceFields::Texts &texts)
@@ -114,25 +115,33 @@ void SecretChoice::choose(const api::DiscoveredSecret &secret)
     QJsonObject options;
     if (const QString mount = mountOf(secret); !mount.isEmpty())
         options.insert(u"kvMount"_s, mount);
+    m_environment = {secret.projectId.value_or(QUuid()), secret.environment.value_or(QString())};
     m_place.fill({.provider = secret.providerType,
                   .options = options,
                   .cluster = secret.clusterName,
-                  .isStoreUnnamed = secret.clusterName.isEmpty(),
-                  .project = secret.projectId ? core::toText(*secret.projectId) : QString(),
-                  .environment = secret.environment.value_or(QString())});
+                  .isStoreUnnamed = secret.clusterName.isEmpty()});
 }
 
 void SecretChoice::forgetChoice()
 {
     m_unknownPath.clear();
+    m_environment = {};
     if (std::exchange(m_isPlaceOfPath, false))
         m_place.fill({.provider = m_place.provider()});
     explainPlace();
 }
 
+QStringList SecretChoice::placeParts() const
+{
+    if (m_environment.name.isEmpty())
+        return m_place.parts();
+    return m_place.parts() +
+           QStringList{oneLine(m_directory(m_environment.projectId)), m_environment.name};
+}
+
 void SecretChoice::explainPlace()
 {
-    const QStringList parts = m_place.parts();
+    const QStringList parts = placeParts();
     if (!path().isEmpty() && path() == m_unknownPath && m_isOffering && m_secret->hasFocus())
         m_placeText->setText(tr("Press Enter to choose the selected secret, or type a full path."));
     else if (!path().isEmpty() && path() == m_unknownPath)
@@ -144,7 +153,7 @@ void SecretChoice::explainPlace()
     else
         m_placeText->setText(
             m_session.may(model::permissions::secretList)
-                ? tr("Choose a known secret to fill in its provider, store and environment.")
+                ? tr("Choose a known secret to fill in its provider and store.")
                 : tr("Type the full path. You can set its location under “Advanced”."));
 }
 
@@ -198,12 +207,11 @@ void SecretChoice::takeResolved(const QString &name, const api::ResolvedSecret &
     QJsonObject options;
     if (where.kvMount)
         options.insert(u"kvMount"_s, *where.kvMount);
+    m_environment = {secret.projectId.value_or(QUuid()), secret.environment.value_or(QString())};
     m_place.fill({.provider = where.providerType,
                   .options = options,
                   .cluster = where.clusterName.value_or(QString()),
-                  .isStoreUnnamed = !where.clusterName,
-                  .project = secret.projectId ? core::toText(*secret.projectId) : QString(),
-                  .environment = secret.environment.value_or(QString())});
+                  .isStoreUnnamed = !where.clusterName});
 }
 
 bool SecretChoice::waitsForName(const std::function<void()> &again)

@@ -1,10 +1,12 @@
-// The fields for choosing a form's secret: its path and its place (provider, store, project and
-// environment). Choosing a known secret, or typing its name, fills in the place.
+// The fields for choosing a form's secret: its path and its place (provider and store).
+// Choosing a known secret, or typing its name, fills in the place.
 #pragma once
 
 #include "console/locks/request_sender.h"
 #include "console/requests/submit/place_fields.h"
+#include "console/requests/submit/secret_list.h"
 #include "console/requests/submit/secret_picker.h"
+#include "console/session/name_directory.h"
 #include "shared/api/resolved_secret.h"
 
 #include <QLabel>
@@ -26,6 +28,11 @@ public:
     [[nodiscard]] QLabel &placeText() const { return *m_placeText; }
 
     [[nodiscard]] PlaceFields &place() { return m_place; }
+
+    [[nodiscard]] const KnownEnvironment &environment() const { return m_environment; }
+
+    /// Returns the texts that describe the secret's place and environment to the user.
+    [[nodiscard]] QStringList placeParts() const;
 
     [[nodiscard]] QString path() const { return m_secret->text().trimmed(); }
 
@@ -70,6 +77,7 @@ private:
     SecretPicker *m_secret;
     QLabel *m_placeText;
     PlaceFields m_place;
+    KnownEnvironment m_environment;
     client::CallSlot m_search{this};
     client::CallSlot m_naming{this};
     /// True if the place was filled in for the current path, from a known secret, an earlier

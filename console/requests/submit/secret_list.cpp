@@ -25,7 +25,7 @@ namespace {
 template <typename Draft> auto secretIn(Draft &draft)
 {
     return std::tie(draft.targetSecretRef, draft.targetProviderType, draft.targetProviderConfig,
-                    draft.clusterName, draft.unnamedStore, draft.project, draft.environment);
+                    draft.clusterName, draft.unnamedStore);
 }
 
 } // namespace
@@ -70,7 +70,8 @@ void SecretList::showHint(bool isSet)
                                    : tr("A separate request will be created for each secret")));
 }
 
-bool SecretList::add(const RequestDraft &secret, const QString &placeText)
+bool SecretList::add(const RequestDraft &secret, const QString &placeText,
+                     const KnownEnvironment &environment)
 {
     if (std::any_of(m_entries.begin(), m_entries.end(),
                     [&](const Entry &each) { return secretIn(each.secret) == secretIn(secret); }))
@@ -83,6 +84,7 @@ bool SecretList::add(const RequestDraft &secret, const QString &placeText)
     name->setSentence(u"%1  (%2)"_s.arg(secret.targetSecretRef, placeText));
     const Entry entry{.secret = secret,
                       .placeText = placeText,
+                      .environment = environment,
                       .row = row,
                       .result = makeLabel(TextRole::Body, {}, row),
                       .remove = new QToolButton(row)};
@@ -104,6 +106,17 @@ bool SecretList::add(const RequestDraft &secret, const QString &placeText)
     m_entries.push_back(entry);
     show();
     Q_EMIT changed();
+    return true;
+}
+
+bool SecretList::sharesEnvironment(KnownEnvironment other) const
+{
+    for (const Entry &entry : m_entries) {
+        if (other.name.isEmpty())
+            other = entry.environment;
+        else if (!entry.environment.name.isEmpty() && entry.environment != other)
+            return false;
+    }
     return true;
 }
 
@@ -146,8 +159,6 @@ QJsonArray SecretList::saved() const
                                    {u"options"_s, secret.targetProviderConfig},
                                    {u"cluster"_s, secret.clusterName.value_or(QString())},
                                    {u"unnamed"_s, secret.unnamedStore.value_or(false)},
-                                   {u"project"_s, secret.project},
-                                   {u"environment"_s, secret.environment.value_or(QString())},
                                    {u"text"_s, entry.placeText}});
     }
     return all;
@@ -166,8 +177,6 @@ void SecretList::restore(const QJsonArray &saved)
         secret.clusterName = ifSet(one[u"cluster"].toString());
         if (one[u"unnamed"].toBool())
             secret.unnamedStore = true;
-        secret.project = one[u"project"].toString();
-        secret.environment = ifSet(one[u"environment"].toString());
         if (!add(secret, one[u"text"].toString()))
             return;
     }
@@ -217,7 +226,7 @@ void SecretList::submitFrom(std::size_t at, const RequestDraft &form, const Subm
 
 void SecretList::takeResponse(Entry &entry, const client::ApiResult<api::AccessRequest> &response)
 {
-    setTone(*entry.result, response ? u"good"_s : u"bad"_s);
+    setTone(*entry.result, response && !hasFailed(*response) ? u"good"_s : u"bad"_s);
     entry.result->setText(submissionResult(response));
     if (!response)
         return entry.key.follow(response.error());

@@ -10,6 +10,7 @@
 #include <QJsonArray>
 #include <QLabel>
 #include <QToolButton>
+#include <QUuid>
 #include <QWidget>
 
 namespace sb::console {
@@ -20,6 +21,16 @@ namespace sb::console {
 /// Returns a copy of the draft `form`, with its path and place replaced by those of `secret`.
 [[nodiscard]] client::RequestDraft draftFor(const client::RequestDraft &secret,
                                             client::RequestDraft form);
+
+/// The environment that the server reported for a secret. It's only for display and for offering a
+/// set, and is empty if it's unknown.
+struct KnownEnvironment
+{
+    QUuid projectId = {};
+    QString name = {};
+
+    bool operator==(const KnownEnvironment &) const = default;
+};
 
 class SecretList final : public QWidget
 {
@@ -37,7 +48,10 @@ public:
     void showHint(bool isSet);
     /// Adds the path and place of `secret`, unless it's already listed. Returns false if the list
     /// is full.
-    [[nodiscard]] bool add(const client::RequestDraft &secret, const QString &placeText);
+    [[nodiscard]] bool add(const client::RequestDraft &secret, const QString &placeText,
+                           const KnownEnvironment &environment = {});
+    /// False if the listed secrets and one in `other` are known to be in different environments.
+    [[nodiscard]] bool sharesEnvironment(KnownEnvironment other) const;
 
     [[nodiscard]] bool isEmpty() const { return m_entries.empty(); }
 
@@ -65,6 +79,7 @@ private:
     {
         client::RequestDraft secret = {};
         QString placeText = {};
+        KnownEnvironment environment = {};
         QWidget *row = nullptr;
         QLabel *result = nullptr;
         QToolButton *remove = nullptr;

@@ -43,17 +43,6 @@ client::ApiError withUnifiedKeyPointers(client::ApiError error)
     return error;
 }
 
-/// True if the path or the place has an error.
-bool isAboutPlace(const client::ApiError &error)
-{
-    const auto &details = error.error.details;
-    return std::any_of(details.begin(), details.end(), [](const core::ErrorDetail &detail) {
-        return detail.pointer.startsWith("/target_provider"_L1) ||
-               detail.pointer == "/target_secret_ref"_L1 || detail.pointer == "/cluster_name"_L1 ||
-               detail.pointer == "/project_id"_L1 || detail.pointer == "/environment"_L1;
-    });
-}
-
 /// A radio button whose mnemonic doesn't take the focus from the field that the user is typing in.
 class KindButton final : public QRadioButton
 {
@@ -163,7 +152,7 @@ void SubmitRequestDialog::addFolds()
     m_due->setToolTip(tr("The secret will be due for rotation on this date. Leave empty to keep "
                          "its current due date or rotation schedule"));
     addField(u"/due_at"_s, tr("Next d&ue"), m_due);
-    m_advanced = &fold(tr("Show provider, mount, store, project and environment"));
+    m_advanced = &fold(tr("Show provider, mount and store"));
     for (const PlaceFields::Row &row : m_secret.place().rows())
         addField(row.pointer, row.label, row.field);
 }
@@ -263,8 +252,9 @@ void SubmitRequestDialog::showFields()
     // requests that already exist.
     togetherBox().setVisible(
         std::cmp_equal(m_several->missing().size(), m_several->secrets().size()) &&
-        (isChosen ||
-         ((!isPatch || m_values->asked().isEmpty()) && canFormSet(allDrafts(), requestSender()))));
+        (isChosen || ((!isPatch || m_values->asked().isEmpty()) &&
+                      m_several->sharesEnvironment(m_secret.environment()) &&
+                      canFormSet(allDrafts(), requestSender()))));
     m_several->showHint(isTogether());
     const qsizetype count = m_several->missing().size() + (m_secret.path().isEmpty() ? 0 : 1);
     if (m_corrected)
@@ -534,10 +524,10 @@ bool SubmitRequestDialog::listSecret()
 {
     if (m_secret.path().isEmpty())
         return true;
-    QStringList place = m_secret.place().parts();
+    QStringList place = m_secret.placeParts();
     if (const FoundLock found = requestSender().lockOf(draft()); found && *found)
         place.append(tr("Locked"));
-    if (!m_several->add(draft(), place.join(u" · "_s))) {
+    if (!m_several->add(draft(), place.join(u" · "_s), m_secret.environment())) {
         showFault(u"/target_secret_ref"_s,
                   tr("You can request up to %1 secrets at a time.").arg(api::maxAtOnce));
         return false;
@@ -568,6 +558,8 @@ void SubmitRequestDialog::send()
             return showProblem(values.error().message);
         if (!values)
             refuse(u"/key_values"_s, values.error().message);
+        else if (refusesReason(*values))
+            isComplete = false;
         if (!m_later->time())
             refuse(u"/not_before"_s, m_later->time().error().message);
         if (!m_due->problem().isEmpty())
@@ -578,10 +570,15 @@ void SubmitRequestDialog::send()
     if (!m_patch->isChecked())
         return submit(asked, {.keys = keysToRead()});
     std::vector<PlannedChange> changes;
-    for (const RequestDraft &each : allDrafts())
+    const QStringList imported = m_values->importedKeys();
+    for (const RequestDraft &each : allDrafts()) {
+        if (!imported.isEmpty())
+            changes.push_back({.draft = placedDraftOf(each, api::RequestType::Patch, imported),
+                               .isImport = true});
         changes.push_back(
             {placedDraftOf(each, api::RequestType::Patch, m_values->keys(), m_values->removed()),
              m_values->usesImpliedKey()});
+    }
     confirmChanges(changes, doubtsAbout(values.value(), allDrafts()),
                    [this, asked] { submitPatch(asked); });
 }

@@ -19,8 +19,7 @@ UndoDialog::UndoDialog(Session &session, const api::AccessRequest &request, Star
                   tr("&Request undo"), parent),
       m_session(session),
       m_undoneId(start == Start::FromUndo ? request.undoesId.value() : request.id),
-      m_warnings(addNote(u"warnings"_s)), m_setNote(addNote(u"partOfSet"_s)),
-      m_later(new ScheduleField(this))
+      m_warnings(addNote(u"warnings"_s)), m_later(new ScheduleField(this))
 {
     setObjectName(u"undoDialog"_s);
     const bool isAgain = start == Start::FromUndo;
@@ -38,13 +37,16 @@ UndoDialog::UndoDialog(Session &session, const api::AccessRequest &request, Star
                              {tr("Keys"), request.targetKeys.join(u", "_s), true}});
     column().insertWidget(1, facts);
     column().insertWidget(1, m_order);
-    if (!isAgain && request.set && isInSetOfChanges(request))
-        m_setNote->showMessage(Tone::Warning, tr("This secret is one of %1 in a set. %2 keep their "
-                                                 "new values unless they are undone too.")
-                                                  .arg(request.set->size)
-                                                  .arg(request.set->hasSucceeded()
-                                                           ? tr("The others")
-                                                           : tr("Any others that are written")));
+    if (!isAgain && request.set && isInSetOfChanges(request)) {
+        setHeading(tr("Undo only this secret?"));
+        addNote(u"partOfSet"_s)
+            ->showMessage(Tone::Warning, tr("This secret is one of %1 in a set. %2 keep their "
+                                            "new values unless they are undone too.")
+                                             .arg(request.set->size)
+                                             .arg(request.set->hasSucceeded()
+                                                      ? tr("The others")
+                                                      : tr("Any others that are written")));
+    }
     Banner *effect = addNote(u"consequence"_s);
     effect->showMessage(Tone::Info,
                         tr("%1 This needs the same approvals as any other change to this secret.")
@@ -67,17 +69,6 @@ UndoDialog::UndoDialog(Session &session, const api::AccessRequest &request, Star
     reasonField().moveCursor(QTextCursor::End);
     reasonField().setFocus();
     fetchWarnings();
-}
-
-void UndoDialog::offerWholeSet()
-{
-    m_setNote->showMessage(Tone::Warning, m_setNote->text(), tr("Undo set…"));
-    connect(m_setNote, &Banner::actionTriggered, this, [this] {
-        if (asksToWait())
-            return;
-        reject();
-        Q_EMIT wholeSetWanted();
-    });
 }
 
 void UndoDialog::reject()

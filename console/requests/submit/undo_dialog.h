@@ -26,13 +26,10 @@ public:
     UndoDialog(Session &session, const api::AccessRequest &request, Start start,
                QWidget *parent = nullptr);
 
-    /// Adds a link for undoing the request's whole set instead, which emits `wholeSetWanted`.
-    void offerWholeSet();
     void reject() override;
 
 Q_SIGNALS:
     void submitted(const sb::api::AccessRequest &request);
-    void wholeSetWanted();
 
 protected:
     void send() override;
@@ -47,7 +44,6 @@ private:
     std::optional<api::UndoPreview> m_shown;
     client::CallSlot m_preview{this};
     Banner *m_warnings;
-    Banner *m_setNote;
     ScheduleField *m_later;
     OrderToUndo *m_order = new OrderToUndo(m_session, sendButton(), this);
 };

@@ -267,6 +267,16 @@ private Q_SLOTS:
         QCOMPARE(fixture().valueInVault(ref), u"second"_s);
     }
 
+    void reasonWithTheValueIsNotSent()
+    {
+        SubmitRequestDialog *form = fixture().openForm(newRef());
+        LockedFixture::enterValue(form, "reason-canary");
+        form->findChild<QPlainTextEdit *>(u"justification"_s)->setPlainText(u"is reason-canary"_s);
+        LockedFixture::pressSend(form);
+        QTRY_VERIFY(LockedFixture::child<QLabel>(form, u"fault-justification"_s)->isVisible());
+        QVERIFY(!fixture().hasReachedServer("reason-canary"));
+    }
+
     void sameValueForLockedAndUnlockedSecretsIsRejected()
     {
         const QString ref = newRef();

@@ -418,7 +418,8 @@ private Q_SLOTS:
         inbox->open(ids[0]);
         test::settle(fixture.session());
         QVERIFY(!ConsoleFixture::child<QPushButton>(inbox, u"again"_s)->isVisible());
-        awaitOffer(inbox, u"undo"_s, u"&Undo this secret…"_s);
+        awaitOffer(inbox, u"undoSet"_s);
+        awaitOffer(inbox, u"undoOnly"_s);
         inbox->open(ids[1]);
         awaitOffer(inbox, u"again"_s, u"Re&quest only this secret…"_s);
     }

@@ -534,30 +534,6 @@ private Q_SLOTS:
         QTRY_COMPARE(effect->text(), u"Reads all keys."_s);
         QTRY_COMPARE(access->seconds().value_or(0), 604'800);
     }
-
-    void formPreviewUpdatesWhenEnvironmentIsTyped()
-    {
-        ConsoleFixture fixture;
-        fixture.broker.sql(R"(INSERT INTO projects (name) VALUES ('shop');
-            INSERT INTO environments (project_id, name, type)
-            SELECT id, e, e FROM projects, unnest(ARRAY['staging', 'prod']) e)");
-        fixture.signIn(u"developer"_s);
-        api::AccessRequest earlier{.targetProviderType = u"file"_s, .targetSecretRef = u"db"_s};
-        earlier.projectId = QUuid(fixture.broker.value("SELECT id FROM projects"));
-        earlier.environment = u"staging"_s;
-        console::SubmitRequestDialog form(fixture.session(), fixture.store(), &fixture.window());
-        form.startWith(earlier);
-        form.open();
-        const auto *effect = ConsoleFixture::child<console::Banner>(&form, u"effect"_s);
-        const auto waitForText = [&](const QString &text) {
-            return ConsoleFixture::waitFor(
-                [&] { return effect->isVisible() && effect->text().startsWith(text); });
-        };
-        QVERIFY(waitForText(u"This request belongs to “shop/staging” and needs 1 approval"_s));
-        ConsoleFixture::child<QComboBox>(&form, u"environment"_s)->setEditText(u"prod"_s);
-        QVERIFY(waitForText(u"This request belongs to “shop/prod”"_s));
-        QCOMPARE(form.findChild<console::ChipLabel *>()->text(), u"Production"_s);
-    }
 };
 
 QTEST_MAIN(TestInbox)

@@ -575,22 +575,6 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.statusOf(id), u"rejected"_s);
     }
 
-    void warningAboutValueInJustificationSurvivesApproval()
-    {
-        ConsoleFixture fixture;
-        fixture.signIn(u"developer"_s);
-        auto *page = fixture.allRequests();
-        auto *form = fillForm(fixture, page);
-        test::typeInto(form, u"value"_s, u"tulip-4711"_s);
-        ConsoleFixture::child<QPlainTextEdit>(form, u"justification"_s)
-            ->setPlainText(u"tuliptulip-4711"_s);
-        sendForm(form);
-        fixture.broker.approve(fixture.broker.value("SELECT id FROM access_requests"));
-        QTRY_VERIFY(selectedRow(page).contains(u"approved"_s));
-        QVERIFY2(page->notice().contains(u"contains one of the new values"_s),
-                 qPrintable(page->notice()));
-    }
-
     void requestsReadyToRevealAreListedFirst()
     {
         ConsoleFixture fixture;

@@ -235,7 +235,9 @@ private Q_SLOTS:
         InboxPage *inbox = inboxOf(fixture, u"developer"_s);
         openMember(fixture, inbox, refs[0]);
         const QString id = inbox->detail().shownId().toString(QUuid::WithoutBraces);
-        press(inbox, u"undo"_s);
+        QVERIFY(!test::offers(inbox, u"undo"_s));
+        savePicture(inbox, u"written-member"_s);
+        press(inbox, u"undoOnly"_s);
         auto *single = fixture.dialog<console::UndoDialog>();
         expectText(single, u"The others keep their new values"_s);
         savePicture(single, u"undo-member"_s);
@@ -253,10 +255,7 @@ private Q_SLOTS:
         savePicture(inbox, u"undone"_s);
 
         openMember(fixture, inbox, refs[1]);
-        press(inbox, u"undo"_s);
-        auto *note =
-            ConsoleFixture::child<QWidget>(fixture.dialog<console::UndoDialog>(), u"partOfSet"_s);
-        ConsoleFixture::click(note->findChild<QPushButton *>());
+        press(inbox, u"undoSet"_s);
         auto *rest = fixture.dialog<console::UndoSetDialog>();
         expectText(rest, u"Skipped. It has already been undone."_s);
         expectText(rest, u"This only undoes 1 of the set's 2 secrets."_s);
@@ -265,6 +264,24 @@ private Q_SLOTS:
         QCOMPARE(
             fixture.broker.count("access_requests WHERE undoes_id IS NOT NULL AND set_id IS NULL"),
             2);
+    }
+
+    void undoInASecretsHistoryCoversTheWholeSet()
+    {
+        ConsoleFixture fixture;
+        SampleShop shop(fixture.broker);
+        const QStringList refs = shop.addSecrets(u"shop/prod/db-"_s, 2);
+        writeSet(fixture, shop, refs);
+        fixture.signIn(u"developer"_s);
+        auto *page = fixture.page<console::Page>(u"secrets"_s);
+        page->open(shop.vault.argumentOf(refs[0]));
+        test::settle(fixture.session());
+        test::press(page, u"undo"_s);
+        auto *whole = fixture.dialog<console::UndoSetDialog>();
+        expectText(whole, u"Nothing will be written until all 2 are approved."_s);
+        savePicture(whole, u"undo-from-history"_s);
+        press(whole, u"undoOnly"_s);
+        expectText(fixture.dialog<console::UndoDialog>(), u"Undo only this secret?"_s);
     }
 
     void storeWithoutVersionsExplainsTheMissingUndo()

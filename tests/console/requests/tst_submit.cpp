@@ -550,7 +550,7 @@ private Q_SLOTS:
             if (!isDraft)
                 dialog.startWith(earlier);
             const auto *place = ConsoleFixture::child<QLabel>(&dialog, u"place"_s);
-            QVERIFY2(place->text().endsWith(u"staging"_s), qPrintable(place->text()));
+            QCOMPARE(place->text(), u"Files · eu-1"_s);
             QTest::keyClicks(ConsoleFixture::child<QLineEdit>(&dialog, u"secret"_s), u"2"_s);
             QCOMPARE(place->text(), u"Files"_s);
             QTest::keyClicks(ConsoleFixture::child<QLineEdit>(&dialog, u"cluster"_s), u"eu"_s);

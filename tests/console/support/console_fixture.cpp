@@ -121,6 +121,9 @@ void ConsoleFixture::click(QAbstractButton *button)
 {
     if (button->objectName() == "send"_L1)
         awaitPreview(button->window());
+    if (button->objectName() == "send"_L1 &&
+        button->window()->inherits("sb::console::DecisionDialog"))
+        waitFor([button] { return button->isEnabled(); });
     if (!button->isVisible() || !button->isEnabled())
         qFatal("%s cannot be clicked", qPrintable(button->objectName()));
     // A check box is as wide as its form, but reacts only at its box and its text.

@@ -85,7 +85,8 @@ public:
 
     /// Waits for the effect that the dialog shows for its input, and returns it.
     static QString awaitPreview(QWidget *dialog);
-    /// Before it sends a form, it waits for the form's effect, as a person who reads it does.
+    /// Before it sends a form, it waits for the form's effect and for a decision's pause, as a
+    /// person who reads it does.
     static void click(QAbstractButton *button);
 
     BrokerFixture broker;
