@@ -158,6 +158,9 @@ CREATE TABLE access_requests (
     set_id uuid,
     set_size bigint,
     is_released boolean DEFAULT false NOT NULL,
+    kept_since jsonb,
+    newer_values_shown_until timestamp with time zone,
+    overtaken_by uuid,
     CONSTRAINT access_requests_generated_values_check CHECK ((jsonb_typeof(generated_values) = 'object'::text)),
     CONSTRAINT access_requests_status_check CHECK ((status = ANY (ARRAY['pending'::text, 'approved'::text, 'rejected'::text, 'cancelled'::text, 'executed'::text, 'failed'::text, 'expired'::text]))),
     CONSTRAINT access_requests_target_keys_check CHECK ((jsonb_typeof(target_keys) = 'array'::text)),
@@ -322,6 +325,7 @@ CREATE TABLE secrets (
     is_age_exact boolean DEFAULT false NOT NULL,
     other_version_at timestamp with time zone,
     json_error text,
+    changed_in_store_at timestamp with time zone,
     CONSTRAINT secrets_form_check CHECK ((form = ANY (ARRAY['keys'::text, 'text'::text, 'binary'::text]))),
     CONSTRAINT secrets_status_check CHECK ((status = ANY (ARRAY['present'::text, 'missing'::text, 'unknown'::text])))
 );
@@ -374,6 +378,18 @@ CREATE FUNCTION sb_ends_with_delete(same uuid[]) RETURNS boolean
                 ORDER BY n.finished_at DESC LIMIT 1) AS last
             ORDER BY last.finished_at DESC LIMIT 1);
 END $$;
+
+-- The time for a number of microseconds since 1970 in UTC. The reverse of sb_us.
+-- Last changed in 0095_inlined_times.sql.
+CREATE FUNCTION sb_ts(us bigint) RETURNS timestamp with time zone
+    LANGUAGE sql IMMUTABLE PARALLEL SAFE
+    AS $$ SELECT ('epoch'::timestamp + us * interval '1 microsecond') AT TIME ZONE interval '0' $$;
+
+-- When the value that a request has for the key was first submitted. That is before the request itself if a correction kept the value.
+-- Last changed in 0134_newer_values.sql.
+CREATE FUNCTION sb_first_submitted(kept_since jsonb, created_at timestamp with time zone, key text) RETURNS timestamp with time zone
+    LANGUAGE sql STABLE
+    RETURN COALESCE(sb_ts(((kept_since ->> key))::bigint), created_at);
 
 -- A secret's path, or a prefix of paths, in the form in which the server stores and compares paths. Azure ignores case, so its paths
 -- become lower case. Other paths stay as they are. The same rule as api::foldedName.
@@ -947,6 +963,70 @@ BEGIN
                 SELECT n.store_id FROM store_names n
                 WHERE n.name = ANY (ARRAY(SELECT unnest(ARRAY['', s.name, s.provider_type]) FROM stores s WHERE s.id = ANY (wanted)))
                 UNION ALL (SELECT id FROM stores WHERE NOT is_forgotten LIMIT 2))));
+END $$;
+
+-- Lists the keys of the change `r` that may have a newer value which its deciding approver was not shown, or returns NULL if there are none.
+-- `same` is sb_same_secrets for its secret. Each key has one or both of these:
+-- - `write`: the later request that wrote the value.
+-- - `outside`: the secret was changed in the store after the submission. Only an agent can tell whether that changed this key.
+-- Last changed in 0134_newer_values.sql.
+CREATE FUNCTION sb_newer_values(r access_requests, same uuid[], types_with_value_key jsonb) RETURNS jsonb
+    LANGUAGE plpgsql STABLE
+    SET search_path TO '$user', 'public'
+    SET plan_cache_mode TO 'force_generic_plan'
+    AS $$ DECLARE
+    oldest timestamptz := r.created_at;
+    shown timestamptz := coalesce(r.newer_values_shown_until, '-infinity');
+    is_whole boolean := sb_writes_whole_secret(r.target_provider_type, r.target_provider_config, r.target_keys, types_with_value_key);
+BEGIN
+    IF r.kept_since IS NOT NULL THEN
+        oldest := (SELECT sb_ts(min(value::bigint)) FROM jsonb_each_text(r.kept_since));
+    END IF;
+    IF NOT EXISTS (
+        SELECT FROM unnest(same) AS one (id)
+        WHERE EXISTS (SELECT FROM access_requests n
+                      WHERE n.secret_id = one.id AND (n.status = 'executed' OR n.outcome = 'unknown') AND n.finished_at > oldest
+                        AND n.type = 'patch' OFFSET 0)
+           OR EXISTS (SELECT FROM outside_versions o WHERE o.secret_id = one.id AND o.written_at > oldest OFFSET 0)) THEN
+        RETURN NULL;
+    END IF;
+    RETURN (
+        WITH writes AS MATERIALIZED (
+            SELECT n.* FROM unnest(same) AS one (id) CROSS JOIN LATERAL (
+                SELECT id, requester_id, created_at, kept_since, finished_at, target_keys, status = 'executed' AS is_certain,
+                       sb_writes_whole_secret(target_provider_type, target_provider_config, target_keys, types_with_value_key) AS has_all_keys
+                FROM access_requests
+                WHERE secret_id = one.id AND (status = 'executed' OR outcome = 'unknown') AND finished_at > oldest AND type = 'patch'
+                OFFSET 0) AS n
+            WHERE n.id <> r.id),
+        outside AS MATERIALIZED (
+            SELECT o.* FROM unnest(same) AS one (id) CROSS JOIN LATERAL (
+                SELECT * FROM outside_versions WHERE secret_id = one.id AND written_at > oldest AND seen_at > shown OFFSET 0) AS o)
+        SELECT jsonb_agg(jsonb_build_object(
+                   'key', own.key,
+                   'write', CASE WHEN latest.is_later AND latest.finished_at > shown THEN jsonb_build_object(
+                       'id', latest.id, 'requester_id', latest.requester_id, 'at', sb_us(latest.finished_at), 'is_certain', latest.is_certain) END,
+                   'outside', change.facts) ORDER BY own.place)
+        FROM jsonb_array_elements_text(r.target_keys) WITH ORDINALITY AS own (key, place)
+        CROSS JOIN LATERAL sb_first_submitted(r.kept_since, r.created_at, own.key) AS submitted (at)
+        -- The last write that replaced the key's value, or that came from a later request and may have changed part of it.
+        LEFT JOIN LATERAL (
+            SELECT * FROM (
+                SELECT w.*, sb_first_submitted(w.kept_since, w.created_at, own.key) > submitted.at AS is_later,
+                       w.is_certain AND (w.has_all_keys OR NOT is_whole) AS replaces
+                FROM writes w WHERE is_whole OR w.has_all_keys OR jsonb_exists(w.target_keys, own.key)) AS w
+            WHERE w.is_later OR w.replaces ORDER BY w.finished_at DESC LIMIT 1) AS latest ON true
+        -- The first outside version whose value for the key may still be in the store.
+        LEFT JOIN LATERAL (
+            SELECT jsonb_build_object(
+                       'at', sb_us(max(o.written_at) OVER ()), 'seen_at', sb_us(max(o.seen_at) OVER ()),
+                       'previous', jsonb_build_object('exists', o.previous_exists, 'version', o.previous_version,
+                                                      'version_created_at', sb_us(o.previous_version_created_at),
+                                                      'seen_at', sb_us(o.previous_seen_at))) AS facts
+            FROM outside o
+            WHERE o.written_at > submitted.at AND (latest.replaces IS NOT TRUE OR o.previous_seen_at >= latest.finished_at)
+            ORDER BY o.seen_at LIMIT 1) AS change ON true
+        WHERE latest.is_later AND latest.finished_at > shown OR change.facts IS NOT NULL);
 END $$;
 
 -- Trigger that queues the messages about a new request or a new status, in the same transaction, so that no service can forget them.
@@ -1641,12 +1721,6 @@ CREATE FUNCTION sb_touch_updated_at() RETURNS trigger
     LANGUAGE plpgsql
     AS $$ BEGIN NEW.updated_at := now(); RETURN NEW; END $$;
 
--- The time for a number of microseconds since 1970 in UTC. The reverse of sb_us.
--- Last changed in 0095_inlined_times.sql.
-CREATE FUNCTION sb_ts(us bigint) RETURNS timestamp with time zone
-    LANGUAGE sql IMMUTABLE PARALLEL SAFE
-    AS $$ SELECT ('epoch'::timestamp + us * interval '1 microsecond') AT TIME ZONE interval '0' $$;
-
 -- Who has requested the undo `undo_id` and when the undo has finished, as JSON for api::Undo.
 -- Last changed in 0085_one_identity.sql.
 CREATE FUNCTION sb_undo(undo_id uuid) RETURNS jsonb
@@ -1800,6 +1874,12 @@ CREATE FUNCTION sb_watch_summary(wanted uuid, listed jsonb[]) RETURNS jsonb
                         JOIN secrets s ON s.id = one.secret_id)))
         FROM environments e JOIN projects p ON p.id = e.project_id WHERE e.id = wanted);
 END $$;
+
+-- Whether a change replaces every key of its secret.
+-- Last changed in 0134_newer_values.sql.
+CREATE FUNCTION sb_writes_whole_secret(provider_type text, config jsonb, keys jsonb, types_with_value_key jsonb) RETURNS boolean
+    LANGUAGE sql IMMUTABLE
+    RETURN ((config @> '{"wholeValue": true}'::jsonb) OR (jsonb_exists(keys, 'value'::text) AND jsonb_exists(types_with_value_key, provider_type)));
 
 CREATE TABLE agent_locks (
     agent_id uuid NOT NULL,
@@ -2272,6 +2352,16 @@ CREATE TABLE outside_changes (
     acknowledged_by uuid,
     acknowledged_at timestamp with time zone,
     CONSTRAINT outside_changes_kind_check CHECK ((kind = ANY (ARRAY['changed'::text, 'appeared'::text, 'gone'::text])))
+);
+
+CREATE TABLE outside_versions (
+    secret_id uuid NOT NULL,
+    written_at timestamp with time zone NOT NULL,
+    seen_at timestamp with time zone DEFAULT clock_timestamp() NOT NULL,
+    previous_exists boolean,
+    previous_version text,
+    previous_version_created_at timestamp with time zone,
+    previous_seen_at timestamp with time zone
 );
 
 CREATE TABLE policy_rules (
@@ -3197,6 +3287,8 @@ CREATE INDEX outside_changes_by_secret ON outside_changes USING btree (secret_id
 
 CREATE INDEX outside_changes_to_tell ON outside_changes USING btree (job_id) WHERE (NOT is_told);
 
+CREATE INDEX outside_versions_by_secret ON outside_versions USING btree (secret_id, written_at);
+
 CREATE UNIQUE INDEX policy_rules_by_look ON policy_rules USING btree (sb_name_key(name)) WHERE ((NOT looks_like_older) AND true);
 
 CREATE INDEX policy_rules_by_lookup_key ON policy_rules USING btree (sb_lookup_key(selector) COLLATE "C");
@@ -3495,6 +3587,9 @@ ALTER TABLE ONLY outside_changes
 
 ALTER TABLE ONLY outside_changes
     ADD CONSTRAINT outside_changes_secret_id_fkey FOREIGN KEY (secret_id) REFERENCES secrets(id);
+
+ALTER TABLE ONLY outside_versions
+    ADD CONSTRAINT outside_versions_secret_id_fkey FOREIGN KEY (secret_id) REFERENCES secrets(id) ON DELETE CASCADE;
 
 ALTER TABLE ONLY policy_rules
     ADD CONSTRAINT policy_rules_workflow_id_fkey FOREIGN KEY (workflow_id) REFERENCES workflow_definitions(id) ON DELETE RESTRICT;

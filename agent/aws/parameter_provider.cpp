@@ -31,9 +31,6 @@ namespace {
 const QString parameterType = u"aws-params"_s;
 constexpr int parameterPageSize = 50;
 constexpr std::size_t standardTierBytes = 4096;
-/// How long after a write an older version counts as a stale read. After that, the parameter is
-/// assumed to have been deleted or recreated.
-constexpr std::chrono::seconds parameterReadLag{10};
 
 /// Returns 0 if the version is missing.
 qint64 parameterVersionIn(const JsonNode &object)
@@ -238,28 +235,10 @@ Result<core::Timestamp> ParameterProvider::creationTimeOf(const QString &name,
     return *time;
 }
 
-void ParameterProvider::rememberWrite(const QString &name, qint64 version)
-{
-    const std::scoped_lock lock(m_mutex);
-    std::erase_if(m_recentWrites, [](const auto &each) { return each.second.expiry.hasExpired(); });
-    m_recentWrites[name] = {.version = version, .expiry = QDeadlineTimer(parameterReadLag)};
-}
-
-bool ParameterProvider::isStale(const QString &name, qint64 version)
-{
-    const std::scoped_lock lock(m_mutex);
-    const auto recent = m_recentWrites.find(name);
-    return recent != m_recentWrites.end() && version < recent->second.version &&
-           !recent->second.expiry.hasExpired();
-}
-
 Result<StoredSecret> ParameterProvider::readNewest(const Target &target,
                                                    const std::stop_token &stop)
 {
     auto secret = fetch(target, {}, stop);
-    if (secret && isStale(target.secretRef, secret->version.toLongLong()))
-        return failure(ErrorCode::Unavailable,
-                       u"Parameter Store isn't returning the newly written version yet."_s);
     if (secret && !secret->exists)
         secret->remark = newParameterNote(m_kmsKey);
     return secret;
@@ -419,7 +398,6 @@ WriteStep<Settled> ParameterProvider::addVersion(const Target &target, const Sto
     const qint64 number = parameterVersionIn(response->root());
     if (number < 1)
         return maybeWritten(awsInvalidResponse());
-    rememberWrite(target.secretRef, number);
     Settled written = parameterWriteOf(before.version, number, historyNoteOf(*kept));
     // The write has succeeded, so the job doesn't fail if its time is unavailable.
     if (const auto created = creationTimeOf(target.secretRef, written.version, stop))
@@ -443,11 +421,9 @@ Result<Settled> ParameterProvider::settle(const Target &target, const QString &v
         if (!later->exists)
             return Settled{};
         const Holds found = holds(*later);
-        if (found == Holds::Yes) {
-            rememberWrite(target.secretRef, newest);
+        if (found == Holds::Yes)
             return parameterWriteOf(version, number,
                                     lookUpHistoryNote(target.secretRef, version, stop));
-        }
         isCertain = isCertain && found == Holds::No;
     }
     return Settled{.outcome = isCertain ? WriteOutcome::NotWritten : WriteOutcome::Unknown};

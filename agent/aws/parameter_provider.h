@@ -8,9 +8,6 @@
 #include "shared/outbound/aws/json_client.h"
 
 #include <map>
-#include <mutex>
-
-#include <QDeadlineTimer>
 
 namespace sb::agent {
 
@@ -50,12 +47,6 @@ private:
         QString expiryNote = {};
     };
 
-    struct RecentWrite
-    {
-        qint64 version = 0;
-        QDeadlineTimer expiry = {};
-    };
-
     [[nodiscard]] core::Result<StoredSecret> readNewest(const Target &target,
                                                         const std::stop_token &stop) override;
     [[nodiscard]] core::Result<StoredSecret> readVersion(const Target &target,
@@ -92,15 +83,10 @@ private:
                                             const std::stop_token &stop);
     [[nodiscard]] static QString historyNoteOf(const Attributes &kept);
     [[nodiscard]] static QByteArray putBody(const Attributes &kept, const core::SecretBytes &value);
-    void rememberWrite(const QString &name, qint64 version);
-    /// True if this agent has just written a later version than the one that a read returned.
-    [[nodiscard]] bool isStale(const QString &name, qint64 version);
 
     const QString m_region;
     const QString m_kmsKey;
     aws::JsonClient m_aws;
-    std::mutex m_mutex;
-    std::map<QString, RecentWrite> m_recentWrites;
 };
 
 } // namespace sb::agent

@@ -208,10 +208,14 @@ Result<StoredSecret> readAt(const Place &place)
         have += static_cast<std::size_t>(got);
     }
     QString version = versionOf(content);
+    // Use the status change time, because `cp -p` and `mv` keep an old modification time.
+    const core::Timestamp updatedAt{std::int64_t(facts.st_ctim.tv_sec) * 1'000'000 +
+                                    facts.st_ctim.tv_nsec / 1000};
     return StoredSecret{.exists = true,
                         .content = std::move(content),
                         .version = version,
-                        .shownVersion = QString::number(changeTimeOf(facts))};
+                        .shownVersion = QString::number(changeTimeOf(facts)),
+                        .times = {.updatedAt = updatedAt}};
 }
 
 /// Serializes all writers of a root, in this and other processes. Gives up after `maxLockWait` or

@@ -212,15 +212,18 @@ Result<StoredSecret> GoogleProvider::contentOf(const Target &target, const std::
     return missing;
 }
 
+void GoogleProvider::addCreationTime(const Target &target, StoredSecret &secret,
+                                     const std::stop_token &stop)
+{
+    if (const auto version = describe(target.secretRef, secret.version, stop))
+        secret.times.createdAt = googleTimeIn(version->root(), u"createTime");
+}
+
 Result<StoredSecret> GoogleProvider::readNewest(const Target &target, const std::stop_token &stop)
 {
     auto secret = contentOf(target, stop);
-    // Ignore errors here, because a read doesn't need permission to describe versions. The server
-    // then only misses the creation time.
-    if (secret && secret->exists) {
-        if (const auto version = describe(target.secretRef, secret->version, stop))
-            secret->times.createdAt = googleTimeIn(version->root(), u"createTime");
-    }
+    if (secret && secret->exists)
+        addCreationTime(target, *secret, stop);
     if (!secret || (target.patchedKeys.isEmpty() && !secret->version.isEmpty()))
         return secret;
     const auto facts = get(u"secrets.get"_s, u'/' + target.secretRef, stop);
@@ -264,6 +267,8 @@ Result<StoredSecret> GoogleProvider::readVersion(const Target &target,
             return failure(ErrorCode::InvalidValue, why.arg(version.name));
         }
         earlier = cloudSecretOf(target, *found->bytes, version.name);
+        if (version.needsTime)
+            addCreationTime(target, earlier, stop);
     }
     if (version.next.isEmpty())
         return earlier;

@@ -61,6 +61,9 @@ private:
     /// nor destroyed.
     [[nodiscard]] core::Result<State> stateOf(const QString &name, const Version &version,
                                               const std::stop_token &stop);
+    /// Leaves the time unset after an error, because a read doesn't need permission to describe
+    /// versions.
+    void addCreationTime(const Target &target, StoredSecret &secret, const std::stop_token &stop);
     [[nodiscard]] core::Result<StoredSecret> contentOf(const Target &target,
                                                        const std::stop_token &stop);
     /// Fetches the creation time of `version.next` for checkUndoneVersion().

@@ -73,12 +73,8 @@ private:
 
 bool DeleteJob::isNamed(const QString &version, const VersionTimes &times) const
 {
-    if (version != m_named.version)
-        return false;
-    if (m_store.hasUniqueVersions || !times.createdAt || !m_named.versionCreatedAt)
-        return true;
-    return std::abs(times.createdAt->micros - m_named.versionCreatedAt->micros) <=
-           m_store.versionTimeSlackSeconds * 1'000'000;
+    return version == m_named.version &&
+           areTimesOfOneVersion(m_store, times.createdAt, m_named.versionCreatedAt);
 }
 
 /// Returns the end of a sentence that explains how `version` differs from the one named in the job.

@@ -199,7 +199,8 @@ Result<JobResult> inspect(const JobTools &tools, const ParsedJob &job, JobState 
     const Work work{.target = {.jobId = job.claim.jobId,
                                .secretRef = job.payload.inspectedRef,
                                .config = wanted->target.config},
-                    .provider = wanted->provider};
+                    .provider = wanted->provider,
+                    .latest = latestVersionIn(job.payload)};
     if (const QString &known = job.payload.knownVersion; !known.isEmpty()) {
         const auto isKnown = retryProvider<bool>(tools.random, stop, [&] {
             return work.provider->isAtVersion(work.target, known, stop);

@@ -2,7 +2,9 @@
 
 #include "agent/providers/retry.h"
 #include "shared/api/provider_types.h"
+#include "shared/api/replica_lag.h"
 #include "shared/contract/limits.h"
+#include "shared/core/clock.h"
 #include "shared/core/wording.h"
 
 #include <algorithm>
@@ -32,7 +34,43 @@ std::optional<client::SecretState> stateOfRead(const JobTools &tools, const Work
     return state;
 }
 
+/// Returns whether to read the secret again, because a replica may not have the latest version yet.
+bool mayCatchUp(const Work &work, const StoredSecret &stored)
+{
+    if (!isBehind(work, stored) ||
+        BootClock::now() > work.startedAt + std::chrono::seconds(api::maxReplicaLagSeconds))
+        return false;
+    // A secret without any version was almost certainly deleted, unless we have just written it.
+    const auto &writtenAt = work.latest.value().writtenAt;
+    return stored.shownVersion.toLongLong() > 0 ||
+           (writtenAt &&
+            core::SystemClock().now() < writtenAt->plusSeconds(api::maxReplicaLagSeconds));
+}
+
 } // namespace
+
+std::optional<api::LatestVersion> latestVersionIn(const api::JobPayload &payload)
+{
+    return api::factsOf(payload.providerType).hasNumberedVersions ? payload.latestVersion
+                                                                  : std::nullopt;
+}
+
+bool isBehind(const Work &work, const StoredSecret &secret)
+{
+    if (!work.latest || secret.shownVersion.toLongLong() >= work.latest->version.toLongLong())
+        return false;
+    const auto &createdAt = (secret.kept ? secret.kept->times : secret.times).createdAt;
+    const auto &latestAt =
+        work.latest->versionCreatedAt ? work.latest->versionCreatedAt : work.latest->writtenAt;
+    return !createdAt || !latestAt || *createdAt <= *latestAt;
+}
+
+bool areTimesOfOneVersion(const api::ProviderType &store, const std::optional<core::Timestamp> &one,
+                          const std::optional<core::Timestamp> &other)
+{
+    return store.hasUniqueVersions || !one || !other ||
+           std::abs(one->micros - other->micros) <= store.versionTimeSlackSeconds * 1'000'000;
+}
 
 Result<Work> workFrom(const JobTools &tools, const ParsedJob &job)
 {
@@ -48,7 +86,8 @@ Result<Work> workFrom(const JobTools &tools, const ParsedJob &job)
                          .holdsClaim = tools.holdsClaim,
                          .dueAt = payload.dueAt,
                          .restoredVersion = payload.undo ? payload.undo->versionBefore : QString()},
-              .keys = payload.keys.value_or(QStringList())};
+              .keys = payload.keys.value_or(QStringList()),
+              .latest = latestVersionIn(payload)};
     if (job.jobType == "patch"_L1)
         work.target.patchedKeys = work.keys;
     work.target.isWhole = work.keys.size() == 1 && api::isValueKey(type, work.keys.front());
@@ -108,6 +147,7 @@ client::SecretState stateOf(const JobTools &tools, const Work &work, const Store
     client::SecretState state{.exists = true,
                               .version = version,
                               .versionCreatedAt = reportableTime(times.createdAt),
+                              .updatedAt = reportableTime(times.updatedAt),
                               .expiresAt = reportableTime(times.expiresAt)};
     if (auto outline = work.provider->outlineOf(work.target, before, content)) {
         state.form = outline->form;
@@ -122,8 +162,15 @@ client::SecretState stateOf(const JobTools &tools, const Work &work, const Store
 Result<StoredSecret> readTarget(const JobTools &tools, const Work &work, JobState &state,
                                 const std::stop_token &stop)
 {
-    auto stored = retryProvider<StoredSecret>(
-        tools.random, stop, [&] { return work.provider->read(work.target, stop); });
+    const auto read = [&] {
+        return retryProvider<StoredSecret>(tools.random, stop,
+                                           [&] { return work.provider->read(work.target, stop); });
+    };
+    auto stored = read();
+    client::Backoff backoff(
+        tools.random, {.first = std::chrono::milliseconds(50), .max = std::chrono::seconds(3)});
+    while (stored && mayCatchUp(work, *stored))
+        stored = client::pauseFor(backoff.next(), stop) ? read() : Result<StoredSecret>(stopped());
     if (const auto allowed = stored ? tools.checkAllowed() : Result<void>(); !allowed)
         stored = failure(allowed);
     state.lastRead = stored ? stateOfRead(tools, work, *stored) : std::nullopt;

@@ -3,6 +3,7 @@
 
 #include "agent/jobs/job_execution.h"
 #include "agent/providers/bundle.h"
+#include "shared/api/provider_types.h"
 
 #include <QStringList>
 #include <QUuid>
@@ -16,7 +17,22 @@ struct Work
     Target target = {};
     Provider *provider = nullptr;
     QStringList keys = {};
+    /// Only set in a store with numbered versions.
+    std::optional<api::LatestVersion> latest = {};
+    BootClock::time_point startedAt = BootClock::now();
 };
+
+/// Returns the value for Work::latest.
+[[nodiscard]] std::optional<api::LatestVersion> latestVersionIn(const api::JobPayload &payload);
+
+/// Returns whether the store returned an earlier version than the server knows about, other than
+/// because the secret was recreated.
+[[nodiscard]] bool isBehind(const Work &work, const StoredSecret &secret);
+
+/// Returns false if the times show that two versions with the same name are different ones.
+[[nodiscard]] bool areTimesOfOneVersion(const api::ProviderType &store,
+                                        const std::optional<core::Timestamp> &one,
+                                        const std::optional<core::Timestamp> &other);
 
 /// Returns InvalidValue if the payload is invalid or names a store that this agent does not have.
 [[nodiscard]] core::Result<Work> workFrom(const JobTools &tools, const ParsedJob &job);
@@ -41,8 +57,9 @@ struct Work
                                           const core::SecretBytes &content, const QString &version,
                                           const VersionTimes &times);
 
-/// Reads the secret and sets `state.lastRead`. Retries while the store is unavailable. Fails if the
-/// job is no longer allowed by the time the store responds.
+/// Reads the secret and sets `state.lastRead`. Retries while the store is unavailable, and waits
+/// for a replica that isBehind() to catch up. Fails if the job is no longer allowed by the time the
+/// store responds.
 [[nodiscard]] core::Result<StoredSecret> readTarget(const JobTools &tools, const Work &work,
                                                     JobState &state, const std::stop_token &stop);
 

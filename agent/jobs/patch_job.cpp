@@ -3,6 +3,7 @@
 #include "agent/jobs/job_work.h"
 #include "agent/jobs/lost_race.h"
 #include "agent/jobs/new_values.h"
+#include "agent/jobs/newer_values.h"
 #include "agent/jobs/unchanged_keys.h"
 #include "agent/providers/plain_value.h"
 #include "agent/providers/retry.h"
@@ -268,10 +269,20 @@ WriteResult writeWithRetry(const PatchJob &run, const StoredSecret &before,
 }
 
 /// Merges the values into the stored secret and writes it. Returns nullopt if this patch had no
-/// effect because the secret has changed since `before` was read.
+/// effect because the secret has changed since `before` was read. `checked` is what the previous
+/// attempt read, or null.
 Result<std::optional<JobResult>> patchOnce(const PatchJob &run, const StoredSecret &before,
-                                           JobState &state)
+                                           const StoredSecret *checked, JobState &state)
 {
+    // An outdated version may already have the values, although the latest one doesn't.
+    if (before.exists && isBehind(run.work, before))
+        return failure(
+            ErrorCode::InvalidValue,
+            u"Nothing was written, because the store returns version %1 of the secret, but it had "
+            u"version %2 before. Either it was restored from a backup, or the agent is connected "
+            u"to "
+            u"an outdated replica. Check the secret, then request the change again."_s.arg(
+                before.shownVersion, run.work.latest.value().version));
     const auto merged = mergedWith(run, before);
     if (!merged)
         return failure(merged);
@@ -286,8 +297,10 @@ Result<std::optional<JobResult>> patchOnce(const PatchJob &run, const StoredSecr
     // (invariant S2).
     if (!merged->isChanged)
         return std::optional(std::move(result));
-    if (const auto kept = checkNoneIsNewer(tools, run.job, run.work, run.values, before, run.stop);
-        !kept)
+    auto kept = checkNoneIsNewer(tools, run.job, run.work, run.values, before, run.stop);
+    if (kept)
+        kept = checkAgainstBases(tools, run.job, run.work, run.values, before, checked, run.stop);
+    if (!kept)
         return failure(kept);
     auto recorded = recordWrite(
         tools, run.job, {.version = before.shownVersion, .exists = before.exists, .mark = run.mark},
@@ -364,29 +377,35 @@ Result<JobResult> patch(const JobTools &tools, const ParsedJob &job, JobState &s
                        .values = *values,
                        .mark = writeMarkOf(tools, work->target.jobId, *values),
                        .stop = stop};
-    if (job.earlierWrite) {
-        auto settled = settle(run, job.earlierWrite->version, *before, state);
-        if (!settled)
-            return failure(settled);
-        if (*settled)
-            return withUndoNote(run, std::move(**settled));
-    }
     client::Backoff backoff(tools.random, {.first = std::chrono::milliseconds(20),
                                            .max = std::chrono::milliseconds(250)});
     const bool wasThere = before->exists;
+    std::optional<StoredSecret> checked;
     for (int attempt = 1; attempt <= writeAttempts; ++attempt) {
+        // With numbered versions, check again each time, because a replica may not have had the
+        // earlier claim's write yet.
+        if (job.earlierWrite &&
+            (attempt == 1 || api::factsOf(job.payload.providerType).hasNumberedVersions)) {
+            auto settled = settle(run, job.earlierWrite->version, *before, state);
+            if (!settled)
+                return failure(settled);
+            if (*settled)
+                return withUndoNote(run, std::move(**settled));
+        }
         // If someone deleted the secret after the job began, wait instead of recreating it. Tools
         // that replace a secret create it again right away, and would otherwise find a secret with
         // only the patched keys in its place.
         const bool isDeleted = wasThere && !before->exists;
-        auto written =
-            isDeleted ? Result<std::optional<JobResult>>() : patchOnce(run, *before, state);
+        auto written = isDeleted ? Result<std::optional<JobResult>>()
+                                 : patchOnce(run, *before, checked ? &*checked : nullptr, state);
         if (!written)
             return failure(written);
         if (*written)
             return withUndoNote(run, std::move(**written));
         if (!client::pauseFor(backoff.next(), stop))
             return stopped();
+        if (!isDeleted)
+            checked = std::move(*before);
         before = readForPatch(tools, *work, state, stop);
         if (!before)
             return failure(before);

@@ -123,7 +123,8 @@ private:
         return {};
     }
 
-    /// Returns the job that an honest server would send if the secret were not locked.
+    /// Returns the job that an honest server would send if the secret were not locked. The server's
+    /// versions aren't signed, but can only make the job wait or fail.
     [[nodiscard]] Result<ParsedJob> equivalentUnlockedJob() const
     {
         const api::AccessRequest wanted = lock::requestOf(m_order);
@@ -141,9 +142,11 @@ private:
                                   .requestId = m_job.payload.requestId,
                                   .secretRef = wanted.targetSecretRef,
                                   .keys = wanted.targetKeys,
+                                  .latestVersion = m_job.payload.latestVersion,
                                   .wraps = wraps,
                                   .generatedValues = wanted.generatedValues,
-                                  .removedKeys = wanted.removedKeys}};
+                                  .removedKeys = wanted.removedKeys,
+                                  .bases = m_job.payload.bases}};
         if (m_order.undo.isEmpty())
             return job;
         const auto undone = m_journal.find(m_order.undo);

@@ -440,13 +440,6 @@ void jobs::markUsed(Transaction &tx, const QUuid &jobId)
     tx.execute(useClaim, {jobId});
 }
 
-bool jobs::isOvertaken(Transaction &tx, const QUuid &jobId)
-{
-    static const QString findDelete =
-        u"SELECT %1 AS is_overtaken FROM sync_jobs j WHERE j.id = ?"_s.arg(isOvertakenByDelete);
-    return tx.queryRow(findDelete, {jobId}).value().flag("is_overtaken"_L1);
-}
-
 jobs::Recorded jobs::recordWrite(Transaction &tx, const QUuid &jobId, const QUuid &agentId,
                                  const QUuid &claimId, const WriteRecord &record)
 {

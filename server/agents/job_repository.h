@@ -130,9 +130,6 @@ enum class Lock { None, Row };
 /// from this point on.
 /// Called when the claim is first used to fetch or post a value.
 void markUsed(Transaction &tx, const QUuid &jobId);
-/// Returns whether another request deleted, or may have deleted, the job's secret after the job's
-/// request was submitted. If so, a secret that currently has that name may not be the intended one.
-[[nodiscard]] bool isOvertaken(Transaction &tx, const QUuid &jobId);
 enum class Recorded {
     Yes,
     /// There is no live lease under this claim.
@@ -140,7 +137,8 @@ enum class Recorded {
     /// The agent is about to create the secret, but the approvers or an earlier claim knew it to
     /// exist, so it must have been deleted. Nothing is recorded.
     Deleted,
-    /// See `isOvertaken`. Nothing is recorded.
+    /// Another request has deleted the secret, or may have, since the job's request was submitted.
+    /// Nothing is recorded.
     Overtaken,
 };
 /// Stores what an agent records before it writes. Counts the claim as an attempt, like `markUsed`.

@@ -63,6 +63,7 @@ std::optional<domain::SecretState> stateAt(ObjectReader &outer, QStringView memb
         .jsonError = domain::failureReason(reader.text(u"json_error").value_or(QString())),
         .keys = reader.textList(u"keys"),
         .versionCreatedAt = reader.time(u"version_created_at"),
+        .updatedAt = reader.time(u"updated_at_source"),
         .expiresAt = reader.time(u"expires_at_source")};
     if (!state.form.isEmpty() &&
         !QStringList{u"keys"_s, u"text"_s, u"binary"_s}.contains(state.form))

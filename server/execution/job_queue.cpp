@@ -9,11 +9,14 @@
 #include "server/platform/common/failure_reason.h"
 #include "server/platform/common/not_found.h"
 #include "server/requests/access_request_repository.h"
+#include "server/requests/decide/newer_value_repository.h"
+#include "server/requests/decide/overtaken_changes.h"
 #include "server/requests/query/key_change_rules.h"
 #include "server/requests/query/patch_outcome.h"
 #include "server/requests/query/request_warnings_repository.h"
 #include "server/requests/request_audit.h"
 #include "server/requests/request_transitions.h"
+#include "server/requests/sets/set_repository.h"
 #include "server/requests/submit/late_placement.h"
 #include "server/requests/values/database_user_repository.h"
 #include "server/requests/values/secret_wrap_repository.h"
@@ -182,16 +185,26 @@ core::Failure claimLost(const api::Job &job, const QString &action)
                     .message = u"This job is no longer assigned to this agent."_s});
 }
 
-/// Returns the failure reason for a job that predates a deletion of its secret. It avoids stating
-/// that nothing was written, because an earlier claim may have written.
-QString overtakenText(const api::Job &job)
+/// Tells the agent which version it should find, and which values it must not overwrite.
+void addVersionsToPayload(api::Job &job, const storage::ClaimFacts &facts)
 {
-    if (job.payload.contains("restore"_L1))
-        return u"A later request has deleted or may have deleted the secret again. Undo that "
-               u"deletion instead."_s;
-    return u"The secret was or may have been deleted after this request was created. If a secret "
-           u"with this name exists now, it might be a different one. Check the secret and create a "
-           u"new request."_s;
+    api::JobPayload added;
+    if (const domain::KnownVersion &latest = facts.base.latest.version; !latest.name.isEmpty())
+        added.latestVersion = {.version = latest.name,
+                               .versionCreatedAt = latest.createdAt,
+                               .writtenAt = facts.writtenAt};
+    if (job.type == api::JobType::Patch && !facts.base.keys.isEmpty())
+        added.bases = domain::basesOf(facts.base, facts.since.values);
+    const QJsonObject json = api::toJson(added);
+    for (const QLatin1StringView member : {"latest_version"_L1, "bases"_L1})
+        job.payload.insert(member, json.value(member));
+}
+
+/// Returns whether the job's request, or another member of its set, may have to fail.
+bool mayBeOvertaken(Transaction &tx, const storage::ClaimFacts &facts)
+{
+    return facts.since.isDeleted || !facts.since.values.empty() ||
+           (facts.setId && !storage::newer_values::findInSet(tx, *facts.setId).isEmpty());
 }
 
 domain::RequestType requestTypeOf(const api::Job &job)
@@ -248,7 +261,7 @@ Result<std::optional<api::Job>> JobQueue::claim(const domain::CallContext &call,
 {
     if (const auto ready = prepareClaim(call, filter); !ready)
         return failure(ready);
-    bool isOvertaken = false;
+    bool needsCheck = false;
     const auto claimOnce = [&] {
         return m_unitOfWork.write(
             call, [&](Transaction &tx) -> Result<MaybeAudited<std::optional<api::Job>>> {
@@ -263,7 +276,11 @@ Result<std::optional<api::Job>> JobQueue::claim(const domain::CallContext &call,
                                                          .abilities = filter.abilities});
                 if (!claimed)
                     return MaybeAudited<std::optional<api::Job>>{};
-                isOvertaken = claimed->requestId && storage::jobs::isOvertaken(tx, claimed->id);
+                const auto facts = claimed->secretId
+                                       ? storage::newer_values::findForClaim(tx, *claimed)
+                                       : storage::ClaimFacts();
+                needsCheck = mayBeOvertaken(tx, facts);
+                addVersionsToPayload(*claimed, facts);
                 protectLaterChanges(tx, *claimed);
                 addDatabaseUserToPayload(tx, *claimed);
                 return MaybeAudited<std::optional<api::Job>>{
@@ -273,10 +290,13 @@ Result<std::optional<api::Job>> JobQueue::claim(const domain::CallContext &call,
     for (int lostRaces = 0;;) {
         try {
             auto claimed = claimOnce();
-            if (!claimed || !*claimed || !isOvertaken)
+            if (!claimed || !*claimed || !needsCheck)
                 return claimed;
-            if (const auto failed = failOvertaken(call, **claimed); !failed)
-                return failure(failed);
+            const auto hasEnded = endIfOvertaken(call, **claimed);
+            if (!hasEnded)
+                return failure(hasEnded);
+            if (!*hasEnded)
+                return claimed;
         } catch (const storage::StorageError &error) {
             if (!error.isUniqueViolation())
                 throw;
@@ -290,17 +310,32 @@ Result<std::optional<api::Job>> JobQueue::claim(const domain::CallContext &call,
 /// This needs its own transaction, because a request must be locked before its job and the claim
 /// has already locked the job. If the server dies in between, the claim lapses and the next claim
 /// ends up here again.
-Result<bool> JobQueue::failOvertaken(const domain::CallContext &call, const api::Job &claimed) const
+Result<bool> JobQueue::endIfOvertaken(const domain::CallContext &call,
+                                      const api::Job &claimed) const
 {
     return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<bool>> {
-        const auto job = storage::jobs::lockWithRequest(tx, claimed.id);
-        if (!job || job->status != JobStatus::Claimed || job->claimId != claimed.claimId)
+        const auto request = storage::requests::findForUpdate(tx, claimed.requestId.value());
+        if (request && domain::isInSetOfChanges(*request))
+            storage::sets::lockJobsAndValues(tx, *request->setId);
+        const auto job = storage::jobs::findForUpdate(tx, claimed.id);
+        if (!request || !job || job->status != JobStatus::Claimed ||
+            job->claimId != claimed.claimId)
+            return MaybeAudited<bool>{.value = true};
+        if (domain::isInSetOfChanges(*request)) {
+            auto events = failOvertaken(tx, storage::newer_values::findInSet(tx, *request->setId));
+            if (!events.empty())
+                return MaybeAudited<bool>{.value = true, .events = std::move(events)};
+        }
+        const domain::ChangesSince since = storage::newer_values::findForClaim(tx, *job).since;
+        const QString reason = whyOvertaken(*request, since);
+        if (reason.isEmpty())
             return MaybeAudited<bool>{};
         domain::LapseVerdict verdict{.attempts = job->attempts, .idleClaims = job->idleClaims};
-        verdict.failureReason = overtakenText(*job);
+        verdict.failureReason = reason;
         auto events = giveUp(tx, *job, verdict);
         if (!events)
             return failure(events);
+        nameWriter(tx, *request, since);
         return MaybeAudited<bool>{.value = true, .events = std::move(*events)};
     });
 }
@@ -347,7 +382,8 @@ Result<void> JobQueue::recordWrite(const domain::CallContext &call, const QUuid 
         case storage::jobs::Recorded::ClaimLost:
             return claimLost(*job, u"job.write"_s);
         case storage::jobs::Recorded::Overtaken:
-            return Audited<QString>(overtakenText(*job), denied(u"deleted_since"_s));
+            return Audited<QString>(domain::deletedSinceText(job->payload.contains("restore"_L1)),
+                                    denied(u"deleted_since"_s));
         case storage::jobs::Recorded::Deleted: {
             std::vector<AuditEvent> events = takeLoss(tx, *job);
             events.insert(events.begin(), denied(u"secret_missing"_s));

@@ -104,8 +104,8 @@ public:
 
     /// Claims the oldest job that the calling agent may run and wants. Returns nullopt when no job
     /// is left. Extends the expiry of the request's values to the time that its workflow allows for
-    /// claimed jobs. A job that predates a deletion of its secret is failed here instead of being
-    /// handed out.
+    /// claimed jobs. A job that predates a deletion of its secret, or that is known to overwrite a
+    /// newer value, is failed here instead of being handed out.
     [[nodiscard]] core::Result<std::optional<api::Job>> claim(const domain::CallContext &call,
                                                               const ClaimFilter &filter = {}) const;
 
@@ -154,10 +154,10 @@ private:
     [[nodiscard]] core::Result<void> prepareClaim(const domain::CallContext &call,
                                                   const ClaimFilter &filter) const;
 
-    /// Fails a job that the caller has just claimed, because its secret was or may have been
-    /// deleted since the request was created.
-    [[nodiscard]] core::Result<bool> failOvertaken(const domain::CallContext &call,
-                                                   const api::Job &claimed) const;
+    /// Fails a job that the caller has just claimed if it's overtaken (see whyOvertaken), or if
+    /// another member of a set that hasn't started is. Returns whether the claim has ended.
+    [[nodiscard]] core::Result<bool> endIfOvertaken(const domain::CallContext &call,
+                                                    const api::Job &claimed) const;
 
     /// For the next four functions, the caller must have locked the job and its request.
     [[nodiscard]] core::Result<std::vector<AuditEvent>>

@@ -3,6 +3,7 @@
 #include "server/platform/common/name_rules.h"
 #include "server/platform/common/sentence_text.h"
 #include "shared/api/provider_types.h"
+#include "shared/api/replica_lag.h"
 
 #include <algorithm>
 #include <limits>
@@ -49,7 +50,17 @@ bool hasSameVersion(const KnownState &known, const SecretState &seen)
     return isPresentIn(known) && seen.exists && likenessOf(known, seen) == Likeness::Same;
 }
 
-bool mayBeOutdated(const KnownState &known, const SecretReport &report)
+/// Returns whether the report may come from a replica that doesn't have the known version yet.
+bool mayBeFromReplica(const KnownState &known, const SecretState &seen, core::Timestamp now)
+{
+    const KnownVersion &latest = known.version;
+    return api::factsOf(known.providerType).hasNumberedVersions && isPresentIn(known) &&
+           latest.createdAt && now < latest.createdAt->plusSeconds(api::maxReplicaLagSeconds) &&
+           seen.versionCreatedAt && *seen.versionCreatedAt <= *latest.createdAt &&
+           seen.version.toLongLong() < latest.name.toLongLong();
+}
+
+bool mayBeOutdated(const KnownState &known, const SecretReport &report, core::Timestamp now)
 {
     using Kind = SecretReport::Kind;
     const SecretState &seen = report.seen;
@@ -59,7 +70,8 @@ bool mayBeOutdated(const KnownState &known, const SecretReport &report)
     if (report.kind == Kind::Listing && isPresentIn(known) && seen.exists &&
         seen.version.isEmpty() && likenessOf(known, seen) == Likeness::Unknown)
         return false;
-    if (report.kind == Kind::Confirmation || known.isBeingWritten)
+    if (report.kind == Kind::Confirmation || known.isBeingWritten ||
+        mayBeFromReplica(known, seen, now))
         return true;
     if (!report.startedAt)
         return false;
@@ -70,12 +82,27 @@ bool mayBeOutdated(const KnownState &known, const SecretReport &report)
     return known.knownUntil >= std::min(report.startedAt, showsAllUntil);
 }
 
-std::optional<SecretDifference> differenceOf(const KnownState &known, const SecretState &seen)
+std::optional<OutsideVersion> outsideVersionOf(const KnownState &known, const SecretState &seen,
+                                               core::Timestamp now)
+{
+    if (!seen.exists || likenessOf(known, seen) == Likeness::Same)
+        return std::nullopt;
+    const ObservedVersion previous = observedVersionOf(known);
+    const auto writtenAt =
+        std::max(seen.versionCreatedAt ? seen.versionCreatedAt : seen.updatedAt, previous.seenAt);
+    if (!writtenAt)
+        return std::nullopt;
+    return OutsideVersion{.writtenAt = std::min(*writtenAt, now), .previous = previous};
+}
+
+std::optional<SecretDifference> differenceOf(const KnownState &known, const SecretState &seen,
+                                             core::Timestamp now)
 {
     SecretDifference difference{.secretId = known.id,
                                 .kind = u"changed"_s,
                                 .knownSince = known.knownSince,
-                                .wasAbsent = known.missingAt.has_value()};
+                                .wasAbsent = known.missingAt.has_value(),
+                                .outside = outsideVersionOf(known, seen, now)};
     if (isPresentIn(known) != seen.exists)
         difference.kind = seen.exists ? u"appeared"_s : u"gone"_s;
     else if (!seen.exists || likenessOf(known, seen) != Likeness::Other)
@@ -132,7 +159,7 @@ void takePresence(KnownState &state, bool exists, core::Timestamp now)
 std::optional<SecretDifference> takeObservation(KnownState &state, const SecretState &seen,
                                                 core::Timestamp now)
 {
-    auto difference = differenceOf(state, seen);
+    auto difference = differenceOf(state, seen, now);
     if (seen.exists)
         takeVersion(state, seen, now);
     if (seen.expiresAt)
@@ -266,12 +293,21 @@ void takeKeys(KnownState &state, const SecretState &seen)
 
 } // namespace
 
+ObservedVersion observedVersionOf(const KnownState &known)
+{
+    if (known.missingAt)
+        return {.exists = false, .seenAt = known.knownSince};
+    if (known.version.name.isEmpty())
+        return {};
+    return {.exists = true, .version = known.version, .seenAt = known.knownSince};
+}
+
 std::optional<ReportEffect> afterReport(KnownState known, const SecretReport &report,
                                         core::Timestamp now)
 {
     using Kind = SecretReport::Kind;
     const SecretState &seen = report.seen;
-    if (mayBeOutdated(known, report))
+    if (mayBeOutdated(known, report, now))
         return std::nullopt;
     // The status is unknown if no agent has seen the secret or its store was forgotten, so treat
     // the secret as new.

@@ -155,6 +155,25 @@ struct SecretReport
     DonePatch patch = {};
 };
 
+/// Which version a secret had when an agent last saw it.
+struct ObservedVersion
+{
+    /// Unset if that's unknown, in which case the other members are empty too.
+    std::optional<bool> exists = {};
+    KnownVersion version = {};
+    std::optional<core::Timestamp> seenAt = {};
+};
+
+[[nodiscard]] ObservedVersion observedVersionOf(const KnownState &known);
+
+/// A version that no request is known to have written.
+struct OutsideVersion
+{
+    /// The store's timestamp, limited to the period in which the version must have been written.
+    core::Timestamp writtenAt = {};
+    ObservedVersion previous = {};
+};
+
 /// A difference between a report and what the server knew. It counts as an outside change unless a
 /// job explains the difference.
 struct SecretDifference
@@ -165,6 +184,8 @@ struct SecretDifference
     /// This member and the next describe the state before the report.
     std::optional<core::Timestamp> knownSince = {};
     bool wasAbsent = false;
+    /// Unset if the secret is gone, has its former version back, or gives no hint of its age.
+    std::optional<OutsideVersion> outside = {};
 };
 
 struct ReportEffect

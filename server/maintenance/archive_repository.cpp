@@ -80,13 +80,14 @@ ArchiveSql sqlOfRequests()
     // The columns of wraps are listed explicitly, so that a future column with a secret can't end
     // up in the archive.
     // Columns added in version 0.6.0 are omitted if the request doesn't use them, so that it still
-    // equals its line in a file written by 0.5.0. The newer columns for database users and sets are
-    // handled the same way, for files written by 0.9.0.
+    // equals its line in a file written by 0.5.0. Newer columns are handled the same way.
     const QString record = uR"((to_jsonb(x) - 'notification_channels' - CASE
             WHEN x.deletes_secret OR x.restores_secret OR x.has_weaker_rule
               OR x.target_version <> '' OR x.target_version_created_at IS NOT NULL THEN ARRAY[]::text[]
             ELSE ARRAY['deletes_secret', 'restores_secret', 'has_weaker_rule', 'target_version', 'target_version_created_at']
-            END - CASE WHEN x.set_id IS NULL THEN ARRAY['set_id', 'set_size', 'is_released'] ELSE ARRAY[]::text[] END) || jsonb_build_object(
+            END - CASE WHEN x.set_id IS NULL THEN ARRAY['set_id', 'set_size', 'is_released'] ELSE ARRAY[]::text[] END
+            - ARRAY['kept_since', 'newer_values_shown_until', 'overtaken_by']) || jsonb_strip_nulls(jsonb_build_object(
+        'kept_since', x.kept_since, 'newer_values_shown_until', x.newer_values_shown_until, 'overtaken_by', x.overtaken_by)) || jsonb_build_object(
         'approvals', ARRAY(SELECT to_jsonb(a) FROM approvals a WHERE a.request_id = x.id ORDER BY a.created_at, a.id),
         'comments', ARRAY(SELECT to_jsonb(c) FROM request_comments c WHERE c.request_id = x.id ORDER BY c.created_at, c.id),
         'access', (SELECT to_jsonb(a) FROM request_accesses a WHERE a.request_id = x.id),

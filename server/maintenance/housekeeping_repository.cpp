@@ -32,12 +32,20 @@ Forgotten housekeeping::forgetOld(Transaction &tx, int limit)
         DELETE FROM notification_outbox WHERE id IN (
             SELECT id FROM notification_outbox WHERE finished_at < now() - interval '30 days' LIMIT ?))"_s;
 
+    static const QString forgetOutsideVersions = uR"(
+        DELETE FROM outside_versions WHERE ctid IN (
+            SELECT ctid FROM outside_versions o
+            WHERE NOT EXISTS (SELECT FROM access_requests r
+                              WHERE r.secret_id = ANY (sb_same_secrets(o.secret_id)) AND r.type = 'patch' AND r.status IN ('pending', 'approved'))
+            LIMIT ?))"_s;
+
     return {.sessions = tx.execute(forgetSessions, {limit}),
             .idempotencyKeys = tx.execute(forgetResponses, {limit}),
             .loginCounters = tx.execute(forgetCounters, {limit}),
             .callRates = tx.execute(forgetRates, {limit}),
             .issuedDeks = tx.execute(forgetDeks, {limit}),
-            .notifications = tx.execute(forgetNotifications, {limit})};
+            .notifications = tx.execute(forgetNotifications, {limit}),
+            .outsideVersions = tx.execute(forgetOutsideVersions, {limit})};
 }
 
 } // namespace sb::storage

@@ -1,5 +1,5 @@
 // Deletion of old rows in tables that only grow: sessions, idempotency_keys, login_counters,
-// call_rates, issued_deks and notification_outbox.
+// call_rates, issued_deks, notification_outbox and outside_versions.
 #pragma once
 
 #include "server/platform/database/transaction.h"
@@ -15,10 +15,12 @@ struct Forgotten
     int callRates = 0;
     int issuedDeks = 0;
     int notifications = 0;
+    int outsideVersions = 0;
 
     [[nodiscard]] int total() const
     {
-        return sessions + idempotencyKeys + loginCounters + callRates + issuedDeks + notifications;
+        return sessions + idempotencyKeys + loginCounters + callRates + issuedDeks + notifications +
+               outsideVersions;
     }
 };
 
@@ -27,7 +29,8 @@ namespace housekeeping {
 /// Deletes at most `limit` rows from each table. Stored responses and call rates are deleted when
 /// they expire, data keys a day after they expire, and sessions a week after. Login counters are
 /// kept for a day after the last attempt, and for 90 days after a successful login. Messages are
-/// deleted a month after they were delivered or abandoned.
+/// deleted a month after they were delivered or abandoned, and outside versions once their secret
+/// has no open change.
 [[nodiscard]] Forgotten forgetOld(Transaction &tx, int limit);
 
 } // namespace housekeeping

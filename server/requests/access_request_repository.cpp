@@ -230,10 +230,8 @@ OpenedRequest openedFrom(Transaction &tx, const Row &row, RequestExtras extras)
                          .isRequesterEnabled = row.flag("requester_enabled"_L1)};
     opened.warnings = request_warnings::from(row, opened.request, extras);
     opened.request.note = opened.warnings.jobNote;
-    // This is a separate query because few requests are undos, and it would make the main statement
-    // much larger.
-    opened.warnings.isWrittenAfterUndo =
-        opened.request.undoesId && request_warnings::isWrittenAfterUndo(tx, opened.request.id);
+    if (opened.request.undoesId)
+        request_warnings::addUndoWarnings(tx, opened.request.id, opened.warnings);
     return opened;
 }
 

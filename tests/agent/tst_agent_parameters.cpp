@@ -360,14 +360,37 @@ private Q_SLOTS:
         QCOMPARE(attributesOf(m_db).value(u"KeyId").toString(), u"alias/other"_s);
     }
 
-    void aStaleReadAfterAWriteIsRetried_data() { addResponseRows(); }
+    void newerValueIsNotOverwritten()
+    {
+        m_aws->put(m_db, "hotfix");
+        const auto changeFrom = [&](const QString &version) {
+            const QJsonArray keys{u"value"_s};
+            const QJsonObject base{{u"keys"_s, keys}, {u"exists"_s, true}, {u"version"_s, version}};
+            const QJsonObject random{{u"length"_s, 8}, {u"alphabet"_s, u"x"_s}};
+            return endOf(m_fixture->plane.addJob(
+                u"patch"_s, {{u"target_provider_type"_s, m_type},
+                             {u"target_secret_ref"_s, m_db},
+                             {u"target_keys"_s, keys},
+                             {u"generate"_s, QJsonObject{{u"value"_s, random}}},
+                             {u"bases"_s, QJsonArray{base}}}));
+        };
+        QVERIFY(changeFrom(u"1"_s).error.contains(u"someone changed the secret in the store"_s));
+        QCOMPARE(m_aws->content(m_db), "hotfix"_ba);
+        QCOMPARE(changeFrom(u"2"_s).status, u"succeeded"_s);
+    }
 
     void aStaleReadAfterAWriteIsRetried()
     {
-        before("PutParameter", [fault = faultOfRow()] { return fault; });
-        QCOMPARE(patch(m_db, "new").error, QString());
-        m_aws->lagReads(1);
-        QCOMPARE(read(m_db), u"new"_s);
+        const JobEnd written = patch(m_db, "new");
+        m_aws->lagReads(2);
+        const QJsonObject latest{
+            {u"version"_s, written.versionAfter},
+            {u"version_created_at"_s, written.secret.value(u"version_created_at")}};
+        const QUuid job = m_fixture->plane.addJob(u"read"_s, {{u"target_provider_type"_s, m_type},
+                                                              {u"target_secret_ref"_s, m_db},
+                                                              {u"latest_version"_s, latest}});
+        QCOMPARE(endOf(job).error, QString());
+        QCOMPARE(m_fixture->plane.postedFor(job)[u"value"_s], "new"_ba);
     }
 
     void labelOnReplacedVersionIsReportedInNote_data() { addResponseRows(); }

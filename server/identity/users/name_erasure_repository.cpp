@@ -22,6 +22,11 @@ void name_erasure::overwriteCopies(Transaction &tx, const QUuid &userId,
             FROM jsonb_array_elements(asked_values) WITH ORDINALITY AS a (asked, place))
         WHERE asked_values <> '[]' AND asked_values @> jsonb_build_array(jsonb_build_object('user_id', :user_id::uuid)))"_s;
 
+    static const QString overwriteReasons = uR"(
+        UPDATE access_requests SET failure_reason = 'Nothing was written, because a later request changed the same secret.'
+        WHERE status = 'failed' AND overtaken_by = ?)"_s;
+
+    tx.execute(overwriteReasons, {userId});
     tx.execute(overwriteNames, {{"user_id", userId}, {"email", placeholderEmail}});
 }
 

@@ -31,17 +31,26 @@ bool endsAccess(const ScopeTarget &submitted, const ScopeTarget &now)
            submitted.environmentType != now.environmentType || submitted.isOwned != now.isOwned;
 }
 
+QString someOf(const QStringList &ids)
+{
+    constexpr qsizetype maxNamed = 5;
+    QStringList named = ids.mid(0, maxNamed);
+    if (ids.size() > maxNamed)
+        named.append(u"%1 more"_s.arg(ids.size() - maxNamed));
+    return core::enumeration(named);
+}
+
 } // namespace
 
 QString keptRulesSentence(const RuleSet &before, const RuleSet &after,
                           const std::vector<OpenRequest> &requests)
 {
-    constexpr qsizetype maxNamed = 5;
     constexpr qsizetype idLength = 8;
     if (requests.empty())
         return {};
     const RuleIndex was(before, Caller());
     const RuleIndex is(after, Caller());
+    QStringList pendingIds;
     QStringList ids;
     qsizetype accesses = 0;
     for (const OpenRequest &request : requests) {
@@ -51,23 +60,26 @@ QString keptRulesSentence(const RuleSet &before, const RuleSet &after,
         if (lossesOf({.choice = is.choiceAt(now, request.type)}, then, request.type).isEmpty() ||
             (request.isRunningAccess && endsAccess(request.place, now)))
             continue;
-        ids.append(core::toText(request.id).first(idLength));
+        (request.isPending ? pendingIds : ids).append(core::toText(request.id).first(idLength));
         accesses += request.isRunningAccess ? 1 : 0;
     }
+    QString pending;
+    if (!pendingIds.isEmpty())
+        pending = u"%1 will have to be corrected before %2 can be approved: %3."_s.arg(
+            countText(pendingIds.size(), u"pending request"_s),
+            pendingIds.size() == 1 ? u"it"_s : u"they"_s, someOf(pendingIds));
     if (ids.isEmpty())
-        return {};
+        return pending;
     QStringList counts;
     if (ids.size() > accesses)
-        counts.append(countText(ids.size() - accesses, u"open request"_s));
+        counts.append(countText(ids.size() - accesses, u"approved request"_s));
     if (accesses > 0)
         counts.append(accesses == 1 ? u"1 request with active timed access"_s
                                     : u"%1 requests with active timed access"_s.arg(accesses));
-    QStringList named = ids.mid(0, maxNamed);
-    if (ids.size() > maxNamed)
-        named.append(u"%1 more"_s.arg(ids.size() - maxNamed));
-    return u"%1 will %2 previous rules: %3."_s.arg(
-        core::enumeration(counts), ids.size() == 1 ? u"keep its"_s : u"keep their"_s,
-        core::enumeration(named));
+    return u"%1 will %2 previous rules: %3. %4"_s
+        .arg(core::enumeration(counts), ids.size() == 1 ? u"keep its"_s : u"keep their"_s,
+             someOf(ids), pending)
+        .trimmed();
 }
 
 } // namespace sb::domain

@@ -1,5 +1,5 @@
 // A request keeps the workflow that it had when it was submitted, so a stricter rule doesn't apply
-// to open requests.
+// to approved requests, and pending ones have to be corrected.
 #pragma once
 
 #include "server/policies/coverage/rule_set.h"
@@ -12,6 +12,7 @@ struct OpenRequest
 {
     QUuid id = {};
     api::RequestType type = api::RequestType::Patch;
+    bool isPending = false;
     bool isRunningAccess = false;
     /// The request's place at the time it was submitted.
     ScopeTarget place = {};

@@ -1,5 +1,7 @@
 #include "server/requests/decide/approval_rules.h"
 
+#include "server/policies/coverage/requirement_losses.h"
+#include "server/requests/expiry.h"
 #include "server/requests/values/asked_value_rules.h"
 #include "shared/core/wording.h"
 #include "shared/model/permission.h"
@@ -89,6 +91,41 @@ core::Result<void> checkSeenWarnings(const QStringList &warnings, const QStringL
     return core::failure(core::ErrorCode::PreconditionFailed,
                          u"This request has a new warning. Review it before you approve."_s,
                          u"/seen_warnings"_s);
+}
+
+api::Workflow requirementsOf(const Snapshot &rule)
+{
+    api::Workflow workflow;
+    workflow.minApprovers = rule.minApprovers;
+    workflow.approverRoleId = rule.approverRoleId;
+    workflow.furtherGroups = rule.furtherGroups;
+    workflow.emergencyRoleId = rule.emergencyRoleId;
+    workflow.revealTtlSeconds = revealTtlSeconds(rule);
+    workflow.requireJustification = rule.requireJustification;
+    workflow.justificationPattern = rule.justificationPattern;
+    workflow.allowSelfApproval = rule.allowSelfApproval;
+    workflow.freshLoginSeconds = rule.freshLoginSeconds;
+    workflow.maxAccessSeconds = rule.maxAccessSeconds;
+    return workflow;
+}
+
+core::Result<void> checkMeetsRule(const AccessRequest &request, const Snapshot *current)
+{
+    api::Workflow own = requirementsOf(request.snapshot);
+    // Only the access that was requested matters, not how much more the rule allowed.
+    own.maxAccessSeconds = request.accessSeconds.value_or(0);
+    if (current && lossesOf(requirementsOf(*current), own, request.type).isEmpty())
+        return {};
+    const QString cause =
+        u"The rule for this secret is now stricter, so this request can't be approved. "_s;
+    if (request.deletesOrRestores() || request.isSigned())
+        return core::failure(core::ErrorCode::WrongState,
+                             cause + u"The requester needs to withdraw it and create a new one."_s);
+    return core::failure(core::ErrorCode::WrongState,
+                         request.isPatch() && !request.undoesId
+                             ? model::warningText(u"stricter_rule"_s)
+                             : cause + u"The requester needs to correct it, which applies the "
+                                       u"current rule."_s);
 }
 
 bool approvesItself(const Snapshot &snapshot)

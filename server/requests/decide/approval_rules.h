@@ -6,6 +6,7 @@
 #include "server/platform/common/caller.h"
 #include "server/platform/common/scope_match.h"
 #include "server/requests/access_request.h"
+#include "shared/api/workflow.h"
 #include "shared/core/result.h"
 
 #include <vector>
@@ -19,6 +20,13 @@ core::Result<void> checkIsVoter(const Caller &actor, const AccessRequest &reques
 /// Checks that the caller may vote now. Fails with 409 not_pending or an error from `checkIsVoter`.
 /// Does not check whether the caller has already voted.
 core::Result<void> checkMayVote(const Caller &actor, const AccessRequest &request);
+
+/// Returns what a rule demands of a request, in the form that lossesOf() compares.
+api::Workflow requirementsOf(const Snapshot &rule);
+
+/// Fails with 409 wrong_state if the request's rule is weaker than `current`, or if that is null
+/// because no rule matches anymore.
+core::Result<void> checkMeetsRule(const AccessRequest &request, const Snapshot *current);
 
 /// Returns whether the request is approved on submission, without votes.
 bool approvesItself(const Snapshot &snapshot);

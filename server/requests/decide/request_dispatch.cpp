@@ -2,6 +2,8 @@
 
 #include "server/locks/lock_rules.h"
 #include "server/requests/access_request_repository.h"
+#include "server/requests/decide/newer_value_repository.h"
+#include "server/requests/decide/overtaken_changes.h"
 #include "server/requests/decide/request_to_decide.h"
 #include "server/requests/expiry.h"
 #include "server/requests/request_audit.h"
@@ -31,10 +33,22 @@ std::optional<AuditEvent> approveAndEnqueue(storage::Transaction &tx,
                       .correlationId = request.id};
 }
 
-std::vector<AuditEvent> releaseSetOf(storage::Transaction &tx, const domain::AccessRequest &request)
+/// Records that the approver was shown the change's newer values, and notes it in the job's event.
+void allowOverwrite(storage::Transaction &tx, const QUuid &id,
+                    const std::vector<domain::NewerValue> &values, AuditEvent &enqueued)
+{
+    storage::newer_values::allowUntil(tx, id, domain::shownUntil(values));
+    enqueued.metadata.insert(u"may_overwrite_newer"_s, true);
+}
+
+std::vector<AuditEvent> releaseSetOf(storage::Transaction &tx, const domain::AccessRequest &request,
+                                     const QStringList &seenWarnings)
 {
     const std::vector<QUuid> ids = storage::sets::release(tx, request.setId.value());
+    if (ids.empty())
+        return {};
     const auto members = storage::requests::findMany(tx, {ids.begin(), ids.end()});
+    auto changed = storage::newer_values::findInSet(tx, *request.setId);
     std::vector<AuditEvent> events;
     for (const QUuid &id : ids) {
         if (id != request.id) {
@@ -46,32 +60,46 @@ std::vector<AuditEvent> releaseSetOf(storage::Transaction &tx, const domain::Acc
             // member.
             events.back().actor = u"system"_s;
         }
+        const domain::AccessRequest member = members.value(id);
         // This can't fail for a member that was just released. If it did, the exception would roll
         // back the whole set.
         events.push_back(
-            approveAndEnqueue(tx, members.value(id), storage::requests::readJobInputs(tx, id))
-                .value());
+            approveAndEnqueue(tx, member, storage::requests::readJobInputs(tx, id)).value());
+        if (const auto since = changed.find(id);
+            since != changed.end() &&
+            domain::wasShown(member, since->values, seenWarnings, id == request.id))
+            allowOverwrite(tx, id, std::exchange(since->values, {}), events.back());
     }
+    events.append_range(failOvertaken(tx, changed));
     return events;
 }
 
 } // namespace
 
-std::vector<AuditEvent>
-RequestDispatch::dispatchAtQuorum(storage::Transaction &tx,
-                                  const domain::AccessRequest &request) const
+std::vector<AuditEvent> RequestDispatch::dispatchAtQuorum(storage::Transaction &tx,
+                                                          const domain::AccessRequest &request,
+                                                          const QStringList &seenWarnings) const
 {
-    return dispatchAtQuorum(tx, request, storage::requests::readJobInputs(tx, request.id));
+    return dispatchAtQuorum(tx, request, storage::requests::readJobInputs(tx, request.id),
+                            seenWarnings);
 }
 
 std::vector<AuditEvent> RequestDispatch::dispatchAtQuorum(storage::Transaction &tx,
                                                           const domain::AccessRequest &request,
-                                                          const domain::JobInputs &inputs) const
+                                                          const domain::JobInputs &inputs,
+                                                          const QStringList &seenWarnings) const
 {
     if (domain::isInSetOfChanges(request))
-        return releaseSetOf(tx, request);
+        return releaseSetOf(tx, request, seenWarnings);
     const auto enqueued = approveAndEnqueue(tx, request, inputs);
-    return enqueued ? std::vector{*enqueued} : std::vector<AuditEvent>();
+    if (!enqueued)
+        return {};
+    std::vector events{*enqueued};
+    if (domain::wasShown(request, inputs.newerValues, seenWarnings, true))
+        allowOverwrite(tx, request.id, inputs.newerValues, events.front());
+    else if (!inputs.newerValues.empty())
+        events.append_range(failOvertaken(tx, {{request.id, {.values = inputs.newerValues}}}));
+    return events;
 }
 
 } // namespace sb::services

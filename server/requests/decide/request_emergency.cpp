@@ -4,6 +4,7 @@
 #include "server/platform/common/reauthentication_rules.h"
 #include "server/requests/decide/approval_rules.h"
 #include "server/requests/decide/colleague_comments.h"
+#include "server/requests/decide/current_rule.h"
 #include "server/requests/decide/emergency_repository.h"
 #include "server/requests/decide/emergency_rules.h"
 #include "server/requests/decide/vote_signature.h"
@@ -110,6 +111,8 @@ RequestEmergency::findCovered(Transaction &tx, const domain::CallContext &call,
                 domain::checkFreshLogin(call, domain::emergencyLoginSeconds(one.snapshot));
             !fresh)
             return failure(fresh);
+        if (const auto current = checkRuleIsCurrent(tx, one); !current)
+            return refusedEmergency(current.error(), request.id);
     }
     for (const SeenMember &member : setMembers) {
         if (const auto seen = m_query.checkSeenWarnings(tx, call, member.id, member.warnings);
@@ -150,7 +153,10 @@ Result<AccessRequest> RequestEmergency::approve(const domain::CallContext &call,
         };
         if (!std::ranges::all_of(*covered, record))
             return refusedEmergency(rightsHaveChanged(), id);
-        const auto enqueued = m_dispatch.dispatchAtQuorum(tx, request);
+        QStringList shown = seenWarnings.value_or(QStringList());
+        for (const SeenMember &member : setMembers)
+            shown += member.warnings.value_or(QStringList());
+        const auto enqueued = m_dispatch.dispatchAtQuorum(tx, request, shown);
         if (enqueued.empty())
             return refusedEmergency(notApprovable(request), id);
         auto details = m_query.details(tx, call, id);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "server/requests/access_request.h"
+#include "server/requests/decide/newer_values.h"
 #include "shared/api/job.h"
 #include "shared/api/job_payload.h"
 
@@ -17,6 +18,7 @@ struct JobInputs
 {
     /// The stored values of a patch.
     std::vector<api::WrapOfKey> wraps = {};
+    std::vector<NewerValue> newerValues = {};
 };
 
 struct RequestJob : api::Job

@@ -3,6 +3,7 @@
 #include "server/platform/database/object_rows.h"
 #include "server/requests/access_request_repository.h"
 #include "server/requests/decide/emergency_repository.h"
+#include "server/requests/decide/newer_value_repository.h"
 #include "server/requests/quorum_column.h"
 
 namespace sb::storage {
@@ -12,14 +13,17 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// SQL columns for a row `r` of access_requests.
-const QString jobInputColumns = uR"(
+QString jobInputColumns()
+{
+    return newer_values::column(u"sb_same_secrets(r.secret_id)"_s) + uR"(,
     to_jsonb(ARRAY(
         SELECT jsonb_build_object('wrap_id', w.id, 'key_name', w.key_name) FROM secret_wraps w
         WHERE w.request_id = r.id AND w.superseded_at IS NULL ORDER BY w.created_at, w.id)) AS job_values)"_s;
+}
 
 domain::JobInputs jobInputsFrom(const Row &row)
 {
-    domain::JobInputs inputs;
+    domain::JobInputs inputs{.newerValues = newer_values::from(row)};
     readColumn(row, "job_values"_L1, inputs.wraps);
     return inputs;
 }
@@ -34,7 +38,7 @@ std::optional<LockedRequest> requests::lockToDecide(Transaction &tx, const QUuid
     static const QString readRequest =
         u"SELECT "_s +
         QStringList{columnsOf<api::AccessRequest>(u"r"_s), columnsOf<domain::Snapshot>(u"r"_s),
-                    emergencyColumn, quorumColumn, jobInputColumns}
+                    emergencyColumn, quorumColumn, jobInputColumns()}
             .join(u", "_s) +
         uR"(, cardinality(array_remove(sb_approvals(r), 0)) AS approve_count,
             CASE WHEN r.access_seconds IS NOT NULL OR r.access_request_id IS NOT NULL
@@ -66,7 +70,7 @@ std::optional<LockedRequest> requests::lockToDecide(Transaction &tx, const QUuid
 domain::JobInputs requests::readJobInputs(Transaction &tx, const QUuid &id)
 {
     static const QString readInputs =
-        u"SELECT "_s + jobInputColumns + u" FROM access_requests r WHERE r.id = ?"_s;
+        u"SELECT "_s + jobInputColumns() + u" FROM access_requests r WHERE r.id = ?"_s;
 
     return jobInputsFrom(tx.queryRow(readInputs, {id}).value());
 }

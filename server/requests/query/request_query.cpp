@@ -8,6 +8,7 @@
 #include "server/requests/decide/colleague_comments.h"
 #include "server/requests/decide/comment_repository.h"
 #include "server/requests/decide/comment_rules.h"
+#include "server/requests/decide/current_rule.h"
 #include "server/requests/decide/emergency_rules.h"
 #include "server/requests/decide/voter_repository.h"
 #include "server/requests/query/correction_rules.h"
@@ -19,6 +20,7 @@
 #include "server/requests/request_permissions.h"
 #include "server/requests/request_state.h"
 #include "server/requests/request_visibility.h"
+#include "server/requests/sets/newer_values_in_set.h"
 #include "server/requests/sets/set_rules.h"
 #include "server/requests/sets/set_state.h"
 #include "server/requests/submit/undo_permission.h"
@@ -27,6 +29,7 @@
 #include "server/requests/values/timed_access_repository.h"
 #include "server/requests/values/timed_access_rules.h"
 #include "shared/api/literal_names.h"
+#include "shared/api/request_warnings.h"
 #include "shared/api/store_rules.h"
 #include "shared/core/clock.h"
 #include "shared/model/permission.h"
@@ -72,8 +75,10 @@ void markGroups(const domain::Caller &caller, api::AccessRequest &request)
 std::optional<QUuid> otherRequestIdFor(const domain::Caller &caller,
                                        const storage::OpenedRequest &opened)
 {
-    const auto &other =
-        opened.warnings.newerChange ? opened.warnings.newerChange : opened.warnings.rival;
+    const storage::RequestWarnings &found = opened.warnings;
+    auto other = found.changeSince ? found.changeSince : found.rival;
+    if (const domain::LaterWrite *write = domain::laterWriteIn(found.newerValues))
+        other = {.id = write->requestId, .requesterId = write->requesterId};
     // Both requests are for the same secret, so a scope that covers one also covers the other.
     const bool maySee = other && (other->requesterId == caller.id ||
                                   caller.holdsGlobally(model::permissions::requestReadAll) ||
@@ -195,6 +200,22 @@ void markPausedAccess(Transaction &tx, AccessRequest &request)
         request.valuesExpireAt ? QString(request.progressText + u' ' + pause) : pause;
 }
 
+/// If the request can't be approved under today's rule, says so instead of offering a vote.
+void markOutdatedRule(Transaction &tx, AccessRequest &request)
+{
+    const auto current = checkRuleIsCurrent(tx, request);
+    if (current)
+        return;
+    api::addWarning(
+        request,
+        {.code = u"stricter_rule"_s, .level = u"danger"_s, .text = current.error().message}, 0);
+    request.mayDecide = false;
+    request.mayUseEmergency.reset();
+    request.approvalEffect.clear();
+    request.progressText = u"Pending. Waiting for the requester."_s;
+    request.summary = domain::summaryOf(request, core::SystemClock().now());
+}
+
 } // namespace
 
 Result<AccessRequest> RequestQuery::get(const domain::CallContext &call, const QUuid &id,
@@ -210,6 +231,8 @@ Result<AccessRequest> RequestQuery::get(const domain::CallContext &call, const Q
         request = m_unitOfWork.readOnce(query);
     if (!request)
         return failure(request);
+    if (request->isPending())
+        m_unitOfWork.readOnce([&](Transaction &tx) { markOutdatedRule(tx, *request); });
     if (request->isReadyToReveal() && m_unitOfWork.readOnce([&](Transaction &tx) {
             return storage::request_warnings::isChangedAfterRead(tx, id);
         }))
@@ -284,6 +307,8 @@ Result<AccessRequest> RequestQuery::details(Transaction &tx, const domain::CallC
     if (!opened || !mayRead(tx, call.actor, opened->request))
         return notVisible(u"request");
     const auto set = addSetState(tx, opened->request);
+    if (extras != storage::RequestExtras::ForRequester)
+        markNewerValuesInSet(tx, {&*opened});
     return describe(tx, call.actor, std::move(*opened), set ? &*set : nullptr, extras);
 }
 
@@ -342,8 +367,9 @@ Result<void> RequestQuery::checkSeenWarnings(Transaction &tx, const domain::Call
 {
     if (!seen)
         return {};
-    const AccessRequest request = complete(storage::requests::open(tx, id).value(), call.actor);
-    return domain::checkSeenWarnings(request.warnings, *seen);
+    storage::OpenedRequest opened = storage::requests::open(tx, id).value();
+    markNewerValuesInSet(tx, {&opened});
+    return domain::checkSeenWarnings(complete(std::move(opened), call.actor).warnings, *seen);
 }
 
 domain::ReminderFacts RequestQuery::reminderFacts(Transaction &tx,
@@ -457,7 +483,11 @@ void RequestQuery::addWarnings(storage::OpenedRequest &opened, domain::KeyVisibi
     warn(found.isProjectArchived, u"project_archived"_s);
     warn(found.isEnvironmentGone, u"environment_gone"_s);
     warn(found.isDeletedSince, u"deleted_since"_s);
-    warn(found.newerChange && !found.isDeletedSince, u"newer_change"_s);
+    warn(found.changeSince && !found.isDeletedSince, u"newer_change"_s);
+    for (const QString &code : domain::newerValueWarnings(request, found.newerValues))
+        warn(!found.isDeletedSince, code);
+    warn(found.hasNewerValueInSet, u"newer_value_in_set"_s);
+    warn(found.isPartialUndo, u"partial_undo"_s);
     warn(found.rival.has_value(), u"other_request_waits"_s);
     warn(request.quorum && !request.quorum->warning.isEmpty(), u"quorum_unreachable"_s);
     warn(request.accessSeconds && request.mayDecide, u"allows_repeated_reveals"_s);

@@ -2,6 +2,7 @@
 
 #include "server/inventory/secret_page_repository.h"
 #include "server/platform/database/json_text.h"
+#include "server/requests/decide/newer_value_repository.h"
 #include "server/requests/values/secret_wrap_repository.h"
 #include "shared/api/change_text.h"
 #include "shared/api/job_payload.h"
@@ -105,18 +106,20 @@ const QString ownerGone = uR"(
     r.project_id IS NOT NULL AND r.environment <> ''
         AND NOT EXISTS (SELECT FROM environments e WHERE e.project_id = r.project_id AND e.name = r.environment) AS environment_gone)"_s;
 
-/// SQL column for RequestWarnings::newerChange. If `r` undoes a change, requests submitted before
-/// `r` are ignored, because an undo has separate warnings for those. A delete only counts if `r` is
-/// a delete too, because a change never overwrites a delete.
-const QString newerChange = otherWriter.arg(uR"(
-    n.status = 'executed' AND n.finished_at > r.created_at AND (r.undoes_id IS NULL OR r.restores_secret OR n.created_at > r.created_at)
-    AND (r.deletes_secret OR NOT n.deletes_secret))"_s) +
-                            u" AS newer_change"_s;
+/// SQL column for RequestWarnings::changeSince. A restore ignores deletes, which have their own
+/// warning.
+const QString changeSince =
+    u"CASE WHEN r.deletes_secret OR r.restores_secret THEN %1 END AS change_since"_s.arg(
+        otherWriter.arg(uR"(
+    n.status = 'executed' AND n.finished_at > r.created_at AND (r.deletes_secret OR NOT n.deletes_secret))"_s));
 
-const QString deletedSince = secretHasRequest.arg(uR"(
-    n.deletes_secret AND (n.status = 'executed' OR n.outcome = 'unknown') AND n.finished_at > r.created_at
-    AND n.id IS DISTINCT FROM r.undoes_id)"_s) +
-                             u" AS deleted_since"_s;
+/// SQL condition for RequestWarnings::isPartialUndo. It's false while the undo's own set is still
+/// being submitted.
+const QString partialUndo = uR"(
+    (r.set_id IS NULL OR r.set_size = (SELECT count(*) FROM sb_set_members(r.set_id))) AND EXISTS (
+        SELECT FROM sb_set_members((SELECT set_id FROM access_requests WHERE id = r.undoes_id)) AS m
+        WHERE m.id <> r.undoes_id AND m.status = 'executed' AND (m.version_before = m.version_after) IS NOT TRUE AND m.undone_by_id IS NULL
+          AND NOT EXISTS (SELECT FROM access_requests other WHERE other.set_id = r.set_id AND other.undoes_id = m.id)))"_s;
 
 /// SQL column: whether the requester has alerted the emergency approvers. Relies on the outbox,
 /// which keeps messages for 30 days.
@@ -224,8 +227,9 @@ QString request_warnings::columns(RequestExtras extras)
     if (extras == RequestExtras::ForRequester)
         list += {askedTwice, quorumReachable};
     else
-        list += {newerChange, deletedSince, ownerGone, mayRequest, urgentCall};
-    list += {jobFacts, binaryValue};
+        list +=
+            {changeSince, newer_values::deletedSinceColumn(), ownerGone, mayRequest, urgentCall};
+    list += {newer_values::column(u"same_ids"_s), jobFacts, binaryValue};
     if (extras == RequestExtras::ForVoter)
         list += {anyInspector, history};
     return list.join(u", "_s);
@@ -240,6 +244,7 @@ RequestWarnings request_warnings::from(const Row &row, const api::AccessRequest 
     const QJsonObject job = row.jsonObject("job_facts"_L1);
     const QString ability = abilityFor(request);
     RequestWarnings found{.values = tracesFrom(traces),
+                          .newerValues = newer_values::from(row),
                           .rival = otherRequestIn(row.jsonObject("rival"_L1)),
                           .isHeldUp = request.status == api::RequestStatus::Approved &&
                                       job["held_up"_L1].toBool(),
@@ -271,7 +276,7 @@ RequestWarnings request_warnings::from(const Row &row, const api::AccessRequest 
             found.isQuorumReachable = row.flag("quorum_reachable"_L1);
         return found;
     }
-    found.newerChange = otherRequestIn(row.jsonObject("newer_change"_L1));
+    found.changeSince = otherRequestIn(row.jsonObject("change_since"_L1));
     found.isDeletedSince = row.flag("deleted_since"_L1);
     found.isUrgent = row.flag("is_urgent"_L1);
     found.isProjectArchived = row.flag("project_archived"_L1);
@@ -290,19 +295,12 @@ api::RequestHistory request_warnings::historyFrom(const Row &row)
             .lastChangeBy = change["by"_L1].toString()};
 }
 
-domain::NewerValues request_warnings::newerValuesAfter(Transaction &tx, const QUuid &requestId)
+bool request_warnings::isChangedAfterPatch(Transaction &tx, const QUuid &requestId)
 {
-    static const QString findChange = uR"(
-        SELECT EXISTS (SELECT FROM access_requests n
-                       WHERE n.secret_id = ANY (sb_same_secrets(r.secret_id)) AND n.undoes_id = r.id
-                         AND starts_with(n.failure_reason, ?) OFFSET 0) AS has_failed_undo
-        FROM access_requests r WHERE r.id = ? AND sb_changed_since(r, r.version_after, r.finished_at))"_s;
+    static const QString findChange =
+        u"SELECT FROM access_requests r WHERE r.id = ? AND sb_changed_since(r, r.version_after, r.finished_at)"_s;
 
-    const auto row = tx.queryRow(findChange, {api::undoFoundNewerValues.toString(), requestId});
-    if (!row)
-        return domain::NewerValues::Unknown;
-    return row->flag("has_failed_undo"_L1) ? domain::NewerValues::Reported
-                                           : domain::NewerValues::Known;
+    return tx.queryRow(findChange, {requestId}).has_value();
 }
 
 bool request_warnings::hasForeignRival(Transaction &tx, const QUuid &secretId,
@@ -345,6 +343,20 @@ bool request_warnings::isWrittenAfterUndo(Transaction &tx, const QUuid &undoId)
         writtenAfterUndo;
 
     return tx.queryRow(findWrite, {undoId}).has_value();
+}
+
+void request_warnings::addUndoWarnings(Transaction &tx, const QUuid &undoId,
+                                       RequestWarnings &warnings)
+{
+    static const QString findFacts =
+        uR"(
+        SELECT %1 AS is_written, r.status IN ('pending', 'approved') AND %2 AS is_partial
+        FROM access_requests r CROSS JOIN LATERAL (SELECT %3 OFFSET 0) AS same WHERE r.id = ?)"_s
+            .arg(writtenAfterUndo, partialUndo, sameIds(RequestExtras::None));
+
+    const Row row = tx.queryRow(findFacts, {undoId}).value();
+    warnings.isWrittenAfterUndo = row.flag("is_written"_L1);
+    warnings.isPartialUndo = row.flag("is_partial"_L1);
 }
 
 } // namespace sb::storage

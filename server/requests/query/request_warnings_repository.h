@@ -3,7 +3,7 @@
 
 #include "server/inventory/secret_facts.h"
 #include "server/platform/database/transaction.h"
-#include "server/requests/submit/undo_rules.h"
+#include "server/requests/decide/newer_values.h"
 #include "server/requests/values/secret_wrap.h"
 #include "shared/api/access_request.h"
 #include "shared/api/secret_details.h"
@@ -37,10 +37,13 @@ struct RequestWarnings
     bool isProjectArchived = false;
     /// The project no longer has an environment with this name.
     bool isEnvironmentGone = false;
-    /// For a patch: another request that wrote one of its keys after the patch was submitted.
-    std::optional<OtherRequest> newerChange = {};
-    /// The secret was or may have been deleted since submission, so the job will fail
-    /// (jobs::isOvertaken).
+    /// For a delete or a restore: a request that changed the secret after it was submitted.
+    std::optional<OtherRequest> changeSince = {};
+    /// For other changes.
+    std::vector<domain::NewerValue> newerValues = {};
+    /// Another member of the request's set would overwrite a newer value. Queries leave this unset.
+    bool hasNewerValueInSet = false;
+    /// The secret was or may have been deleted since submission, so the job will fail.
     bool isDeletedSince = false;
     /// For a patch: another pending or approved request that would write one of its keys.
     std::optional<OtherRequest> rival = {};
@@ -67,6 +70,8 @@ struct RequestWarnings
     /// For an undo: since it was submitted, another request has written one of its keys or an agent
     /// has detected an outside change.
     bool isWrittenAfterUndo = false;
+    /// For an undo: other members of the undone request's set will keep their new values.
+    bool isPartialUndo = false;
     /// The requester has been granted access to a key whose value they are not meant to know.
     bool hasRequesterAccess = false;
     /// The request is waiting for a value from someone whose account is disabled.
@@ -133,8 +138,8 @@ namespace request_warnings {
 /// Needs RequestExtras::ForVoter.
 [[nodiscard]] api::RequestHistory historyFrom(const Row &row);
 
-/// Returns what the server knows about changes to the secret since this patch was executed.
-[[nodiscard]] domain::NewerValues newerValuesAfter(Transaction &tx, const QUuid &requestId);
+/// Returns whether the keys of this patch may have changed since it was executed.
+[[nodiscard]] bool isChangedAfterPatch(Transaction &tx, const QUuid &requestId);
 /// Returns whether someone else's open request would write one of the draft's keys. The requester's
 /// own requests are ignored, because the draft may be correcting one of them.
 [[nodiscard]] bool hasForeignRival(Transaction &tx, const QUuid &secretId,
@@ -143,6 +148,9 @@ namespace request_warnings {
 [[nodiscard]] bool isChangedAfterRead(Transaction &tx, const QUuid &readId);
 /// See RequestWarnings::isWrittenAfterUndo.
 [[nodiscard]] bool isWrittenAfterUndo(Transaction &tx, const QUuid &undoId);
+/// Adds the warnings that only an undo can have. They have their own query, because few requests
+/// are undos, and they would make the main statement much larger.
+void addUndoWarnings(Transaction &tx, const QUuid &undoId, RequestWarnings &warnings);
 
 } // namespace request_warnings
 

@@ -101,7 +101,8 @@ ThreadLine transitionLine(const AuditEvent &event, const AccessRequest &request)
     if (event.metadata.contains("set_id"_L1))
         return {.text = u"The request was stopped because %1."_s.arg(textIn(event, "cause"_L1))};
     if (event.metadata.contains("cause"_L1))
-        return {.text = u"The request was stopped."_s, .quote = request.rejectReason};
+        return {.text = u"The request was stopped."_s,
+                .quote = request.rejectReason + request.failureReason};
     return {};
 }
 

@@ -1,6 +1,7 @@
 // The part of RequestQuery that lets clients show and poll a whole set with one call.
 #include "server/requests/query/new_secret_warnings.h"
 #include "server/requests/query/request_query.h"
+#include "server/requests/sets/newer_values_in_set.h"
 #include "server/requests/sets/set_rules.h"
 #include "server/requests/submit/undo_permission.h"
 
@@ -39,6 +40,10 @@ void RequestQuery::addMemberDetails(storage::Transaction &tx, const domain::Call
     for (const api::AccessRequest &member : members)
         ids.insert(member.id);
     auto found = storage::requests::openWithVotes(tx, ids);
+    std::vector<storage::OpenedRequest *> all;
+    for (storage::OpenedRequest &opened : found)
+        all.push_back(&opened);
+    markNewerValuesInSet(tx, all);
     for (api::AccessRequest &member : members) {
         storage::OpenedRequest opened = found.take(member.id);
         opened.request.set = member.set;

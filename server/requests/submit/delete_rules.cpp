@@ -43,13 +43,9 @@ QString whyNoDelete(const DeleteFacts &secret)
 /// left out: a delete never has that role, so a restore that has it would always look weaker.
 api::Workflow requirementsIn(const Snapshot &rules)
 {
-    return {.minApprovers = rules.minApprovers,
-            .approverRoleId = rules.approverRoleId,
-            .furtherGroups = rules.furtherGroups,
-            .requireJustification = rules.requireJustification,
-            .justificationPattern = rules.justificationPattern,
-            .allowSelfApproval = rules.allowSelfApproval,
-            .freshLoginSeconds = rules.freshLoginSeconds};
+    api::Workflow workflow = requirementsOf(rules);
+    workflow.emergencyRoleId.reset();
+    return workflow;
 }
 
 } // namespace

@@ -136,7 +136,7 @@ Result<AuditEvent> RequestCorrection::withdraw(Transaction &tx, const domain::Ca
         return failure(inherited);
     if (const auto time = domain::checkNotBefore(correction, core::SystemClock().now()); !time)
         return failure(time);
-    QJsonArray keptKeys;
+    QStringList &keptKeys = correction.keptKeys;
     for (const SubmittedValue &value : submission.values) {
         if (!value.isKept || waitsForKey(*corrected, value.keyName))
             continue;
@@ -155,7 +155,7 @@ Result<AuditEvent> RequestCorrection::withdraw(Transaction &tx, const domain::Ca
         return refusedCorrection(metadata.error(), id);
     storage::requests::nameCorrection(tx, id, correction.id);
     metadata->insert(u"corrected_by_id"_s, core::toText(correction.id));
-    metadata->insert(u"kept_keys"_s, keptKeys);
+    metadata->insert(u"kept_keys"_s, QJsonArray::fromStringList(keptKeys));
     return decisionEvent(withdrawalAction, *corrected, *metadata);
 }
 

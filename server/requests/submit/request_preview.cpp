@@ -8,6 +8,7 @@
 #include "server/policies/workflow_repository.h"
 #include "server/projects/project_repository.h"
 #include "server/projects/secret_name_repository.h"
+#include "server/requests/decide/newer_value_repository.h"
 #include "server/requests/key_rules.h"
 #include "server/requests/query/key_change_rules.h"
 #include "server/requests/query/new_secret_warnings.h"
@@ -22,6 +23,7 @@
 #include "shared/api/store_rules.h"
 #include "shared/api/unknown_name.h"
 #include "shared/core/clock.h"
+#include "shared/core/quoted_list.h"
 #include "shared/core/wording.h"
 
 namespace sb::services {
@@ -131,6 +133,36 @@ void addRules(Transaction &tx, const domain::ScopeTarget &place, api::RequestTyp
         domain::withDoubledBraces(goal), needed.first(1).toLower(), needed.sliced(1));
 }
 
+void addOutdatedKeys(Transaction &tx, const domain::Caller &caller, const QUuid &secretId,
+                     const api::RequestDraft &draft, api::RequestPreview &preview)
+{
+    if (draft.type != api::RequestType::Patch || draft.targetKeys.isEmpty())
+        return;
+    const storage::OutdatedKeys found =
+        storage::newer_values::findOutdatedKeys(tx, secretId, draft.targetKeys, caller.id);
+    if (found.keys.isEmpty())
+        return;
+    const bool isWhole = api::isOfWholeSecret(draft.targetProviderType, draft.targetProviderConfig,
+                                              draft.targetKeys);
+    const bool isOne = found.keys.size() == 1;
+    const QString keys = domain::withDoubledBraces(core::quotedList(found.keys));
+    const QString time = domain::timePlaceholder(found.changedAt);
+    preview.outdatedKeys = found.keys;
+    if (isWhole || !found.areCertain)
+        preview.outdatedText =
+            u"Someone else changed this secret on %1, after you last revealed or changed it. The "
+            u"file may have %2."_s.arg(time, isWhole ? u"its old value"_s
+                                             : isOne ? u"an old value for "_s + keys
+                                                     : u"old values for "_s + keys);
+    else
+        preview.outdatedText =
+            (isOne ? u"Someone else changed %1 on %2, after you last revealed or changed it. The "
+                     u"file may have its old value."_s
+                   : u"Someone else has changed %1 since you last revealed or changed them, most "
+                     u"recently on %2. The file may have their old values."_s)
+                .arg(keys, time);
+}
+
 NamedSecret secretOfDraft(const domain::Location &sent, const api::PlacedDraft &draft)
 {
     return {.location = sent,
@@ -191,6 +223,7 @@ Result<api::RequestPreview> previewRequest(const UnitOfWork &unitOfWork,
             preview.value = previewOf(
                 draft, found->place.location,
                 storage::secret_pages::find(tx, *found->secretId).value().facts, hasRival);
+            addOutdatedKeys(tx, call.actor, *found->secretId, draft, preview.value);
         } else {
             preview.value = previewOf(draft, found->place.location,
                                       {.isUnseen = storage::secret_pages::isUnseen(

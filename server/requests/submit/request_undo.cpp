@@ -48,8 +48,7 @@ Result<api::UndoPreview> RequestUndo::preview(const domain::CallContext &call,
             return failure(undone);
         if (undone->deletesSecret)
             return api::UndoPreview{.warnings = {u"restores_secret"_s}};
-        const bool isChanged =
-            storage::request_warnings::newerValuesAfter(tx, id) != domain::NewerValues::Unknown;
+        const bool isChanged = storage::request_warnings::isChangedAfterPatch(tx, id);
         api::UndoPreview preview{.overwriteNewer = isChanged};
         if (isChanged)
             preview.warnings.append(u"changed_since"_s);

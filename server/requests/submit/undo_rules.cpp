@@ -129,17 +129,11 @@ QJsonObject undoneOf(const AccessRequest &request)
     return undone;
 }
 
-bool mayOverwriteNewer(const AccessRequest &undo, NewerValues newer)
+bool mayOverwriteNewer(const AccessRequest &undo, bool isChangedSince)
 {
     // The agent of a locked secret never overwrites newer values, so a signed undo must not promise
     // that.
-    if (newer == NewerValues::Unknown || undo.isSigned())
-        return false;
-    // Clients up to version 0.4.0 don't send `overwrite_newer`. Their undos only overwrite if
-    // someone gets a warning: either the requester, through an earlier failed undo, or the
-    // approvers.
-    return undo.overwriteNewer.value_or(newer == NewerValues::Reported ||
-                                        !approvesItself(undo.snapshot));
+    return isChangedSince && !undo.isSigned() && undo.overwriteNewer.value_or(false);
 }
 
 } // namespace sb::domain

@@ -24,18 +24,9 @@ namespace sb::domain {
 /// checkCanBeUndone.
 [[nodiscard]] QJsonObject undoneOf(const AccessRequest &request);
 
-/// What the server knows about values written after a change.
-enum class NewerValues {
-    Unknown,
-    Known,
-    /// An earlier undo failed because of the newer values, and its requester was told to request
-    /// the undo again.
-    Reported
-};
-
 /// Decides whether a new undo may overwrite values that are newer than the undone change.
 /// `undo.overwriteNewer` is the requester's input. The decision is made once, on submission, so
 /// that every voter sees the warning.
-[[nodiscard]] bool mayOverwriteNewer(const AccessRequest &undo, NewerValues newer);
+[[nodiscard]] bool mayOverwriteNewer(const AccessRequest &undo, bool isChangedSince);
 
 } // namespace sb::domain

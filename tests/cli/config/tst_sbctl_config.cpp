@@ -87,7 +87,7 @@ private Q_SLOTS:
     void applySavesAllChangesOrNone();
     void planTooLargeForOneTransactionIsAppliedStepByStep();
     void movingTargetBetweenProdEnvironmentsIsNotWeakening();
-    void applyListsOpenRequestsThatKeepOldRules();
+    void applyListsPendingRequestsThatNeedACorrection();
     void diffReportsErrorsThatServerWouldReject();
     void reportsMissingPermissions();
     void warnsAboutSuspiciousSettings();
@@ -505,7 +505,7 @@ void TestSbctlConfig::movingTargetBetweenProdEnvironmentsIsNotWeakening()
     QCOMPARE(with(fileWith("new", "old"), {u"diff"_s}).exitCode, 0);
 }
 
-void TestSbctlConfig::applyListsOpenRequestsThatKeepOldRules()
+void TestSbctlConfig::applyListsPendingRequestsThatNeedACorrection()
 {
     const QString id =
         m_fixture->runLine(u"developer"_s, u"request read file prod/db --reason x -o json"_s)
@@ -513,8 +513,9 @@ void TestSbctlConfig::applyListsOpenRequestsThatKeepOldRules()
             .toString();
     QVERIFY(!id.isEmpty());
     const SbctlRun applied = apply(shopFile);
-    QVERIFY2(applied.error.count("1 open request will keep its previous rules: " +
-                                 id.first(8).toLatin1()) == 1,
+    QVERIFY2(applied.error.count(
+                 "1 pending request will have to be corrected before it can be approved: " +
+                 id.first(8).toLatin1()) == 1,
              applied.error.constData());
     prepare({{u"reject"_s, id, u"--reason"_s, u"x"_s}});
 }

@@ -67,7 +67,7 @@ private Q_SLOTS:
                      cards.contains(u"shop/prod/  2 secrets, changed"_s),
                  qPrintable(cards));
         const QString kept = test::sectionIn(m_form, u"kept"_s);
-        QVERIFY2(kept.contains(u"previous rules"_s) &&
+        QVERIFY2(kept.contains(u"will have to be corrected"_s) &&
                      kept.contains(m_company->openChange.first(8)),
                  qPrintable(kept));
         test::settle(m_fixture->session());

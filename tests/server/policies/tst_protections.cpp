@@ -310,25 +310,33 @@ private Q_SLOTS:
         shop.ask(u"shop/dev/db"_s);
         QCOMPARE(kept({}), QString());
         const QString access = shop.ask(u"shop/prod/db"_s, {{u"access_seconds"_s, 3600}});
-        QCOMPARE(kept({}),
-                 u"1 open request will keep its previous rules: %1."_s.arg(access.first(8)));
+        const QString pending =
+            u"1 pending request will have to be corrected before it can be approved: %1."_s;
+        QCOMPARE(kept({}), pending.arg(access.first(8)));
         shop.sql("UPDATE access_requests SET status = 'executed', finished_at = now() WHERE "
                  "access_seconds > 0");
         QCOMPARE(kept({}), QString());
         shop.sql("INSERT INTO request_accesses (request_id, started_at, ends_at) VALUES ('" +
                  access.toLatin1() + "', now(), now() + interval '1 hour')");
         const QString open = shop.ask(u"shop/prod/pay/key"_s);
-        QCOMPARE(kept({}), u"1 open request and 1 request with active timed access will keep their "
-                           u"previous rules: %1 and %2."_s.arg(access.first(8), open.first(8)));
+        QCOMPARE(kept({}),
+                 u"1 request with active timed access will keep its previous rules: %1. %2"_s.arg(
+                     access.first(8), pending.arg(open.first(8))));
+        shop.sql("UPDATE access_requests SET status = 'approved' WHERE id = '" + open.toLatin1() +
+                 "'");
+        QCOMPARE(kept({}),
+                 u"1 approved request and 1 request with active timed access will keep their "
+                 u"previous rules: %1 and %2."_s.arg(access.first(8), open.first(8)));
         // The access ends with the type of its environment.
         QCOMPARE(kept(R"(,"production":true)"),
-                 u"1 open request will keep its previous rules: %1."_s.arg(open.first(8)));
+                 u"1 approved request will keep its previous rules: %1."_s.arg(open.first(8)));
 
         shop.sql("INSERT INTO roles (name, permissions) SELECT 'editor', permissions - "
                  "'request.read_all' FROM roles WHERE name = 'admin'");
         shop.addUser(u"editor"_s, {u"editor"_s});
-        QCOMPARE(kept({}, u"editor"_s),
-                 u"Open requests and active timed access keep their previous rules."_s);
+        QCOMPARE(
+            kept({}, u"editor"_s),
+            u"Approved requests and active timed access keep their previous rules. Pending requests will have to be corrected."_s);
     }
 
     void ambiguousStoreIsRejected()

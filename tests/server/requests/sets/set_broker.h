@@ -167,8 +167,9 @@ public:
             " WHERE email = '" + name.toLatin1() + "@example.org'");
     }
 
-    PlayedAgent agent{
-        *this, servedVault(u"eu"_s, u"secret"_s), {u"versions"_s, u"undo"_s, u"remove"_s}};
+    PlayedAgent agent{*this,
+                      servedVault(u"eu"_s, u"secret"_s),
+                      {u"versions"_s, u"generate"_s, u"undo"_s, u"remove"_s}};
 };
 
 inline QJsonObject tomorrow()

@@ -1,0 +1,214 @@
+#include "server/requests/decide/newer_value_repository.h"
+
+#include "server/platform/database/json_text.h"
+#include "shared/api/provider_types.h"
+#include "shared/api/replica_lag.h"
+
+namespace sb::storage {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// An SQL constant with the store types in which the key `value` is the whole secret.
+QString typesWithValueKey()
+{
+    return u"'%1'::jsonb"_s.arg(jsonText(api::providerTypesWith(&api::ProviderType::hasValueKey)));
+}
+
+std::optional<core::Timestamp> timeOfMicros(const QJsonValue &micros)
+{
+    return micros.isDouble() ? std::optional(core::Timestamp{micros.toInteger()}) : std::nullopt;
+}
+
+domain::NewerValue newerValueFrom(const QJsonValue &json)
+{
+    domain::NewerValue value{.key = json["key"_L1].toString()};
+    if (const QJsonValue write = json["write"_L1]; write.isObject())
+        value.write = {.requestId = QUuid::fromString(write["id"_L1].toString()),
+                       .requesterId = QUuid::fromString(write["requester_id"_L1].toString()),
+                       .at = {write["at"_L1].toInteger()},
+                       .isCertain = write["is_certain"_L1].toBool()};
+    if (const QJsonValue outside = json["outside"_L1]; outside.isObject()) {
+        const QJsonValue previous = outside["previous"_L1];
+        const QJsonValue exists = previous["exists"_L1];
+        value.outside = {
+            .at = {outside["at"_L1].toInteger()},
+            .seenAt = {outside["seen_at"_L1].toInteger()},
+            .previous = {.exists = exists.isBool() ? std::optional(exists.toBool()) : std::nullopt,
+                         .version = {.name = previous["version"_L1].toString(),
+                                     .createdAt = timeOfMicros(previous["version_created_at"_L1])},
+                         .seenAt = timeOfMicros(previous["seen_at"_L1])}};
+    }
+    return value;
+}
+
+/// The columns that `changesFrom` reads, for a request `r` next to a column `same_ids`.
+QString changeColumns()
+{
+    return newer_values::column(u"same_ids"_s) + u", "_s + newer_values::deletedSinceColumn();
+}
+
+domain::ChangesSince changesFrom(const Row &row)
+{
+    return {.values = newer_values::from(row), .isDeleted = row.flag("deleted_since"_L1)};
+}
+
+} // namespace
+
+QString newer_values::column(const QString &sameIds)
+{
+    return uR"(
+        CASE WHEN r.type = 'patch' AND r.status IN ('pending', 'approved')
+             THEN jsonb_build_object('keys', sb_newer_values(r, %1, %2)) END AS newer_values)"_s
+        .arg(sameIds, typesWithValueKey());
+}
+
+QString newer_values::deletedSinceColumn()
+{
+    return uR"(
+        EXISTS (SELECT FROM unnest(same_ids) AS one (id) WHERE EXISTS (
+            SELECT FROM access_requests n
+            WHERE n.secret_id = one.id AND n.deletes_secret AND (n.status = 'executed' OR n.outcome = 'unknown')
+              AND n.finished_at > r.created_at AND n.id IS DISTINCT FROM r.undoes_id OFFSET 0)) AS deleted_since)"_s;
+}
+
+std::vector<domain::NewerValue> newer_values::from(const Row &row)
+{
+    std::vector<domain::NewerValue> values;
+    for (const QJsonValue key : row.jsonObject("newer_values"_L1).value("keys"_L1).toArray())
+        values.push_back(newerValueFrom(key));
+    return values;
+}
+
+ClaimFacts newer_values::findForClaim(Transaction &tx, const api::Job &job)
+{
+    static const QString findFacts = uR"(
+        SELECT s.version, s.version_created_at, s.missing_at, nullif(s.known_since, '-infinity') AS known_since,
+               (SELECT max(n.finished_at) FROM access_requests n
+                WHERE n.secret_id = s.id AND n.status = 'executed' AND n.finished_at > now() - :lag * interval '1 second'
+                  AND n.version_after = s.version) AS written_at,
+               r.target_keys, r.created_at, r.kept_since, CASE WHEN r.type = 'patch' THEN r.set_id END AS set_id, %1
+        FROM (SELECT sb_secret_id(:secret::uuid) AS id, sb_same_secrets(:secret::uuid) AS same_ids OFFSET 0) AS wanted
+        JOIN secrets s ON s.id = wanted.id
+        LEFT JOIN access_requests r ON r.id = :request::uuid)"_s.arg(changeColumns());
+
+    const Row row = tx.queryRow(findFacts, {{"lag", api::maxReplicaLagSeconds},
+                                            {"secret", job.secretId},
+                                            {"request", job.requestId}})
+                        .value();
+    ClaimFacts facts{
+        .since = changesFrom(row),
+        .base = {.latest = domain::observedVersionOf(
+                     {.version = {.name = row.text("version"_L1),
+                                  .createdAt = row.optionalTime("version_created_at"_L1)},
+                      .missingAt = row.optionalTime("missing_at"_L1),
+                      .knownSince = row.optionalTime("known_since"_L1)})},
+        .writtenAt = row.optionalTime("written_at"_L1),
+        .setId = row.optionalUuid("set_id"_L1)};
+    if (!job.requestId)
+        return facts;
+    facts.base.keys = row.textList("target_keys"_L1);
+    facts.base.submittedAt = row.time("created_at"_L1);
+    const QJsonObject kept = row.jsonObject("kept_since"_L1);
+    for (auto each = kept.begin(); each != kept.end(); ++each)
+        facts.base.keptSince.insert(each.key(), {each->toInteger()});
+    return facts;
+}
+
+QHash<QUuid, domain::ChangesSince> newer_values::findInSet(Transaction &tx, const QUuid &setId)
+{
+    static const QString listMembers = uR"(
+        SELECT r.id, %1
+        FROM access_requests r CROSS JOIN LATERAL (SELECT sb_same_secrets(r.secret_id) AS same_ids OFFSET 0) AS same
+        WHERE r.set_id = ? AND (r.status IN ('pending', 'approved')) IS TRUE)"_s.arg(
+        changeColumns());
+
+    QHash<QUuid, domain::ChangesSince> found;
+    for (const Row &row : tx.query(listMembers, {setId})) {
+        if (auto since = changesFrom(row); since.isDeleted || !since.values.empty())
+            found.insert(row.uuid("id"_L1), std::move(since));
+    }
+    return found;
+}
+
+void newer_values::keepDates(Transaction &tx, const QUuid &correctionId, const QStringList &keys)
+{
+    static const QString keep = uR"(
+        UPDATE access_requests r SET kept_since = (
+            SELECT jsonb_object_agg(key, sb_us(sb_first_submitted(earlier.kept_since, earlier.created_at, key)))
+            FROM access_requests earlier, jsonb_array_elements_text(?::jsonb) AS kept (key) WHERE earlier.id = r.corrects_id)
+        WHERE r.id = ?)"_s;
+
+    tx.execute(keep, {jsonText(keys), correctionId});
+}
+
+void newer_values::allowUntil(Transaction &tx, const QUuid &requestId, core::Timestamp until)
+{
+    static const QString allow =
+        u"UPDATE access_requests SET newer_values_shown_until = sb_ts(?) WHERE id = ?"_s;
+
+    tx.execute(allow, {until, requestId});
+}
+
+QString newer_values::nameOf(Transaction &tx, const QUuid &userId)
+{
+    static const QString findName =
+        u"SELECT coalesce(nullif(display_name, ''), email) AS name FROM users WHERE id = ?"_s;
+
+    return tx.queryRow(findName, {userId}).value().text("name"_L1);
+}
+
+void newer_values::nameWriter(Transaction &tx, const QUuid &requestId, const QUuid &writerId,
+                              const QString &reason)
+{
+    static const QString name =
+        u"UPDATE access_requests SET overtaken_by = ?, failure_reason = ? WHERE id = ?"_s;
+
+    tx.execute(name, {writerId, reason, requestId});
+}
+
+OutdatedKeys newer_values::findOutdatedKeys(Transaction &tx, const QUuid &secretId,
+                                            const QStringList &keys, const QUuid &userId)
+{
+    // A reveal counts from when the agent read the value. Someone who reads a secret every day has
+    // a long history, so only their last 100 reads are considered.
+    static const QString listKeys = uR"(
+        WITH same AS MATERIALIZED (SELECT unnest(sb_same_secrets(:secret::uuid)) AS id),
+        revealed AS MATERIALIZED (
+            SELECT w.key_name AS key, max(own.finished_at) AS at
+            FROM same CROSS JOIN LATERAL (
+                SELECT n.id, n.finished_at FROM access_requests n
+                WHERE n.secret_id = same.id AND n.status = 'executed' AND (n.type = 'read' AND n.requester_id = :user::uuid) IS TRUE
+                ORDER BY n.finished_at DESC LIMIT 100) AS own
+            CROSS JOIN LATERAL (SELECT key_name FROM secret_wraps WHERE request_id = own.id AND consumed_by_user IS NOT NULL OFFSET 0) AS w
+            WHERE jsonb_exists(:keys::jsonb, w.key_name) GROUP BY w.key_name),
+        writes AS MATERIALIZED (
+            SELECT n.* FROM same CROSS JOIN LATERAL (
+                SELECT finished_at, target_keys, requester_id = :user::uuid AS is_own, status = 'executed' AS is_certain,
+                       sb_writes_whole_secret(target_provider_type, target_provider_config, target_keys, %1) AS has_all_keys
+                FROM access_requests
+                WHERE secret_id = same.id AND (status = 'executed' OR outcome = 'unknown') AND type = 'patch'
+                  AND finished_at > (SELECT min(at) FROM revealed) OFFSET 0) AS n)
+        SELECT revealed.key, greatest(last.foreign_at, s.changed_in_store_at) AS changed_at,
+               (last.foreign_at > greatest(revealed.at, last.own_at)) IS TRUE AS is_certain
+        FROM revealed
+        CROSS JOIN LATERAL (
+            SELECT max(finished_at) FILTER (WHERE NOT is_own) AS foreign_at, max(finished_at) FILTER (WHERE is_own AND is_certain) AS own_at
+            FROM writes WHERE has_all_keys OR jsonb_exists(target_keys, revealed.key)
+                           OR revealed.key = 'value' AND jsonb_exists(%1, (SELECT provider_type FROM secrets WHERE id = :secret::uuid))) AS last
+        JOIN secrets s ON s.id = (SELECT sb_secret_id(:secret::uuid))
+        WHERE greatest(last.foreign_at, s.changed_in_store_at) > greatest(revealed.at, last.own_at)
+        ORDER BY revealed.key)"_s.arg(typesWithValueKey());
+
+    OutdatedKeys found;
+    for (const Row &row :
+         tx.query(listKeys, {{"secret", secretId}, {"user", userId}, {"keys", jsonText(keys)}})) {
+        found.keys.append(row.text("key"_L1));
+        found.changedAt = std::max(found.changedAt, row.time("changed_at"_L1));
+        found.areCertain = found.areCertain && row.flag("is_certain"_L1);
+    }
+    return found;
+}
+
+} // namespace sb::storage
