@@ -5,6 +5,7 @@
 #include "shared/codec/value_hints.h"
 
 #include <algorithm>
+#include <ranges>
 #include <string_view>
 
 #include <QRegularExpression>
@@ -70,13 +71,45 @@ bool isJsonDocument(std::string_view text)
            codec::validateJson(text).isEmpty();
 }
 
+/// Recognizes JSON Lines, which has one document on each line.
+bool isJsonLines(std::string_view text)
+{
+    return std::ranges::all_of(text | std::views::split('\n'), [](const auto &part) {
+        const std::string_view line(part);
+        return trimmed(line, " \t\r").empty() || isJsonDocument(line);
+    });
+}
+
 /// A random password can start like a JSON object. So text without a closing brace counts as JSON
 /// only if it also contains a quoted member name.
 bool isIntendedAsJson(std::string_view text)
 {
     return codec::looksLikeJsonObject(bytesOf(text)) &&
            (trimmed(text, " \t\r\n").ends_with('}') || text.contains("\":") ||
-            text.contains("\" :") || text.contains("':"));
+            text.contains("\" :") || text.contains("':")) &&
+           !isJsonLines(text);
+}
+
+/// Recognizes a keyword of a Content Security Policy, whose quotes are required.
+bool isPolicyKeyword(std::string_view text)
+{
+    return text == "'self'" || text == "'none'" || text == "'strict-dynamic'" ||
+           text.starts_with("'unsafe-") || text.starts_with("'sha256-");
+}
+
+/// Returns whether one pair of quotes encloses the whole text. A list such as `"a","b"` also starts
+/// and ends with a quote, but those two don't belong together.
+bool isWrappedInQuotes(std::string_view text)
+{
+    if (text.size() < 2 || (text.front() != '"' && text.front() != '\'') ||
+        text.back() != text.front() || isPolicyKeyword(text))
+        return false;
+    const std::string_view inside = text.substr(1, text.size() - 2);
+    for (std::size_t at = 0; at < inside.size(); at += inside[at] == '\\' ? 2U : 1U) {
+        if (inside[at] == text.front())
+            return isJsonDocument(inside);
+    }
+    return true;
 }
 
 /// Recognizes an SSH public key. It's exempt from the line break checks, because ssh-keygen ends
@@ -101,10 +134,7 @@ void inspectLayout(std::string_view text, CheckResult &result)
         result.set(Trait::LeadingLineBreak, !content.empty() && content.data() != text.data());
     }
     result.set(Trait::OuterSpace, codec::hasBlankEdge(isOneLine ? content : text));
-    const std::string_view quoted = isOneLine ? content : text;
-    result.set(Trait::Quotes, quoted.size() > 1 &&
-                                  (quoted.front() == '"' || quoted.front() == '\'') &&
-                                  quoted.back() == quoted.front());
+    result.set(Trait::Quotes, isWrappedInQuotes(isOneLine ? content : text));
     result.set(Trait::MalformedJson, isIntendedAsJson(text));
     inspectPemLines(bytesOf(text), result);
     inspectCertificate(bytesOf(text), result);

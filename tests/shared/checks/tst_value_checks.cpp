@@ -88,6 +88,11 @@ void addTextRows()
     row("double quotes", "\"x\"", "quoted!");
     row("single quotes and line feed", "'x'\n", "trailing_line_break! quoted!");
     row("one quote", "\"", "");
+    for (const char *text : {R"("a\"b")", R"("it's")", R"("C:\dir\")", R"("{"a":1}")", R"("")"})
+        row(text, text, "quoted!");
+    for (const char *text : {"'self' 'unsafe-inline'", "'self'", R"("a","b")", "'a' or 'b'",
+                             R"("C:\Program Files\a.exe" --name "b")", "\"a\"\n\"b\""})
+        row(text, text, "");
     row("byte order mark", u"\ufeffa\r\nb"_s.toUtf8(), "byte_order_mark! windows_line_endings");
     row("only a byte order mark", "\xef\xbb\xbf", "byte_order_mark!");
     for (const char *text : {"ChangeMe", "CHANGE_ME", "todo", "xxxx", "<token>", "<your API key>",
@@ -112,6 +117,14 @@ void addJsonRows()
     row("JSON with a byte order mark", u"\ufeff{\"a\": 1}"_s.toUtf8(), "byte_order_mark!");
     for (const char *text : {"{SSHA}abc:def", "{{ .Values.a }}", "{\"k3:Zq!9", "{0a000000-0000}"})
         row(text, text, "");
+    for (const char *text : {"{ a: {b: 1} }", R"({a":1})", R"({"a":1}})", R"({"a":1}{"b":2})"})
+        row(text, text, "malformed_json!");
+    for (const char *text : {"{level}: {message}", "{host}:{port}", "{time:HH:mm} | {level}",
+                             "{% if a %}b:c{% endif %}", R"({job=~"a:b"})", "{ print $1 }",
+                             "{ user(id: 1) { name } }"})
+        row(text, text, "");
+    row("JSON Lines", "{\"a\":1}\n{\"a\":2}\n", "");
+    row("JSON Lines with a broken line", "{\"a\":1}\n{\"a\":}\n", "malformed_json!");
 }
 
 void addPemRows()
