@@ -1,4 +1,5 @@
 #include "cli/core/command_groups.h"
+#include "cli/core/confirmation.h"
 #include "cli/core/listing.h"
 #include "cli/core/named_objects.h"
 #include "cli/core/object_commands.h"
@@ -7,7 +8,6 @@
 #include "cli/core/value_text.h"
 #include "cli/inventory/stores.h"
 #include "cli/requests/request_view.h"
-#include "cli/terminal/questions.h"
 #include "cli/terminal/suggestion.h"
 #include "cli/terminal/terminal_text.h"
 #include "cli/terminal/time_input.h"
@@ -98,14 +98,6 @@ std::int64_t secondsFrom(const Invocation &given, const QString &option)
             u"give it a new secret: sbctl agent rotate %1 --identity-file FILE"_s.arg(
                 given.argument(u"name"_s))));
     throw Stop{code};
-}
-
-/// Asks for confirmation, and ends the command if the user declines. Does nothing without a
-/// terminal, or with --yes.
-void confirmForAgent(const Invocation &given, const QString &question)
-{
-    if (canAsk() && !given.has(u"--yes"_s) && !askYesNo(terminalSafe(question), Usual::No))
-        stop(u"Nothing was changed."_s, exit_codes::refused);
 }
 
 /// Warns about unknown store types, and returns whether there were any. They aren't an error,
@@ -293,8 +285,9 @@ int createAgent(Session &session, const Invocation &given)
     session.requireLogin();
     const bool hasUnknownType = warnOfUnknownProviders(given);
     if (warnOfSharedStoreNames(session, given) || hasUnknownType)
-        confirmForAgent(given, u"Agent names cannot be reused. Create “%1” anyway?"_s.arg(
-                                   given.argument(u"name"_s)));
+        confirm(given, {.question =
+                            terminalSafe(u"Agent names cannot be reused. Create “%1” anyway?"_s.arg(
+                                given.argument(u"name"_s)))});
     return hasToken ? createWithToken(session, given) : createWithSecret(session, given);
 }
 
@@ -335,14 +328,16 @@ Command agentRevocation()
                   .options = {{u"--reason"_s, u"TEXT"_s, u"Reason to record in the audit trail"_s,
                                u"reason"_s, MemberForm::TextIfAny}},
                   .examples = {u"edge-1 --reason \"the machine is gone\""_s}});
-    command.options.push_back({u"--yes"_s, {}, u"Skip the confirmation prompt"_s});
+    command.options.push_back(withoutQuestionOption());
     command.run = [revoke = command.run](Session &session, const Invocation &given) {
         session.requireLogin();
         // Look up the agent first, so that an unknown name fails before the prompt.
         if (canAsk())
             (void)lookUpId(session, agentRoutes, given.argument(agentName));
-        confirmForAgent(given, u"Agent “%1” will never be able to connect again, and its name "
-                               u"cannot be reused. Revoke it?"_s.arg(given.argument(agentName)));
+        confirm(given, {.concern = Concern::Routine,
+                        .question = terminalSafe(
+                            u"Agent “%1” will never be able to connect again, and its name "
+                            u"cannot be reused. Revoke it?"_s.arg(given.argument(agentName)))});
         return revoke(session, given);
     };
     return command;

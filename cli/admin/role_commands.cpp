@@ -292,7 +292,9 @@ std::vector<Command> roleCommands()
               {u"--until"_s, u"TIME"_s,
                u"When the grant expires: a date (inclusive, in your time zone) like 2027-01-10, a "
                u"time, a duration like 14d, or never"_s},
-              {u"--yes"_s, {}, u"Skip confirmation if the scope looks wrong"_s}},
+              {u"--yes"_s,
+               {},
+               u"Continue even if the scope looks wrong or this lowers protection"_s}},
          .help =
              u"Grant a role to a user\n\nKeys for --scope: %1. Without kv_mount, a scope covers "
              u"the default mount. It covers other mounts only if it specifies the project or "

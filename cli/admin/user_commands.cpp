@@ -1,10 +1,10 @@
 #include "cli/core/access_notice.h"
 #include "cli/core/command_groups.h"
+#include "cli/core/confirmation.h"
 #include "cli/core/listing.h"
 #include "cli/core/object_columns.h"
 #include "cli/core/object_commands.h"
 #include "cli/core/report.h"
-#include "cli/terminal/questions.h"
 #include "cli/terminal/secret_input.h"
 #include "cli/terminal/terminal_text.h"
 #include "shared/api/name_erasure.h"
@@ -143,14 +143,12 @@ int eraseUserName(Session &session, const Invocation &given)
     session.requireLogin();
     const QString name = given.argument(userName);
     const QString id = lookUpUser(session, name);
-    const bool asks = canAsk() && !given.has(u"--yes"_s);
-    if (asks) {
+    const bool asks = asksAbout(given, Concern::Routine);
+    if (asks)
         printError(api::nameErasureLimits());
-        if (!askYesNo(
-                terminalSafe(u"Permanently erase the name and email address of “%1”?"_s.arg(name)),
-                Usual::No))
-            stop(u"Nothing was changed."_s, exit_codes::refused);
-    }
+    confirm(given, {.concern = Concern::Routine,
+                    .question = terminalSafe(
+                        u"Permanently erase the name and email address of “%1”?"_s.arg(name))});
     const QJsonValue erasure = session.post(contract::pathOf(routes::userEraseName, {id})).value;
     reportChange(session,
                  u"Erased the name. The account is now “%1”."_s.arg(erasure[u"email"].toString()),

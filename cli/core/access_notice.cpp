@@ -6,6 +6,8 @@
 #include "cli/terminal/terminal_text.h"
 #include "shared/api/access_result.h"
 
+#include <algorithm>
+
 #include <QJsonArray>
 
 namespace sb::cli {
@@ -57,7 +59,7 @@ QString sendChange(Session &session, client::ApiCall call, const QString &messag
 QStringList confirmGrant(Session &session, const Invocation &given, const QString &path,
                          QJsonObject &grant)
 {
-    if (!canAsk() || given.has(u"--yes"_s))
+    if (given.has(confirmOption))
         return {};
     // This loops at most twice, because the server only suggests a scope for a grant that has none.
     for (;;) {
@@ -66,15 +68,18 @@ QStringList confirmGrant(Session &session, const Invocation &given, const QStrin
                                       ? QJsonValue()
                                       : dryRun.responses.front().body.value(u"access");
         const QStringList warnings = warnOfAccess(access);
+        Concern concern = warnings.isEmpty() ? Concern::None : Concern::Routine;
+        if (access[u"is_beyond_folder"].toBool() && grant.value(u"scope").toObject().isEmpty())
+            concern = Concern::LikelyMistake;
         const QJsonObject probableScope = access[u"probable_scope"].toObject();
         const QString scope =
             ReadableText(session, ReadableText::Layout::Fields).of(u"scope"_s, probableScope);
-        if (probableScope.isEmpty() ||
+        if (probableScope.isEmpty() || !asksAbout(given, std::max(concern, Concern::Routine)) ||
             !askYesNo(
                 terminalSafe(
                     u"Limit this to the scope %1 instead of applying it everywhere?"_s.arg(scope)),
                 Usual::Yes))
-            return warnings + confirmDryRun(dryRun, !warnings.isEmpty());
+            return warnings + confirmDryRun(given, dryRun, concern);
         grant.insert(u"scope"_s, probableScope);
     }
 }

@@ -19,9 +19,9 @@ QString printAccessResult(const Session &session, const QJsonObject &response,
 /// description from printAccessResult if the change affects access.
 [[nodiscard]] QString sendChange(Session &session, client::ApiCall call, const QString &message);
 
-/// Like confirmEffect, for POSTing `grant`, but also asks for confirmation after an access warning.
-/// If the dry run suggests a scope that the user probably intended, offers it, and writes it to
-/// `grant` if accepted. Does nothing without a terminal, or with `--yes`.
+/// Like confirmEffect, for POSTing `grant`, but also confirms its access warnings. Granting a
+/// folder's role without a scope is a likely mistake. If the dry run suggests a scope that the user
+/// probably intended, offers it, and writes it to `grant` if accepted. Does nothing with `--yes`.
 QStringList confirmGrant(Session &session, const Invocation &given, const QString &path,
                          QJsonObject &grant);
 

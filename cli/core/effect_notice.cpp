@@ -2,7 +2,6 @@
 
 #include "cli/core/named_objects.h"
 #include "cli/core/parsed_object.h"
-#include "cli/terminal/questions.h"
 #include "cli/terminal/terminal_text.h"
 #include "shared/api/access_loss.h"
 #include "shared/api/access_result.h"
@@ -72,23 +71,28 @@ api::DryRun tryChange(Session &session, const QByteArray &method, const QString 
 
 std::vector<Option> withEffectOption(std::vector<Option> options)
 {
-    options.push_back({u"--yes"_s,
-                       {},
-                       u"Skip confirmation if this lowers protection or a path looks mistyped"_s});
+    options.push_back(
+        {confirmOption, {}, u"Continue even if this lowers protection or a path looks mistyped"_s});
     return options;
 }
 
 QStringList confirmEffect(Session &session, const Invocation &given, const QByteArray &method,
                           const QString &path, const QJsonObject &body)
 {
-    if (!canAsk() || given.has(u"--yes"_s))
+    if (given.has(confirmOption))
         return {};
-    return confirmDryRun(tryChange(session, method, path, body), false);
+    return confirmDryRun(given, tryChange(session, method, path, body), Concern::None);
 }
 
-QStringList confirmDryRun(const api::DryRun &dryRun, bool hasWarned)
+QStringList confirmDryRun(const Invocation &given, const api::DryRun &dryRun, Concern concern)
 {
     const api::Effect effect = dryRun.effect.value_or(api::Effect());
+    if (effect.isWeaker || !effect.productionWarning.isEmpty() ||
+        std::ranges::any_of(effect.paths, &api::PathCheck::isMistake))
+        concern = Concern::LikelyMistake;
+    // A script's log only needs what warnOfChange() prints afterwards.
+    if (concern != Concern::LikelyMistake && !canAsk())
+        return {};
     QStringList shown;
     for (const api::PathCheck &check : effect.paths)
         shown.append(check.text);
@@ -101,10 +105,7 @@ QStringList confirmDryRun(const api::DryRun &dryRun, bool hasWarned)
         const QString kind = line == effect.productionWarning ? u"Warning: "_s : QString();
         printError(terminalSafe(kind + line));
     }
-    const bool isDoubtful = hasWarned || effect.isWeaker || !effect.productionWarning.isEmpty() ||
-                            std::ranges::any_of(effect.paths, &api::PathCheck::isMistake);
-    if (isDoubtful && !askYesNo(u"Make this change?"_s, Usual::No))
-        stop(u"Nothing was changed."_s, exit_codes::refused);
+    confirm(given, {.concern = concern, .question = u"Make this change?"_s});
     return shown;
 }
 

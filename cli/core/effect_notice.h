@@ -1,7 +1,8 @@
-// Shows how a rule change affects secrets. At a terminal, this happens before the change is made.
+// Shows how a rule change affects secrets, and confirms it if it looks like a mistake.
 #pragma once
 
 #include "cli/core/command_table.h"
+#include "cli/core/confirmation.h"
 #include "cli/core/session.h"
 #include "shared/api/dry_run.h"
 #include "shared/api/effect.h"
@@ -13,16 +14,16 @@ namespace sb::cli {
 /// Adds `--yes` to the options of a command that uses confirmEffect.
 [[nodiscard]] std::vector<Option> withEffectOption(std::vector<Option> options = {});
 
-/// Tries the call in a dry run and shows its effect. Asks for confirmation if something gets weaker
-/// or leaves production, or if a path looks mistyped, and ends the command if the user declines.
-/// Returns the lines that it showed. Does nothing without a terminal, or with `--yes`.
+/// Tries the call in a dry run and shows its effect. It's a likely mistake if something gets weaker
+/// or leaves production, or if a path looks mistyped. Returns the lines that it showed. Does
+/// nothing with `--yes`.
 QStringList confirmEffect(Session &session, const Invocation &given, const QByteArray &method,
                           const QString &path, const QJsonObject &body = {});
 /// The two halves of confirmEffect. tryChange returns an empty dry run if the server can't try the
-/// call. If `hasWarned` is true, confirmDryRun always asks for confirmation.
+/// call. `concern` is about any warnings that the caller has already printed.
 [[nodiscard]] api::DryRun tryChange(Session &session, const QByteArray &method, const QString &path,
                                     const QJsonObject &body);
-QStringList confirmDryRun(const api::DryRun &dryRun, bool hasWarned);
+QStringList confirmDryRun(const Invocation &given, const api::DryRun &dryRun, Concern concern);
 
 /// Returns the server's description of who would lose access. If the dry run fails, returns a
 /// message about that instead of ending the command, because the change itself may still work.

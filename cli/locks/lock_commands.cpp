@@ -1,9 +1,9 @@
 // `sbctl key` and `sbctl lock`. They never call the server.
 #include "cli/core/command_groups.h"
+#include "cli/core/confirmation.h"
 #include "cli/core/report.h"
 #include "cli/locks/own_orders.h"
 #include "cli/locks/signing_key.h"
-#include "cli/terminal/questions.h"
 #include "cli/terminal/terminal_text.h"
 #include "shared/core/wording.h"
 #include "shared/lock/lock_yaml.h"
@@ -17,7 +17,6 @@ using namespace Qt::StringLiterals;
 namespace {
 
 const QString hardwareOption = u"--hardware"_s;
-const QString agreedOption = u"--yes"_s;
 const QString agentKeyArgument = u"agent-key"_s;
 
 int showSigningKey(Session &session, const Invocation &)
@@ -59,17 +58,11 @@ void printLockFile(const lock::LockFile &file)
     }
 }
 
-void confirmLosses(const Invocation &given, const QStringList &losses, const QString &question)
+void confirmLosses(const Invocation &given, QStringList losses, const QString &question)
 {
-    const bool asks = !given.has(agreedOption) && canAsk();
-    for (const QString &loss : losses)
-        (asks ? print : printError)(terminalSafe(loss));
-    if (losses.isEmpty() || given.has(agreedOption))
-        return;
-    if (!asks)
-        stop(u"Nothing was changed. Pass --yes to confirm when running non-interactively."_s);
-    if (!askYesNo(question, Usual::No))
-        stop(u"Nothing was changed."_s, exit_codes::refused);
+    std::ranges::transform(losses, losses.begin(), terminalSafe);
+    if (!losses.isEmpty())
+        confirm(given, {.lines = losses, .question = question});
 }
 
 int addLockFile(Session &session, const Invocation &given)
@@ -123,7 +116,7 @@ int removeLockFile(Session &session, const Invocation &given)
 
 std::vector<Command> lockCommands()
 {
-    const Option agreed{agreedOption, {}, u"Skip the confirmation prompt"_s};
+    const Option agreed = withoutQuestionOption();
     return {
         {.words = {u"key"_s, u"create"_s},
          .options = {{hardwareOption, {}, u"Store the key on a FIDO2 security key"_s}},

@@ -78,7 +78,7 @@ void confirmOrder(const Invocation &given, const QStringList &lines, const QStri
                   const lock::Order &order)
 {
     const QString option = orderOption().name;
-    const bool asks = !given.has(option) && canAsk();
+    const bool asks = asksToSign(given);
     (asks ? print : printError)(lines.join(u'\n'));
     if (asks) {
         if (!askYesNo(summary + u" Sign?"_s, Usual::No))
@@ -131,6 +131,11 @@ Option orderOption()
 {
     return {u"--order"_s, u"ID"_s,
             u"For locked secrets: full ID of the order to sign without prompting"_s};
+}
+
+bool asksToSign(const Invocation &given)
+{
+    return !given.has(orderOption().name) && canAsk();
 }
 
 void announceLocks(RequestDraft draft, const QStringList &secrets,

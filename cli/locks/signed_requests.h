@@ -14,6 +14,8 @@ inline constexpr QStringView noOrderToCorrectText =
 
 /// Returns the `--order` option, which confirms an order without a prompt.
 [[nodiscard]] Option orderOption();
+/// Returns whether the user will be prompted before an order is signed. --yes doesn't skip that.
+[[nodiscard]] bool asksToSign(const Invocation &given);
 
 /// Prints which of the secrets are locked, and ends the command if an order can't be created for
 /// one of them. Call this before the user types a value. `outline` has placeholders for the values,

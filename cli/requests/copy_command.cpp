@@ -97,7 +97,7 @@ void confirmForm(Session &session, const Invocation &given, Copy &copy)
             lines.append(u"Warning: "_s + terminalSafe(warning));
         }
     }
-    confirmWarnings(session, given, lines);
+    confirmWarnings(session, given, lines, Concern::Routine);
 }
 
 /// Ends the command if the server would refuse the change, whatever its values are.
@@ -190,7 +190,8 @@ QString confirmCopy(Session &session, const Invocation &given, Copy &copy)
                 session, given,
                 QStringList{terminalSafe(
                     u"Warning: The secret %1 did not exist when an agent last checked.%2"_s.arg(
-                        core::quoted(name), nearSecretsText(session, name)))});
+                        core::quoted(name), nearSecretsText(session, name)))},
+                Concern::Routine);
         confirmTargets(session, withReason, sources, api::RequestType::Read, copy.keys);
         confirmForm(session, given, copy);
     }
@@ -222,10 +223,12 @@ void takeRead(const Invocation &given, const Copy &copy, AwaitedRead &read)
 void askBeforeReveal(Session &session, const Invocation &given, Copy &copy, const AwaitedRead &read)
 {
     confirmForm(session, given, copy);
+    confirmNewMistakes(session, given, copy.destination);
+    copy.shownFormWarnings += copy.destination.target.shownMistakes;
     // Check again, because the keys may not have been known before the read.
     if (const QString json = jsonWarningOf(copy);
         !json.isEmpty() && !copy.shownFormWarnings.contains(json))
-        confirmWarnings(session, given, QStringList{json});
+        confirmWarnings(session, given, QStringList{json}, Concern::Routine);
     checkCopiedChange(session, askingAgainForReason(given), copy);
     // The source may have changed while a prompt was waiting.
     stopAtOutdatedRead(session.orStop(fetchRequest(session, read.requestId())));
@@ -285,14 +288,18 @@ int revealAndSubmit(Session &session, const Invocation &given, const Copy &copy,
 {
     std::vector<client::PatchValue> values;
     QStringList warnings;
+    QStringList mistakes;
     for (const api::WrapInfo &wrap : read.wraps()) {
         values.push_back({.keyName = copy.renamed(QStringList{wrap.keyName}).first(),
                           .value = read.reveal(wrap)});
         if (const QString warning = typeWarning(copy, values.back()); !warning.isEmpty())
             warnings.append(u"Warning: "_s + terminalSafe(warning));
-        warnOfCopiedValue(nameOfValue(copy.source.target, wrap.keyName), values.back().value);
+        mistakes +=
+            valueMistakes(copy.destination.type(), nameOfValue(copy.source.target, wrap.keyName),
+                          values.back().value);
     }
-    confirmWarnings(session, given, warnings);
+    confirmWarnings(session, given, mistakes + warnings,
+                    mistakes.isEmpty() ? Concern::Routine : Concern::LikelyMistake);
     const RequestTarget &target = copy.destination.target;
     return submitEach(
         session, askingAgainForReason(given), {target}, [&](const client::RequestDraft &draft) {

@@ -8,7 +8,6 @@
 #include "cli/requests/named_targets.h"
 #include "cli/requests/request_view.h"
 #include "cli/requests/submit_commands.h"
-#include "cli/terminal/questions.h"
 #include "cli/terminal/terminal_text.h"
 #include "shared/api/request_text.h"
 #include "shared/api/request_warnings.h"
@@ -40,13 +39,13 @@ int requestDelete(Session &session, const Invocation &given)
     if (const auto text = api::findWarning(preview, u"cannot_delete"))
         stop(terminalSafe(*text) + others, isMissing ? exit_codes::notFound : exit_codes::conflict);
     // If changes need no approval, this prompt is the only safeguard.
-    const bool asks = mayAskBeforeVote(given);
     QStringList lines = secretWarnings(preview);
-    if (asks && !preview.approvalText.isEmpty())
+    if (asksAbout(given, Concern::Routine) && !preview.approvalText.isEmpty())
         lines.append(terminalSafe(api::withLocalTimes(preview.approvalText)));
-    printConfirmation(lines, asks);
-    if (asks && !askYesNo(u"Request to delete %1 and all its keys?"_s.arg(name), Usual::No))
-        stop(u"Nothing was requested."_s, exit_codes::refused);
+    confirm(given, {.concern = Concern::Routine,
+                    .lines = markedLines(lines),
+                    .question = u"Request to delete %1 and all its keys?"_s.arg(name),
+                    .outcome = u"Nothing was requested."_s});
     RequestTargets targets{target};
     askForReason(given, targets, preview.justificationHint, preview.requireJustification);
     return submitEach(session, given, targets, [&](const client::RequestDraft &each) {
@@ -64,20 +63,24 @@ Option deleteOption()
 void confirmDelete(const Invocation &given, const api::AccessRequest &request)
 {
     const QString option = deleteOption().name;
-    // If the caller can't approve, don't prompt, and let the server explain why.
-    const QStringList objections = objectionLines(request);
-    const bool asks = mayAskBeforeVote(given) && request.mayDecide &&
-                      (!given.has(option) || !objections.isEmpty());
+    // The option answers the usual question. If the caller can't approve, don't prompt, and let the
+    // server explain why.
+    Concern concern = request.mayDecide && !given.has(option) ? Concern::Routine : Concern::None;
+    if (request.mayDecide && concernOf(request) == Concern::LikelyMistake)
+        concern = Concern::LikelyMistake;
     QStringList lines{request.summary ? terminalSafe(request.summary->sentence)
                                       : u"Request "_s + requestTitle(request)};
-    lines += objections;
+    lines += objectionLines(request);
     for (const QString &warning : api::warningLines(request))
         lines.append(u"Warning: "_s + terminalSafe(warning));
-    printConfirmation(lines, asks);
-    if (asks && !askYesNo(shortTitle(request) + u". Approve this deletion?"_s, Usual::No))
-        stop(u"No vote was cast."_s, exit_codes::refused);
-    if (!asks && !given.has(option) && request.mayDecide)
+    if (!asksAbout(given, concern) && !given.has(option) && request.mayDecide) {
+        printConfirmation(lines, false);
         stop(u"No vote was cast. To approve a deletion without a prompt, add %1."_s.arg(option));
+    }
+    confirm(given, {.concern = concern,
+                    .lines = markedLines(lines),
+                    .question = shortTitle(request) + u". Approve this deletion?"_s,
+                    .outcome = u"No vote was cast."_s});
 }
 
 std::vector<Command> deleteCommands()

@@ -6,7 +6,6 @@
 #include "cli/requests/request_series.h"
 #include "cli/requests/request_steps.h"
 #include "cli/requests/sets/set_scope.h"
-#include "cli/terminal/questions.h"
 #include "shared/contract/routes.h"
 #include "shared/core/uuid_text.h"
 
@@ -46,12 +45,13 @@ int showReview(Session &session, const QJsonValue &response, const QString &mess
     return shown;
 }
 
-void confirmReview(const Invocation &given, const QStringList &lines, const QString &question)
+void confirmReview(const Invocation &given, const QStringList &heading,
+                   const QStringList &objections, const QString &question)
 {
-    const bool asks = mayAskBeforeVote(given);
-    printConfirmation(lines, asks);
-    if (asks && !askYesNo(question, Usual::No))
-        stop(u"Nothing was reviewed."_s, exit_codes::refused);
+    confirm(given, {.concern = objections.isEmpty() ? Concern::Routine : Concern::LikelyMistake,
+                    .lines = markedLines(heading + objections),
+                    .question = question,
+                    .outcome = u"Nothing was reviewed."_s});
 }
 
 /// Completes each review in the set that the caller can. Returns std::nullopt if there are none.
@@ -66,7 +66,7 @@ std::optional<int> reviewSet(Session &session, const Invocation &given,
     QStringList lines{u"Set "_s + setTitle(set)};
     for (const QString &line : memberLines(members))
         lines.append(u"  "_s + line);
-    confirmReview(given, lines + objectionLinesByMember(set.members),
+    confirmReview(given, lines, objectionLinesByMember(set.members),
                   members.size() == 1 ? u"Complete this review?"_s
                                       : u"Complete these %1 reviews?"_s.arg(members.size()));
     RequestSeries series(session, u"reviewed"_s);
@@ -101,7 +101,7 @@ Command reviewCommand(const RequestStep &step)
                 return *exitCode;
         }
         if (named && named->mayReview.value_or(false) && !named->colleagueComments.empty())
-            confirmReview(given, objectionLines(*named),
+            confirmReview(given, {}, objectionLines(*named),
                           shortTitle(*named) + u". Complete the review?"_s);
         return reviewOne(session, given);
     };
@@ -159,7 +159,7 @@ std::vector<Command> emergencyCommands()
              .help =
                  u"Complete the review of an emergency approval\n\nAny of the "
                  u"request's approvers can do this, except the requester and the "
-                 u"person who gave the emergency approval.\n\nAt a terminal, sbctl asks first if a colleague has commented, or if you add --set."_s,
+                 u"person who gave the emergency approval.\n\nIf a colleague has commented, sbctl asks first, and a script needs --yes."_s,
              .example = u"d68d11b5 --comment \"It was needed\""_s,
              .route = contract::routes::requestReview,
              .text = Option{u"--comment"_s, u"TEXT"_s, u"Your findings (required)"_s},

@@ -405,7 +405,9 @@ std::vector<Command> requestCommands()
                {.word = u"approve"_s,
                 .help =
                     u"Approve a request\n\nIn a terminal, sbctl asks first if the request has a "
-                    u"warning, a colleague's comment or a value problem. If the request is in a "
+                    u"warning, a colleague's comment or a value problem. Without a terminal, it "
+                    u"exits with 6 instead, unless there are only routine warnings or you add "
+                    u"--yes. If the request is in a "
                     u"set, sbctl lists the whole set and asks you to confirm it. With --yes or "
                     u"in a script, it only approves the requests you specify, unless you add "
                     u"--set."_s,

@@ -56,6 +56,10 @@ void RequestSeries::send(const QString &id, const QString &secret, const Call &c
     m_rows.append(row);
     if (const int code = showExecution(m_session, *response); m_exitCode == exit_codes::done)
         m_exitCode = code;
+    // A review may be about a request that failed long ago.
+    if (const int code = m_done == "reviewed"_L1 ? exit_codes::done : reportFailure(*response);
+        m_exitCode == exit_codes::done)
+        m_exitCode = code;
     if (isForPrograms(m_session)) {
         if (id.isEmpty())
             warnOfKeys(*response);

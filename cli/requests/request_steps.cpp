@@ -20,7 +20,8 @@ namespace {
 /// Shows what the approver needs to know, asks for confirmation, and signs the order if the secret
 /// is locked.
 client::ApprovalVote confirmApproval(Session &session, const Invocation &given,
-                                     const api::AccessRequest &request, lock::Role role)
+                                     const api::AccessRequest &request, lock::Role role,
+                                     SetComments &comments)
 {
     // The server only accepts the approval of a delete if the client confirms that it showed the
     // request as a delete.
@@ -33,7 +34,7 @@ client::ApprovalVote confirmApproval(Session &session, const Invocation &given,
     // Skip the warnings if the caller can't vote, for example with only the emergency role, because
     // the server will refuse anyway.
     else if (request.mayDecide || role != lock::Role::Approve)
-        confirmDespiteWarnings(given, request);
+        confirmDespiteWarnings(session, given, request, comments);
     return {.signature = signVote(session, given, request, role), .deletesSecret = deletesSecret};
 }
 
@@ -45,13 +46,15 @@ api::AccessRequest approveOne(Session &session, const Invocation &given, const Q
 {
     const bool isEmergency = role != lock::Role::Approve;
     if (!request)
-        return session.orStop(approvalSender(session, id, {.comment = text}, isEmergency)({}));
+        return session.orStop(
+            approvalSender(session, id, {.comment = text}, isEmergency)(seenConcernsOf(given, {})));
     const api::AccessRequest shown =
         withReportedKeys(session, *request, QDeadlineTimer(maxWaitForKeys));
-    client::ApprovalVote vote = confirmApproval(session, given, shown, role);
+    SetComments comments;
+    client::ApprovalVote vote = confirmApproval(session, given, shown, role, comments);
     vote.comment = text;
-    auto response =
-        approveAsShown(session, given, shown, approvalSender(session, id, vote, isEmergency));
+    auto response = approveAsShown(session, given, shown,
+                                   approvalSender(session, id, vote, isEmergency), &comments);
     if (!response)
         stop(u"No vote was cast."_s, exit_codes::refused);
     if (!*response && !isEmergency && !shown.mayDecide && shown.mayUseEmergency.value_or(false)) {
@@ -99,7 +102,11 @@ int takeStep(Session &session, const Invocation &given, const RequestStep &step)
     if (step.approvesAs) {
         const api::AccessRequest approved =
             approveOne(session, given, QUuid(id), request, *step.approvesAs, text);
-        return step.show(session, approved.source, step.successMessage);
+        const bool hasFailed = approved.status == api::RequestStatus::Failed;
+        const int shown =
+            step.show(session, approved.source,
+                      hasFailed ? u"Your approval was recorded."_s : step.successMessage);
+        return hasFailed ? reportFailure(approved) : shown;
     }
     QJsonObject body;
     if (step.text && !text.isEmpty())

@@ -1,6 +1,7 @@
 #include "cli/requests/request_targets.h"
 
 #include "cli/core/near_secrets.h"
+#include "cli/locks/own_orders.h"
 #include "cli/locks/signed_requests.h"
 #include "cli/requests/decide_several.h"
 #include "cli/requests/key_view.h"
@@ -14,6 +15,7 @@
 #include "shared/api/request_text.h"
 #include "shared/api/request_warnings.h"
 #include "shared/api/store_rules.h"
+#include "shared/checks/reason_check.h"
 #include "shared/client/inventory_api.h"
 #include "shared/core/wording.h"
 
@@ -83,13 +85,14 @@ client::ApiResult<api::AccessRequest> sendTarget(const SendDraft &send, const Re
     return made;
 }
 
-/// Prints the warnings. If `asks` is true, ends the command unless the user confirms.
-void showWarnings(const QStringList &lines, bool asks)
+client::ApiResult<void> checkReasonOf(const client::RequestDraft &draft,
+                                      const std::vector<client::PatchValue> &values)
 {
-    for (const QString &line : lines)
-        (asks ? print : printError)(line);
-    if (asks && !lines.isEmpty() && !askYesNo(u"Submit the request anyway?"_s, Usual::No))
-        stop(u"Nothing was requested."_s, exit_codes::refused);
+    for (const client::PatchValue &each : values) {
+        if (const auto checked = checks::checkReason(draft.justification, each.value); !checked)
+            return refusedHere(checked.error());
+    }
+    return {};
 }
 
 } // namespace
@@ -107,6 +110,38 @@ QStringList secretWarnings(const api::RequestPreview &preview)
             lines.append(u"Warning: "_s + terminalSafe(texts.value(at)));
     }
     return lines;
+}
+
+QStringList likelyMistakes(const api::RequestPreview &preview, const client::RequestDraft &draft)
+{
+    QStringList lines;
+    if (preview.warnings.contains("similar_key"_L1))
+        lines = keyDoubts(preview.keyChanges);
+    QStringList codes{u"creates_json"_s, u"malformed_json"_s};
+    if (!api::isWholeValue(draft.targetProviderConfig))
+        codes.append(u"replaces_whole_secret"_s);
+    for (const QString &code : std::as_const(codes)) {
+        if (const auto text = api::findWarning(preview, code))
+            lines.append(u"Warning: "_s + terminalSafe(*text));
+    }
+    return lines;
+}
+
+QStringList outdatedImportLines(Session &session, const RequestTarget &target,
+                                api::RequestPreview preview)
+{
+    QStringList keys = preview.outdatedKeys;
+    const bool hasOthers =
+        keys.removeIf([&](const QString &key) { return !target.importedKeys.contains(key); }) > 0;
+    if (keys.isEmpty())
+        return {};
+    // The server's sentence covers every key in the draft, so get one for just those from the file.
+    if (hasOthers)
+        preview = session.call(session.requests().preview,
+                               previewDraftOf(target.draft, api::RequestType::Patch, keys));
+    return {
+        u"Warning: "_s + terminalSafe(api::withLocalTimes(preview.outdatedText)),
+        u"The file may bring back old values. To keep the newer ones, remove those keys from it."_s};
 }
 
 bool meansPlainValue(const client::RequestDraft &draft, const api::RequestPreview &preview)
@@ -155,15 +190,17 @@ void confirmTargets(Session &session, const Invocation &given, RequestTargets &t
     const bool isPatch = type == api::RequestType::Patch;
     const bool isForPerson = canAsk() && !isForPrograms(session);
     const bool asks = asksAboutWarnings(session, given);
-    // Scripts don't wait for an agent. They learn about misspelled keys from the submitted request.
+    // Wait for an agent to report the keys if a misspelled one could stop the command.
+    const bool checksKeys = asks || (isPatch && !given.has(confirmOption));
     const QDeadlineTimer end =
-        asks && !keys.isEmpty() ? QDeadlineTimer(maxWaitForKeys) : QDeadlineTimer();
+        checksKeys && !keys.isEmpty() ? QDeadlineTimer(maxWaitForKeys) : QDeadlineTimer();
     // In a script with --also, don't stop at an invalid name here, so that the other secrets are
     // still requested.
     if (isForPerson || targets.size() == 1)
         std::ranges::for_each(
             targets, [&](const RequestTarget &each) { stopAtInvalidName(session, each.draft); });
     QStringList lines;
+    Concern concern = Concern::Routine;
     QString hint;
     bool needsReason = false;
     for (RequestTarget &target : targets) {
@@ -184,13 +221,25 @@ void confirmTargets(Session &session, const Invocation &given, RequestTargets &t
             warnings += keyDoubts(preview.keyChanges);
             target.isAcceptedAsNew = preview.warnings.contains("unseen_secret"_L1);
         }
+        if (isPatch)
+            target.shownMistakes = likelyMistakes(preview, target.draft);
+        if (checksKeys && !target.shownMistakes.isEmpty()) {
+            concern = Concern::LikelyMistake;
+            warnings += target.shownMistakes;
+            warnings.removeDuplicates();
+        }
+        if (const QStringList outdated = outdatedImportLines(session, target, preview);
+            !outdated.isEmpty()) {
+            concern = Concern::LikelyMistake;
+            warnings += outdated;
+        }
         if (!warnings.isEmpty() && targets.size() > 1)
             lines.append(terminalSafe(target.name) + u':');
         lines += warnings;
         hint = hint.isEmpty() ? preview.justificationHint : hint;
         needsReason = needsReason || preview.requireJustification;
     }
-    showWarnings(lines, asks);
+    confirmWarnings(session, given, lines, concern);
     if (enterValues)
         enterValues();
     askForReason(given, targets, hint, needsReason);
@@ -228,12 +277,18 @@ void stopAtGoneSecret(Session &session, const RequestTarget &target,
 
 bool asksAboutWarnings(const Session &session, const Invocation &given)
 {
-    return canAsk() && !isForPrograms(session) && !given.has(withoutQuestionOption().name);
+    return !isForPrograms(session) && asksAbout(given, Concern::Routine);
 }
 
-void confirmWarnings(Session &session, const Invocation &given, const QStringList &lines)
+void confirmWarnings(const Session &session, const Invocation &given, const QStringList &lines,
+                     Concern concern)
 {
-    showWarnings(lines, asksAboutWarnings(session, given));
+    const bool isOnlyPrinted = concern == Concern::Routine && isForPrograms(session);
+    if (!lines.isEmpty())
+        confirm(given, {.concern = isOnlyPrinted ? Concern::None : concern,
+                        .lines = lines,
+                        .question = u"Submit the request anyway?"_s,
+                        .outcome = u"Nothing was requested."_s});
 }
 
 void askForReason(const Invocation &given, RequestTargets &targets, const QString &hint,
@@ -260,6 +315,19 @@ bool asksForOtherReason(Session &session, const Invocation &given, const client:
     (void)session.reportError(refusal);
     draft.justification = typedReason({});
     return true;
+}
+
+void keepValuesOutOfReason(Session &session, const Invocation &given, RequestTargets &targets,
+                           const std::vector<client::PatchValue> &values)
+{
+    client::RequestDraft &first = targets.front().draft;
+    for (;;) {
+        auto checked = checkReasonOf(first, values);
+        if (checked || !asksForOtherReason(session, given, checked.error(), first))
+            return session.orStop(std::move(checked));
+        for (RequestTarget &target : targets)
+            target.draft.justification = first.justification;
+    }
 }
 
 int submitEach(Session &session, const Invocation &given, RequestTargets targets,

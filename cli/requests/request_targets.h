@@ -3,6 +3,7 @@
 #pragma once
 
 #include "cli/core/command_table.h"
+#include "cli/core/confirmation.h"
 #include "cli/core/session.h"
 #include "shared/api/secret_details.h"
 #include "shared/lock/plain_values.h"
@@ -25,12 +26,26 @@ struct RequestTarget
     std::optional<api::OpenEnum<api::SecretState>> state = {};
     /// Whether the user continued despite the warning that no agent has seen the secret.
     bool isAcceptedAsNew = false;
+    /// The keys whose values come from --env-file.
+    QStringList importedKeys = {};
+    /// The likelyMistakes() that confirmTargets() went past.
+    QStringList shownMistakes = {};
 };
 
 using RequestTargets = std::vector<RequestTarget>;
 
 /// Returns the warnings about the secret itself, as terminal-safe lines.
 [[nodiscard]] QStringList secretWarnings(const api::RequestPreview &preview);
+
+/// Returns a terminal-safe line for each sign in a change's preview that it won't do what the user
+/// intended, such as a misspelled key.
+[[nodiscard]] QStringList likelyMistakes(const api::RequestPreview &preview,
+                                         const client::RequestDraft &draft);
+
+/// Returns terminal-safe lines if someone else has changed any of the imported keys since the user
+/// last saw them.
+[[nodiscard]] QStringList outdatedImportLines(Session &session, const RequestTarget &target,
+                                              api::RequestPreview preview);
 
 /// Returns whether a change without a key refers to the plain value. That's the case for a
 /// parameter, unless it's known to contain JSON. Malformed JSON counts as JSON, because replacing
@@ -51,10 +66,9 @@ void stopAtInvalidName(Session &session, const client::RequestDraft &draft);
 /// Ends the command if the server would refuse the path. Call this before any prompt.
 void stopAtRefusedPath(const api::RequestPreview &preview);
 
-/// Warns if a change creates a secret, if a secret was changed outside, or if keys look misspelled.
-/// At a terminal, ends the command unless the user confirms. Then calls `enterValues` and asks for
-/// the reason. The reason comes last because its prompt echoes input, and people tend to paste
-/// their value at the first prompt.
+/// Confirms the warnings about the targets, such as that a change creates a secret or that a key
+/// looks misspelled. Then calls `enterValues` and asks for the reason. The reason comes last
+/// because its prompt echoes input, and people tend to paste their value at the first prompt.
 void confirmTargets(Session &session, const Invocation &given, RequestTargets &targets,
                     api::RequestType type, const QStringList &keys,
                     const std::function<void()> &enterValues = {});
@@ -73,12 +87,13 @@ void labelIfNew(const RequestTarget &target, api::AccessRequest &request);
 void stopAtGoneSecret(Session &session, const RequestTarget &target,
                       const api::RequestPreview &preview);
 
-/// Returns whether to prompt about warnings, which requires a terminal and neither --yes nor JSON
-/// output.
+/// Returns whether to prompt about routine warnings, which requires a terminal and neither --yes
+/// nor JSON output.
 [[nodiscard]] bool asksAboutWarnings(const Session &session, const Invocation &given);
 
-/// Prints the warnings, if any. At a terminal, ends the command unless the user confirms.
-void confirmWarnings(Session &session, const Invocation &given, const QStringList &lines);
+/// Calls confirm() before a submission, unless there are no lines.
+void confirmWarnings(const Session &session, const Invocation &given, const QStringList &lines,
+                     Concern concern);
 
 /// Prompts for one reason for all targets, unless it was already given or prompting isn't possible.
 void askForReason(const Invocation &given, RequestTargets &targets, const QString &hint,
@@ -90,6 +105,12 @@ void askForReason(const Invocation &given, RequestTargets &targets, const QStrin
 /// whether it did.
 [[nodiscard]] bool asksForOtherReason(Session &session, const Invocation &given,
                                       const client::ApiError &refusal, client::RequestDraft &draft);
+
+/// Asks for another reason while the one that the targets share contains a value, or ends the
+/// command if prompting isn't possible. Call this before the first of several requests, because
+/// each is only checked for its own values.
+void keepValuesOutOfReason(Session &session, const Invocation &given, RequestTargets &targets,
+                           const std::vector<client::PatchValue> &values);
 
 using SendDraft =
     std::function<client::ApiResult<api::AccessRequest>(const client::RequestDraft &)>;

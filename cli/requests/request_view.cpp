@@ -536,13 +536,22 @@ void showVotes(Session &session, const AccessRequest &request)
     }
 }
 
+int reportFailure(const AccessRequest &response)
+{
+    if (response.status != RequestStatus::Failed)
+        return exit_codes::done;
+    printError(terminalSafe(
+        u"Request %1 failed. %2"_s.arg(listedId(response.id), response.failureReason).trimmed()));
+    return exit_codes::refused;
+}
+
 int showSubmitted(Session &session, const AccessRequest &request, bool suggestsWatch)
 {
     if (isForPrograms(session)) {
         warnOfKeys(request);
         (void)showRequest(session, request);
         showOrder(session, request);
-        return showExecution(session, request);
+        return std::max(reportFailure(request), showExecution(session, request));
     }
     print(u"Requested "_s + requestTitle(request));
     printIndented(keyLinesOf(request));
@@ -560,6 +569,9 @@ int showSubmitted(Session &session, const AccessRequest &request, bool suggestsW
     print(stateText(request));
     printDetails(request);
     printWarnings(request);
+    // The state above includes the reason.
+    if (request.status == RequestStatus::Failed)
+        return exit_codes::refused;
     const bool needsLink = std::ranges::any_of(request.askedValues, [](const api::AskedValue &one) {
         return one.isByLink() && !one.enteredAt;
     });

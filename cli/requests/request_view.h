@@ -53,6 +53,9 @@ void warnOfRead(const api::AccessRequest &request);
 [[nodiscard]] int showRequest(Session &session, const api::AccessRequest &request);
 /// Prints the request's votes. Prints nothing if there are none, or with `-o json`.
 void showVotes(Session &session, const api::AccessRequest &request);
+/// If a vote or a submission was accepted but made its request fail, prints why and returns
+/// `refused`. Otherwise returns `done`.
+[[nodiscard]] int reportFailure(const api::AccessRequest &response);
 /// Shows a new request, and the command that waits for it.
 [[nodiscard]] int showSubmitted(Session &session, const api::AccessRequest &request,
                                 bool suggestsWatch = true);

@@ -40,6 +40,7 @@ const QString justification = u"--reason"_s;
 const QString wholeValueFlag = u"--whole-value"_s;
 const QString anywayOption = u"--anyway"_s;
 const QString wholeSetOption = u"--set"_s;
+const QString onlyOption = u"--only"_s;
 const QString projectOption = u"--project"_s;
 /// Additional secrets are given with an option, because an extra argument could be a key, or a
 /// value that was typed by mistake.
@@ -222,18 +223,26 @@ void enterValues(Session &session, const Invocation &given, const RequestTarget 
                   [&](const QString &key) { return nameOfValue(target, key); });
 }
 
-/// Warns if a correction turns a new parameter into a JSON object.
+/// Confirms the keys of a correction that adds or imports some, or switches to another secret.
 void confirmCorrectedKeys(Session &session, const Invocation &given, const RequestTarget &target,
                           const QStringList &keys)
 {
     const RequestDraft &draft = target.draft;
-    if (!api::factsOf(draft.targetProviderType).impliesValueKey ||
-        (!given.has(secretOption) && !draft.targetKeys.contains(api::valueKey)))
+    const auto isEarlier = [&](const QString &key) { return draft.targetKeys.contains(key); };
+    if (!given.has(secretOption) && !given.has(envFile) && std::ranges::all_of(keys, isEarlier))
         return;
-    const api::RequestPreview preview = fetchPreview(
-        session, previewDraftOf(draft, api::RequestType::Patch, keys), QDeadlineTimer());
-    if (const QString warning = newJsonWarning(target, preview, keys); !warning.isEmpty())
-        confirmWarnings(session, given, QStringList{warning});
+    const api::RequestPreview preview =
+        fetchPreview(session,
+                     previewDraftOf(draft, api::RequestType::Patch, keys,
+                                    draft.removedKeys + given.options.value(removeKeyOption)),
+                     given.has(confirmOption) ? QDeadlineTimer() : QDeadlineTimer(maxWaitForKeys));
+    if (const QStringList mistakes =
+            likelyMistakes(preview, draft) + outdatedImportLines(session, target, preview);
+        !mistakes.isEmpty())
+        return confirmWarnings(session, given, mistakes, Concern::LikelyMistake);
+    const QString json = newJsonWarning(target, preview, keys);
+    if (!json.isEmpty() && (given.has(secretOption) || isEarlier(api::valueKey.toString())))
+        confirmWarnings(session, given, QStringList{json}, Concern::Routine);
 }
 
 ApiResult<AccessRequest> correctPatch(Session &session, const Invocation &given,
@@ -251,12 +260,15 @@ ApiResult<AccessRequest> correctPatch(Session &session, const Invocation &given,
                                .name = given.has(secretOption) || !ownLocks().empty()
                                            ? draft.targetSecretRef
                                            : draft.shownName(),
-                               .typed = typedInCorrection(given, draft.targetProviderType)};
-    const lock::Secrets intended = prepareForValues(session, RequestTargets{target}, outline);
+                               .typed = typedInCorrection(given, draft.targetProviderType),
+                               .importedKeys = importedKeys(values)};
+    RequestTargets targets{target};
+    const lock::Secrets intended = prepareForValues(session, targets, outline);
     confirmCorrectedKeys(session, given, target, outline.keys());
     enterValues(session, given, target, values);
+    keepValuesOutOfReason(session, given, targets, values.all());
     addStaying(values, draft, staying);
-    return sendPatch(session, draft, values, intended);
+    return sendPatch(session, targets.front().draft, values, intended);
 }
 
 ApiResult<AccessRequest> correctRead(Session &session, const Invocation &given,
@@ -295,13 +307,14 @@ int submitUndo(Session &session, const Invocation &given, const QUuid &undone, R
 
 int requestUndo(Session &session, const Invocation &given)
 {
+    if (given.has(wholeSetOption) && given.has(onlyOption))
+        stop(u"Use either %1 or %2."_s.arg(wholeSetOption, onlyOption));
     session.requireLogin();
     const QUuid id = findRequest(session, given.argument(u"request"_s));
     RequestDraft draft;
     applyRequestOptions(session, given, draft);
-    if (given.has(wholeSetOption))
+    if (given.has(wholeSetOption) || (!given.has(onlyOption) && isUndoneWithSet(session, id)))
         return undoSet(session, given, id, draft);
-    confirmUndoOfMember(session, given, id);
     return submitUndo(session, given, id, draft);
 }
 
@@ -312,20 +325,22 @@ Command undoCommand(std::vector<Option> options)
                             withoutQuestionOption().name}
                     .contains(option.name);
     });
-    options.push_back(
-        {wholeSetOption, {}, u"Undo every secret that was written by the request's set"_s});
+    options.push_back({onlyOption, {}, u"Undo only this request, and not the rest of its set"_s});
+    options.push_back({wholeSetOption, {}, u"Undo the request's whole set (the default)"_s});
     options.push_back({anywayOption, {}, u"Continue even if the secret has been changed again"_s});
     options.push_back(orderOption());
-    return {.words = {u"request"_s, u"undo"_s},
-            .positionals = {u"request"_s},
-            .options = std::move(options),
-            .help = u"Request to undo an executed change\n\nOnce the request is approved, an agent "
-                    u"restores the previous values and removes any added keys. No one sees the "
-                    u"values. Undo is supported for Vault, AWS, Azure and Google. Undoing a "
-                    u"deletion restores the secret."_s,
-            .examples = {u"sbctl request undo d68d11b5 --reason \"the shop cannot log in\""_s,
-                         u"sbctl request undo 1f0c9a77 --set --reason \"roll back the release\""_s},
-            .run = requestUndo};
+    return {
+        .words = {u"request"_s, u"undo"_s},
+        .positionals = {u"request"_s},
+        .options = std::move(options),
+        .help =
+            u"Request to undo an executed change\n\nOnce the request is approved, an agent "
+            u"restores the previous values and removes any added keys. No one sees the "
+            u"values. Undo is supported for Vault, AWS, Azure and Google. Undoing a "
+            u"deletion restores the secret. If the request is in a set, the whole set is undone."_s,
+        .examples = {u"sbctl request undo d68d11b5 --reason \"the shop cannot log in\""_s,
+                     u"sbctl request undo 1f0c9a77 --only --reason \"wrong log level\""_s},
+        .run = requestUndo};
 }
 
 /// Ends the command if an option doesn't apply to correcting an undo, whose secret and keys come
@@ -512,10 +527,14 @@ int submitChanges(Session &session, const Invocation &given, RequestTargets targ
                    u"of them, use %1 or %2."_s.arg(keyOption, valueFile));
     if (!keys.contains(api::valueKey))
         suggestFolder(session, targets.front());
+    for (RequestTarget &target : targets)
+        target.importedKeys = importedKeys(values);
     confirmTargets(session, given, targets, api::RequestType::Patch, keys, [&] {
         noteSharedValues(given, targets);
         enterValues(session, given, targets.front(), values);
     });
+    if (targets.size() > 1)
+        keepValuesOutOfReason(session, given, targets, values.all());
     return submitEach(session, given, targets, [&](const RequestDraft &each) {
         return sendPatch(session, each, values, intended);
     });
@@ -584,7 +603,7 @@ std::vector<Command> submitCommands()
          u"The secret's due date after this change, such as 2027-11-30 or 90d from now"_s});
     patchOptions.push_back(waitOption());
     const Option withoutDoubts{
-        withoutQuestionOption().name, {}, u"Continue past warnings without prompting"_s};
+        withoutQuestionOption().name, {}, u"Continue even if this looks like a mistake"_s};
     patchOptions.push_back(withoutDoubts);
     const Command correction = correctCommand(patchOptions);
     for (Option &option : patchOptions) {

@@ -3,7 +3,6 @@
 #include "cli/core/near_secrets.h"
 #include "cli/requests/key_view.h"
 #include "cli/requests/submit/folder.h"
-#include "cli/terminal/questions.h"
 #include "cli/terminal/terminal_text.h"
 #include "shared/api/provider_types.h"
 #include "shared/api/request_warnings.h"
@@ -134,18 +133,17 @@ void checkTypedKeys(Session &session, const Invocation &given, const RequestTarg
     const api::RequestPreview preview = previewWithKeys(session, target, keys);
     if (!hidesKeys(preview))
         return refuseValuesInKeys(keys, preview.secretKeys);
-    // We can't see the keys, so only warn. The secret may really have this key, and pipelines
-    // without secret.list depend on being able to use it.
-    printError(u"Warning: "_s + api::validateTypedKey(keys.first(), {}));
-    if (canAsk() && !given.has(u"--yes"_s) && !askYesNo(u"Use it as a key name?"_s, Usual::No))
-        stop(typedValueAdvice);
+    // We can't see the keys, so the secret may really have this one.
+    confirm(given, {.lines = {u"Warning: "_s + api::validateTypedKey(keys.first(), {})},
+                    .question = u"Use it as a key name?"_s,
+                    .outcome = typedValueAdvice});
 }
 
 Invocation withKeyArguments(Session &session, Invocation given, const RequestTarget &target)
 {
     QStringList keys = given.options.value(u"--key"_s);
     // Refuse an unknown key that contains `=`, even if the caller can't see the secret's keys.
-    // checkTypedKeys() would only warn in that case.
+    // checkTypedKeys() would accept it with --yes.
     if (const QStringList pairs = keys.filter(u"="_s); !pairs.isEmpty())
         refuseValuesInKeys(pairs, previewWithKeys(session, target, pairs).secretKeys);
     if (given.positionals.contains(u"key"_s)) {

@@ -8,7 +8,6 @@
 #include "cli/requests/submit/value_warnings.h"
 #include "cli/requests/typed_keys.h"
 #include "cli/terminal/local_time.h"
-#include "cli/terminal/questions.h"
 #include "cli/terminal/secret_input.h"
 #include "cli/terminal/terminal_text.h"
 #include "cli/terminal/text_width.h"
@@ -107,14 +106,14 @@ int enterValue(Session &session, const Invocation &given)
                                                              u"the %1 file"_s.arg(enteredFileOption))
         : given.has(enteredStdinOption) ? readValueFromStdin()
                                         : promptTwice(prompt, enteredFileOption));
-    const QStringList problems = valueWarnings(
+    const QStringList mistakes = valueMistakes(
+        wanted.providerType,
         api::isValueKey(wanted.providerType, wanted.keyName) ? wanted.shownName() : wanted.keyName,
         value);
-    for (const QString &problem : problems)
-        printError(problem);
-    if (!problems.isEmpty() && asksAboutWarnings(session, given) &&
-        !askYesNo(u"Submit the value anyway?"_s, Usual::No))
-        stop(u"The value was not sent."_s, exit_codes::refused);
+    if (!mistakes.isEmpty())
+        confirm(given, {.lines = mistakes,
+                        .question = u"Submit the value anyway?"_s,
+                        .outcome = u"The value was not sent."_s});
     session.orStop(session.tryCall(session.requests().enterValue, wanted.requestId, wanted.keyName,
                                    value, client::makeIdempotencyKey()));
     const QString id = core::toText(wanted.requestId);
@@ -200,7 +199,9 @@ std::vector<Command> valueCommands()
                u"Secret that the value is for. Required in scripts if you have a lock file"_s},
               {enteredFileOption, u"PATH"_s, u"Use the exact contents of a file"_s},
               {enteredStdinOption, {}, u"Read the value from standard input"_s},
-              {withoutQuestionOption().name, {}, u"Don't ask if the value looks like a mistake"_s}},
+              {withoutQuestionOption().name,
+               {},
+               u"Continue even if the value looks like a mistake"_s}},
          .help = u"Enter a value that a colleague asked you for\n\nAfter you enter it, you cannot "
                  u"change the value or vote on the request."_s,
          .examples = {u"sbctl value enter d68d11b5"_s,

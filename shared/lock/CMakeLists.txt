@@ -20,5 +20,6 @@ if(TARGET yaml-cpp::yaml-cpp)
             order_text.cpp
             own_locks.cpp
             plain_values.cpp
-        PUBLIC sb_lock_yaml sb_client)
+        PUBLIC sb_lock_yaml sb_client
+        PRIVATE sb_checks)
 endif()

@@ -2,6 +2,7 @@
 
 #include "shared/api/secret_size.h"
 #include "shared/api/store_rules.h"
+#include "shared/checks/reason_check.h"
 #include "shared/core/wording.h"
 #include "shared/crypto/x25519.h"
 #include "shared/lock/order_keys.h"
@@ -30,17 +31,6 @@ QStringList justificationLinesOf(QString justification)
         lines.append(line.simplified());
     lines.removeAll(QString());
     return lines;
-}
-
-/// True if the justification contains one of the values. That would leak it, because the
-/// justification is signed and stored as plaintext.
-bool showsAnyValue(const QString &justification, const std::vector<client::PatchValue> &values)
-{
-    constexpr std::size_t minBytes = 8;
-    const std::string text = justification.toStdString();
-    return std::ranges::any_of(values, [&](const client::PatchValue &each) {
-        return each.value.size() >= minBytes && text.contains(each.value.view());
-    });
 }
 
 /// Checks the store's size limit. We do this here because the server can't count the JSON escapes
@@ -93,12 +83,14 @@ Result<void> applyOptions(Order &order, const client::RequestDraft &draft,
         return notPossible(u"Timed access"_s);
     if (api::isWholeValue(draft.targetProviderConfig))
         return notPossible(u"Replacing the whole secret"_s);
-    if (options.values && showsAnyValue(draft.justification, *options.values))
-        return failure(
-            ErrorCode::InvalidValue,
-            u"The reason contains one of the values, which would expose it to the server."_s);
-    if (options.values)
+    if (options.values) {
+        // The server can't see the values, so it can't check the reason itself.
+        for (const client::PatchValue &each : *options.values) {
+            if (const auto checked = checks::checkReason(draft.justification, each.value); !checked)
+                return checked;
+        }
         return addChanges(order, *options.values);
+    }
     order.undo = options.undo;
     order.read = options.keys;
     std::ranges::sort(order.read, isKeyBefore);

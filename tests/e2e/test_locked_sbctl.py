@@ -108,7 +108,7 @@ class Life(LockedTest):
         self.check_canary_is_unseen()
 
     def test_a_correction_of_locked_change_can_get_emergency_approval(self):
-        site.sbctl("admin", "workflow", "update", site.sbctl_json("admin", "workflow", "list")[0]["id"], "--emergency-role", "approver")
+        site.sbctl("admin", "workflow", "update", site.sbctl_json("admin", "workflow", "list")[0]["id"], "--emergency-role", "approver", "--yes")
         first = site.request("patch file prod/fix --value-stdin A --generate B", "wrong")
         self.check(site.at_terminal("developer", f"request correct {first['id']} --key C"), 1, "Keeping the value of “A” is not supported")
         second = site.request(f"correct {first['id'][:8]} --value-stdin A", CANARY)
@@ -269,7 +269,7 @@ class Keys(LockedTest):
     def test_a_value_in_the_justification_is_not_sent(self):
         run = site.attempt("developer", f"request patch file prod/db --value-stdin A --justification now:{CANARY}", CANARY)
         self.check_canary_is_unseen()
-        self.check(run, 1, "The reason contains one of the values")
+        self.check(run, 1, "The reason contains one of the new values")
 
     def test_a_damaged_lock_file_prevents_sending_values(self):
         with open(site.own_file("developer", "locks/damaged.json"), "w", encoding="utf-8") as file:
@@ -296,11 +296,11 @@ class Keys(LockedTest):
     def test_lock_changes_that_unlock_secrets_need_confirmation(self):
         self.check(site.attempt("newcomer", f"lock add {site.lock}"), 0, "Locked: file prod/*")
         other = site.write_lock("other.json", prefix="shop/")
-        self.check(site.attempt("newcomer", f"lock add {other}"), 2, "Secrets in file prod/ will no longer be locked")
+        self.check(site.attempt("newcomer", f"lock add {other}"), 6, "Secrets in file prod/ will no longer be locked")
         self.check(site.at_terminal("newcomer", f"lock add {other}", ("[y/N]", "n\n")), 1, "Nothing was changed")
         self.check(site.attempt("newcomer", "lock list"), 0, "prod/")
         self.check(site.attempt("newcomer", f"lock add {other} --yes"), 0, "added")
-        self.check(site.attempt("newcomer", f"lock remove {site.agent_key[:6]}"), 2, "Secrets in file shop/ will no longer be locked")
+        self.check(site.attempt("newcomer", f"lock remove {site.agent_key[:6]}"), 6, "Secrets in file shop/ will no longer be locked")
         self.check(site.at_terminal("newcomer", f"lock remove {site.agent_key[:6]}", ("[y/N]", "y\n")), 0, "Removed")
         self.assertEqual(site.sbctl_json("newcomer", "lock", "list"), [])
         self.assertEqual([call for call in site.proxy.calls if "/agents/" not in call.name], [])
@@ -407,7 +407,7 @@ class DishonestRequester(LockedTest):
     def test_a_justification_cannot_hide_other_requests_in_batch(self):
         site.sbctl("admin", "project", "create", "shop")
         site.sbctl("admin", "environment", "create", "shop", "test", "--type", "dev")
-        site.sbctl("admin", "environment", "set-targets", "shop/test", "--target", "provider_type=file,secret_ref_prefix=dev/shop/")
+        site.sbctl("admin", "environment", "set-targets", "shop/test", "--target", "provider_type=file,secret_ref_prefix=dev/shop/", "--yes")
         ids = [site.sbctl_json("developer", "request", "read", "file", f"dev/shop/{name}", "--justification", why)["id"]
                for name, why in (("hidden", "look"), ("long", "a" + " " * 1900 + "b"), ("last", "a" + "." * 1900))]
         screen = self.screen_of_approval(*ids)
@@ -600,7 +600,7 @@ class DishonestServer(LockedTest):
     def test_a_failed_recheck_does_not_suggest_that_a_vote_was_cast(self):
         site.sbctl("admin", "project", "create", "recheck")
         site.sbctl("admin", "environment", "create", "recheck", "test", "--type", "dev")
-        site.sbctl("admin", "environment", "set-targets", "recheck/test", "--target", "provider_type=file,secret_ref_prefix=dev/recheck/")
+        site.sbctl("admin", "environment", "set-targets", "recheck/test", "--target", "provider_type=file,secret_ref_prefix=dev/recheck/", "--yes")
         first, second = (site.request(f"patch file dev/recheck/{name} --generate A")["id"] for name in "ab")
 
         def object_and_agree():

@@ -14,7 +14,11 @@ from harness import PASSWORD, SOURCE, home, run, wait_for
 from released_server import NEW, DatabaseTest, built_release
 
 # What differs from the last release on purpose, and why. The changelog names each. A release empties this list.
-INTENDED = {}
+INTENDED = {
+    ("sbctl change shop/db --value-stdin PASSWORD --reason x <<<changeme >/dev/null", "exit code 0 is now 6"): "A value problem needs --yes.",
+    ('sbctl request show "" >/dev/null', "exit code 0 is now 2"): "An empty ID no longer means the most recent request.",
+    ("sbctl workflow update standard --min-approvers 0 >/dev/null", "exit code 0 is now 6"): "A weaker rule needs --yes.",
+}
 
 Step = collections.namedtuple("Step", "person mark command")
 STEPS = [Step(*line.split(None, 2)) for line in pathlib.Path(f"{SOURCE}/tests/e2e/released/commands.txt").read_text("utf-8").splitlines()

@@ -99,10 +99,10 @@ class Broker:
         return process, probe
 
     def approved(self, *request, given=None):
-        """Submits and approves a request and returns its id."""
-        made = self.sbctl("developer", "request", *request, "--justification", "a test", given=given)
+        """Submits and approves a request and returns its id. Many tests send a store something that looks like a mistake."""
+        made = self.sbctl("developer", "request", *request, "--justification", "a test", "--yes", given=given)
         number = json.loads(made)["id"]
-        self.sbctl("approver", "request", "approve", number)
+        self.sbctl("approver", "request", "approve", number, "--yes")
         return number
 
     def patch(self, secret, key, value):

@@ -65,7 +65,8 @@ class BesideParameterStore(unittest.TestCase):
 
     def test_a_script_can_create_a_json_object(self):
         self.broker.sbctl("admin", "job", "discover", "aws-params", "--store", "day", "--wait")
-        request = json.loads(self.broker.sbctl("developer", "change", "/shop/login", "--value-stdin", "USER", "--reason", "a test", given="dora"))
+        request = json.loads(self.broker.sbctl("developer", "change", "/shop/login", "--value-stdin", "USER", "--reason", "a test", "--yes",
+                                               given="dora"))
         self.assertIn("creates_json", request["warnings"])
         self.broker.sbctl("approver", "approve", request["id"])
         self.assertIn("“alias/aws/ssm”", self.executed(request["id"])["note"])

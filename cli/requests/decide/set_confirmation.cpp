@@ -122,14 +122,13 @@ bool hasOnlyCheckedValues(const AccessRequest &member)
 
 } // namespace
 
-QString despiteText(const std::vector<AccessRequest> &members,
-                    const std::vector<AccessRequest> &listed)
+QString despiteText(const std::vector<AccessRequest> &members)
 {
     qsizetype comments = 0;
     for (const AccessRequest &member : members)
         comments += std::ssize(member.colleagueComments);
     QStringList warnings;
-    for (const AccessRequest &member : listed)
+    for (const AccessRequest &member : members)
         warnings += warningsToConfirm(member);
     warnings.removeDuplicates();
     QStringList concerns;
@@ -157,17 +156,8 @@ QStringList setConfirmationLines(Session &session, const VisibleSet &set,
     lines += linesOncePerSet(listed, [&](const AccessRequest &member) {
         return memberFactLines(member) + objectionLines(member) + voteWarningLines(member, true);
     });
-    // A vote can also let the set's other members go ahead, so show the objections to those too.
-    for (const AccessRequest &member : set.members) {
-        const bool isListed = std::ranges::contains(listed, member.id, &AccessRequest::id);
-        const QStringList objections = objectionLines(member);
-        if (isListed || objections.isEmpty())
-            continue;
-        lines.append(
-            u"  For %1, which is also in this set:"_s.arg(terminalSafe(member.shownName())));
-        for (const QString &line : objections)
-            lines.append(u"    "_s + line);
-    }
+    for (const QString &line : otherMemberLines(otherMembers(set, listed)))
+        lines.append(u"  "_s + line);
     // A blank line separates the remarks from the list of secrets.
     if (lines.size() > 2)
         lines.append(QString());
@@ -207,13 +197,13 @@ std::vector<AccessRequest> askWhichMembers(const api::RequestSet &set,
         const AccessRequest &first =
             *std::ranges::find(listed, group.ids.first(), &AccessRequest::id);
         const QString question =
-            u"Include %1%2?"_s.arg(group.names.join(u", "_s), despiteText({first}, {first}));
+            u"Include %1%2?"_s.arg(group.names.join(u", "_s), despiteText({first}));
         if (!askYesNo(question, Usual::No))
             std::erase_if(selected, [&](const auto &each) { return group.ids.contains(each.id); });
     }
     const QString question = u"Approve %1%2%3?"_s.arg(
         shareOfSetText(selected.size(), set), isEmergency ? u" in an emergency"_s : QString(),
-        isOneQuestion ? despiteText(listed, listed) : QString());
+        isOneQuestion ? despiteText(listed) : QString());
     if (selected.empty() || !askYesNo(question, Usual::No))
         stop(u"No vote was cast."_s, exit_codes::refused);
     return selected;

@@ -14,11 +14,8 @@ namespace sb::cli {
 [[nodiscard]] QStringList setConfirmationLines(Session &session, const VisibleSet &set,
                                                const std::vector<api::AccessRequest> &listed);
 
-/// Returns a phrase such as ` despite the comment and the warning`, or an empty string. It covers
-/// the comments and value problems of `members`, and the warnings of the `listed` ones, because a
-/// confirmation shows no others.
-[[nodiscard]] QString despiteText(const std::vector<api::AccessRequest> &members,
-                                  const std::vector<api::AccessRequest> &listed);
+/// Returns a phrase such as ` despite the comment and the warning`, or an empty string.
+[[nodiscard]] QString despiteText(const std::vector<api::AccessRequest> &members);
 
 /// Asks which of the listed members to approve, and returns them in their original order. Members
 /// that start out unselected get a separate question, and those with the same concerns share one. A

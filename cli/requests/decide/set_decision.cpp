@@ -151,13 +151,6 @@ void SetDecider::explainSingleVote() const
     if (isApproval() || !m_named.isPatch())
         printError(u"This request is one of a set of %1. To include the others, add --set."_s.arg(
             m_named.set.value().size));
-    if (!isApproval() || !m_named.isPatch())
-        return;
-    // The vote may start the other members' writes, so show the objections to those too.
-    if (auto set = fetchSet(m_session, m_named)) {
-        std::erase_if(set->members, [&](const auto &member) { return member.id == m_named.id; });
-        printConfirmation(objectionLinesByMember(set->members), false);
-    }
 }
 
 /// Lists the members. Ends the command if we're running non-interactively and the list isn't
@@ -273,11 +266,16 @@ int SetDecider::approveChangesInEmergency()
                  exit_codes::forbidden);
         showBeforeApproval();
         const QString which = shareOfSetText(m_listed.size(), m_set.state);
-        if (m_asks && !askYesNo(u"Approve %1 in an emergency%2?"_s.arg(
-                                    which, despiteText(m_set.members, m_listed)),
-                                Usual::No))
+        Members shown = otherMembers(m_set, m_listed);
+        shown.append_range(m_listed);
+        if (m_asks &&
+            !askYesNo(u"Approve %1 in an emergency%2?"_s.arg(which, despiteText(shown)), Usual::No))
             stop(u"No vote was cast."_s, exit_codes::refused);
         const Response response = sendEmergency();
+        if (response && response->status == api::RequestStatus::Failed) {
+            (void)showResult(*response, {});
+            return reportFailure(*response);
+        }
         if (response)
             return showResult(
                 *response,

@@ -1,10 +1,10 @@
 #include "cli/requests/decide/vote_questions.h"
 
 #include "cli/locks/own_orders.h"
+#include "cli/locks/signed_requests.h"
 #include "cli/requests/key_view.h"
 #include "cli/requests/request_view.h"
 #include "cli/requests/sets/set_view.h"
-#include "cli/terminal/questions.h"
 #include "cli/terminal/terminal_text.h"
 #include "cli/terminal/text_width.h"
 #include "shared/api/request_text.h"
@@ -21,29 +21,48 @@ using api::AccessRequest;
 
 namespace {
 
-bool askToApproveAnyway(const AccessRequest &request)
+const QString noVoteText = u"No vote was cast."_s;
+
+QString anywayQuestion(const AccessRequest &request)
 {
-    return askYesNo(shortTitle(request) + u". Approve it anyway?"_s, Usual::No);
+    return shortTitle(request) + u". Approve it anyway?"_s;
 }
 
-bool confirmNewConcern(const AccessRequest &request, const QString &concern,
+bool hasDangerousWarning(const AccessRequest &request)
+{
+    // Pipelines create secrets and queue several changes all the time.
+    static const QStringList ordinary{u"unseen_secret"_s, u"other_request_waits"_s};
+    for (qsizetype at = 0; at < request.warnings.size(); ++at) {
+        const QString &code = request.warnings[at];
+        if (request.warningLevels.value(at, model::warningLevel(code)) == "danger"_L1 &&
+            !ordinary.contains(code))
+            return true;
+    }
+    return false;
+}
+
+bool confirmNewConcern(const Invocation &given, const AccessRequest &request, const QString &noun,
                        const QStringList &seen)
 {
-    QStringList lines{u"Not approved: the request has a new %1."_s.arg(concern)};
-    lines += objectionLines(request);
+    const Concern concern = std::max(concernOf(request), Concern::Routine);
+    QStringList lines = objectionLines(request);
+    if (concern == Concern::LikelyMistake || asksAbout(given, concern))
+        lines.prepend(u"Not approved: the request has a new %1."_s.arg(noun));
     const QStringList warnings = api::warningLines(request);
     for (qsizetype at = 0; at < request.warnings.size(); ++at)
         lines.append((seen.contains(request.warnings[at]) ? u"Warning: "_s : u"New warning: "_s) +
                      terminalSafe(warnings.value(at)));
     lines += keyDoubts(request.keyChanges.value_or(api::KeyChanges()));
-    printConfirmation(lines, true);
-    return askToApproveAnyway(request);
+    return isAccepted(given, {.concern = concern,
+                              .lines = markedLines(lines),
+                              .question = anywayQuestion(request),
+                              .outcome = noVoteText});
 }
 
 /// Shows the members with comments that the user hasn't seen, and asks whether to continue. Returns
 /// whether to send the vote again.
-bool confirmNewSetComments(const Session &session, const AccessRequest &request,
-                           SetComments &comments)
+bool confirmNewSetComments(const Session &session, const Invocation &given,
+                           const AccessRequest &request, SetComments &comments)
 {
     const auto set = fetchSet(session, request);
     if (!set)
@@ -60,17 +79,17 @@ bool confirmNewSetComments(const Session &session, const AccessRequest &request,
     if (lines.isEmpty())
         return false;
     lines.prepend(u"Not approved: the set has a new comment."_s);
-    printConfirmation(lines, true);
-    comments.wereDeclined = !askYesNo(u"Approve anyway?"_s, Usual::No);
+    comments.wereDeclined = !isAccepted(
+        given,
+        {.lines = markedLines(lines), .question = u"Approve anyway?"_s, .outcome = noVoteText});
     return !comments.wereDeclined;
 }
 
 /// Sends a vote on a member of a set of changes. The vote must include the IDs of the comments on
 /// all members.
-client::ApiResult<AccessRequest> sendWithSetComments(const Session &session,
-                                                     const AccessRequest &request,
-                                                     SeenConcerns seen, const SendApproval &send,
-                                                     SetComments &comments)
+client::ApiResult<AccessRequest>
+sendWithSetComments(const Session &session, const Invocation &given, const AccessRequest &request,
+                    SeenConcerns seen, const SendApproval &send, SetComments &comments)
 {
     comments.shownIds += seen.comments.value();
     for (;;) {
@@ -78,7 +97,7 @@ client::ApiResult<AccessRequest> sendWithSetComments(const Session &session,
         seen.comments = comments.shownIds;
         auto response = send(seen);
         if (response || !client::isUnseenComment(response.error()) ||
-            !confirmNewSetComments(session, request, comments))
+            !confirmNewSetComments(session, given, request, comments))
             return response;
     }
 }
@@ -87,13 +106,19 @@ client::ApiResult<AccessRequest> sendWithSetComments(const Session &session,
 
 bool mayAskBeforeVote(const Invocation &given)
 {
-    return !given.has(withoutQuestionOption().name) && canAsk();
+    return asksAbout(given, Concern::Routine);
+}
+
+QStringList markedLines(QStringList lines)
+{
+    for (QString &line : lines)
+        line = markedRows(line, terminalWidth()).join(u'\n');
+    return lines;
 }
 
 void printConfirmation(const QStringList &lines, bool asks)
 {
-    for (const QString &line : lines)
-        (asks ? print : printError)(markedRows(line, terminalWidth()).join(u'\n'));
+    std::ranges::for_each(markedLines(lines), asks ? print : printError);
 }
 
 QStringList colleagueCommentTexts(const AccessRequest &request)
@@ -148,32 +173,81 @@ QStringList voteWarningLines(const AccessRequest &request, bool withQueueWarning
     return lines;
 }
 
-void confirmDespiteWarnings(const Invocation &given, const AccessRequest &request)
+Concern concernOf(const AccessRequest &request)
 {
-    const bool mayAsk = mayAskBeforeVote(given);
+    if (!objectionLines(request).isEmpty() || hasDangerousWarning(request))
+        return Concern::LikelyMistake;
+    return voteWarningLines(request, false).isEmpty() ? Concern::None : Concern::Routine;
+}
+
+std::vector<AccessRequest> otherMembers(const VisibleSet &set,
+                                        const std::vector<AccessRequest> &listed)
+{
+    const bool isLastApprover =
+        std::ranges::count_if(listed, stillNeedsApproval) >= set.state.needsApproval;
+    std::vector<AccessRequest> others;
+    for (AccessRequest member : set.members) {
+        if (std::ranges::contains(listed, member.id, &AccessRequest::id))
+            continue;
+        if (!isLastApprover || !member.waitsForSet.value_or(false)) {
+            member.warnings.clear();
+            member.keyChanges.reset();
+        }
+        others.push_back(std::move(member));
+    }
+    return others;
+}
+
+QStringList otherMemberLines(const std::vector<AccessRequest> &others)
+{
+    QStringList lines;
+    for (const AccessRequest &member : others) {
+        const QStringList own = objectionLines(member) + voteWarningLines(member, false);
+        if (!own.isEmpty())
+            lines.append(
+                u"For %1, which is also in this set:"_s.arg(terminalSafe(member.shownName())));
+        for (const QString &line : own)
+            lines.append(u"  "_s + line);
+    }
+    return lines;
+}
+
+void confirmDespiteWarnings(const Session &session, const Invocation &given,
+                            const AccessRequest &request, SetComments &comments)
+{
+    // If the caller can't approve, skip this and let the server explain why.
+    if (!request.mayDecide && !request.mayUseEmergency.value_or(false))
+        return;
     // Comments come first, because a long one would push the warnings off the screen.
     const QStringList objections = objectionLines(request);
     QStringList lines = objections + voteWarningLines(request, terminalWidth().has_value());
-    // If the caller can't approve, skip this and let the server explain why.
-    if (lines.isEmpty() || !(request.mayDecide || request.mayUseEmergency.value_or(false)))
-        return;
+    Concern concern = concernOf(request);
     // For a locked secret, the prompt to sign the order also covers the warnings. Objections and
     // doubts about keys get a separate prompt, because a long order would push them off the screen.
-    const bool namesKeys = !keyDoubts(request.keyChanges.value_or(api::KeyChanges())).isEmpty();
-    const bool warns =
-        !request.isSigned() && !std::ranges::all_of(request.warnings, model::isQueueWarning);
-    const bool asks = mayAsk && (!objections.isEmpty() || namesKeys || warns);
+    const bool isCoveredByOrder =
+        request.isSigned() && objections.isEmpty() &&
+        keyDoubts(request.keyChanges.value_or(api::KeyChanges())).isEmpty();
+    if (isCoveredByOrder && (concern == Concern::Routine || asksToSign(given)))
+        concern = Concern::None;
+    if (request.set && request.isPatch()) {
+        const auto others = otherMembers(session.orStop(fetchSet(session, request)), {request});
+        lines += otherMemberLines(others);
+        for (const AccessRequest &member : others) {
+            concern = std::max(concern, concernOf(member));
+            comments.shownIds += client::colleagueCommentIds(member);
+        }
+    }
+    if (lines.isEmpty())
+        return;
     // At a terminal, the prompt and the result already name the request, so only add its title if
     // the prompt would truncate it.
     if (const QString title = requestTitle(request);
         !terminalWidth() || title != shortTitle(request))
         lines.prepend(u"Request "_s + title);
-    QStringList rows;
-    for (const QString &line : std::as_const(lines))
-        rows += markedRows(line, terminalWidth());
-    (asks ? print : printError)(rows.join(u'\n'));
-    if (asks && !askToApproveAnyway(request))
-        stop(u"No vote was cast."_s, exit_codes::refused);
+    confirm(given, {.concern = concern,
+                    .lines = {markedLines(lines).join(u'\n')},
+                    .question = anywayQuestion(request),
+                    .outcome = noVoteText});
 }
 
 QString newConcernIn(const AccessRequest &current, const AccessRequest &seen)
@@ -191,7 +265,7 @@ QString newConcernIn(const AccessRequest &current, const AccessRequest &seen)
 
 SeenConcerns seenConcernsOf(const Invocation &given, const AccessRequest &shown)
 {
-    if (!mayAskBeforeVote(given))
+    if (given.has(confirmOption))
         return {};
     return {.warnings = shown.warnings, .comments = client::colleagueCommentIds(shown)};
 }
@@ -202,11 +276,12 @@ approveAsShown(Session &session, const Invocation &given, const AccessRequest &s
 {
     SetComments ofThisVote;
     SetComments &comments = ofSet ? *ofSet : ofThisVote;
-    const bool coversSet = shown.set && shown.isPatch() && mayAskBeforeVote(given);
+    const bool coversSet = shown.set && shown.isPatch() && !given.has(confirmOption);
     for (AccessRequest seen = shown;;) {
         const SeenConcerns concerns = seenConcernsOf(given, seen);
-        auto response = coversSet ? sendWithSetComments(session, shown, concerns, send, comments)
-                                  : send(concerns);
+        auto response = coversSet
+                            ? sendWithSetComments(session, given, shown, concerns, send, comments)
+                            : send(concerns);
         if (comments.wereDeclined)
             return std::nullopt;
         if (response || !(client::isUnseenWarning(response.error()) ||
@@ -219,7 +294,7 @@ approveAsShown(Session &session, const Invocation &given, const AccessRequest &s
             current && current->isPending() ? newConcernIn(*current, seen) : QString();
         if (concern.isEmpty())
             return response;
-        if (!confirmNewConcern(*current, concern, seen.warnings))
+        if (!confirmNewConcern(given, *current, concern, seen.warnings))
             return std::nullopt;
         seen = std::move(*current);
     }

@@ -5,15 +5,19 @@
 #include "cli/core/command_table.h"
 #include "cli/core/confirmation.h"
 #include "cli/core/session.h"
+#include "cli/requests/sets/set_view.h"
 #include "shared/api/access_request.h"
 
 #include <functional>
 
 namespace sb::cli {
 
-/// Returns whether sbctl may prompt before a vote, which requires a terminal and no --yes.
+/// Returns whether sbctl may prompt before an ordinary vote, which requires a terminal and no
+/// --yes.
 [[nodiscard]] bool mayAskBeforeVote(const Invocation &given);
 
+/// Applies markedRows() to each line.
+[[nodiscard]] QStringList markedLines(QStringList lines);
 /// Prints a confirmation's terminal-safe lines. Unless `asks` is true, they go to standard error.
 void printConfirmation(const QStringList &lines, bool asks);
 
@@ -30,17 +34,23 @@ void printConfirmation(const QStringList &lines, bool asks);
 [[nodiscard]] QStringList voteWarningLines(const api::AccessRequest &request,
                                            bool withQueueWarnings);
 
-/// Prints the objectionLines() and warnings before an approval. At a terminal, then asks for
-/// confirmation, unless the only warnings are about the queue, and ends the command if the user
-/// declines.
-void confirmDespiteWarnings(const Invocation &given, const api::AccessRequest &request);
+/// Returns how serious the request's objections and warnings are for someone who approves it.
+[[nodiscard]] Concern concernOf(const api::AccessRequest &request);
+
+/// Returns the members that aren't `listed`, since a vote can let those go ahead too. They only
+/// keep their warnings if they're already approved and no other member is left, because nobody else
+/// will look at them again.
+[[nodiscard]] std::vector<api::AccessRequest>
+otherMembers(const VisibleSet &set, const std::vector<api::AccessRequest> &listed);
+/// Returns the objections and warnings of the otherMembers(), under the names of their secrets.
+[[nodiscard]] QStringList otherMemberLines(const std::vector<api::AccessRequest> &others);
 
 /// Returns `warning` or `comment` if `current` has one that `seen` doesn't, or an empty string
 /// otherwise.
 [[nodiscard]] QString newConcernIn(const api::AccessRequest &current,
                                    const api::AccessRequest &seen);
 
-/// The warnings and comments that the user was shown. Unset if sbctl didn't ask.
+/// The warnings and comments that the user was shown. Unset with --yes.
 struct SeenConcerns
 {
     std::optional<QStringList> warnings = {};
@@ -60,8 +70,13 @@ struct SetComments
     bool wereDeclined = false;
 };
 
+/// Confirms the objections and warnings before an approval, including those of the otherMembers()
+/// in a set of changes, whose comments it adds to `comments`.
+void confirmDespiteWarnings(const Session &session, const Invocation &given,
+                            const api::AccessRequest &request, SetComments &comments);
+
 /// Approves the request that the user was shown. If the server refuses because of a new warning or
-/// comment, shows it and asks again. Returns std::nullopt if the user then declines. Votes on the
+/// comment, confirms that too. Returns std::nullopt if the user then declines. Votes on the
 /// same set share `ofSet`, so that each new comment only prompts once.
 [[nodiscard]] std::optional<client::ApiResult<api::AccessRequest>>
 approveAsShown(Session &session, const Invocation &given, const api::AccessRequest &shown,

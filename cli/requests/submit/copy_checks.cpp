@@ -104,4 +104,15 @@ void checkBeforeReveal(Session &session, const Invocation &given, Copy &copy,
         stop(u"The --not-before time is in the past."_s, exit_codes::conflict);
 }
 
+void confirmNewMistakes(const Session &session, const Invocation &given, CopySide &destination)
+{
+    RequestTarget &target = destination.target;
+    QStringList lines = likelyMistakes(destination.preview, target.draft);
+    lines.removeIf([&](const QString &line) { return target.shownMistakes.contains(line); });
+    target.shownMistakes += lines;
+    if (!lines.isEmpty())
+        lines.prepend(terminalSafe(target.name) + u':');
+    confirmWarnings(session, given, lines, Concern::LikelyMistake);
+}
+
 } // namespace sb::cli

@@ -117,4 +117,8 @@ void stopAtOutdatedRead(const api::AccessRequest &request);
 void checkBeforeReveal(Session &session, const Invocation &given, Copy &copy,
                        const AwaitedRead &read);
 
+/// Confirms the likely mistakes that only came to light after the read, which may be what told us
+/// the source's keys.
+void confirmNewMistakes(const Session &session, const Invocation &given, CopySide &destination);
+
 } // namespace sb::cli

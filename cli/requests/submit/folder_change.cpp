@@ -64,11 +64,13 @@ int changeFolder(Session &session, Invocation given, const Folder &folder)
     // Check before prompting, so that the user doesn't type values in vain.
     if (!prompted.isEmpty() && targets.size() > 1)
         checkChangesEarly(session, targets);
+    const auto targetOf = [&](const QString &key) -> RequestTarget & {
+        return targets[static_cast<std::size_t>(keys.indexOf(key))];
+    };
+    for (const QString &key : importedKeys(values))
+        targetOf(key).importedKeys = wholeKey;
     confirmTargets(session, given, targets, api::RequestType::Patch, wholeKey, [&] {
         addEntered(values, given);
-        const auto targetOf = [&](const QString &key) -> const RequestTarget & {
-            return targets[static_cast<std::size_t>(keys.indexOf(key))];
-        };
         for (const client::PatchValue &each : values.all()) {
             if (!each.generate && !each.ask)
                 checkValueOfMember(targetOf(each.keyName), each.value);
@@ -76,8 +78,13 @@ int changeFolder(Session &session, Invocation given, const Folder &folder)
         confirmValues(session, given, folder.providerType, values,
                       [&](const QString &key) { return targetOf(key).name; });
     });
-    if (targets.size() > 1)
+    // The server may reject the reason for other rules, so check whichever one replaces it.
+    for (std::optional<QString> checked;
+         targets.size() > 1 && checked != targets.front().draft.justification;) {
+        keepValuesOutOfReason(session, given, targets, values.all());
+        checked = targets.front().draft.justification;
         checkChanges(session, given, targets);
+    }
     return submitChangesTogether(
         session, given, targets, [&](std::size_t at, const client::RequestDraft &draft) {
             const auto whole = wholeValueOf(values, keys[static_cast<qsizetype>(at)]);

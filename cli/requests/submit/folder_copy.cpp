@@ -55,6 +55,8 @@ public:
         withReason.options.insert(copyReason, QStringList{m_given.value(copyReason)});
         confirmTargets(m_session, withReason, m_sources, api::RequestType::Read, onlyValueKey);
         confirmTargets(m_session, m_given, m_destinations, api::RequestType::Patch, onlyValueKey);
+        for (std::size_t at = 0; at < m_copies.size(); ++at)
+            m_copies[at].destination.target.shownMistakes = m_destinations[at].shownMistakes;
         if (reason().isEmpty() && std::ranges::any_of(m_copies, &Copy::needsReason))
             stop(u"Specify a reason for the approvers with --reason."_s);
         checkChanges(m_session, m_given, m_destinations, m_fromText);
@@ -70,12 +72,19 @@ public:
     [[nodiscard]] int revealAndSubmit()
     {
         std::vector<std::vector<client::PatchValue>> values(m_reads.size());
-        for (std::size_t at = 0; at < m_reads.size(); ++at) {
+        for (std::size_t at = 0; at < m_reads.size(); ++at)
             values[at].push_back({.keyName = onlyValueKey.first(), .value = reveal(at)});
-            warnOfCopiedValue(m_sources[at].name, values[at].front().value);
+        QStringList mistakes;
+        std::vector<client::PatchValue> all;
+        for (std::size_t at = 0; at < values.size(); ++at) {
+            const core::SecretBytes &value = values[at].front().value;
+            checkValueOfMember(m_destinations[at], value);
+            mistakes += valueMistakes(m_destinations[at].draft.targetProviderType,
+                                      m_sources[at].name, value);
+            all.push_back({.value = value.clone()});
         }
-        for (std::size_t at = 0; at < values.size(); ++at)
-            checkValueOfMember(m_destinations[at], values[at].front().value);
+        confirmWarnings(m_session, m_given, mistakes, Concern::LikelyMistake);
+        keepValuesOutOfReason(m_session, askingAgainForReason(m_given), m_destinations, all);
         return submitChangesTogether(
             m_session, askingAgainForReason(m_given), m_destinations,
             [&](std::size_t at, client::RequestDraft draft) {
@@ -121,8 +130,10 @@ private:
 
     void checkAgain()
     {
-        for (std::size_t at = 0; at < m_reads.size(); ++at)
+        for (std::size_t at = 0; at < m_reads.size(); ++at) {
             checkBeforeReveal(m_session, m_given, m_copies[at], m_reads[at]);
+            confirmNewMistakes(m_session, m_given, m_copies[at].destination);
+        }
         checkChanges(m_session, askingAgainForReason(m_given), m_destinations, m_fromText);
         // A source may have changed while a prompt was waiting.
         for (const AwaitedRead &read : m_reads)

@@ -95,8 +95,7 @@ std::vector<UndoableMember> undoableMembersOf(Session &session, const VisibleSet
     return members;
 }
 
-/// Confirms an undo that skips some members. Scripts need --yes, so that they can't mistake a
-/// partial undo for a complete one.
+/// Confirms an undo that skips some members, so that nobody mistakes it for a complete one.
 void confirmPartialUndo(Session &session, const Invocation &given,
                         const std::vector<UndoableMember> &members, const SkippedMembers &skipped)
 {
@@ -107,10 +106,8 @@ void confirmPartialUndo(Session &session, const Invocation &given,
         names.append(member.name);
     QStringList lines = skipped.lines;
     lines.append(terminalSafe(u"This only undoes %1."_s.arg(core::enumeration(names))));
-    confirmWarnings(session, given, lines);
-    if (skipped.mayLeaveChanges && !asksAboutWarnings(session, given) && !given.has(u"--yes"_s))
-        stop(u"Nothing was requested. To undo only part of the set, add --yes."_s,
-             exit_codes::conflict);
+    confirmWarnings(session, given, lines,
+                    skipped.mayLeaveChanges ? Concern::LikelyMistake : Concern::Routine);
 }
 
 void stopAtNewerValues(const std::vector<UndoableMember> &members)
@@ -256,7 +253,8 @@ void confirmReasonOfMember(Session &session, const Invocation &given, const Acce
                         QStringList{terminalSafe(
                             u"Warning: This only changes the reason for %1. To change it for the "
                             u"whole set, also correct %2."_s.arg(core::quoted(member.shownName()),
-                                                                 core::enumeration(others)))});
+                                                                 core::enumeration(others)))},
+                        Concern::Routine);
 }
 
 void stopAtKeysOfFolder(Session &session, const client::RequestDraft &draft,
@@ -275,27 +273,23 @@ void stopAtKeysOfFolder(Session &session, const client::RequestDraft &draft,
         u"To correct one, use its ID and the key “value”, as in “sbctl request correct ID --key value” or “--value-file value=PATH”."_s);
 }
 
-void confirmUndoOfMember(Session &session, const Invocation &given, const QUuid &id)
+bool isUndoneWithSet(Session &session, const QUuid &id)
 {
     // Ignore a 404: someone who undoes a delete may not be allowed to see the delete request, and
     // deletes are never in a set.
     auto response = fetchRequest(session, id);
     if (keptOrderOf(id) || (!response && response.error().status == 404))
-        return;
+        return false;
     const AccessRequest request = session.orStop(std::move(response));
-    if (request.undoesId && request.status == api::RequestStatus::Failed)
+    // The user wants to retry this undo. Undoing its set would bring the other changes back.
+    if (request.undoesId && request.status == api::RequestStatus::Failed) {
         printError(
             u"This request is an undo that failed. To try again, use the ID of the original "
-            u"change: sbctl request undo %1"_s.arg(shortenedId(core::toText(*request.undoesId))));
-    if (!request.set || !request.isPatch() || request.status != api::RequestStatus::Executed ||
-        request.set->counts.executed < 2)
-        return;
-    confirmWarnings(
-        session, given,
-        QStringList{terminalSafe(u"Warning: This only undoes %1, one of %2 secrets that were "
-                                 u"changed together. To undo all of them, add --set."_s.arg(
-                                     core::quoted(request.shownName()),
-                                     QString::number(request.set->counts.executed)))});
+            u"change: sbctl request undo %1%2"_s.arg(shortenedId(core::toText(*request.undoesId)),
+                                                     request.set ? u" --only"_s : QString()));
+        return false;
+    }
+    return request.set && request.isPatch();
 }
 
 int undoSet(Session &session, const Invocation &given, const QUuid &id,

@@ -28,9 +28,9 @@ void confirmReasonOfMember(Session &session, const Invocation &given,
 void stopAtKeysOfFolder(Session &session, const client::RequestDraft &draft,
                         const QStringList &keys);
 
-/// Warns if only one member of a set is about to be undone. At a terminal, also asks for
-/// confirmation. If `id` is a failed undo, points to the original change instead.
-void confirmUndoOfMember(Session &session, const Invocation &given, const QUuid &id);
+/// Returns whether undoing `id` means undoing its whole set. If `id` is a failed undo, points to
+/// the original change and returns false.
+[[nodiscard]] bool isUndoneWithSet(Session &session, const QUuid &id);
 
 /// Requests a new set that undoes the written members of the set that `id` belongs to. `draft` has
 /// the reason and the time. Returns the exit code.

@@ -264,8 +264,11 @@ int submitChangesTogether(Session &session, const Invocation &given, const Reque
             showSetToProgram(session, set, waits);
         else
             showSetToPerson(set, !waits);
+        // Without approvals, the last submission starts the set, and can fail it.
+        if (!waits)
+            return reportFailure(set.members.back());
     }
-    return waits ? watchRequest(session, id) : exit_codes::done;
+    return watchRequest(session, id);
 }
 
 void printSubmittedSet(const VisibleSet &set, void (*printLine)(const QString &))
@@ -278,11 +281,8 @@ void printSubmittedSet(const VisibleSet &set, void (*printLine)(const QString &)
 void warnOfMember(const AccessRequest &member)
 {
     QStringList lines = keyDoubts(member.keyChanges.value_or(api::KeyChanges()));
-    const QStringList codes = member.isPatch()
-                                  ? QStringList{u"value_in_justification"_s}
-                                  : QStringList{u"unseen_secret"_s, u"deleted_secret"_s};
-    for (const QString &code : codes) {
-        if (const auto text = api::findWarning(member, code))
+    for (const QStringView code : {u"unseen_secret", u"deleted_secret"}) {
+        if (const auto text = api::findWarning(member, code); text && !member.isPatch())
             lines.append(u"Warning: "_s + terminalSafe(*text));
     }
     for (const QString &line : lines)

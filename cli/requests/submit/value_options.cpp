@@ -132,6 +132,16 @@ PatchValues valuesFrom(const Invocation &given)
     return values;
 }
 
+QStringList importedKeys(const PatchValues &values)
+{
+    QStringList keys;
+    for (const client::PatchValue &each : values.all()) {
+        if (!each.generate && !each.isRemoved && !each.ask)
+            keys.append(each.keyName);
+    }
+    return keys;
+}
+
 void addEntered(PatchValues &values, const Invocation &given, const QString &plainPrompt,
                 const QString &secretName)
 {

@@ -25,6 +25,9 @@ inline const QString askNoteOption = QStringLiteral("--ask-note");
 /// from --env-file.
 [[nodiscard]] PatchValues valuesFrom(const Invocation &given);
 
+/// Returns the keys from --env-file, given the result of valuesFrom().
+[[nodiscard]] QStringList importedKeys(const PatchValues &values);
+
 /// Returns the keys in `values`, plus those whose values addEntered() will read.
 [[nodiscard]] QStringList allKeys(const PatchValues &values, const Invocation &given);
 

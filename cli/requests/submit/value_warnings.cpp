@@ -24,10 +24,18 @@ QStringList valueWarnings(const QString &name, const core::SecretBytes &value)
         terminalSafe(u"Check the value of %1: %2"_s.arg(name, problems.join(u", "_s)))};
 }
 
-void warnOfCopiedValue(const QString &name, const core::SecretBytes &value)
+QStringList valueMistakes(const QString &providerType, const QString &name,
+                          const core::SecretBytes &value)
 {
-    for (const QString &line : valueWarnings(name, value))
-        printError(line);
+    constexpr std::size_t standardParameterBytes = 4096;
+    QStringList lines = valueWarnings(name, value);
+    // Check this here, because the server accepts a value that is too large for the standard tier.
+    // Only the agent knows a parameter's tier.
+    if (providerType == "aws-params"_L1 && value.size() > standardParameterBytes)
+        lines.append(terminalSafe(
+            u"Check the value of %1: it's over 4,096 bytes, so the write will fail unless the "
+            u"parameter is already in the advanced tier."_s.arg(name)));
+    return lines;
 }
 
 QString nameOfValue(const RequestTarget &target, const QString &key)
@@ -43,19 +51,12 @@ void confirmValues(Session &session, const Invocation &given, const QString &pro
                    const PatchValues &values,
                    const std::function<QString(const QString &key)> &nameOf)
 {
-    constexpr std::size_t standardParameterBytes = 4096;
     QStringList lines;
     for (const client::PatchValue &each : values.all()) {
         if (!each.value.isEmpty())
-            lines += valueWarnings(nameOf(each.keyName), each.value);
-        // Warn here, because the server accepts a value that is too large for the standard tier.
-        // Only the agent knows a parameter's tier.
-        if (providerType == "aws-params"_L1 && each.value.size() > standardParameterBytes)
-            lines.append(terminalSafe(
-                u"Check the value of %1: it's over 4,096 bytes, so the write will fail unless the "
-                u"parameter is already in the advanced tier."_s.arg(nameOf(each.keyName))));
+            lines += valueMistakes(providerType, nameOf(each.keyName), each.value);
     }
-    confirmWarnings(session, given, lines);
+    confirmWarnings(session, given, lines, Concern::LikelyMistake);
 }
 
 } // namespace sb::cli

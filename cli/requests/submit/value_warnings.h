@@ -12,15 +12,15 @@ namespace sb::cli {
 /// `name` is the key, or the secret's name if the value is the whole secret.
 [[nodiscard]] QStringList valueWarnings(const QString &name, const core::SecretBytes &value);
 
-/// Prints a copied value's warnings without prompting, because it has already been revealed and
-/// can't be retyped.
-void warnOfCopiedValue(const QString &name, const core::SecretBytes &value);
+/// Like valueWarnings(), but also warns if the value may be too large for a store of this type.
+[[nodiscard]] QStringList valueMistakes(const QString &providerType, const QString &name,
+                                        const core::SecretBytes &value);
 
 /// Returns the secret's name if `key` stands for the whole secret, and the key otherwise.
 [[nodiscard]] QString nameOfValue(const RequestTarget &target, const QString &key);
 
 /// Checks the values that were entered on this machine, except empty ones, which the user has
-/// already allowed. At a terminal, ends the command unless the user accepts any problems.
+/// already allowed. Ends the command unless the user accepts any problems.
 void confirmValues(Session &session, const Invocation &given, const QString &providerType,
                    const PatchValues &values,
                    const std::function<QString(const QString &key)> &nameOf);

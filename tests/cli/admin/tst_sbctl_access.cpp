@@ -64,7 +64,7 @@ private Q_SLOTS:
         QVERIFY2(enabling.has("has the role “shop” in folder shop/"), enabling.shown());
     }
 
-    void temporaryGrantThatWidensScopePromptsOrWarns()
+    void temporaryGrantThatWidensScopeNeedsConfirmation()
     {
         const QString line = u"grant add cem@example.org shop --until 2097-01-10"_s;
         test::Terminal declined = atTerminal(line);
@@ -80,16 +80,19 @@ private Q_SLOTS:
         QVERIFY2(taken.has("store eu until the end of Thu 2097-01-10"), taken.shown());
         QCOMPARE(grantsOf(u"cem"_s).size(), 1);
 
-        const SbctlRun script = admin(line);
+        QCOMPARE(admin(line).exitCode, 6);
+        const SbctlRun script = admin(line + u" --yes"_s);
         QCOMPARE(script.exitCode, 0);
         QCOMPARE(script.error.count("Warning: "), 2);
         VERIFY_MATCH(script.ending(), u"now has the role “shop” everywhere until"_s);
         QCOMPARE(grantsOf(u"cem"_s).size(), 2);
     }
 
-    void inviteWithUnscopedFolderRolePromptsOrWarns()
+    void inviteWithUnscopedFolderRoleNeedsConfirmation()
     {
         VERIFY_MATCH(admin(u"user invite eve@example.org --role shop"_s).ending(),
+                     u"^6 .*Warning: .*but this grant applies everywhere"_s);
+        VERIFY_MATCH(admin(u"user invite eve@example.org --role shop --yes"_s).ending(),
                      u"^0 .*Warning: .*but this grant applies everywhere"_s);
         test::Terminal asked = atTerminal(u"user invite fay@example.org --role shop"_s);
         QVERIFY2(asked.has("instead of applying it everywhere?"), asked.shown());

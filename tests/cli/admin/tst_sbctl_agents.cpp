@@ -85,7 +85,7 @@ private Q_SLOTS:
         const QString line = u"agent create bao --provider openbao"_s;
         QCOMPARE(runWithPrompt(line, "For OpenBao, use “vault”", ""), 1);
         QCOMPARE(runWithPrompt(line, "not a known store type", "y"), 0);
-        VERIFY_MATCH(piped(u"agent create newer --provider newer"_s).ending(),
+        VERIFY_MATCH(piped(u"agent create newer --provider newer --yes"_s).ending(),
                      u"^0 .*not a known store type"_s);
     }
 

@@ -57,7 +57,7 @@ private Q_SLOTS:
     void commonPathMistakesAreReportedWithAdvice();
     void terminalPromptsBeforeWeakeningRule();
     void setTargetsShowsCoveredSecretsInTerminal();
-    void nonInteractiveWeakeningPrintsWarning();
+    void nonInteractiveWeakeningNeedsYes();
     void oneWarningListsEveryWayRuleIsWeakened();
     void diffAndApplyReportNetWeakeningOfWholeFile();
     void applyReportsRuleWeakenedByChangeMadeDuringPrompt();
@@ -145,9 +145,8 @@ void TestSbctlCoverage::commonPathMistakesAreReportedWithAdvice()
     VERIFY_MATCH(diff.ending(),
                  u"(?s)^1 .*Warning: standard input:1: policy “production”: Covers nothing"_s);
 
-    // Released commands save it all the same.
     const SbctlRun saved =
-        admin(u"policy create production --workflow two"_s + withEach(u"--match"_s));
+        admin(u"policy create production --workflow two --yes"_s + withEach(u"--match"_s));
     QVERIFY2(saved.exitCode == 0 && saved.error.count(advice) == 1, saved.error.constData());
     const SbctlRun lint = admin(u"policy lint -o json"_s);
     QVERIFY2((mistake.isDead ? lint.out : lint.error).contains(advice),
@@ -156,10 +155,10 @@ void TestSbctlCoverage::commonPathMistakesAreReportedWithAdvice()
     QVERIFY(admin(u"doctor"_s).out.contains(advice));
     QVERIFY(admin(u"coverage"_s).error.contains(advice));
 
-    const SbctlRun granted = admin(u"grant add me approver"_s + withEach(u"--scope"_s));
+    const SbctlRun granted = admin(u"grant add me approver --yes"_s + withEach(u"--scope"_s));
     QVERIFY2(granted.exitCode == 0 && granted.error.contains(advice), granted.error.constData());
     const SbctlRun target =
-        admin(u"environment set-targets crm/live --target \"%1\""_s.arg(pairs.join(u',')));
+        admin(u"environment set-targets crm/live --target \"%1\" --yes"_s.arg(pairs.join(u',')));
     QCOMPARE(target.exitCode, mistake.isRefusedAsTarget ? 1 : 0);
     QVERIFY2(mistake.isRefusedAsTarget || target.error.contains(advice), target.error.constData());
 }
@@ -202,11 +201,14 @@ void TestSbctlCoverage::setTargetsShowsCoveredSecretsInTerminal()
                  u"(?s)Covers 4 secrets: .*eu:crm/prod/api, .* and 1 more.*Updated the targets"_s);
 }
 
-void TestSbctlCoverage::nonInteractiveWeakeningPrintsWarning()
+void TestSbctlCoverage::nonInteractiveWeakeningNeedsYes()
 {
     const SbctlRun stricter = protectCrm();
     QVERIFY2(!stricter.error.contains("crm/prod/"), stricter.error.constData());
-    const SbctlRun deleted = admin(u"policy delete production"_s);
+    const SbctlRun refused = admin(u"policy delete production"_s);
+    QVERIFY2(refused.exitCode == 6 && refused.error.contains(weakerCrm), refused.error.constData());
+    QVERIFY(isCrmProtected());
+    const SbctlRun deleted = admin(u"policy delete production --yes"_s);
     QCOMPARE(deleted.out, "deleted\n"_ba);
     QVERIFY2(deleted.exitCode == 0 && deleted.error.contains("Warning: " + weakerCrm),
              deleted.error.constData());

@@ -117,7 +117,7 @@ private Q_SLOTS:
         QVERIFY2(!refused.contains(u"WEAKER"), qPrintable(refused));
 
         const QString created =
-            site.admin(u"workflow update standard --min-approvers 2 --max-access 1h"_s);
+            site.admin(u"workflow update standard --min-approvers 2 --max-access 1h --yes"_s);
         VERIFY_MATCH(created, u"^0 .*sbctl: Rules change for .*Also allows: longer read access"_s);
         QVERIFY2(!created.contains(u"WEAKER"), qPrintable(created));
     }

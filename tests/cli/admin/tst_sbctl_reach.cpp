@@ -35,7 +35,7 @@ private Q_SLOTS:
                SELECT e.id, 'vault', p.name || '/prod/' FROM environments e JOIN projects p ON p.id = e.project_id)");
         expect(u"grant add sue@example.org security --scope project=shop"_s);
         expect(
-            u"policy create production --workflow careful --priority 200 --match environment_type=prod"_s);
+            u"policy create production --workflow careful --priority 200 --match environment_type=prod --yes"_s);
     }
 
     void cleanupTestCase() { m_fixture.reset(); }
@@ -104,7 +104,7 @@ private Q_SLOTS:
     {
         expect(u"grant add cem@example.org security --scope project=crm"_s);
         expect(
-            u"environment set-targets shop/prod --target provider_type=vault,kv_mount=secret,secret_ref_prefix=crm/prod/"_s,
+            u"environment set-targets shop/prod --target provider_type=vault,kv_mount=secret,secret_ref_prefix=crm/prod/ --yes"_s,
             "The grant of “security” to cem@example.org (project=crm) loses 4 secrets.");
     }
 
@@ -123,7 +123,7 @@ private Q_SLOTS:
 private:
     static QString createForCrm(const QString &name, const QString &workflow = u"careful"_s)
     {
-        return u"policy create %1 --workflow %2 --match provider_type=vault --match secret_ref_prefix=crm/prod/"_s
+        return u"policy create %1 --workflow %2 --match provider_type=vault --match secret_ref_prefix=crm/prod/ --yes"_s
             .arg(name, workflow);
     }
 

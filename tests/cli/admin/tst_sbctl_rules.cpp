@@ -167,7 +167,7 @@ void TestSbctlRules::trailingSlashIsNotSuggestedForStoresWithoutFolders()
 
     const QString why = u"Names in %1 stores cannot start with “prod-/”"_s.arg(type);
     for (const QString &line : rulesWith(u"dead"_s, u"prod-/"_s))
-        VERIFY_MATCH(run(line).ending(), u"^0 .*"_s + why);
+        VERIFY_MATCH(run(line + u" --yes"_s).ending(), u"^0 .*"_s + why);
     const SbctlRun lint = run(u"policy lint"_s);
     QCOMPARE(lint.exitCode, 1);
     for (const QString &rule : {u"This rule"_s, u"One of the targets for “shop/live”"_s,
@@ -323,16 +323,17 @@ void TestSbctlRules::approversAreListedWithTheirRole()
     QCOMPARE(admin({u"policy"_s, u"approvers"_s, u"nothing"_s}).exitCode, 5);
 
     const QString email = m_fixture->programs.loginOf(u"approver"_s).first;
-    for (const QString &line :
-         {u"role create sre --permission secret.approve"_s, u"grant add %1 sre"_s.arg(email),
-          u"workflow create sre --approver-role sre"_s,
-          u"policy create sre --workflow sre --match secret_ref_prefix=sre/ --priority 900"_s})
+    for (
+        const QString &line :
+        {u"role create sre --permission secret.approve"_s, u"grant add %1 sre"_s.arg(email),
+         u"workflow create sre --approver-role sre"_s,
+         u"policy create sre --workflow sre --match secret_ref_prefix=sre/ --priority 900 --yes"_s})
         QCOMPARE(m_fixture->runLine(u"admin"_s, line).exitCode, 0);
     const QString simulate = u"policy simulate file sre/db"_s;
     VERIFY_MATCH(m_fixture->shownBy(u"admin"_s, simulate), u"THROUGH\\s+.+  sre"_s);
     VERIFY_MATCH(QString::fromUtf8(m_fixture->runLine(u"admin"_s, simulate).out),
                  u"THROUGH\\s+.+  approver"_s);
-    QCOMPARE(admin({u"policy"_s, u"delete"_s, u"sre"_s}).exitCode, 0);
+    QCOMPARE(admin({u"policy"_s, u"delete"_s, u"sre"_s, u"--yes"_s}).exitCode, 0);
 }
 
 void TestSbctlRules::projectsCanBeCreatedArchivedAndActivated()

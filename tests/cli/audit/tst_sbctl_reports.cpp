@@ -113,7 +113,8 @@ private Q_SLOTS:
         QCOMPARE(auditor(u"report requests --environment-type prod -o json"_s).json(),
                  QJsonArray());
         QCOMPARE(m_fixture->runLine(u"developer"_s, u"report requests"_s).exitCode, 4);
-        QCOMPARE(admin(u"workflow update standard --justification-pattern none"_s).exitCode, 0);
+        QCOMPARE(admin(u"workflow update standard --justification-pattern none --yes"_s).exitCode,
+                 0);
         QVERIFY(!workflow().contains(u"justification_pattern"));
         QCOMPARE(workflow()[u"justification_hint"], u"Name the ticket"_s);
     }

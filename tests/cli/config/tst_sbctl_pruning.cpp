@@ -315,7 +315,7 @@ private Q_SLOTS:
         apply(file);
         QCOMPARE(diff(file), u"0 "_s);
 
-        QCOMPARE(admin(u"policy delete shop"_s).exitCode, 0);
+        QCOMPARE(admin(u"policy delete shop --yes"_s).exitCode, 0);
         VERIFY_MATCH(admin(u"apply --yes -f -"_s, file).ending(), u"(?s)^0 .*"_s + warning);
         VERIFY_MATCH(diff(file), u"^0 .*"_s + warning);
         apply("grants: [{role: devs, users: [developer@secret-broker.dev]}]");

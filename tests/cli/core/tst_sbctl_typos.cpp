@@ -350,6 +350,10 @@ private:
         }
         words.replaceInStrings(u"NEW"_s, command == u"protect"_s ? u"approver@secret-broker.dev"_s
                                                                  : u"new@example.org"_s);
+        // Save a mistyped rule anyway, so that the server's own warnings are printed too.
+        if (!isRequest && command != u"protect" &&
+            cli::findOption(cli::findCommand(words), u"--yes"_s) && !words.contains(u"--yes"))
+            words.append(u"--yes"_s);
         return m_fixture->run(person, words, "a long enough password");
     }
 
@@ -385,7 +389,7 @@ private Q_SLOTS:
         for (const QString &line :
              {u"workflow create two --min-approvers 2"_s, u"project create crm"_s,
               u"environment create crm live"_s,
-              u"policy create old --workflow two --match secret_ref_prefix=old/"_s})
+              u"policy create old --workflow two --match secret_ref_prefix=old/ --yes"_s})
             QCOMPARE(admin(line).exitCode, 0);
         VERIFY_MATCH(m_fixture
                          ->runLine(m_admin,
@@ -504,10 +508,13 @@ private Q_SLOTS:
             outputs.append(allOf(developer(Text(line) + u" --reason x"_s)));
         const SbctlRun literal =
             developer(u"request read vault crm/prod/db --key cn=admin --reason x"_s);
+        const SbctlRun confirmed =
+            developer(u"request read vault crm/prod/db --key cn=admin --reason x --yes"_s);
         m_fixture->variables.clear();
         for (const QString &output : std::as_const(outputs))
             VERIFY_MATCH(output, u"(?s)^2 (?!.*hunter2).*remove it from your shell history"_s);
-        VERIFY_MATCH(literal.ending(), u"^0 sbctl: Warning: A key name contains “=”"_s);
+        VERIFY_MATCH(literal.ending(), u"^6 sbctl: Warning: A key name contains “=”"_s);
+        VERIFY_MATCH(confirmed.ending(), u"^0 sbctl: Warning: A key name contains “=”"_s);
     }
 
     void serverWarnsIfKeyNameAppearsToContainValue()
@@ -610,7 +617,7 @@ private Q_SLOTS:
         for (
             const QString &line :
             {u"workflow create lax --require-justification no"_s,
-             u"policy create lax --workflow lax --priority 900 --match secret_ref_prefix=crm/old"_s})
+             u"policy create lax --workflow lax --priority 900 --match secret_ref_prefix=crm/old --yes"_s})
             QCOMPARE(admin(line).exitCode, 0);
         const auto script = captured(u"crm/old"_s);
         QVERIFY2(script->hasNext("Requested") && script->hasNext("got []"), script->shown());

@@ -150,10 +150,11 @@ private Q_SLOTS:
         }
     }
 
-    void unknownKeyOnlyWarnsInNonInteractiveRun()
+    void similarKeyStopsAScriptsChangeButNotItsRead()
     {
-        const SbctlRun made =
-            developer(u"request patch file shop/db --generate db_user --justification x"_s);
+        const QString line = u"request patch file shop/db --generate db_user --justification x"_s;
+        VERIFY_MATCH(developer(line).ending(), u"^6 .*no key “db_user”"_s);
+        const SbctlRun made = developer(line + u" --yes"_s);
         VERIFY_MATCH(made.ending(), u"^0 .*no key “db_user”. The name is the same as “DB_USER”"_s);
         VERIFY_MATCH(QString::fromUtf8(made.out), u"key changes: +db_user +new"_s);
         VERIFY_MATCH(
@@ -203,7 +204,7 @@ private Q_SLOTS:
     void keyChangesAreShownBeforeAndAfterApproval()
     {
         const QString id = submit(
-            u"patch file shop/db --generate DB_URL --generate DB_PASWORD --remove DB_USER"_s);
+            u"patch file shop/db --generate DB_URL --generate DB_PASWORD --remove DB_USER --yes"_s);
         const QString waiting = m_fixture->shownBy(u"approver"_s, u"request show "_s + id);
         for (const QString &line :
              {u"  DB_URL +replaced"_s, u"  DB_PASWORD +new +one letter away from “DB_PASSWORD”"_s,
@@ -223,7 +224,7 @@ private Q_SLOTS:
 
     void aSecretShowsItsKeysRequestsAndHistory()
     {
-        QCOMPARE(admin(u"workflow update standard --max-access 4h"_s).exitCode, 0);
+        QCOMPARE(admin(u"workflow update standard --max-access 4h --yes"_s).exitCode, 0);
         const QString access = carryOut(u"read file shop/db --key DB_URL --for 1h"_s);
         QCOMPARE(developer(u"reveal "_s + access).exitCode, 0);
         const QString waiting = submit(u"patch file shop/db --generate DB_PASSWORD"_s);

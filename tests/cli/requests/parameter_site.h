@@ -49,7 +49,7 @@ public:
             run("admin", u"environment set-targets shop/%1 --yes --target "
                          u"provider_type=aws-params,secret_ref_prefix=/shop/%1/"_s.arg(name));
         }
-        run("admin", u"workflow update standard --emergency-role approver"_s);
+        run("admin", u"workflow update standard --emergency-role approver --yes"_s);
     }
 
     /// Adds and logs in the approver `sam`. `options` are those of `sbctl grant add`.

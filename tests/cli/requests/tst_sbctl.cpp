@@ -125,7 +125,7 @@ void TestSbctl::theRequesterIsWarnedThatNobodyCanApprove()
     for (const QStringList &rule :
          {QStringList{u"workflow"_s, u"create"_s, u"crowd"_s, u"--min-approvers"_s, u"99"_s},
           QStringList{u"policy"_s, u"create"_s, u"crowd"_s, u"--workflow"_s, u"crowd"_s,
-                      u"--match"_s, u"secret_ref_prefix=cli/crowd/"_s}}) {
+                      u"--match"_s, u"secret_ref_prefix=cli/crowd/"_s, u"--yes"_s}}) {
         const SbctlRun created = m_fixture->run(u"admin"_s, rule);
         QVERIFY2(created.exitCode == 0, created.error.constData());
     }
@@ -214,7 +214,7 @@ void TestSbctl::timedAccessAllowsRepeatedRevealsUntilEnded()
     };
     const auto own = [&](const QString &line) { return run(u"developer"_s, line); };
     QVERIFY(store(R"({"A":"old"})"));
-    QCOMPARE(run(u"admin"_s, u"workflow update standard --max-access 4h"_s).exitCode, 0);
+    QCOMPARE(run(u"admin"_s, u"workflow update standard --max-access 4h --yes"_s).exitCode, 0);
     const QString ask =
         u"request read file cli-hours --key A --justification move -o json --for "_s;
     const SbctlRun tooLong = own(ask + u"5h"_s);
@@ -337,8 +337,8 @@ void TestSbctl::agentsCanBeCreatedListedAndRevoked()
                                     u"--identity-file"_s, identity, u"-o"_s, u"json"_s});
     QVERIFY2(minted.exitCode == 0, minted.error.constData());
     QCOMPARE(minted.error, QByteArray());
-    const SbctlRun mistyped =
-        m_fixture->run(u"admin"_s, {u"agent"_s, u"mint"_s, u"typo"_s, u"--provider"_s, u"vualt"_s});
+    const SbctlRun mistyped = m_fixture->run(
+        u"admin"_s, {u"agent"_s, u"mint"_s, u"typo"_s, u"--provider"_s, u"vualt"_s, u"--yes"_s});
     QCOMPARE(mistyped.exitCode, 0);
     QVERIFY2(mistyped.error.contains("Did you mean “vault”?"), mistyped.error.constData());
     const QString id = idFrom(minted);

@@ -123,7 +123,8 @@ private Q_SLOTS:
     {
         const QString admin = u"admin"_s;
         piped(admin, u"workflow create hours --max-access 4h"_s);
-        piped(admin, u"policy create hours --workflow hours --match secret_ref_prefix=hours/"_s);
+        piped(admin,
+              u"policy create hours --workflow hours --match secret_ref_prefix=hours/ --yes"_s);
         carryOut(submit(u"patch file hours/a --generate K"_s));
         carryOut(submit(u"read file hours/a --for 1h"_s));
         const QString id = submit(u"patch file hours/a --ask K=admin@secret-broker.dev"_s);
@@ -148,7 +149,7 @@ private Q_SLOTS:
         }
         QCOMPARE(statusOf(older), u"pending"_s);
         const SbctlRun scripted = tried(u"approver"_s, u"request approve "_s + older);
-        QVERIFY2(scripted.exitCode == 0 && scripted.error.contains("would overwrite that change"),
+        QVERIFY2(scripted.exitCode == 6 && scripted.error.contains("would overwrite that change"),
                  scripted.error.constData());
     }
 
@@ -209,7 +210,7 @@ private Q_SLOTS:
         };
         declineAfter("“Objection”", {u"approve"_s}, objected(u"a"_s));
         const SbctlRun scripted = tried(u"approver"_s, u"approve "_s + objected(u"b"_s));
-        QCOMPARE(scripted.exitCode, 0);
+        QCOMPARE(scripted.exitCode, 6);
         QVERIFY(scripted.error.contains("Objection") && !scripted.out.contains("Objection"));
     }
 
@@ -279,7 +280,9 @@ private Q_SLOTS:
         const auto run = [&](const char *who, const QString &line) {
             return fixture.runLine(QString::fromLatin1(who), line);
         };
-        QCOMPARE(run("admin", u"workflow update standard --emergency-role approver"_s).exitCode, 0);
+        QCOMPARE(
+            run("admin", u"workflow update standard --emergency-role approver --yes"_s).exitCode,
+            0);
         const QString id = run("developer", u"request read file a --justification x -o json"_s)
                                .json()[u"id"]
                                .toString();

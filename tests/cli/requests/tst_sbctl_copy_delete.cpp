@@ -81,7 +81,7 @@ class TestSbctlCopyDelete : public QObject
         const QString id = newestId();
         if (meanwhile)
             meanwhile();
-        approver(u"approve "_s + id);
+        approver(u"approve --yes "_s + id);
         if (process.state() != QProcess::NotRunning && !process.waitForFinished(deadlineMs))
             qFatal("sbctl does not end: %s", process.readAllStandardError().constData());
         return {.exitCode = process.exitCode(),
@@ -133,13 +133,13 @@ private Q_SLOTS:
 
     void allKeysAreCopiedWithoutLeakingValues()
     {
-        const SbctlRun run = copy(u"shop/db shop/new"_s);
+        const SbctlRun run = copy(u"shop/db shop/new --yes"_s);
         VERIFY_MATCH(run.ending(), u"(?s)^0 .*“PORT” looks like a number"_s);
         const QJsonValue requests = developer(u"request list -o json"_s).json();
         QCOMPARE(requests[0][u"justification"].toString(), u"move (copy from shop/db)"_s);
         QCOMPARE(requests[1][u"justification"].toString(), u"move (copy to shop/new)"_s);
         QCOMPARE(reveals(), u"4"_s);
-        carryOutNewest();
+        carryOutNewest(u"--yes"_s);
         QJsonObject expected = m_values;
         expected.insert(u"PORT"_s, u"5432"_s);
         QCOMPARE(stored(u"shop/new"_s), expected);

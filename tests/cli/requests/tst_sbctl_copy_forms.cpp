@@ -271,7 +271,7 @@ class TestSbctlCopyForms : public QObject
 
     SbctlRun copy(const Crossing &crossing, const QString &options = {})
     {
-        return admin(u"copy my-%1:%2 my-%3:%4 --reason move -o json %5"_s.arg(
+        return admin(u"copy my-%1:%2 my-%3:%4 --reason move --yes -o json %5"_s.arg(
             crossing.from, pathIn(crossing.from, crossing.source.name), crossing.to,
             pathIn(crossing.to, crossing.name()), options));
     }
@@ -331,7 +331,7 @@ private Q_SLOTS:
             const auto run = [&](const QString &line, const QByteArray &input = {}) {
                 const SbctlRun sent =
                     m_fixture->runLine(u"admin"_s,
-                                       line.arg(u"my-%1:%2 --reason fix -o json"_s.arg(
+                                       line.arg(u"my-%1:%2 --reason fix --yes -o json"_s.arg(
                                            type, pathIn(type, broken.name()))),
                                        input);
                 if (sent.exitCode != 0 || line.startsWith("read"_L1))

@@ -91,12 +91,13 @@ private Q_SLOTS:
         QCOMPARE(m_site->requestCount(), before);
     }
 
-    void valueProblemOnlyWarnsInScriptsOrWithYesFlag()
+    void valueProblemStopsScriptsUnlessYesIsGiven()
     {
         const QString line = u"change /shop/dev/A --reason x --wait --value-file value="_s;
         const QString warning = u"Check the value of params:/shop/dev/A: ends with a line break"_s;
-        VERIFY_MATCH(run(line + m_site->fileWith("script\n")), u"(?s)^0 .*"_s + warning);
-        QCOMPARE(stored(u"/shop/dev/A"_s), "script\n"_ba);
+        const QByteArray before = stored(u"/shop/dev/A"_s);
+        VERIFY_MATCH(run(line + m_site->fileWith("script\n")), u"(?s)^6 .*"_s + warning);
+        QCOMPARE(stored(u"/shop/dev/A"_s), before);
         VERIFY_MATCH(
             m_site->sbctl.shownBy(u"developer"_s, line + m_site->fileWith("yes\n") + u" --yes"_s),
             warning);
@@ -135,11 +136,13 @@ private Q_SLOTS:
         VERIFY_MATCH(m_site->sbctl.shownBy(u"developer"_s, line + u" --yes"_s), u"placeholder"_s);
     }
 
-    void valueProblemOnlyWarnsDuringCopy()
+    void valueProblemNeedsConfirmationDuringCopy()
     {
-        VERIFY_MATCH(m_site->sbctl.shownBy(
-                         u"developer"_s, u"copy /shop/dev/padded /shop/dev/B --reason x --wait"_s),
-                     u"Check the value of params:/shop/dev/padded: starts or ends with a space"_s);
+        const auto copy = m_site->open(u"copy /shop/dev/padded /shop/dev/B --reason x --wait"_s);
+        QVERIFY2(copy->hasNext(
+                     "Check the value of params:/shop/dev/padded: starts or ends with a space") &&
+                     replyTo(*copy, "anyway? [y/N] ", "y") && copy->exitCode() == 0,
+                 copy->shown());
         QCOMPARE(stored(u"/shop/dev/B"_s), "s3cret "_ba);
     }
 
@@ -158,7 +161,7 @@ private Q_SLOTS:
                      u"(?s)placeholder.*Value entered"_s);
         VERIFY_MATCH(m_site->sbctl.runLine(u"approver"_s, u"value enter "_s + askedRequest() + file)
                          .ending(),
-                     u"(?s)^0 .*placeholder"_s);
+                     u"(?s)^6 .*placeholder"_s);
         runSql(m_site->sbctl.programs.databaseUrl(),
                "UPDATE workflow_definitions SET min_approvers = 0 WHERE is_default");
     }
@@ -198,18 +201,20 @@ private Q_SLOTS:
         QVERIFY2(change->hasNext(warning.toUtf8()) && replyTo(*change, m_question, "n") &&
                      change->exitCode() == 1,
                  change->shown());
-        const QString script = run(line);
+        VERIFY_MATCH(run(line), u"^6 "_s);
+        const QString script = run(line + u" --yes"_s);
         VERIFY_MATCH(script, u"^0 "_s);
         QCOMPARE(script.count(warning), 1);
         QVERIFY(stored(u"/shop/dev/NEW"_s).startsWith(R"({"TOKEN":)"));
         QVERIFY(!run(line).contains(warning));
-        QCOMPARE(run(u"copy files:db params:/shop/dev/COPIED --reason x"_s).count(warning), 1);
+        QCOMPARE(run(u"copy files:db params:/shop/dev/COPIED --reason x --yes"_s).count(warning),
+                 1);
 
         const QString id =
             m_site->json(u"change params:/shop/prod/NEW --generate value --reason x"_s)[u"id"]
                 .toString();
         VERIFY_MATCH(run(u"request correct %1 --without value --generate TOKEN"_s.arg(id)),
-                     u"^0 .*"_s + warning);
+                     u"^6 .*"_s + warning);
     }
 
     void folderWithoutTrailingSlashCausesWarning()

@@ -224,7 +224,7 @@ private Q_SLOTS:
                                      u"--justification-pattern OPS-[0-9]+"_s),
                      u"^0 "_s);
         VERIFY_MATCH(m_site->asAdmin(u"policy create ticket --workflow ticket --match "
-                                     u"secret_ref_prefix=/shop/dev/TICKET"_s),
+                                     u"secret_ref_prefix=/shop/dev/TICKET --yes"_s),
                      u"^0 "_s);
         const QString line = u"change /shop/dev/ --generate B --generate TICKET --yes"_s;
         const int before = m_site->requestCount();
@@ -325,7 +325,7 @@ private Q_SLOTS:
     void waitFailsUnlessEverySecretWasWritten()
     {
         // Only the agent knows the limit of the standard tier.
-        VERIFY_MATCH(run(u"change /shop/dev/ --reason x --wait --env-file "_s +
+        VERIFY_MATCH(run(u"change /shop/dev/ --reason x --wait --yes --env-file "_s +
                          m_site->fileWith("A=fits\nB=" + QByteArray(5000, 'b') + '\n')),
                      u"(?s)^1 .*/B: it's over 4,096 bytes.*1 of 2 secrets was written"_s);
         QCOMPARE(stored(u"/shop/dev/A"_s), "fits"_ba);
@@ -472,7 +472,8 @@ private Q_SLOTS:
                                       u"NEW --reason x --wait"_s)[u"id"]
                                .toString();
         const auto one = m_site->open(u"request undo %1 --reason x"_s.arg(id));
-        QVERIFY2(one->hasNext("add --set") && replyTo(*one, "[y/N] ", "n") && one->exitCode() == 1,
+        QVERIFY2(one->hasNext("/A and params:/shop/undo/B.") && replyTo(*one, "[y/N] ", "n") &&
+                     one->exitCode() == 1,
                  one->shown());
 
         const QString later =
@@ -506,7 +507,7 @@ private Q_SLOTS:
     void folderCopyCreatesReadSetThenChangeSet()
     {
         const QString output =
-            run(u"copy /shop/staging/ /shop/prod/ API_URL LOG_LEVEL --reason OPS-3"_s);
+            run(u"copy /shop/staging/ /shop/prod/ API_URL LOG_LEVEL --reason OPS-3 --yes"_s);
         VERIFY_MATCH(output, u"(?s)^0 .*read 2 secrets in \\S+/staging/.*Check the value of "
                              u"\\S+/LOG_LEVEL: ends with a line break.*change 2 secrets in"_s);
         QVERIFY(!output.contains(u"https://staging"_s));
@@ -522,10 +523,12 @@ private Q_SLOTS:
 
     void aCopyCanCrossStores()
     {
-        VERIFY_MATCH(run(u"copy /shop/staging/ azure:copy-* API_URL LOG_LEVEL --reason x --wait"_s),
-                     u"^0 "_s);
+        VERIFY_MATCH(
+            run(u"copy /shop/staging/ azure:copy-* API_URL LOG_LEVEL --reason x --wait --yes"_s),
+            u"^0 "_s);
         QCOMPARE(m_site->azure.content(u"copy-api-url"_s), "https://staging"_ba);
-        VERIFY_MATCH(run(u"copy /shop/staging/ params:/all/ --all --reason x --wait"_s), u"^0 "_s);
+        VERIFY_MATCH(run(u"copy /shop/staging/ params:/all/ --all --reason x --wait --yes"_s),
+                     u"^0 "_s);
         QCOMPARE(stored(u"/all/api.url"_s) + stored(u"/all/LOG_LEVEL"_s),
                  "https://stagingdebug\n"_ba);
         VERIFY_MATCH(run(u"copy /shop/staging/ /all/ API_URL --as URL --reason x --wait"_s),

@@ -213,23 +213,24 @@ private Q_SLOTS:
         }
     }
 
-    void scriptedApprovalPrintsCommentsAndValueProblemsWithoutAsking()
+    void scriptedApprovalStopsAtCommentsAndValueProblems()
     {
         const QStringList ids{changeTo(u"changeme"_s), changeTo(u"changeme"_s)};
         for (const QString &id : ids)
             m_site->run("sam", u"request comment --text Stop "_s + id);
-        const SbctlRun piped = m_site->run("approver", u"approve "_s + ids[0]);
-        VERIFY_MATCH(QString::fromUtf8(piped.error), u"(?s)“Stop”.*Value problem"_s);
+        const SbctlRun piped = m_site->tryRun("approver", u"approve "_s + ids[0]);
+        VERIFY_MATCH(piped.ending(), u"(?s)^6 .*“Stop”.*Value problem"_s);
         QVERIFY(!piped.out.contains("Stop"));
         QCOMPARE(m_site->open("approver", u"approve --yes "_s + ids[1])->exitCode(), 0);
-        QCOMPARE(m_site->states(ids), u"done done"_s);
+        QCOMPARE(m_site->states(ids), u"pending done"_s);
+        withdraw(ids);
     }
 
     void scriptedApprovalPrintsCommentsOnAnyMemberOfSet()
     {
         const QStringList ids = m_site->changeTogether({freshName(), freshName()});
         m_site->run("sam", u"request comment --text Stop "_s + ids[1]);
-        for (const QString &command : {u"approve "_s, u"approve --set --yes "_s}) {
+        for (const QString &command : {u"approve --yes "_s, u"approve --set --yes "_s}) {
             const SbctlRun piped = m_site->run("approver", command + ids[0]);
             VERIFY_MATCH(QString::fromUtf8(piped.error), u"Comment from .*“Stop”"_s);
             QVERIFY(!piped.out.contains("Stop"));

@@ -259,9 +259,9 @@ private Q_SLOTS:
             return outputOf(
                 u"agent create new-%1 --provider %2 --store %3"_s.arg(++count).arg(type, store));
         };
-        VERIFY_MATCH(create(u"aws-params"_s, u"files"_s), u"(?s)^0 .*file .*“files”"_s);
-        VERIFY_MATCH(create(u"other"_s, u"files"_s), u"(?s)^0 .*file .*“files”"_s);
-        VERIFY_MATCH(create(u"vault"_s, u"params"_s), u"(?s)^0 .*aws-params .*“params”"_s);
+        VERIFY_MATCH(create(u"aws-params"_s, u"files"_s), u"(?s)^6 .*file .*“files”"_s);
+        VERIFY_MATCH(create(u"other"_s, u"files"_s), u"(?s)^6 .*file .*“files”"_s);
+        VERIFY_MATCH(create(u"vault"_s, u"params"_s), u"(?s)^6 .*aws-params .*“params”"_s);
         const QString noWarning = u"(?s)^0 (?!.*Warning)"_s;
         VERIFY_MATCH(create(u"aws-params"_s, u"params"_s), noWarning);
         VERIFY_MATCH(create(u"aws-params"_s, u"unused"_s), noWarning);
@@ -289,7 +289,8 @@ private Q_SLOTS:
     void rulePrefixWithoutLeadingSlashCausesWarning()
     {
         VERIFY_MATCH(outputOf(u"workflow create strict --min-approvers 1"_s), u"^0 "_s);
-        const QString create = u"policy create %1 --workflow strict --match secret_ref_prefix=%2"_s;
+        const QString create =
+            u"policy create %1 --workflow strict --match secret_ref_prefix=%2 --yes"_s;
         // The first rule covers a file, and the second covers nothing.
         for (const QString &team : {u"hr"_s, u"crm"_s}) {
             const QString rooted = u"“/%1/prod/”"_s.arg(team);

@@ -349,7 +349,8 @@ private Q_SLOTS:
         QVERIFY2(made.error.contains("no one has the role “oncall”") &&
                      made.error.contains("SB_SMTP_URL"),
                  made.error.constData());
-        piped(admin, u"policy create night --workflow night --match secret_ref_prefix=night/"_s);
+        piped(admin,
+              u"policy create night --workflow night --match secret_ref_prefix=night/ --yes"_s);
         const QString grant =
             u"grant add %1 oncall"_s.arg(m_fixture->programs.loginOf(developer).first);
         QVERIFY(m_fixture->run(admin, QString(grant + u" --until 2001-01-10"_s).split(u' '))
@@ -391,7 +392,7 @@ private Q_SLOTS:
         QVERIFY(!piped(admin, u"request list --to-review"_s).contains("night/key"));
         piped(
             admin,
-            u"workflow update night --emergency-role none --remind-after 0 --approver-role admin"_s);
+            u"workflow update night --emergency-role none --remind-after 0 --approver-role admin --yes"_s);
         QVERIFY(m_fixture->run(admin, {u"policy"_s, u"lint"_s})
                     .error.contains("can approve requests under the rule “night”"));
         piped(admin, u"role delete oncall"_s);
@@ -492,7 +493,7 @@ policies: [{name: hours, workflow: hours, selector: {secret_ref_prefix: test/hou
         QVERIFY(shows(file, "- role: security"));
 
         const QString id = submit(u"patch file pay/key --generate KEY"_s);
-        piped(admin, u"workflow update both --further-group none"_s);
+        piped(admin, u"workflow update both --further-group none --yes"_s);
         QVERIFY(!piped(admin, u"export"_s).contains("further_groups"));
         QVERIFY(shows(seen(u"approver"_s, u"request approve --yes "_s + id),
                       "1 more approval is needed from “security”."));
@@ -545,8 +546,9 @@ policies: [{name: hours, workflow: hours, selector: {secret_ref_prefix: test/hou
     {
         const QString id = submit(u"patch file test/moved/a --remove OLD"_s);
         piped(u"admin"_s, u"workflow create moved --min-approvers 2"_s);
-        piped(u"admin"_s,
-              u"policy create moved --workflow moved --match secret_ref_prefix=test/moved/"_s);
+        piped(
+            u"admin"_s,
+            u"policy create moved --workflow moved --match secret_ref_prefix=test/moved/ --yes"_s);
         const QJsonValue shown = tried(u"approver"_s, u"request show -o json "_s + id).json();
         const QJsonArray codes = shown[u"warnings"].toArray();
         QVERIFY(codes.contains(u"removes_keys"_s) && codes.contains(u"rules_changed"_s));

@@ -543,7 +543,7 @@ private Q_SLOTS:
     void activeTimedAccessNeedsNoNewApproval()
     {
         const SbctlRun allowed =
-            m_fixture->runLine(u"admin"_s, u"workflow update standard --max-access 8h"_s);
+            m_fixture->runLine(u"admin"_s, u"workflow update standard --max-access 8h --yes"_s);
         QVERIFY2(allowed.exitCode == 0, allowed.error.constData());
         const QStringList print{u"printenv"_s, u"USER"_s};
         QCOMPARE(approved(m_new + u"--key USER --for 1h"_s, print).out, "shop\n");

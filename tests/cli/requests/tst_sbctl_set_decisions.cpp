@@ -44,7 +44,7 @@ private Q_SLOTS:
         for (int index = 0; index < parameterCount; ++index)
             names.append(nameAt(index));
         m_site = std::make_unique<ParameterSite>(names);
-        m_site->run("admin", u"workflow update standard --max-access 4h"_s);
+        m_site->run("admin", u"workflow update standard --max-access 4h --yes"_s);
     }
 
     void cleanupTestCase() { m_site.reset(); }
@@ -310,18 +310,18 @@ private Q_SLOTS:
         QCOMPARE(m_site->states(reads), u"done done"_s);
     }
 
-    void emergencyQuestionMentionsCommentOnApprovedMember()
+    void emergencyQuestionMentionsConcernsOfApprovedMember()
     {
         m_site->fixture.login(u"approver"_s);
         const QStringList names = freshNames(2);
         const QStringList ids = m_site->changeTogether(names);
         m_site->run("admin", u"approve "_s + ids[0]);
-        // This gives the approved member a warning, which the confirmation doesn't show.
+        // This gives the approved member a warning, which no other approver would see.
         m_site->change(names[0]);
         m_site->run("admin", u"request comment --text wait "_s + ids[0]);
         const auto terminal =
             m_site->open("approver", u"request emergency --reason down "_s + ids[1]);
-        VERIFY_SHOWS(terminal, u"in an emergency despite the comment? [y/N]"_s);
+        VERIFY_SHOWS(terminal, u"in an emergency despite the comment and the warning? [y/N]"_s);
         terminal->type("y\n");
         VERIFY_SHOWS(terminal, u"Each request must be reviewed by one of its approvers"_s);
         QCOMPARE(terminal->exitCode(), 0);

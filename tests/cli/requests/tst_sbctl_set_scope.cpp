@@ -71,7 +71,7 @@ private Q_SLOTS:
         for (int index = 0; index < parameterCount; ++index)
             names.append(nameAt(index));
         m_site = std::make_unique<ParameterSite>(names);
-        m_site->run("admin", u"workflow update standard --max-access 4h"_s);
+        m_site->run("admin", u"workflow update standard --max-access 4h --yes"_s);
         m_site->addSam(u"--scope secret_ref_prefix=/shop/prod/pay/"_s);
     }
 
@@ -345,7 +345,7 @@ places:
     {
         m_site->run("admin", u"role create oncall"_s);
         m_site->run("admin", u"grant add developer@secret-broker.dev oncall --yes"_s);
-        m_site->run("admin", u"workflow update standard --emergency-role oncall"_s);
+        m_site->run("admin", u"workflow update standard --emergency-role oncall --yes"_s);
         const QString id =
             m_site
                 ->post("admin", {},
@@ -364,7 +364,7 @@ places:
     void onCallEngineerCanUseIdOfCorrectedSet()
     {
         m_site->run("admin", u"role create night"_s);
-        m_site->run("admin", u"workflow update standard --emergency-role night"_s);
+        m_site->run("admin", u"workflow update standard --emergency-role night --yes"_s);
         const QByteArray first = "a long enough password\n";
         const QByteArray second = "another long passphrase\n";
         m_site->run("admin", u"user add carl@example.org --password-stdin"_s, first);

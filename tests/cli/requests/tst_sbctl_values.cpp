@@ -31,7 +31,7 @@ private:
 
     SbctlRun carryOut(const QString &id)
     {
-        m_fixture->run(u"approver"_s, {u"request"_s, u"approve"_s, id});
+        m_fixture->run(u"approver"_s, {u"request"_s, u"approve"_s, id, u"--yes"_s});
         return m_fixture->run(u"developer"_s, {u"request"_s, u"watch"_s, id});
     }
 
@@ -84,7 +84,7 @@ private Q_SLOTS:
         for (const auto &[key, bytes, isText] : valueTable()) {
             const QString value =
                 u" --value-file %1=%2"_s.arg(key, writeFile(m_dir.path(), key, bytes));
-            const QString words = u"patch file any#1?100%\\kind"_s + value;
+            const QString words = u"patch file any#1?100%\\kind --yes"_s + value;
             SbctlRun made = request(words);
             if (bytes.isEmpty()) {
                 QVERIFY2(made.error.contains("--allow-empty"), made.error.constData());
@@ -131,7 +131,7 @@ private Q_SLOTS:
     void patchWithMisspelledKeySucceedsButIsFlagged()
     {
         store(u"db"_s, {{u"PASSWORD"_s, u"old"_s}});
-        const QString id = idOf(request(u"patch file db --value-stdin PASWORD"_s, "new"));
+        const QString id = idOf(request(u"patch file db --value-stdin PASWORD --yes"_s, "new"));
         const QByteArray note = "Needs attention: Added as new keys: “PASWORD”.";
         const SbctlRun piped = carryOut(id);
         QCOMPARE(piped.exitCode, 0);

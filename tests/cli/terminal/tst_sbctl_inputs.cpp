@@ -213,7 +213,7 @@ private Q_SLOTS:
         QVERIFY(versionCalls(server) <= 1);
         // A change is not sent again without the part that the server has refused.
         QVERIFY(std::ranges::count_if(server.requests(), [](const ScriptedRequest &asked) {
-                    return asked.method != "GET";
+                    return asked.method != "GET" && !asked.target.endsWith("/dry-run");
                 }) <= 1);
     }
 
@@ -487,8 +487,8 @@ private Q_SLOTS:
                                     .body = R"([{"id":"00000000-0000-4000-8000-00000000000a",
                                                "email":"ada@example.org","name":"ops"}])"};
         });
-        const Run done =
-            run(server, {u"grant"_s, u"add"_s, u"ada@example.org\t"_s, u" ops\u00a0"_s});
+        const Run done = run(
+            server, {u"grant"_s, u"add"_s, u"ada@example.org\t"_s, u" ops\u00a0"_s, u"--yes"_s});
         QVERIFY2(done.exitCode == 0, done.error.constData());
         const auto asked = server.requests();
         QVERIFY2(asked.front().target.contains("email=ada%40example.org&") ||

@@ -211,7 +211,7 @@ private Q_SLOTS:
         file.close();
         // Both the key and the path may contain `=`.
         const SbctlRun made =
-            patch({u"--value-file"_s, u"K=1="_s + file.fileName(), u"-o"_s, u"json"_s});
+            patch({u"--value-file"_s, u"K=1="_s + file.fileName(), u"--yes"_s, u"-o"_s, u"json"_s});
         QVERIFY2(made.exitCode == 0, made.error.constData());
         QCOMPARE(made.json()[u"target_keys"], QJsonValue(QJsonArray{u"K=1"_s}));
         QCOMPARE(

@@ -144,7 +144,7 @@ class Invite(PersonStep):
         return not model.has_provider and not person.has_account and self.role in model.roles
 
     def act(self, scene, person):
-        result = scene.sbctl("user", "invite", address(self.name), "--role", self.role)
+        result = scene.sbctl("user", "invite", address(self.name), "--role", self.role, "--yes")
         scene.note(f"{self.name} accepts.")
         scene.call({}, "POST /invitations/accept", {"token": re.search(r"#([\w-]+)", result.output)[1], "password": PASSWORD})
         cheapen_passwords(scene.server.database)

@@ -75,7 +75,7 @@ class AddGrant(GrantStep):
             result = apply_grants(scene, grants, may_refuse)
         else:
             result = scene.sbctl("grant", "add", address(self.holder), self.role, *repeated("--scope", map("=".join, SCOPES[self.scope].items())),
-                                 *{None: [], "end": ["--until", END], "never": ["--until", "never"]}[self.until], may_refuse=may_refuse)
+                                 *{None: [], "end": ["--until", END], "never": ["--until", "never"]}[self.until], "--yes", may_refuse=may_refuse)
         judges.require(result.is_done or judges.has_line(result, "an end date would have no effect"), "limit",
                        "The refusal has another reason than the end.")
         if result.is_done:

@@ -11,7 +11,8 @@ from access.steps import Step, repeated
 
 def change(scene, *arguments):
     """Only at a terminal does `sbctl` show the whole effect, which it takes from a dry run."""
-    return rule_judge.changed(scene, scene.sbctl(*arguments, at_terminal=bool(scene.trials)))
+    needs_yes = not scene.trials and arguments[:2] != ("project", "archive")
+    return rule_judge.changed(scene, scene.sbctl(*arguments, *(["--yes"] if needs_yes else []), at_terminal=bool(scene.trials)))
 
 
 def environment(kind, *folders):

@@ -22,7 +22,7 @@ def check(scene):
 def begin(scene):
     if not scene.trials:
         # Otherwise the default rule would always lack approvers, and `doctor` would never be content.
-        scene.sbctl("workflow", "update", "standard", "--min-approvers", "1")
+        scene.sbctl("workflow", "update", "standard", "--min-approvers", "1", "--yes")
         judge(scene, read_report(scene))
 
 

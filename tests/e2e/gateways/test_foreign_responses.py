@@ -134,7 +134,7 @@ class ForeignResponses(GatewayTest):
 
     def test_retried_reveal_with_timed_access_returns_all_values(self):
         for workflow in self.sbctl_json("admin", "workflow", "list"):
-            self.sbctl("admin", "workflow", "update", workflow["id"], "--max-access", "1h")
+            self.sbctl("admin", "workflow", "update", workflow["id"], "--max-access", "1h", "--yes")
         request = self.ready_read("--for", "1h")
         for same in (None, None, f"reveal {request}"):
             advised = re.search("sbctl (reveal [0-9a-f]+)", self.fail_second_value(request).stderr)[1]

@@ -85,7 +85,7 @@ class Pipelines(Site):
         return f"{text}.{base64url(self.key.sign(text.encode(), padding.PKCS1v15(), hashes.SHA256()))}"
 
     def run_job(self, heading, token):
-        job = textwrap.dedent("\n".join(re.findall(r"(?m)^[ -]*((?:id=|sbctl ).*)", blocks_of("pipelines", heading, "yaml")[0])))
+        job = textwrap.dedent("\n".join(re.findall(r"(?m)^[ -]*(sbctl .*)", blocks_of("pipelines", heading, "yaml")[0])))
         before = self.stored("shop/db")["PASSWORD"]
         self.type(f"export SB_SERVICE_ACCOUNT=ci@example.org SB_ID_TOKEN={token}\n{job}", heading.split()[0], self.approve())
         self.assertNotEqual(self.stored("shop/db")["PASSWORD"], before)

@@ -59,7 +59,7 @@ class Weakening(PageTest):
 
     def test_protect_warns_but_succeeds_if_it_widens_emergency_approval(self):
         self.open_teams()
-        self.script("sbctl workflow update standard --emergency-role on-call")
+        self.script("sbctl workflow update standard --emergency-role on-call --yes")
         self.script("sbctl grant add ben@example.org on-call --scope environment_type=prod")
         known = self.weakenings()
         self.assertIn("Warning: This lets more people approve alone in an emergency.", self.script("sbctl protect crm/prod/ --production"))
@@ -103,7 +103,7 @@ class Weakening(PageTest):
         self.assertEqual(self.weakenings(), 0)
         self.assertRegex(self.script("sbctl coverage"), f"shop/prod/ .*{note}")
         self.assertIn(f"shop/prod/ looks like production, but {note}", self.script("sbctl doctor"))
-        self.assertIn("Warning: This takes pay/ out of production.", self.script("sbctl environment set-type shop/prod --type dev"))
+        self.assertIn("Warning: This takes pay/ out of production.", self.script("sbctl environment set-type shop/prod --type dev --yes"))
 
     def test_a_plan_warns_about_grants_of_an_emergency_role(self):
         self.open_teams()
@@ -135,7 +135,7 @@ class Weakening(PageTest):
             self.assertNotIn("emergency", self.type(f"sbctl {command} 2>/dev/null | cat").lower(), command)
 
         self.script("sbctl role create security")
-        self.script("sbctl workflow update two --approver-role approver --further-group security=1 --emergency-role none")
+        self.script("sbctl workflow update two --approver-role approver --further-group security=1 --emergency-role none --yes")
         described = {role["name"]: role.get("workflow_text") for role in self.sbctl_json("ada", "role", "list")}
         self.assertEqual([described[name] for name in ("approver", "security", "on-call")], [
             "This role counts toward the approvals for the workflow “two”.",
