@@ -149,6 +149,10 @@ void addApprovedRead(WebFixture &fixture)
 
 void overfillInbox(WebFixture &fixture)
 {
+    fixture.broker->sql(R"(
+        INSERT INTO environment_targets (environment_id, provider_type, secret_ref_prefix)
+        SELECT e.id, 'file', 'customer-portal/prod/' FROM environments e JOIN projects p ON p.id = e.project_id
+        WHERE p.name = 'shop' AND e.name = 'prod' ON CONFLICT DO NOTHING)");
     // A set counts as one request.
     for (int number = fixture.broker->count(
              "access_requests WHERE status = 'pending' AND coalesce(set_id, id) = id");
