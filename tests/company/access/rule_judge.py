@@ -84,7 +84,8 @@ def coverage_is_true(trials, rows):
 
 def is_useless(scene, rule):
     """The default rule stays for later stores. Others can wait for a later environment, or for the return of their project."""
-    waits = "environment_type" in rule["selector"] or scene.model.is_archived
+    is_for_whole_project = "project_id" in rule["selector"] and "environment" not in rule["selector"]
+    waits = "environment_type" in rule["selector"] or is_for_whole_project or scene.model.is_archived
     return rule["selector"] and not waits and not scene.trials.decided_by(rule["name"])
 
 
