@@ -141,8 +141,10 @@ lock::Secrets typedInCorrection(const Invocation &given, const QString &provider
 /// Returns a draft with the contents of `earlier` and the options applied.
 RequestDraft correctionOf(Session &session, const Invocation &given, const AccessRequest &earlier)
 {
-    RequestDraft draft{earlier, earlier.projectId ? core::toText(*earlier.projectId) : QString()};
+    RequestDraft draft{earlier, {}};
     draft.correctsId = earlier.id;
+    // Targets may have moved the secret to another project or environment in the meantime.
+    draft.environment.reset();
     // A correction replaces a member of its set, so it must not ask to join the set as an
     // additional one.
     draft.setId.reset();
@@ -173,8 +175,6 @@ RequestDraft correctionOf(Session &session, const Invocation &given, const Acces
             // Clear these, because they were resolved for the previous secret.
             draft.clusterName.reset();
             draft.unnamedStore.reset();
-            draft.environment.reset();
-            draft.project.clear();
         }
     }
     applyRequestOptions(session, given, draft);

@@ -238,6 +238,21 @@ private Q_SLOTS:
         declineAfter("on the earlier request: “Why?”", {u"approve"_s}, second);
     }
 
+    void correctionFollowsASecretIntoAnotherEnvironment()
+    {
+        const QString target = u" --target provider_type=file,secret_ref_prefix="_s;
+        piped(u"admin"_s, u"project create moving"_s);
+        piped(u"admin"_s, u"environment create moving test --type staging"_s);
+        piped(u"admin"_s, u"environment create moving live --type prod"_s);
+        piped(u"admin"_s, u"environment set-targets moving/test%1moving/"_s.arg(target));
+        const QString first = submit(u"patch file moving/db --generate K"_s);
+        piped(u"admin"_s, u"environment set-targets moving/test%1other/ --yes"_s.arg(target));
+        piped(u"admin"_s, u"environment set-targets moving/live%1moving/ --yes"_s.arg(target));
+        const SbctlRun corrected = tried(u"developer"_s, u"request correct -o json "_s + first);
+        QVERIFY2(corrected.exitCode == 0, corrected.error.constData());
+        QCOMPARE(corrected.json()[u"target_scope"][u"environment"].toString(), u"live"_s);
+    }
+
     void listShowsNotBeforeTimeAndOmitsUnneededEmergencyTag()
     {
         submit(u"patch file later --generate K --not-before 150m"_s);
