@@ -26,6 +26,8 @@ REFERENCE = re.compile(
     r"|[Tt]heContract\w*")
 # Migrations 0001 to 0012 contain such references, but can never change, because databases store their checksums.
 EXCUSED = re.compile(r"sql/migrations/00(0\d|1[0-2])_")
+# GCC 16 and Clang 22 don't destroy the temporaries of a range-based for loop if its range throws, so a failed query would leak its arguments.
+QUERY_AS_RANGE = re.compile(r"for \([^;()]*:\s+\w+(?:\.|->)query\([^;(){]*\{")
 
 # Words that identifiers must not contain, with what to use instead. Each has a standard term, or could mean several things.
 BANNED = {word: advice for words, advice in {
@@ -98,6 +100,8 @@ def findings_of_file(path: Path, text: str) -> Iterator[str]:
             yield f"{path}: has {lines} lines, and at most {MAX_LINES} are allowed. Give each job its own file"
         for word in sorted(EMPTY_WORDS.intersection(path.stem.split("_"))):
             yield f"{path}: “{word}” does not say what the file does"
+        if QUERY_AS_RANGE.search(text):
+            yield f"{path}: a query that throws leaks its arguments here. Write for (const auto rows = tx.query(…); const Row &row : rows)"
     # Check for these substrings first, which is much faster than searching for a reference.
     if ("ontract" in text or "ection" in text) and not EXCUSED.match(str(path)):
         for match in REFERENCE.finditer(text):

@@ -78,7 +78,7 @@ std::vector<QUuid> agents::forgetExpiredEnrollment(Transaction &tx, const QStrin
           AND last_seen_at IS NULL
         RETURNING id)"_s;
     std::vector<QUuid> ids;
-    for (const Row &row : tx.query(forget, {name}))
+    for (const auto rows = tx.query(forget, {name}); const Row &row : rows)
         ids.push_back(row.uuid("id"_L1));
     return ids;
 }
@@ -132,7 +132,8 @@ domain::Page<api::Agent> agents::list(Transaction &tx, const domain::PageRequest
     const auto afterTime = page.after ? std::optional(page.after->time) : std::nullopt;
     const auto afterId = page.after ? std::optional(page.after->id) : std::nullopt;
     domain::Page<api::Agent> found;
-    for (const Row &row : tx.query(listAgents, {{"after", afterTime}, afterId, page.limit + 1})) {
+    for (const auto rows = tx.query(listAgents, {{"after", afterTime}, afterId, page.limit + 1});
+         const Row &row : rows) {
         if (found.items.size() == static_cast<std::size_t>(page.limit)) {
             found.next = {found.items.back().createdAt, found.items.back().id};
             break;
@@ -253,7 +254,7 @@ std::vector<QUuid> agents::markStale(Transaction &tx, int seconds)
         RETURNING id)"_s;
 
     std::vector<QUuid> ids;
-    for (const Row &row : tx.query(markStaleAgents, {seconds}))
+    for (const auto rows = tx.query(markStaleAgents, {seconds}); const Row &row : rows)
         ids.push_back(row.uuid("id"_L1));
     return ids;
 }

@@ -536,7 +536,7 @@ std::vector<QUuid> jobs::listLapsed(Transaction &tx, int limit)
         SELECT id FROM sync_jobs WHERE status = 'claimed' AND claim_expires_at <= now()
         ORDER BY claim_expires_at LIMIT ?)"_s;
     std::vector<QUuid> ids;
-    for (const Row &row : tx.query(lapsedJobs, {limit}))
+    for (const auto rows = tx.query(lapsedJobs, {limit}); const Row &row : rows)
         ids.push_back(row.uuid("id"_L1));
     return ids;
 }

@@ -98,7 +98,7 @@ std::vector<domain::KnownStore> store_links::listKnown(Transaction &tx, const QU
         FROM stores s)"_s;
 
     std::vector<domain::KnownStore> known;
-    for (const Row &row : tx.query(listStores, {agentId})) {
+    for (const auto rows = tx.query(listStores, {agentId}); const Row &row : rows) {
         known.push_back({.id = row.uuid("id"_L1),
                          .providerType = row.text("provider_type"_L1),
                          .name = row.text("name"_L1),
@@ -178,7 +178,7 @@ std::vector<ServedStore> store_links::listServed(Transaction &tx, const QUuid &a
         WHERE agent_id = ? AND provider_type = ?)"_s;
 
     std::vector<ServedStore> served;
-    for (const Row &row : tx.query(listStores, {agentId, providerType}))
+    for (const auto rows = tx.query(listStores, {agentId, providerType}); const Row &row : rows)
         served.push_back({.storeId = row.uuid("store_id"_L1),
                           .name = row.text("name"_L1),
                           .reportedName = row.text("reported_name"_L1),
@@ -210,7 +210,7 @@ std::vector<StoreAlias> store_links::listAliases(Transaction &tx, const QStringL
     std::vector<StoreAlias> aliases;
     if (names.isEmpty())
         return aliases;
-    for (const Row &row : tx.query(listNames, {jsonText(names)}))
+    for (const auto rows = tx.query(listNames, {jsonText(names)}); const Row &row : rows)
         aliases.push_back({.storeId = row.uuid("store_id"_L1),
                            .providerType = row.text("provider_type"_L1),
                            .alias = row.text("alias"_L1),

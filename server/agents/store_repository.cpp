@@ -162,7 +162,7 @@ std::vector<api::Store> stores::listOtherMountsOf(Transaction &tx, const QUuid &
         WHERE own.agent_id = ? AND own.report ->> 'default_mount' <> s.default_mount)"_s;
 
     std::vector<api::Store> found;
-    for (const Row &row : tx.query(listStores, {agentId})) {
+    for (const auto rows = tx.query(listStores, {agentId}); const Row &row : rows) {
         found.push_back(objectFrom<api::Store>(row));
         found.back().reportedMount = row.text("reported_mount"_L1);
     }
@@ -234,8 +234,9 @@ domain::Page<StoreRow> stores::list(Transaction &tx, const domain::PageRequest &
     const auto afterTime = page.after ? std::optional(page.after->time) : std::nullopt;
     const auto afterId = page.after ? std::optional(page.after->id) : std::nullopt;
     domain::Page<StoreRow> found;
-    for (const Row &row :
-         tx.query(listStores, {withForgotten, {"after", afterTime}, afterId, page.limit + 1})) {
+    for (const auto rows =
+             tx.query(listStores, {withForgotten, {"after", afterTime}, afterId, page.limit + 1});
+         const Row &row : rows) {
         if (found.items.size() == static_cast<std::size_t>(page.limit)) {
             found.next = {found.items.back().createdAt, found.items.back().id};
             break;
@@ -338,7 +339,7 @@ std::vector<DueStore> stores::listDue(Transaction &tx, const QStringList &ids)
         ORDER BY s.id, a.last_seen_at DESC)"_s;
 
     std::vector<DueStore> due;
-    for (const Row &row : tx.query(listStores, {jsonText(ids)}))
+    for (const auto rows = tx.query(listStores, {jsonText(ids)}); const Row &row : rows)
         due.push_back({.store = objectFrom<api::Store>(row), .agentId = row.uuid("agent_id"_L1)});
     return due;
 }

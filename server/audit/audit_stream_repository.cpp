@@ -122,7 +122,8 @@ std::vector<domain::ChangeEvent> audit_stream::listChanges(Transaction &tx,
                                                      idOfActor(u"scim_token"_s));
 
     std::vector<domain::ChangeEvent> events;
-    for (const Row &row : tx.query(listEvents, {xidText(after), after.seq, limit})) {
+    for (const auto rows = tx.query(listEvents, {xidText(after), after.seq, limit});
+         const Row &row : rows) {
         events.push_back(eventFrom(row));
         events.back().accessRequest = row.optionalUuid("access_request"_L1);
         events.back().secretId = row.optionalUuid("job_secret"_L1);

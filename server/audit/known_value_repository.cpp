@@ -94,7 +94,8 @@ ExposedUsers known_values::findExposedUsers(Transaction &tx, const ExposedUserFi
         SELECT id, email, created_at FROM users WHERE id = ?::uuid OR email = ?::text OR (NOT ?::boolean AND NOT enabled))"_s;
 
     ExposedUsers exposedUsers{.since = {std::numeric_limits<std::int64_t>::max()}};
-    for (const Row &row : tx.query(listUsers, {filter.userId, filter.email, filter.namesUser()})) {
+    for (const auto rows = tx.query(listUsers, {filter.userId, filter.email, filter.namesUser()});
+         const Row &row : rows) {
         exposedUsers.ids.insert(row.uuid("id"_L1));
         exposedUsers.emails.emplace(row.uuid("id"_L1), row.text("email"_L1));
         exposedUsers.since = std::min(exposedUsers.since, row.time("created_at"_L1));
@@ -129,9 +130,10 @@ std::vector<SecretPast> known_values::listSecrets(Transaction &tx, const Exposed
     const auto path = from ? std::optional(from->at(0)) : std::nullopt;
     const auto id = from ? std::optional(from->at(1)) : std::nullopt;
     std::vector<SecretPast> secrets;
-    for (const Row &row :
-         tx.query(listTouched,
-                  {{"users", exposedUserIdsText(exposedUsers)}, {"path", path}, {"id", id}}))
+    for (const auto rows =
+             tx.query(listTouched,
+                      {{"users", exposedUserIdsText(exposedUsers)}, {"path", path}, {"id", id}});
+         const Row &row : rows)
         secrets.push_back(secretPastFrom(row));
     return secrets;
 }
@@ -179,8 +181,9 @@ std::vector<SecretPast> known_values::withRequests(Transaction &tx,
     QStringList ids;
     for (const SecretPast &secret : secrets)
         ids.append(core::toText(secret.id));
-    for (const Row &row : tx.query(listRequests, {{"secrets", jsonText(ids)},
-                                                  {"users", exposedUserIdsText(exposedUsers)}})) {
+    for (const auto rows = tx.query(listRequests, {{"secrets", jsonText(ids)},
+                                                   {"users", exposedUserIdsText(exposedUsers)}});
+         const Row &row : rows) {
         SecretPast &secret = *std::ranges::find(filled, row.uuid("main_id"_L1), &SecretPast::id);
         secret.requests.push_back(pastRequestFrom(row, secret.location.providerType));
     }

@@ -42,7 +42,7 @@ domain::NamedObjects named_objects::find(Transaction &tx, const QSet<QUuid> &ids
 
     const QString wanted = arrayOf(ids);
     domain::NamedObjects found;
-    for (const Row &row : tx.query(findNames, {wanted}))
+    for (const auto result = tx.query(findNames, {wanted}); const Row &row : result)
         found.insert(row.uuid("id"_L1), {.kind = row.text("kind"_L1),
                                          .name = row.text("name"_L1),
                                          .address = row.text("address"_L1)});

@@ -97,7 +97,8 @@ std::vector<ReportedGroupRole> reports::groupRoles(Transaction &tx,
         ORDER BY g.group_name, r.name, g.scope)"_s;
 
     std::vector<ReportedGroupRole> all;
-    for (const Row &row : tx.query(listGroupRoles, {{"left_out", scopesJson(leftOut)}})) {
+    for (const auto rows = tx.query(listGroupRoles, {{"left_out", scopesJson(leftOut)}});
+         const Row &row : rows) {
         all.push_back({.group = row.text("group_name"_L1),
                        .roleId = row.uuid("role_id"_L1),
                        .role = row.text("role"_L1),

@@ -120,7 +120,8 @@ std::optional<Inspection> discovery_jobs::findInspection(Transaction &tx, const 
           AND a.is_online AND jsonb_exists(a.abilities, 'inspect')
         ORDER BY a.last_seen_at DESC)"_s;
 
-    for (const Row &row : tx.query(listAgents, {secretId, {"recent", recent.count()}})) {
+    for (const auto rows = tx.query(listAgents, {secretId, {"recent", recent.count()}});
+         const Row &row : rows) {
         const api::Location secret{.providerType = row.text("provider_type"_L1),
                                    .clusterName = row.optionalText("cluster_name"_L1),
                                    .kvMount = row.optionalText("kv_mount"_L1),
@@ -141,7 +142,7 @@ std::vector<QUuid> discovery_jobs::listRequestedSecrets(Transaction &tx, const Q
         SELECT DISTINCT sb_secret_id(secret_id) AS id FROM access_requests WHERE status = 'pending' AND store_id = ? AND undoes_id IS NULL)"_s;
 
     std::vector<QUuid> ids;
-    for (const Row &row : tx.query(listSecrets, {storeId}))
+    for (const auto rows = tx.query(listSecrets, {storeId}); const Row &row : rows)
         ids.push_back(row.uuid("id"_L1));
     return ids;
 }
@@ -154,7 +155,7 @@ std::vector<QUuid> discovery_jobs::expireAutomatic(Transaction &tx, std::chrono:
         RETURNING id)"_s;
 
     std::vector<QUuid> ids;
-    for (const Row &row : tx.query(expireJobs, {maxWait.count()}))
+    for (const auto rows = tx.query(expireJobs, {maxWait.count()}); const Row &row : rows)
         ids.push_back(row.uuid("id"_L1));
     return ids;
 }

@@ -394,7 +394,8 @@ std::optional<SecretPage> pageOfNextEnvironments(Transaction &tx, const SecretVi
     const std::int64_t environments =
         2 + (std::int64_t{page.offset} + page.limit) / secretsPerEnvironment;
     SecretViewer ofNext;
-    for (const Row &row : tx.query(listNext, {{"after", page.after}, environments}))
+    for (const auto rows = tx.query(listNext, {{"after", page.after}, environments});
+         const Row &row : rows)
         ofNext.scopes.append(QJsonObject{{u"project_id"_s, row.text("project_id"_L1)},
                                          {u"environment"_s, row.text("name"_L1)}});
     SecretPage secrets = pageOfSeen(tx, ofNext, filter, page);

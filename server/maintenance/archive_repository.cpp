@@ -179,7 +179,7 @@ void dropRowsOfOpenSets(Transaction &tx, std::vector<Row> &rows)
     }
     if (open.isEmpty())
         return;
-    for (const Row &old : tx.query(listOldSets, {arrayOf(open)}))
+    for (const auto result = tx.query(listOldSets, {arrayOf(open)}); const Row &old : result)
         open.remove(old.uuid("id"_L1));
     std::erase_if(rows, [&](const Row &row) {
         return open.contains(row.optionalUuid("set_id"_L1).value_or(QUuid()));
@@ -255,7 +255,7 @@ QByteArrayList ArchiveRepository::takeSplitSets(Transaction &tx, QByteArrayList 
         ORDER BY 1 DESC)"_s;
 
     QByteArrayList taken;
-    for (const Row &row : tx.query(listSplit, {arrayOfLines(lines)}))
+    for (const auto rows = tx.query(listSplit, {arrayOfLines(lines)}); const Row &row : rows)
         taken.prepend(lines.takeAt(row.integer("place"_L1) - 1));
     return taken;
 }

@@ -110,7 +110,7 @@ EndedWork recovery::endOpenWork(Transaction &tx, const QString &reason, bool has
         UPDATE agents SET enrollment_until = now() WHERE enrolled_at IS NULL AND enrollment_until > now())"_s;
 
     EndedWork ended;
-    for (const Row &row : tx.query(expireRequests, {reason, hasLostWrites}))
+    for (const auto rows = tx.query(expireRequests, {reason, hasLostWrites}); const Row &row : rows)
         ended.requests.push_back({.id = row.uuid("id"_L1), .statusBefore = row.text("status"_L1)});
     tx.execute(expireJobs);
     for (const Row &row : tx.query(shredValues))

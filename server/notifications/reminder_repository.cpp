@@ -67,8 +67,9 @@ QList<QUuid> reminders::takeList(Transaction &tx, const RequestViewer &person)
     for (const QUuid &id : found.items)
         inbox.append(core::toText(id));
     QList<QUuid> ids;
-    for (const Row &row :
-         tx.query(listWaiting, {{"user_id", person.userId}, {"inbox", jsonText(inbox)}}))
+    for (const auto rows =
+             tx.query(listWaiting, {{"user_id", person.userId}, {"inbox", jsonText(inbox)}});
+         const Row &row : rows)
         ids.append(row.uuid("id"_L1));
     return ids;
 }

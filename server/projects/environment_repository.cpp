@@ -267,8 +267,9 @@ environments::listWatchGaps(Transaction &tx, domain::WatchOrigin origin)
         ORDER BY name, nth)"_s;
 
     std::vector<std::pair<QString, domain::WatchGap>> gaps;
-    for (const Row &row :
-         tx.query(listGaps, {{"by_protect", origin == domain::WatchOrigin::Protect}}))
+    for (const auto rows =
+             tx.query(listGaps, {{"by_protect", origin == domain::WatchOrigin::Protect}});
+         const Row &row : rows)
         gaps.emplace_back(row.text("name"_L1), objectFrom<domain::WatchGap>(row));
     return gaps;
 }
@@ -283,7 +284,7 @@ domain::UnwatchedEnvironments environments::findUnwatched(Transaction &tx,
         ORDER BY e.type <> 'prod', 1 LIMIT 3)"_s.arg(isEnvironmentVisible);
 
     domain::UnwatchedEnvironments unwatched;
-    for (const Row &row : tx.query(listUnwatched, {scopesText(scopes)})) {
+    for (const auto rows = tx.query(listUnwatched, {scopesText(scopes)}); const Row &row : rows) {
         unwatched.firstNames.append(row.text("name"_L1));
         unwatched.count = row.integer("total"_L1);
     }

@@ -59,7 +59,7 @@ std::map<QUuid, QString> projects::namesOf(Transaction &tx, const std::vector<QU
     if (ids.empty())
         return {};
     std::map<QUuid, QString> names;
-    for (const Row &row : tx.query(findNames, {arrayOf(ids)}))
+    for (const auto rows = tx.query(findNames, {arrayOf(ids)}); const Row &row : rows)
         names.emplace(row.uuid("id"_L1), row.text("name"_L1));
     return names;
 }

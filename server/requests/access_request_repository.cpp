@@ -394,7 +394,8 @@ QHash<QUuid, OpenedRequest> requests::openListed(Transaction &tx,
     QHash<QUuid, OpenedRequest> found;
     if (wanted.isEmpty())
         return found;
-    for (const Row &row : tx.query(openRequests, {{"ids", arrayOf(wanted.keys())}})) {
+    for (const auto rows = tx.query(openRequests, {{"ids", arrayOf(wanted.keys())}});
+         const Row &row : rows) {
         const QUuid id = row.uuid("id"_L1);
         const api::AccessRequest &known = *wanted.value(id);
         domain::AccessRequest &request =
@@ -413,7 +414,7 @@ QHash<QUuid, domain::AccessRequest> requests::findMany(Transaction &tx, const QS
     QHash<QUuid, domain::AccessRequest> found;
     if (ids.isEmpty())
         return found;
-    for (const Row &row : tx.query(findRequests, {arrayOf(ids)}))
+    for (const auto rows = tx.query(findRequests, {arrayOf(ids)}); const Row &row : rows)
         found.insert(row.uuid("id"_L1), requestWithStoreFrom(row));
     return found;
 }
@@ -425,7 +426,7 @@ QHash<QUuid, domain::AccessRequest> requests::findWithVotes(Transaction &tx, con
                                         u"WHERE r.id = ANY (?::uuid[])"_s;
 
     QHash<QUuid, domain::AccessRequest> found;
-    for (const Row &row : tx.query(findRequests, {arrayOf(ids)})) {
+    for (const auto rows = tx.query(findRequests, {arrayOf(ids)}); const Row &row : rows) {
         domain::AccessRequest &request = found[row.uuid("id"_L1)] = requestWithStoreFrom(row);
         readColumn(row, "votes"_L1, request.approvals.emplace());
         readColumn(row, "key_results"_L1, request.keyChanges);
@@ -475,7 +476,7 @@ std::vector<QUuid> requests::lockOpenOf(Transaction &tx, const QUuid &requesterI
 
     std::vector<QUuid> ids;
     for (const QString &statement : {lockOpen, lockRead}) {
-        for (const Row &row : tx.query(statement, {requesterId}))
+        for (const auto rows = tx.query(statement, {requesterId}); const Row &row : rows)
             ids.push_back(row.uuid("id"_L1));
     }
     return ids;
@@ -509,10 +510,11 @@ QSet<QUuid> requests::visibleAmong(Transaction &tx, const QSet<QUuid> &ids,
                                        maySeeWithEmergencyCondition;
 
     QSet<QUuid> visible;
-    for (const Row &row :
-         tx.query(listVisible,
-                  {arrayOf(ids), viewer.readAll, viewer.userId, jsonText(viewer.approveScopes),
-                   viewer.canUseEmergency, viewer.userId, viewer.userId}))
+    for (const auto rows =
+             tx.query(listVisible,
+                      {arrayOf(ids), viewer.readAll, viewer.userId, jsonText(viewer.approveScopes),
+                       viewer.canUseEmergency, viewer.userId, viewer.userId});
+         const Row &row : rows)
         visible.insert(row.uuid("id"_L1));
     return visible;
 }

@@ -70,6 +70,11 @@ class Style(unittest.TestCase):
     def test_vague_file_names_are_flagged(self):
         self.assert_finds({"cli/text_utils.h": "", "cli/common/uncommon.h": ""}, ["cli/text_utils.h"])
 
+    def test_a_query_with_arguments_is_not_the_range_of_a_loop(self):
+        self.assert_finds({"server/leaks.cpp": "for (const Row &row :\n tx.query(list, {id}))",
+                           "server/named.cpp": "for (const auto rows = tx.query(list, {id}); const Row &row : rows)",
+                           "server/no_arguments.cpp": "for (const Row &row : tx.query(list)) {"}, ["server/leaks.cpp"])
+
     def test_identifiers_have_no_banned_word(self):
         self.assert_finds(BANNED_NAMES, BANNED_NAMES)
         self.assert_finds(ACCEPTED_NAMES, [])

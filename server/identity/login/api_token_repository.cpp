@@ -55,7 +55,7 @@ std::vector<api::ApiToken> api_tokens::listLive(Transaction &tx, const QUuid &us
         LIMIT ?)"_s;
 
     std::vector<api::ApiToken> tokens;
-    for (const Row &row : tx.query(listTokens, {userId, limit}))
+    for (const auto rows = tx.query(listTokens, {userId, limit}); const Row &row : rows)
         tokens.push_back(objectFrom<api::ApiToken>(row));
     return tokens;
 }

@@ -42,7 +42,7 @@ FinishedAttempts failed_attempts::takeFinished(Transaction &tx, int limit)
         FROM old GROUP BY subject, address)"_s;
 
     FinishedAttempts taken;
-    for (const Row &row : tx.query(takeOld, {limit})) {
+    for (const auto rows = tx.query(takeOld, {limit}); const Row &row : rows) {
         taken.minutes += static_cast<int>(row.integer("minutes"_L1));
         const int unreported = static_cast<int>(row.integer("untold"_L1));
         if (unreported > 0)

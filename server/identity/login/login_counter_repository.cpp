@@ -102,7 +102,7 @@ login_counters::locksOf(Transaction &tx, const std::vector<QByteArray> &subjects
     for (const QByteArray &subject : subjects)
         wanted.append(QString::fromLatin1(subject.toHex()));
     std::map<QByteArray, core::Timestamp> locks;
-    for (const Row &row : tx.query(listLocks, {wanted.join(u' ')}))
+    for (const auto rows = tx.query(listLocks, {wanted.join(u' ')}); const Row &row : rows)
         locks.emplace(row.bytes("subject"_L1), row.time("locked_until"_L1));
     return locks;
 }

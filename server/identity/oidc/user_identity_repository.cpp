@@ -99,7 +99,7 @@ user_identities::moveAll(Transaction &tx, const QString &from, const QString &to
         RETURNING user_id, subject)"_s;
 
     std::vector<std::pair<QUuid, QString>> moved;
-    for (const Row &row : tx.query(moveIdentities, {{"to", to}, from}))
+    for (const auto rows = tx.query(moveIdentities, {{"to", to}, from}); const Row &row : rows)
         moved.emplace_back(row.uuid("user_id"_L1), row.text("subject"_L1));
     return moved;
 }
@@ -110,7 +110,7 @@ QStringList user_identities::emailsAt(Transaction &tx, const QString &issuer)
         SELECT u.email FROM user_identities i JOIN users u ON u.id = i.user_id WHERE i.issuer = ? ORDER BY u.email)"_s;
 
     QStringList emails;
-    for (const Row &row : tx.query(findEmails, {issuer}))
+    for (const auto rows = tx.query(findEmails, {issuer}); const Row &row : rows)
         emails.append(row.text("email"_L1));
     return emails;
 }

@@ -66,7 +66,8 @@ std::vector<domain::PlacedGrant> holdings::ofUser(Transaction &tx, const QUuid &
         ORDER BY g.scope, g.ends_at NULLS FIRST)"_s;
 
     std::vector<domain::PlacedGrant> all;
-    for (const Row &row : tx.query(listOfUser, {userId, {"role_id", roleId}}))
+    for (const auto rows = tx.query(listOfUser, {userId, {"role_id", roleId}});
+         const Row &row : rows)
         all.push_back({.grant = objectFrom<api::HeldRole>(row), .roleName = row.text("name"_L1)});
     return all;
 }
@@ -115,7 +116,8 @@ AccessHolders holdings::ofRunningAccesses(Transaction &tx, const std::optional<Q
         WHERE :user_id::uuid IS NULL OR a.user_id = :user_id)"_s;
 
     AccessHolders holders;
-    for (const Row &row : tx.query(listAccessHolders, {{"user_id", userId}})) {
+    for (const auto rows = tx.query(listAccessHolders, {{"user_id", userId}});
+         const Row &row : rows) {
         const QStringList rights = row.textList("rights"_L1);
         holders[row.uuid("request_id"_L1)] = {.email = row.text("email"_L1),
                                               .rights = {rights.begin(), rights.end()}};

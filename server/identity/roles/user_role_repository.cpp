@@ -71,7 +71,8 @@ user_roles::Same user_roles::findSame(Transaction &tx, const api::UserRole &gran
         selectGrant + u"WHERE user_id = ? AND role_id = ? AND scope = ?::jsonb"_s;
 
     Same same;
-    for (const Row &row : tx.query(findEqual, {grant.userId, grant.roleId, jsonText(grant.scope)}))
+    for (const auto rows = tx.query(findEqual, {grant.userId, grant.roleId, jsonText(grant.scope)});
+         const Row &row : rows)
         (row.isNull("ends_at"_L1) ? same.lasting : same.ending) = objectFrom<api::UserRole>(row);
     return same;
 }
@@ -90,7 +91,7 @@ std::vector<api::UserRole> user_roles::listOfRole(Transaction &tx, const QUuid &
         selectGrant + u"WHERE role_id = ? ORDER BY held_roles.granted_at, held_roles.id"_s;
 
     std::vector<api::UserRole> grants;
-    for (const Row &row : tx.query(listGrants, {roleId}))
+    for (const auto rows = tx.query(listGrants, {roleId}); const Row &row : rows)
         grants.push_back(objectFrom<api::UserRole>(row));
     return grants;
 }
@@ -113,7 +114,7 @@ QStringList user_roles::permissionsOf(Transaction &tx, const QUuid &userId)
         ORDER BY held.permission)"_s;
 
     QStringList permissions;
-    for (const Row &row : tx.query(listPermissions, {userId}))
+    for (const auto rows = tx.query(listPermissions, {userId}); const Row &row : rows)
         permissions.append(row.text("permission"_L1));
     return permissions;
 }
@@ -129,7 +130,7 @@ QStringList user_roles::powersOf(Transaction &tx, const QUuid &userId)
             WHERE u.user_id = :user_id AND m.is_suspended)))"_s;
 
     QStringList powers;
-    for (const Row &row : tx.query(listPowers, {{"user_id", userId}})) {
+    for (const auto rows = tx.query(listPowers, {{"user_id", userId}}); const Row &row : rows) {
         powers += row.textList("permissions"_L1);
         if (row.flag("is_for_emergencies"_L1))
             powers.append(model::permissions::secretApprove);

@@ -27,7 +27,7 @@ QHash<QUuid, WorkflowAbilities> workflowAbilitiesOf(Transaction &tx, const QSet<
     QHash<QUuid, WorkflowAbilities> abilities;
     if (ids.isEmpty())
         return abilities;
-    for (const Row &row : tx.query(listUses, {jsonText(ids)})) {
+    for (const auto rows = tx.query(listUses, {jsonText(ids)}); const Row &row : rows) {
         const domain::RoleInWorkflows role{.permissions = row.textList("permissions"_L1),
                                            .inEmergency = row.textList("emergency_workflows"_L1),
                                            .asApprover = row.textList("approver_workflows"_L1)};

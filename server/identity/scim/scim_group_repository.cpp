@@ -109,7 +109,8 @@ scim_groups::list(Transaction &tx, const std::optional<domain::ScimFilter> &filt
     ScimList<ScimGroup> found;
     if (!filter) {
         found.total = tx.queryRow(countScimGroups).value().integer("total"_L1);
-        for (const Row &row : tx.query(listScimGroups, {slice.limit, slice.offset}))
+        for (const auto rows = tx.query(listScimGroups, {slice.limit, slice.offset});
+             const Row &row : rows)
             found.items.push_back(groupFrom(row));
         return found;
     }
@@ -146,7 +147,7 @@ QStringList scim_groups::membersOf(Transaction &tx, const QUuid &groupId)
         u"SELECT scim_user_id FROM scim_members WHERE group_id = ? AND NOT is_suspended ORDER BY scim_user_id"_s;
 
     QStringList ids;
-    for (const Row &row : tx.query(listScimMembers, {groupId}))
+    for (const auto rows = tx.query(listScimMembers, {groupId}); const Row &row : rows)
         ids.append(row.text("scim_user_id"_L1));
     return ids;
 }
@@ -215,7 +216,9 @@ std::vector<std::pair<QString, bool>> scim_groups::followLogin(Transaction &tx,
         RETURNING g.display_name, m.is_suspended)"_s;
 
     std::vector<std::pair<QString, bool>> changed;
-    for (const Row &row : tx.query(switchMemberships, {accountId, jsonText(named), suspendsOthers}))
+    for (const auto rows =
+             tx.query(switchMemberships, {accountId, jsonText(named), suspendsOthers});
+         const Row &row : rows)
         changed.emplace_back(row.text("display_name"_L1), row.flag("is_suspended"_L1));
     return changed;
 }
@@ -229,7 +232,8 @@ QStringList scim_groups::suspendAll(Transaction &tx, const QUuid &userId)
         RETURNING g.display_name)"_s.arg(forgetLoginGroups);
 
     QStringList names;
-    for (const Row &row : tx.query(suspendMemberships, {{"user_id", userId}}))
+    for (const auto rows = tx.query(suspendMemberships, {{"user_id", userId}});
+         const Row &row : rows)
         names.append(row.text("display_name"_L1));
     return names;
 }

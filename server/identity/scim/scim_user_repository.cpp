@@ -139,7 +139,8 @@ std::optional<ScimList<ScimUser>> scim_users::list(Transaction &tx,
     ScimList<ScimUser> found;
     if (!filter) {
         found.total = tx.queryRow(countScimUsers).value().integer("total"_L1);
-        for (const Row &row : tx.query(listAllScimUsers, {slice.limit, slice.offset}))
+        for (const auto result = tx.query(listAllScimUsers, {slice.limit, slice.offset});
+             const Row &row : result)
             found.items.push_back(provisionedFrom(row).scim);
         return found;
     }

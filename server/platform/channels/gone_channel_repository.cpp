@@ -12,7 +12,7 @@ QStringList goneChannels::resume(Transaction &tx, const QStringList &channels)
         u"DELETE FROM gone_channels WHERE jsonb_exists(?::jsonb, channel) RETURNING channel"_s;
 
     QStringList taken;
-    for (const Row &row : tx.query(forget, {jsonText(channels)}))
+    for (const auto rows = tx.query(forget, {jsonText(channels)}); const Row &row : rows)
         taken.append(row.text("channel"_L1));
     return taken;
 }

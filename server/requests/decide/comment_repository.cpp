@@ -58,7 +58,7 @@ std::vector<api::Comment> comments::listByRequest(Transaction &tx, const QUuid &
         selectComments() + u"WHERE c.request_id = ? ORDER BY c.created_at, c.id"_s;
 
     std::vector<api::Comment> comments;
-    for (const Row &row : tx.query(listComments, {requestId}))
+    for (const auto rows = tx.query(listComments, {requestId}); const Row &row : rows)
         comments.push_back(commentFrom(row));
     return comments;
 }
@@ -83,7 +83,8 @@ comments::newestByColleagues(Transaction &tx, const QSet<QUuid> &requestIds, con
     QHash<QUuid, std::vector<api::Comment>> found;
     if (requestIds.isEmpty())
         return found;
-    for (const Row &row : tx.query(findNewest, {arrayOf(requestIds), viewerId}))
+    for (const auto rows = tx.query(findNewest, {arrayOf(requestIds), viewerId});
+         const Row &row : rows)
         found[row.uuid("wanted_id"_L1)].push_back(commentFrom(row));
     return found;
 }
@@ -101,7 +102,8 @@ QSet<QUuid> comments::membersToCheck(Transaction &tx, const QUuid &setId, const 
                     ORDER BY c.author_id, c.created_at DESC, c.id DESC) AS newest) END)"_s;
 
     QSet<QUuid> ids;
-    for (const Row &row : tx.query(listMembers, {setId, arrayOf(seenIds), viewerId}))
+    for (const auto rows = tx.query(listMembers, {setId, arrayOf(seenIds), viewerId});
+         const Row &row : rows)
         ids.insert(row.uuid("id"_L1));
     return ids;
 }
@@ -180,7 +182,7 @@ QStringList comments::askingSuppliers(Transaction &tx, const QUuid &requestId)
         WHERE r.id = ? AND u.enabled AND r.asked_values @> jsonb_build_array(jsonb_build_object('user_id', u.id)))"_s;
 
     QStringList channels;
-    for (const Row &row : tx.query(listSuppliers, {requestId}))
+    for (const auto rows = tx.query(listSuppliers, {requestId}); const Row &row : rows)
         channels.append(row.text("channel"_L1));
     return channels;
 }
@@ -211,7 +213,8 @@ QStringList comments::channelsToNotify(Transaction &tx, const api::Comment &comm
           AND NOT starts_with(told.channel, 'webhook:'))"_s;
 
     QStringList channels;
-    for (const Row &row : tx.query(listChannels, {comment.requestId, comment.authorId}))
+    for (const auto rows = tx.query(listChannels, {comment.requestId, comment.authorId});
+         const Row &row : rows)
         channels.append(row.text("channel"_L1));
     return channels;
 }

@@ -125,7 +125,7 @@ QHash<QUuid, domain::ChangesSince> newer_values::findInSet(Transaction &tx, cons
         changeColumns());
 
     QHash<QUuid, domain::ChangesSince> found;
-    for (const Row &row : tx.query(listMembers, {setId})) {
+    for (const auto rows = tx.query(listMembers, {setId}); const Row &row : rows) {
         if (auto since = changesFrom(row); since.isDeleted || !since.values.empty())
             found.insert(row.uuid("id"_L1), std::move(since));
     }
@@ -202,8 +202,9 @@ OutdatedKeys newer_values::findOutdatedKeys(Transaction &tx, const QUuid &secret
         ORDER BY revealed.key)"_s.arg(typesWithValueKey());
 
     OutdatedKeys found;
-    for (const Row &row :
-         tx.query(listKeys, {{"secret", secretId}, {"user", userId}, {"keys", jsonText(keys)}})) {
+    for (const auto rows =
+             tx.query(listKeys, {{"secret", secretId}, {"user", userId}, {"keys", jsonText(keys)}});
+         const Row &row : rows) {
         found.keys.append(row.text("key"_L1));
         found.changedAt = std::max(found.changedAt, row.time("changed_at"_L1));
         found.areCertain = found.areCertain && row.flag("is_certain"_L1);

@@ -136,7 +136,7 @@ QStringList voters::emergencyApprovers(Transaction &tx, const domain::AccessRequ
     QStringList names;
     if (!request.snapshot.emergencyRoleId)
         return names;
-    for (const Row &row : tx.query(listHolders, {rowText(request), limit}))
+    for (const auto rows = tx.query(listHolders, {rowText(request), limit}); const Row &row : rows)
         names.append(row.text("name"_L1));
     return names;
 }
@@ -164,7 +164,7 @@ domain::ReminderFacts voters::reminderFacts(Transaction &tx, const domain::Acces
     }
     if (!request.snapshot.emergencyRoleId)
         return facts;
-    for (const Row &row : tx.query(listHolders, {request.id})) {
+    for (const auto rows = tx.query(listHolders, {request.id}); const Row &row : rows) {
         facts.holders.append(row.text("name"_L1));
         if (hasMailServer)
             facts.onCall.channels.append(u"email:"_s + row.text("email"_L1));

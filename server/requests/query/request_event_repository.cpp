@@ -28,9 +28,10 @@ domain::KeyPage<api::AuditEvent> request_events::pageOfRequest(Transaction &tx,
     };
     domain::KeyPage<api::AuditEvent> events;
     QStringList last;
-    for (const Row &row :
-         tx.query(listEvents,
-                  {{"request_id", requestId}, {"after", keyAt(0)}, keyAt(1), page.limit + 1})) {
+    for (const auto rows =
+             tx.query(listEvents,
+                      {{"request_id", requestId}, {"after", keyAt(0)}, keyAt(1), page.limit + 1});
+         const Row &row : rows) {
         if (events.items.size() == static_cast<std::size_t>(page.limit)) {
             events.next = last;
             break;

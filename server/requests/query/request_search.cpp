@@ -146,7 +146,7 @@ std::vector<Reach> reachesInEmergency(Transaction &tx, const RequestViewer &view
     std::vector<Reach> reaches;
     if (!viewer.canUseEmergency || !narrow(filter.status, u"pending"_s))
         return reaches;
-    for (const Row &row : tx.query(listScopes, {viewer.userId})) {
+    for (const auto rows = tx.query(listScopes, {viewer.userId}); const Row &row : rows) {
         const QJsonObject granted = row.jsonObject("scope"_L1);
         if (granted.isEmpty())
             return {{.filter = filter}};
@@ -351,7 +351,7 @@ std::vector<Reach> forEachRowOf(Transaction &tx, const QUuid &secretId,
     static const QString listRows = u"SELECT unnest(sb_same_secrets(?)) AS id"_s;
 
     std::vector<Reach> narrowed;
-    for (const Row &row : tx.query(listRows, {secretId})) {
+    for (const auto rows = tx.query(listRows, {secretId}); const Row &row : rows) {
         for (const Reach &reach : reaches)
             narrowed.emplace_back(reach).filter.secretId = row.uuid("id"_L1);
     }

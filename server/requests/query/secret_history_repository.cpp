@@ -52,17 +52,18 @@ domain::Page<HistoryItem> listSecretHistory(Transaction &tx, const RequestViewer
     const auto afterTime = page.after ? std::optional(page.after->time) : std::nullopt;
     const auto afterId = page.after ? std::optional(page.after->id) : std::nullopt;
     domain::Page<HistoryItem> found;
-    for (const Row &row : tx.query(listItems, {{"since", filter.since},
-                                               {"after_time", afterTime},
-                                               {"after_id", afterId},
-                                               {"secret", filter.secretId},
-                                               {"type", filter.type},
-                                               seesOthers,
-                                               viewer.userId,
-                                               viewer.readAll,
-                                               viewer.userId,
-                                               jsonText(viewer.approveScopes),
-                                               {"rows", page.limit + 1}})) {
+    for (const auto result = tx.query(listItems, {{"since", filter.since},
+                                                  {"after_time", afterTime},
+                                                  {"after_id", afterId},
+                                                  {"secret", filter.secretId},
+                                                  {"type", filter.type},
+                                                  seesOthers,
+                                                  viewer.userId,
+                                                  viewer.readAll,
+                                                  viewer.userId,
+                                                  jsonText(viewer.approveScopes),
+                                                  {"rows", page.limit + 1}});
+         const Row &row : result) {
         if (found.items.size() == static_cast<std::size_t>(page.limit)) {
             found.next = {found.items.back().at, found.items.back().id};
             break;

@@ -87,7 +87,8 @@ QHash<QUuid, domain::StoredSet> sets::findMany(Transaction &tx, const QSet<QUuid
     QHash<QUuid, domain::StoredSet> found;
     if (setIds.isEmpty())
         return found;
-    for (const Row &row : tx.query(listMembers, {onlyChecked, arrayOf(setIds)})) {
+    for (const auto rows = tx.query(listMembers, {onlyChecked, arrayOf(setIds)});
+         const Row &row : rows) {
         const QUuid id = row.uuid("set_id"_L1);
         domain::StoredSet &set = found[id];
         set.id = id;

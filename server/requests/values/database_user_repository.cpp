@@ -113,7 +113,7 @@ std::vector<domain::DatabaseUser> database_users::listByAccess(Transaction &tx,
         columnsOf<api::DatabaseUser>(u"u"_s), fromLiveRemoval, endOfUser);
 
     std::vector<domain::DatabaseUser> users;
-    for (const Row &row : tx.query(listUsers, {accessId})) {
+    for (const auto rows = tx.query(listUsers, {accessId}); const Row &row : rows) {
         domain::DatabaseUser &user = users.emplace_back(objectFrom<domain::DatabaseUser>(row));
         user.hasEnded = row.flag("has_ended"_L1);
         user.isPastEnd = row.flag("is_past_end"_L1);
@@ -149,7 +149,7 @@ database_users::startRemovals(Transaction &tx, const std::optional<QUuid> &acces
         fromLiveRemoval);
 
     std::vector<UserToRemove> users;
-    for (const Row &row : tx.query(startDue, {{"access", accessId}, limit}))
+    for (const auto rows = tx.query(startDue, {{"access", accessId}, limit}); const Row &row : rows)
         users.push_back({.id = row.uuid("id"_L1),
                          .accessId = row.uuid("access_id"_L1),
                          .storeId = row.uuid("store_id"_L1),

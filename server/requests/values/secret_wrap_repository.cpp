@@ -128,7 +128,7 @@ std::vector<domain::SecretWrap> wraps::listByRequest(Transaction &tx, const QUui
         ORDER BY w.created_at, w.id)"_s;
 
     std::vector<domain::SecretWrap> wraps;
-    for (const Row &row : tx.query(listWraps, {requestId}))
+    for (const auto rows = tx.query(listWraps, {requestId}); const Row &row : rows)
         wraps.push_back(metadataFrom(row));
     return wraps;
 }
@@ -141,7 +141,7 @@ std::vector<domain::SecretWrap> wraps::listCheckResults(Transaction &tx,
         WHERE request_id = ANY (?::uuid[]) AND check_result IS NOT NULL)"_s;
 
     std::vector<domain::SecretWrap> wraps;
-    for (const Row &row : tx.query(listResults, {arrayOf(requestIds)}))
+    for (const auto rows = tx.query(listResults, {arrayOf(requestIds)}); const Row &row : rows)
         wraps.push_back({.id = row.uuid("id"_L1),
                          .requestId = row.uuid("request_id"_L1),
                          .keyName = row.text("key_name"_L1),
@@ -264,7 +264,7 @@ std::vector<domain::SecretWrap> wraps::shredExpired(Transaction &tx, int limit)
         RETURNING )"_s + wrapMetadata;
 
     std::vector<domain::SecretWrap> wraps;
-    for (const Row &row : tx.query(shredExpiredWraps, {limit}))
+    for (const auto rows = tx.query(shredExpiredWraps, {limit}); const Row &row : rows)
         wraps.push_back(metadataFrom(row));
     return wraps;
 }

@@ -140,7 +140,7 @@ domain::CallContext RequestFixture::as(const QUuid &user)
                   .id = user,
                   .email = row.text("email"_L1),
                   .name = row.text("display_name"_L1)};
-    for (const storage::Row &grant : tx.query(findGrants, {user})) {
+    for (const auto rows = tx.query(findGrants, {user}); const storage::Row &grant : rows) {
         call.actor.grants.push_back({.id = grant.uuid("id"_L1),
                                      .roleId = grant.uuid("role_id"_L1),
                                      .roleName = grant.text("name"_L1),
