@@ -139,9 +139,8 @@ QStringList outdatedImportLines(Session &session, const RequestTarget &target,
     if (hasOthers)
         preview = session.call(session.requests().preview,
                                previewDraftOf(target.draft, api::RequestType::Patch, keys));
-    return {
-        u"Warning: "_s + terminalSafe(api::withLocalTimes(preview.outdatedText)),
-        u"The file may bring back old values. To keep the newer ones, remove those keys from it."_s};
+    return {u"Warning: "_s + terminalSafe(api::withLocalTimes(preview.outdatedText)),
+            u"To keep the newer values, remove those keys from the file."_s};
 }
 
 bool meansPlainValue(const client::RequestDraft &draft, const api::RequestPreview &preview)

@@ -46,6 +46,16 @@ void SbctlFixture::start()
     server = programs.url().toString();
 }
 
+void SbctlFixture::startAgent()
+{
+    programs.startAgent();
+    const auto hasStore = [&] {
+        return programs.call("GET", u"/api/v1/stores"_s, u"admin"_s).body.contains(R"("file")");
+    };
+    if (!waitUntil(hasStore))
+        qFatal("The agent didn't report its store");
+}
+
 QString SbctlFixture::runtimeDirectory(const QString &person) const
 {
     const QString path = m_dir.filePath(person);

@@ -38,6 +38,9 @@ public:
     QString shownBy(const QString &person, const QString &line) const;
     /// Signs in a seeded user. Aborts the test on failure.
     void login(const QString &role);
+    /// Starts the agent and waits for its store. An earlier request would get a warning that stops
+    /// a scripted vote.
+    void startAgent();
     [[nodiscard]] QString passwordOf(const QString &role) const;
     [[nodiscard]] QString runtimeDirectory(const QString &person) const;
     [[nodiscard]] QProcessEnvironment environmentOf(const QString &person) const;

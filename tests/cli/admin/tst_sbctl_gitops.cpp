@@ -64,7 +64,7 @@ void TestSbctlGitops::initTestCase()
     m_fixture = std::make_unique<SbctlFixture>();
     for (const QString &role : {u"admin"_s, u"approver"_s, u"developer"_s})
         m_fixture->login(role);
-    m_fixture->programs.startAgent();
+    m_fixture->startAgent();
     m_caFile = m_dir.filePath(u"ca.pem"_s);
     QFile file(m_caFile);
     QVERIFY(file.open(QIODevice::WriteOnly));

@@ -200,7 +200,7 @@ private Q_SLOTS:
     /// The last one, because it disables the developer.
     void knownValuesReportFailsUntilValuesAreReplaced()
     {
-        m_fixture->programs.startAgent();
+        m_fixture->startAgent();
         const auto change = [&](const QString &who, const QString &how, const QByteArray &input) {
             const QString line =
                 u"request patch file left/db --justification test -o json "_s + how;

@@ -532,7 +532,7 @@ private Q_SLOTS:
                          u"change /shop/test/ --reason x --env-file "_s + folderFile}) {
             const QString before = changeCount();
             VERIFY_MATCH(m_site->tryRun("developer", line).ending(),
-                         u"(?s)^6 .*Warning: .*The file may bring back old values"_s);
+                         u"(?s)^6 .*Warning: Someone else .*To keep the newer values"_s);
             QCOMPARE(changeCount(), before);
         }
         // Only keys that come from the file count.

@@ -95,7 +95,7 @@ private Q_SLOTS:
         writeSecret(u"shop/db"_s, R"({"DB_PASSWORD":"a","DB_URL":"b","DB_USER":"c"})");
         writeSecret(u"shop/odd"_s, R"({"PLAIN":"a","\u001b[2Jwipe":"b","turn\u202eed":"c"})");
         writeSecret(u"shop/tls"_s, R"({"CERT":"a"})");
-        m_fixture->programs.startAgent();
+        m_fixture->startAgent();
         QCOMPARE(admin(u"job discover file --cluster cli-site --wait"_s).exitCode, 0);
         QVERIFY(hasKnownKeys(u"shop/db"_s));
     }

@@ -56,7 +56,7 @@ void TestSbctl::initTestCase()
     m_fixture = std::make_unique<SbctlFixture>();
     for (const QString &role : {u"admin"_s, u"approver"_s, u"developer"_s})
         m_fixture->login(role);
-    m_fixture->programs.startAgent();
+    m_fixture->startAgent();
 }
 
 void TestSbctl::whoamiShowsLoggedInUser()

@@ -110,7 +110,7 @@ private Q_SLOTS:
             store(QString::fromUtf8(name), m_values);
         store(u"shop/cache"_s, {{u"URL"_s, u"stays"_s}, {u"PORT"_s, 1}});
         store(u"shop/files"_s, {{u"FILE"_s, m_keyFile}});
-        m_fixture->programs.startAgent();
+        m_fixture->startAgent();
         for (
             const QString &line :
             {u"job discover file --store cli-site --wait"_s, u"project create shop"_s,

@@ -70,7 +70,7 @@ private Q_SLOTS:
             QVERIFY(QDir().mkpath(QFileInfo(file).path()) && file.open(QIODevice::WriteOnly));
             file.write(R"({"PASSWORD":"old","USER":"shop"})");
         }
-        m_fixture->programs.startAgent();
+        m_fixture->startAgent();
         QCOMPARE(
             m_fixture->runLine(u"admin"_s, u"job discover file --store cli-site --wait"_s).exitCode,
             0);

@@ -79,7 +79,7 @@ private Q_SLOTS:
                                         {u"SB_PUBLIC_URL"_s, u"https://broker.example.org"_s}});
         for (const QString &role : {u"admin"_s, u"approver"_s, u"developer"_s})
             m_fixture->login(role);
-        m_fixture->programs.startAgent();
+        m_fixture->startAgent();
         piped(u"admin"_s, u"project create shop"_s);
         piped(u"admin"_s, u"environment create shop live --type prod"_s);
         piped(

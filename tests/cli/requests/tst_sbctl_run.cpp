@@ -111,7 +111,7 @@ private Q_SLOTS:
                                         {u"SB_OUTBOUND_ALLOW"_s, u"127.0.0.0/8"_s}});
         m_fixture->login(u"developer"_s);
         m_fixture->login(u"admin"_s);
-        m_fixture->programs.startAgent();
+        m_fixture->startAgent();
         QFile file(m_fixture->programs.filePath(u"db"_s));
         QVERIFY(file.open(QIODevice::WriteOnly));
         file.write(

@@ -208,7 +208,7 @@ void TestSbctlTables::initTestCase()
     m_fixture = std::make_unique<SbctlFixture>();
     for (const QString &role : {u"admin"_s, u"approver"_s, u"developer"_s})
         m_fixture->login(role);
-    m_fixture->programs.startAgent();
+    m_fixture->startAgent();
     QFile file(m_fixture->programs.filePath(u"list-one"_s));
     QVERIFY(file.open(QIODevice::WriteOnly) && file.write("{}") == 2);
     file.close();

@@ -74,7 +74,7 @@ private Q_SLOTS:
         m_fixture = std::make_unique<SbctlFixture>();
         m_fixture->login(u"approver"_s);
         m_fixture->login(u"admin"_s);
-        m_fixture->programs.startAgent();
+        m_fixture->startAgent();
     }
 
     void cleanupTestCase() { m_fixture.reset(); }
