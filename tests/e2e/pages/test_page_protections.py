@@ -39,7 +39,8 @@ class Protections(DailyUse):
         self.type("sbctl unprotect crm/prod/ --dry-run --weaken")
         self.type("sbctl unprotect crm/prod/", typed_answers=[("[y/N]", "n")], exit_code=1)
         self.assertIn("1 secret gets WEAKER", self.follow_section("access", "Remove a protection"))
-        self.sbctl("ana", "approve", self.change("crm/prod/db", "--generate", "K"))
+        # The outside change above still has its warning.
+        self.sbctl("ana", "approve", self.change("crm/prod/db", "--generate", "K"), "--yes")
         self.protect("crm/prod/")
         self.type("sbctl unprotect crm/prod/ --environment --weaken --yes")
         self.assertNotIn("crm/prod", self.type("sbctl export"))
