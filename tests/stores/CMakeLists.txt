@@ -3,7 +3,7 @@
 if(SB_SANITIZE)
     return()
 endif()
-foreach(test test_aws test_aws_params test_cloud_sdks test_locked_secrets_manual test_manifests test_openbao)
+foreach(test test_aws test_aws_params test_cloud_sdks test_locked_secrets_manual test_manifests test_openbao test_openbao_standby)
     sb_add_python_test(${test} LABELS all-only TIMEOUT 1200 COST 60)
 endforeach()
 sb_add_python_test(test_kubernetes MAY_SKIP LABELS all-only TIMEOUT 1200 COST 60)

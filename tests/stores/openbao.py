@@ -18,24 +18,28 @@ def program(directory):
 
 
 class OpenBao:
-    """A server with integrated storage, initialised and unsealed as in OpenBao's guides."""
+    """A server with integrated storage, initialised and unsealed as in OpenBao's guides. With `joins`, it's a standby in that server's cluster."""
 
-    def __init__(self, bao, directory, *more_listeners, **more_settings):
-        port = free_port()
+    def __init__(self, bao, directory, *more_listeners, joins=None, **more_settings):
+        port, cluster_port = free_port(), free_port()
         self.url = f"http://127.0.0.1:{port}"
-        plain = {"address": f"127.0.0.1:{port}", "cluster_address": f"127.0.0.1:{free_port()}", "tls_disable": True}
+        plain = {"address": f"127.0.0.1:{port}", "cluster_address": f"127.0.0.1:{cluster_port}", "tls_disable": True}
         os.makedirs(f"{directory}/raft")
         with open(f"{directory}/bao.json", "w", encoding="utf-8") as settings:
-            json.dump({"storage": {"raft": {"path": f"{directory}/raft", "node_id": "one"}},
+            json.dump({"storage": {"raft": {"path": f"{directory}/raft", "node_id": f"node-{port}"}},
                        "listener": [{"tcp": listener} for listener in (plain, *more_listeners)],
-                       "api_addr": self.url, "cluster_addr": f"http://127.0.0.1:{free_port()}", **more_settings}, settings)
+                       "api_addr": self.url, "cluster_addr": f"http://127.0.0.1:{cluster_port}", **more_settings}, settings)
         self.process = start([bao, "server", "-config", f"{directory}/bao.json"], home(directory), f"{directory}/bao.log")
-        self.token = ""
+        self.token, self.is_standby = "", bool(joins)
         with stopped_on_error(self):
             wait_for_log(f"{directory}/bao.log", "server started!")
             wait_for(lambda: self.call("GET", "sys/health?uninitcode=200")[0] == 200, "bao answers")
-            first = self.must("PUT", "sys/init", {"secret_shares": 1, "secret_threshold": 1})
-            self.key, self.token = first["keys_base64"][0], first["root_token"]
+            if joins:
+                self.must("PUT", "sys/storage/raft/join", {"leader_api_addr": joins.url})
+                self.key, self.token = joins.key, joins.token
+            else:
+                first = self.must("PUT", "sys/init", {"secret_shares": 1, "secret_threshold": 1})
+                self.key, self.token = first["keys_base64"][0], first["root_token"]
             self.unseal()
 
     def settings(self):
@@ -64,7 +68,7 @@ class OpenBao:
 
     def unseal(self):
         self.must("PUT", "sys/unseal", {"key": self.key})
-        wait_for(lambda: self.call("GET", "sys/health")[0] == 200, "bao is unsealed and leads")
+        wait_for(lambda: self.call("GET", "sys/health")[0] == (429 if self.is_standby else 200), "bao is unsealed and has its role")
 
     def policy(self, name, rules):
         """Creates a policy. `rules` maps paths to capabilities."""
