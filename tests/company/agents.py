@@ -65,11 +65,9 @@ class Call(BaseHTTPRequestHandler):
 class Line(ThreadingHTTPServer):
     """Serves one process of an agent."""
 
-    def __init__(self, broker, sends_stores, is_old):
+    def __init__(self, broker, sends_stores, hidden_abilities):
         super().__init__(("127.0.0.1", 0), Call)
-        self.broker, self.sends_stores = broker, sends_stores
-        # The server would ask for the keys of a secret by its clock, and so learn of changes at times that no step has chosen.
-        self.hidden_abilities = {"inspect", "delete"} if is_old else {"inspect"}
+        self.broker, self.sends_stores, self.hidden_abilities = broker, sends_stores, hidden_abilities
         self.jobs = queue.Queue()
         # How the agent has ended each claim, by its ID.
         self.endings = {}
@@ -125,6 +123,8 @@ class Agent:
         self.is_revoked = False
         # It does not announce that it can delete.
         self.is_old = False
+        # Off by default, because the server asks for the keys of a secret by its clock, and so learns of changes at times that no step has chosen.
+        self.inspects = False
         # A process with this agent's identity and wrong settings. Its `store` is the one that it really reaches.
         self.stray = None
 
@@ -150,7 +150,8 @@ class Agent:
 
     def start(self):
         self.kill()
-        self.line = Line(self.server, self.setup.sends_stores, self.is_old)
+        hidden_abilities = (set() if self.inspects else {"inspect"}) | ({"delete"} if self.is_old else set())
+        self.line = Line(self.server, self.setup.sends_stores, hidden_abilities)
         settings = self.store.backend.agent_settings() | {
             "SB_CP_ENDPOINT": f"http://127.0.0.1:{self.line.server_port}", "SB_INSECURE_TRANSPORT": "true", "SB_LOCAL_ADDR": "127.0.0.1:0",
             "SB_AGENT_ID": self.id, "SB_AGENT_SECRET": self.secret, "SB_AGENT_PRIVATE_KEY_FILE": f"{self.files}.key", "SB_CLAIM_INTERVAL": "100ms"}
@@ -185,7 +186,8 @@ class Agent:
     def claim(self):
         """Returns the job that the server gives to this agent, if any. The agent does not know of it yet."""
         while job := self.call("/jobs/claim", self.line.claim):
-            if job["job_type"] != "discover" or not self.server.ask("admin", f"GET /jobs/{job['id']}")["is_automatic"]:
+            is_listing = job["job_type"] == "discover" and "secret_ref" not in job["payload"]
+            if not is_listing or not self.server.ask("admin", f"GET /jobs/{job['id']}")["is_automatic"]:
                 return job
             self.call(f"/jobs/{job['id']}/complete", {"status": "failed", "error": "Only steps start discoveries."}, job)
         return None

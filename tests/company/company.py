@@ -102,6 +102,7 @@ class Company(contextlib.ExitStack):
     def write_by_hand(self, secret, values, days_ago=0):
         secret.store.backend.write(secret, values, days_ago)
         secret.become(Version(values, secret.store.backend.read(secret)[1], days_ago))
+        self.judge.written_by_hand(secret)
 
     def admin(self, route, body=None):
         return self.server.ask("admin", route, body)

@@ -5,7 +5,7 @@ import time
 from dataclasses import dataclass, replace
 from datetime import datetime
 
-from model import APPROVERS, MAX_AGE_DAYS, Age, Request, Secret, Store
+from model import APPROVERS, MAX_AGE_DAYS, Age, Request, Secret, Store, Touch
 
 PROMISES = {
     "store": "A request is carried out in the store that its voters saw, and an agent gets only the jobs of its store (S8).",
@@ -14,6 +14,7 @@ PROMISES = {
     "workflow": "A request needs the grant and the approvals that the rules give to its store (S1).",
     "effect": "A request ends once, and changes its secret once and as approved. A stopped one has no effect (S2).",
     "order": "Changes of a secret are written in the order of their approval (S2). A read comes after the changes approved before it.",
+    "newer": "A change never overwrites a value that is newer than its request, because no voter here is shown any warnings.",
     "progress": "A permitted request for a store that works is accepted and executed.",
     "merge": "A merged store has the ID of the older store, and the agents and settings of the served one.",
     "reveal": "A reveal has the values that its store had, and its request shows their version.",
@@ -179,6 +180,8 @@ class Judge:
 
     def take_status(self, request, response):
         status = "approved" if len(request.voters) >= request.approvals else "pending"
+        if status == "approved" and response["status"] == "failed" and self.model.has_newer_value(request):
+            status = "failed"
         self.check(response["status"] == status, "workflow",
                    f"{request} is {response['status']} with {len(request.voters)} of {request.approvals} approvals.", request=request)
         if status == "approved" and request.turn is None:
@@ -231,6 +234,11 @@ class Judge:
             is_unrelated = request.rules.policies != rules.policies and needed == rules.approvals(request, "")
             self.check(request.approvals == needed or is_unrelated, "workflow",
                        f"{request} goes on with {request.approvals} approvals after the merge, not {needed}.", request=request)
+
+    def written_by_hand(self, secret):
+        before = secret.touches[-1].values if secret.touches else {}
+        values = secret.version.values if secret.version else before
+        secret.touches.append(Touch(next(self.turns), {key for key in values if values[key] != before.get(key)}, values))
 
     # What agents do
 
@@ -320,7 +328,7 @@ class Judge:
             self.check(is_apart, "stays deleted", f"{request} of {secret} is executed after {delete}.", request=request, secret=secret, other=delete)
 
     def may_fail(self, request, secret):
-        if secret.store.is_away:
+        if secret.store.is_away or secret.newer_touches(request):
             return True
         if request.kind == "delete":
             return not secret.version or secret.version is not request.target
@@ -355,6 +363,9 @@ class Judge:
             newer = [key for key in wanted if before and before.values.get(key) not in (wanted[key], request.undone.after.values.get(key))]
             self.check(not newer or "changed_since" in request.warnings, "effect",
                        f"{request} has overwritten {newer} of {secret}, and its submission had no warning.", request=request, secret=secret)
+        else:
+            newer = secret.newer_keys(request)
+            self.check(not newer, "newer", f"{request} has overwritten {newer} of {secret}.", request=request, secret=secret)
         expected = {key: value for key, value in ((before.values if before else {}) | wanted).items() if value is not None}
         self.check(values == expected, "effect", f"After {request}, {secret} has {values}, not {expected}.", request=request, secret=secret)
         if before and secret.store.type == "vault":
@@ -363,6 +374,7 @@ class Judge:
         if request.kind == "change":
             self.retyped |= (set(wanted.values()) & request.repeated) - set(self.lasting_values(secret).values())
         secret.take_write(request, values, number)
+        secret.touches.append(Touch(next(self.turns), set(wanted), values, request))
 
     def rested(self):
         """No agent gets another job."""
@@ -378,7 +390,7 @@ class Judge:
     # What the server shows
 
     def check_status(self, request, status):
-        # The server may fail a request that has no store yet, when one appears. It fails one from before a delete in place of a claim.
+        # The server may fail a request that has no store yet, when one appears. It fails an overtaken one in place of a claim.
         if request.is_open and status == "failed" and (not request.store or self.model.is_overtaken(request)):
             request.status = status
         self.check(status == request.status, "effect", f"{request} is {status}, not {request.status}.", request=request)

@@ -106,7 +106,7 @@ REPAIRED = [
     # Read overtakes earlier change.
     ("vault", [AddAgent("p", "prod"), Change("c", "prod"), Read("r", "prod"), Approve("c"), Approve("r"), Work(backwards=True)]),
     # Undo overwrites value of which nobody was warned.
-    ("vault", [AddAgent("p", "prod"), Change("c", "prod"), Approve("c"), Work(), Undo("u", "c"), Change("d", "prod"), Approve("d"), Work(),
+    ("vault", [AddAgent("p", "prod"), Change("c", "prod"), Approve("c"), Work(), Undo("u", "c"), Change("d", "prod"), Approve("d"),
                Approve("u"), Work()]),
     # A rename dropped the rules of a store.
     ("vault", [AddAgent("p", "prod"), Discover("prod"), SetPolicy("cluster_name=prod", 2), Change("c", "prod"), RenameStore("prod"),
@@ -132,6 +132,11 @@ REPAIRED = [
     ("vault", [AddAgent("p", "prod"), ToggleGrant("prod"), Read("r", "prod", person="dana"), Approve("r"), Work(), Reveal("r"),
                Change("s", "prod", pastes=True), Approve("s"), Work(), Change("t", "prod"), Approve("t"), Work(), Undo("u", "t"), Approve("u"),
                Work()]),
+    # A waiting change overwrote a newer value, whether from a request, from the store, or from the other half of a merged store.
+    *[(store_type, [AddAgent("p", "prod"), Change("r", "prod"), *newer, Approve("r"), Work()]) for store_type in ("vault", "file")
+      for newer in ([Change("s", "prod"), Approve("s")], [ByHand("prod", "write")])],
+    ("vault", [*UNNAMED_AND_DEV, Discover("prod"), Change("w", None), Approve("w"), NameStore(), Change("c", "prod"), Approve("c"), Work(),
+               MergeStores(), Work()]),
     # A target for the alias of a forgotten store did not match a request for that alias.
     ("vault", [AddAgent("p", "prod"), SetPolicy("environment_type=prod", 2), RevokeAgent("p"), RenameStore("prod"), ForgetStore("prod-eu"),
                SetTarget("prod"), Change("r", "prod", ref="shop/new")]),

@@ -22,6 +22,18 @@ class Version:
 
 
 @dataclass(frozen=True)
+class Touch:
+    """A request, or somebody in the store, has set these keys. `at` is on the judge's clock, and `values` are the secret's latest afterwards."""
+    at: int
+    keys: set
+    values: dict
+    request: "Request" = None
+
+    def is_newer_than(self, request):
+        return (self.request.submitted_at if self.request else self.at) > request.submitted_at
+
+
+@dataclass(frozen=True)
 class Age:
     """What the server says of a value. Without `days`, it says that it does not know."""
     days: int = None
@@ -72,6 +84,7 @@ class Secret:
     former_pages: list = field(default_factory=list)
     # That of them which has stayed with the store without a name.
     unnamed_page: Page = None
+    touches: list = field(default_factory=list)
 
     def __str__(self):
         return f"{self.ref} in {self.store.label}" + (f" (mount {self.mount})" if self.mount not in (None, DEFAULT_MOUNT) else "")
@@ -89,6 +102,19 @@ class Secret:
         """Whether the secret differs from what was last reported to the server."""
         return self.version is not (self.page.version if self.page.is_present else None)
 
+    def newer_touches(self, request):
+        """Returns the writes that can make a change fail. Any outside write counts here, because test_newer_values.py checks the finer rule."""
+        return [touch for touch in self.touches if request.values and touch.is_newer_than(request)
+                and (touch.keys & request.values.keys() or not touch.request)]
+
+    def newer_keys(self, request):
+        """Returns the keys of a change that now have a newer value than at its submission, and a different one from its own."""
+        then = next((touch.values for touch in reversed(self.touches) if touch.at < request.submitted_at), {})
+        now = self.version.values if self.version else {}
+        last = {key: touch for touch in self.touches for key in touch.keys}
+        return [key for key, value in request.values.items()
+                if now.get(key) not in (value, then.get(key)) and key in last and last[key].is_newer_than(request) and self.version]
+
     def take_report(self, kind, has_crashed=False):
         """An agent has told the server which version the secret has, or that there is none. `kind` is `listing`, or that of a request."""
         page, found = self.page, self.version
@@ -99,7 +125,7 @@ class Secret:
         page.is_seen, page.is_present, page.version = True, bool(found), found or page.version
 
     def ages_after(self, kind, has_crashed):
-        """Only Vault tells when a value was written. A file has the time of its last touch, and only in a listing."""
+        """Only Vault tells when a value was written. A listing has a file's modification time, and a job its status change time, which is today."""
         page, found = self.page, self.version
         if found is page.version:
             # A version that is known renews nothing.
@@ -107,9 +133,9 @@ class Secret:
             if kind != "listing" and self.store.type == "file":
                 return page.ages
             return dated | page.ages if has_crashed else dated
-        undated = Age(0) if page.version else Age()
         if self.store.type == "file":
-            return {Age(found.age) if kind == "listing" else undated}
+            return {Age(found.age if kind == "listing" else 0)}
+        undated = Age(0) if page.version else Age()
         if has_crashed and kind != "read":
             # The second attempt knows only the number of the version that the first has replaced.
             return {Age(found.age, True)} | (page.ages if page.version and page.version.number == found.number else {undated})
@@ -423,9 +449,15 @@ class Model:
                 and request.ended_at is not None and request.ended_at > moment]
 
     def is_overtaken(self, request):
-        """Whether the request waits for an agent, and another has deleted its secret since its submission."""
+        """Whether the request waits for an agent, and the server may fail it because of a delete or a newer value."""
         store = request.store or request.first_store
-        return request.is_due and store and self.deletes_after(store.secret(request.mount, request.ref), request.submitted_at)
+        return request.is_due and store and (self.deletes_after(store.secret(request.mount, request.ref), request.submitted_at)
+                                             or self.has_newer_value(request))
+
+    def has_newer_value(self, request):
+        """Whether the server can fail a change without an agent. In Vault, only an agent can tell which keys an outside write has changed."""
+        store = request.store or request.first_store
+        return store and any(touch.request or self.type == "file" for touch in store.secret(request.mount, request.ref).newer_touches(request))
 
     def has_able_agent(self, store):
         return any(agent.is_running and not agent.is_old and agent.setup.sends_stores for agent in self.agents_of(store))

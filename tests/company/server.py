@@ -16,12 +16,16 @@ SETTINGS = {
 class CompanyServer(Server):
     """`tokens` has the login of each person."""
 
-    def __init__(self, database, folder, tokens, settings=None):
-        super().__init__(folder)
+    def __init__(self, database, folder, tokens, settings=None, port=0):
+        super().__init__(folder, port=port)
         self.database, self.tokens, self.settings = database, tokens, SETTINGS | (settings or {})
 
     def start(self):
         self.serve(self.database.url(), self.settings).wait_until_ready()
+
+    @property
+    def is_running(self):
+        return self.process.poll() is None
 
     def send(self, method, path, body=None, headers=None):
         """Returns the status and the bytes of the response. A server that is down counts as 503."""

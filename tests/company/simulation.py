@@ -114,19 +114,20 @@ class Simulation:
                 run.executed = [request.kind for request in company.model.requests.values() if request.secret and request.status != "failed"]
         return run
 
-    def shrink(self, run):
-        """Leaves out steps, first many and then single ones, for as long as the same promise is broken."""
-        size = len(run.steps)
-        while size > 1:
-            size = (size + 1) // 2
-            end = len(run.steps)
-            while end > 0:
-                start = max(end - size, 0)
-                shorter = self.replay(run.type, run.steps[:start] + run.steps[end:])
-                if shorter.broken == run.broken:
-                    run = shorter
-                end = min(start, len(run.steps))
-        return run
+
+def shrink(run, replay):
+    """Leaves out steps, first many and then single ones, for as long as the same promise is broken. `replay` turns steps into a Run."""
+    size = len(run.steps)
+    while size > 1:
+        size = (size + 1) // 2
+        end = len(run.steps)
+        while end > 0:
+            start = max(end - size, 0)
+            shorter = replay(run.steps[:start] + run.steps[end:])
+            if shorter.broken == run.broken:
+                run = shorter
+            end = min(start, len(run.steps))
+    return run
 
 
 def ends_of_logs(folder):

@@ -5,10 +5,18 @@ import os
 import subprocess
 import time
 
-from harness import BIN, kill, start
+from harness import BIN, kill, start, wait_for
 
 FAKE_VAULT = os.environ.get("SB_FAKE_VAULT", f"{BIN}/../tests/sb_fake_vault")
 DAY = 24 * 3600
+# Linux dates files by this clock, which ticks every few milliseconds. Python has no name for it.
+CLOCK_REALTIME_COARSE = 5
+
+
+def await_tick():
+    """Stores cut their times, so a write would otherwise seem older than a request that was submitted just before it."""
+    end = time.time() + 0.001
+    wait_for(lambda: time.clock_gettime(CLOCK_REALTIME_COARSE) > end, "the clock has advanced", pause=0.001)
 
 
 class Vault:
@@ -34,6 +42,7 @@ class Vault:
         return json.loads(text) if text else None, version
 
     def write(self, secret, values, days_ago=0):
+        await_tick()
         self.order("put", secret, json.dumps(values), days_ago)
 
     def delete(self, secret):
@@ -76,6 +85,7 @@ class Directory:
             return json.load(file), os.stat(file.fileno()).st_mtime_ns
 
     def write(self, secret, values, days_ago=0):
+        await_tick()
         with open(self.file_of(secret), "w", encoding="utf-8") as file:
             json.dump(values, file)
         # The clock of a file system is too coarse to tell two quick writes apart.

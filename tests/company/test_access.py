@@ -11,10 +11,12 @@ import random
 import sys
 import time
 from concurrent.futures import ThreadPoolExecutor
+from functools import partial
 
 from access.runs import KINDS_OF_STEPS, AccessSimulation
 from access.scene import Foundation
 from access.scenarios import SCENARIOS
+from simulation import shrink
 from test_company import print_now
 
 # With the scenarios, these take every kind of step. A change of the steps or their weights makes other runs of them.
@@ -71,7 +73,7 @@ def main():
             # Each replay of a program that hangs would take minutes.
             if run.broken != "trouble":
                 print_now(f"Shrinking {len(run.steps)} steps …")
-                run = simulation.shrink(run)
+                run = shrink(run, partial(simulation.replay, run.type))
             print_now(describe(run))
             return 1
         untaken = set(KINDS_OF_STEPS) - {type(step) for run in scenarios + runs for step in run.steps}

@@ -11,10 +11,11 @@ import random
 import sys
 import time
 from concurrent.futures import ThreadPoolExecutor
+from functools import partial
 
 from company import Foundation
 from known_failures import DELETES, KNOWN_FAILURES, REPAIRED
-from simulation import Simulation
+from simulation import Simulation, shrink
 
 # These execute many requests, and take the rare steps, too: undo, rename, merge, forget, wrong names and identities, and a restore.
 # The last two have directories as stores. A change of the steps or their weights makes other runs of them.
@@ -97,7 +98,7 @@ def main():
             # Each replay of a program that hangs would take minutes.
             if run.broken != "trouble":
                 print_now(f"Shrinking {len(run.steps)} steps …")
-                run = simulation.shrink(run)
+                run = shrink(run, partial(simulation.replay, run.type))
             print_now(describe(run))
         return 0 if are_examples_right and not failed and not unreached else 1
     finally:

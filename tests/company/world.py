@@ -72,16 +72,21 @@ class ByHand(Step):
         backend = secret.store.backend
         if self.action == "label":
             backend.label(secret)
+            # A file's status change time can't tell this from a write.
+            if secret.store.type == "file":
+                company.judge.written_by_hand(secret)
         elif self.action == "delete":
             backend.delete(secret)
             secret.version.was_deleted = True
             secret.lose_version()
+            company.judge.written_by_hand(secret)
         elif self.action == "undelete":
             backend.undelete(secret)
             secret.deleted.was_deleted = True
             if secret.deleted_by:
                 secret.deleted_by.is_kept = False
             secret.become(secret.deleted)
+            company.judge.written_by_hand(secret)
         elif self.action == "write the same":
             company.write_by_hand(secret, secret.version.values)
         else:

@@ -39,7 +39,7 @@ def random_steps(dice, has_rules):
 
 
 class AccessSimulation(Simulation):
-    """Replays and shrinks like the company. The type of a run is the style of its provider."""
+    """Replays like the company. The type of a run is the style of its provider."""
 
     def __init__(self, foundation):
         super().__init__(foundation, known_failures=[])
