@@ -30,7 +30,7 @@ bool isAccepted(const Invocation &given, const Confirmation &confirmation)
         return askYesNo(confirmation.question, Usual::No);
     if (confirmation.concern == Concern::LikelyMistake && !given.has(confirmOption))
         stop(u"%1 If this is intended, add %2."_s.arg(confirmation.outcome, confirmOption),
-             exit_codes::conflict);
+             confirmation.exitCode);
     return true;
 }
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "cli/core/command_table.h"
+#include "cli/terminal/exit_codes.h"
 
 namespace sb::cli {
 
@@ -31,13 +32,15 @@ struct Confirmation
     QString question = {};
     /// What to tell the user if the command doesn't go ahead.
     QString outcome = QStringLiteral("Nothing was changed.");
+    /// The exit code if there is a likely mistake and nobody to ask.
+    int exitCode = exit_codes::conflict;
 };
 
 /// Returns whether confirm() will prompt for such a concern.
 [[nodiscard]] bool asksAbout(const Invocation &given, Concern concern);
 
 /// Prints the lines, and returns if the command may go ahead, as it always may with --yes. Ends the
-/// command with `refused` if the user declines, and with `conflict` if there is a likely mistake
+/// command with `refused` if the user declines, and with `exitCode` if there is a likely mistake
 /// and nobody to ask.
 void confirm(const Invocation &given, const Confirmation &confirmation);
 

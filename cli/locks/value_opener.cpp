@@ -3,7 +3,6 @@
 #include "cli/locks/own_orders.h"
 #include "cli/locks/plain_question.h"
 #include "cli/terminal/terminal_text.h"
-#include "shared/core/wording.h"
 #include "shared/lock/distrust.h"
 #include "shared/lock/order_request.h"
 #include "shared/lock/order_text.h"
@@ -58,13 +57,6 @@ client::ApiResult<RevealedValue> ValueOpener::open(const api::WrapInfo &wrap,
         return refusedHere(value.error());
     m_unopened.removeAll(wrap.keyName);
     return RevealedValue{.wrapId = wrap.id, .keyName = wrap.keyName, .value = std::move(*value)};
-}
-
-void ValueOpener::reportMissing() const
-{
-    for (const QString &key : m_unopened)
-        printError(u"No value was received for %1. It was already revealed, is missing from the "
-                   u"secret, or is being withheld by the server."_s.arg(core::quoted(key)));
 }
 
 void ValueOpener::finish() const

@@ -24,8 +24,9 @@ public:
     /// Marks a secret key as opened, because an earlier command already opened and saved its value.
     void noteOpened(const QString &key) { m_unopened.removeAll(key); }
 
-    /// Prints an error for each of the order's keys that wasn't opened.
-    void reportMissing() const;
+    /// The keys in the signed order whose values haven't been opened. Empty without an order.
+    [[nodiscard]] const QStringList &unopenedKeys() const { return m_unopened; }
+
     /// Deletes the order's decryption key once there are no values left to reveal.
     void finish() const;
 

@@ -1,6 +1,7 @@
 #include "cli/requests/named_secret_commands.h"
 
 #include "cli/core/command_groups.h"
+#include "cli/core/confirmation.h"
 #include "cli/requests/awaited_read.h"
 #include "cli/requests/decide_several.h"
 #include "cli/requests/key_view.h"
@@ -165,7 +166,7 @@ Command readCommand()
     std::vector<Option> options = optionsOfAwaitedRead();
     options.push_back({namedKeyOption, u"KEY"_s, u"Key to read (default: all)"_s, true});
     for (const Option &option : revealing.options) {
-        if (option.name != namedKeyOption)
+        if (option.name != namedKeyOption && option.name != confirmOption)
             options.push_back(option);
     }
     options.push_back(readTimeoutOption());

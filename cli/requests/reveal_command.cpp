@@ -1,6 +1,7 @@
 #include "cli/requests/reveal_command.h"
 
 #include "cli/core/command_groups.h"
+#include "cli/core/confirmation.h"
 #include "cli/core/named_objects.h"
 #include "cli/core/value_text.h"
 #include "cli/locks/own_orders.h"
@@ -10,13 +11,11 @@
 #include "cli/requests/saved_parts.h"
 #include "cli/requests/sets/set_scope.h"
 #include "cli/terminal/host.h"
-#include "cli/terminal/questions.h"
 #include "cli/terminal/terminal_text.h"
 #include "cli/terminal/value_lines.h"
 #include "shared/client/env_text.h"
 #include "shared/codec/json_writer.h"
 #include "shared/codec/value_hints.h"
-#include "shared/core/base64_text.h"
 #include "shared/core/clock.h"
 #include "shared/core/private_file.h"
 #include "shared/core/uuid_text.h"
@@ -55,33 +54,41 @@ std::vector<WrapInfo> wrapsOf(Session &session, const QString &requestId, const 
     return wraps;
 }
 
-/// Warns if .env libraries would misread `line`. No quoting style works for both shells and all
-/// .env readers.
-void warnIfMisread(const RevealedValue &value, const QByteArray &line)
+bool isBinaryValue(const RevealedValue &value)
 {
+    return !codec::isPlainText(value.value.view());
+}
+
+/// Warns if .env libraries would misread the quoted value. No quoting style works for both shells
+/// and all .env readers.
+void warnIfMisread(const RevealedValue &value)
+{
+    QByteArray line = shellLine(u"KEY"_s, viewOf(value.value));
     const auto read =
         client::envTextFrom({line.constData(), static_cast<std::size_t>(line.size())});
+    core::wipe(line);
     if (read.values.size() != 1 || !read.values.front().value.equals(value.value))
         printError(
             terminalSafe(u"A shell will read the value of %1 correctly, but .env libraries may "
                          u"misread it. Use a shell to load these lines."_s.arg(value.keyName)));
 }
 
-/// Formats the values as shell variable assignments.
-QByteArray shellText(const std::vector<RevealedValue> &values)
+/// Formats the values as variable assignments. With `quotesAll`, even plain text is quoted.
+QByteArray assignmentText(const std::vector<RevealedValue> &values, bool quotesAll)
 {
     QByteArray lines;
     for (const RevealedValue &value : values) {
-        if (codec::isPlainText(value.value.view())) {
-            QByteArray line = shellLine(value.keyName, viewOf(value.value));
-            warnIfMisread(value, line);
-            lines += line;
-            core::wipe(line);
-            continue;
-        }
-        printError(terminalSafe(u"The value of %1 is binary and cannot be stored in a variable, so "
-                                u"it is written as “base64:…”."_s.arg(value.keyName)));
-        lines += shellLine(value.keyName, "base64:" + core::toBase64(viewOf(value.value)));
+        const bool isBinary = isBinaryValue(value);
+        if (isBinary)
+            printError(
+                terminalSafe(u"The value of %1 is binary and cannot be stored in a variable, so it "
+                             u"is written as “base64:…”."_s.arg(value.keyName)));
+        else
+            warnIfMisread(value);
+        QByteArray line =
+            (quotesAll && !isBinary ? shellLine : valueLine)(value.keyName, viewOf(value.value));
+        lines += line;
+        core::wipe(line);
     }
     return lines;
 }
@@ -105,7 +112,7 @@ QByteArray terminalText(const std::vector<RevealedValue> &values)
     QByteArray lines;
     for (const RevealedValue &value : values) {
         const auto exact = exactLine(value.keyName, viewOf(value.value));
-        lines += exact ? *exact : valueLine(value.keyName, viewOf(value.value));
+        lines += exact ? *exact : escapedLine(value.keyName, viewOf(value.value));
         if (!exact)
             printError(terminalSafe(
                 (viewOf(value.value).isValidUtf8()
@@ -117,18 +124,9 @@ QByteArray terminalText(const std::vector<RevealedValue> &values)
     return lines;
 }
 
-/// Returns the raw value if one key was requested. Otherwise returns all values, either as a JSON
-/// object with base64 values or as KEY=VALUE lines.
-QByteArray textOf(const std::vector<RevealedValue> &values, bool isOne, OutputForm form)
+/// Returns a JSON object with base64 values.
+QByteArray jsonTextOfValues(const std::vector<RevealedValue> &values)
 {
-    if (isOne)
-        return viewOf(values.front().value).toByteArray();
-    if (form == OutputForm::Table) {
-        QByteArray lines;
-        for (const RevealedValue &value : values)
-            lines += valueLine(value.keyName, viewOf(value.value));
-        return lines;
-    }
     JsonWriter json;
     json.beginObject();
     for (const RevealedValue &value : values)
@@ -149,13 +147,24 @@ int outputValues(Session &session, const Invocation &given,
                  const std::vector<RevealedValue> &values)
 {
     const bool isForShell = given.value(outputOption) == forShell;
-    const bool isOne = given.has(u"--key"_s) && !isForShell;
-    const bool isForPerson = !isOne && session.form() == OutputForm::Table &&
-                             !given.has(u"--out"_s) && process::isTerminal(process::standardOutput);
-    QByteArray text = isForShell    ? shellText(values)
+    const bool isJson = session.form() == OutputForm::Json;
+    const bool isOne = given.has(u"--key"_s) && !isForShell && !isJson;
+    const bool isToFile = given.has(u"--out"_s);
+    const bool isForPerson =
+        !isForShell && !isToFile && process::isTerminal(process::standardOutput);
+    const auto binary = isForShell ? std::ranges::find_if(values, isBinaryValue) : values.end();
+    // The caller saves the values next to the file. Standard output has no such place, so it still
+    // gets them below.
+    if (binary != values.end() && isToFile) {
+        printError(terminalSafe(u"The value of %1 is binary and cannot be stored in a variable. "
+                                u"Use -o json instead of -o env."_s.arg(binary->keyName)));
+        return exit_codes::conflict;
+    }
+    QByteArray text = isJson        ? jsonTextOfValues(values)
+                      : isOne       ? viewOf(values.front().value).toByteArray()
                       : isForPerson ? terminalText(values)
-                                    : textOf(values, isOne, session.form());
-    if (given.has(u"--out"_s)) {
+                                    : assignmentText(values, isForShell);
+    if (isToFile) {
         const auto written = core::writePrivateFile(given.value(u"--out"_s), text);
         core::wipe(text);
         if (!written)
@@ -170,7 +179,7 @@ int outputValues(Session &session, const Invocation &given,
     const bool isWritten = writeUnbuffered(text);
     core::wipe(text);
     if (isWritten)
-        return exit_codes::done;
+        return binary == values.end() ? exit_codes::done : exit_codes::conflict;
     printError(u"Cannot write to standard output. The revealed values were lost."_s);
     return exit_codes::refused;
 }
@@ -235,15 +244,52 @@ void warnIfOverdue(QObject *context)
     });
 }
 
-void warnBeforeReveal(const Session &session, const QUuid &id, const api::AccessRequest &known)
+/// Returns the request after printing its warnings. Without the request, we can't tell whether any
+/// keys are missing, so a failure ends the command unless only one key is wanted.
+std::optional<api::AccessRequest> reviewRead(const Session &session, const Invocation &given,
+                                             const QUuid &id, const api::AccessRequest &known)
 {
-    if (known.id == id)
-        return warnOfRead(known);
-    // Ignore errors, because values can expire and a missing warning must not delay them.
-    if (const auto request = fetchRequest(session, id)) {
-        warnOfRead(*request);
-        noteSingleMember(*request);
+    if (known.id == id) {
+        warnOfRead(known);
+        return known;
     }
+    auto fetched = fetchRequest(session, id);
+    if (!fetched && given.has(u"--key"_s))
+        return std::nullopt;
+    const api::AccessRequest request = session.orStop(std::move(fetched));
+    warnOfRead(request);
+    noteSingleMember(request);
+    return request;
+}
+
+/// Ends the command if the output would lack a key, unless the user accepts that. `absent` are the
+/// requested keys that have no value.
+void confirmOmissions(const Invocation &given, const api::AccessRequest &request,
+                      const QStringList &absent, const QStringList &revealedBefore)
+{
+    Confirmation confirmation{.concern = Concern::None,
+                              .question = u"Reveal the other values anyway?"_s,
+                              .outcome = u"Nothing was revealed. The other values are still "
+                                         u"available with “sbctl reveal %1”."_s.arg(
+                                             shortenedId(core::toText(request.id)))};
+    if (!revealedBefore.isEmpty())
+        confirmation.lines.append(
+            terminalSafe(u"The output omits these keys, which were already revealed: %1."_s.arg(
+                revealedBefore.join(u", "_s))));
+    if (!absent.isEmpty())
+        confirmation.lines.append(terminalSafe(
+            u"The agent did not find these keys in the secret: %1."_s.arg(absent.join(u", "_s))));
+    // A note means that the agent skipped keys. It has already been printed as a warning.
+    const bool hasSkipped = request.targetKeys.isEmpty() && !request.note.isEmpty();
+    // Revealing the keys one after another is fine, but the file may hold the only copy of the
+    // earlier ones.
+    const bool replacesFile = !revealedBefore.isEmpty() && given.has(u"--out"_s) &&
+                              QFileInfo::exists(given.value(u"--out"_s));
+    if (!absent.isEmpty() || hasSkipped || replacesFile)
+        confirmation.concern = Concern::LikelyMistake;
+    if (!absent.isEmpty())
+        confirmation.exitCode = exit_codes::notFound;
+    confirm(given, confirmation);
 }
 
 template <typename Keyed> QStringList keyNamesOf(const std::vector<Keyed> &all)
@@ -377,11 +423,17 @@ int revealRest(Session &session, const Invocation &given, ValueOpener &opener,
     if (given.has(u"--out"_s))
         orStop(core::probePrivateFile(output.file, roomFor(progress.values.size() + wraps.size())),
                exit_codes::refused);
-    warnBeforeReveal(session, QUuid(requestId), known);
-    if (!revealedBefore.isEmpty())
-        printError(
-            terminalSafe(u"The output omits these keys, which were already revealed: %1."_s.arg(
-                revealedBefore.join(u", "_s))));
+    const auto request = reviewRead(session, given, QUuid(requestId), known);
+    if (request && !given.has(u"--key"_s)) {
+        // A signed order lists the keys too, and unlike the request, the server can't change it.
+        QStringList absent = request->targetKeys + opener.unopenedKeys();
+        absent.removeDuplicates();
+        absent.removeIf([&](const QString &key) {
+            return saved.contains(key) || progress.missing.contains(key) ||
+                   revealedBefore.contains(key);
+        });
+        confirmOmissions(given, *request, absent, revealedBefore);
+    }
     const int exitCode = revealEach(session, opener, QUuid(requestId), wraps, progress);
     if (exitCode == exit_codes::done) {
         const int handed = outputValues(session, given, progress.values);
@@ -390,8 +442,6 @@ int revealRest(Session &session, const Invocation &given, ValueOpener &opener,
                 keepAsPart(output, progress);
             return handed;
         }
-        if (!given.has(u"--key"_s))
-            opener.reportMissing();
         opener.finish();
         return handed;
     }
@@ -418,9 +468,9 @@ int revealValues(Session &session, const Invocation &given, const api::AccessReq
         isNamed ? core::toText(findRequest(session, given.argument(requestArgument)))
                 : proposeRequest(session);
     ValueOpener opener(session, QUuid(requestId));
-    if (!isNamed &&
-        !askYesNo(u"Reveal the values now? Each can be revealed only once."_s, Usual::No))
-        return exit_codes::refused;
+    if (!isNamed)
+        confirm(given, {.question = u"Reveal the values now? Each can be revealed only once."_s,
+                        .outcome = u"Nothing was revealed."_s});
     const QString key = given.value(u"--key"_s);
     std::vector<WrapInfo> wraps = wrapsOf(session, requestId, key);
     // The local clock may be wrong, so a value that looks expired only triggers a repeat reveal.
@@ -454,7 +504,10 @@ std::vector<Command> revealCommands()
          .options = {{u"--key"_s, u"KEY"_s, u"Reveal only this key and output its exact value"_s},
                      {u"--out"_s, u"FILE"_s, u"Write to this file (mode 0600)"_s},
                      {outputOption, u"table|json|env"_s,
-                      u"Output format; use env for a shell (default: table)"_s}},
+                      u"Output format; use env for a shell (default: table)"_s},
+                     {confirmOption,
+                      {},
+                      u"Reveal the other values even if some keys are missing"_s}},
          .help =
              u"Reveal the values from your read request\n\nEach value can be revealed only once. "
              u"If you don't specify a request, sbctl suggests your most recent one with values and "
@@ -462,10 +515,14 @@ std::vector<Command> revealCommands()
              u"values again and sbctl waits for the result.\n\nWithout --key, each value is "
              u"printed as a KEY=VALUE line. In a terminal, printable values are shown as is. In a "
              u"file or pipe, a value that contains anything other than letters, digits and "
-             u"_-.,:/@%+ is written as a JSON string, and binary data as base64:… With -o json, "
-             u"the output is an object with Base64-encoded values.\n\nWith -o env, the lines are "
-             u"quoted for a shell, and sbctl warns about keys that .env libraries may misread. "
-             u"Each key becomes a variable, so only request keys that you recognize."_s,
+             u"_-.,:/@%+ is quoted for a shell, and binary data is written as base64:… sbctl warns "
+             u"about values that .env libraries may misread. With -o json, the output is an object "
+             u"with Base64-encoded values, even with --key.\n\nWith -o env, every value is quoted, "
+             u"every key must be a valid variable name, and binary data makes sbctl exit with code "
+             u"6. "
+             u"Each key becomes a variable, so only request keys that you recognize.\n\nIf a "
+             u"requested key is missing, sbctl reveals nothing and exits with code 5. If the agent "
+             u"skipped a value, the code is 6. Use --key or --yes to get the other values."_s,
          .examples = {u"sbctl reveal d68d11b5"_s,
                       u"sbctl reveal d68d11b5 --key TLS_KEY --out key.pem"_s,
                       u"sbctl reveal d68d11b5 -o env --out .env"_s},

@@ -54,14 +54,18 @@ QByteArray jsonString(const QString &text)
     return written;
 }
 
+QByteArray binaryWord(QByteArrayView value)
+{
+    return binaryMark.toByteArray() + core::toBase64(value);
+}
+
 QByteArray wordOf(QByteArrayView value)
 {
     if (isPlain(value))
         return value.toByteArray();
     QStringDecoder decoder(QStringDecoder::Utf8, QStringDecoder::Flag::Stateless);
     QString text = decoder(value);
-    QByteArray word =
-        decoder.hasError() ? binaryMark.toByteArray() + core::toBase64(value) : jsonString(text);
+    QByteArray word = decoder.hasError() ? binaryWord(value) : jsonString(text);
     core::wipe(text);
     return word;
 }
@@ -93,6 +97,13 @@ QByteArray quotedForShell(QByteArrayView value)
     return quoted;
 }
 
+QByteArray lineOfWord(const QString &key, QByteArray word)
+{
+    QByteArray line = wordOfKey(key) + '=' + word + '\n';
+    core::wipe(word);
+    return line;
+}
+
 } // namespace
 
 bool isVariableName(const QString &key)
@@ -103,10 +114,7 @@ bool isVariableName(const QString &key)
 
 QByteArray shellLine(const QString &key, QByteArrayView value)
 {
-    QByteArray word = quotedForShell(value);
-    QByteArray line = key.toUtf8() + '=' + word + '\n';
-    core::wipe(word);
-    return line;
+    return lineOfWord(key, quotedForShell(value));
 }
 
 std::optional<QByteArray> exactLine(const QString &key, QByteArrayView value)
@@ -127,10 +135,15 @@ std::optional<QByteArray> exactLine(const QString &key, QByteArrayView value)
 
 QByteArray valueLine(const QString &key, QByteArrayView value)
 {
-    QByteArray word = wordOf(value);
-    QByteArray line = wordOfKey(key) + '=' + word + '\n';
-    core::wipe(word);
-    return line;
+    if (isPlain(value))
+        return lineOfWord(key, value.toByteArray());
+    const bool isText = codec::isPlainText({value.data(), static_cast<std::size_t>(value.size())});
+    return lineOfWord(key, isText ? quotedForShell(value) : binaryWord(value));
+}
+
+QByteArray escapedLine(const QString &key, QByteArrayView value)
+{
+    return lineOfWord(key, wordOf(value));
 }
 
 } // namespace sb::cli

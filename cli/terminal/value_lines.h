@@ -8,10 +8,14 @@
 
 namespace sb::cli {
 
-/// Returns `KEY=VALUE` with a line break. Values that consist of letters, digits and a few symbols
-/// are written unchanged. Other text becomes a JSON string, which most .env readers accept, and
-/// binary data becomes `base64:…`. Nothing in the output can move a terminal's cursor.
+/// Returns `KEY=VALUE` with a line break, for a file or pipe. Values that consist of letters,
+/// digits and a few symbols are written unchanged. Other text is quoted as in shellLine(), and
+/// binary data becomes `base64:…`.
 [[nodiscard]] QByteArray valueLine(const QString &key, QByteArrayView value);
+
+/// Like valueLine(), but text is escaped as a JSON string, so that it can't move a terminal's
+/// cursor.
+[[nodiscard]] QByteArray escapedLine(const QString &key, QByteArrayView value);
 
 /// Returns `KEY=VALUE` with the exact value and a line break, for a person to copy. Returns
 /// std::nullopt if a terminal wouldn't display the whole value.

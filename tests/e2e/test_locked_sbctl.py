@@ -675,7 +675,7 @@ class DishonestServer(LockedTest):
     def test_reveal_reports_withheld_value(self):
         request = site.execute("read file prod/db --key A --key B")
         site.proxy.lies["/wraps"] = lambda wraps: [wrap for wrap in wraps if wrap["key_name"] == "A"]
-        self.check(site.attempt("developer", f"reveal {request['id']}"), 0, "No value was received for “B”")
+        self.check(site.attempt("developer", f"reveal {request['id']}"), 5, "did not find these keys in the secret: B.")
 
     def test_reveal_fails_without_locally_saved_order(self):
         request = without_order(self.done) | {"id": str(uuid.uuid4()), "type": "read"}

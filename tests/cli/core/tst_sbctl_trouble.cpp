@@ -217,6 +217,9 @@ private Q_SLOTS:
         QFETCH(bool, isSilent);
         std::atomic<int> reveals = 0;
         const ScriptedHttpServer server([&](const ScriptedRequest &asked) {
+            if (asked.target.endsWith(requestId.toLatin1()))
+                return ScriptedResponse{.body = R"({"id":")" + requestId.toLatin1() +
+                                                R"(","type":"read","status":"executed"})"};
             if (asked.method == "GET")
                 return ScriptedResponse{
                     .body =

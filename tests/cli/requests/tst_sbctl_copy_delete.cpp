@@ -345,13 +345,14 @@ private Q_SLOTS:
         QCOMPARE(newest()[u"status"].toString(), u"cancelled"_s);
     }
 
-    void aRevealNamesTheKeysThatTheAgentHasSkipped()
+    void revealStopsIfAgentSkippedKeys()
     {
         store(u"large/one"_s, {{u"SMALL"_s, u"a"_s}, {u"LARGE"_s, QString(2'000'000, u'x')}});
         QCOMPARE(developer(u"request read file large/one --reason x"_s).exitCode, 0);
         carryOutNewest();
         VERIFY_MATCH(developer(u"reveal "_s + newestId()).ending(),
-                     u"Warning: Skipped .*“LARGE”"_s);
+                     u"(?s)^6 .*Warning: Skipped .*“LARGE”.*Nothing was revealed"_s);
+        QCOMPARE(developer(u"reveal --yes "_s + newestId()).out, "SMALL=a\n"_ba);
     }
 
     void copyPromptsIfValueTypeMayChange()

@@ -49,10 +49,21 @@ private:
                                               : QJsonObject();
     }
 
-    QString readable(const QJsonObject &values)
+    SbctlRun reveal(const QString &words)
+    {
+        return m_fixture->runLine(u"developer"_s, u"reveal "_s + words);
+    }
+
+    static QByteArray contentOf(const QString &path)
+    {
+        QFile file(path);
+        return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+    }
+
+    QString readable(const QJsonObject &values, const QString &options = {})
     {
         store(u"read"_s, values);
-        QString id = idOf(request(u"read file read"_s));
+        QString id = idOf(request(u"read file read"_s + options));
         carryOut(id);
         return id;
     }
@@ -196,6 +207,61 @@ private Q_SLOTS:
         QVERIFY2(lines.out.contains(R"(A="it's\$5")"), lines.out.constData());
         for (const char key : "ABCDEF"_ba)
             QCOMPARE(lines.error.contains("value of "_ba + key), key < 'E');
+    }
+
+    void filesAndPipesQuoteValuesForShell()
+    {
+        const QString id = readable({{u"A"_s, u"plain"_s}, {u"B"_s, u"pa$sw0rd"_s}});
+        const SbctlRun lines = reveal(id);
+        QCOMPARE(lines.ending(), u"0 "_s);
+        QCOMPARE(lines.out, "A=plain\nB='pa$sw0rd'\n"_ba);
+    }
+
+    void singleKeyIsPrintedAsJsonIfAsked()
+    {
+        const QString id = readable({{u"A"_s, u"one"_s}, {u"B"_s, u"two"_s}});
+        QCOMPARE(reveal(id + u" --key A -o json"_s).out, "{\"A\":\"b25l\"}\n"_ba);
+    }
+
+    void missingKeyStopsRevealBeforeFileIsReplaced()
+    {
+        const QString out = m_dir.filePath(u"missing.env"_s);
+        const QString toFile = u" --out "_s + out;
+        const QString keys = u" --key A --key B --key C"_s;
+        QCOMPARE(reveal(readable({{u"A"_s, u"old"_s}}) + toFile).exitCode, 0);
+        const QString id = readable({{u"A"_s, u"1"_s}, {u"C"_s, u"3"_s}}, keys);
+        const SbctlRun refused = reveal(id + toFile);
+        QVERIFY2(refused.exitCode == 5 && refused.error.contains("in the secret: B."),
+                 refused.error.constData());
+        QCOMPARE(contentOf(out), "A=old\n"_ba);
+        QCOMPARE(reveal(id + u" --key C"_s).out, "3"_ba);
+        QCOMPARE(reveal(id + toFile + u" --yes"_s).exitCode, 0);
+        QCOMPARE(contentOf(out), "A=1\n"_ba);
+    }
+
+    void fileWithEarlierValueIsNotReplacedByRemainingKeys()
+    {
+        const QString out = m_dir.filePath(u"earlier.env"_s);
+        const QString id = readable({{u"A"_s, u"1"_s}, {u"B"_s, u"2"_s}});
+        QCOMPARE(reveal(id + u" --key A --out "_s + out).exitCode, 0);
+        QCOMPARE(reveal(id + u" --out "_s + out).exitCode, 6);
+        QCOMPARE(contentOf(out), "1"_ba);
+        QCOMPARE(reveal(id).out, "B=2\n"_ba);
+    }
+
+    void envOutputFailsForBinaryValueWithoutLosingIt()
+    {
+        const QJsonObject values{{u"A"_s, u"1"_s}, {u"B"_s, u"a\0b"_s}};
+        const SbctlRun piped = reveal(readable(values) + u" -o env"_s);
+        QCOMPARE(piped.exitCode, 6);
+        QCOMPARE(piped.out, "A='1'\nB=base64:YQBi\n"_ba);
+
+        const QString out = m_dir.filePath(u"binary.env"_s);
+        const QString id = readable(values);
+        QCOMPARE(reveal(id + u" -o env --out "_s + out).exitCode, 6);
+        QVERIFY(!QFile::exists(out));
+        QCOMPARE(reveal(id + u" -o json --out "_s + out).exitCode, 0);
+        QCOMPARE(contentOf(out), "{\"A\":\"MQ==\",\"B\":\"YQBi\"}\n"_ba);
     }
 
     void terminalQuotesOnlyValuesWithInvisibleCharacters()

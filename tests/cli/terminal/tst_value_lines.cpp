@@ -13,7 +13,7 @@ using namespace sb;
 
 namespace {
 
-/// Decodes a word as described in docs/sbctl.md.
+/// Decodes a word that was escaped for a terminal.
 QByteArray valueOf(const QByteArray &word)
 {
     if (word.startsWith('"'))
@@ -74,7 +74,7 @@ private Q_SLOTS:
     {
         QFETCH(QByteArray, value);
         QFETCH(QByteArray, word);
-        const QByteArray line = cli::valueLine(u"K"_s, value);
+        const QByteArray line = cli::escapedLine(u"K"_s, value);
         QCOMPARE(line, "K=" + word + '\n');
         QCOMPARE(valueOf(word), value);
     }
@@ -112,12 +112,14 @@ private Q_SLOTS:
         key = filled(key);
         value = filled(value);
         for (const QString &shell : {u"sh"_s, u"bash"_s}) {
-            (void)printedBy(shell, cli::valueLine(key, value.toUtf8()));
+            for (const auto lineOf : {cli::valueLine, cli::escapedLine})
+                (void)printedBy(shell, lineOf(key, value.toUtf8()));
             QVERIFY(!QFile::exists(mark));
             if (!cli::isVariableName(key))
                 continue;
-            const QByteArray script = cli::shellLine(key, value.toUtf8()) + "printf %s \"$K\"";
-            QCOMPARE(printedBy(shell, script), value.toUtf8());
+            for (const auto lineOf : {cli::valueLine, cli::shellLine})
+                QCOMPARE(printedBy(shell, lineOf(key, value.toUtf8()) + "printf %s \"$K\""),
+                         value.toUtf8());
             QVERIFY(!QFile::exists(mark));
         }
     }

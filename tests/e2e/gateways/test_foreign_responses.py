@@ -123,7 +123,7 @@ class ForeignResponses(GatewayTest):
     def test_second_reveal_returns_remaining_keys(self):
         request = self.ready_read()
         self.check(self.attempt(f"reveal {request} --key B --out {self.file}"), 0)
-        self.check(self.attempt(f"reveal {request} --out {self.file}"), 0, "already revealed: B.")
+        self.check(self.attempt(f"reveal {request} --out {self.file} --yes"), 0, "already revealed: B.")
         self.assertEqual(Path(self.file).read_bytes(), b"A=one\nC=three\n")
         request = self.ready_read()
         self.gateway.spoil_one(Call(CONSUME, 2), BLOCKED)
