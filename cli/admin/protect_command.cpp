@@ -1,8 +1,8 @@
 #include "cli/core/command_groups.h"
+#include "cli/core/confirmation.h"
 #include "cli/core/own_permissions.h"
 #include "cli/core/session.h"
 #include "cli/inventory/stores.h"
-#include "cli/terminal/questions.h"
 #include "cli/terminal/terminal_text.h"
 #include "shared/client/rule_api.h"
 #include "shared/contract/routes.h"
@@ -44,16 +44,8 @@ void printProtectionPlan(const api::Protection &plan)
         print(terminalSafe(step));
     if (!plan.steps.isEmpty())
         print({});
-    for (const QString &line : plan.effect.displayLines() + plan.notes) {
-        if (line != plan.effect.productionWarning)
-            print(terminalSafe(line));
-    }
-}
-
-void warnOfLeavingProduction(const api::Protection &plan)
-{
-    if (!plan.effect.productionWarning.isEmpty())
-        printError(terminalSafe(u"Warning: "_s + plan.effect.productionWarning));
+    for (const QString &line : plan.effect.displayLines() + plan.notes)
+        print(terminalSafe(line));
 }
 
 /// Prints the server's objections to the plan. Returns whether the given options override all of
@@ -95,13 +87,13 @@ int endWithPlan(Session &session, const api::Protection &plan, bool isPossible)
 
 bool asksAboutPlan(const Session &session, const Invocation &given)
 {
-    return session.form() != OutputForm::Json && !given.has(u"--yes"_s) && canAsk();
+    return session.form() != OutputForm::Json && asksAbout(given, Concern::Routine);
 }
 
-void confirmPlan()
+/// A script needs no confirmation, because --weaken and --anyway already cover likely mistakes.
+void confirmPlan(const Invocation &given)
 {
-    if (!askYesNo(u"Apply these changes?"_s, Usual::No))
-        stop(u"Nothing was changed."_s, exit_codes::refused);
+    confirm(given, {.concern = Concern::Routine, .question = u"Apply these changes?"_s});
 }
 
 int protectFolder(Session &session, const Invocation &given)
@@ -117,14 +109,13 @@ int protectFolder(Session &session, const Invocation &given)
     const api::Protection plan = session.orStop(std::move(tried));
     if (!isJson)
         printProtectionPlan(plan);
-    warnOfLeavingProduction(plan);
     const bool isPossible = printObjections(plan);
     if (plan.secrets == 0)
         printMountNotes(session);
     if (!isPossible || given.has(u"--dry-run"_s))
         return endWithPlan(session, plan, isPossible);
     if (!plan.steps.isEmpty() && asksAboutPlan(session, given))
-        confirmPlan();
+        confirmPlan(given);
     // Use the folder from the plan, so that we protect the store that the user saw, even if a
     // discovery has found others since.
     input.folder = plan.folder;
@@ -167,14 +158,13 @@ int unprotectFolder(Session &session, const Invocation &given)
     if (!isJson && !input.environment && !plan.environment.isEmpty() &&
         canDeleteEnvironment(session, input))
         print(u"To delete the environment too, pass --environment."_s);
-    warnOfLeavingProduction(plan);
     // At a terminal, confirming the prompt accepts the displayed effect, so --weaken isn't needed.
     const bool asks = !given.has(u"--dry-run"_s) && asksAboutPlan(session, given);
     const bool isPossible = asks || printObjections(plan);
     if (!isPossible || given.has(u"--dry-run"_s))
         return endWithPlan(session, plan, isPossible);
     if (asks)
-        confirmPlan();
+        confirmPlan(given);
     input.folder = plan.folder;
     input.weaken =
         input.weaken || !std::ranges::all_of(plan.objections, &api::Objection::isAccepted);
@@ -197,7 +187,7 @@ int unprotectFolder(Session &session, const Invocation &given)
 std::vector<Command> protectCommands()
 {
     const Option dryRun{u"--dry-run"_s, {}, u"Show the changes and their effect without saving"_s};
-    const Option yes{u"--yes"_s, {}, u"Skip the confirmation prompt"_s};
+    const Option yes = withoutQuestionOption();
     return {
         {.words = {u"protect"_s},
          .positionals = {u"folder"_s},

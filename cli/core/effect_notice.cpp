@@ -26,7 +26,7 @@ client::ApiResult<client::DocumentResponse> sendDryRun(Session &session, const Q
     const client::ApiCall dryRunCall{
         .method = "POST"_ba,
         .path = contract::pathOf(contract::routes::dryRun),
-        .headers = {{"Prefer"_ba, "lint-once, no-findings"_ba}},
+        .headers = {{"Prefer"_ba, "lint-once, no-findings, update-protections"_ba}},
         .body = QJsonDocument(QJsonObject{{u"calls"_s, QJsonArray{call}}}).toJson()};
     // A dry run changes nothing, so it's safe to retry.
     return session.waitWithRetry<client::DocumentResponse>(
@@ -87,8 +87,7 @@ QStringList confirmEffect(Session &session, const Invocation &given, const QByte
 QStringList confirmDryRun(const Invocation &given, const api::DryRun &dryRun, Concern concern)
 {
     const api::Effect effect = dryRun.effect.value_or(api::Effect());
-    if (effect.isWeaker || !effect.productionWarning.isEmpty() ||
-        std::ranges::any_of(effect.paths, &api::PathCheck::isMistake))
+    if (effect.isWeaker || std::ranges::any_of(effect.paths, &api::PathCheck::isMistake))
         concern = Concern::LikelyMistake;
     // A script's log only needs what warnOfChange() prints afterwards.
     if (concern != Concern::LikelyMistake && !canAsk())
@@ -101,10 +100,8 @@ QStringList confirmDryRun(const Invocation &given, const api::DryRun &dryRun, Co
             shown.append(decision.text);
     }
     shown += effect.displayLines();
-    for (const QString &line : std::as_const(shown)) {
-        const QString kind = line == effect.productionWarning ? u"Warning: "_s : QString();
-        printError(terminalSafe(kind + line));
-    }
+    for (const QString &line : std::as_const(shown))
+        printError(terminalSafe(line));
     confirm(given, {.concern = concern, .question = u"Make this change?"_s});
     return shown;
 }
@@ -131,11 +128,9 @@ void warnOfEffect(const api::Effect &effect, const QStringList &shown)
         const bool isRow = row != effect.rows.end();
         const bool isWeaker = isRow ? row->isWeaker : effect.isWeaker;
         const bool isMixed = isRow ? row->isMixed : effect.isMixed;
-        if (line == effect.productionWarning)
-            printIfNew(u"Warning: "_s, line);
-        else if (line == effect.keptRules ||
-                 std::ranges::contains(effect.gains, line, &api::GrantGain::text) ||
-                 std::ranges::contains(effect.losses, line, &api::GrantGain::text))
+        if (line == effect.keptRules ||
+            std::ranges::contains(effect.gains, line, &api::GrantGain::text) ||
+            std::ranges::contains(effect.losses, line, &api::GrantGain::text))
             printIfNew({}, line);
         else if (isWeaker)
             printIfNew(isMixed ? QString() : u"Warning: "_s, line);

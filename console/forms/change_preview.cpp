@@ -157,8 +157,7 @@ PreviewResult previewResultOf(const api::Effect &effect)
 {
     PreviewResult result{.effect = effect};
     QStringList paths;
-    bool isDoubtful =
-        effect.isRealLoss() || effect.takesFromEnvironment || !effect.productionWarning.isEmpty();
+    bool isDoubtful = effect.isRealLoss() || effect.takesFromEnvironment;
     for (const api::PathCheck &path : effect.paths) {
         paths.append(withCapitalStart(coveredText(path, effect.isPartial)));
         isDoubtful = isDoubtful || path.isMistake();
@@ -177,9 +176,6 @@ PreviewResult previewResultOf(const api::Effect &effect)
     }
     if (shown.size() > 1 && shown.removeOne(effect.keptRules))
         result.details.append(oneLine(effect.keptRules));
-    // Only the first few lines are shown, so move the production warning to the top.
-    if (shown.removeOne(effect.productionWarning))
-        shown.prepend(effect.productionWarning);
     QStringList gains;
     for (const api::GrantGain &gain : effect.gains) {
         if (shown.removeOne(gain.text))

@@ -18,8 +18,9 @@ PreviewResult protectionPreview(const client::ApiResult<api::Protection> &respon
     for (const api::Objection &objection : response->objections) {
         if (!objection.isMixed)
             result.tone = Tone::Warning;
-        // Skip an objection about a weakening if the effect already describes it, with names.
-        if (objection.code != api::ObjectionCode::Weaker || objection.isAccepted ||
+        // If the effect is weaker, the first objection only says so. Skip it, because the effect's
+        // lines give the details.
+        if (&objection != &response->objections.front() || !effect.isWeaker ||
             effect.lines.isEmpty())
             shown.append(objection.text);
     }

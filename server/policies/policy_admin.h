@@ -5,6 +5,7 @@
 #include "server/platform/common/revision_match.h"
 #include "server/platform/transactions/unit_of_work.h"
 #include "server/policies/policy_findings.h"
+#include "server/policies/protection/protection_following.h"
 #include "shared/api/policy_tie.h"
 
 namespace sb::services {
@@ -27,9 +28,10 @@ public:
                                                 const QUuid &id) const;
     /// Returns NotFound, PreconditionFailed, or the errors of `create`. An edit without changes
     /// keeps the revision.
-    [[nodiscard]] core::Result<api::WrittenPolicy> update(const domain::CallContext &call,
-                                                          const QUuid &id, const api::Policy &draft,
-                                                          const domain::RevisionMatch &match) const;
+    [[nodiscard]] core::Result<api::WrittenPolicy>
+    update(const domain::CallContext &call, const QUuid &id, const api::Policy &draft,
+           const domain::RevisionMatch &match,
+           ProtectedFolders folders = ProtectedFolders::Follow) const;
     /// Deletes the policy. Returns Conflict for a system policy, and can also fail with NotFound or
     /// PreconditionFailed.
     [[nodiscard]] core::Result<api::EffectResponse>

@@ -7,7 +7,8 @@
 #include "server/policies/approver_lint.h"
 #include "server/policies/database_user_advice.h"
 #include "server/policies/policy_resolution.h"
-#include "server/policies/protection/protection_content.h"
+#include "server/policies/protection/followed_settings.h"
+#include "server/policies/protection/overridden_rules.h"
 #include "server/policies/selector_overlap.h"
 #include "server/policies/ticket_rules.h"
 #include "shared/api/provider_types.h"
@@ -300,8 +301,12 @@ private:
         const Policy &strict = *m_rules[at].policy;
         for (std::size_t before = 0; before < at; ++before) {
             const LiveRule &lax = m_rules[before];
-            if (!lax.workflow || lax.bounds.isDisjointFrom(m_rules[at].bounds) ||
-                !isLaxer(*lax.workflow, *m_rules[at].workflow))
+            if (!lax.workflow || lax.bounds.isDisjointFrom(m_rules[at].bounds))
+                continue;
+            const Workflow &required = *m_rules[at].workflow;
+            const bool isFolder = isProtection(*lax.policy, *lax.workflow);
+            if (isFolder ? !isLaxer(*lax.workflow, withApproversOf(*lax.workflow, required))
+                         : !isLaxer(*lax.workflow, required))
                 continue;
             // A higher priority is a deliberate exception, unless only the lower-ranked rule was
             // written with production in mind.
@@ -314,6 +319,10 @@ private:
                 }));
             if (listed.isEmpty())
                 continue;
+            if (isFolder) {
+                reportLaxProtection(lax, m_rules[at], listed);
+                continue;
+            }
             LintFinding &finding =
                 report(LintCode::Shadowed, m_rules[at],
                        u"In %1, the less strict rule %2 takes precedence. Raise this rule's "
@@ -322,10 +331,7 @@ private:
                        lax.policy);
             finding.summary = u"This rule does not apply in %1."_s.arg(listed);
             finding.isOtherWeaker = true;
-            // Suggest an extra condition, except for a protected folder's policy, which `protect`
-            // would then no longer accept as its own.
-            if (lax.policy->priority > strict.priority && matchesOnlyProduction(lax) &&
-                !looksLikeProtection(*lax.policy, *lax.workflow)) {
+            if (lax.policy->priority > strict.priority && matchesOnlyProduction(lax)) {
                 finding.suggestedCondition = {
                     {environmentTypeKey, toName(api::EnvironmentType::Prod)}};
                 finding.detail +=
@@ -335,9 +341,22 @@ private:
         }
     }
 
-    /// Reports a rule for production that lacks the default rule's ticket or fresh login. This can
-    /// happen because a protected folder has a copy of the default workflow, which doesn't pick up
-    /// later edits.
+    /// Advises editing the folder's workflow, because reordering the rules would bypass the
+    /// folder's own approvers.
+    void reportLaxProtection(const LiveRule &folder, const LiveRule &strict, const QString &listed)
+    {
+        const QStringList missing = missingSettingsOf(
+            *folder.workflow, {strict.policy, strict.workflow, api::RequestType::Read});
+        if (!missing.isEmpty())
+            report(LintCode::LaxByEnvironment, folder,
+                   u"In %1, this protected folder overrides the stricter rule %2, but %3. Update "
+                   u"the workflow %4 to match."_s.arg(listed, core::quoted(strict.policy->name),
+                                                      core::enumeration(missing),
+                                                      core::quoted(folder.workflow->name)),
+                   strict.policy);
+    }
+
+    /// Reports a rule for production that lacks the default rule's ticket or fresh login.
     void compareWithDefault(const LiveRule &rule, const PolicyChoice &usual)
     {
         QStringList lacking;

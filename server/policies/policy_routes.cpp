@@ -1,6 +1,7 @@
 #include "server/platform/rest/query_values.h"
 #include "server/platform/rest/routes.h"
 #include "server/policies/policy_admin.h"
+#include "server/policies/protection/folder_preference.h"
 #include "server/policies/routes.h"
 
 namespace sb::handlers {
@@ -42,7 +43,8 @@ void addPolicyRoutes(Routes &routes, const services::PolicyAdmin &policies)
         const QUuid id = idOf(request);
         const auto match = orRefuse(ifMatchOf(request));
         const auto policy = replacementFrom<WrittenPolicy>(request);
-        return respondReplaced(request, orRefuse(policies.update(request.call, id, policy, match)));
+        return respondReplaced(request, orRefuse(policies.update(request.call, id, policy, match,
+                                                                 protectedFoldersOf(request))));
     });
 
     routes.remove(paths::policy, policyEdit,

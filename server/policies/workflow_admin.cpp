@@ -41,16 +41,6 @@ QJsonObject recordOf(const Workflow &workflow)
     return record;
 }
 
-AuditEvent updateEvent(const Workflow &before, const Workflow &after)
-{
-    AuditEvent event = changeEvent(u"workflow.update"_s, workflowResource(after.id),
-                                   recordOf(before), recordOf(after));
-    // Flag the change explicitly, because two URLs on the same host look the same after redaction.
-    if (before.notificationChannels != after.notificationChannels)
-        event.metadata.insert(u"notification_channels_changed"_s, true);
-    return event;
-}
-
 Workflow edited(const Workflow &current, const WorkflowEdit &edit)
 {
     Workflow workflow = edit.workflow;
@@ -107,6 +97,16 @@ core::Failure stillUsed(const QString &what, const QStringList &policies)
 }
 
 } // namespace
+
+AuditEvent workflowUpdateEvent(const Workflow &before, const Workflow &after)
+{
+    AuditEvent event = changeEvent(u"workflow.update"_s, workflowResource(after.id),
+                                   recordOf(before), recordOf(after));
+    // Flag the change explicitly, because two URLs on the same host look the same after redaction.
+    if (before.notificationChannels != after.notificationChannels)
+        event.metadata.insert(u"notification_channels_changed"_s, true);
+    return event;
+}
 
 Result<void> WorkflowAdmin::nameGroups(Transaction &tx, Workflow &workflow) const
 {
@@ -190,13 +190,16 @@ void WorkflowAdmin::notifyByDefault(const domain::CallContext &system) const
     m_unitOfWork
         .write(system,
                [&](Transaction &tx) -> Result<MaybeAudited<bool>> {
+                   storage::policies::lockEdits(tx);
                    const auto before = storage::workflows::lockAwaitingMailServer(tx);
                    if (!before)
                        return MaybeAudited<bool>{};
                    Workflow after = *before;
                    after.notificationChannels = usualChannels();
                    storage::workflows::update(tx, after);
-                   return MaybeAudited<bool>{.events = {updateEvent(*before, after)}};
+                   std::vector events{workflowUpdateEvent(*before, after)};
+                   events.append_range(updateProtectedFolders(tx, {.before = *before}).events);
+                   return MaybeAudited<bool>{.events = std::move(events)};
                })
         .value();
 }
@@ -246,8 +249,14 @@ Result<WrittenWorkflow> WorkflowAdmin::update(const domain::CallContext &call, c
                     return stillUsed(u"This workflow is used by these enabled policies: "_s, users);
             }
             storage::workflows::update(tx, *workflow);
-            return MaybeAudited<WrittenWorkflow>{.value = written(tx, id),
-                                                 .events = {updateEvent(*current, *workflow)}};
+            const FollowedChange followed = edit.folders == ProtectedFolders::Follow
+                                                ? updateProtectedFolders(tx, {.before = *current})
+                                                : FollowedChange();
+            MaybeAudited<WrittenWorkflow> saved{
+                .value = written(tx, id), .events = {workflowUpdateEvent(*current, *workflow)}};
+            saved.value.notes += followed.notes;
+            saved.events.append_range(followed.events);
+            return saved;
         });
 }
 

@@ -7,6 +7,7 @@
 #include "server/platform/common/revision_match.h"
 #include "server/platform/transactions/unit_of_work.h"
 #include "server/policies/policy_findings.h"
+#include "server/policies/protection/protection_following.h"
 
 namespace sb::services {
 
@@ -18,7 +19,11 @@ struct WorkflowEdit
     /// clients don't know about them. The exceptions are the description and the approver role:
     /// omitting those has always cleared them.
     QStringList absent = {};
+    ProtectedFolders folders = ProtectedFolders::Follow;
 };
+
+[[nodiscard]] AuditEvent workflowUpdateEvent(const api::Workflow &before,
+                                             const api::Workflow &after);
 
 class WorkflowAdmin
 {

@@ -1,5 +1,6 @@
 #include "server/platform/channels/notification_channel.h"
 #include "server/platform/rest/routes.h"
+#include "server/policies/protection/folder_preference.h"
 #include "server/policies/routes.h"
 #include "server/policies/workflow_admin.h"
 #include "shared/api/rule_text.h"
@@ -33,7 +34,8 @@ services::WorkflowEdit editFrom(const Request &request)
 {
     const auto body = orRefuse(request.jsonObject());
     services::WorkflowEdit edit{.workflow =
-                                    orRefuse(api::replacementFrom<WrittenWorkflow>(body.root()))};
+                                    orRefuse(api::replacementFrom<WrittenWorkflow>(body.root())),
+                                .folders = protectedFoldersOf(request)};
     const codec::ObjectReader reader(body.root());
     api::forEachField<api::Workflow>([&](const auto &field) {
         if (field.changing == api::Changing::Optional && !reader.has(QString(field.name)))

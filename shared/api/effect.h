@@ -142,12 +142,6 @@ struct Effect
     bool isMixed = false;
     /// Replaces `lines` if any row has a summary.
     QStringList summaryLines = {};
-    /// The entry of `lines` that warns that a folder leaves production. That alone doesn't make the
-    /// effect weaker.
-    QString productionWarning = {};
-    /// Like `isWeaker`, but ignores emergency grants, and ignores stores that aren't connected yet.
-    /// Only used within the server.
-    bool hasWeakerWorkflow = false;
 
     bool operator==(const Effect &) const = default;
 
@@ -173,8 +167,7 @@ struct Effect
                          field("decisions", &Effect::decisions).readableIfSet(),
                          field("is_partial", &Effect::isPartial).readable(),
                          field("is_mixed", &Effect::isMixed).readableIfSet(),
-                         field("summary_lines", &Effect::summaryLines).readableIfSet(),
-                         field("production_warning", &Effect::productionWarning).readableIfSet()};
+                         field("summary_lines", &Effect::summaryLines).readableIfSet()};
     }
 };
 

@@ -72,7 +72,7 @@ enum class LintCode {
     /// The prefix has no trailing slash, so it also matches other names that start with it.
     PrefixWithoutSlash,
     /// A production environment has no rule of its own, or one that lacks a requirement of the
-    /// default rule.
+    /// default rule. Or a protected folder lacks a setting of the rule that it overrides.
     LaxByEnvironment,
     /// A request that omits the mount would match a weaker rule.
     LaxWhenLeftOut,

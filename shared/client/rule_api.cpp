@@ -71,7 +71,9 @@ ApiCall applying(const api::ApplyInput &input, const KeyText &key)
     codec::JsonWriter json;
     writeCalls(json.beginObject(), input.calls);
     json.field(u"fail_if_weaker", input.failIfWeaker).endObject();
-    return creation(contract::pathOf(routes::apply), key, json.take());
+    ApiCall call = creation(contract::pathOf(routes::apply), key, json.take());
+    call.headers.emplace_back("Prefer"_ba, "update-protections"_ba);
+    return call;
 }
 
 ApiCall dryRunPreferring(const QByteArray &preferences, const std::vector<api::DryRunCall> &calls)
@@ -81,7 +83,7 @@ ApiCall dryRunPreferring(const QByteArray &preferences, const std::vector<api::D
     json.endObject();
     return {.method = "POST",
             .path = contract::pathOf(routes::dryRun),
-            .headers = {{"Prefer"_ba, preferences}},
+            .headers = {{"Prefer"_ba, preferences + ", update-protections"}},
             .body = json.take()};
 }
 

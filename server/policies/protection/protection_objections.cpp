@@ -8,37 +8,13 @@ using core::ErrorCode;
 using core::failure;
 using core::Result;
 
-namespace {
-
-/// Describes an effect that counts as weaker even though no connected store gets a weaker workflow.
-QString indirectLossText(const api::Effect &effect)
-{
-    QStringList sentences;
-    for (const api::EffectRow &row : effect.rows) {
-        if (row.isWeaker)
-            sentences.append(row.storeId.isNull()
-                                 ? u"This weakens the rules for a store that isn't connected yet."_s
-                                 : u"This lets more people approve alone in an emergency."_s);
-    }
-    sentences.removeDuplicates();
-    return sentences.isEmpty() ? u"This weakens the rules for folders that you can't list."_s
-                               : sentences.join(u' ');
-}
-
-} // namespace
-
 std::vector<api::Objection> objectionsTo(const api::Effect &effect, bool weaken)
 {
     std::vector<api::Objection> objections;
     const auto add = [&](api::ObjectionCode code, const QString &text, bool isMixed = false) {
         objections.push_back({code, u"weaken"_s, weaken, text, isMixed});
     };
-    // Mark this objection as accepted, because earlier releases saved such changes without
-    // `weaken`, and scripts rely on that.
-    if (effect.isWeaker && !effect.hasWeakerWorkflow)
-        objections.push_back({api::ObjectionCode::Weaker, u"weaken"_s, true,
-                              indirectLossText(effect), effect.isMixed});
-    else if (effect.isMixed)
+    if (effect.isMixed)
         add(api::ObjectionCode::Weaker, u"This replaces approvers or relaxes a setting."_s, true);
     else if (effect.isWeaker)
         add(api::ObjectionCode::Weaker,

@@ -38,13 +38,6 @@ bool storeTakesMount(const RuleStore &store)
     return api::hasMounts(store.providerType);
 }
 
-/// Returns a place that stands for the folder as a whole. Rules for just a part of the folder don't
-/// cover it.
-ScopeTarget widestPlaceOf(const ProtectedFolder &folder)
-{
-    return folder.hasAllMounts ? placeWithoutOwner(folder.store, anyOtherMount) : folder.place;
-}
-
 /// Returns the folder's name. Without a path, we use the long form, which distinguishes an entire
 /// store from its default mount.
 QString nameOfFolder(const ProtectedFolder &folder, const RuleSet &rules)
@@ -346,6 +339,11 @@ bool canAvoidTie(const ProtectedFolder &folder, RuleSet rules, const RivalPolici
 
 } // namespace
 
+ScopeTarget widestPlaceOf(const ProtectedFolder &folder)
+{
+    return folder.hasAllMounts ? placeWithoutOwner(folder.store, anyOtherMount) : folder.place;
+}
+
 ProtectedFolder folderInStore(const RuleStore &store, const api::NamedStore &named,
                               const api::NameParts &parts)
 {
@@ -584,7 +582,8 @@ Result<PolicyRank> rankFor(const ProtectedFolder &folder, const RuleSet &rules,
 }
 
 std::optional<api::Objection> objectionToOutranking(const ProtectedFolder &folder, RuleSet before,
-                                                    const RuleSet &after, const QUuid &ownPolicyId)
+                                                    const RuleSet &after, const QUuid &ownPolicyId,
+                                                    bool weaken)
 {
     const auto isOwn = [&](const api::Policy &policy) { return policy.id == ownPolicyId; };
     RuleSet unprotected = after;
@@ -611,9 +610,7 @@ std::optional<api::Objection> objectionToOutranking(const ProtectedFolder &folde
                       core::quoted(policy->name), core::enumeration(losses))
                 : u"The folder's own rule overrides %1, the rule for its new environment. %2"_s.arg(
                       core::quoted(policy->name), comparisonText(comparison));
-        // Mark this as accepted, because version 0.5.0 saved such a change without `weaken`, and
-        // scripts rely on that.
-        found = {api::ObjectionCode::Weaker, u"weaken"_s, true, text, !comparison.isRealLoss};
+        found = {api::ObjectionCode::Weaker, u"weaken"_s, weaken, text, !comparison.isRealLoss};
         if (comparison.isRealLoss)
             break;
     }

@@ -28,6 +28,10 @@ struct ProtectedFolder
     bool hasAllMounts = false;
 };
 
+/// Returns a place that stands for the folder as a whole. Rules for just a part of the folder don't
+/// cover it.
+[[nodiscard]] ScopeTarget widestPlaceOf(const ProtectedFolder &folder);
+
 /// Returns the folder that `parts` refers to in `store`. `named` is the same store, with its
 /// aliases. The result has no name, label or path check yet.
 [[nodiscard]] ProtectedFolder folderInStore(const RuleStore &store, const api::NamedStore &named,
@@ -110,10 +114,9 @@ struct PolicyRank
 /// Returns an objection if the folder's own policy outranks a policy for its new environment, and
 /// lacks some of that policy's requirements. The effect doesn't show this, because that policy
 /// never applied to the folder.
-[[nodiscard]] std::optional<api::Objection> objectionToOutranking(const ProtectedFolder &folder,
-                                                                  RuleSet before,
-                                                                  const RuleSet &after,
-                                                                  const QUuid &ownPolicyId);
+[[nodiscard]] std::optional<api::Objection>
+objectionToOutranking(const ProtectedFolder &folder, RuleSet before, const RuleSet &after,
+                      const QUuid &ownPolicyId, bool weaken);
 
 /// Describes what requests in the folder need, and in which mounts.
 [[nodiscard]] QString needsSentence(const ProtectedFolder &folder, const RuleSet &rules);

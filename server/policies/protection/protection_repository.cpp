@@ -4,6 +4,8 @@
 #include "server/identity/roles/user_role_repository.h"
 #include "server/identity/users/user_repository.h"
 
+#include <QHash>
+
 namespace sb::storage {
 
 using namespace Qt::StringLiterals;
@@ -47,6 +49,24 @@ void protections::advancePolicyRevision(Transaction &tx, const QUuid &policyId, 
         u"UPDATE protections SET policy_revision = policy_revision + 1 WHERE policy_id = ? AND policy_revision = ?"_s;
 
     tx.execute(advance, {policyId, oldRevision});
+}
+
+void protections::advanceWorkflowRevision(Transaction &tx, const QUuid &workflowId)
+{
+    static const QString advanceWorkflow = uR"(
+        UPDATE protections p SET workflow_revision = w.revision + 1 FROM workflow_definitions w
+        WHERE w.id = ? AND p.workflow_id = w.id AND p.workflow_revision = w.revision)"_s;
+
+    tx.execute(advanceWorkflow, {workflowId});
+}
+
+void protections::markPolicies(Transaction &tx, std::vector<api::Policy> &policies)
+{
+    QHash<QUuid, QUuid> workflowIds;
+    for (const MadeObjects &made : list(tx))
+        workflowIds.insert(made.policyId, made.workflowId);
+    for (api::Policy &policy : policies)
+        policy.isProtection = workflowIds.value(policy.id) == policy.workflowId;
 }
 
 std::vector<domain::FolderGrant> protections::listGrants(Transaction &tx, const QUuid &roleId)

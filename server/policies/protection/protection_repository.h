@@ -4,6 +4,7 @@
 
 #include "server/platform/database/transaction.h"
 #include "server/policies/protection/folder_grant.h"
+#include "shared/api/policy.h"
 
 #include <vector>
 
@@ -37,6 +38,11 @@ void put(Transaction &tx, const MadeObjects &made);
 /// Advances the policy's recorded revision, so that the edit that replaced `oldRevision` doesn't
 /// count as manual. Earlier manual edits still count.
 void advancePolicyRevision(Transaction &tx, const QUuid &policyId, qint64 oldRevision);
+/// Call this before an edit of the workflow that shouldn't count as manual. Earlier manual edits
+/// still count.
+void advanceWorkflowRevision(Transaction &tx, const QUuid &workflowId);
+/// Sets `isProtection` on each policy that has a record and still uses the recorded workflow.
+void markPolicies(Transaction &tx, std::vector<api::Policy> &policies);
 /// Lists the role's grants, regardless of who created them. A group is listed once, without its
 /// members.
 [[nodiscard]] std::vector<domain::FolderGrant> listGrants(Transaction &tx, const QUuid &roleId);

@@ -193,8 +193,8 @@ private:
         if (!shortages.isEmpty() && !m_outcome.input.approverGroups.isEmpty())
             shortages.append(u"Group members are counted only once the server knows about them."_s);
         object(shortages);
-        if (const auto objection =
-                domain::objectionToOutranking(m_folder, m_outcome.before, m_rules, made.policyId))
+        if (const auto objection = domain::objectionToOutranking(
+                m_folder, m_outcome.before, m_rules, made.policyId, m_outcome.input.weaken))
             m_response.objections.push_back(*objection);
         const api::Workflow &workflow =
             *std::ranges::find(m_rules.workflows, made.workflowId, &api::Workflow::id);

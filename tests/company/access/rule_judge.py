@@ -182,10 +182,15 @@ def outcome(trials, way):
     return trial and (trial.environment, trial.approvals, *map(trial.workflow.get, ("id", "further_groups", "emergency_role_id")))
 
 
+def leaves_production(before, after, way):
+    old, new = before.results.get(way), after.results.get(way)
+    return bool(old and new) and old.environment in before.production and new.environment not in after.production
+
+
 def effect_is_true(before, after, result):
     rows = [*ROW_OF_EFFECT.finditer(result.text), *SUMMARY_OF_ROW.finditer(result.text)]
-    ways = sorted((way for way in before.results | after.results if way.secret in KNOWN_SECRETS and outcome(before, way) != outcome(after, way)),
-                  key=str)
+    ways = sorted((way for way in before.results | after.results if way.secret in KNOWN_SECRETS
+                   and (outcome(before, way) != outcome(after, way) or leaves_production(before, after, way))), key=str)
     certain = [way for way in ways if way in before.results and way in after.results]
     # The secrets of an archived project keep their rules, but no request can show them.
     closed = {secret for secret in KNOWN_SECRETS if Way(secret, READ) not in after.results}
@@ -195,7 +200,7 @@ def effect_is_true(before, after, result):
     for way in certain:
         row, old, new = innermost(way.secret, rows, "folder"), before.results[way], after.results[way]
         require(row, "effect", f"It is silent about {way}.")
-        is_weaker = new.approvals < old.approvals
+        is_weaker = new.approvals < old.approvals or leaves_production(before, after, way)
         if before.rows == after.rows:
             is_weaker = is_weaker or (old.approvals > 0 and new.in_emergency - old.in_emergency)
             is_weaker = is_weaker or (old.environment == new.environment and new.is_approved and old.is_approved is False)

@@ -52,6 +52,7 @@ class Trials:
         self.absent = {person.name for person in holders if not person.login}
 
         environments = scene.admin("GET /environments")
+        self.production = {f"{self.project_with(each['project_id'])}/{each['name']}" for each in environments if each["type"] == "prod"}
         targets = {target["secret_ref_prefix"] for each in environments for target in each["targets"]}
         secrets = [*KNOWN_SECRETS, *NEW_SECRETS, *([f"{ELSEWHERE}new"] if ELSEWHERE in targets else [])]
         for way in [*(Way(secret, READ) for secret in secrets), *(Way(secret, CHANGE) for secret in KNOWN_SECRETS)]:

@@ -41,6 +41,9 @@ private Q_SLOTS:
     {
         m_fixture = std::make_unique<test::ProxiedFixture>();
         m_company = std::make_unique<test::SampleCompany>(m_fixture->broker);
+        // Make `crm/prod/` an ordinary rule, which the lint may advise moving.
+        m_fixture->broker.sql("DELETE FROM protections");
+        m_fixture->broker.sql("UPDATE roles SET name = 'crm' WHERE name = 'crm/prod approvers'");
     }
 
     void cleanup()

@@ -287,6 +287,15 @@ private:
     QStringList m_storeNames{u"eu"_s, u"us"_s, u"cloud"_s, u"next"_s};
 };
 
+/// Returns the names of the production environments, such as `shop/prod`.
+QStringList productionOf(const SeededSite &site)
+{
+    return site.fixture
+        .value("SELECT coalesce(string_agg(p.name || '/' || e.name, ','), '') FROM environments e "
+               "JOIN projects p ON p.id = e.project_id WHERE e.type = 'prod'")
+        .split(u',', Qt::SkipEmptyParts);
+}
+
 } // namespace
 
 class TestCoverageSeeded : public QObject
@@ -304,7 +313,8 @@ private Q_SLOTS:
 private:
     void compareWithRequests(SeededSite &site, const QJsonValue &coverage);
     void compareWithEffect(const SeededSite &site, const QJsonValue &before,
-                           const QJsonValue &after, const QJsonValue &effect);
+                           const QJsonValue &after, const QJsonValue &effect,
+                           const QStringList &wasProduction);
 
     int m_weakerSecrets = 0;
 };
@@ -335,9 +345,11 @@ void TestCoverageSeeded::compareWithRequests(SeededSite &site, const QJsonValue 
 }
 
 void TestCoverageSeeded::compareWithEffect(const SeededSite &site, const QJsonValue &before,
-                                           const QJsonValue &after, const QJsonValue &effect)
+                                           const QJsonValue &after, const QJsonValue &effect,
+                                           const QStringList &wasProduction)
 {
     const QByteArray failureText = test::jsonText(effect.toObject());
+    const QStringList isProduction = productionOf(site);
     int changed = 0;
     int weaker = 0;
     int undecided = 0;
@@ -346,10 +358,12 @@ void TestCoverageSeeded::compareWithEffect(const SeededSite &site, const QJsonVa
         const QJsonValue now = secret.rowIn(after)[u"rules"];
         const bool isPlain = hasOneWorkflow(then) && hasOneWorkflow(now);
         undecided += isPlain ? 0 : 1;
-        if (outcomeOf(then) == outcomeOf(now))
+        const bool leavesProduction = wasProduction.contains(then[u"environment"].toString()) &&
+                                      !isProduction.contains(now[u"environment"].toString());
+        if (outcomeOf(then) == outcomeOf(now) && !leavesProduction)
             continue;
-        const bool isWeaker =
-            needsFewer(then[u"change"], now[u"change"]) || needsFewer(then[u"read"], now[u"read"]);
+        const bool isWeaker = leavesProduction || needsFewer(then[u"change"], now[u"change"]) ||
+                              needsFewer(then[u"read"], now[u"read"]);
         ++changed;
         weaker += isWeaker ? 1 : 0;
         bool hasRow = false;
@@ -385,6 +399,7 @@ void TestCoverageSeeded::coverageAndEffectMatchRealRequestsAfterRandomEdits()
     for (int step = 1; step <= 30 && !QTest::currentTestFailed(); ++step) {
         const QJsonObject call = site.nextCall();
         const QByteArray method = call[u"method"].toString().toLatin1();
+        const QStringList wasProduction = productionOf(site);
         const QJsonValue tried =
             site.fixture.send("POST", u"/dry-run"_s, {{u"calls"_s, QJsonArray{call}}}).json();
         const Reply made = site.fixture.call(
@@ -394,7 +409,7 @@ void TestCoverageSeeded::coverageAndEffectMatchRealRequestsAfterRandomEdits()
         QVERIFY2(made.json()[u"effect"][u"lines"].toArray() == tried[u"effect"][u"lines"].toArray(),
                  (test::jsonText(call) + made.body).constData());
         const QJsonValue after = site.fixture.read(u"/coverage"_s);
-        compareWithEffect(site, coverage, after, tried[u"effect"]);
+        compareWithEffect(site, coverage, after, tried[u"effect"], wasProduction);
         coverage = after;
         if (step % 10 == 0)
             compareWithRequests(site, coverage);

@@ -214,27 +214,36 @@ private Q_SLOTS:
         RuleSet after = before;
         after.claims.front().environment = u"live"_s;
         const api::Effect effect = effectInShop(before, after);
-        QVERIFY(effect.isRealLoss() && !effect.hasWeakerWorkflow);
+        QVERIFY(effect.isRealLoss());
         QCOMPARE(effect.weakerSecrets, 1);
         QCOMPARE(effect.rows.at(0).folder, u"shop/prod/p"_s);
         QVERIFY(!effectInShop(after, before).isWeaker);
     }
 
-    void removingTargetDoesNotWidenEmergencyGrantOfAnotherProject()
+    void leavingProductionIsWeakerEvenIfWorkflowStays()
     {
         RuleSet before = rulesOfShop();
-        before.projects.push_back({.id = QUuid::createUuid(), .name = u"toys"_s});
         before.policies = {before.policies.front()};
         before.policies.front().selector = {{u"secret_ref_prefix"_s, u"shop/prod/"_s}};
-        const auto withoutTarget = [](const RuleSet &rules) {
-            RuleSet after = rules;
-            after.claims.clear();
-            return effectInShop(rules, after);
-        };
-        const api::Effect plain = withoutTarget(before);
-        QVERIFY(!plain.isWeaker && plain.lines.contains(plain.productionWarning));
-        const QString toys = before.projects.back().id.toString(QUuid::WithoutBraces);
-        QVERIFY(!withoutTarget(withEmergencyGrant(before, {{u"project_id"_s, toys}})).isWeaker);
+        RuleSet after = before;
+        after.claims.clear();
+        const api::Effect effect = effectInShop(before, after);
+        QVERIFY(effect.isRealLoss());
+        QCOMPARE(effect.rows.at(0).text,
+                 u"2 secrets get WEAKER: shop/prod/ leaves “shop/prod”, and "
+                 u"no longer counts as production."_s);
+        const api::Effect hidden = domain::effectOf(before, after, {}, domain::Caller());
+        QVERIFY(hidden.isWeaker);
+        QCOMPARE(hidden.lines, QStringList{u"Folders that you may not list get WEAKER."_s});
+
+        // No other project's emergency role gains the folder.
+        const QUuid toys = QUuid::createUuid();
+        before.projects.push_back({.id = toys, .name = u"toys"_s});
+        before =
+            withEmergencyGrant(before, {{u"project_id"_s, toys.toString(QUuid::WithoutBraces)}});
+        after = before;
+        after.claims.clear();
+        QCOMPARE(effectInShop(before, after).lines, effect.lines);
     }
 
     void aNewEnvironmentWithoutTargetsHasNoEffect()
@@ -259,20 +268,9 @@ private Q_SLOTS:
 
         after.workflows.front().minApprovers = 1;
         const api::Effect effect = effectInShop(before, after);
-        QVERIFY(effect.isWeaker && !effect.hasWeakerWorkflow && !effect.takesFromEnvironment);
+        QVERIFY(effect.isWeaker && !effect.takesFromEnvironment);
         QCOMPARE(effect.rows.size(), 1U);
         QCOMPARE(effect.rows.front().folder, u"us:shop/prod/"_s);
-    }
-
-    void productionWarningDoesNotNameHiddenFolders()
-    {
-        const RuleSet before = rulesOfShop();
-        RuleSet after = before;
-        after.claims.clear();
-        const QString warning =
-            domain::effectOf(before, after, {}, domain::Caller()).productionWarning;
-        QVERIFY2(warning.startsWith(u"This takes folders that you can't list out of production."),
-                 qPrintable(warning));
     }
 
     void stricterReadRulesDoNotOffsetWeakerChangeRules()

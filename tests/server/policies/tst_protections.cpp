@@ -219,7 +219,7 @@ private Q_SLOTS:
         QCOMPARE(shop.workflowOf(u"shop/prod/db"_s), u"shop/prod"_s);
     }
 
-    void warnsWhenProtectionWouldOverrideProductionPolicy()
+    void overridingStricterProductionPolicyNeedsWeakenFlag()
     {
         Shop shop;
         shop.addRule(u"production"_s, R"("min_approvers":3)", R"("environment_type":"prod")", 200);
@@ -227,21 +227,22 @@ private Q_SLOTS:
         const Reply first = shop.protect(production + R"(,"dry_run":true)");
         QCOMPARE(shop.objections(), QStringList());
         VERIFY_STATUS(shop.protect(), 200);
-        // Scripts for version 0.5.0 do not set `weaken` here.
-        for (const Reply &reply : {first, shop.protect(production)}) {
+        VERIFY_STATUS(shop.protect(production), 409);
+        for (const Reply &reply : {first, shop.protect(production + R"(,"weaken":true)")}) {
             VERIFY_STATUS(reply, 200);
             const QJsonValue objection = reply.json()[u"objections"][0];
             QCOMPARE(objection[u"code"].toString(), u"weaker"_s);
             QVERIFY(!objection[u"is_mixed"].toBool());
             QVERIFY2(objection[u"text"].toString().contains(u"Weaker: 2 approvals instead of 3."),
                      reply.body.constData());
-            QVERIFY2(reply.body.contains("New warning about the rule “production”"),
+            QVERIFY2(reply.body.contains("New warning about the rule “shop/prod”"),
                      reply.body.constData());
         }
         QCOMPARE(shop.objections(production), QStringList());
         // Another condition would make `protect` reject its own policy.
         const QJsonValue finding = shop.read(u"/policies/lint"_s)[0];
-        QVERIFY(finding[u"is_other_weaker"].toBool());
+        QVERIFY(
+            finding[u"detail"].toString().endsWith(u"Update the workflow “shop/prod” to match."));
         QVERIFY(finding[u"suggested_condition"].isUndefined());
     }
 
