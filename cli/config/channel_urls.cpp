@@ -36,11 +36,12 @@ QString mismatchText(const QString &channel, qsizetype listed, qsizetype stored)
 {
     if (stored == 0)
         return u"The shortened URL “%1” matches no channel on the server. To add the channel, "
-               u"apply the file once with its full URL. Otherwise, remove it from the file."_s.arg(
-                   channel);
+               u"apply the file once with its full URL. Otherwise, remove it from the file. To "
+               u"copy "
+               u"rules from another server, use “sbctl export --full-urls” there."_s.arg(channel);
     return u"The shortened URL “%1” is listed %2, but matches %3 on the server. To keep the "
            u"channels as they are, list it once for each. To add or remove one, apply the file "
-           u"once with full URLs, which “sbctl export” prints."_s.arg(
+           u"once with full URLs, which “sbctl export --full-urls” prints."_s.arg(
                channel, listed == 1 ? u"once"_s : u"%1 times"_s.arg(listed),
                stored == 1 ? u"1 channel"_s : u"%1 channels"_s.arg(stored));
 }
@@ -70,6 +71,16 @@ QJsonObject withShortenedUrls(QJsonObject object)
 bool hasShortenedUrl(const QJsonObject &object)
 {
     return std::ranges::any_of(channelsOf(object), isShortened);
+}
+
+bool containsShortenedUrl(const QJsonValue &part)
+{
+    if (part.isArray())
+        return std::ranges::any_of(part.toArray(), containsShortenedUrl);
+    const QJsonObject object = part.toObject();
+    return hasShortenedUrl(object) || std::ranges::any_of(object.keys(), [&](const QString &key) {
+               return containsShortenedUrl(object.value(key));
+           });
 }
 
 QStringList restoreUrls(QJsonObject &wanted, const QJsonObject &stored)

@@ -15,6 +15,9 @@ namespace sb::cli {
 /// for one.
 [[nodiscard]] bool hasShortenedUrl(const QJsonObject &object);
 
+/// Like hasShortenedUrl, for a whole file or any part of one.
+[[nodiscard]] bool containsShortenedUrl(const QJsonValue &part);
+
 /// Replaces the shortened URLs in `wanted` (a workflow or watch) with the stored URLs that they
 /// stand for. These are the stored URLs of the same kind and host that `wanted` doesn't list in
 /// full. Returns an error for each kind and host with a different number of shortened and stored

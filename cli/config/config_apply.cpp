@@ -88,7 +88,8 @@ private:
 
     void replace(const StepCall &call, const QByteArray &entityTag)
     {
-        warnOf(replaceObject(m_session, call.path, call.body, entityTag));
+        // Only the files decide what a protected folder's workflow contains.
+        warnOf(replaceObject(m_session, call.path, call.body, entityTag, {"keep-protections"_ba}));
     }
 
     void warnOf(const QJsonObject &response) const

@@ -2,6 +2,7 @@
 #include "cli/config/config_apply.h"
 #include "cli/config/config_review.h"
 #include "cli/core/command_groups.h"
+#include "cli/core/confirmation.h"
 #include "cli/core/effect_notice.h"
 #include "cli/core/yaml_text.h"
 #include "cli/terminal/terminal_text.h"
@@ -9,13 +10,10 @@
 #include "shared/contract/routes.h"
 #include "shared/core/wording.h"
 #include "shared/model/permission.h"
-#include "shared/process/terminal.h"
 
 #include <algorithm>
-#include <cstdio>
 #include <set>
 
-#include <QFile>
 #include <QJsonDocument>
 
 namespace sb::cli {
@@ -30,8 +28,9 @@ const QString dryRunOption = QStringLiteral("--dry-run");
 const QString grantsOption = QStringLiteral("--grants");
 const QString storesOption = QStringLiteral("--stores");
 const QString shortenUrlsOption = QStringLiteral("--shorten-urls");
+const QString fullUrlsOption = QStringLiteral("--full-urls");
+const QString weakenOption = QStringLiteral("--weaken");
 const QString failIfWeakerOption = QStringLiteral("--fail-if-weaker");
-const QString yesOption = QStringLiteral("--yes");
 
 void printLine(const QString &text)
 {
@@ -104,6 +103,8 @@ Proposal propose(Session &session, const Invocation &given, bool isReviewed)
     const bool hasGrants =
         source.document().grants.has_value() || source.document().groupRoles.has_value();
     auto state = ConfigState::fetch(session, hasGrants ? Grants::Read : Grants::Skip);
+    if (dependsOnProjects(source.document()))
+        state.requireFullView();
     if (source.document().stores)
         state.fetchStores(session);
     state.requireFeatures(session, source.document());
@@ -118,9 +119,6 @@ Proposal propose(Session &session, const Invocation &given, bool isReviewed)
          .seesWatchUrls = holdsEverywhere(state.caller(), model::permissions::projectEdit)});
     const bool lacksGrants = hasGrants && !state.document().grants;
     auto review = reviewOf(session, state, source, plan);
-    if (const QString warning = state.visibilityWarning();
-        !warning.isEmpty() && dependsOnProjects(source.document()))
-        review.warnings.insert(review.warnings.begin(), ConfigFinding{.text = warning});
     return Proposal{.source = std::move(source),
                     .state = std::move(state),
                     .steps = std::move(plan.steps),
@@ -192,16 +190,16 @@ bool mayWeaken(const Proposal &proposal)
     return !review.effect || review.effect->isWeaker;
 }
 
-void showWeakening(const Proposal &proposal)
+QString weakeningText(const Proposal &proposal)
 {
-    if (proposal.review.effect && proposal.review.effect->isMixed)
-        return printLine(u"These changes replace approvers or relax a requirement, which "
-                         "--fail-if-weaker doesn't allow."_s);
-    printLine(proposal.review.effect
-                  ? u"These changes weaken rules."_s
-                  : u"The server cannot determine whether these changes weaken rules. This check "
-                    u"requires server version 0.5.0 or later and permission to make all of the "
-                    u"changes. If you have many changes, apply them in smaller batches."_s);
+    const std::optional<api::Effect> &effect = proposal.review.effect;
+    if (!effect)
+        return u"The server cannot determine whether these changes weaken rules. This check "
+               u"requires server version 0.5.0 or later and permission to make all of the "
+               u"changes. If you have many changes, apply them in smaller batches."_s;
+    return effect->isMixed ? u"These changes replace approvers or relax a requirement, which "
+                             u"counts as weakening a rule."_s
+                           : u"These changes weaken rules."_s;
 }
 
 /// Prints everything but the steps, on standard error.
@@ -337,25 +335,25 @@ void warnAboutAliases(Session &session, ConfigState &state, const QJsonObject &f
 
 int exportConfig(Session &session, const Invocation &given)
 {
+    if (given.has(fullUrlsOption) && given.has(shortenUrlsOption))
+        stop(u"Use either %1 or %2, not both."_s.arg(fullUrlsOption, shortenUrlsOption));
     session.requireLogin();
     // Grants are opt-in, because another server may not know the users and would then reject the
     // file.
     const bool wantsGrants = given.has(grantsOption);
     auto state = ConfigState::fetch(session, wantsGrants ? Grants::Read : Grants::Skip);
+    state.requireFullView();
     if (wantsGrants && !state.document().grants)
         stop(u"Exporting grants requires the user.edit permission."_s, exit_codes::forbidden);
     // Stores are opt-in too, because another server may not know them.
     if (given.has(storesOption))
         state.fetchStores(session);
     const QJsonObject whole = fileFrom(state.document());
-    const QJsonObject shortened = withShortenedUrls(whole);
-    const QJsonObject &file = given.has(shortenUrlsOption) ? shortened : whole;
-    if (const QString warning = state.visibilityWarning(); !warning.isEmpty())
-        printLine(u"Warning: "_s + warning);
-    if (file != shortened)
-        printLine(
-            u"Warning: This export contains chat or webhook URLs, and anyone who has them can "
-            u"post there. For a file that you can commit, add %1."_s.arg(shortenUrlsOption));
+    if (given.has(fullUrlsOption) && containsShortenedUrl(whole))
+        stop(u"Exporting full URLs requires workflow.edit for the channels of workflows, and "
+             u"project.edit for those of environments."_s,
+             exit_codes::forbidden);
+    const QJsonObject file = given.has(fullUrlsOption) ? whole : withShortenedUrls(whole);
     warnAboutAliases(session, state, file);
     (void)writeOutput(session.form() == OutputForm::Json
                           ? QJsonDocument(file).toJson(QJsonDocument::Indented)
@@ -370,35 +368,10 @@ int diff(Session &session, const Invocation &given)
     if (!proposal.review.errors.empty())
         return exit_codes::usage;
     if (given.has(failIfWeakerOption) && mayWeaken(proposal)) {
-        showWeakening(proposal);
+        printLine(weakeningText(proposal));
         return exit_codes::weaker;
     }
     return proposal.steps.empty() ? proposal.exitCode() : exit_codes::refused;
-}
-
-/// Asks whether to apply the changes. Returns true only if there is a terminal and the user answers
-/// yes.
-bool isConfirmed()
-{
-    if (!process::isTerminal(process::standardInput)) {
-        printLine(u"Cannot ask for confirmation when running non-interactively. To apply the "
-                  u"changes, pass --yes."_s);
-        return false;
-    }
-    std::fputs("Apply these changes? [y/N] ", stderr);
-    std::fflush(stderr);
-    QFile terminal;
-    if (!terminal.open(stdin, QIODevice::ReadOnly))
-        return false;
-    const QByteArray line = terminal.readLine(100);
-    // After Ctrl+D, the cursor is still on the prompt's line.
-    if (!line.endsWith('\n'))
-        std::fputs("\n", stderr);
-    const QByteArray typedAnswer = line.trimmed().toLower();
-    const bool isYes = typedAnswer == "y" || typedAnswer == "yes";
-    if (!isYes)
-        printLine(u"Nothing was changed."_s);
-    return isYes;
 }
 
 /// Returns why the server can't save the plan in one call, or an empty string if it can.
@@ -450,19 +423,26 @@ int apply(Session &session, const Invocation &given)
 {
     const bool isDryRun = given.has(dryRunOption);
     const bool isJson = session.form() == OutputForm::Json;
-    if (isJson && !isDryRun && !given.has(yesOption))
+    if (isJson && !isDryRun && !given.has(confirmOption))
         stop(u"sbctl does not prompt with -o json. Pass --yes or --dry-run."_s);
-    auto proposal = propose(session, given, isDryRun || !given.has(yesOption));
+    auto proposal = propose(session, given, isDryRun || !given.has(confirmOption));
     const bool isPossible =
         proposal.review.errors.empty() && !proposal.review.isForbidden() && proposal.hasWork();
-    const bool isForbidden = given.has(failIfWeakerOption) && mayWeaken(proposal);
-    if (isDryRun || !isPossible || isForbidden) {
+    const bool isWeaker = isPossible && mayWeaken(proposal);
+    // Answering the prompt accepts the displayed effect, so --weaken is only needed without one.
+    const bool asks = !isDryRun && !given.has(confirmOption);
+    const bool allowsWeaker =
+        !given.has(failIfWeakerOption) && (given.has(weakenOption) || (asks && isWeaker));
+    const bool isRefused = isWeaker && !allowsWeaker;
+    if (isDryRun || !isPossible || isRefused) {
         show(session, proposal);
-        if (isForbidden)
-            showWeakening(proposal);
+        if (isRefused)
+            printLine(given.has(failIfWeakerOption) ? weakeningText(proposal)
+                                                    : u"%1 To apply them anyway, pass %2."_s.arg(
+                                                          weakeningText(proposal), weakenOption));
         if (!isDryRun && !proposal.steps.empty())
             printLine(u"Nothing was changed."_s);
-        return isForbidden ? exit_codes::weaker : proposal.exitCode();
+        return isRefused ? exit_codes::weaker : proposal.exitCode();
     }
     if (isJson)
         showReview(proposal);
@@ -473,9 +453,8 @@ int apply(Session &session, const Invocation &given)
         printLine(u"Warning: %1 sbctl will apply the changes one at a time. Requests created in "
                   u"the meantime may get weaker rules, and if a step fails, earlier steps are not "
                   u"rolled back."_s.arg(obstacle));
-    if (!given.has(yesOption) && !isConfirmed())
-        return exit_codes::refused;
-    return carryOut(session, proposal, obstacle.isEmpty(), given.has(failIfWeakerOption));
+    confirm(given, {.question = u"Apply these changes?"_s});
+    return carryOut(session, proposal, obstacle.isEmpty(), !allowsWeaker);
 }
 
 std::vector<Option> planOptions()
@@ -493,17 +472,20 @@ std::vector<Command> configCommands()
     std::vector<Option> applyOptions = planOptions();
     applyOptions.push_back(
         {dryRunOption, {}, u"Check and show the changes without applying them"_s});
-    applyOptions.push_back({yesOption, {}, u"Apply the changes without prompting"_s});
+    applyOptions.push_back({weakenOption, {}, u"Allow weakening rules with --yes or --dry-run"_s});
+    applyOptions.push_back({confirmOption, {}, u"Apply the changes without prompting"_s});
     return {
         {.words = {u"export"_s},
          .options =
              {{grantsOption, {}, u"Also export the roles granted to users and groups"_s},
               {storesOption, {}, u"Also export each store's automatic discovery setting"_s},
-              {shortenUrlsOption,
+              {fullUrlsOption,
                {},
-               u"Hide the secret part of chat and webhook URLs. “sbctl apply” keeps those channels unchanged"_s}},
-         .help = u"Print the server's configuration in the config file format"_s,
-         .examples = {u"sbctl export --shorten-urls --grants > broker.yaml"_s},
+               u"Include the secret part of chat and webhook URLs, to copy rules to another server"_s},
+              {shortenUrlsOption, {}, u"Hide the secret part of those URLs (default)"_s}},
+         .help =
+             u"Print the server's configuration in the config file format\n\nChat and webhook URLs are credentials, so only their hosts are shown. Applying the file to the same server leaves those channels unchanged."_s,
+         .examples = {u"sbctl export --grants > broker.yaml"_s},
          .run = exportConfig},
         {.words = {u"diff"_s},
          .options = planOptions(),
@@ -515,9 +497,10 @@ std::vector<Command> configCommands()
          .run = diff},
         {.words = {u"apply"_s},
          .options = std::move(applyOptions),
-         .help = u"Apply configuration files to the server\n\nsbctl checks the files, shows the "
-                 u"changes and asks for confirmation before applying them. The server saves either "
-                 u"all of the changes or none."_s,
+         .help =
+             u"Apply configuration files to the server\n\nsbctl checks the files, shows the "
+             u"changes and asks for confirmation before applying them. The server saves either "
+             u"all of the changes or none.\n\nWith --yes or --dry-run, the exit code is 8 if a rule would get weaker or the server can't tell, unless you pass --weaken."_s,
          .examples = {u"sbctl apply -f broker.yaml"_s, u"sbctl apply --yes -f configuration/"_s},
          .run = apply},
     };

@@ -342,7 +342,7 @@ ConfigState ConfigState::fetch(Session &session, Grants grants)
 }
 
 /// Mirrors the logic of domain::scopesOf and domain::maySeeEnvironment in the server.
-QString ConfigState::visibilityWarning() const
+void ConfigState::requireFullView() const
 {
     const bool isApiToken = !m_caller.sessionExpiresAt;
     bool hasGrant = false;
@@ -352,14 +352,14 @@ QString ConfigState::visibilityWarning() const
             }))
             continue;
         if (!grant.scope.contains(u"project_id"_s) && !grant.scope.contains(u"environment"_s))
-            return {};
+            return;
         hasGrant = true;
     }
-    return (hasGrant
-                ? u"You can only see the projects and environments within your grants' scopes"_s
-                : u"You can't see any policies, projects or environments"_s) +
-           u", so this result may be wrong or incomplete. Use an account with an unscoped grant. A "
-           u"role with only the agent.list permission is enough."_s;
+    stop((hasGrant ? u"You can only see the projects and environments within your grants' scopes"_s
+                   : u"You can't see any policies, projects or environments"_s) +
+             u", so the result would be wrong or incomplete. Use an account with an unscoped "
+             u"grant. A role with only the agent.list permission is enough."_s,
+         exit_codes::forbidden);
 }
 
 void ConfigState::fetchStores(Session &session)

@@ -31,9 +31,9 @@ public:
 
     [[nodiscard]] bool mayListStores() const { return m_mayListStores; }
 
-    /// Returns a warning if the server's lists may be incomplete because the caller's grants don't
-    /// cover every object. Otherwise returns an empty string.
-    [[nodiscard]] QString visibilityWarning() const;
+    /// Ends the command if the server's lists may be incomplete because the caller's grants don't
+    /// cover every object.
+    void requireFullView() const;
 
     /// For an emergency role, returns a description of what workflows allow it to do. Otherwise
     /// returns an empty string.

@@ -264,7 +264,7 @@ Exit codes:
   5  Not found
   6  Invalid state, or no longer available
   7  The server is busy or not responding
-  8  With --fail-if-weaker: the files would weaken a rule
+  8  The configuration files would weaken a rule
 )"_s;
 }
 

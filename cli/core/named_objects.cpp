@@ -349,11 +349,12 @@ QJsonObject createObject(Session &session, const ObjectRoutes &routes, const QJs
 }
 
 QJsonObject replaceObject(Session &session, const QString &path, const QJsonObject &object,
-                          const QByteArray &entityTag)
+                          const QByteArray &entityTag, QByteArrayList preferences)
 {
     client::ApiCall call{.method = "PUT", .path = path, .body = textOf(object)};
     addMatch(call, entityTag);
-    call.headers.emplace_back("Prefer", "return=representation");
+    preferences.prepend("return=representation");
+    call.headers.emplace_back("Prefer", preferences.join(", "));
     const auto response = session.exchange(std::move(call));
     return objectOf(response);
 }

@@ -17,7 +17,7 @@ inline constexpr int notFound = 5;
 inline constexpr int conflict = 6;
 /// A retry may help: network error, 429, 5xx.
 inline constexpr int unavailable = 7;
-/// With --fail-if-weaker: the changes weaken a rule, or the server can't determine whether they do.
+/// Configuration files weaken a rule, or the server can't determine whether they do.
 inline constexpr int weaker = 8;
 /// Any failure of `sbctl run` itself. `env` and `timeout` use the same code. All other codes come
 /// from the command that it runs.

@@ -86,7 +86,7 @@ is 'nothing to do' "$(as admin diff -f broker.yaml)"
 as admin export -o json | jq '.workflows += [{name: "script", min_approvers: 2}]' >broker.json
 ends 1 as admin diff -f broker.json
 is '+ workflow script' "$(head -n 1 out)"
-ends 1 as admin apply -f broker.json </dev/null
+ends 6 as admin apply -f broker.json </dev/null
 is '+ workflow script' "$(as admin apply --yes -f broker.json | tail -n 1)"
 ends 0 as admin diff -f broker.json
 ends 1 as admin diff --prune -f broker.yaml

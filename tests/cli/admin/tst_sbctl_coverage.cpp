@@ -60,7 +60,7 @@ private Q_SLOTS:
     void nonInteractiveWeakeningNeedsYes();
     void oneWarningListsEveryWayRuleIsWeakened();
     void diffAndApplyReportNetWeakeningOfWholeFile();
-    void applyReportsRuleWeakenedByChangeMadeDuringPrompt();
+    void applyAtTerminalAcceptsOnlyWeakeningThatWasShown();
 
 private:
     SbctlRun admin(const QString &line, const QByteArray &input = {})
@@ -233,7 +233,10 @@ void TestSbctlCoverage::diffAndApplyReportNetWeakeningOfWholeFile()
         admin(u"diff -f - -o json"_s, mistypedFile).json()[u"effect"][u"weaker_secrets"].toInt(),
         4);
     QCOMPARE(admin(u"diff -f - --fail-if-weaker"_s, mistypedFile).exitCode, 8);
-    QCOMPARE(admin(u"apply -f - --yes --fail-if-weaker"_s, mistypedFile).exitCode, 8);
+    for (const QString &options : {u"--yes"_s, u"--dry-run"_s, u"--yes --fail-if-weaker"_s,
+                                   u"--yes --weaken --fail-if-weaker"_s})
+        QCOMPARE(admin(u"apply -f - "_s + options, mistypedFile).exitCode, 8);
+    QCOMPARE(admin(u"apply -f - --dry-run --weaken"_s, mistypedFile).exitCode, 0);
     QVERIFY(isCrmProtected());
     // Without the right to try the change, nobody knows.
     VERIFY_MATCH(
@@ -246,14 +249,14 @@ void TestSbctlCoverage::diffAndApplyReportNetWeakeningOfWholeFile()
     const SbctlRun safe = admin(u"diff -f - --fail-if-weaker"_s, moved);
     QVERIFY2(safe.exitCode == 1 && !safe.error.contains("WEAKER"), safe.error.constData());
 
-    const SbctlRun applied = admin(u"apply -f - --yes"_s, mistypedFile);
+    const SbctlRun applied = admin(u"apply -f - --yes --weaken"_s, mistypedFile);
     QVERIFY2(applied.exitCode == 0 && applied.error.count("Warning: " + weakerCrm) == 1,
              applied.error.constData());
     QVERIFY(!isCrmProtected());
     QCOMPARE(admin(u"diff -f - --fail-if-weaker"_s, mistypedFile).exitCode, 0);
 }
 
-void TestSbctlCoverage::applyReportsRuleWeakenedByChangeMadeDuringPrompt()
+void TestSbctlCoverage::applyAtTerminalAcceptsOnlyWeakeningThatWasShown()
 {
     QCOMPARE(protectCrm().exitCode, 0);
     QCOMPARE(admin(u"policy create spare --workflow two --match secret_ref_prefix=crm/"_s).exitCode,
@@ -265,8 +268,14 @@ void TestSbctlCoverage::applyReportsRuleWeakenedByChangeMadeDuringPrompt()
     QVERIFY2(!QByteArray(terminal->shown()).contains("WEAKER"), terminal->shown());
     sql("DELETE FROM policy_rules WHERE name = 'spare'");
     terminal->type("y\n");
-    QVERIFY2(terminal->hasNext(weakerCrm), terminal->shown());
-    QCOMPARE(terminal->exitCode(), 0);
+    QCOMPARE(terminal->exitCode(), 8);
+    QVERIFY(isCrmProtected());
+
+    const auto again = atTerminal(u"apply -f \"%1\""_s.arg(file.fileName()));
+    QVERIFY2(again->hasNext(weakerCrm) && again->hasNext("[y/N]"), again->shown());
+    again->type("y\n");
+    QCOMPARE(again->exitCode(), 0);
+    QVERIFY(!isCrmProtected());
 }
 
 QTEST_GUILESS_MAIN(TestSbctlCoverage)

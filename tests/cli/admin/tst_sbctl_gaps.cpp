@@ -142,7 +142,7 @@ private:
     /// Replaces the former one. `selector` begins with the path.
     void addRule(const QByteArray &workflow, const QByteArray &selector)
     {
-        prepare(u"apply --yes -f -"_s,
+        prepare(u"apply --yes --weaken -f -"_s,
                 "workflows: [{name: own, " + workflow +
                     "}]\npolicies: [{name: own, workflow: own, selector: {secret_ref_prefix: " +
                     selector + "}}]");

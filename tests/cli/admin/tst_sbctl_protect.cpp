@@ -58,13 +58,13 @@ public:
         return runLine(u"admin"_s, u"export "_s + options).out;
     }
 
-    QString apply(const QByteArray &rules)
+    QString apply(const QByteArray &rules, const QString &options = {})
     {
         QFile file(programs.directory() + u"/rules.yaml"_s);
         if (!file.open(QIODevice::WriteOnly) || file.write(rules) != rules.size())
             qFatal("cannot write %s", qPrintable(file.fileName()));
         file.close();
-        return admin(u"apply --yes -f \"%1\""_s.arg(file.fileName()));
+        return admin(u"apply --yes -f \"%1\" %2"_s.arg(file.fileName(), options));
     }
 };
 
@@ -116,6 +116,7 @@ private Q_SLOTS:
             u"^6 .*pass --weaken.*Stricter: 2 approvals instead of 1\\. Different approvers: "_s);
         QVERIFY2(!refused.contains(u"WEAKER"), qPrintable(refused));
 
+        VERIFY_MATCH(site.unprotect(u"eu:shop/"_s), u"^0 "_s);
         const QString created =
             site.admin(u"workflow update standard --min-approvers 2 --max-access 1h --yes"_s);
         VERIFY_MATCH(created, u"^0 .*sbctl: Rules change for .*Also allows: longer read access"_s);
@@ -154,7 +155,7 @@ private Q_SLOTS:
         VERIFY_MATCH(site.protect(u"eu:shop/prod/"_s), u"^0 "_s);
         QByteArray rules = site.exported();
         const auto replace = [&](const char *before, const char *after) {
-            return site.apply(rules.replace(before, after));
+            return site.apply(rules.replace(before, after), u"--weaken"_s);
         };
         VERIFY_MATCH(site.admin(u"store rename vault eu west --yes"_s), u"^0 "_s);
         VERIFY_MATCH(replace("cluster_name: eu", "cluster_name: west"), u"^0 .*~ policy"_s);
@@ -178,7 +179,33 @@ private Q_SLOTS:
                      u"^6 .*environment .* manually"_s);
     }
 
-    void promptsBeforeOverridingProductionPolicy()
+    void commandsUpdateProtectedFoldersButFilesDoNot()
+    {
+        TwoStores site;
+        VERIFY_MATCH(site.protect(u"eu:shop/"_s), u"^0 "_s);
+        VERIFY_MATCH(site.admin(u"workflow update standard --justification-pattern OPS"_s),
+                     u"^0 "_s);
+        QByteArray rules = site.exported();
+        QCOMPARE(rules.count("justification_pattern: OPS"), 2);
+
+        rules.replace("name: standard\n", "name: standard\n    fresh_login_seconds: 900\n");
+        VERIFY_MATCH(site.apply(rules), u"^0 .*~ workflow standard"_s);
+        QCOMPARE(site.exported().count("fresh_login_seconds"), 1);
+        VERIFY_MATCH(site.admin(u"policy lint"_s),
+                     u"“eu:shop” overrides the workflow “standard”, but accepts an older login"_s);
+    }
+
+    void leavingProductionNeedsWeakenFlag()
+    {
+        TwoStores site;
+        VERIFY_MATCH(site.protect(u"eu:shop/prod/ --production"_s), u"^0 "_s);
+        const QByteArray rules = site.exported().replace("type: prod", "type: staging");
+        VERIFY_MATCH(site.apply(rules), u"^8 .*no longer counts as production.*pass --weaken"_s);
+        QVERIFY(site.exported().contains("type: prod"));
+        VERIFY_MATCH(site.apply(rules, u"--weaken"_s), u"^0 "_s);
+    }
+
+    void overridingProductionPolicyNeedsWeakenFlag()
     {
         SbctlFixture fixture;
         fixture.programs.startAgent();
@@ -190,11 +217,14 @@ private Q_SLOTS:
                      .exitCode,
                  0);
 
-        test::Terminal terminal(
-            test::programPath(u"sbctl"_s),
-            u"protect crm/prod/ --approver approver@secret-broker.dev --production --anyway"_s
-                .split(u' '),
-            fixture.environmentOf(u"admin"_s));
+        const QString protect =
+            u"protect crm/prod/ --approver approver@secret-broker.dev --production --anyway"_s;
+        VERIFY_MATCH(run(protect + u" --yes"_s).ending(),
+                     u"(?s)^6 .*overrides “production”.*pass --weaken"_s);
+
+        test::Terminal terminal(test::programPath(u"sbctl"_s),
+                                QString(protect + u" --weaken"_s).split(u' '),
+                                fixture.environmentOf(u"admin"_s));
         QVERIFY2(terminal.hasNext("overrides “production”") && terminal.hasNext("[y/N]"),
                  terminal.shown());
         terminal.type("\n");

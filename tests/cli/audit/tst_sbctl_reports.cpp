@@ -127,7 +127,7 @@ private Q_SLOTS:
         QCOMPARE(admin(u"apply --yes -f -"_s, ruled).exitCode, 0);
         QCOMPARE(workflow()[u"justification_pattern"], u"[A-Z]+-\\d+"_s);
         QCOMPARE(admin(u"diff -f -"_s, admin(u"export"_s).out).exitCode, 0);
-        QCOMPARE(admin(u"apply --yes -f -"_s, plain).exitCode, 0);
+        QCOMPARE(admin(u"apply --yes --weaken -f -"_s, plain).exitCode, 0);
         QVERIFY(!workflow().contains(u"justification_pattern") &&
                 !workflow().contains(u"justification_hint"));
     }

@@ -201,7 +201,7 @@ void TestSbctlConfig::applyUpdatesAndPrunesObjects()
         .replace("secret_ref_prefix: prod/", "secret_ref_prefix: live/")
         .replace("priority: 300", "priority: 301")
         .replace("name: shop\n", "name: shop\n    status: archived\n");
-    const SbctlRun updated = apply(changed);
+    const SbctlRun updated = apply(changed, {u"--weaken"_s});
     QVERIFY2(updated.exitCode == 0, updated.error.constData());
     QVERIFY2(updated.out.contains("    min_approvers: 2 → 3"), updated.out.constData());
     QCOMPARE(apply(changed).out, "nothing to do\n"_ba);
@@ -212,7 +212,7 @@ void TestSbctlConfig::applyUpdatesAndPrunesObjects()
 
     // Only --prune deletes, and only in sections that the file contains.
     QCOMPARE(apply("{policies: [], projects: []}").out, "nothing to do\n"_ba);
-    const SbctlRun pruned = apply("{policies: [], projects: []}", {u"--prune"_s});
+    const SbctlRun pruned = apply("{policies: [], projects: []}", {u"--prune"_s, u"--weaken"_s});
     QVERIFY2(pruned.exitCode == 0, pruned.error.constData());
     QVERIFY(pruned.out.contains("- policy production"));
     QVERIFY(!pruned.out.contains("match-all"));
@@ -359,7 +359,7 @@ void TestSbctlConfig::serviceAccountCanDiffAndApplyWithTokenFile()
     const SbctlRun diff = with(more, {u"diff"_s}, u"pipeline"_s);
     QCOMPARE(diff.exitCode, 1);
     QVERIFY2(diff.error.contains(refusal), diff.error.constData());
-    const SbctlRun partly = with(more, {u"apply"_s, u"--yes"_s}, u"pipeline"_s);
+    const SbctlRun partly = with(more, {u"apply"_s, u"--yes"_s, u"--weaken"_s}, u"pipeline"_s);
     QCOMPARE(partly.exitCode, 4);
     QVERIFY2(partly.error.contains(refusal) && partly.error.contains("All other changes"),
              partly.error.constData());
@@ -395,7 +395,7 @@ void TestSbctlConfig::serviceAccountCanDiffAndApplyWithTokenFile()
 void TestSbctlConfig::applyRequiresConfirmation()
 {
     const SbctlRun unasked = with(shopFile, {u"apply"_s});
-    QCOMPARE(unasked.exitCode, 1);
+    QCOMPARE(unasked.exitCode, 6);
     QVERIFY(unasked.out.contains("+ policy production"));
     QVERIFY(unasked.error.contains("--yes"));
     QVERIFY(!exported().contains("production"));
@@ -439,7 +439,7 @@ void TestSbctlConfig::applySavesAllChangesOrNone()
     connectStore();
     const auto applied = [&](const std::vector<QStringList> &meanwhile) {
         test::Terminal terminal(test::programPath(u"sbctl"_s),
-                                {u"apply"_s, u"--fail-if-weaker"_s, u"-f"_s, file.fileName()},
+                                {u"apply"_s, u"-f"_s, file.fileName()},
                                 m_fixture->environmentOf(u"admin"_s));
         if (terminal.has("[y/N]"))
             prepare(meanwhile);
@@ -475,9 +475,9 @@ void TestSbctlConfig::planTooLargeForOneTransactionIsAppliedStepByStep()
                            "CREATE TRIGGER outlast_trial BEFORE INSERT ON roles FOR EACH ROW "
                            "WHEN (NEW.name = 'part-2') EXECUTE FUNCTION outlast_trial()");
     const QByteArray file = "roles: [{name: part-1}, {name: part-2}, {name: part-3}]";
-    const SbctlRun refused = apply(file, {u"--fail-if-weaker"_s});
+    const SbctlRun refused = apply(file);
     QVERIFY2(refused.exitCode == 8 && !exported().contains("part-"), refused.error.constData());
-    const SbctlRun applied = apply(file);
+    const SbctlRun applied = apply(file, {u"--weaken"_s});
     test::runSql(database, "DROP FUNCTION outlast_trial() CASCADE");
     QCOMPARE(applied.exitCode, 0);
     QVERIFY2(applied.error.contains("cannot save this many changes"), applied.error.constData());

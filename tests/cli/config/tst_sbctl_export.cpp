@@ -79,18 +79,47 @@ private Q_SLOTS:
 
     void cleanupTestCase() { m_fixture.reset(); }
 
-    void exportWarnsIfOutputContainsFullWebhookUrls()
+    void exportPrintsFullUrlsOnlyIfAsked()
     {
-        const SbctlRun whole = admin(u"export"_s);
+        const SbctlRun usual = admin(u"export"_s);
+        QCOMPARE(usual.ending(), u"0 "_s);
+        QCOMPARE(usual.out.count("hidden"), 0);
+        QCOMPARE(admin(u"export --shorten-urls"_s).out, usual.out);
+        const SbctlRun whole = admin(u"export --full-urls"_s);
+        QCOMPARE(whole.ending(), u"0 "_s);
         QCOMPARE(whole.out.count("hidden"), 4);
-        VERIFY_MATCH(whole.ending(), u"^0 .*contains chat or webhook URLs.*--shorten-urls"_s);
-        QCOMPARE(m_fixture->runLine(u"developer"_s, u"export"_s).ending(), u"0 "_s);
+        QCOMPARE(admin(u"export --full-urls --shorten-urls"_s).exitCode, 2);
+        const SbctlRun refused = m_fixture->runLine(u"developer"_s, u"export --full-urls"_s);
+        QVERIFY2(refused.exitCode == 4 && refused.out.isEmpty(), refused.error.constData());
+    }
+
+    void applyingEditedExportKeepsFullUrls()
+    {
+        QByteArray file = admin(u"export"_s).out;
+        QByteArray expected = admin(u"export --full-urls"_s).out;
+        for (QByteArray *text : {&file, &expected})
+            text->replace("name: chat\n", "name: chat\n    min_approvers: 2\n");
+        VERIFY_MATCH(admin(u"apply --yes --prune -f -"_s, file).ending(), u"^0 "_s);
+        QCOMPARE(admin(u"diff -f -"_s, expected).ending(), u"0 "_s);
+        QCOMPARE(admin(u"export --full-urls"_s).out.count("hidden"), 4);
+    }
+
+    void anotherServerNeedsExportWithFullUrls()
+    {
+        SbctlFixture other;
+        other.login(u"admin"_s);
+        const auto copy = [&](const QString &exporting) {
+            return other.runLine(u"admin"_s, u"apply --yes -f -"_s, admin(exporting).out).ending();
+        };
+        VERIFY_MATCH(copy(u"export"_s), u"^2 .*sbctl export --full-urls"_s);
+        QVERIFY(!other.runLine(u"admin"_s, u"export"_s).out.contains("chat"));
+        VERIFY_MATCH(copy(u"export --full-urls"_s), u"^0 "_s);
     }
 
     void exportWithShortenedUrlsProducesEmptyDiff()
     {
         for (const QString &form : {u"table"_s, u"json"_s}) {
-            const SbctlRun exported = admin(u"export --shorten-urls -o "_s + form);
+            const SbctlRun exported = admin(u"export -o "_s + form);
             QCOMPARE(exported.ending(), u"0 "_s);
             QCOMPARE(exported.out.count("hidden"), 0);
             for (const QString &person : {u"admin"_s, u"developer"_s})
@@ -132,7 +161,7 @@ private Q_SLOTS:
     {
         QFETCH(QByteArrayList, channels);
         QFETCH(QString, error);
-        const QByteArray before = admin(u"export"_s).out;
+        const QByteArray before = admin(u"export --full-urls"_s).out;
         for (const QByteArray &file : {workflowWith(channels), watchWith(channels)}) {
             for (const QString &line : {u"diff -f -"_s, u"apply --yes -f -"_s}) {
                 const SbctlRun run = admin(line, file);
@@ -142,7 +171,7 @@ private Q_SLOTS:
             // Someone who sees only shortened URLs gets an ordinary difference.
             QCOMPARE(m_fixture->runLine(u"developer"_s, u"diff -f -"_s, file).exitCode, 1);
         }
-        QCOMPARE(admin(u"export"_s).out, before);
+        QCOMPARE(admin(u"export --full-urls"_s).out, before);
     }
 
     void newWorkflowOrEnvironmentRequiresFullWebhookUrls()
@@ -156,12 +185,6 @@ private Q_SLOTS:
         }
     }
 
-    void shortenedUrlsOfHiddenEnvironmentDoNotCauseError()
-    {
-        const QByteArray file = admin(u"export --shorten-urls"_s).out;
-        VERIFY_MATCH(asPipeline(u"outsider"_s, {}, u"diff -f -"_s, file).ending(), u"^1 "_s);
-    }
-
     void diffHidesWebhookUrlsOfPrunedObjects()
     {
         for (const QString &form : {u"table"_s, u"json"_s}) {
@@ -172,10 +195,10 @@ private Q_SLOTS:
         }
     }
 
-    void exportAndDiffWarnIfUserSeesOnlyPartOfConfig_data()
+    void exportAndDiffFailIfUserSeesOnlyPartOfConfig_data()
     {
         QTest::addColumn<QStringList>("grants");
-        QTest::addColumn<QString>("warning");
+        QTest::addColumn<QString>("error");
         const QString scoped = u"only see the projects and environments within"_s;
         QTest::newRow("none") << QStringList() << u"can't see any policies"_s;
         QTest::newRow("project") << QStringList{u"developer --scope project=shop"_s} << scoped;
@@ -187,25 +210,25 @@ private Q_SLOTS:
                               << QString();
     }
 
-    void exportAndDiffWarnIfUserSeesOnlyPartOfConfig()
+    void exportAndDiffFailIfUserSeesOnlyPartOfConfig()
     {
         QFETCH(QStringList, grants);
-        QFETCH(QString, warning);
+        QFETCH(QString, error);
         const QString name = QString::fromLatin1(QTest::currentDataTag());
         const QByteArray file = admin(u"export"_s).out;
         const SbctlRun exported = asPipeline(name, grants, u"export"_s);
         const SbctlRun compared = asPipeline(name, grants, u"diff -f -"_s, file);
-        if (warning.isEmpty()) {
+        if (error.isEmpty()) {
             QCOMPARE(exported.ending(), u"0 "_s);
             QCOMPARE(compared.ending(), u"0 "_s);
             return;
         }
-        VERIFY_MATCH(exported.ending(), u"^0 .*"_s + warning);
-        VERIFY_MATCH(compared.ending(), warning);
-        VERIFY_MATCH(asPipeline(name, grants, u"diff -o json -f -"_s, file)
-                         .json()[u"warnings"][0][u"message"]
-                         .toString(),
-                     warning);
+        for (const SbctlRun &run :
+             {exported, compared, asPipeline(name, grants, u"apply --yes -o json -f -"_s, file),
+              asPipeline(name, grants, u"diff --prune --fail-if-weaker -f -"_s, "policies: []")}) {
+            VERIFY_MATCH(run.ending(), u"^4 .*"_s + error);
+            QCOMPARE(run.out, QByteArray());
+        }
         QCOMPARE(asPipeline(name, grants, u"diff -f -"_s, "roles: []").ending(), u"0 "_s);
     }
 };

@@ -415,7 +415,8 @@ private Q_SLOTS:
     {
         const QString admin = u"admin"_s;
         const QString approver = u"approver"_s;
-        const SbctlRun applied = m_fixture->run(admin, u"apply --yes -f -"_s.split(u' '), R"(
+        const SbctlRun applied =
+            m_fixture->run(admin, u"apply --yes --weaken -f -"_s.split(u' '), R"(
 workflows: [{name: hours, max_access_seconds: 4h, remind_after_seconds: 2h, emergency_role: approver}]
 policies: [{name: hours, workflow: hours, selector: {secret_ref_prefix: test/hours/}}])");
         QVERIFY2(applied.exitCode == 0, applied.error.constData());

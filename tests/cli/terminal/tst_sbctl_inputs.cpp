@@ -129,7 +129,8 @@ private Q_SLOTS:
                                        "workflows: [{name: standard, min_approvers: 2, is_default: "
                                        "true}, {name: strict, request_ttl_seconds: 2d, "
                                        "wrap_ttl_approved_seconds: 600}]\n");
-        const Run applied = run(server, {u"apply"_s, u"--yes"_s, u"-f"_s, more});
+        // This server can't tell whether a rule gets weaker.
+        const Run applied = run(server, {u"apply"_s, u"--yes"_s, u"--weaken"_s, u"-f"_s, more});
         QVERIFY2(applied.exitCode == 0, (applied.out + applied.error).constData());
         int changes = 0;
         for (const ScriptedRequest &asked : server.requests()) {

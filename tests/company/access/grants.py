@@ -12,7 +12,7 @@ END = "2097-01-10T18:00:00Z"
 
 
 def apply(scene, may_refuse=False, **sections):
-    return scene.sbctl("apply", "--yes", "--prune", "-f", "-", typed=json.dumps(sections), may_refuse=may_refuse)
+    return scene.sbctl("apply", "--yes", "--weaken", "--prune", "-f", "-", typed=json.dumps(sections), may_refuse=may_refuse)
 
 
 def apply_grants(scene, wanted, may_refuse=False):

@@ -26,7 +26,7 @@ def apply_projects(scene, with_billing=True):
     billing = {"name": "billing", "status": "archived" if model.is_archived else "active", "environments": [prod] if model.has_environment else []}
     shop = {"name": "shop", "environments": [environment("other", *model.folders_of_shop)]}
     projects = [shop, billing] if with_billing else [shop]
-    plan = scene.trials and scene.sbctl("apply", "--dry-run", "--prune", "-f", "-", typed=json.dumps({"projects": projects}))
+    plan = scene.trials and scene.sbctl("apply", "--dry-run", "--weaken", "--prune", "-f", "-", typed=json.dumps({"projects": projects}))
     result = apply(scene, projects=projects)
     rule_judge.changed(scene, plan)
     return result

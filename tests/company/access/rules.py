@@ -159,13 +159,13 @@ class CopyToNewServer(RuleStep):
     reaches_server = False
 
     def act(self, scene):
-        exported = scene.sbctl("export", "--stores").output
+        exported = scene.sbctl("export", "--stores", "--full-urls").output
         scene.note("On a new server:")
         with Scene(scene.foundation, NO_PROVIDER, scene.transcript) as copy:
             copy.open_empty()
             while copy.model.store_name != scene.model.store_name:
                 RenameStore().act(copy)
-            copy.sbctl("apply", "--yes", "-f", copy.write("exported.yaml", exported))
+            copy.sbctl("apply", "--yes", "--weaken", "-f", copy.write("exported.yaml", exported))
             rule_judge.copy_has_same_rules(scene, copy)
         scene.note("Back on the first server.")
 

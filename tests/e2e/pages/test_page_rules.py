@@ -35,7 +35,7 @@ class Rules(PageTest):
             self.follow(*recipes_of("coverage", heading), exit_code=1)
         self.write("broker.yaml", SHOP.replace("min_approvers: 2", "min_approvers: 1"))
         self.follow(*recipes_of("coverage", "In a pull request"), exit_code=8)
-        self.type("sbctl apply --yes -f broker.yaml --fail-if-weaker", exit_code=8)
+        self.type("sbctl apply --yes -f broker.yaml", exit_code=8)
         # None of these commands has changed a rule.
         self.follow_section("coverage", "View coverage")
 
@@ -67,7 +67,7 @@ class Rules(PageTest):
         text = section_of("configuration-as-code", "In a pipeline")
         permissions = " ".join(f"--permission {name}" for name in re.findall(r"`(\w+\.\w+)`", text.partition("For the main branch")[2]))
         self.type("sbctl role create reader --permission agent.list; sbctl user add pr@example.org --service; sbctl grant add pr@example.org reader")
-        self.type("sbctl export --shorten-urls >all.yaml; sbctl token create pr@example.org check --token-file check")
+        self.type("sbctl export >all.yaml; sbctl token create pr@example.org check --token-file check")
         self.assertEqual(self.type("SB_TOKEN_FILE=check sbctl diff --prune -f all.yaml").strip(), "No changes.")
         self.type(f"sbctl role create rules {permissions}; sbctl user add main@example.org --service; "
                   "sbctl grant add main@example.org rules; for job in pr main; do sbctl token create $job@example.org ci --token-file $job; done")

@@ -34,7 +34,7 @@ class Weakening(PageTest):
         self.apply({"roles": [{"name": "on-call"}],
                     "workflows": [{"name": "two", "min_approvers": 2, "emergency_role": "on-call"}],
                     "projects": [self.project(name, f"{name}/prod/") for name in ("shop", "toys")],
-                    "policies": [{"name": "production", "workflow": "two", "selector": {"environment_type": "prod"}}]})
+                    "policies": [{"name": "production", "workflow": "two", "selector": {"environment_type": "prod"}}]}, "--weaken")
         return self.script("sbctl grant add dora@example.org on-call --scope project=toys")
 
     def project(self, name, *prefixes):
@@ -51,18 +51,20 @@ class Weakening(PageTest):
         for prefix, subject in (("shop/prod/new/", "A folder without known secrets"), ("shop/prod/pay/", "1 secret")):
             moved = {"projects": [self.project("toys", "toys/prod/", prefix)]}
             self.assertIn(f"{subject} gets WEAKER: {prefix} lets more holders of “on-call” approve in an emergency",
-                          self.apply(moved, "--fail-if-weaker", exit_code=8))
+                          self.apply(moved, exit_code=8))
         self.assertEqual(self.weakenings(), known)
-        self.apply(moved)
+        self.apply(moved, "--weaken")
         self.assertEqual(self.weakenings(), known + 1)
         self.approve_alone("shop/prod/pay/db", exit_code=0)
 
-    def test_protect_warns_but_succeeds_if_it_widens_emergency_approval(self):
+    def test_protect_needs_weaken_if_it_widens_emergency_approval(self):
         self.open_teams()
         self.script("sbctl workflow update standard --emergency-role on-call --yes")
         self.script("sbctl grant add ben@example.org on-call --scope environment_type=prod")
         known = self.weakenings()
-        self.assertIn("Warning: This lets more people approve alone in an emergency.", self.script("sbctl protect crm/prod/ --production"))
+        self.assertIn("lets more holders of “on-call” approve", self.script("sbctl protect crm/prod/ --production --yes", exit_code=6))
+        self.assertEqual(self.weakenings(), known)
+        self.script("sbctl protect crm/prod/ --production --weaken")
         self.assertEqual(self.weakenings(), known + 1)
 
     def test_weakening_is_detected_for_stores_not_yet_connected(self):
@@ -73,7 +75,7 @@ class Weakening(PageTest):
                     "policies": [{"name": "free", "workflow": "free", "selector": selector}]}
 
         def refused(selector):
-            return self.apply(rules(selector), "--fail-if-weaker", exit_code=8)
+            return self.apply(rules(selector), exit_code=8)
 
         later = "A store that isn't connected yet gets WEAKER:"
         self.assertIn(f"{later} shop/ needs no approval", refused({"secret_ref_prefix": "shop/"}))
@@ -81,29 +83,31 @@ class Weakening(PageTest):
         self.assertIn(f"{later} vault:", refused({"provider_type": "vault"}))
         self.assertEqual(refused({"cluster_name": "us"}).count(f"{later} us:"), 1)
         self.assertEqual(self.weakenings(), 0)
-        self.apply(rules({"cluster_name": "us"}))
+        self.apply(rules({"cluster_name": "us"}), "--weaken")
         self.assertEqual(self.weakenings(), 1)
         self.assertNotIn("us:", self.script("sbctl workflow update free --min-approvers 3"))
 
-    def test_taking_folder_out_of_production_warns_but_is_not_weakening(self):
+    def test_taking_folder_out_of_production_counts_as_weakening(self):
         self.open_site(ben="")
         self.add_store({"shop/prod/db": {"K": "1"}, "pay/db": {"K": "1"}}, "vault", "eu")
         self.script("sbctl protect shop/prod/ --approver ben@example.org --production")
-        warning = "Warning: This takes shop/prod/ out of production."
+        warning = "no longer counts as production"
         note = "isn't in a production environment"
         replace = "sbctl environment set-targets shop/prod --target provider_type=vault,secret_ref_prefix=pay/"
         for command in (replace, "sbctl environment set-type shop/prod --type staging"):
             self.assertIn(warning, self.type(command, typed_answers=[("[y/N]", "n")], exit_code=1))
         for form in ("table", "json"):
-            self.assertIn(warning, self.type(f"sbctl unprotect shop/prod/ --environment --weaken --dry-run -o {form} 2>&1 >/dev/null"))
+            self.assertIn(warning, self.type(f"sbctl unprotect shop/prod/ --environment --weaken --dry-run -o {form}"))
         self.assertNotIn(note, self.script("sbctl coverage"))
         self.assertRegex(self.script("sbctl doctor"), "ok +rules: ")
 
-        self.assertIn(warning, self.apply({"projects": [self.project("shop", "pay/")]}, "--fail-if-weaker"))
-        self.assertEqual(self.weakenings(), 0)
+        moved = {"projects": [self.project("shop", "pay/")]}
+        self.assertIn(warning, self.apply(moved, exit_code=8))
+        self.apply(moved, "--weaken")
+        self.assertEqual(self.weakenings(), 1)
         self.assertRegex(self.script("sbctl coverage"), f"shop/prod/ .*{note}")
         self.assertIn(f"shop/prod/ looks like production, but {note}", self.script("sbctl doctor"))
-        self.assertIn("Warning: This takes pay/ out of production.", self.script("sbctl environment set-type shop/prod --type dev --yes"))
+        self.assertIn(f"Warning: 1 secret gets WEAKER: pay/ {warning}.", self.script("sbctl environment set-type shop/prod --type dev --yes"))
 
     def test_a_plan_warns_about_grants_of_an_emergency_role(self):
         self.open_teams()
