@@ -18,6 +18,7 @@ INTENDED = {
     ("sbctl change shop/db --value-stdin PASSWORD --reason x <<<changeme >/dev/null", "exit code 0 is now 6"): "A value problem needs --yes.",
     ('sbctl request show "" >/dev/null', "exit code 0 is now 2"): "An empty ID no longer means the most recent request.",
     ("sbctl workflow update standard --min-approvers 0 >/dev/null", "exit code 0 is now 6"): "A weaker rule needs --yes.",
+    ("reveal $REQUEST --key USER", "['shop'] is now []"): "With -o json, a single key is printed as JSON too.",
 }
 
 Step = collections.namedtuple("Step", "person mark command")

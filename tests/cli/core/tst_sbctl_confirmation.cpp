@@ -180,6 +180,17 @@ class TestSbctlConfirmation : public QObject
              fixed(u"aws-params /shop/test/P00 --key A=b --reason x"_s),
              {},
              refuses},
+            {"reveal",
+             "missing key",
+             "developer",
+             [this] {
+                 const QString id = submit(
+                     "developer", u"request read --key USER --key ABSENT --yes "_s + freshObject());
+                 carryOut("developer", id);
+                 return id;
+             },
+             {},
+             uR"((?s)^5 .*If this is intended, add --yes\.\n$)"_s},
             {"read",
              "value in a key",
              "developer",
