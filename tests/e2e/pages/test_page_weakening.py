@@ -62,7 +62,7 @@ class Weakening(PageTest):
         self.script("sbctl workflow update standard --emergency-role on-call --yes")
         self.script("sbctl grant add ben@example.org on-call --scope environment_type=prod")
         known = self.weakenings()
-        self.assertIn("lets more holders of “on-call” approve", self.script("sbctl protect crm/prod/ --production --yes", exit_code=6))
+        self.assertIn("approvals by more holders of “on-call”", self.script("sbctl protect crm/prod/ --production --yes", exit_code=6))
         self.assertEqual(self.weakenings(), known)
         self.script("sbctl protect crm/prod/ --production --weaken")
         self.assertEqual(self.weakenings(), known + 1)
@@ -120,7 +120,7 @@ class Weakening(PageTest):
         # The same file turns the role into an emergency role.
         rules = {"roles": [{"name": "night"}], "workflows": [{"name": "two", "min_approvers": 2, "emergency_role": "night"}],
                  "grants": [{"users": ["ana@example.org"], "role": "night"}]}
-        self.assertEqual(self.apply(rules).count(EMERGENCY), 1)
+        self.assertEqual(self.apply(rules, "--weaken").count(EMERGENCY), 1)
 
     def test_an_emergency_role_is_described_wherever_it_is_shown(self):
         self.assertIn(EMERGENCY, self.open_teams())
