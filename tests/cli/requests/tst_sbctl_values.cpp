@@ -128,7 +128,7 @@ private Q_SLOTS:
 
     void ambiguousOrInvalidEnvFileIsRejected()
     {
-        for (const auto &[lines, why] : {std::pair("A=1\nB=canary#1\n", ".env: Line 2: The #"),
+        for (const auto &[lines, why] : {std::pair("A=1\nB=canary#1\n", ".env: Line 2: The “#”"),
                                          std::pair("A=1\ncanary\n", "Line 2: Missing “=”"),
                                          std::pair("A=1\nB=\n", "--allow-empty"),
                                          std::pair("# canary\n", "has no KEY=value lines")}) {

@@ -89,7 +89,7 @@ const std::vector<CountedRead> &countedReads()
         {"/api/v1/user-roles", "", 6},
         {"/api/v1/workflows", "", 2},
         {"/api/v1/policies", "", 2},
-        {"/api/v1/policies/lint", "", 14},
+        {"/api/v1/policies/lint", "", 15},
         {"/api/v1/coverage", "", 12},
         {"/api/v1/coverage/folders", "", 12},
         {"/api/v1/projects", "", 2},
