@@ -1,6 +1,7 @@
 // The browser's part in keeping an old change, file or rule from overriding a newer one.
 #include "tests/web/set_fixture.h"
 
+#include <QJsonArray>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -19,11 +20,14 @@ class TestWebNewerValues : public QObject, test::SetFixture
         QTRY_COMPARE(broker().statusOf(id), u"executed"_s);
     }
 
-    void writeAsDeveloper(const QString &ref)
+    void reveal(const QString &ref)
     {
-        const QString id = m_fixture->submit(u"developer"_s, ref, oneValue);
+        const QString id = m_fixture->submit(u"developer"_s, ref, QJsonArray{u"PASSWORD"_s});
         m_fixture->post(id, u"approve"_s, u"carla"_s);
         QTRY_COMPARE(broker().statusOf(id), u"executed"_s);
+        const QString wrap =
+            broker().value("SELECT id FROM secret_wraps WHERE request_id = '" + id.toUtf8() + "'");
+        m_fixture->post(id, u"wraps/%1/consume"_s.arg(wrap), u"developer"_s);
     }
 
     static void paste(test::Visitor &person)
@@ -62,7 +66,7 @@ private Q_SLOTS:
     void outdatedImportMustBeConfirmed()
     {
         const QString ref = addSecrets(u"shop/staging/import-"_s, 1).front();
-        writeAsDeveloper(ref);
+        reveal(ref);
         rotate(ref);
         test::Visitor &person = visit(u"/new?justification=j"_s + linkTo(ref), u"developer"_s);
         paste(person);
@@ -82,7 +86,7 @@ private Q_SLOTS:
     void typedValueIsNotTreatedAsAnImport()
     {
         const QString ref = addSecrets(u"shop/staging/typed-"_s, 1).front();
-        writeAsDeveloper(ref);
+        reveal(ref);
         rotate(ref);
         test::Visitor &person = visit(u"/new?justification=j"_s + linkTo(ref), u"developer"_s);
         person.press(u"Paste .env…"_s);
@@ -96,7 +100,7 @@ private Q_SLOTS:
     void outdatedImportStopsEveryRequestOfTheForm()
     {
         const QStringList refs = addSecrets(u"shop/staging/several-"_s, 2);
-        writeAsDeveloper(refs[1]);
+        reveal(refs[1]);
         rotate(refs[1]);
         test::Visitor &person = visit(
             u"/new?%1&key=PASSWORD%2"_s.arg(linkTo(refs[0]), linkTo(refs[1])), u"developer"_s);

@@ -81,6 +81,17 @@ class TestConsoleSafeguards : public QObject
         shop.vault.execute(ref, R"({"key_values":{"PASSWORD":"r7Tn2pXc"}})", u"admin"_s);
     }
 
+    static void reveal(ConsoleFixture &fixture, SampleShop &shop, const QString &ref)
+    {
+        const QString id = shop.vault.execute(ref, R"({"target_keys":["PASSWORD"]})");
+        const QString wrap = fixture.broker.value(
+            "SELECT id FROM secret_wraps WHERE request_id = '" + id.toUtf8() + "'");
+        QCOMPARE(fixture.broker
+                     .post(u"/api/v1/requests/%1/wraps/%2/consume"_s.arg(id, wrap), u"developer"_s)
+                     .status,
+                 200);
+    }
+
     /// Opens the form for the same values in all of `refs`, and pastes `lines`.
     static SubmitRequestDialog *importInto(ConsoleFixture &fixture, const QStringList &refs,
                                            const QString &lines)
@@ -195,7 +206,7 @@ private Q_SLOTS:
         ConsoleFixture fixture;
         SampleShop shop(fixture.broker);
         const QStringList refs = shop.addSecrets(u"shop/prod/db-"_s, count);
-        shop.vault.execute(refs[0], R"({"key_values":{"PASSWORD":"k8Qz3mVw"}})");
+        reveal(fixture, shop, refs[0]);
         rotate(shop, refs[0]);
         const QPointer form = importInto(fixture, refs, u"PASSWORD=k8Qz3mVw\nLOG_LEVEL=debug"_s);
         press(form, u"send"_s);
@@ -213,7 +224,7 @@ private Q_SLOTS:
         ConsoleFixture fixture;
         SampleShop shop(fixture.broker);
         const QStringList refs = shop.addSecrets(u"shop/prod/db-"_s, 1);
-        shop.vault.execute(refs[0], R"({"key_values":{"PASSWORD":"k8Qz3mVw"}})");
+        reveal(fixture, shop, refs[0]);
         rotate(shop, refs[0]);
         const QPointer form = importInto(fixture, refs, u"PASSWORD=k8Qz3mVw\nLOG_LEVEL=debug"_s);
         test::typeInto(&form->keys().rowOf(u"PASSWORD"_s), u"value"_s, u"w3Jd9sLq"_s);
