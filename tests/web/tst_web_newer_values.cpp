@@ -17,7 +17,9 @@ class TestWebNewerValues : public QObject, test::SetFixture
         const QString id =
             m_fixture->submit(u"admin"_s, ref, QJsonObject{{u"PASSWORD"_s, u"rotated-9931"_s}});
         m_fixture->post(id, u"approve"_s, u"carla"_s);
-        QTRY_COMPARE(broker().statusOf(id), u"executed"_s);
+        QTRY_COMPARE(
+            broker().value("SELECT status FROM access_requests WHERE id = '" + id.toUtf8() + "'"),
+            u"executed"_s);
     }
 
     void reveal(const QString &ref)

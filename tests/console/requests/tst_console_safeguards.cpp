@@ -261,8 +261,8 @@ private Q_SLOTS:
                                           u"The vendor sent w3Jd9sLq"_s);
         form.show();
         const auto editors = form.findChildren<console::KeyValueEditor *>();
-        test::typeInto(editors.front(), u"value"_s, u"k8Qz3mVw"_s);
-        test::typeInto(editors.back(), u"value"_s, u"w3Jd9sLq"_s);
+        test::typeInto(&editors.front()->rowOf(u"PASSWORD"_s), u"value"_s, u"k8Qz3mVw"_s);
+        test::typeInto(&editors.back()->rowOf(u"PASSWORD"_s), u"value"_s, u"w3Jd9sLq"_s);
         expectFaultAtReason(fixture, &form);
     }
 
