@@ -133,7 +133,7 @@ private Q_SLOTS:
         person.expect(showsWarning);
         person.checkLayout(u"set-newer-value"_s);
         QCOMPARE(broker().statusOf(ids[1]), u"pending"_s);
-        person.press(u"Cancel"_s);
+        person.press(u"Close"_s);
         person.press(u"Approve set…"_s);
         person.expect(showsWarning);
         person.press(refs[1]);

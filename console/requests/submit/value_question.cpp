@@ -21,11 +21,13 @@ QStringList valueProblems(const QString &key, const core::SecretBytes &value)
 QStringList valueProblems(const std::vector<client::PatchValue> &values)
 {
     QStringList lines;
+    // List empty values last, because a file can have so many that they would hide the others.
+    QStringList empty;
     for (const client::PatchValue &each : values) {
         if (!each.generate && !each.isKept && !each.isRemoved && !each.ask)
-            lines += valueProblems(each.keyName, each.value);
+            (each.value.isEmpty() ? empty : lines) += valueProblems(each.keyName, each.value);
     }
-    return lines;
+    return lines + empty;
 }
 
 void showValueNotes(QLabel &label, const core::SecretBytes *value)

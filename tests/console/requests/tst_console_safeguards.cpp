@@ -189,7 +189,7 @@ private Q_SLOTS:
                          lines + u"Z_PASS=changeme"_s),
               u"send"_s);
         auto *question = fixture.dialog<QDialog>(u"valueQuestion"_s);
-        expectText(question, u"Z_PASS: looks like a placeholder"_s);
+        expectText(question, u"Z_PASS: looks like a placeholder\nSETTING_0: empty"_s);
         savePicture(question, u"many-empty-values"_s);
     }
 
@@ -288,7 +288,7 @@ private Q_SLOTS:
                  1);
     }
 
-    void approverIsToldThatTheRuleIsStricter()
+    void confirmationExplainsAStricterRule()
     {
         ConsoleFixture fixture;
         SampleShop shop(fixture.broker);
