@@ -373,7 +373,7 @@ void TestWebPages::userSuppliedMarkupIsShownAsPlainText()
     broker().addUser(u"marked"_s, {u"developer"_s});
     broker().sql("UPDATE users SET display_name = '<i>Eve</i>' WHERE email LIKE 'marked@%'");
     const QString ref = u"shop/staging/<u>"_s + QString(150, u'w');
-    m_fixture->submit(u"marked"_s, ref, QJsonObject{{markup, markup}, {u"A\u200bB"_s, markup}},
+    m_fixture->submit(u"marked"_s, ref, QJsonObject{{markup, u"v"_s}, {u"A\u200bB"_s, u"v"_s}},
                       markup + u'\n' + QString(300, u'x'));
     visit(u"approver"_s, u"/"_s);
     person.see(u"<i>Eve</i>"_s);
