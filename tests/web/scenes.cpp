@@ -154,11 +154,19 @@ void useAndReviewEmergency(Visitor &person, BrokerFixture &broker, const QString
                "emergency_role_name = 'on call', emergency_role_id = "
                "(SELECT id FROM roles WHERE name = CASE WHEN access_requests.id = '" +
                other.toUtf8() + "' THEN 'admin' ELSE 'approver' END) WHERE status = 'pending'");
+    // A request can't be approved if its rule allows more than the current one.
+    const auto allowEmergenciesFor = [&broker](const QByteArray &role) {
+        broker.sql("UPDATE workflow_definitions SET emergency_role_id = "
+                   "(SELECT id FROM roles WHERE name = '" +
+                   role + "')");
+    };
+    allowEmergenciesFor("admin");
     QCOMPARE(broker
                  .post(u"/api/v1/requests/%1/emergency"_s.arg(other), u"admin"_s,
                        R"({"reason":"<b>No</b> mail leaves."})")
                  .status,
              200);
+    allowEmergenciesFor("approver");
     person.browser.evaluate(u"location.reload()"_s);
     person.press(u"Emergency…"_s);
     person.type(u"Reason"_s, u"The shop is down."_s);
@@ -218,7 +226,8 @@ static void askBackAndDecline(Visitor &person, WebFixture &fixture)
 {
     BrokerFixture &broker = *fixture.broker;
     const QString read = fixture.submit(u"developer"_s, u"shop/prod/pay"_s, QJsonArray());
-    broker.sql("UPDATE access_requests SET access_seconds = 3600 WHERE type = 'read'");
+    broker.sql("UPDATE workflow_definitions SET max_access_seconds = 3600; "
+               "UPDATE access_requests SET access_seconds = 3600 WHERE type = 'read'");
     broker.approve(read);
     const QJsonObject ask{{u"ask"_s, QJsonObject{{u"email"_s, u"carla@example.org"_s}}}};
     const QString id =
@@ -445,6 +454,8 @@ void readEveryConfirmation(Visitor &person, WebFixture &fixture, const Visit &vi
                 .post(u"/api/v1/links/enter"_s, {},
                       R"({"value":"v","token":")" + token.toUtf8() + "\"}")
                 .status < 300);
+    broker.sql("UPDATE workflow_definitions SET max_access_seconds = 14400, emergency_role_id = "
+               "(SELECT id FROM roles WHERE name = 'approver')");
     broker.sql("UPDATE access_requests SET emergency_role_name = 'approver', emergency_role_id = "
                "(SELECT id FROM roles WHERE name = 'approver'), max_access_seconds = 14400, "
                "access_seconds = CASE type WHEN 'read' THEN 14400 END WHERE status = 'pending'");

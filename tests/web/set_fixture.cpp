@@ -16,7 +16,7 @@ void SetFixture::start()
 void SetFixture::reset()
 {
     broker().sql("UPDATE workflow_definitions SET min_approvers = 1, fresh_login_seconds = 0, "
-                 "emergency_role_id = NULL");
+                 "emergency_role_id = NULL, max_access_seconds = 0");
     m_fixture->withdrawAll();
 }
 

@@ -97,7 +97,8 @@ void TestWebPages::init()
 {
     m_person->startAfresh();
     broker().sql("UPDATE workflow_definitions SET min_approvers = 1, fresh_login_seconds = 0, "
-                 "further_groups = '[]', notification_channels = '[]'");
+                 "further_groups = '[]', notification_channels = '[]', emergency_role_id = NULL, "
+                 "max_access_seconds = 0");
     for (const QJsonValue each :
          broker().get(u"/api/v1/requests?status=pending"_s, u"developer"_s).json().toArray())
         QCOMPARE(

@@ -439,7 +439,9 @@ private Q_SLOTS:
         const QStringList ids =
             m_fixture->submitSet(addSecrets(u"shop/prod/timed-"_s, 2), QJsonArray());
         const QByteArray members = " WHERE set_id = '" + ids[0].toLatin1() + "'";
-        broker().sql("UPDATE access_requests SET access_seconds = 3600" + members);
+        broker().sql("UPDATE workflow_definitions SET max_access_seconds = 3600; "
+                     "UPDATE access_requests SET access_seconds = 3600" +
+                     members);
         for (const QString &id : ids)
             broker().approve(id);
         QTRY_COMPARE(statusesOf(ids), u"executed executed"_s);

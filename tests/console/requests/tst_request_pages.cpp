@@ -555,7 +555,8 @@ private Q_SLOTS:
     {
         ConsoleFixture fixture;
         const QString read = fixture.broker.submitRead();
-        fixture.broker.sql("UPDATE access_requests SET access_seconds = 3600");
+        fixture.broker.sql("UPDATE workflow_definitions SET max_access_seconds = 3600; "
+                           "UPDATE access_requests SET access_seconds = 3600");
         fixture.broker.approve(read);
         const QString id =
             fixture.broker.submitPatch(R"({"K":{"ask":{"email":"auditor@example.org"}}})");
