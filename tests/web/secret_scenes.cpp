@@ -320,9 +320,9 @@ void workAtThePageOfASecret(Visitor &person, WebFixture &fixture, const Visit &v
     person.select(u"Access"_s, u"1 hour from the first reveal"_s);
     person.press(u"Create request"_s);
     expectKeyStates(person, u"DB_USER"_s);
-    broker.sql("UPDATE workflow_definitions SET max_access_seconds = 0");
     QVERIFY(!QTest::currentTestFailed());
     broker.approve(newestRequest(broker));
+    broker.sql("UPDATE workflow_definitions SET max_access_seconds = 0");
     store.work();
     person.press(u"Reveal DB_USER"_s);
     person.see(u"Access ends in "_s);

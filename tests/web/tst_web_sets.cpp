@@ -372,6 +372,11 @@ private Q_SLOTS:
     {
         const QStringList refs = addSecrets(u"shop/prod/half-"_s, 2);
         const QStringList ids = m_fixture->submitSet(refs, oneValue);
+        // If the key lookup noticed the broken file, the whole set would fail before any write.
+        QTRY_VERIFY(!broker()
+                         .get(u"/api/v1/requests/"_s + ids[1], u"carla"_s)
+                         .json()[u"key_changes"][u"is_refreshing"]
+                         .toBool());
         m_fixture->writeSecret(refs[1], "not JSON");
         for (const QString &id : ids)
             m_fixture->post(id, u"approve"_s, u"carla"_s);
