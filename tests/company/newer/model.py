@@ -23,6 +23,8 @@ class Write:
     may_be_known: bool = False
     # Its request ended with an unknown outcome, so the server can't tell it from an outside write.
     is_unclear: bool = False
+    # When a standby last hid this outside write from a report. It then looks newer than any request from before that time.
+    hidden_at: int = 0
 
     @property
     def warning(self):
@@ -52,6 +54,11 @@ class Secret:
         """Returns the value before the current one, or else the current one."""
         values = [write.after[key] for write in reversed(self.writes) if key in write.after]
         return next((value for value in values if value != self.values.get(key)), self.values.get(key))
+
+    def take_stale_report(self, position, now):
+        for write in self.writes[position:]:
+            if not write.change and not write.is_known:
+                write.hidden_at = now
 
     def take_report(self, is_certain):
         for write in self.writes:
@@ -135,7 +142,7 @@ class Change:
         return {key: write for key, write in self.forbidden_writes().items() if write.change and write.is_known and not self.undone}
 
     def outside_writes(self):
-        return [write for write in self.secret.writes if not write.change and write.at > min(self.dates.values())]
+        return [write for write in self.secret.writes if not write.change and max(write.at, write.hidden_at) > min(self.dates.values())]
 
     def may_fail(self):
         if not self.secret.has_versions and set(self.outside_writes()) - self.accepted:
@@ -144,6 +151,6 @@ class Change:
             for write in reversed(self.secret.writes):
                 if write in self.accepted and write.sets(key) and self.is_newer(write, key):
                     break
-                if write not in self.accepted and self.is_newer(write, key):
+                if write not in self.accepted and (self.is_newer(write, key) or key in write.keys and write.hidden_at > self.dates[key]):
                     return True
         return False

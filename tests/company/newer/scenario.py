@@ -236,6 +236,8 @@ class Scenario:
             self.judge.take_success(change, lag, claim.known_writes)
         check(ending["status"] != "released", "progress", f"{name} has returned {change}: {ending}")
         self.check_statuses("agent")
+        if lag:
+            change.secret.take_stale_report(lag.position, next(self.clock))
         change.secret.take_report(is_certain=change.status == "executed" and not lag and "agent killed" not in change.tags)
 
     def work(self, first=AGENTS[0]):
@@ -302,6 +304,8 @@ class Scenario:
             standby.served = {}
         ending = self.scene.agents[name].carry_out(job)
         for secret in secrets:
+            if standby and secret in standby.served:
+                secret.take_stale_report(standby.served[secret].position, next(self.clock))
             # The server doesn't trust a report that overlaps a change.
             secret.take_report(ending["status"] == "succeeded" and secret not in self.busy_secrets() and not (standby and secret in standby.served))
 
