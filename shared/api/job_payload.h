@@ -47,7 +47,7 @@ struct LatestVersion
     QString version = {};
     /// By the store's clock. Unset if the store doesn't provide it.
     std::optional<core::Timestamp> versionCreatedAt = {};
-    /// When an agent reported writing this version. Unset if someone else wrote it.
+    /// When an agent reported writing this version. Only set while a replica may still lack it.
     std::optional<core::Timestamp> writtenAt = {};
 
     static constexpr auto fields()
