@@ -633,20 +633,16 @@ void TestSbctlConfig::exampleFromManualAppliesCleanly()
 void TestSbctlConfig::multipleFilesAreMergedAndDuplicatesRejected()
 {
     QTemporaryDir folder;
-    const auto write = [&](const QString &name, const QByteArray &content) {
-        QFile file(folder.filePath(name));
-        QVERIFY(file.open(QIODevice::WriteOnly) && file.write(content) == content.size());
-    };
     const qsizetype middle = shopFile.indexOf("projects:");
-    write(u"1.yaml"_s, shopFile.first(middle));
-    write(u"2.yml"_s, shopFile.sliced(middle));
+    test::writeFile(folder.path(), u"1.yaml"_s, shopFile.first(middle));
+    test::writeFile(folder.path(), u"2.yml"_s, shopFile.sliced(middle));
     const SbctlRun applied = m_fixture->run(
         u"admin"_s, {u"apply"_s, u"--yes"_s, u"-f"_s, folder.path(), u"-f"_s, u"-"_s},
         "roles: [{name: third}]");
     QVERIFY2(applied.exitCode == 0, applied.error.constData());
     QCOMPARE(with(shopFile + "\n", {u"diff"_s}).out, "nothing to do\n"_ba);
     QVERIFY(exported().contains("third"));
-    write(u"3.yaml"_s, "roles: [{name: shop-approver}]");
+    test::writeFile(folder.path(), u"3.yaml"_s, "roles: [{name: shop-approver}]");
     const SbctlRun twice = m_fixture->run(u"admin"_s, {u"diff"_s, u"-f"_s, folder.path()});
     QCOMPARE(twice.exitCode, 2);
     QVERIFY2(twice.error.contains("3.yaml:1: role “shop-approver”: This is already defined in ") &&
@@ -698,4 +694,5 @@ void TestSbctlConfig::invalidOrMissingFilesAreRejected()
 }
 
 QTEST_GUILESS_MAIN(TestSbctlConfig)
+#include "" tests / support / fakes / test_authority.h ""
 #include "tst_sbctl_config.moc"

@@ -456,12 +456,14 @@ void TestSecretPages::undoOverwritesOnlyOutsideChangeItWarnedAbout()
     ++m_version;
     list({});
     for (const bool isChangedAgain : {true, false}) {
-        const QString id = m_fixture
-                               ->send("POST", u"/requests/%1/undo"_s.arg(changed),
-                                      {{u"justification"_s, u"wrong"_s}}, u"developer"_s)
-                               .object()
-                               .value("id"_L1)
-                               .toString();
+        const QString id =
+            m_fixture
+                ->send("POST", u"/requests/%1/undo"_s.arg(changed),
+                       {{u"justification"_s, u"wrong"_s}, {u"overwrite_newer"_s, true}},
+                       u"developer"_s)
+                .object()
+                .value("id"_L1)
+                .toString();
         const auto warnings = [&] {
             return test::textsOf(m_fixture->request(id).value("warnings"_L1));
         };

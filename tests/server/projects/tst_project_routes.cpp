@@ -131,11 +131,15 @@ void TestProjectRoutes::listIsPagedInCreationOrder()
 void TestProjectRoutes::archivedProjectRejectsRequestsUntilReactivated()
 {
     const QJsonObject shop = m_projects->create({{u"name"_s, u"shop"_s}});
+    EditedCollection(*m_fixture, u"/api/v1/environments"_s)
+        .create({{u"project_id"_s, shop.value("id"_L1)},
+                 {u"name"_s, u"dev"_s},
+                 {u"targets"_s, QJsonArray{QJsonObject{{u"provider_type"_s, u"file"_s},
+                                                       {u"secret_ref_prefix"_s, u"app/"_s}}}}});
     const auto submit = [&] {
         const QJsonObject body{{u"target_provider_type"_s, u"file"_s},
                                {u"target_secret_ref"_s, u"app/db"_s},
                                {u"justification"_s, u"because"_s},
-                               {u"project_id"_s, shop.value("id"_L1)},
                                {u"key_values"_s, QJsonObject{{u"K"_s, u"v"_s}}}};
         return m_fixture->post(u"/api/v1/requests"_s, u"developer"_s, jsonText(body)).status;
     };

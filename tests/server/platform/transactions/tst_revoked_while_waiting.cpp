@@ -341,8 +341,11 @@ void TestRevokedWhileWaiting::addFollowUps()
                  "version_before = '1', version_after = '2' WHERE id = $id"),
         {{u"justification"_s, u"back"_s}});
     add("POST", "/api/v1/requests/{id}/emergency",
-        prepared(m_fixture->submitPatch(), "UPDATE access_requests SET emergency_role_id = (SELECT "
-                                           "id FROM roles WHERE name = 'admin') WHERE id = $id"));
+        prepared(
+            m_fixture->submitPatch(),
+            "UPDATE access_requests SET emergency_role_id = (SELECT "
+            "id FROM roles WHERE name = 'admin') WHERE id = $id; UPDATE workflow_definitions SET "
+            "emergency_role_id = (SELECT id FROM roles WHERE name = 'admin') WHERE is_default"));
     add("POST", "/api/v1/requests/{id}/review",
         prepared(
             m_fixture->submitPatch(),

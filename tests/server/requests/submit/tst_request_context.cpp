@@ -149,9 +149,10 @@ void TestRequestContext::lastChangeIsMostRecentlyFinishedChange()
 
 void TestRequestContext::historyIsShownOnlyToOtherApproversWhilePending()
 {
+    m_fixture->sql("UPDATE workflow_definitions SET allow_self_approval = true");
+    const auto restore = qScopeGuard(
+        [&] { m_fixture->sql("UPDATE workflow_definitions SET allow_self_approval = false"); });
     const QJsonObject request = submit(u"admin"_s, "f");
-    m_fixture->sql("UPDATE access_requests SET allow_self_approval = true WHERE id = '" +
-                   idOf(request) + "'");
     QVERIFY(historyOf(request).isObject());
     QVERIFY(historyOf(request, u"admin"_s).isUndefined());
     m_fixture->approve(request[u"id"].toString());

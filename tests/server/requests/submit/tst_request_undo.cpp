@@ -67,6 +67,11 @@ private:
                                R"({"justification":"back")" + more + '}');
     }
 
+    static QByteArray overwriting(bool isAllowed)
+    {
+        return isAllowed ? R"(,"overwrite_newer":true)" : "";
+    }
+
     bool warns(const QString &path, const QString &code, const QString &who = u"approver"_s)
     {
         return m_fixture->get(path, who).object()[u"warnings"].toArray().contains(code);
@@ -172,7 +177,7 @@ private Q_SLOTS:
     {
         const QString id = executed(u"3"_s, u"4"_s);
         const auto failWith = [&](const QString &error, bool keepsNewer) {
-            const QString back = idOf(undo(id));
+            const QString back = idOf(undo(id, u"developer"_s, overwriting(!keepsNewer)));
             QCOMPARE(warns(pathOf(back), u"changed_since"_s), !keepsNewer);
             m_fixture->approve(back);
             QCOMPARE(failUndo(error), keepsNewer);
@@ -188,15 +193,15 @@ private Q_SLOTS:
         const QString id = executed(u"3"_s, u"4"_s);
         // The second undo has the warning from the start, but only of the first of these changes.
         for (const int version : {4, 5}) {
-            const QString back = idOf(undo(id));
+            const QString back = idOf(undo(id, u"developer"_s, overwriting(version == 5)));
             QCOMPARE(warns(pathOf(back), u"changed_since"_s), version == 5);
             executed(QString::number(version), QString::number(version + 1));
             QVERIFY(warns(pathOf(back), u"undo_may_fail"_s));
             QVERIFY(!warns(pathOf(back), u"changed_since"_s));
             m_fixture->approve(back);
-            QVERIFY(failUndo());
+            QCOMPARE(m_fixture->statusOf(back), u"failed"_s);
         }
-        m_fixture->approve(idOf(undo(id)));
+        m_fixture->approve(idOf(undo(id, u"developer"_s, overwriting(true))));
         QVERIFY(!failUndo());
     }
 
@@ -226,11 +231,11 @@ private Q_SLOTS:
             [&] { m_fixture->sql("UPDATE workflow_definitions SET min_approvers = 1"); });
         undo(id, u"developer"_s, R"(,"overwrite_newer":true)");
         QVERIFY(!failUndo());
-        // An older client says nothing. It learns of the newer value from the failure.
+        // Even a failure that mentioned the newer value doesn't count as a warning.
         undo(id);
         QVERIFY(failUndo(u"The undo would overwrite newer values: “A”."_s));
         undo(id);
-        QVERIFY(!failUndo());
+        QVERIFY(failUndo());
         undo(id, u"developer"_s, R"(,"overwrite_newer":false)");
         QVERIFY(failUndo());
     }

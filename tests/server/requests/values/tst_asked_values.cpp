@@ -299,7 +299,8 @@ private Q_SLOTS:
     void warnsIfRequesterHasTimedAccessToKey()
     {
         const QString read = m_fixture->submitRead();
-        m_fixture->sql("UPDATE access_requests SET access_seconds = 3600");
+        m_fixture->sql("UPDATE access_requests SET access_seconds = 3600; "
+                       "UPDATE workflow_definitions SET max_access_seconds = 3600");
         const auto isReportedNow = [&] {
             return submit(R"("K":)" + of("carla")).body.contains(R"("requester_has_access")");
         };
