@@ -237,9 +237,9 @@ std::vector<Command> invitationCommands()
         {.words = {u"user"_s, u"invite"_s},
          .positionals = {inviteeArgument},
          .repeatsLast = true,
-         .options =
-             {{inviteesRoleOption, u"ROLE"_s, u"Role to grant, without a scope (default: none)"_s},
-              {u"--yes"_s, {}, u"Skip confirmation if the role is intended for only one folder"_s}},
+         .options = {{inviteesRoleOption, u"ROLE"_s,
+                      u"Role to grant, without a scope (default: none)"_s},
+                     withoutQuestionOption()},
          .help =
              u"Invite people by email\n\nEach person gets an account and a link to set their "
              u"password. The link can be used once and is valid for 3 days. If no mail server is "

@@ -36,9 +36,8 @@ QString mismatchText(const QString &channel, qsizetype listed, qsizetype stored)
 {
     if (stored == 0)
         return u"The shortened URL “%1” matches no channel on the server. To add the channel, "
-               u"apply the file once with its full URL. Otherwise, remove it from the file. To "
-               u"copy "
-               u"rules from another server, use “sbctl export --full-urls” there."_s.arg(channel);
+               u"apply the file once with its full URL. Otherwise, remove it from the file. To copy rules from another server, use “sbctl export --full-urls” there."_s
+                   .arg(channel);
     return u"The shortened URL “%1” is listed %2, but matches %3 on the server. To keep the "
            u"channels as they are, list it once for each. To add or remove one, apply the file "
            u"once with full URLs, which “sbctl export --full-urls” prints."_s.arg(

@@ -430,7 +430,7 @@ int apply(Session &session, const Invocation &given)
         proposal.review.errors.empty() && !proposal.review.isForbidden() && proposal.hasWork();
     const bool isWeaker = isPossible && mayWeaken(proposal);
     // Answering the prompt accepts the displayed effect, so --weaken is only needed without one.
-    const bool asks = !isDryRun && !given.has(confirmOption);
+    const bool asks = !isDryRun && asksAbout(given, Concern::LikelyMistake);
     const bool allowsWeaker =
         !given.has(failIfWeakerOption) && (given.has(weakenOption) || (asks && isWeaker));
     const bool isRefused = isWeaker && !allowsWeaker;

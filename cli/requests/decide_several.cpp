@@ -144,16 +144,27 @@ QStringList confirmationLines(Session &session, const RequestBatch &requests, bo
     return lines << QString() << api::totalText(requests);
 }
 
+/// Confirms the concerns of the requests and, for a set of changes, of its other members.
+void confirmListed(const Session &session, const Invocation &given, const RequestBatch &requests)
+{
+    RequestBatch shown;
+    if (requests.front().set && requests.front().isPatch())
+        shown = otherMembers(session.orStop(fetchSet(session, requests.front())), requests);
+    printConfirmation(otherMemberLines(shown), false);
+    shown.append_range(requests);
+    confirmApprovals(given, shown);
+}
+
 void confirmVotes(Session &session, const Invocation &given, const RequestBatch &requests,
                   bool isApproval)
 {
     const bool asks = mayAskBeforeVote(given);
     printConfirmation(confirmationLines(session, requests, isApproval), asks);
-    if (given.has(withoutQuestionOption().name))
+    if (!asks) {
+        if (isApproval)
+            confirmListed(session, given, requests);
         return;
-    if (!asks)
-        stop(
-            u"No vote was cast. Pass --yes to confirm this list when running non-interactively."_s);
+    }
     // List the titles again, because the requester's text may have pushed a request off the screen.
     for (const AccessRequest &request : requests)
         print(shortTitle(request));

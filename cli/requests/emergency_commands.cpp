@@ -145,7 +145,7 @@ std::vector<Command> emergencyCommands()
              u"vote is notified, and one of them must review the approval. Run “sbctl request list "
              u"--emergency” to see which requests you can approve this way.\n\nFor a set of "
              u"changes, the approval covers every request that still needs one. In a script, pass "
-             u"--set and --yes. If the set has been corrected, you must confirm it at a terminal."_s,
+             u"--set. If the set has been corrected, you must confirm it at a terminal."_s,
          .example = u"d68d11b5 --reason \"The shop is down\""_s,
          .text = Option{u"--reason"_s, u"TEXT"_s, u"Why the request cannot wait (required)"_s},
          .withoutText = missing.arg(u"reason"_s),

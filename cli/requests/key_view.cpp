@@ -165,21 +165,14 @@ api::RequestPreview fetchPreview(Session &session, const api::RequestDraft &draf
                                  const QDeadlineTimer &end)
 {
     const auto preview = tryPreview(session, draft, end);
-    // Ignore errors. If the draft is invalid, submitting it will report that.
-    return preview ? *preview : api::RequestPreview();
-}
-
-api::RequestPreview previewBeforeValues(Session &session, const client::RequestDraft &draft,
-                                        const QDeadlineTimer &end)
-{
-    const auto preview =
-        tryPreview(session, previewDraftOf(draft, api::RequestType::Patch, {}), end);
     if (preview)
         return *preview;
-    if ((preview.error().isTransient() || preview.error().isForeign()) && !lockOf(draft))
-        printError(terminalSafe(
-            u"Warning: sbctl cannot check whether “%1” is locked (%2). The server will see the values that you send."_s
-                .arg(draft.targetSecretRef, preview.error().toText())));
+    // Without the preview, a change could have a misspelled key, or send a locked secret's value
+    // to the server unencrypted.
+    if (draft.type == api::RequestType::Patch &&
+        (preview.error().isTransient() || preview.error().isForeign()))
+        return session.orStop(preview);
+    // If the draft is invalid, submitting it will report that.
     return {};
 }
 

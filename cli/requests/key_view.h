@@ -59,14 +59,10 @@ void printIndented(const QStringList &lines);
                                                api::RequestType type, const QStringList &keys,
                                                const QStringList &removed = {});
 
-/// Fetches a preview of the request. Previews are optional, so this returns an empty one if the
-/// caller may not list the secret or the server can't provide it. Waits until `end` for an agent to
-/// report the secret's keys, if that could add or remove a warning.
+/// Fetches a preview of the request. Returns an empty one if the server refuses it, as it does if
+/// the caller may not list the secret. For a change, a transient failure ends the command. Waits
+/// until `end` for an agent to report the secret's keys, if that could add or remove a warning.
 [[nodiscard]] api::RequestPreview fetchPreview(Session &session, const api::RequestDraft &draft,
                                                const QDeadlineTimer &end);
-/// Like fetchPreview, for a patch without keys, to find out whether its secret is locked. Warns if
-/// a transient failure leaves that unknown.
-[[nodiscard]] api::RequestPreview
-previewBeforeValues(Session &session, const client::RequestDraft &draft, const QDeadlineTimer &end);
 
 } // namespace sb::cli

@@ -152,8 +152,7 @@ private:
         announceLocks(m_draft, {m_draft.targetSecretRef}, {});
         if (m_isPatch)
             m_intended = confirmPlain({lock::typedLocationOf(m_draft)}, m_intended);
-        const api::RequestPreview preview =
-            m_isPatch ? previewBeforeValues(m_session, m_draft, m_endOfWait) : previewWith({});
+        const api::RequestPreview preview = previewWith({});
         stopAtRefusedPath(preview);
         checkHasLock(preview, m_draft);
         // With a lock file, show what the user chose, and don't trust the server to say where a

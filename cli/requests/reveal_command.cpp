@@ -281,11 +281,10 @@ void confirmOmissions(const Invocation &given, const api::AccessRequest &request
             u"The agent did not find these keys in the secret: %1."_s.arg(absent.join(u", "_s))));
     // A note means that the agent skipped keys. It has already been printed as a warning.
     const bool hasSkipped = request.targetKeys.isEmpty() && !request.note.isEmpty();
-    // Revealing the keys one after another is fine, but the file may hold the only copy of the
-    // earlier ones.
-    const bool replacesFile = !revealedBefore.isEmpty() && given.has(u"--out"_s) &&
-                              QFileInfo::exists(given.value(u"--out"_s));
-    if (!absent.isEmpty() || hasSkipped || replacesFile)
+    // A person may reveal the keys one after another, but a program expects all of them.
+    const bool isForProgram =
+        given.has(u"--out"_s) || !process::isTerminal(process::standardOutput);
+    if (!absent.isEmpty() || hasSkipped || (isForProgram && !revealedBefore.isEmpty()))
         confirmation.concern = Concern::LikelyMistake;
     if (!absent.isEmpty())
         confirmation.exitCode = exit_codes::notFound;
@@ -519,8 +518,7 @@ std::vector<Command> revealCommands()
              u"about values that .env libraries may misread. With -o json, the output is an object "
              u"with Base64-encoded values, even with --key.\n\nWith -o env, every value is quoted, "
              u"every key must be a valid variable name, and binary data makes sbctl exit with code "
-             u"6. "
-             u"Each key becomes a variable, so only request keys that you recognize.\n\nIf a "
+             u"6. Each key becomes a variable, so only request keys that you recognize.\n\nIf a "
              u"requested key is missing, sbctl reveals nothing and exits with code 5. If the agent "
              u"skipped a value, the code is 6. Use --key or --yes to get the other values."_s,
          .examples = {u"sbctl reveal d68d11b5"_s,

@@ -248,11 +248,12 @@ class Keys(LockedTest):
             self.check_canary_is_unseen()
             self.check(run, 1, "The server reports that this secret is locked")
 
-    def test_a_momentary_failure_of_lock_check_prints_warning(self):
-        for status, warns in ((429, True), (503, True), (403, False), (404, False)):
+    def test_a_momentary_failure_of_lock_check_sends_no_value(self):
+        for status, code in ((429, 7), (503, 7), (403, 0), (404, 0)):
             site.proxy.failures["POST /requests/preview"] = status
             run = site.attempt("admin", f"request patch file dev/s{status} --value-stdin A --justification no", "value")
-            self.assertEqual((run.code, f"cannot check whether “dev/s{status}” is locked" in run.error), (0, warns), run)
+            self.assertEqual(run.code, code, run)
+            self.assertEqual(f"dev/s{status}" in site.sbctl("admin", "request", "list", "-o", "json"), code == 0)
 
     def test_the_audit_event_of_a_refusal_names_the_secret(self):
         self.check(site.attempt("admin", "request read file prod/audited --justification no"), 1, "This secret is locked")

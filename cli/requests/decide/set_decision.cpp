@@ -153,13 +153,11 @@ void SetDecider::explainSingleVote() const
             m_named.set.value().size));
 }
 
-/// Lists the members. Ends the command if we're running non-interactively and the list isn't
-/// confirmed.
+/// Lists the members. If no prompt follows, ends the command at a likely mistake in any of them.
 void SetDecider::showBeforeApproval() const
 {
-    const bool isConfirmed = m_given.has(withoutQuestionOption().name);
     const bool mustCoverSet = m_named.isPatch() && m_decision.step == SetStep::Emergency;
-    if (isConfirmed && m_set.state.isCorrected)
+    if (!m_asks && m_set.state.isCorrected)
         stop(
             u"No vote was cast, because this set has been corrected. To review it, run this command at a terminal without --yes%1."_s
                 .arg(mustCoverSet ? QString()
@@ -194,9 +192,11 @@ void SetDecider::showBeforeApproval() const
     while (lines.last().isEmpty())
         lines.removeLast();
     printConfirmation(lines, m_asks);
-    if (!m_asks && !isConfirmed)
-        stop(
-            u"No vote was cast. Pass --yes to confirm this list when running non-interactively."_s);
+    if (m_asks)
+        return;
+    Members shown = otherMembers(m_set, m_listed);
+    shown.append_range(m_listed);
+    confirmApprovals(m_given, shown);
 }
 
 void SetDecider::confirmEnding() const
@@ -230,7 +230,7 @@ SetDecider::Response SetDecider::sendEnding(const QUuid &id) const
 SetDecider::Response SetDecider::sendEmergency() const
 {
     client::EmergencyVote vote{.reason = m_decision.text};
-    if (m_asks)
+    if (!m_given.has(confirmOption))
         vote.seenComments = m_comments.shownIds;
     for (const AccessRequest &member : m_listed)
         vote.setMembers.push_back(

@@ -180,6 +180,15 @@ Concern concernOf(const AccessRequest &request)
     return voteWarningLines(request, false).isEmpty() ? Concern::None : Concern::Routine;
 }
 
+void confirmApprovals(const Invocation &given, const std::vector<AccessRequest> &shown)
+{
+    Concern concern = Concern::None;
+    for (const AccessRequest &request : shown)
+        concern = std::max(concern, concernOf(request));
+    confirm(given,
+            {.concern = concern, .question = u"Approve them anyway?"_s, .outcome = noVoteText});
+}
+
 std::vector<AccessRequest> otherMembers(const VisibleSet &set,
                                         const std::vector<AccessRequest> &listed)
 {

@@ -36,6 +36,8 @@ void printConfirmation(const QStringList &lines, bool asks);
 
 /// Returns how serious the request's objections and warnings are for someone who approves it.
 [[nodiscard]] Concern concernOf(const api::AccessRequest &request);
+/// Confirms the most serious concern of several requests, which have already been printed.
+void confirmApprovals(const Invocation &given, const std::vector<api::AccessRequest> &shown);
 
 /// Returns the members that aren't `listed`, since a vote can let those go ahead too. They only
 /// keep their warnings if they're already approved and no other member is left, because nobody else

@@ -48,7 +48,7 @@ VisibleSet finishedChangesOf(Session &session, const QUuid &id)
     // The set must be finished, or its remaining members would be written after the undo.
     if (set.state.counts.open() > 0)
         stop(u"This set hasn't finished yet. Withdraw it, or wait for it with “sbctl request "
-             u"watch”."_s,
+             u"watch %1”."_s.arg(shortenedId(core::toText(id))),
              exit_codes::conflict);
     return set;
 }
@@ -296,9 +296,11 @@ int undoSet(Session &session, const Invocation &given, const QUuid &id,
             const client::RequestDraft &draft)
 {
     const bool overwrites = given.has(u"--anyway"_s);
+    // Without --set, the user probably wants to retry one member, not to undo the others again.
+    const bool repeatsUndos = overwrites && given.has(u"--set"_s);
     SkippedMembers skipped;
     const std::vector<UndoableMember> members =
-        undoableMembersOf(session, finishedChangesOf(session, id), overwrites, skipped);
+        undoableMembersOf(session, finishedChangesOf(session, id), repeatsUndos, skipped);
     if (members.empty()) {
         std::ranges::for_each(skipped.lines, printError);
         stop(u"Nothing in this set can be undone."_s, exit_codes::conflict);

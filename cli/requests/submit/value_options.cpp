@@ -177,7 +177,9 @@ lock::Secrets prepareForValues(Session &session, const RequestTargets &targets,
     for (const RequestTarget &target : targets) {
         secrets.push_back(lock::typedLocationOf(target.draft));
         if (!lockOf(target.draft))
-            checkHasLock(previewBeforeValues(session, target.draft, QDeadlineTimer()),
+            checkHasLock(fetchPreview(session,
+                                      previewDraftOf(target.draft, api::RequestType::Patch, {}),
+                                      QDeadlineTimer()),
                          target.draft);
     }
     return confirmPlain(secrets, typed);

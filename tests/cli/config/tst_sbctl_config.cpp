@@ -694,5 +694,5 @@ void TestSbctlConfig::invalidOrMissingFilesAreRejected()
 }
 
 QTEST_GUILESS_MAIN(TestSbctlConfig)
-#include "" tests / support / fakes / test_authority.h ""
+#include "tests/support/fakes/test_authority.h"
 #include "tst_sbctl_config.moc"

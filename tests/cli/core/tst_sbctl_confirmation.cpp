@@ -25,7 +25,7 @@ class TestSbctlConfirmation : public QObject
         QString ending = uR"((?s)^6 .*If this is intended, add --yes\.\n$)"_s;
     };
 
-    static constexpr int parameterCount = 70;
+    static constexpr int parameterCount = 80;
     /// For commands whose question is never about a likely mistake.
     static inline const QString goesAhead = u"^0 "_s;
     /// For commands that need more than an answer to go ahead.
@@ -509,6 +509,29 @@ private Q_SLOTS:
         QCOMPARE(m_site->states(ids), u"voted pending"_s);
     }
 
+    void scriptedVoteOnSeveralRequestsOnlyStopsAtAConcern()
+    {
+        const QStringList ids = m_site->changeTogether({freshName(), freshName(), freshName()});
+        withComment(ids[2]);
+        for (const QString &line : QStringList{u"--set "_s + ids[0], ids[0] + u' ' + ids[1]})
+            VERIFY_MATCH(m_site->tryRun("approver", u"approve "_s + line).ending(),
+                         uR"((?s)^6 .*Stop.*add --yes\.\n$)"_s);
+        QCOMPARE(m_site->states(ids), u"pending pending pending"_s);
+        const QString clean = m_site->changeTogether({freshName(), freshName()}).first();
+        m_site->run("approver", u"approve --set "_s + clean);
+        m_site->run("developer", u"request watch "_s + clean);
+    }
+
+    void revealStopsIfAPipeWouldLackARevealedKey()
+    {
+        const QString id =
+            submit("developer", u"request read --key USER --key PASSWORD "_s + freshObject());
+        carryOut("developer", id);
+        m_site->run("developer", u"reveal --key USER "_s + id);
+        VERIFY_MATCH(m_site->tryRun("developer", u"reveal "_s + id).ending(), u"(?s)^6 .*: USER"_s);
+        QCOMPARE(m_site->run("developer", u"reveal --yes "_s + id).out, "PASSWORD=old\n"_ba);
+    }
+
     void voteThatFailsItsRequestExitsWith1()
     {
         for (const bool isSet : {false, true}) {
@@ -587,6 +610,10 @@ private Q_SLOTS:
             QCOMPARE(m_site->request(undo).value(u"set")[u"size"].toInt(), size);
             m_site->run("developer", u"request cancel "_s + undo);
         }
+        carryOut("developer", submit("developer", u"request undo --only "_s + ids[0]));
+        VERIFY_MATCH(
+            m_site->tryRun("developer", u"request undo --anyway --reason x "_s + ids[1]).ending(),
+            u"(?s)^6 .*already been undone"_s);
         QCOMPARE(m_site->tryRun("developer", u"request undo --set --only "_s + ids[1]).exitCode, 2);
     }
 };

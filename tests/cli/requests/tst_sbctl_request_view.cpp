@@ -157,9 +157,7 @@ private Q_SLOTS:
         const QString production = submit(u"read file db"_s);
         const QString reject = u"request reject --reason no -o json %1 %2"_s.arg(second, first);
         for (const auto &[more, expectedError] :
-             {std::pair(u""_s, "Pass --yes to confirm this list"),
-              std::pair(u" --yes "_s + production,
-                        "Production requests must be reviewed individually"),
+             {std::pair(u" "_s + production, "Production requests must be reviewed individually"),
               std::pair(u" --alike"_s, "Specify either one request")}) {
             const SbctlRun refused = tried(u"approver"_s, reject + more);
             QCOMPARE(refused.exitCode, 2);
@@ -167,7 +165,7 @@ private Q_SLOTS:
         }
         QCOMPARE(tried(u"approver"_s, u"request approve --alike --yes "_s + first).exitCode, 2);
         piped(u"developer"_s, u"request cancel "_s + second);
-        const SbctlRun done = tried(u"approver"_s, reject + u" --yes"_s);
+        const SbctlRun done = tried(u"approver"_s, reject);
         QCOMPARE(done.exitCode, 6);
         QCOMPARE(column(done, u"result").join(u' '), u"not_sent rejected"_s);
         QCOMPARE(statusOf(first), u"rejected"_s);

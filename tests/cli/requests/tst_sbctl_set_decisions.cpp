@@ -189,11 +189,9 @@ private Q_SLOTS:
         const QStringList ids = m_site->changeTogether(freshNames(5));
         VERIFY_MATCH(m_site->tryRun("approver", u"approve "_s + ids[0]).ending(), u"^0 .*--set"_s);
         QCOMPARE(m_site->open("approver", u"approve --yes "_s + ids[1])->exitCode(), 0);
-        VERIFY_MATCH(m_site->tryRun("approver", u"approve --set "_s + ids[0]).ending(),
-                     u"(?s)^2 .*Pass --yes"_s);
         QCOMPARE(m_site->states(ids), u"voted voted pending pending pending"_s);
 
-        const SbctlRun rest = m_site->run("approver", u"approve --set --yes -o json "_s + ids[0]);
+        const SbctlRun rest = m_site->run("approver", u"approve --set -o json "_s + ids[0]);
         QCOMPARE(rest.json().toArray().size(), 3);
         QCOMPARE(rest.json()[2][u"result"], u"approved"_s);
         QCOMPARE(m_site->states(ids), u"done done done done done"_s);
